@@ -1,3 +1,4 @@
+import { layout } from '../../shared/model/layout.ts';
 import type { Resource } from '../../shared/resources/resource.ts';
 
 /** Kernel settings that exist on every Linux system. */
@@ -11,21 +12,20 @@ export const sysctlKeys = [
   ...['accept_redirects', 'rp_filter', 'send_redirects', 'forwarding'].map((key) => `conf.default.${key}`),
 ].map((key) => `net.ipv4.${key}`);
 
-const services = ['ssh', 'dbus', 'systemd-journald', 'systemd-logind'].map((name) => `${name}.service`);
+export const directory = `${layout.state}/bench`;
+
+export const batchFiles = Array.from({ length: 29 }, (_, i) => ({ path: `${directory}/${i}`, content: `${i}\n`.repeat(400) }));
+
+export const services = ['ssh', 'dbus', 'systemd-journald', 'systemd-logind'].map((name) => `${name}.service`);
 
 /**
  * Sixty resources: a directory with 29 files of a kilobyte, 26 kernel settings with their present values in `found`, and four
  * services.
  */
-export function batch(directory: string, found: readonly (string | undefined)[]): Resource[] {
+export function batch(found: readonly (string | undefined)[]): Resource[] {
   return [
     { kind: 'directory', path: directory, mode: 0o755 },
-    ...Array.from({ length: 29 }, (_, i) => ({
-      kind: 'file' as const,
-      path: `${directory}/${i}`,
-      mode: 0o644,
-      content: `${i}\n`.repeat(400),
-    })),
+    ...batchFiles.map((file) => ({ kind: 'file' as const, mode: 0o644, ...file })),
     ...sysctlKeys.map((key, i) => ({ kind: 'sysctl' as const, key, value: found[i] ?? '' })),
     ...services.map((unit) => ({ kind: 'service' as const, unit, started: true, watch: [] })),
   ];

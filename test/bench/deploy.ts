@@ -5,14 +5,14 @@ import { bundle, down, inLab, type Lab, labSpec, type LabNode, up, virtualAddres
 import { files } from '../lab/settings.ts';
 import type { RunEvent } from '../../shared/run/event.ts';
 import { lastWords } from '../lab/scenarios/barque.ts';
-import { newOperator } from '../lab/scenarios/operator.ts';
+import { newOperator, type Operator } from '../lab/scenarios/operator.ts';
 import type { Stage } from '../lab/scenarios/stage.ts';
 import { median, row, seconds, table } from './figures.ts';
 import { pack } from '../lab/offline-files.ts';
 import { chainOf, type Span, spansOf } from './spans.ts';
 
-const version = '1.34.4';
-const size = { masters: 3, workers: 1 };
+export const version = '1.34.4';
+export const size = { masters: 3, workers: 1 };
 
 /** The times of one deployment on new nodes, in seconds from the start of the process. */
 interface Run {
@@ -26,11 +26,11 @@ interface Run {
   readonly spans: readonly Span[];
 }
 /** A deployment is finished when it reported success and the cluster is ready from outside. */
-const endOf = ({ own, ready }: Run): number => Math.max(own, ready);
+export const endOf = ({ own, ready }: Run): number => Math.max(own, ready);
 
 /**
  * Compares a simple script with `barque apply`: the same cluster, alternately, on new nodes each time. Goal: a ratio of at most
- * 1.0.
+ * 0.6.
  */
 export const deploy =
   (times: number) =>
@@ -55,9 +55,9 @@ export const deploy =
     stage.say(`\n${report(runs, times)}`);
   };
 
-const clock = (): number => performance.timeOrigin + performance.now();
+export const clock = (): number => performance.timeOrigin + performance.now();
 
-async function byScript(stage: Stage, nodes: readonly LabNode[]): Promise<Run> {
+export async function byScript(stage: Stage, nodes: readonly LabNode[]): Promise<Run> {
   const { lab, signal } = stage;
   const spec = labSpec(nodes, { as: 'root', kubernetes: version });
   const offlineFiles = await pack(stage, version, await bundle(lab, version, stage.say, signal), spec);
@@ -82,7 +82,7 @@ async function byScript(stage: Stage, nodes: readonly LabNode[]): Promise<Run> {
   return { who: 'straight-line', own, whole: own, ready: ((await ready) - from) / 1000, spans };
 }
 
-async function byBarque(stage: Stage, nodes: readonly LabNode[]): Promise<Run> {
+export async function byBarque(stage: Stage, nodes: readonly LabNode[]): Promise<Run & { readonly operator: Operator }> {
   const operator = await newOperator(stage, version, labSpec(nodes, { as: 'root', kubernetes: version }));
   const ready = readyAt(stage, stage.lab);
   const from = clock();
@@ -92,11 +92,18 @@ async function byBarque(stage: Stage, nodes: readonly LabNode[]): Promise<Run> {
   const proven = ended.events.find(isProof)?.at;
   if (proven === undefined) throw new Error('the proof of the pods did not run');
   const spans = spansOf(ended.events, from);
-  return { who: 'barque', own: (proven - from) / 1000, whole: ended.seconds, ready: ((await ready) - from) / 1000, spans };
+  return {
+    who: 'barque',
+    own: (proven - from) / 1000,
+    whole: ended.seconds,
+    ready: ((await ready) - from) / 1000,
+    spans,
+    operator,
+  };
 }
 
 /** When the cluster was ready from outside (ms since the epoch). Measuring starts before the deployment. */
-async function readyAt({ signal }: Stage, lab: Lab): Promise<number> {
+export async function readyAt({ signal }: Stage, lab: Lab): Promise<number> {
   // kubeadm's administrator kubeconfig, read from this machine's disk, so that the node has no additional work
   const kubeconfig = join(files.node(lab, 'm1'), 'upper/etc/kubernetes/admin.conf');
   const script = join(import.meta.dirname, 'ready-watch.ts');
@@ -120,7 +127,7 @@ function report(runs: readonly Run[], times: number): string {
   ];
   const ratio = median(of('barque').map(endOf)) / median(of('straight-line').map(endOf));
   const typical = [...of('barque')].sort((a, b) => endOf(a) - endOf(b))[Math.floor((times - 1) / 2)];
-  return [table(rows), `ratio of the medians: ${ratio.toFixed(2)} (goal: 1.00 or less)\n`, typical ? where(typical) : ''].join(
+  return [table(rows), `ratio of the medians: ${ratio.toFixed(2)} (goal: 0.60 or less)\n`, typical ? where(typical) : ''].join(
     '\n',
   );
 }

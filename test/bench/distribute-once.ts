@@ -6,21 +6,18 @@ import { open, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readAhead } from '../../electron/engine/bundle/read-ahead.ts';
 import { startSupply } from '../../electron/engine/distribution/start-supply.ts';
-import { openFleet } from '../../electron/engine/hosts/fleet.ts';
 import { letHeapGrow } from '../../electron/engine/process/heap.ts';
 import { blob, put } from '../../electron/engine/node/verbs.ts';
 import { askInLanes } from '../../electron/engine/resources/lanes.ts';
-import { specIn } from '../../electron/engine/workspace/spec-text.ts';
 import { survey } from '../../electron/engine/survey/survey.ts';
-import { openHostKeys } from '../../electron/engine/transport/host-keys.ts';
-import { readSecrets } from '../../electron/engine/vault/secrets-file.ts';
 import { bundleOf } from '../fixtures/site.ts';
 import { siteOf } from '../../shared/site/site.ts';
+import { labFleet, specOfFile } from './lab-fleet.ts';
 
 letHeapGrow();
 const [way = '', specFile = '', secretsFile = '', directory = '', knownHosts = ''] = process.argv.slice(2);
 const { signal } = new AbortController();
-const whole = specIn(readFileSync(specFile, 'utf8'));
+const whole = await specOfFile(specFile);
 const spec = way === 'chain' ? whole : { ...whole, nodes: whole.nodes.slice(0, 1) };
 
 const digestOf = (name: string): string => `sha256:${name}`;
@@ -41,15 +38,7 @@ const blobs = {
 };
 const digests = [...sizes.keys()];
 
-const given = await readSecrets(secretsFile, signal);
-const reach = {
-  secrets: (name: string) => Promise.resolve(given.get(name) ?? ''),
-  hostKeys: await openHostKeys(knownHosts),
-  local: undefined,
-  onFirstContact: () => false,
-  ask: () => Promise.reject(new Error('nobody to ask')),
-};
-const fleet = await openFleet(spec, reach, signal);
+const fleet = await labFleet(spec, knownHosts, secretsFile, signal);
 try {
   const facts = await survey(spec, fleet, signal);
   const { nodes } = siteOf(spec, 'bench', facts, bundleOf(spec));

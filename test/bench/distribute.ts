@@ -14,7 +14,7 @@ const contents: readonly (readonly [size: number, count: number])[] = [
   [20_000_000, 6],
   [60_000_000, 4],
 ];
-const line = { rate: '200mbit' };
+export const line = { rate: '200mbit' };
 
 /**
  * Compares the time for distributing 400 MB with scp. Goals: eight nodes behind a line of 200 Mbit/s take at most 1.3 times as
@@ -72,7 +72,7 @@ function report(stage: Stage, bytes: number, rows: readonly { what: string; took
   stage.say(`\n${(bytes / 1e6).toFixed(0)} MB\n${table([row('', ...times, 'median', ''), ...lines])}`);
 }
 
-interface Provisions {
+export interface Provisions {
   readonly spec: string;
   readonly secrets: string;
   /** A directory with files that are named after their digests. */
@@ -80,7 +80,7 @@ interface Provisions {
   readonly bytes: number;
 }
 
-async function provisions({ lab, directory }: Stage, nodes: readonly LabNode[]): Promise<Provisions> {
+export async function provisions({ lab, directory }: Stage, nodes: readonly LabNode[]): Promise<Provisions> {
   const home = await directory();
   const [spec, blobs] = [join(home, 'cluster.yaml'), join(home, 'blobs')];
   await writeFile(spec, dump(labSpec(nodes, { as: 'root' })));
@@ -96,12 +96,12 @@ async function provisions({ lab, directory }: Stage, nodes: readonly LabNode[]):
 }
 
 /** Removes everything of earlier runs from the nodes, and flushes their disks. */
-async function clear({ lab }: Stage, nodes: readonly LabNode[]): Promise<void> {
+export async function clear({ lab }: Stage, nodes: readonly LabNode[]): Promise<void> {
   await Promise.all(nodes.map(({ name }) => onNode(lab, name, 'rm -rf /var/lib/barque /var/tmp/copy')));
   await onNode(lab, nodes[0]?.name ?? '', 'sync');
 }
 
-async function scp({ lab, signal }: Stage, node: LabNode, { blobs }: Provisions): Promise<number> {
+export async function scp({ lab, signal }: Stage, node: LabNode, { blobs }: Provisions): Promise<number> {
   const from = performance.now();
   const known = ['-o', `UserKnownHostsFile=${files.knownHosts(lab)}`, '-o', 'StrictHostKeyChecking=yes', '-o', 'LogLevel=ERROR'];
   await inLab(
@@ -115,7 +115,7 @@ async function scp({ lab, signal }: Stage, node: LabNode, { blobs }: Provisions)
 }
 
 /** Sends all files with Barque's own code: directly to the first node, or to all of them through a chain. In seconds. */
-async function barque({ lab, signal }: Stage, operator: Provisions, way: 'chain' | 'direct'): Promise<number> {
+export async function barque({ lab, signal }: Stage, operator: Provisions, way: 'chain' | 'direct'): Promise<number> {
   const script = join(import.meta.dirname, 'distribute-once.ts');
   const argv = [
     process.execPath,

@@ -1,37 +1,20 @@
 // Measures, in the lab's network, how long the engine takes to check 60 unchanged resources on each node of a spec, in parallel
 // over
 // open connections: observe-batch.ts SPEC KNOWN_HOSTS SECRETS RUNS. Prints the milliseconds of each run as JSON.
-import { readFile } from 'node:fs/promises';
-import { layout } from '../../shared/model/layout.ts';
 import type { Resource } from '../../shared/resources/resource.ts';
-import { parseSpec } from '../../shared/spec/parse.ts';
-import { type Fleet, openFleet } from '../../electron/engine/hosts/fleet.ts';
+import type { Fleet } from '../../electron/engine/hosts/fleet.ts';
 import type { Node } from '../../electron/engine/node/node.ts';
 import { sysctls } from '../../electron/engine/node/verbs.ts';
 import { bring } from '../../electron/engine/resources/bring.ts';
 import type { ResourceContext } from '../../electron/engine/resources/context.ts';
 import { observeAll } from '../../electron/engine/resources/observe.ts';
-import { openHostKeys } from '../../electron/engine/transport/host-keys.ts';
-import { readSecrets } from '../../electron/engine/vault/secrets-file.ts';
 import { batch, sysctlKeys } from './batch.ts';
+import { labFleet, specOfFile } from './lab-fleet.ts';
 
 const [specFile = '', knownHosts = '', secretsFile = '', runs = ''] = process.argv.slice(2);
 const { signal } = new AbortController();
 
-const parsed = parseSpec(await readFile(specFile, 'utf8'));
-if (!('spec' in parsed)) throw new Error(`${specFile} is no spec`);
-const secrets = await readSecrets(secretsFile, signal);
-const fleet = await openFleet(
-  parsed.spec,
-  {
-    secrets: (name) => Promise.resolve(secrets.get(name) ?? ''),
-    hostKeys: await openHostKeys(knownHosts),
-    local: undefined,
-    onFirstContact: () => false,
-    ask: () => Promise.reject(new Error('nobody is there to be asked')),
-  },
-  signal,
-);
+const fleet = await labFleet(await specOfFile(specFile), knownHosts, secretsFile, signal);
 try {
   process.stdout.write(`${JSON.stringify(await measure(fleet, Number(runs)))}\n`);
 } finally {
@@ -42,7 +25,7 @@ async function measure({ nodes }: Fleet, times: number): Promise<number[]> {
   const work = await Promise.all(
     [...nodes.values()].map(async (node) => {
       const [found] = await node.ask([sysctls(sysctlKeys)], signal);
-      const resources: readonly Resource[] = batch(`${layout.state}/bench`, found);
+      const resources: readonly Resource[] = batch(found);
       const context = contextOf(node);
       await bring(resources, context);
       return { resources, context };

@@ -17,20 +17,23 @@ const runs = 5;
 /** Measures the planning for clusters with four, a hundred and a thousand nodes. Goal: a second for a thousand. */
 export function plan(): void {
   const rows = sizes.flatMap((size) => {
-    const spec = specOf(size);
-    const facts = factsOfAll(spec);
-    const bundle = bundleOf(spec);
-    return [
-      timed(`a new cluster, ${spec.nodes.length} nodes`, () => planSite(siteOf(spec, clusterUid, facts, bundle)).steps.length),
-      timed(`a worker joins, ${spec.nodes.length} nodes`, joining(size)),
-    ];
+    const nodes = size.masters + size.workers;
+    return [timed(`a new cluster, ${nodes} nodes`, creating(size)), timed(`a worker joins, ${nodes} nodes`, joining(size))];
   });
   const heads = Array.from({ length: runs }, (_, i) => `run ${i + 1}`);
   process.stdout.write(table([row('', '', ...heads, 'median'), ...rows]));
 }
 
+/** Plans a new cluster; returns the number of steps. */
+export function creating(size: (typeof sizes)[number]): () => number {
+  const spec = specOf(size);
+  const facts = factsOfAll(spec);
+  const bundle = bundleOf(spec);
+  return () => planSite(siteOf(spec, clusterUid, facts, bundle)).steps.length;
+}
+
 /** The last worker joins an existing cluster of all others: computes its state, the changes, all checks and the plan. */
-function joining(size: (typeof sizes)[number]): () => number {
+export function joining(size: (typeof sizes)[number]): () => number {
   const spec = specOf(size);
   const last = spec.nodes.at(-1)?.name ?? '';
   const facts = factsOfAll(spec);

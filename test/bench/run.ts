@@ -12,9 +12,11 @@ import { noop } from './noop.ts';
 import { plan } from './plan.ts';
 import { powerCut } from './power-cut.ts';
 import { strict } from './strict.ts';
+import { measureTable } from './table/measure.ts';
 import { verify } from './verify.ts';
 
 const usage = `npm run bench -- NAME [--runs N] [--keep]
+  table [PART...]  measures docs/performance.md anew, or these parts of it; the page lists them (1 deployment each)
   deploy      the same cluster by a plain script and by barque apply, in alternation on fresh nodes (3 runs each)
   noop        applying again to a finished cluster, and looking at 60 resources on each of four nodes (5 runs)
   power-cut   how long the API is away when the master that holds its address fails and when it comes back
@@ -44,6 +46,7 @@ async function main(args: readonly string[]): Promise<number> {
     const env = { ...process.env, BARQUE_CASES: String(hostileCases.numRuns * Number(runs ?? 10)) };
     return spawnSync('npx', ['vitest', 'run', '--testTimeout=0', 'hostile'], { env, stdio: 'inherit' }).status ?? 1;
   }
+  if (name === 'table') return (await measureTable(more, Number(runs ?? 1))) ? 0 : 1;
   if (name === 'plan') {
     plan();
     return 0;

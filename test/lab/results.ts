@@ -26,7 +26,8 @@ export const readResults = (): Results => z.record(z.string(), result).parse(JSO
 /** The commit of this checkout, for `Result.commit`, with a plus sign if files were changed since; other results do not count. */
 export function commitHere(): string {
   const git = (...args: string[]) => execFileSync('git', args, { cwd: import.meta.dirname, encoding: 'utf8' }).trim();
-  const own = ['test/lab/results.json', 'docs/lab-results.md'].map((path) => `:(top,exclude)${path}`);
+  const recorded = ['test/lab/results.json', 'docs/lab-results.md', 'test/bench/table/results.json', 'docs/performance.md'];
+  const own = recorded.map((path) => `:(top,exclude)${path}`);
   const changed = git('status', '--porcelain', '--untracked-files=no', '--', ':/', ...own);
   return `${git('rev-parse', '--short=8', 'HEAD')}${changed === '' ? '' : '+'}`;
 }

@@ -1,0 +1,21 @@
+import { readFile } from 'node:fs/promises';
+import { type Fleet, openFleet } from '../../electron/engine/hosts/fleet.ts';
+import { openHostKeys } from '../../electron/engine/transport/host-keys.ts';
+import { readSecrets } from '../../electron/engine/vault/secrets-file.ts';
+import { specIn } from '../../electron/engine/workspace/spec-text.ts';
+import type { ClusterSpec } from '../../shared/schema/cluster-spec.ts';
+
+export const specOfFile = async (file: string): Promise<ClusterSpec> => specIn(await readFile(file, 'utf8'));
+
+/** Connects to the nodes of a spec, from a process in the lab's network. */
+export async function labFleet(spec: ClusterSpec, knownHosts: string, secretsFile: string, signal: AbortSignal): Promise<Fleet> {
+  const secrets = await readSecrets(secretsFile, signal);
+  const reach = {
+    secrets: (name: string) => Promise.resolve(secrets.get(name) ?? ''),
+    hostKeys: await openHostKeys(knownHosts),
+    local: undefined,
+    onFirstContact: () => false,
+    ask: () => Promise.reject(new Error('nobody is there to be asked')),
+  };
+  return await openFleet(spec, reach, signal);
+}

@@ -1,0 +1,85 @@
+// What only looks at nodes: sixty steps that have nothing to do, and the connections between the nodes.
+import assert from 'node:assert/strict';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { inLab, type LabNode, labSpecYaml, onNode, secretsFile, sshArgv } from '../../lab/lab.ts';
+import type { Stage } from '../../lab/scenarios/stage.ts';
+import { files } from '../../lab/settings.ts';
+import { ansibleFor } from '../ansible/ansible.ts';
+import { batchFiles, directory, services, sysctlKeys } from '../batch.ts';
+import { onNewNodes, type Part, quickRuns, repeated, secondsFor } from './part.ts';
+
+/** Runs a program of test/bench that measures the engine on new nodes. Returns the seconds of its runs. */
+const byEngine = (stage: Stage, workers: number, program: string): Promise<number[]> =>
+  onNewNodes(stage, workers, async (nodes) => {
+    const { lab, signal } = stage;
+    const spec = join(await stage.directory(), 'cluster.yaml');
+    await writeFile(spec, labSpecYaml(nodes, { as: 'root' }));
+    const args = [spec, files.knownHosts(lab), await secretsFile(lab), String(quickRuns)];
+    const said = await inLab(lab, [process.execPath, '--import', 'tsx', join(import.meta.dirname, '..', program), ...args], {
+      signal,
+    });
+    return z.array(z.number().transform((ms) => ms / 1000)).parse(JSON.parse(said));
+  });
+
+/** Does the work on four nodes that have the files of the sixty steps. */
+const withFiles = <T>(stage: Stage, work: (nodes: readonly LabNode[]) => Promise<T>): Promise<T> =>
+  onNewNodes(stage, 1, async (nodes) => {
+    const input = [`mkdir -p ${directory}`, ...batchFiles.map(({ path, content }) => `printf %s '${content}' >${path}`)].join(
+      '\n',
+    );
+    await Promise.all(nodes.map(({ name }) => onNode(stage.lab, name, 'sh -e', { input })));
+    return await work(nodes);
+  });
+
+/** Sixty commands, one after the other, over one open connection to each node. */
+async function byCommands({ lab, signal, ...stage }: Stage, nodes: readonly LabNode[]): Promise<number[]> {
+  const commands = [
+    `test -d ${directory}`,
+    ...batchFiles.map(({ path }) => `sha256sum ${path}`),
+    ...sysctlKeys.map((key) => `sysctl -n ${key}`),
+    ...services.map((unit) => `systemctl is-active ${unit}`),
+  ];
+  const shared = ['-n', '-o', 'ControlMaster=auto', '-o', 'ControlPersist=10', '-o', `ControlPath=${await stage.directory()}/%h`];
+  const each = ['sh', '-ec', 'while read -r command; do "$@" "$command" >/dev/null 2>&1; done', 'each'];
+  const onAll = (lines: readonly string[]) =>
+    Promise.all(
+      nodes.map((node) =>
+        inLab(lab, [...each, 'ssh', ...shared, ...sshArgv(lab, node).slice(1)], { input: `${lines.join('\n')}\n`, signal }),
+      ),
+    );
+  await onAll(['true']);
+  return await repeated(quickRuns, () => secondsFor(() => onAll(commands)));
+}
+
+async function byPlaybook(stage: Stage, nodes: readonly LabNode[], runs: number): Promise<number[]> {
+  const playbook = await ansibleFor(stage, nodes);
+  return await repeated(runs, async () => {
+    const { seconds, changed } = await playbook('steps.yml', { directory, files: batchFiles, keys: sysctlKeys, services });
+    assert.equal(changed, 0, 'the playbook changed something');
+    return seconds;
+  });
+}
+
+const steps = { topic: 'steps', needsLab: true };
+
+export const looking: readonly Part[] = [
+  { ...steps, tool: 'barque', measure: async (stage) => ({ steps: await byEngine(stage, 1, 'observe-batch.ts') }) },
+  {
+    ...steps,
+    tool: 'script',
+    measure: async (stage) => ({ steps: await withFiles(stage, (nodes) => byCommands(stage, nodes)) }),
+  },
+  {
+    ...steps,
+    tool: 'ansible',
+    measure: async (stage, runs) => ({ steps: await withFiles(stage, (nodes) => byPlaybook(stage, nodes, runs)) }),
+  },
+  {
+    topic: 'matrix',
+    tool: 'barque',
+    needsLab: true,
+    measure: async (stage) => ({ matrix: await byEngine(stage, 5, 'try-connections.ts') }),
+  },
+];

@@ -1,0 +1,42 @@
+import { availableParallelism, cpus } from 'node:os';
+import { labFromEnvironment, list } from '../../lab/lab.ts';
+import { lacking, say, untilEnded } from '../../lab/play.ts';
+import { commitHere } from '../../lab/results.ts';
+import { openStage, Told } from '../../lab/scenarios/stage.ts';
+import { provideAnsible } from '../ansible/ansible.ts';
+import { nameOf } from './part.ts';
+import { partsFor } from './parts.ts';
+import { record } from './results.ts';
+
+/** Measures parts of the table and records each as soon as it has ended. @returns whether all could be measured */
+export async function measureTable(words: readonly string[], runs: number): Promise<boolean> {
+  const chosen = partsFor(words);
+  const ended = untilEnded();
+  if (chosen.some(({ needsLab }) => needsLab)) {
+    const why = await lacking(ended);
+    if (why.length > 0) throw new TypeError(`this machine has no ${why.join(', ')}`);
+    const lab = labFromEnvironment();
+    if ((await list(lab).catch(() => [])).length > 0) throw new TypeError(`a lab is up in ${lab.root}: npm run lab -- down`);
+  }
+  const commit = commitHere();
+  const machine = `${availableParallelism()} cores, ${cpus()[0]?.model.trim() ?? ''}`;
+  let failures = 0;
+  for (const part of chosen) {
+    // also ends what still watches a deployment that has failed
+    const over = new AbortController();
+    const stage = openStage(AbortSignal.any([ended, over.signal, AbortSignal.timeout(runs * 15 * 60_000)]), say);
+    try {
+      const using = part.tool === 'ansible' ? `; ${await provideAnsible(ended)}` : '';
+      const figures = await stage.step(nameOf(part), () => part.measure(stage, runs));
+      for (const [name, all] of Object.entries(figures)) say(`        ${name}: ${all.map((one) => one.toFixed(2)).join(', ')} s`);
+      record(nameOf(part), { commit, date: new Date().toISOString().slice(0, 10), machine: machine + using, figures });
+    } catch (error) {
+      if (!(error instanceof Told)) throw error;
+      failures++;
+    } finally {
+      over.abort();
+      await stage.close();
+    }
+  }
+  return failures === 0;
+}

@@ -1,0 +1,87 @@
+import { median, seconds } from '../figures.ts';
+import { type Figure, nameOf, type Result, type Tool } from './part.ts';
+import { parts } from './parts.ts';
+
+type Results = Readonly<Record<string, Result>>;
+
+/** The most that Barque may take: in seconds, or as a multiple of one of the script's figures. */
+interface Goal {
+  readonly most: number;
+  readonly times?: readonly [Figure, words: string];
+}
+
+const rows: readonly (readonly [Figure, what: string, goal?: Goal])[] = [
+  ['deploy', 'Deploy three masters and a worker', { most: 0.6, times: ['deploy', 'the script'] }],
+  ['deploy-and-tests', 'The same, with all tests of the new cluster'],
+  ['again', 'Apply again, with nothing to do', { most: 1.5 }],
+  ['steps', 'Sixty steps with nothing to do, on each of four nodes', { most: 1 }],
+  ['one-fast', 'Send 400 MB to one node', { most: 1 / 0.9, times: ['one-fast', 'scp'] }],
+  ['one-slow', 'The same over a line of 200 Mbit/s'],
+  ['eight-slow', 'The same over that line to eight nodes', { most: 1.3, times: ['one-slow', 'scp to one node'] }],
+  ['matrix', 'Try every connection between eight nodes'],
+  ['plan-new', 'Plan a cluster of 1,000 nodes', { most: 1 }],
+  ['plan-join', 'Check and plan the join of the 1,000th node', { most: 1 }],
+  ['command', 'Start the command line'],
+  ['browser', 'From `barque web` to the first paint in an open browser', { most: 3 }],
+  ['window', 'From starting the desktop application to its first paint', { most: 1 }],
+];
+const tools: readonly Tool[] = ['barque', 'script', 'ansible'];
+
+const runsOf = (results: Results, tool: Tool, figure: Figure): readonly number[] =>
+  Object.entries(results).flatMap(([name, { figures }]) => (name.endsWith(`:${tool}`) ? (figures[figure] ?? []) : []));
+
+const cell = (runs: readonly number[]): string => (runs.length === 0 ? '' : `${seconds(median(runs))} (${runs.length})`);
+
+function verdict(results: Results, figure: Figure, { most, times }: Goal): string {
+  const goal = times ? `${most.toFixed(2)} times ${times[1]}` : `${most} s`;
+  const found = median(runsOf(results, 'barque', figure)) / (times ? median(runsOf(results, 'script', times[0])) : 1);
+  if (Number.isNaN(found)) return `${goal}: not measured`;
+  return `${goal}: ${found <= most ? 'met' : '**missed**'}${times ? `, ${found.toFixed(2)}` : ''}`;
+}
+
+/** docs/performance.md */
+export function pageOf(results: Results): string {
+  const figures = rows.map(([figure, what, goal]) => [
+    what,
+    ...tools.map((tool) => cell(runsOf(results, tool, figure))),
+    goal ? verdict(results, figure, goal) : '',
+  ]);
+  const origins = parts.map(nameOf).map((name) => {
+    const { commit = '', date = '', machine = '' } = results[name] ?? {};
+    return [`\`${name}\``, commit, date, machine];
+  });
+  const lines = (table: readonly (readonly string[])[]) => table.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+  return `# Performance
+
+\`npm run bench -- table\` measures all of this and writes this page, in about 20 minutes. Each figure is a median, with the number of runs in
+brackets. An empty cell was not measured, or the tool has nothing like it.
+
+| | Barque | script, ssh, scp | Ansible | goal for Barque: at most |
+|---|--:|--:|--:|---|
+${lines(figures)}
+
+## What is compared
+
+- All nodes are containers of [the lab](../test/lab/README.md), and share the processors with each other and with the tool. So work on the
+  nodes counts more than on a site, and round trips count less.
+- All three deploy the same programs, images and Flannel manifest, with external etcd, on new nodes. The time ends when the tool has seen the
+  system's pods Ready, and an observer outside has too.
+- [The script](../test/bench/straight-line) works in parallel, checks nothing and cannot run twice. Its sixty steps are sixty commands over an
+  open connection.
+- [The playbook](../test/bench/ansible/deploy.yml) does the script's steps with Ansible's own modules: with pipelining, shared connections and
+  20 forks, and without gathering facts. Python is put on the nodes before the time starts. It is not Kubespray, which does much more.
+- Barque also verifies the bundle, checks the hosts and their connections, and looks at every change again after making it.
+- For the sixty steps, the 400 MB and the connections, Barque's time starts when it is connected. The times of scp and Ansible include starting
+  and connecting.
+- The frames of the window with 500 nodes are measured by \`npm run bench -- face\` ([rules for the interface](interface.md)).
+
+## When it was measured
+
+\`npm run bench -- table PART...\` measures only some parts, for example \`deploy\`, \`barque\` or \`deploy:barque\`. \`--runs N\` repeats the long ones.
+\`launch:barque\` starts the packages that \`npm run dist\` has made. A plus sign after a commit: files had changed since.
+
+| part | commit | date | machine |
+|---|---|---|---|
+${lines(origins)}
+`;
+}

@@ -1,0 +1,71 @@
+import { z } from 'zod';
+import { down, type LabNode, up } from '../../lab/lab.ts';
+import type { Stage } from '../../lab/scenarios/stage.ts';
+
+export type Tool = 'barque' | 'script' | 'ansible';
+
+export type Figure =
+  | 'deploy'
+  | 'deploy-and-tests'
+  | 'again'
+  | 'one-fast'
+  | 'one-slow'
+  | 'eight-slow'
+  | 'steps'
+  | 'matrix'
+  | 'plan-new'
+  | 'plan-join'
+  | 'command'
+  | 'browser'
+  | 'window';
+
+/** The seconds of every run. */
+export type Figures = Partial<Record<Figure, readonly number[]>>;
+
+/** What is measured and recorded in one go. */
+export interface Part {
+  readonly topic: string;
+  readonly tool: Tool;
+  readonly needsLab: boolean;
+  /** @param runs how often to repeat what takes minutes */
+  readonly measure: (stage: Stage, runs: number) => Promise<Figures>;
+}
+
+/** The last measurement of a part. */
+export const result = z.object({
+  /** With a plus sign if files had changed since. */
+  commit: z.string(),
+  /** YYYY-MM-DD */
+  date: z.string(),
+  machine: z.string(),
+  /** The seconds of every run, by figure. */
+  figures: z.record(z.string(), z.array(z.number()).readonly().optional()),
+});
+export type Result = z.infer<typeof result>;
+
+export const nameOf = ({ topic, tool }: Part): string => `${topic}:${tool}`;
+
+/** How often to repeat what takes seconds. */
+export const quickRuns = 5;
+
+export async function repeated<T>(times: number, work: () => Promise<T>): Promise<T[]> {
+  const results: T[] = [];
+  for (let time = 0; time < times; time++) results.push(await work());
+  return results;
+}
+
+export async function secondsFor(work: () => unknown): Promise<number> {
+  const from = performance.now();
+  await work();
+  return (performance.now() - from) / 1000;
+}
+
+/** Does the work on three new masters and this many workers. */
+export async function onNewNodes<T>({ lab, signal }: Stage, workers: number, work: (nodes: LabNode[]) => Promise<T>): Promise<T> {
+  const nodes = await up(lab, { masters: 3, workers, signal });
+  try {
+    return await work(nodes);
+  } finally {
+    await down(lab);
+  }
+}
