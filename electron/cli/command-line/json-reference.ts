@@ -67,7 +67,8 @@ function objectOf({ properties = {}, required = [] }: Shape, indent: string): st
   return `{\n${lines.join('')}${indent}}`;
 }
 
-const block = (schema: z.ZodType, names = named): string => {
+/** A schema as a block of Markdown, an alternative on each line. Schemas in `names` are given by their names. */
+export const block = (schema: z.ZodType, names = named): string => {
   const shape = shapeOf(schema, names);
   return ['```ts', ...(shape.oneOf ?? shape.anyOf ?? [shape]).map((one) => written(one, '')), '```'].join('\n');
 };
