@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { reliabilityOf } from './reliability.ts';
 import { pageOf, readResults } from './results.ts';
 import { scenarios } from './scenarios/all.ts';
 
@@ -7,6 +8,20 @@ test('the page shows the recorded results of scenarios that exist', async () => 
   const names = scenarios.map(({ name }) => name);
   expect(Object.keys(results).filter((name) => !names.includes(name))).toEqual([]);
   await expect(pageOf(results)).toMatchFileSnapshot('../../docs/lab-results.md');
+});
+
+test('the table of reliability names scenarios that exist, with their results', async () => {
+  const page = reliabilityOf(readResults());
+  const named = [...page.matchAll(/\| `([\w-]+)` \|/g)].map(([, name]) => name);
+  expect(scenarios.map(({ name }) => name)).toEqual(expect.arrayContaining(named));
+  await expect(page).toMatchFileSnapshot('../../docs/reliability.md');
+});
+
+test('the table of reliability shows the longest silence that a scenario measured', () => {
+  const measured = ['away 344 ms at most; 0 of 463 writes failed', 'away 22056 ms at most; 2 of 30 writes failed'];
+  const page = reliabilityOf({ replace: { commit: '0123abcd', passed: false, measured } });
+  expect(page).toContain('| `replace` | **failed** at 0123abcd | 22.1 s |');
+  expect(page).toContain('| `power` | not recorded |  |');
 });
 
 test('a scenario has a row with its last result, and below the table what it measured', () => {

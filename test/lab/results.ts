@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { reliabilityOf } from './reliability.ts';
 import { scenarios } from './scenarios/all.ts';
 
 /** The last recorded run of a scenario. */
@@ -26,17 +27,24 @@ export const readResults = (): Results => z.record(z.string(), result).parse(JSO
 /** The commit of this checkout, for `Result.commit`, with a plus sign if files were changed since; other results do not count. */
 export function commitHere(): string {
   const git = (...args: string[]) => execFileSync('git', args, { cwd: import.meta.dirname, encoding: 'utf8' }).trim();
-  const recorded = ['test/lab/results.json', 'docs/lab-results.md', 'test/bench/table/results.json', 'docs/performance.md'];
+  const recorded = [
+    'test/lab/results.json',
+    'docs/lab-results.md',
+    'docs/reliability.md',
+    'test/bench/table/results.json',
+    'docs/performance.md',
+  ];
   const own = recorded.map((path) => `:(top,exclude)${path}`);
   const changed = git('status', '--porcelain', '--untracked-files=no', '--', ':/', ...own);
   return `${git('rev-parse', '--short=8', 'HEAD')}${changed === '' ? '' : '+'}`;
 }
 
-/** Replaces the last result of a scenario in results.json and in the page of the documentation. */
+/** Replaces the last result of a scenario in results.json and in the pages of the documentation. */
 export function record(name: string, latest: Result): void {
   const results = { ...readResults(), [name]: latest };
   writeFileSync(file, `${JSON.stringify(results, null, 2)}\n`);
   writeFileSync(page, pageOf(results));
+  writeFileSync(join(page, '../reliability.md'), reliabilityOf(results));
 }
 
 /** The page of the documentation. */

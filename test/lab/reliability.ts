@@ -1,0 +1,55 @@
+type Results = Readonly<
+  Record<string, { readonly commit: string; readonly passed: boolean; readonly measured: readonly string[] }>
+>;
+
+const faults: readonly (readonly [happens: string, mustHold: string, scenario: string])[] = [
+  ['Barque is killed during images, etcd, init or a join', '`resume` finishes the same cluster', 'killed'],
+  ['kubeadm is killed, or a worker loses power, during a join', '`resume` finishes the join', 'cut-off'],
+  ['The network is away for 20 s or 60 s during a deployment', 'the run continues by itself', 'reconnect'],
+  ['A node is cut off while it passes files on', 'the others still get them', 'distribute'],
+  ['A kubelet cannot start', 'the cause is named; after the repair `resume` finishes', 'kubelet-fails'],
+  ['A host is unfit, in one of forty-five ways', 'it is reported before anything is changed', 'planted-faults'],
+  ['A rule between two nodes drops packets', 'the pair is named before anything is changed', 'xray'],
+  ['The spec, the bundle or a host of a cluster in use was changed', 'an apply refuses, or changes nothing', 'standing'],
+  ['A cluster is half made, degraded, silent or split', 'it is reported as such, and no apply harms it', 'states'],
+  ['A newer Barque meets a cluster of an older one', 'an apply changes nothing', 'old'],
+  ['All machines lose power', 'the cluster becomes Ready by itself, in any order of starting', 'power'],
+  ['A master is lost for good', 'one command replaces it', 'replace'],
+  ['A master leaves and joins again', 'no acknowledged write is lost', 'master-leaves'],
+  ['One master becomes three', 'no acknowledged write is lost', 'members'],
+  ['Barque is killed during a renewal of certificates', '`resume` finishes it; no acknowledged write is lost', 'renew'],
+  ['Barque is killed while it hardens a cluster', '`resume` finishes it; no acknowledged write is lost', 'hardening'],
+  ["The data of all of etcd's members are destroyed", 'a backup brings every object back', 'restore'],
+  ['All machines are lost', 'a backup brings data and workloads to new ones', 'all-lost'],
+  ['The workspace is lost', 'a new one is made from a master', 'recover'],
+  ['An attacker is root on a worker', 'the worker gets no secret, and is named', 'hostile'],
+];
+
+/** docs/reliability.md */
+export function reliabilityOf(results: Results): string {
+  const rows = faults.map(([happens, mustHold, name]) => {
+    const last = results[name];
+    const ended = last === undefined ? 'not recorded' : `${last.passed ? 'passed' : '**failed**'} at ${last.commit}`;
+    const silences = [...(last?.measured ?? []).join('\n').matchAll(/away (\d+) ms at most/g)].map(([, ms]) => Number(ms));
+    const longest = silences.length === 0 ? '' : `${(Math.max(...silences) / 1000).toFixed(1)} s`;
+    return `| ${happens} | ${mustHold} | \`${name}\` | ${ended} | ${longest} |`;
+  });
+  return `# Reliability
+
+What goes wrong, what must hold then, and the test on real nodes that shows it. \`npm run test:lab -- --record SCENARIO\` runs one and writes its
+result here, and all that it measured into [lab-results.md](lab-results.md).
+
+| what happens | what must hold | scenario | last run | API silent at most |
+|---|---|---|---|--:|
+${rows.join('\n')}
+
+The silence is the longest time without a successful write, for a client that writes ten times a second; it is the worst of all cases of the
+scenario. [Operations](handbook/operations.md) tells the cases apart. In \`restore\` the client writes during the backup: during a restore the API is off.
+
+| also | command |
+|---|---|
+| how long the API is silent when the master that holds its address loses power | \`npm run bench -- power-cut\` |
+| hosts, workspaces and bundles that answer with random or hostile content | \`npm run bench -- hostile\` |
+| whether the tests find faults that are put into the code | \`npm run mutants\` |
+`;
+}
