@@ -18,6 +18,7 @@ function inMemory(): Record<string, string> {
 
 export default defineConfig({
   test: {
+    reporters: ['default', './test/unit/closing-line.ts'],
     // many tests wait for practice hosts
     maxWorkers: cores,
     projects: [

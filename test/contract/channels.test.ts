@@ -12,7 +12,7 @@ import { shellTransport } from './shell-transport.ts';
 const isRoot = process.getuid?.() === 0;
 const { signal } = new AbortController();
 
-describe.skipIf(!isRoot)('the channels of a host (as root)', () => {
+describe.skipIf(!isRoot)('the channels of a host (needs root)', () => {
   let directory: string;
   let node: Node;
   let transport: ReturnType<typeof shellTransport>;

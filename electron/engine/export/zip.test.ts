@@ -41,7 +41,7 @@ describe('an archive', () => {
   });
 });
 
-describe.skipIf(!has7z)('an archive in 7-Zip', () => {
+describe.skipIf(!has7z)('an archive in 7-Zip (needs 7z)', () => {
   test('is unpacked with files that only their owner can read', async () => {
     const { directory, path } = await archive();
     sevenZip(['x', `-o${join(directory, 'out')}`, path]);

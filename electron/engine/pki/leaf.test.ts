@@ -76,7 +76,7 @@ describe('a leaf certificate', () => {
   });
 });
 
-describe.skipIf(opensslMissing)('openssl (skipped if it is not installed)', () => {
+describe.skipIf(opensslMissing)('another program (needs openssl)', () => {
   const file = (name: string, text: string) => {
     const path = join(folder, name);
     writeFileSync(path, text, { mode: 0o600 });

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { closingLine, type Ended } from './closing-line.ts';
+
+const passed: Ended = { project: 'unit', file: '/a/zip.test.ts', name: 'an archive', state: 'passed' };
+
+test('the closing line counts what ran, and says what the skipped tests lack', () => {
+  const browser: Ended = { ...passed, project: 'e2e', name: 'the page (needs chromium) > opens', state: 'skipped' };
+  expect(closingLine([passed, { ...passed, project: 'e2e' }, browser, browser, { ...passed, state: 'skipped' }], 900, true)).toBe(
+    'Ran 2 tests in 15 min (1 unit, 1 e2e): all passed. Not run on this machine: 2 without chromium, 1 in zip.test.ts. ' +
+      'Real nodes are tested by `npm run test:lab`.',
+  );
+});
+
+test('the closing line does not call a run passed in which a test, a file or a hook failed', () => {
+  expect(closingLine([passed, { ...passed, state: 'failed' }], 3, false)).toContain(': 1 failed. None was skipped.');
+  expect(closingLine([passed], 3, false)).toContain('the run failed outside of them');
+});
