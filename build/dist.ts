@@ -5,6 +5,7 @@ import { sizeText } from '../shared/text/size.ts';
 import { version } from '../package.json' with { type: 'json' };
 import { filesBelow, writeArchive } from './archive.ts';
 import { packExecutable } from './executable.ts';
+import type { Target } from './node-runtime.ts';
 import { type Packed, packApplication } from './packaged.ts';
 
 const out = resolve('dist', 'packages');
@@ -43,12 +44,16 @@ async function archive(): Promise<string> {
   return await writeArchive(`barque-desktop-${version}-linux-${process.arch}`, folder, await filesBelow(folder), out);
 }
 
+/** Only macOS has the tool that signs its executables, and Windows keeps no file modes for the others. */
+const executables: readonly Target[] = [
+  ...(platform === 'win32' ? [] : (['linux-x64', 'linux-arm64'] as const)),
+  'windows-x64',
+  ...(platform === 'darwin' ? (['macos-x64', 'macos-arm64'] as const) : []),
+];
+
 const packages: Readonly<Record<string, () => Promise<string>>> = {
-  ...(platform === 'linux' && {
-    'barque-x64': () => packExecutable('x64', out),
-    'barque-arm64': () => packExecutable('arm64', out),
-    'desktop-tar.gz': archive,
-  }),
+  ...Object.fromEntries(executables.map((target) => [`barque-${target}`, () => packExecutable(target, out)])),
+  ...(platform === 'linux' && { 'desktop-tar.gz': archive }),
   ...Object.fromEntries(targets.map((target) => [`desktop-${target}`, () => installer(target)])),
 };
 
@@ -78,10 +83,10 @@ for (const [name, make] of Object.entries(packages)) {
   if (asked.length > 0 && !asked.includes(name)) continue;
   try {
     const path = await make();
-    console.log(`made      ${name.padEnd(16)} ${path} (${sizeText((await stat(path)).size)})`);
+    console.log(`made      ${name.padEnd(18)} ${path} (${sizeText((await stat(path)).size)})`);
     made += 1;
   } catch (error) {
-    console.error(`not made  ${name.padEnd(16)} ${reasonOf(error)}`);
+    console.error(`not made  ${name.padEnd(18)} ${reasonOf(error)}`);
     if (asked.length > 0) process.exitCode = 1;
   }
 }

@@ -45,6 +45,18 @@ linux:
 deb:
   depends: [libgtk-3-0, libx11-xcb1, libnss3, libgbm1, libdrm2, libasound2, libsecret-1-0, libnotify4, xdg-utils]
   recommends: []
+rpm:
+  # by library, because the packages have other names on each system
+  depends:
+    - libgtk-3.so.0()(64bit)
+    - libX11-xcb.so.1()(64bit)
+    - libnss3.so()(64bit)
+    - libgbm.so.1()(64bit)
+    - libdrm.so.2()(64bit)
+    - libasound.so.2()(64bit)
+    - libsecret-1.so.0()(64bit)
+    - libnotify.so.4()(64bit)
+    - xdg-utils
 # the tools of version 1 need no libfuse2, which newer systems do not install
 toolsets:
   appimage: 1.0.3

@@ -1,17 +1,17 @@
-// The single executable: the command line, the interface and Node.js in one file for Linux, without any dependency
+// The single executable: the command line, the interface and Node.js in one file, without any dependency
 // (https://nodejs.org/docs/latest-v22.x/api/single-executable-applications.html).
 import { execFile } from 'node:child_process';
 import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { basename, extname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
 import manifest from '../package.json' with { type: 'json' };
 import { filesBelow, writeArchive } from './archive.ts';
 import { buildFace } from './face.ts';
-import { nodeRuntime, nodeVersion, type ProgramArch } from './node-runtime.ts';
+import { nodeParty, nodeRuntime, type Target, targetHere } from './node-runtime.ts';
 import { copyBeside, forNode } from './programs.ts';
-import { writePapers } from './third-party.ts';
+import { papers, writePapers } from './third-party.ts';
 
 const run = promisify(execFile);
 const postject = fileURLToPath(import.meta.resolve('postject/dist/cli.js'));
@@ -31,7 +31,7 @@ export async function buildExecutable(folder: string, runtime: string, generator
     buildFace(join(within, 'face')),
     mkdir(within, { recursive: true }).then(() => copyBeside(within)),
   ]);
-  const assets = Object.fromEntries((await filesBelow(within)).map((file) => [file, resolve(within, file)]));
+  const assets = Object.fromEntries((await filesBelow(within)).map((file) => [file.split(sep).join('/'), resolve(within, file)]));
   await writeFile(join(folder, 'names'), JSON.stringify(Object.keys(assets)));
   const settings = {
     main: 'barque.cjs',
@@ -43,12 +43,16 @@ export async function buildExecutable(folder: string, runtime: string, generator
   };
   await writeFile(join(folder, 'sea.json'), JSON.stringify(settings));
   await run(resolve(generator), ['--experimental-sea-config', 'sea.json'], { cwd: folder });
-  const program = join(folder, 'barque');
+  const program = join(folder, extname(runtime) === '.exe' ? 'barque.exe' : 'barque');
   await cp(runtime, program);
+  const isMac = basename(runtime).includes('macos');
+  if (isMac) await run('codesign', ['--remove-signature', program]);
+  const where = ['--sentinel-fuse', fuse, ...(isMac ? ['--macho-segment-name', 'NODE_SEA'] : [])];
   // as a program of its own, because it prints a warning for every section that it cannot name
-  await run(process.execPath, [postject, program, 'NODE_SEA_BLOB', join(folder, 'blob'), '--sentinel-fuse', fuse]);
-  const texts = [`https://github.com/nodejs/node/blob/v${nodeVersion}/LICENSE`];
-  await writePapers(folder, [...own, ...face], [{ name: 'node', version: nodeVersion, license: 'MIT', texts }]);
+  await run(process.execPath, [postject, program, 'NODE_SEA_BLOB', join(folder, 'blob'), ...where]);
+  // Apple's processors run nothing without a signature; this one needs no certificate
+  if (isMac) await run('codesign', ['--sign', '-', program]);
+  await writePapers(folder, [...own, ...face], [await nodeParty()]);
   return program;
 }
 
@@ -68,9 +72,9 @@ async function bundle(outfile: string): Promise<string[]> {
 }
 
 /** Packs the executable with its papers; the same files give the same archive. Returns its path. */
-export async function packExecutable(arch: ProgramArch, out: string): Promise<string> {
-  const name = `barque-${manifest.version}-linux-${arch}`;
+export async function packExecutable(target: Target, out: string): Promise<string> {
+  const name = `barque-${manifest.version}-${target}`;
   const folder = join(out, 'work', name);
-  await buildExecutable(folder, await nodeRuntime(arch), await nodeRuntime(process.arch === 'arm64' ? 'arm64' : 'x64'));
-  return await writeArchive(name, folder, ['barque', 'THIRD-PARTY.txt', 'sbom.json'], out);
+  const program = await buildExecutable(folder, await nodeRuntime(target), await nodeRuntime(targetHere));
+  return await writeArchive(name, folder, [basename(program), ...papers], out);
 }

@@ -36,11 +36,17 @@ export async function packApplication(folder: string, { runtime, inspectable = f
     buildDesktop(join(application, 'dist', 'desktop')),
     buildFace(join(application, 'dist', 'face')),
   ]);
-  await writePapers(join(application, 'papers'), sources.flat());
+  const electronVersion =
+    runtime === undefined ? whole.devDependencies.electron : (await readFile(join(runtime, 'version'), 'utf8')).trim();
+  const texts = [
+    'Its licence is in LICENSE.electron.txt, and those of Chromium and Node.js in it are in LICENSES.chromium.html.',
+  ];
+  await writePapers(join(application, 'papers'), sources.flat(), [
+    { name: 'electron', version: electronVersion, license: 'MIT', texts },
+  ]);
   const settings = {
     ...(runtime === undefined ? {} : { electronDist: runtime }),
-    electronVersion:
-      runtime === undefined ? whole.devDependencies.electron : (await readFile(join(runtime, 'version'), 'utf8')).trim(),
+    electronVersion,
     'directories.buildResources': join(root, 'build', 'resources'),
     'electronFuses.enableNodeCliInspectArguments': String(inspectable),
   };
@@ -58,7 +64,7 @@ export async function packApplication(folder: string, { runtime, inspectable = f
     program: join(packed, unpacked, ...path),
     pack: async (target, out) => {
       const from = join(packed, platform === 'darwin' ? join(unpacked, 'Barque.app') : unpacked);
-      const tools = target === 'deb' ? { CUSTOM_FPM_PATH: join(root, 'build', 'debian-package.mjs') } : {};
+      const tools = ['deb', 'rpm'].includes(target) ? { CUSTOM_FPM_PATH: join(root, 'build', 'linux-package.mjs') } : {};
       await run(out, ['--prepackaged', from, option, target], tools);
     },
   };
@@ -83,6 +89,7 @@ const manifest = {
   name: whole.name,
   version: whole.version,
   description: whole.description,
+  license: whole.license,
   type: whole.type,
   main: whole.main,
   desktopName: 'barque-desktop.desktop',

@@ -1,8 +1,8 @@
 // What other people wrote within a package: their licences for the reader, and a bill of materials for programs.
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { name, version } from '../package.json' with { type: 'json' };
+import { license as ownLicense, name, version } from '../package.json' with { type: 'json' };
 
 const manifest = z.object({
   name: z.string(),
@@ -13,15 +13,21 @@ const manifest = z.object({
 export interface ThirdParty extends z.infer<typeof manifest> {
   /** The texts of its licence files. */
   readonly texts: readonly string[];
+  /** Its package URL, if it is no npm package. */
+  readonly purl?: string;
 }
 
+/** The names of the papers in every package. */
+export const papers = ['LICENSE.txt', 'THIRD-PARTY.txt', 'sbom.json'] as const;
+
 /**
- * Writes both papers into a folder. @param sources the bundled source files: paths from the top of the repository
+ * Writes the papers into a folder. @param sources the bundled source files: paths from the top of the repository
  * @param more parts that no source file belongs to, such as a runtime
  */
-export async function writePapers(folder: string, sources: readonly string[], more: readonly ThirdParty[] = []): Promise<void> {
+export async function writePapers(folder: string, sources: readonly string[], more: readonly ThirdParty[]): Promise<void> {
   const all = [...(await thirdPartyOf(sources)), ...more];
   await mkdir(folder, { recursive: true });
+  await copyFile(join(import.meta.dirname, '..', 'LICENSE'), join(folder, 'LICENSE.txt'));
   await writeFile(join(folder, 'THIRD-PARTY.txt'), noticesOf(all));
   await writeFile(join(folder, 'sbom.json'), billOf(all));
 }
@@ -55,13 +61,15 @@ const billOf = (packages: readonly ThirdParty[]): string =>
       bomFormat: 'CycloneDX',
       specVersion: '1.6',
       version: 1,
-      metadata: { component: { type: 'application', 'bom-ref': name, name, version } },
+      metadata: {
+        component: { type: 'application', 'bom-ref': name, name, version, licenses: [{ license: { id: ownLicense } }] },
+      },
       components: packages.map(({ license, ...part }) => ({
         type: 'library',
         name: part.name,
         version: part.version,
         licenses: [{ license: { name: license } }],
-        purl: `pkg:npm/${part.name.replace('@', '%40')}@${part.version}`,
+        purl: part.purl ?? `pkg:npm/${part.name.replace('@', '%40')}@${part.version}`,
       })),
     },
     null,
