@@ -8,7 +8,7 @@ import type { Stage } from '../../lab/scenarios/stage.ts';
 import { files } from '../../lab/settings.ts';
 
 /** Runs a playbook of this folder with these variables. @throws with the end of Ansible's output */
-export type Playbook = (name: string, variables: object) => Promise<{ readonly seconds: number; readonly changed: number }>;
+export type Playbook = (name: string, variables: object) => Promise<{ readonly seconds: number; readonly changed: string[] }>;
 
 /** Ansible needs blocking streams, which a child of Node.js does not get; and it reports failures on standard output. */
 const throughFile = 'log=$1; shift; "$@" </dev/null >"$log" 2>&1 && cat "$log" || { tail -c 2000 "$log" >&2; exit 1; }';
@@ -63,6 +63,6 @@ export async function ansibleFor(stage: Stage, nodes: readonly LabNode[]): Promi
     const from = performance.now();
     const said = await inLab(lab, ['sh', '-c', throughFile, 'ansible', join(home, 'log'), ...argv], { env, signal });
     const seconds = (performance.now() - from) / 1000;
-    return { seconds, changed: [...said.matchAll(/ changed=(\d+)/g)].reduce((sum, [, count]) => sum + Number(count), 0) };
+    return { seconds, changed: said.match(/^changed: .*$/gm) ?? [] };
   };
 }

@@ -55,22 +55,25 @@
         creates: ca.pem
       delegate_to: localhost
       run_once: true
-    - name: A certificate for each member, also as a client
+    - name: A certificate for each member, and one for the API servers
       command:
         cmd: >-
-          openssl req -x509 -CA ca.pem -CAkey ca-key.pem -newkey rsa:2048 -nodes -days 3650 -subj /CN={{ inventory_hostname }}
-          -keyout {{ inventory_hostname }}-key.pem -out {{ inventory_hostname }}.pem -addext basicConstraints=CA:FALSE
-          -addext subjectAltName=DNS:{{ inventory_hostname }},IP:{{ hostvars[inventory_hostname].ansible_host }},IP:127.0.0.1
-          -addext extendedKeyUsage=serverAuth,clientAuth
+          openssl req -x509 -CA ca.pem -CAkey ca-key.pem -newkey rsa:2048 -nodes -days 3650 -subj /CN={{ item }}
+          -keyout {{ item }}-key.pem -out {{ item }}.pem -addext basicConstraints=CA:FALSE -addext extendedKeyUsage=serverAuth,clientAuth
+          -addext subjectAltName=DNS:{{ item }},IP:127.0.0.1{{ ',IP:' ~ hostvars[item].ansible_host if item in groups.master else '' }}
         chdir: '{{ work }}'
-        creates: '{{ inventory_hostname }}.pem'
+        creates: '{{ item }}.pem'
+      loop: '{{ groups.master + ["client"] }}'
       delegate_to: localhost
+      run_once: true
     - name: Their directory
       file: { path: '{{ pki }}', state: directory }
     - name: Certificates
       copy: { src: '{{ work }}/{{ item.src }}', dest: '{{ pki }}/{{ item.dest }}', mode: '0600' }
       loop:
         - { src: ca.pem, dest: ca.pem }
+        - { src: client.pem, dest: client.pem }
+        - { src: client-key.pem, dest: client-key.pem }
         - { src: '{{ inventory_hostname }}.pem', dest: peer.pem }
         - { src: '{{ inventory_hostname }}-key.pem', dest: peer-key.pem }
     - name: etcd's programs

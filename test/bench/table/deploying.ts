@@ -23,7 +23,7 @@ async function twiceByAnsible(stage: Stage, nodes: readonly LabNode[]) {
   const from = clock();
   const [ready, first] = await Promise.all([readyAt(stage, stage.lab), playbook('deploy.yml', variables)]);
   const second = await playbook('deploy.yml', variables);
-  assert.equal(second.changed, 0, 'the second run of the playbook changed something');
+  assert.deepEqual(second.changed, []);
   return { deploy: Math.max(first.seconds, (ready - from) / 1000), again: second.seconds };
 }
 

@@ -57,7 +57,7 @@ async function byPlaybook(stage: Stage, nodes: readonly LabNode[], runs: number)
   const playbook = await ansibleFor(stage, nodes);
   return await repeated(runs, async () => {
     const { seconds, changed } = await playbook('steps.yml', { directory, files: batchFiles, keys: sysctlKeys, services });
-    assert.equal(changed, 0, 'the playbook changed something');
+    assert.deepEqual(changed, []);
     return seconds;
   });
 }
