@@ -50,7 +50,7 @@ export const bundleSignatureProblems = {
     en: (p) => ({
       what: 'The bundle is not signed with a key that you trust',
       found: `${p.path} is signed by ${p.keys.join(', ')}`,
-      expected: `a signature by one of the ${p.trusted} keys that you trust`,
+      expected: `a signature by a key that you trust (you trust ${p.trusted === 0 ? 'none yet' : p.trusted})`,
       remedies: [
         {
           cli: 'Get the public key from the person who made the bundle, compare it with the one above, and trust it: barque bundle trust FILE.pub',
@@ -66,7 +66,7 @@ export const bundleSignatureProblems = {
     zh: (p) => ({
       what: '没有您信任的人为该离线包签名',
       found: `${p.path} 的签名密钥为 ${p.keys.join('、')}`,
-      expected: `您信任的 ${p.trusted} 个密钥之一的签名`,
+      expected: `受信任密钥的签名（${p.trusted === 0 ? '尚未信任任何密钥' : `已信任 ${p.trusted} 个`}）`,
       remedies: [
         {
           cli: '请制作者将公钥交给您，与上面的密钥比对后信任它：barque bundle trust 文件.pub',

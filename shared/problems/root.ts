@@ -28,7 +28,7 @@ export const rootProblems = {
       remedies: [
         p.how === 'su'
           ? `Add ${p.user} to the group that may use su (often wheel)`
-          : `Allow it in sudoers, for example: ${p.user} ALL=(ALL) ALL`,
+          : `Allow it in sudoers, for example: \`${p.user} ALL=(ALL) ALL\``,
         'Or log in as another user',
       ],
     }),
@@ -37,7 +37,9 @@ export const rootProblems = {
       found: `${p.how} 不允许 ${p.user} 这样做`,
       expected: '可以 root 身份执行任意命令的用户',
       remedies: [
-        p.how === 'su' ? `将 ${p.user} 加入允许使用 su 的组（通常是 wheel）` : `在 sudoers 中允许，例如：${p.user} ALL=(ALL) ALL`,
+        p.how === 'su'
+          ? `将 ${p.user} 加入允许使用 su 的组（通常是 wheel）`
+          : `在 sudoers 中允许，例如：\`${p.user} ALL=(ALL) ALL\``,
         '或使用其他用户登录',
       ],
     }),

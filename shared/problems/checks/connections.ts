@@ -26,7 +26,7 @@ export const connections = {
         {
           cli: 'Have whoever looks after the network let it through: `barque ports` lists all connections that the cluster needs',
           window:
-            'Have whoever looks after the network let it through: the page “Network” lists all connections that the cluster needs',
+            'Have whoever looks after the network let it through: the page “Network and storage” lists all connections that the cluster needs',
         },
       ],
     }),

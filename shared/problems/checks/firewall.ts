@@ -11,7 +11,7 @@ export const firewall = {
       remedies: [
         {
           cli: 'Have it opened: `barque ports` lists what is needed',
-          window: 'Have it opened: the page “Network” lists what is needed',
+          window: 'Have it opened: the page “Network and storage” lists what is needed',
         },
         'Or let Barque open it, for these connections only: `firewall: manage`',
       ],

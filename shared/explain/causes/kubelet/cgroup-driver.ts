@@ -10,7 +10,7 @@ export const cgroupDriver: KnownCause = {
       what: `The kubelet uses the cgroup driver ${kubelet}, and the container runtime ${runtime}`,
       todo: [
         'Find out who changed `/var/lib/kubelet/config.yaml` or the configuration of containerd',
-        'Both are to say `systemd`; resume the run, which writes its own files again',
+        'Both must say `systemd`; resume the run, which writes its own files again',
       ],
     }),
     zh: (kubelet = '', runtime = '') => ({
