@@ -9,6 +9,7 @@ export const troubleshooting = dictionary({
     recognised: 'Recognised in these lines',
     known: 'Messages of Barque',
     causes: 'Failures of other programs',
+    example: (found: string, expected: string) => `An example. Found: ${found}. Expected: ${expected}.`,
     none: 'Barque knows nothing about this. Try fewer words, or the line with the first error.',
   },
   zh: {
@@ -18,6 +19,7 @@ export const troubleshooting = dictionary({
     recognised: '从日志中识别出的原因',
     known: 'Barque 的提示',
     causes: '其他程序的故障',
+    example: (found: string, expected: string) => `示例。实际：${found}。应为：${expected}。`,
     none: '没有找到相关说明。请减少关键词，或粘贴最早出现错误的那一行。',
   },
 });

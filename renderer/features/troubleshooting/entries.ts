@@ -10,7 +10,11 @@ export interface Entry {
   readonly what: string;
   /** Where it comes from: Barque itself, or the output of another program. */
   readonly of: 'barque' | 'others';
+  /** Of a problem: what was found and expected in an example. */
+  readonly example?: { readonly found: string; readonly expected: string };
   readonly todo: readonly string[];
+  /** Of a cause: what to run on the host. */
+  readonly commands: readonly string[];
 }
 
 /** In place of the names that a message has in it. */
@@ -20,11 +24,11 @@ const named = '…';
 export const entriesIn = (language: Language): readonly Entry[] => [
   ...problemCodes.map((code): Entry => {
     const [params = {}] = problemSamples[code];
-    const { what, remedies } = explainInWindow({ code, params }, language);
-    return { id: code, what, of: 'barque', todo: remedies };
+    const { what, found, expected, remedies } = explainInWindow({ code, params }, language);
+    return { id: code, what, of: 'barque', example: { found, expected }, todo: remedies, commands: [] };
   }),
-  ...knownCauses.map(({ id, words }): Entry => {
+  ...knownCauses.map(({ id, words, commands }): Entry => {
     const { what, todo } = words[language](named, named, named);
-    return { id, what, of: 'others', todo: sentencesFor('window', todo) };
+    return { id, what, of: 'others', todo: sentencesFor('window', todo), commands: commands?.(named, named, named) ?? [] };
   }),
 ];

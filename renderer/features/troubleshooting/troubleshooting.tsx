@@ -1,6 +1,7 @@
 import { Textarea } from '@mantine/core';
 import { useDeferredValue, useMemo, useState } from 'react';
 import { causesIn } from '../../../shared/explain/recognise.ts';
+import { Commands } from '../../components/copy-button.tsx';
 import { textIn, wanted } from '../../components/filter.ts';
 import { KnownCause } from '../../components/known-cause.tsx';
 import { useLongList } from '../../components/long-list.tsx';
@@ -12,7 +13,7 @@ import { troubleshooting } from '../../locales/troubleshooting.ts';
 import { entriesIn, type Entry } from './entries.ts';
 import './troubleshooting.css';
 
-const example = 'dial tcp 10.0.0.10:6443: connect: no route to host';
+const placeholder = 'dial tcp 10.0.0.10:6443: connect: no route to host';
 /** The last lines of a pasted log that are searched. */
 const mostLines = 5000;
 
@@ -30,7 +31,7 @@ export function Troubleshooting() {
     <Screen title={words.title} lead={words.lead}>
       <Textarea
         label={words.ask}
-        placeholder={example}
+        placeholder={placeholder}
         value={typed}
         onChange={(event) => setTyped(event.currentTarget.value)}
         autosize
@@ -60,16 +61,22 @@ export function Troubleshooting() {
 }
 
 function Entries({ title, entries }: { readonly title: string; readonly entries: readonly Entry[] }) {
+  const words = useWords(troubleshooting);
   const { shown, more } = useLongList(entries);
   if (entries.length === 0) return null;
   return (
     <Panel title={title} aside={<span className="quiet">{entries.length}</span>}>
       <div className="entries">
-        {shown.map(({ id, what, todo }) => (
+        {shown.map(({ id, what, example, todo, commands }) => (
           <details key={id} className="disclosure">
             <summary>
               <Prose text={what} /> <code>{id}</code>
             </summary>
+            {example && (
+              <p className="quiet">
+                <Prose text={words.example(example.found, example.expected)} />
+              </p>
+            )}
             <ul>
               {todo.map((one) => (
                 <li key={one}>
@@ -77,6 +84,7 @@ function Entries({ title, entries }: { readonly title: string; readonly entries:
                 </li>
               ))}
             </ul>
+            {commands.length > 0 && <Commands lines={commands} />}
           </details>
         ))}
       </div>
