@@ -22,6 +22,7 @@ export async function measureTable(words: readonly string[], runs: number): Prom
   const machine = `${availableParallelism()} cores, ${cpus()[0]?.model.trim() ?? ''}`;
   let failures = 0;
   for (const part of chosen) {
+    if (ended.aborted) return false;
     // also ends what still watches a deployment that has failed
     const over = new AbortController();
     const stage = openStage(AbortSignal.any([ended, over.signal, AbortSignal.timeout(runs * 15 * 60_000)]), say);
