@@ -10,8 +10,10 @@ const run = promisify(execFile);
 /** A Debian with nothing but its essential packages, in a directory of this machine. */
 export interface MinimalDebian {
   readonly folder: string;
-  /** Installs a package file, with what it depends on. @throws with apt's output */
-  readonly install: (file: string) => Promise<void>;
+  /** Installs packages, by name or as files there, with what they depend on. @throws with apt's output */
+  readonly install: (...packages: readonly string[]) => Promise<void>;
+  /** Runs a command as root, and returns its output. @throws with its errors */
+  readonly asRoot: (...words: readonly string[]) => Promise<string>;
   /** Copies a file into it, and returns its path there. */
   readonly take: (file: string) => Promise<string>;
   /** Starts a program as an ordinary user, without this machine's environment. */
@@ -35,7 +37,8 @@ export async function minimalDebian(): Promise<MinimalDebian> {
   for (const path of mounts) {
     await mkdir(join(folder, path), { recursive: true });
     await mkdir(join('/', path), { recursive: true });
-    await run('mount', ['--rbind', join('/', path), join(folder, path)]);
+    // as a slave: otherwise unmounting what is below it would also unmount the machine's own
+    await run('mount', ['--rbind', '--make-rslave', join('/', path), join(folder, path)]);
   }
   const inside = (words: readonly string[]) => run('chroot', [folder, ...words], { maxBuffer: 2 ** 26 });
   await inside(['useradd', '--create-home', user]);
@@ -57,11 +60,11 @@ export async function minimalDebian(): Promise<MinimalDebian> {
   return {
     folder,
     take,
-    install: async (file) => {
-      const path = await take(file);
+    install: async (...packages) => {
       await inside(['apt-get', 'update', '-q']);
-      await inside(['apt-get', 'install', '-y', '-q', '--no-install-recommends', path]);
+      await inside(['apt-get', 'install', '-y', '-q', '--no-install-recommends', ...packages]);
     },
+    asRoot: async (...words) => (await inside(words)).stdout,
     start: (words, env = {}) => spawn('chroot', argv(env, words), { stdio: ['ignore', 'pipe', 'pipe'] }),
     launcher: async (program) => {
       const path = join(folder, 'launcher');

@@ -1,10 +1,14 @@
 // `npm run test:packages`: what `npm run dist` made is installed on a minimal Debian, and deploys a practice cluster there.
 import { execFile } from 'node:child_process';
-import { readdir } from 'node:fs/promises';
+import { once } from 'node:events';
+import { mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { papers } from '../../build/third-party.ts';
+import { startPracticeHosts } from '../../electron/engine/practice/practice-hosts.ts';
 import { startApplication } from '../desktop/application.ts';
 import { openScreen } from '../desktop/screen.ts';
 import { launch, newPage } from '../e2e/face.ts';
@@ -15,6 +19,7 @@ import { minimalDebian, type MinimalDebian } from './minimal-debian.ts';
 
 const minute = 60_000;
 const folder = join('dist', 'packages');
+const executable = /^barque-[\d.]+-linux-x64\.tar\.gz$/;
 let debian: MinimalDebian;
 
 beforeAll(async () => {
@@ -30,7 +35,7 @@ async function made(pattern: RegExp): Promise<string> {
 }
 
 test(
-  'the executables need nothing newer than glibc 2.17, which CentOS 7 has',
+  'the executables need nothing newer than glibc 2.17, which CentOS 7 has, and are 60 MB at most',
   async () => {
     for (const arch of ['x64', 'arm64']) {
       const archive = await made(new RegExp(`^barque-[\\d.]+-linux-${arch}\\.tar\\.gz$`));
@@ -40,10 +45,46 @@ test(
       });
       const versions = [...stdout.matchAll(/GLIBC_2\.(\d+)(?:\.\d+)?\0/g)].map(([, minor]) => Number(minor));
       expect(Math.max(...versions)).toBe(17);
+      const ofCpp = [...stdout.matchAll(/GLIBCXX_3\.4\.(\d+)\0/g)].map(([, patch]) => Number(patch));
+      expect(Math.max(...ofCpp)).toBeLessThanOrEqual(19);
+      expect((await stat(archive)).size).toBeLessThanOrEqual(60e6);
     }
   },
   minute,
 );
+
+/** Unpacks an archive of `npm run dist` into /opt/NAME of the Debian, and returns that path. */
+async function unpack(pattern: RegExp, name: string): Promise<string> {
+  const path = `/opt/${name}`;
+  await mkdir(join(debian.folder, path), { recursive: true });
+  await promisify(execFile)('tar', ['-xzf', await made(pattern), '--strip-components=1', '-C', join(debian.folder, path)]);
+  return path;
+}
+const read = (...path: string[]) => readFile(join(debian.folder, ...path), 'utf8');
+
+/** Deploys practice hosts of this process by `barque apply`, without a browser. */
+async function deployByCommand(name: string, program: readonly [string, ...string[]]): Promise<void> {
+  const site = `/home/ops/${name}`;
+  const order = { dir: join(debian.folder, site, 'hosts'), masters: 3, workers: 1, speed: 1000 };
+  const hosts = await startPracticeHosts(order, new AbortController().signal);
+  onTestFinished(() => hosts.close());
+  const { secret, password } = hosts.credentials;
+  await writeFile(join(debian.folder, site, 'cluster.yaml'), hosts.specYaml);
+  await writeFile(join(debian.folder, site, 'secrets.json'), JSON.stringify({ [secret]: password }), { mode: 0o600 });
+  await debian.asRoot('chown', '-R', 'ops:', site);
+  const files = [
+    '-f',
+    `${site}/cluster.yaml`,
+    '-b',
+    hosts.bundle.slice(debian.folder.length),
+    '--secrets',
+    `${site}/secrets.json`,
+  ];
+  const child = debian.start([...program, 'apply', ...files, '-w', `${site}/workspace`, '--yes', '--allow-unsigned']);
+  const [out, errors] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
+  expect(child.exitCode, `${out}\n${errors}`).toBe(0);
+  expect(await read(site, 'workspace/exports/admin.conf')).toContain('client-key-data');
+}
 
 async function deployInPractice(page: Page): Promise<void> {
   await practise(page, { speed: 'Fifty times as fast' });
@@ -55,9 +96,7 @@ async function deployInPractice(page: Page): Promise<void> {
 test(
   'the executable needs nothing else: it serves the interface, and a practice cluster is deployed',
   async () => {
-    const archive = await made(/^barque-[\d.]+-linux-x64\.tar\.gz$/);
-    await promisify(execFile)('tar', ['-xzf', archive, '--strip-components=1', '-C', join(debian.folder, 'opt')]);
-    const web = await serving(debian.start(['/opt/barque', 'web', '--no-browser']));
+    const web = await serving(debian.start([`${await unpack(executable, 'x64')}/barque`, 'web', '--no-browser']));
     const browser = await launch((await provideBrowser()) ?? '');
     try {
       const page = await newPage(browser);
@@ -72,21 +111,100 @@ test(
 );
 
 test(
-  'the Debian package installs with what it needs, and a practice cluster is deployed in its window',
+  'the executable deploys a practice cluster on the command line too, and has its licences beside it',
   async () => {
-    await debian.install(await made(/_amd64\.deb$/));
-    const screen = await openScreen();
-    if (screen === undefined) throw new Error('neither a screen nor Xvfb here');
-    const program = await debian.launcher('/usr/bin/barque-desktop');
-    const { page, kill } = await startApplication(program, { display: screen.display, home: '', config: '' });
-    try {
-      await deployInPractice(page);
-      await page.close();
-    } finally {
-      kill();
-      screen.close();
-    }
-    expect(await promisify(execFile)('chroot', [debian.folder, 'dpkg', '--verify', 'barque'])).toMatchObject({ stdout: '' });
+    const path = await unpack(executable, 'x64');
+    await deployByCommand('x64', [`${path}/barque`]);
+    expect((await readdir(join(debian.folder, path))).sort()).toEqual(['barque', ...papers].sort());
+    expect(await read(path, 'THIRD-PARTY.txt')).toContain('Node.js is licensed for use as follows');
+  },
+  5 * minute,
+);
+
+test(
+  'the executable for arm64 deploys a practice cluster, on an emulated processor',
+  async () => {
+    await debian.install('qemu-user', 'libstdc++6-arm64-cross');
+    const path = await unpack(/^barque-[\d.]+-linux-arm64\.tar\.gz$/, 'arm64');
+    await deployByCommand('arm64', ['qemu-aarch64', '-cpu', 'cortex-a72', '-L', '/usr/aarch64-linux-gnu', `${path}/barque`]);
+  },
+  15 * minute,
+);
+
+async function deployInWindow(program: string): Promise<void> {
+  const screen = await openScreen();
+  if (screen === undefined) throw new Error('neither a screen nor Xvfb here');
+  onTestFinished(() => screen.close());
+  await debian.asRoot('rm', '-rf', '/home/ops/Barque', '/home/ops/.config');
+  const { page, kill, ended } = await startApplication(await debian.launcher(program), {
+    display: screen.display,
+    home: '',
+    config: '',
+  });
+  onTestFinished(() => kill());
+  await deployInPractice(page);
+  await page.close();
+  await ended;
+}
+
+/** Electron's fuses in their order: https://www.electronjs.org/docs/latest/tutorial/fuses */
+async function fusesOf(program: string) {
+  const bytes = await readFile(join(debian.folder, program));
+  const sentinel = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX';
+  // after it come a version and a length
+  const from = bytes.indexOf(sentinel) + sentinel.length + 2;
+  const [runAsNode, , nodeOptions, inspect, integrity, onlyFromArchive] = bytes.toString('latin1', from, from + 6);
+  return { runAsNode, nodeOptions, inspect, integrity, onlyFromArchive };
+}
+
+async function expectInstalled(): Promise<void> {
+  const entry = await read('usr/share/applications/barque-desktop.desktop');
+  expect(entry).toMatch(/^Exec=\/opt\/Barque\/barque-desktop %U$/m);
+  expect(entry).toMatch(/^MimeType=application\/x-barque;$/m);
+  expect(await read('usr/share/mime/globs')).toContain('application/x-barque:*.barque');
+  expect(await debian.asRoot('find', '/usr/share/icons', '-name', 'barque-desktop.png')).not.toBe('');
+  expect(await readdir(join(debian.folder, 'opt/Barque'))).toEqual(
+    expect.arrayContaining([...papers, 'LICENSE.electron.txt', 'LICENSES.chromium.html']),
+  );
+  expect(await read('opt/Barque/sbom.json')).toContain('pkg:npm/electron@');
+  const hardened = { runAsNode: '0', nodeOptions: '0', inspect: '0', integrity: '1', onlyFromArchive: '1' };
+  expect(await fusesOf('opt/Barque/barque-desktop')).toEqual(hardened);
+}
+
+const leftOver = () => debian.asRoot('find', '/opt', '/usr/bin', '/usr/share', '-iname', 'barque*', '-not', '-path', '/opt/*/*');
+
+test(
+  'the Debian package installs with what it needs, a practice cluster is deployed in its window, and it can be removed',
+  async () => {
+    await debian.install(await debian.take(await made(/_amd64\.deb$/)));
+    await expectInstalled();
+    await deployInWindow('/usr/bin/barque-desktop');
+    await debian.asRoot('dpkg', '--purge', 'barque');
+    expect(await leftOver()).toBe('');
+  },
+  10 * minute,
+);
+
+// The next two use the libraries that the Debian package has brought.
+
+test(
+  'the RPM package does the same',
+  async () => {
+    await debian.install('rpm');
+    const file = await debian.take(await made(/\.x86_64\.rpm$/));
+    await debian.asRoot('rpm', '--install', '--nodeps', file);
+    await expectInstalled();
+    await deployInWindow('/usr/bin/barque-desktop');
+    await debian.asRoot('rpm', '--erase', 'barque');
+    expect(await leftOver()).toBe('');
+  },
+  10 * minute,
+);
+
+test(
+  'a practice cluster is deployed in the window of the unpacked desktop application',
+  async () => {
+    await deployInWindow(`${await unpack(/^barque-desktop-.*\.tar\.gz$/, 'desktop')}/barque-desktop`);
   },
   10 * minute,
 );
