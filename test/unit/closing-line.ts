@@ -42,9 +42,19 @@ export default class ClosingLine implements Reporter {
   }
 
   onTestRunEnd(modules: readonly TestModule[], errors: readonly unknown[], reason: string): void {
-    const tests = modules.flatMap(({ children, project, moduleId: file }) =>
-      [...children.allTests()].map((test) => ({ project: project.name, file, name: test.fullName, state: test.result().state })),
-    );
+    const tests = modules.flatMap((module) => {
+      const { name: project, globalConfig } = module.project;
+      // Vitest also calls tests skipped that `-t` left out, or whose hook failed; these lack nothing
+      const chosen = [...module.children.allTests()].filter(
+        (test) => globalConfig.testNamePattern?.test(test.fullName.replaceAll(' > ', ' ')) ?? true,
+      );
+      return chosen.map((test) => ({
+        project,
+        file: module.moduleId,
+        name: module.ok() ? test.fullName : '',
+        state: test.result().state,
+      }));
+    });
     const isSound = reason === 'passed' && errors.length === 0;
     process.stdout.write(`${closingLine(tests, (performance.now() - this.#from) / 1000, isSound)}\n`);
   }
