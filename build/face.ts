@@ -24,7 +24,7 @@ export async function buildFace(out = 'dist/face'): Promise<readonly string[]> {
     sourcemap: false,
     legalComments: 'none',
     define: { 'process.env.NODE_ENV': '"production"' },
-    loader: { '.woff2': 'file', '.svg': 'file', '.xlsx': 'file', '.md': 'text' },
+    loader: { '.woff2': 'file', '.svg': 'file', '.png': 'file', '.xlsx': 'file', '.md': 'text' },
     plugins: [oneLocale],
     logLevel: 'warning',
   });

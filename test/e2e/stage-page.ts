@@ -23,7 +23,7 @@ export async function serveStage(): Promise<StagePage> {
     format: 'esm',
     target: ['chrome120'],
     jsx: 'automatic',
-    loader: { '.md': 'text' },
+    loader: { '.md': 'text', '.png': 'dataurl' },
     minify: true,
     define: { 'process.env.NODE_ENV': '"production"' },
     logLevel: 'warning',

@@ -28,6 +28,11 @@ describe('the handbook', () => {
   test('is complete in the window', async () => {
     const imported = await readFile('renderer/features/handbook/chapters.ts', 'utf8');
     expect(files.filter((file) => !imported.includes(`/${folder}/${file}?raw'`))).toEqual([]);
+    const pictures = files.flatMap((file) => chapterOf(file, textOf(file)).sections.flatMap((section) => section.pictures));
+    const bundled = await readFile('renderer/features/handbook/pictures.ts', 'utf8');
+    expect([...bundled.matchAll(/'([\w-]+\.png)':/g)].map(([, file]) => file).sort()).toEqual(
+      pictures.map(({ file }) => file).sort(),
+    );
   });
 
   test.each(files)('%s has only links that lead to a document or one of its headings', async (file) => {
@@ -45,7 +50,7 @@ describe('the handbook', () => {
   });
 
   test.each(files)('%s has only what the window can show', (file) => {
-    // other emphasis, pictures, HTML, quotes, and links that were not recognised
+    // other emphasis, pictures within a line, HTML, quotes, and links that were not recognised
     const strange = /(?<!\*)\*\w[^*|]*\*(?!\*)|!\[|<\/?[a-z]+>|^> |\]\(|\*\*/m;
     const shown = blocksOf(textOf(file)).flatMap((block) =>
       spansIn(block).flatMap(({ text, as }) => (as === 'code' ? [] : [text])),

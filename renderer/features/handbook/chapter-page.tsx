@@ -1,5 +1,6 @@
 import { Fragment, useEffect, useRef } from 'react';
 import { type AddressOf, LinkedBlocks } from '../../components/markdown.tsx';
+import { pictureAddresses } from './pictures.ts';
 import type { Chapter } from './sections.ts';
 
 /**
@@ -26,7 +27,7 @@ export function ChapterPage({
   return (
     <article className="panel chapter">
       <div className="inside document unbounded">
-        {chapter.sections.map(({ title, level, blocks }, index) => {
+        {chapter.sections.map(({ title, level, pictures, blocks }, index) => {
           // the page's own title comes first
           const Heading = level === 1 ? 'h2' : level === 2 ? 'h3' : 'h4';
           return (
@@ -34,6 +35,9 @@ export function ChapterPage({
               <Heading ref={index === (section ?? 0) ? heading : undefined} tabIndex={-1}>
                 {title}
               </Heading>
+              {pictures.map(({ file, text }) => (
+                <img key={file} src={pictureAddresses[file]} alt={text} width={1280} height={720} loading="lazy" />
+              ))}
               <LinkedBlocks blocks={blocks} addressOf={addressOf} />
             </Fragment>
           );

@@ -3,3 +3,9 @@ declare module '*.md?raw' {
   const text: string;
   export default text;
 }
+
+/** The address of a picture, which the bundler puts beside the script. */
+declare module '*.png' {
+  const address: string;
+  export default address;
+}

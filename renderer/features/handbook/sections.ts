@@ -1,10 +1,19 @@
 import { type Block, blocksOf } from '../../../shared/text/markdown.ts';
 
+/** A picture of the window, from docs/pictures. */
+interface Picture {
+  readonly file: string;
+  /** What it shows. */
+  readonly text: string;
+}
+
 /** A heading of a chapter with what is below it, up to the next heading. */
 export interface Section {
   readonly title: string;
   /** 1 is the title of the chapter. */
   readonly level: number;
+  /** Shown above the text. */
+  readonly pictures: readonly Picture[];
   readonly blocks: readonly Block[];
 }
 
@@ -19,12 +28,22 @@ export interface Chapter {
 type Line = Extract<Block, { kind: 'paragraph' }>['line'];
 const lineText = (line: Line): string => line.map(({ text }) => text).join('');
 
+/** A paragraph that is only `![text](../pictures/file)`. Other documents have no pictures, so it is read as a sign and a link. */
+function pictureOf(block: Block): Picture | undefined {
+  const [sign, link, ...rest] = block.kind === 'paragraph' ? block.line : [];
+  const file = /^\.\.\/pictures\/(.+)/.exec(link?.to ?? '')?.[1];
+  return sign?.text === '!' && link && file !== undefined && rest.length === 0 ? { file, text: link.text } : undefined;
+}
+
 /** Splits a chapter at its headings. */
 export function chapterOf(name: string, markdown: string): Chapter {
-  const sections: (Section & { readonly blocks: Block[] })[] = [];
-  for (const block of blocksOf(markdown))
-    if (block.kind === 'heading') sections.push({ title: lineText(block.line), level: block.level, blocks: [] });
+  const sections: (Section & { readonly pictures: Picture[]; readonly blocks: Block[] })[] = [];
+  for (const block of blocksOf(markdown)) {
+    const picture = pictureOf(block);
+    if (block.kind === 'heading') sections.push({ title: lineText(block.line), level: block.level, pictures: [], blocks: [] });
+    else if (picture) sections.at(-1)?.pictures.push(picture);
     else sections.at(-1)?.blocks.push(block);
+  }
   return { name, title: sections[0]?.title ?? name, sections };
 }
 
