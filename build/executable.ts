@@ -42,7 +42,8 @@ export async function buildExecutable(folder: string, runtime: string, generator
     assets: { ...assets, names: 'names' },
   };
   await writeFile(join(folder, 'sea.json'), JSON.stringify(settings));
-  await run(resolve(generator), ['--experimental-sea-config', 'sea.json'], { cwd: folder });
+  // with a fixed seed the code cache is the same each time
+  await run(resolve(generator), ['--random-seed=1', '--experimental-sea-config', 'sea.json'], { cwd: folder });
   const program = join(folder, extname(runtime) === '.exe' ? 'barque.exe' : 'barque');
   await cp(runtime, program);
   const isMac = basename(runtime).includes('macos');
