@@ -56,6 +56,8 @@ async function run(): Promise<void> {
     },
   );
   connectFaces(engine);
+  // now, and not when the page has loaded: that shows nothing until the engine has told it the settings
+  engine.start();
 
   let shown: BrowserWindow | undefined;
   let ending = false;

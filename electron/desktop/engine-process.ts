@@ -21,11 +21,15 @@ export class EngineProcess {
     return this.#busy;
   }
 
+  /** Starts its process, unless that runs already. */
+  start(): UtilityProcess {
+    return (this.#process ??= this.#started());
+  }
+
   /** Connects one more page to the engine, through this port. */
   connect(port: MessagePortMain): void {
-    this.#process ??= this.#started();
     const message: ToEngine = { type: 'connect' };
-    this.#process.postMessage(message, [port]);
+    this.start().postMessage(message, [port]);
   }
 
   /** Cancels its runs and waits until it has ended. */
