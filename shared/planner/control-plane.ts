@@ -14,6 +14,7 @@ import { isJoining, type Site, type SiteNode } from '../site/site.ts';
 import { kubeletKubeconfig } from '../templates/kubelet.ts';
 import { type Attempt, ignoredAtFirst, ignoredOnRetry, kubeadmInit, kubeadmJoin, minor } from '../templates/kubeadm.ts';
 import { memberName } from '../templates/etcd.ts';
+import { startupProbePatches } from '../templates/startup-probes.ts';
 import { keepsLeaves } from './certificates.ts';
 import { etcdClientPkiOf } from './etcd.ts';
 import { hardeningFiles } from './hardening.ts';
@@ -197,6 +198,7 @@ function configuration(site: Site, node: SiteNode, documents: string): Resource[
     ...(node.master ? hardeningFiles(site) : []),
     ...(spec.hardening !== undefined && spec.certificates.validity.leaves === 365 ? kubeletServer(node) : []),
     { kind: 'file', path: layout.kubeadmConfig, mode: 0o600, content: documents },
+    ...(node.master ? startupProbePatches(spec).map((patch) => ({ kind: 'file', mode: 0o644, ...patch }) as const) : []),
     ...kubeletFiles(spec, node),
   ];
 }

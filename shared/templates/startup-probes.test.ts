@@ -1,0 +1,26 @@
+import { load } from 'js-yaml';
+import { expect, test } from 'vitest';
+import { sample } from './sample.ts';
+import { startupProbePatches } from './startup-probes.ts';
+
+test.each([
+  ['external', ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']],
+  ['stacked', ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd']],
+])('with %s etcd, each static pod of kubeadm is asked from its start, and has as long as kubeadm gives it', (topology, pods) => {
+  const patches = startupProbePatches(sample({ etcd: { topology } }).spec);
+  // kubeadm finds the pod by the name of the file, and a strategic merge finds the container by its name
+  expect(patches.map(({ path, content }) => [path, load(content)])).toMatchObject(
+    pods.map((name) => [
+      `/etc/barque/patches/${name}+strategic.yaml`,
+      { spec: { containers: [{ name, startupProbe: { initialDelaySeconds: 0, periodSeconds: 2, failureThreshold: 250 / 2 } }] } },
+    ]),
+  );
+});
+
+test.each([
+  { init: { timeouts: { controlPlaneComponentHealthCheck: '20m' } } },
+  { join: { timeouts: { controlPlaneComponentHealthCheck: '20m' } } },
+  { cluster: { apiServer: { timeoutForControlPlane: '20m' } } },
+])('a site that sets its own time limit keeps the probe that kubeadm makes from it: %j', (kubeadm) => {
+  expect(startupProbePatches(sample({ merge: { kubeadm } }).spec)).toEqual([]);
+});
