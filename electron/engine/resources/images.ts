@@ -11,7 +11,7 @@ const socket = layout.containerdSocket;
 
 type Image = ImagesResource['images'][number];
 type Standing = 'pinned' | 'unpinned' | 'other' | 'missing';
-/** containerd lists an image only after it was unpacked. */
+/** An image whose unpacking was cut off is listed too. containerd unpacks the rest when a container needs it. */
 function standing({ name, digest }: ImagesResource['images'][number], present: readonly ImageState[]): Standing {
   const image = present.find((i) => i.name === name);
   if (!image) return 'missing';

@@ -5,7 +5,7 @@ verb_images() { [ ! -S "$1" ] || timeout 30 ctr -a "$1" -n k8s.io images ls; }
 verb_content() { [ ! -S "$1" ] || timeout 30 ctr -a "$1" -n k8s.io content ls -q; }
 
 # SIZE SOCKET PIECE... + payload: an OCI archive, imported unpacked and pinned. A piece is so many bytes of the payload, or /HEX: a
-# file of the store.
+# file of the store. Without --local it would go through containerd's transfer service, which takes half as much processor time again.
 verb_import() {
   said=$run/import.$$ socket=$2
   shift 2
@@ -14,7 +14,7 @@ verb_import() {
       /*) cat "$state/blobs$piece" ;;
       *) receive "$piece" ;;
     esac || break
-  done | ctr -a "$socket" -n k8s.io images import --label io.cri-containerd.pinned=pinned - >"$said" 2>&1
+  done | ctr -a "$socket" -n k8s.io images import --local --label io.cri-containerd.pinned=pinned - >"$said" 2>&1
   failed=$?
   # containerd does not sync what it unpacks: after a power cut its files would be empty, and still count as there
   if [ $failed -eq 0 ]; then sync </dev/null >/dev/null 2>&1 & else tail -c 4096 "$said" >&2; fi
