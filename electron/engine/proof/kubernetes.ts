@@ -46,22 +46,31 @@ export function nodesReady(node: Node, { nodes }: Extract<Proof, { name: 'nodes-
   };
 }
 
+/** Waits a few seconds for the first pod that is not Ready in an answer to `podsQuery`, if there is one. */
+export const watchPod = (namespace: string, answer: string, waiting: readonly string[]) => {
+  // a reason may also be no pod's name
+  const pod = waiting.find((name) => `\n${answer}`.includes(`\n${name} `));
+  return pod === undefined ? [] : [watch('pod', pod, '-n', namespace)];
+};
+
 /** Every pod of these namespaces is Ready. */
 export function systemPodsReady(node: Node, { namespaces, away, of }: Extract<Proof, { name: 'system-pods-ready' }>): Look {
-  let isFirst = true;
+  // one pod only: kubectl waits for several in turn, with requests for each, and at five requests a second
+  let watching: ReturnType<typeof watchPod> = [];
   return async (signal, saw) => {
-    if (!isFirst)
-      await node.ask(
-        namespaces.map((namespace) => watch('pod', '--all', '-n', namespace)),
-        signal,
-      );
-    isFirst = false;
+    await node.ask(watching.slice(0, 1), signal);
     const answers = await node.ask(
       namespaces.map((namespace) => run(10, kubectl(...podsQuery(namespace)))),
       signal,
     );
-    saw?.(answers.map(({ output }, at) => `${namespaces[at] ?? ''}: ${readyPods(output)}`).join(', '));
-    return answers.flatMap((answer) => (answer.status === 0 ? podsNotReady(answer.output, away, of) : [amiss('api-silent')]));
+    const found = answers.map(({ status, output }, at) => ({
+      namespace: namespaces[at] ?? '',
+      output,
+      waiting: status === 0 ? podsNotReady(output, away, of) : [amiss('api-silent')],
+    }));
+    saw?.(found.map(({ namespace, output }) => `${namespace}: ${readyPods(output)}`).join(', '));
+    watching = found.flatMap(({ namespace, output, waiting }) => watchPod(namespace, output, waiting));
+    return found.flatMap(({ waiting }) => waiting);
   };
 }
 

@@ -6,7 +6,7 @@ import { podsNotReady, podsQuery, readyPods } from '../../../shared/proof/pods-r
 import type { Node } from '../node/node.ts';
 import { put, run } from '../node/verbs.ts';
 import { evidenceOf } from '../transport/evidence.ts';
-import { kubectl } from './kubernetes.ts';
+import { kubectl, watchPod } from './kubernetes.ts';
 import type { Look } from './look.ts';
 
 const namespaceQuery = ['get', 'namespace', proofNamespace, '--ignore-not-found', '-o', 'jsonpath={.status.phase}'];
@@ -19,6 +19,7 @@ export function podNetwork(
   const proven = nodes.slice(0, provenNodes);
   const path = `${layout.manifests}/proof.yaml`;
   let applied = false;
+  let watching: ReturnType<typeof watchPod> = [];
   return {
     look: async (signal, saw) => {
       if (!applied) {
@@ -30,18 +31,18 @@ export function podNetwork(
         if (answer.status !== 0) return [evidenceOf(answer.errors, 1)[0] ?? 'kubectl apply failed'];
         applied = true;
       }
-      const [pods, logs] = await node.ask(
-        [
-          run(10, kubectl(...podsQuery(proofNamespace))),
-          run(10, kubectl('-n', proofNamespace, 'logs', '-l', 'app=barque-proof', '--tail=1', '--prefix')),
-        ],
-        signal,
-      );
+      await node.ask(watching, signal);
+      const [pods] = await node.ask([run(10, kubectl(...podsQuery(proofNamespace)))], signal);
       if (pods.status !== 0) return [amiss('api-silent')];
       saw?.(`${proofNamespace}: ${readyPods(pods.output)}`);
       const waiting = podsNotReady(pods.output);
       const missing = proven.length - pods.output.trim().split('\n').length;
       if (waiting.length === 0 && missing === 0) return [];
+      watching = watchPod(proofNamespace, pods.output, waiting);
+      const [logs] = await node.ask(
+        [run(10, kubectl('-n', proofNamespace, 'logs', '-l', 'app=barque-proof', '--tail=1', '--prefix'))],
+        signal,
+      );
       const unreached = evidenceOf(logs.output, provenNodes)
         .filter((line) => line.includes('amiss:'))
         .map((line) => amiss('unreached', line.replace(/^\[pod\/(\S+?)\/proof\] amiss:/, '$1')))
