@@ -31,7 +31,7 @@ const bundle = {
 };
 const image = (name: string, layers: readonly ReturnType<typeof blob>[], arch: ImagePart['arch'] = 'amd64'): ImagePart => ({
   ...{ kind: 'image', name, arch, blobs: [...layers] },
-  ...blob(`{"of":"${name} ${arch}"}`),
+  ...blob(JSON.stringify({ of: `${name} ${arch}`, config: layers[0] })),
 });
 
 /** A registry by the OCI distribution specification, with one project and a login. */
@@ -54,7 +54,7 @@ beforeEach(async () => {
   server = createServer((request, response) => {
     const { socket } = request;
     answer(request, uploads).then(
-      ([status, headers = {}]) => response.writeHead(status, headers).end(),
+      ([status, headers = {}, body]) => response.writeHead(status, headers).end(body),
       () => socket.destroy(),
     );
   });
@@ -71,7 +71,7 @@ afterEach(async () => {
   await new Promise((resolve) => server.close(resolve));
 });
 
-type Answer = [status: number, headers?: Record<string, string>];
+type Answer = [status: number, headers?: Record<string, string>, body?: Buffer];
 /** @throws if the line is cut */
 async function answer(request: IncomingMessage, uploads: Map<string, Buffer[]>): Promise<Answer> {
   const url = new URL(request.url ?? '/', 'http://registry');
@@ -80,16 +80,17 @@ async function answer(request: IncomingMessage, uploads: Map<string, Buffer[]>):
   const [, repository = '', kind = '', rest = ''] = /^\/v2\/(k8s\/.+)\/(blobs|manifests)\/(.+)$/.exec(url.pathname) ?? [];
   if (repository === '') return [404];
   const body: Buffer[] = [];
-  if (kind === 'manifests' && request.method === 'HEAD') {
+  if (kind === 'manifests' && request.method !== 'PUT') {
     const held = manifests.get(`${repository}:${rest}`);
-    return held ? [200, { 'docker-content-digest': digestOf(held.body) }] : [404];
+    return held ? [200, { 'docker-content-digest': digestOf(held.body), 'content-type': held.type }, held.body] : [404];
   }
   if (kind === 'manifests') {
     for await (const chunk of request) if (Buffer.isBuffer(chunk)) body.push(chunk);
     manifests.set(`${repository}:${rest}`, { type: request.headers['content-type'] ?? '', body: Buffer.concat(body) });
     return [201];
   }
-  if (request.method === 'HEAD') return [stored.has(`${repository} ${rest}`) ? 200 : 404];
+  const content = stored.get(`${repository} ${rest}`);
+  if (rest.startsWith('sha256:')) return content ? [200, {}, content] : [404];
   const at = (id: string) => ({ location: `/v2/${repository}/blobs/uploads/${id}?state=x` });
   if (request.method === 'POST') {
     const { mount, from } = Object.fromEntries(url.searchParams);
@@ -173,6 +174,30 @@ test('images of several architectures get one name', async () => {
     manifests: both.map(({ digest, arch }) => ({ digest, platform: { architecture: arch } })),
   });
   for (const { digest } of both) expect(manifests.has(`k8s/app:${digest}`)).toBe(true);
+});
+
+/** A version of an image for an architecture, with a configuration that says which. */
+const app = (arch: ImagePart['arch'], version = 1) =>
+  image('own/app:1', [blob(JSON.stringify({ architecture: arch, os: 'linux', version }))], arch);
+const expectNamed = (...images: readonly ImagePart[]) =>
+  expect(JSON.parse(manifests.get('k8s/app:1')?.body.toString() ?? '')).toMatchObject({
+    manifests: images.map(({ digest, size, arch }) => ({ digest, size, platform: { architecture: arch, os: 'linux' } })),
+  });
+
+test('a bundle for another architecture adds its images, and takes none away from the nodes that use the first', async () => {
+  await push([app('amd64')]);
+  await push([app('arm64')]);
+  expectNamed(app('amd64'), app('arm64'));
+  expect(await push([app('amd64')])).toMatchObject({ images: 1 });
+  expectNamed(app('amd64'), app('arm64'));
+  await push([app('amd64', 2)]);
+  expectNamed(app('arm64'), app('amd64', 2));
+});
+
+test('a newer image for the same architecture takes the place of the one before', async () => {
+  await push([app('amd64')]);
+  await push([app('amd64', 2)]);
+  expect(digestOf(manifests.get('k8s/app:1')?.body ?? Buffer.alloc(0))).toBe(app('amd64', 2).digest);
 });
 
 test.each<[string, () => Partial<PushOptions>, string]>([

@@ -9,6 +9,7 @@ import type { Bundle } from '../bundle/bundle.ts';
 import { concurrently } from '../concurrency/concurrently.ts';
 import { mask } from '../journal/mask.ts';
 import { evidenceOf } from '../transport/evidence.ts';
+import { imagesUnder, indexType, type Tagged } from './tagged.ts';
 import { basicOf, type Line, manifestType, refusedBy, type Said, talk, type Talk, Verdict } from './talk.ts';
 
 // Facts: https://github.com/opencontainers/distribution-spec/blob/v1.1.0/spec.md#pushing-blobs
@@ -69,6 +70,10 @@ export async function pushImages(
       const repository = [...(host === authority(registry) ? [] : [registry.project]), ...path].join('/');
       // a token is for one repository
       const to = { ...options, ask: patientlyAsked(talk(options), () => (line.hasWorked = true)), line, repository, count };
+      const tag = tagOf(name);
+      const held = await whileCut(to)(() => imagesUnder(to.ask, repository, tag));
+      const others = held.filter(({ platform }) => !parts.some(({ arch }) => isFor(arch, platform)));
+      const isAlone = parts.length === 1 && others.length === 0;
       for (const part of parts) {
         await concurrently(layersOf(part), layersAtOnce, async (digest) => {
           const elsewhere = await there.get(digest)?.catch(() => undefined);
@@ -76,9 +81,10 @@ export async function pushImages(
           there.set(digest, pushing);
           await pushing;
         });
-        await pushManifest(bundle, part, parts.length === 1 ? tagOf(name) : part.digest, to);
+        await pushManifest(bundle, part, isAlone ? tag : part.digest, to);
       }
-      if (parts.length > 1) await pushIndex(parts, tagOf(name), to);
+      const isNamed = parts.every((part) => held.some(({ digest }) => digest === part.digest));
+      if (!isAlone && !isNamed) await pushIndex(parts, others, tag, to);
     });
   } catch (error) {
     signal.throwIfAborted();
@@ -217,14 +223,20 @@ async function pushManifest(
   await putManifest(await buffer(bundle.open(digest)), mediaType ?? manifestType, reference, to);
 }
 
-/** One name for the images of several architectures. */
-async function pushIndex(parts: readonly ImagePart[], tag: string, to: Target): Promise<void> {
-  const type = 'application/vnd.oci.image.index.v1+json';
-  const manifests = parts.map(({ digest, size, mediaType = manifestType, arch }) => ({
+const isFor = (arch: ImagePart['arch'], { architecture, os }: Tagged['platform']): boolean =>
+  os === 'linux' && architecture === arch;
+
+/**
+ * One name for the images of several architectures.
+ * @param others those that the name has already for other platforms: nodes may depend on them
+ */
+async function pushIndex(parts: readonly ImagePart[], others: readonly Tagged[], tag: string, to: Target): Promise<void> {
+  const own = parts.map(({ digest, size, mediaType = manifestType, arch }) => ({
     ...{ mediaType, digest, size },
     platform: { architecture: arch, os: 'linux' },
   }));
-  await putManifest(Buffer.from(JSON.stringify({ schemaVersion: 2, mediaType: type, manifests })), type, tag, to);
+  const index = { schemaVersion: 2, mediaType: indexType, manifests: [...others, ...own] };
+  await putManifest(Buffer.from(JSON.stringify(index)), indexType, tag, to);
 }
 
 async function putManifest(body: Buffer, type: string, reference: string, to: Target): Promise<void> {
