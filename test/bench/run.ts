@@ -11,6 +11,7 @@ import { face } from './face.ts';
 import { noop } from './noop.ts';
 import { plan } from './plan.ts';
 import { powerCut } from './power-cut.ts';
+import { push } from './push.ts';
 import { strict } from './strict.ts';
 import { verify } from './verify.ts';
 
@@ -19,6 +20,7 @@ const usage = `npm run bench -- NAME [--runs N] [--keep]
   noop        applying again to a finished cluster, and looking at 60 resources on each of four nodes (5 runs)
   power-cut   how long the API is away when the master that holds its address fails and when it comes back
   distribute  400 MB to eight nodes over a line of 200 Mbit/s, and to one over a fast line, each against scp (3 runs each)
+  push        5 GB of images into a real registry, over a line of 400 Mbit/s that is cut twice
   strict      a cluster with strict hardening beside a standard one: deployment, requests, processor time, memory
   hostile     the tests with hostile hosts, workspaces and bundles, with N times as many cases; needs no lab (10)
   plan        planning a thousand nodes; needs no lab
@@ -30,6 +32,7 @@ const benches: Readonly<Record<string, (runs: number | undefined) => Scenario>> 
   deploy: (runs = 3) => ({ name: 'deploy', shows: 'straight-line against barque apply', minutes: 15 * runs, run: deploy(runs) }),
   noop: (runs = 5) => ({ name: 'noop', shows: 'nothing to do', minutes: 20, run: noop(runs) }),
   distribute: (runs = 3) => ({ name: 'distribute', shows: 'from node to node', minutes: 10 + 5 * runs, run: distribute(runs) }),
+  push: () => ({ name: 'push', shows: 'images into a registry', minutes: 15, run: push }),
   strict: () => ({ name: 'strict', shows: 'what strict hardening costs', minutes: 15, run: strict }),
   'power-cut': () => ({ name: 'power-cut', shows: 'the API when its master fails', minutes: 30, run: powerCut }),
 };

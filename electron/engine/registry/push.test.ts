@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { ImagePart } from '../../../shared/model/bundle.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { registry as registrySpec } from '../../../shared/schema/cluster-spec.ts';
-import { pushImages, type PushOptions } from './push.ts';
+import { largeLayer, pushImages, type PushOptions } from './push.ts';
 import type { ExternalRegistry } from './talk.ts';
 
 const digestOf = (bytes: Buffer) => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
@@ -124,8 +124,8 @@ async function answer(request: IncomingMessage, uploads: Map<string, Buffer[]>):
   return [201];
 }
 
-const push = (images: readonly ImagePart[], change: Partial<PushOptions> = {}) =>
-  pushImages(bundle, images, {
+const push = (images: readonly ImagePart[], change: Partial<PushOptions> = {}, from = bundle) =>
+  pushImages(from, images, {
     ...{ registry, login: { user: 'robot', password: 'secret' }, signal, onProgress: () => undefined, patienceMs: 2000 },
     dial: ({ address, port }) => Promise.resolve(connect({ host: address, port })),
     ...change,
@@ -163,6 +163,22 @@ test('a registry that forgets an upload when the line is cut gets it again from 
   expect(stored.get(`k8s/app ${layer.digest}`)?.length).toBe(layer.size);
   expect(received).toBeGreaterThan(layer.size + 1_000_000);
   expect(pushed.sent).toBe(layer.size + (manifests.get('k8s/app:1')?.body.length ?? 0));
+});
+
+test('only two large layers are under way at a time, so that a cut line loses little', async () => {
+  const images = ['a', 'b', 'c', 'd'].map((name) => image(`own/${name}:1`, [blob(Buffer.alloc(largeLayer + 1, name))]));
+  const reading = { now: 0, most: 0 };
+  const counting = {
+    ...bundle,
+    async *open(digest: string) {
+      const weight = Number(bundle.size(digest) > largeLayer);
+      reading.most = Math.max(reading.most, (reading.now += weight));
+      yield* bundle.open(digest);
+      reading.now -= weight;
+    },
+  };
+  await push(images, {}, counting);
+  expect([stored.size, reading.most <= 2]).toEqual([4, true]);
 });
 
 test('images of several architectures get one name', async () => {

@@ -7,6 +7,7 @@ import { authority } from '../../../shared/components/registry/external/definiti
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { Bundle } from '../bundle/bundle.ts';
 import { concurrently } from '../concurrency/concurrently.ts';
+import { slots } from '../concurrency/slots.ts';
 import { mask } from '../journal/mask.ts';
 import { evidenceOf } from '../transport/evidence.ts';
 import { imagesUnder, indexType, type Tagged } from './tagged.ts';
@@ -18,6 +19,13 @@ import { basicOf, type Line, manifestType, refusedBy, type Said, talk, type Talk
 const parallel = 4;
 /** And how many layers of each: a registry hashes a layer that has arrived, and the line would wait for that. */
 const layersAtOnce = 3;
+/**
+ * How many large layers are sent at the same time, of all images. Two fill a line, and Distribution forgets every upload that is under
+ * way when the line is cut.
+ */
+const largeAtOnce = 2;
+/** The size above which a layer is large, in bytes. */
+export const largeLayer = 8 * 2 ** 20;
 /** How long a line may be cut before a push gives up, in ms. */
 const patience = 5 * 60_000;
 
@@ -57,7 +65,7 @@ export async function pushImages(
     counted[what] += bytes;
     onProgress({ done: counted.sent + counted.present, total: counted.total });
   };
-  const line = { hasWorked: false };
+  const line = { hasWorked: false, slotForLarge: slots(largeAtOnce) };
   /** Where the registry has a blob since this push: it can take it from there for other images. */
   const there = new Map<string, Promise<string>>();
   // images of the same name are those of several architectures
@@ -116,8 +124,11 @@ const tagOf = (name: string): string => name.slice(name.lastIndexOf(':') + 1);
 
 interface Target extends PushOptions {
   readonly ask: Talk;
-  /** Whether the registry has answered yet: nobody waits for a wrong address. */
-  readonly line: { readonly hasWorked: boolean };
+  readonly line: {
+    /** Whether the registry has answered yet: nobody waits for a wrong address. */
+    readonly hasWorked: boolean;
+    readonly slotForLarge: ReturnType<typeof slots>;
+  };
   readonly repository: string;
   readonly count: (what: 'sent' | 'present', bytes: number) => void;
 }
@@ -166,6 +177,7 @@ async function pushBlob(
     count('sent', reached - offset);
     offset = reached;
   };
+  const free = size > largeLayer ? await to.line.slotForLarge() : undefined;
   await lasting(
     async () => {
       const from = offset === 0 ? 0 : await keptOf();
@@ -186,7 +198,7 @@ async function pushBlob(
       at = uploadIn(put, at);
     },
     () => offset,
-  );
+  ).finally(free);
   const [pathname = '', query = ''] = at.split('?');
   const ended = new URLSearchParams(query);
   ended.set('digest', digest);

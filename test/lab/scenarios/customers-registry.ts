@@ -18,17 +18,23 @@ export interface CustomersRegistry {
   readonly stop: () => Promise<void>;
 }
 
+/** An image of a bundle, and its name in the registry. */
+interface Seed {
+  readonly bundle: string;
+  readonly name: string;
+  readonly image: ImagePart;
+}
+
 const port = 5443;
 /** The first part of image names, in place of a host: Distribution has no projects except as part of names. */
 const project = 'k8s.local';
 const login = { user: 'robot$barque', password: 'Harbor-12345' };
 
-/** Starts Debian's registry package beside the nodes, with one image of a bundle as `k8s.local/NAME`. */
+/** Starts Debian's registry package beside the nodes, empty or with one image of a bundle as `k8s.local/NAME`. */
 export async function customersRegistry(
   lab: Lab,
   directory: string,
-  bundle: string,
-  { name, image }: { readonly name: string; readonly image: ImagePart },
+  seed: Seed | undefined,
   signal: AbortSignal,
 ): Promise<CustomersRegistry> {
   const at = (file: string) => join(directory, file);
@@ -43,13 +49,7 @@ export async function customersRegistry(
   );
   const hash = await run('perl', ['-e', 'print crypt($ARGV[0], q($2y$05$abcdefghijklmnopqrstuu))', login.password], { signal });
   await writeFile(at('htpasswd'), `${login.user}:${hash}\n`);
-  const content = at('store/docker/registry/v2');
-  for (const file of registryFiles([{ ...image, name: `${project}/${name}` }])) {
-    const path = join(content, file.path);
-    await mkdir(dirname(path), { recursive: true });
-    if ('link' in file) await writeFile(path, file.link);
-    else await cp(join(bundle, 'blobs', file.blob.digest.replace(':', '/')), path);
-  }
+  if (seed) await layDown(seed, at('store/docker/registry/v2'));
   const config = {
     version: 0.1,
     log: { level: 'error' },
@@ -74,4 +74,13 @@ export async function customersRegistry(
       await ended;
     },
   };
+}
+
+async function layDown({ bundle, name, image }: Seed, content: string): Promise<void> {
+  for (const file of registryFiles([{ ...image, name: `${project}/${name}` }])) {
+    const path = join(content, file.path);
+    await mkdir(dirname(path), { recursive: true });
+    if ('link' in file) await writeFile(path, file.link);
+    else await cp(join(bundle, 'blobs', file.blob.digest.replace(':', '/')), path);
+  }
 }

@@ -133,7 +133,7 @@ async function theCustomers(stage: Stage, cluster: Cluster): Promise<Kubectl> {
   const image = parts.filter((part) => part.kind === 'image').find(({ name }) => name === team);
   if (!image) throw new Error("the bundle lacks the team's image");
   const customers = await step("a registry of the customer's, over TLS, with a robot's login", () =>
-    customersRegistry(lab, directory, operator.bundle, { name: 'team/app:1.0', image }, signal),
+    customersRegistry(lab, directory, { bundle: operator.bundle, name: 'team/app:1.0', image }, signal),
   );
   try {
     const { address, port, project, ca, login } = customers;
