@@ -2,7 +2,7 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { build } from 'esbuild';
-import { oneLocale } from './one-locale.ts';
+import { directImports } from './direct-imports.ts';
 
 /** Builds renderer/app/main.tsx, and returns the paths of its sources. `face.js` and `face.css` in `index.html` are replaced with the names of the built files. */
 export async function buildFace(out = 'dist/face'): Promise<readonly string[]> {
@@ -20,12 +20,13 @@ export async function buildFace(out = 'dist/face'): Promise<readonly string[]> {
     target: ['chrome120', 'firefox128', 'safari17'],
     jsx: 'automatic',
     minify: true,
+    charset: 'utf8',
     metafile: true,
     sourcemap: false,
     legalComments: 'none',
     define: { 'process.env.NODE_ENV': '"production"' },
     loader: { '.woff2': 'file', '.svg': 'file', '.xlsx': 'file', '.md': 'text' },
-    plugins: [oneLocale],
+    plugins: [directImports],
     logLevel: 'warning',
   });
   const [entry] = Object.entries(metafile.outputs).flatMap(([path, { entryPoint, cssBundle }]) =>

@@ -8,7 +8,7 @@ export function allowedKeys(schema: z.core.$ZodType, value: unknown, path: reado
     const tag = bare.def.discriminator;
     const chosen = bare.options.find((option) => {
       const tagSchema = shapeOf(option)?.[tag];
-      return tagSchema !== undefined && z.core.safeParse(tagSchema, property(value, tag)).success;
+      return tagSchema !== undefined && z.safeParse(tagSchema, property(value, tag)).success;
     });
     return chosen ? allowedKeys(chosen, value, path) : [];
   }
@@ -30,7 +30,7 @@ export function isOptional(schema: z.core.$ZodType, value: unknown, path: readon
   const [key, ...rest] = path;
   const child = shapeOf(unwrapped(schema))?.[String(key)];
   if (child === undefined) return false;
-  return rest.length > 0 ? isOptional(child, property(value, key ?? ''), rest) : z.core.safeParse(child, undefined).success;
+  return rest.length > 0 ? isOptional(child, property(value, key ?? ''), rest) : z.safeParse(child, undefined).success;
 }
 
 /** A path as problems show it: nodes[2].address */

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { basename } from 'node:path';
 import { build } from 'esbuild';
+import { directImports } from '../../build/direct-imports.ts';
 
 const policy =
   "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'";
@@ -26,6 +27,7 @@ export async function serveStage(): Promise<StagePage> {
     loader: { '.md': 'text' },
     minify: true,
     define: { 'process.env.NODE_ENV': '"production"' },
+    plugins: [directImports],
     logLevel: 'warning',
   });
   const files = new Map<string, Uint8Array | string>(built.outputFiles.map((file) => [basename(file.path), file.contents]));

@@ -1,0 +1,31 @@
+import { readFile } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
+import type { Plugin } from 'esbuild';
+
+const mantine = resolve('node_modules/@mantine/core/esm/index.mjs');
+
+/**
+ * Rewrites two imports in the interface's sources, which would make its first load a third larger. Through Mantine's index, esbuild
+ * puts the components of all screens into the first script. And it keeps all of zod's `z`, with messages in fifty languages, unless
+ * that is imported as a namespace.
+ */
+export const directImports: Plugin = {
+  name: 'direct-imports',
+  async setup(build) {
+    const index = await readFile(mantine, 'utf8');
+    const files = new Map(
+      [...index.matchAll(/^import \{ (.+) \} from "(\..+)";$/gm)].flatMap(([, names = '', file = '']) =>
+        names.split(', ').map((name) => [name, resolve(dirname(mantine), file)] as const),
+      ),
+    );
+    const direct = (name: string) => `import { ${name} } from ${JSON.stringify(files.get(name) ?? '@mantine/core')};`;
+    build.onLoad({ filter: /\.tsx?$/ }, async ({ path }) => ({
+      loader: path.endsWith('x') ? 'tsx' : 'ts',
+      contents: (await readFile(path, 'utf8'))
+        .replace("import { z } from 'zod';", "import * as z from 'zod';")
+        .replace(/import \{([^}]+)\} from '@mantine\/core';/, (_, names: string) =>
+          (names.match(/\w[\w ]*\w/g) ?? []).map(direct).join(' '),
+        ),
+    }));
+  },
+};
