@@ -1,12 +1,34 @@
+import { Suspense } from 'react';
+import { Loading } from '../components/states.tsx';
 import { useRoute } from '../router/use-route.tsx';
 import { Frame } from './frame.tsx';
-import { OpenCluster } from './open-cluster.tsx';
+import { later, NotLoaded } from './later.tsx';
 import { pages } from './pages.tsx';
+
+const OpenCluster = later(
+  async () => (await import('./open-cluster.tsx')).OpenCluster,
+  () => (
+    <Frame>
+      <NotLoaded />
+    </Frame>
+  ),
+);
 
 /** The screen in the address. */
 export function App() {
   const route = useRoute();
-  if (route.page === 'cluster') return <OpenCluster key={route.dir} dir={route.dir} step={route.step} run={route.run} />;
+  if (route.page === 'cluster')
+    return (
+      <Suspense
+        fallback={
+          <Frame>
+            <Loading />
+          </Frame>
+        }
+      >
+        <OpenCluster key={route.dir} dir={route.dir} step={route.step} run={route.run} />
+      </Suspense>
+    );
   const Page = pages[route.page];
   return (
     <Frame>

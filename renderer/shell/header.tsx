@@ -1,14 +1,19 @@
-import { ActionIcon, SegmentedControl, Tooltip } from '@mantine/core';
+import { ActionIcon, SegmentedControl } from '@mantine/core';
+import type { ReactNode } from 'react';
 import type { Language } from '../../shared/model/language.ts';
 import { useWords } from '../locales/language.tsx';
 import { shell } from '../locales/shell.ts';
 import { hashOf, welcome } from '../router/route.ts';
 import { usePreferences } from '../store/preferences.tsx';
-import { PracticeFaults } from './practice-faults.tsx';
 import type { ClusterState } from '../store/cluster.ts';
 
 export interface HeaderProps {
-  readonly cluster?: Pick<ClusterState, 'summary' | 'saving'> | undefined;
+  readonly cluster?:
+    | (Pick<ClusterState, 'summary' | 'saving'> & {
+        /** The button for the faults of a practice cluster. */
+        readonly faults: ReactNode;
+      })
+    | undefined;
 }
 
 /** The top line: the cluster's name, whether changes are saved, the language and the theme. */
@@ -44,23 +49,23 @@ export function Header({ cluster }: HeaderProps) {
               { value: 'en', label: 'English' },
             ]}
           />
-          <Tooltip label={other}>
-            <ActionIcon
-              variant="default"
-              size={30}
-              aria-label={other}
-              onClick={() => change({ theme: theme === 'light' ? 'dark' : 'light' })}
-            >
-              <span aria-hidden>{theme === 'light' ? '☾' : '☀'}</span>
-            </ActionIcon>
-          </Tooltip>
+
+          <ActionIcon
+            variant="default"
+            size={30}
+            aria-label={other}
+            title={other}
+            onClick={() => change({ theme: theme === 'light' ? 'dark' : 'light' })}
+          >
+            <span aria-hidden>{theme === 'light' ? '☾' : '☀'}</span>
+          </ActionIcon>
         </div>
       </header>
       {cluster?.summary.practice === true && (
         <div className="practice" role="note">
           <strong>{words.practice}</strong>
           {words.practiceLead}
-          <PracticeFaults />
+          {cluster.faults}
         </div>
       )}
     </>

@@ -13,6 +13,7 @@ import { openCluster, type ClusterStore } from '../store/cluster.ts';
 import { ClusterContext, useCluster } from '../store/use-cluster.tsx';
 import { Frame } from './frame.tsx';
 import { ClusterPage, RunPage, screens } from './pages.tsx';
+import { PracticeFaults } from './practice-faults.tsx';
 import { Questions } from './questions.tsx';
 import { Sidebar } from './sidebar.tsx';
 import { useRunEnd } from './use-run-end.ts';
@@ -102,7 +103,7 @@ function Opened({ dir, step, run }: Opens) {
   useRunEnd(step === 'deploy' || (run !== undefined && run === summary.run?.id));
   const Page = step === undefined ? ClusterPage : screens[step];
   return (
-    <Frame cluster={{ summary, saving }} sidebar={<Sidebar dir={dir} current={step} />}>
+    <Frame cluster={{ summary, saving, faults: <PracticeFaults /> }} sidebar={<Sidebar dir={dir} current={step} />}>
       {saving.state === 'failed' && <ProblemList problems={saving.problems} />}
       {(step ?? run) !== undefined && <VaultLocked dir={dir} screen={step ?? run ?? ''} />}
       {run === undefined ? <Page /> : <RunPage key={run} dir={dir} run={run} />}

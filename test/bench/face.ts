@@ -1,17 +1,14 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { loadavg, tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
-import { buildFace } from '../../build/face.ts';
+import { loadavg } from 'node:os';
 import { launch } from '../e2e/face.ts';
 import { browserHere } from '../e2e/needs.ts';
 import { serveStage } from '../e2e/stage-page.ts';
 import { afterDeployment, beforeDeployment, type Measure, nodes, patience } from './face-scenes.ts';
 import { median, row, table } from './figures.ts';
+import { firstLoad, mostFirstLoad } from './first-load.ts';
 import { type Frames, framesOf, scroll } from './frames.ts';
 
 /** Goals, in KB gzipped, ms, ms and MB. */
-const goals = { load: 350, paint: 1500, frame: 50, memory: 400 };
+const goals = { load: mostFirstLoad, paint: 1500, frame: 50, memory: 400 };
 
 /**
  * Measures the interface: the size of the initial JavaScript, the first paint, and frames and memory of every page that grows with the
@@ -81,24 +78,3 @@ const firstPaint = `new Promise((resolve) => {
     for (const { name, startTime } of list.getEntries()) if (name === 'first-contentful-paint') resolve(startTime);
   }).observe({ type: 'paint', buffered: true });
 })`;
-
-/** The gzipped size in bytes of the entry and all modules that it imports statically. */
-async function firstLoad(): Promise<number> {
-  const out = await mkdtemp(join(tmpdir(), 'barque-face-'));
-  try {
-    await buildFace(out);
-    const entry = /src="\.\/([^"]+\.js)"/.exec(await readFile(join(out, 'index.html'), 'utf8'))?.[1];
-    const sizes = new Map<string, number>();
-    const load = async (name: string): Promise<void> => {
-      if (sizes.has(name)) return;
-      const text = await readFile(join(out, name));
-      sizes.set(name, gzipSync(text).length);
-      for (const [, part] of text.toString('utf8').matchAll(/(?:from|import)"\.\/([^"]+\.js)"/g))
-        if (part !== undefined) await load(part);
-    };
-    if (entry !== undefined) await load(entry);
-    return [...sizes.values()].reduce((sum, bytes) => sum + bytes, 0);
-  } finally {
-    await rm(out, { recursive: true, force: true });
-  }
-}

@@ -134,6 +134,20 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     3 * minute,
   );
 
+  test('a page whose script can no longer be loaded says so', async () => {
+    const other = await newPage(opened);
+    await other.goto(stage.url);
+    await other.locator('.clusters').waitFor();
+    await other.context().setOffline(true);
+    for (const route of [{ page: 'handbook' }, { page: 'cluster', dir }] as const) {
+      await other.evaluate(`window.location.hash = ${JSON.stringify(hashOf(route))}`);
+      await other.getByText('This page could not be loaded').waitFor();
+      await other.getByRole('link', { name: /^Barque/ }).click();
+      await other.locator('.clusters').waitFor();
+    }
+    await other.close();
+  });
+
   test('the first page has the version, and refuses the name of another cluster', async () => {
     await open({ page: 'welcome' });
     await page.getByText('Barque 0.1.0').waitFor();

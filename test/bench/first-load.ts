@@ -1,0 +1,29 @@
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { buildFace } from '../../build/face.ts';
+
+/** The goal for the first load, in KB gzipped. */
+export const mostFirstLoad = 350;
+
+/** The gzipped size in bytes of the entry and all modules that it imports statically. */
+export async function firstLoad(): Promise<number> {
+  const out = await mkdtemp(join(tmpdir(), 'barque-face-'));
+  try {
+    await buildFace(out);
+    const entry = /src="\.\/([^"]+\.js)"/.exec(await readFile(join(out, 'index.html'), 'utf8'))?.[1];
+    const sizes = new Map<string, number>();
+    const load = async (name: string): Promise<void> => {
+      if (sizes.has(name)) return;
+      const text = await readFile(join(out, name));
+      sizes.set(name, gzipSync(text).length);
+      for (const [, part] of text.toString('utf8').matchAll(/(?:from|import)"\.\/([^"]+\.js)"/g))
+        if (part !== undefined) await load(part);
+    };
+    if (entry !== undefined) await load(entry);
+    return [...sizes.values()].reduce((sum, bytes) => sum + bytes, 0);
+  } finally {
+    await rm(out, { recursive: true, force: true });
+  }
+}
