@@ -36,6 +36,8 @@ export const theme = createTheme({
     TextInput: { defaultProps: { size: 'sm', spellCheck: false, autoComplete: 'off' } },
     PasswordInput: { defaultProps: { size: 'sm' } },
     Select: { defaultProps: { size: 'sm', allowDeselect: false, checkIconPosition: 'right' } },
+    // a closed list would be laid out and placed with the page
+    Combobox: { defaultProps: { keepMounted: false } },
     SegmentedControl: { defaultProps: { size: 'sm' } },
     Checkbox: { defaultProps: { iconColor: 'var(--on-accent)' } },
     // Locking the page's scrolling would create a style element.

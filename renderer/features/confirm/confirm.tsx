@@ -1,5 +1,5 @@
 import { Button, Menu, TextInput } from '@mantine/core';
-import { memo, startTransition, useMemo, useState } from 'react';
+import { memo, startTransition, useDeferredValue, useMemo, useState } from 'react';
 import type { Preview } from '../../../shared/contract/plans.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useStream } from '../../api/use-stream.ts';
@@ -50,7 +50,9 @@ function RunGoesOn() {
 
 /** What will be done, once for all hosts on which the same is done. */
 const Hosts = memo(function Hosts({ steps }: Pick<Plan, 'steps'>) {
-  const groups = useMemo(() => alikeHosts(steps), [steps]);
+  // drawn after the summary, in a frame of its own
+  const later = useDeferredValue(steps, []);
+  const groups = useMemo(() => alikeHosts(later), [later]);
   const { shown, filter, more } = useLongList(groups, {
     textOf: (hosts) => hosts.map(([{ host }]) => host).join(' '),
   });
