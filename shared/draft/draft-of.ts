@@ -51,7 +51,7 @@ export function draftOf(spec: ClusterSpec): Draft {
 const yaml = (map: JsonObject): string => (Object.keys(map).length === 0 ? '' : dump(map, { lineWidth: -1, noRefs: true }));
 
 /** Without undefined values, as it will be written. */
-function asJson(value: object | undefined): JsonObject {
+export function asJson(value: object | undefined): JsonObject {
   const written = json.parse(JSON.parse(JSON.stringify(value ?? {})));
   return isObject(written) ? written : {};
 }

@@ -1,13 +1,17 @@
 import { expect, test } from 'vitest';
 import { specOf as fixture } from '../../../test/fixtures/site.ts';
 import { draftOf } from '../../../shared/draft/draft-of.ts';
-import type { Draft } from '../../../shared/draft/draft.ts';
+import { type Draft, emptyNode } from '../../../shared/draft/draft.ts';
 import { specOf } from '../../../shared/draft/spec.ts';
 import { yaml } from '../../../shared/text/yaml.ts';
 import { keepApplied } from './keep-applied.ts';
 
 const before = fixture();
-const after = { ...before, nodes: before.nodes.slice(0, -1) };
+const after = {
+  ...before,
+  network: { ...before.network, nodePorts: '20000-22767' },
+  nodes: before.nodes.map((row, at) => (at === 0 ? { ...row, labels: { rack: 'a' } } : at === 3 ? { ...row, name: 'new' } : row)),
+};
 const order = { bundle: '/media/new.barque', accepted: [] };
 
 /** What the workspace has after `after` was applied to one with this draft. */
@@ -34,10 +38,13 @@ test('a draft without changes follows a spec that the command line applies', asy
   expect(await kept(undefined)).toBeUndefined();
 });
 
-test('a draft with changes that were not applied yet is kept', async () => {
-  for (const changed of [
-    { ...draftOf(before), kubernetes: 'half ty' },
-    { ...draftOf(before), nodes: [] },
-  ])
-    expect(await kept(changed)).toEqual(changed);
+test('a draft with changes keeps them, and does not offer to undo what the command line applied', async () => {
+  const draft = draftOf(before);
+  const own = { ...emptyNode('n7'), name: 'half typed' };
+  const nodes = [...draft.nodes.map((row) => ({ ...row, taints: 'a=b:NoSchedule' })), own];
+  const found = await kept({ ...draft, network: { ...draft.network, dnsDomain: 'half ty' }, nodes });
+  expect(found?.network).toMatchObject({ dnsDomain: 'half ty', nodePorts: '20000-22767' });
+  expect(found?.nodes[0]).toMatchObject({ key: 'n1', labels: 'rack=a', taints: 'a=b:NoSchedule' });
+  expect(found?.nodes.map(({ name }) => name).sort()).toEqual([...after.nodes.map(({ name }) => name), own.name].sort());
+  expect(new Set(found?.nodes.map(({ key }) => key)).size).toBe(after.nodes.length + 1);
 });

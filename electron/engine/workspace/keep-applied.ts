@@ -1,30 +1,32 @@
 import { isDeepStrictEqual } from 'node:util';
 import { draftOf } from '../../../shared/draft/draft-of.ts';
 import type { Draft } from '../../../shared/draft/draft.ts';
+import { following } from '../../../shared/draft/follow.ts';
 import { specOf } from '../../../shared/draft/spec.ts';
+import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { parseSpec } from '../../../shared/spec/parse.ts';
 import type { Workspace } from './workspace.ts';
 
 type Kept = Pick<Workspace, 'readSpec' | 'keepSpec' | 'readDraft' | 'keepDraft'>;
 
 /**
- * Stores the spec that is applied now. The draft becomes the same if it has no changes since the spec before: the window would otherwise
- * offer to bring back what the command line has changed. A draft with changes stays as it is.
+ * Stores the spec that is applied now, and makes its changes in the draft too: the window would otherwise offer to bring back what the
+ * command line has changed. What was typed into other fields and not applied yet stays.
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
 export async function keepApplied(workspace: Kept, text: string, order: Pick<Draft, 'bundle' | 'accepted'>): Promise<void> {
   // a damaged draft must not prevent a deployment
   const draft = await workspace.readDraft().catch(() => undefined);
-  const unchanged = draft !== undefined && isSameSpec(draft, await workspace.readSpec().catch(() => ''));
+  const before = parseSpec(await workspace.readSpec().catch(() => ''));
   await workspace.keepSpec(text);
-  const applied = parseSpec(text);
-  if (unchanged && 'spec' in applied && !isSameSpec(draft, text)) {
-    await workspace.keepDraft({ ...draftOf(applied.spec), ...order });
-  }
+  const after = parseSpec(text);
+  if (draft === undefined || !('spec' in before && 'spec' in after)) return;
+  if (isDraftOf(draft, after.spec) || isDeepStrictEqual(before.spec, after.spec)) return;
+  const next = isDraftOf(draft, before.spec) ? draftOf(after.spec) : following(draft, before.spec, after.spec);
+  await workspace.keepDraft({ ...next, ...order });
 }
 
-function isSameSpec(draft: Draft, text: string): boolean {
+function isDraftOf(draft: Draft, spec: ClusterSpec): boolean {
   const typed = specOf(draft);
-  const applied = parseSpec(text);
-  return 'spec' in typed && 'spec' in applied && isDeepStrictEqual(typed.spec, applied.spec);
+  return 'spec' in typed && isDeepStrictEqual(typed.spec, spec);
 }
