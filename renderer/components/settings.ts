@@ -48,6 +48,7 @@ export function settingsIn(language: Language): Readonly<Record<string, Setting>
     onNodes('bastion.user', nodes.bastion),
     onNodes('bastion.login', nodes.bastion),
     onNodes('bastion.auth', nodes.bastion),
+    ...['address', 'port', 'user', 'auth'].map((key) => onNodes(`bastion.via.${key}`, nodes.viaAddress)),
     ...Object.entries(nodes.columns).map(([column, label]) => onNodes(column, label)),
     at('endpoint.kind', endpoint),
     at('endpoint.address', endpoint, network.address),

@@ -5,7 +5,7 @@ import { json, type Json } from '../model/scalars.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { isObject, merge, type JsonObject } from '../model/merge.ts';
 import { applicationsNamed } from './applications.ts';
-import { usualRegistryPort, type AccessDraft, type BastionDraft, type Draft, type NodeDraft } from './draft.ts';
+import { usualRegistryPort, type AccessDraft, type BastionDraft, type Draft, type HopDraft, type NodeDraft } from './draft.ts';
 import { entries, plain, plainNetwork, plainPath, plainRange, readLabels, readTaints, wholeNumber } from './lists.ts';
 import type { Merged } from './place.ts';
 import { authOf, becomeOf, parentSecrets, registrySecrets, scopes } from './secret-names.ts';
@@ -134,12 +134,17 @@ function accessOf(access: AccessDraft, scope: string): JsonObject {
   return { ...userOf(access.user), auth: authOf(access, scope), ...(become && { become }) };
 }
 
+const hopOf = (hop: HopDraft, scope: string): JsonObject => ({
+  ...text('address', hop.address),
+  ...number('port', hop.port),
+  ...userOf(hop.user),
+  auth: authOf(hop, scope),
+});
+
 const bastionOf = (bastion: BastionDraft): JsonObject => ({
-  ...text('address', bastion.address),
-  ...number('port', bastion.port),
-  ...userOf(bastion.user),
-  auth: authOf(bastion, scopes.bastion),
+  ...hopOf(bastion, scopes.bastion),
   ...text('login', bastion.login ?? ''),
+  ...(bastion.via && { via: hopOf(bastion.via, scopes.via) }),
 });
 
 /** The endpoint's address as it was typed, or the usual one of its kind; empty if there is neither. */

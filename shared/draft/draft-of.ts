@@ -28,6 +28,7 @@ import {
   type AccessDraft,
   type BastionDraft,
   type Draft,
+  type HopDraft,
   type NodeDraft,
   type RegistryDraft,
 } from './draft.ts';
@@ -200,14 +201,19 @@ function accessDraft({ user, auth, become }: Access): AccessDraft {
   };
 }
 
-const bastionDraft = ({ address, port, user, auth, login: pattern }: Bastion): BastionDraft => {
+const bastionDraft = (bastion: Bastion): BastionDraft => ({
+  ...hopDraft(bastion),
+  ...(bastion.login !== undefined && { login: bastion.login }),
+  ...(bastion.via && { via: hopDraft(bastion.via) }),
+});
+
+const hopDraft = ({ address, port, user, auth }: Bastion): HopDraft => {
   const login = loginSecret(auth);
   const passphrase = auth.kind === 'key' ? auth.passphrase : undefined;
   return {
     address,
     port: unless(22, port),
     user,
-    ...(pattern !== undefined && { login: pattern }),
     ...loginDraft(auth),
     secrets: { ...(login && { login }), ...(passphrase && { passphrase }) },
   };

@@ -175,6 +175,12 @@ const bastionSpec = fc.record(
     user: fc.constantFrom('ops', '张三'),
     auth: authentication,
     login: fc.constantFrom('{bastion}@{user}@{host}', '{user}/{host}'),
+    via: fc.record({
+      address: fc.constant('10.9.8.1'),
+      port: fc.constantFrom(22, 2222),
+      user: fc.constant('ops'),
+      auth: authentication,
+    }),
   },
   { requiredKeys: ['address', 'port', 'user', 'auth'] },
 );

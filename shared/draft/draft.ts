@@ -28,14 +28,20 @@ export const accessDraft = z.strictObject({
 });
 export type AccessDraft = z.infer<typeof accessDraft>;
 
-export const bastionDraft = z.strictObject({
+const hopDraft = z.strictObject({
   address: typed,
   port: typed,
   user: typed,
-  login: typed.optional(),
   auth: authentication,
   passphrase: z.boolean().optional(),
   secrets: namedSecrets.optional(),
+});
+export type HopDraft = z.infer<typeof hopDraft>;
+
+export const bastionDraft = hopDraft.extend({
+  login: typed.optional(),
+  /** A jump host before the bastion. */
+  via: hopDraft.optional(),
 });
 export type BastionDraft = z.infer<typeof bastionDraft>;
 

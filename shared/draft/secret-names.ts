@@ -17,7 +17,7 @@ type Login = Pick<AccessDraft, 'auth' | 'passphrase' | 'secrets'>;
 export const webhookSecret = 'notify.webhook';
 
 /** The first parts of secret names, by owner. */
-export const scopes = { common: 'ssh', bastion: 'bastion', node: (key: string) => `node.${key}` } as const;
+export const scopes = { common: 'ssh', bastion: 'bastion', via: 'jump-host', node: (key: string) => `node.${key}` } as const;
 
 const loginName = ({ auth, secrets }: Login, scope: string): string =>
   secrets?.login ?? `${scope}.${auth === 'key' ? 'key' : 'password'}`;
@@ -65,8 +65,10 @@ function ofAccess(access: AccessDraft, scope: string, node?: string): NeededSecr
     : [...login, { name: become, use: 'become', place: at('access.become') }];
 }
 
-const ofBastion = (bastion: BastionDraft | undefined): NeededSecret[] =>
-  bastion ? ofLogin(bastion, scopes.bastion, { field: 'bastion.auth' }) : [];
+const ofBastion = (bastion: BastionDraft | undefined): NeededSecret[] => [
+  ...(bastion ? ofLogin(bastion, scopes.bastion, { field: 'bastion.auth' }) : []),
+  ...(bastion?.via ? ofLogin(bastion.via, scopes.via, { field: 'bastion.via.auth' }) : []),
+];
 
 /** The secrets of the company's CA. They are needed once, when the cluster's CAs are created. */
 export function parentSecrets({ parent }: Pick<Draft, 'parent'>): readonly NeededSecret[] {

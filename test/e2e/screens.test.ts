@@ -198,6 +198,22 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     expect(await page.getByRole('row').filter({ hasText: 'an IPv4 address' }).innerText()).toMatch(/w25.*w26/s);
   });
 
+  test(
+    'a jump host before the bastion has fields and a password of its own',
+    async () => {
+      await open({ page: 'cluster', dir, step: 'nodes' });
+      const login = page.locator('.panel', { has: page.locator('[data-field=bastion]') });
+      await login.getByRole('checkbox', { name: 'Through a bastion' }).check();
+      await login.getByRole('checkbox', { name: 'The bastion is behind a jump host' }).check();
+      await login.getByRole('textbox', { name: 'Jump host' }).fill('no address');
+      await login.locator('[data-field="bastion.via.address"][aria-invalid=true]').waitFor();
+      expect(await login.locator('.hop input[type=password]').count()).toBe(2);
+      await photograph(page, 'bastion', '.hop', 'stage');
+      await login.getByRole('checkbox', { name: 'Through a bastion' }).uncheck();
+    },
+    minute,
+  );
+
   test('a field says that a deployed cluster keeps its value', async () => {
     await open({ page: 'cluster', dir, step: 'network' });
     await page.locator('[data-field="network.podSubnet"].fixed').waitFor();

@@ -1,5 +1,5 @@
 import { Checkbox, Select, TextInput } from '@mantine/core';
-import type { AccessDraft, BastionDraft } from '../../../shared/draft/draft.ts';
+import type { AccessDraft, BastionDraft, HopDraft } from '../../../shared/draft/draft.ts';
 import type { NeededSecret } from '../../../shared/draft/secret-names.ts';
 import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
@@ -62,42 +62,89 @@ export function AccessFields({
   );
 }
 
-/** The bastion, through which the other hosts are reached. */
+/** A host without anything typed. */
+export const emptyHop: HopDraft = { address: '', port: '', user: 'root', auth: 'password' };
+
+/** The bastion, through which the other hosts are reached, and a jump host before it. */
 export function BastionFields({
   bastion,
   change,
   ...shared
-}: Shared & { readonly bastion: BastionDraft; readonly change: (to: BastionDraft) => void }) {
+}: Omit<Shared, 'at'> & { readonly bastion: BastionDraft; readonly change: (to: BastionDraft) => void }) {
   const words = useWords(nodesWords);
   const language = useLanguage();
   return (
-    <div className="fields access">
+    <>
+      <div className="fields access hop">
+        <Hop
+          label={words.bastionAddress}
+          hop={bastion}
+          change={(hop) => change({ ...bastion, ...hop })}
+          {...shared}
+          at="bastion"
+        />
+        <TextInput
+          className="two"
+          label={words.bastionLogin}
+          description={words.bastionLoginHint}
+          inputWrapperOrder={['label', 'input', 'description', 'error']}
+          data-field="bastion.login"
+          value={bastion.login ?? ''}
+          placeholder="{bastion}@{user}@{host}"
+          error={usefulError(shared.wrong.get('bastion.login'), language)}
+          onChange={(event) => change({ ...bastion, login: event.currentTarget.value })}
+        />
+      </div>
+      <Checkbox
+        label={words.via}
+        data-field="bastion.via"
+        checked={bastion.via !== undefined}
+        onChange={({ currentTarget: { checked } }) => change({ ...bastion, via: checked ? emptyHop : undefined })}
+      />
+      {bastion.via && (
+        <div className="fields access hop">
+          <Hop
+            label={words.viaAddress}
+            hop={bastion.via}
+            change={(via) => change({ ...bastion, via })}
+            {...shared}
+            at="bastion.via"
+          />
+        </div>
+      )}
+    </>
+  );
+}
+
+function Hop({
+  label,
+  hop,
+  change,
+  ...shared
+}: Shared & { readonly label: string; readonly hop: HopDraft; readonly change: (to: HopDraft) => void }) {
+  const words = useWords(nodesWords);
+  const language = useLanguage();
+  const field = (key: 'address' | 'port') => ({
+    'data-field': `${shared.at}.${key}`,
+    value: hop[key],
+    error: usefulError(shared.wrong.get(`${shared.at}.${key}`), language),
+  });
+  const secrets = shared.secrets.filter(({ place }) => place.field === `${shared.at}.auth`);
+  return (
+    <>
       <TextInput
-        label={words.bastionAddress}
-        data-field="bastion.address"
-        value={bastion.address}
-        error={usefulError(shared.wrong.get('bastion.address'), language)}
-        onChange={(event) => change({ ...bastion, address: event.currentTarget.value })}
+        label={label}
+        {...field('address')}
+        onChange={(event) => change({ ...hop, address: event.currentTarget.value })}
       />
       <TextInput
         label={words.port}
-        data-field="bastion.port"
-        value={bastion.port}
         placeholder="22"
-        error={usefulError(shared.wrong.get('bastion.port'), language)}
-        onChange={(event) => change({ ...bastion, port: event.currentTarget.value })}
+        {...field('port')}
+        onChange={(event) => change({ ...hop, port: event.currentTarget.value })}
       />
-      <Login login={bastion} change={(login) => change({ ...bastion, ...login })} {...shared} />
-      <TextInput
-        label={words.bastionLogin}
-        description={words.bastionLoginHint}
-        data-field="bastion.login"
-        value={bastion.login ?? ''}
-        placeholder="{bastion}@{user}@{host}"
-        error={usefulError(shared.wrong.get('bastion.login'), language)}
-        onChange={(event) => change({ ...bastion, login: event.currentTarget.value })}
-      />
-    </div>
+      <Login login={hop} change={(login) => change({ ...hop, ...login })} {...shared} secrets={secrets} />
+    </>
   );
 }
 

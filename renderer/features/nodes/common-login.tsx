@@ -3,7 +3,7 @@ import { Panel } from '../../components/panel.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { nodesWords } from '../../locales/nodes.ts';
 import { useDraft, useEdit } from '../../store/use-cluster.tsx';
-import { AccessFields, BastionFields, type Kept } from './access-fields.tsx';
+import { AccessFields, BastionFields, emptyHop, type Kept } from './access-fields.tsx';
 import type { FieldProblems } from './field-problems.ts';
 import { useNeeded } from './use-needed.ts';
 
@@ -27,7 +27,7 @@ export function CommonLogin({ kept, wrong }: { readonly kept: Kept; readonly wro
           onChange={({ currentTarget: { checked } }) =>
             edit((draft) => ({
               ...draft,
-              bastion: checked ? { address: '', port: '', user: 'root', auth: 'password' } : undefined,
+              bastion: checked ? emptyHop : undefined,
             }))
           }
         />
@@ -48,7 +48,6 @@ export function CommonLogin({ kept, wrong }: { readonly kept: Kept; readonly wro
           secrets={of('bastion')}
           kept={kept}
           wrong={wrong}
-          at="bastion"
         />
       )}
     </Panel>
