@@ -78,6 +78,8 @@ export const networkWords = dictionary({
     firewall: 'Open the firewalls of the hosts for the cluster',
     firewallHint:
       'Only for the connections that it needs, and without a reload. Otherwise somebody else must open them before the deployment.',
+    allowlist: 'Save the allowlist (Excel)',
+    allowlistHint: 'Paths, processes and digests that a security agent on the hosts must leave alone',
     connections: 'Save the list of ports (Excel)',
     connectionsHint: 'Who connects to whom on which port: a request to those who look after the firewalls between the hosts',
     moreHint:
@@ -161,6 +163,8 @@ export const networkWords = dictionary({
     clonesHint: 'DHCP 分配的地址、bond 的 MAC 地址和软件许可可能依赖于它。',
     firewall: '在主机防火墙中放行集群所需的连接',
     firewallHint: '只放行所需的连接，不重载防火墙。如果不选，请在部署前由相关人员放行。',
+    allowlist: '保存白名单（Excel）',
+    allowlistHint: '列出路径、进程和摘要，用于向主机安全软件的管理员申请加白',
     connections: '保存端口清单（Excel）',
     connectionsHint: '列出源、目的和端口，用于向网络部门申请放行',
     moreHint:

@@ -1,5 +1,6 @@
 import { cniPlugins, programs } from '../bundle/resources.ts';
 import type { BundleManifest } from '../model/bundle.ts';
+import type { Language } from '../model/language.ts';
 import { layout } from '../model/layout.ts';
 import { arch } from '../model/scalars.ts';
 import type { ClusterSpec } from '../schema/cluster-spec.ts';
@@ -43,4 +44,30 @@ export function allowlistOf(spec: ClusterSpec, bundle: BundleManifest): Allowed[
       ];
     }),
   ];
+}
+
+const words = {
+  en: {
+    title: 'Allowlist',
+    head: ['Kind', 'Path or name', 'Process', 'Architecture', 'SHA-256'],
+    kinds: { directory: 'directory', program: 'program', image: 'image' },
+  },
+  zh: {
+    title: '白名单',
+    head: ['类型', '路径或名称', '进程', '架构', 'SHA-256'],
+    kinds: { directory: '目录', program: '程序', image: '镜像' },
+  },
+};
+
+/** An allowlist as a table. */
+export function allowlistSheet(allowed: readonly Allowed[], language: Language) {
+  const { title, head, kinds } = words[language];
+  const rows = allowed.map(({ kind, name, process = '', arch = '', digest = '' }) => [
+    kinds[kind],
+    name,
+    process,
+    arch,
+    digest.replace('sha256:', ''),
+  ]);
+  return { title, head, rows };
 }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { readWorkbook } from '../../electron/engine/documents/read-workbook.ts';
 import { specIn } from '../../electron/engine/workspace/spec-text.ts';
 import { openFace, photograph, savedBy, seriousFaults } from './face.ts';
 import { provideBrowser } from './needs.ts';
@@ -18,6 +19,10 @@ describe.skipIf(browser === undefined)('the page Checks (needs chromium)', () =>
       await expect.poll(() => page.getByRole('img', { name: 'all gets through' }).count()).toBe(5 * 4);
       const { name, content } = await savedBy(page, () => page.getByRole('button', { name: 'Save for use on the site' }).click());
       expect([name, specIn(content.toString('utf8')).nodes.length]).toEqual(['cluster.yaml', 5]);
+      expect(await seriousFaults(page)).toEqual([]);
+      await page.getByRole('link', { name: /Network/ }).click();
+      const allowlist = await savedBy(page, () => page.getByRole('button', { name: 'Save the allowlist' }).click());
+      expect(JSON.stringify(await readWorkbook(allowlist.content, new AbortController().signal))).toContain('/kubelet');
       expect([await seriousFaults(page), complaints]).toEqual([[], []]);
     } finally {
       await close();

@@ -33,7 +33,7 @@ import { FreeSpace } from './free-space.tsx';
 import { isOfNetwork } from './of-network.ts';
 import { Registry } from './registry.tsx';
 import { ScheduledBackup } from './scheduled-backup.tsx';
-import { SaveConnections } from './save-connections.tsx';
+import { SaveRequests } from './save-requests.tsx';
 import { Validity } from './validity.tsx';
 import { useFixed } from './use-fixed.ts';
 
@@ -135,7 +135,7 @@ export function Network() {
       </Panel>
       <Panel title={words.topology}>
         <Topology cluster={drawnDraft(draft, (name) => (hosts.get(name)?.state === 'failed' ? 'unknown' : 'planned'))} />
-        <SaveConnections spec={'spec' in made ? made.spec : undefined} />
+        <SaveRequests spec={'spec' in made ? made.spec : undefined} />
       </Panel>
       <Panel title={words.storage}>
         <div className="fields pairs">

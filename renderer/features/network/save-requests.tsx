@@ -1,0 +1,57 @@
+import { Button } from '@mantine/core';
+import type { Input } from '../../../shared/contract/engine-api.ts';
+import { allowlistOf, allowlistSheet } from '../../../shared/report/allowlist.ts';
+import { connectionSheet } from '../../../shared/report/connections.ts';
+import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { useAction } from '../../api/use-action.ts';
+import { ProblemList } from '../../components/problem-card.tsx';
+import { saveBytes } from '../../components/save-file.ts';
+import { useLanguage, useWords } from '../../locales/language.tsx';
+import { networkWords } from '../../locales/network.ts';
+import { useCluster } from '../../store/use-cluster.tsx';
+
+type Sheet = Input<'documents.workbook'>['sheets'][number];
+
+/** Workbooks for those who look after the firewalls of the site, and after its security agents. */
+export function SaveRequests({ spec }: { readonly spec: ClusterSpec | undefined }) {
+  const words = useWords(networkWords);
+  const language = useLanguage();
+  const manifest = useCluster(({ bundle }) => (bundle.state === 'open' ? bundle.manifest : undefined));
+  return (
+    <div className="fields pairs">
+      <SaveSheet file="ports" label={words.connections} hint={words.connectionsHint} sheet={spec && (() => connectionSheet(spec, language))} />
+      <SaveSheet file="allowlist" label={words.allowlist} hint={words.allowlistHint} sheet={spec && manifest && (() => allowlistSheet(allowlistOf(spec, manifest), language))} />
+    </div>
+  );
+}
+
+function SaveSheet({
+  file,
+  label,
+  hint,
+  sheet,
+}: {
+  readonly file: string;
+  readonly label: string;
+  readonly hint: string;
+  /** Undefined while it cannot be made. */
+  readonly sheet: (() => Sheet) | undefined;
+}) {
+  const name = useCluster(({ summary }) => summary.name);
+  const save = useAction(async (engine, signal) => {
+    if (sheet === undefined) return;
+    const made = await engine['documents.workbook']({ name: `${name}-${file}`, sheets: [sheet()] }, signal);
+    saveBytes(made.name, [made.content]);
+  });
+  return (
+    <div className="stack">
+      <div className="buttons">
+        <Button size="xs" variant="default" disabled={sheet === undefined} loading={save.busy} onClick={() => save.run()}>
+          {label}
+        </Button>
+      </div>
+      <small className="quiet">{hint}</small>
+      <ProblemList problems={save.problems} />
+    </div>
+  );
+}
