@@ -4,8 +4,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Engine, openEngine } from '../../electron/engine/api/engine.ts';
 import { FileVault } from '../../electron/engine/vault/file-vault.ts';
+import { readScan } from '../../electron/engine/workspace/kept-scan.ts';
 import { isWell } from '../../shared/cluster/status.ts';
 import { ProblemError } from '../../shared/problems/problem.ts';
+import { differing } from '../../shared/scan/scan.ts';
 import { followed, specIn } from './engine-contract.ts';
 
 const never = new AbortController().signal;
@@ -63,6 +65,13 @@ test("a cluster's status comes from the hosts that answer; others are shown as n
   expect(without.nodes).toHaveLength(4);
   await engine.api['practice.mend']({ dir, host: 'master-3', fault: 'connection-lost' }, never);
   expect(isWell(await looked())).toBe(true);
+});
+
+test('a scan has what differs from the benchmark, and is kept for the report', async () => {
+  const found = [];
+  for await (const item of engine.api['status.scan']({ dir }, never)) if (item.type === 'scan') found.push(...item.differing);
+  expect(found.find(({ id }) => id === '1.1.12')?.hosts).toEqual(['master-1', 'master-2', 'master-3']);
+  expect(differing((await readScan(dir))?.items ?? [])).toEqual(found);
 });
 
 test('a lost workspace is made anew from one master, by its login', async () => {

@@ -100,6 +100,12 @@ describe.skipIf(browser === undefined)(
           await photograph(page, 'status-standing', '.seen-state');
           expect(await seriousFaults(page)).toEqual([]);
 
+          await button(page, 'Scan now').click();
+          const differing = page.getByRole('table', { name: 'Settings that differ from the benchmark' });
+          await differing.getByText('etcd runs as root').waitFor(patience);
+          await differing.scrollIntoViewIfNeeded();
+          await photograph(page, 'scan', 'table');
+
           await breaks(page, 'The connection is lost', 'master-3');
           // the page follows the cluster by itself
           await said(page).locator('.chip.warn', { hasText: 'degraded, but working' }).waitFor(patience);

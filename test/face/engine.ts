@@ -164,6 +164,10 @@ export function stageEngine(options: StageOptions): Engine {
         yield { type: 'status', status: lookAtCluster(clusterOf(dir).draft.nodes) };
       }
     },
+    'status.scan': async function* (_, signal) {
+      await pause(120, signal);
+      yield { type: 'scan', all: 0, recommended: 0, differing: [], listeners: [], unreachable: [] };
+    },
     'certificates.renew': async ({ dir }) => Promise.resolve(begin(dir)),
     'operations.preview': async function* (_, signal) {
       yield { type: 'doing', what: 'reach' };

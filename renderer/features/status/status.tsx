@@ -21,6 +21,7 @@ import { OperationDialog } from '../operations/operation-dialog.tsx';
 import { ApiServersTable } from './api-servers-table.tsx';
 import { BackupPanel } from './backup-panel.tsx';
 import { Gauges } from './gauges.tsx';
+import { ScanPanel } from './scan-panel.tsx';
 import { SkippedSteps } from './skipped-steps.tsx';
 import { StatePanel } from './state-panel.tsx';
 import { EtcdTable, HostsTable, KubeNodesTable } from './tables.tsx';
@@ -103,6 +104,7 @@ function Parts({ status }: { readonly status: ClusterStatus }) {
       {kind !== 'absent' && <ApiServersTable status={status} missed={missed} />}
       {isExpected(status) && !running && <VerifyPanel />}
       {(kind !== 'absent' || status.backups.length > 0) && !running && <BackupPanel status={status} begin={setOrder} />}
+      {isExpected(status) && !running && <ScanPanel />}
       <SkippedSteps steps={status.skipped} />
       {kind !== 'absent' && !running && (
         <div className="buttons">

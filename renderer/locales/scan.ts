@@ -1,0 +1,33 @@
+import { dictionary } from './dictionary.ts';
+
+/** The comparison of a cluster with the benchmark. */
+export const scanWords = dictionary({
+  en: {
+    title: 'Security scan',
+    scan: 'Scan now',
+    lead: (benchmark: string) =>
+      `Compares the nodes with the ${benchmark}, and tries which TLS versions and ciphers they accept. Nothing is changed. The report has the latest result.`,
+    counts: (recommended: number, all: number) => `${recommended} of ${all} settings are as recommended.`,
+    differing: 'Settings that differ from the benchmark',
+    heads: ['Item', 'Setting', 'Found', 'Recommended', 'Nodes'],
+    sound: (sound: number, all: number) => `${sound} of ${all} TLS listeners were reached and accept nothing old.`,
+    listeners: 'TLS listeners to look at',
+    listenerHeads: ['Host', 'Listener', 'Found'],
+    notReached: 'not reached',
+    accepts: (old: string) => `also accepts ${old}`,
+  },
+  zh: {
+    title: '安全扫描',
+    scan: '立即扫描',
+    lead: (benchmark) =>
+      `将节点与 ${benchmark} 比对，并测试其接受的 TLS 版本和加密套件。不做任何更改，最近一次的结果会写入报告。`,
+    counts: (recommended, all) => `${all} 项设置中有 ${recommended} 项符合建议。`,
+    differing: '与基准不同的设置',
+    heads: ['编号', '设置', '实际值', '建议值', '节点'],
+    sound: (sound, all) => `${all} 个 TLS 监听端口中，${sound} 个可以连接且不接受过时的协议和套件。`,
+    listeners: '需要关注的 TLS 监听端口',
+    listenerHeads: ['主机', '监听端口', '结果'],
+    notReached: '未能连接',
+    accepts: (old) => `还接受 ${old}`,
+  },
+});
