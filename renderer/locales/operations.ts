@@ -30,8 +30,10 @@ const en: OfAll = {
   reset: {
     offer: 'Delete this cluster…',
     title: ({ nodes = [] }) => (nodes.length === 0 ? 'Delete this cluster' : `Clean ${nodes.join(', ')}`),
-    lead: () =>
-      'All data of the cluster is deleted, and everything that Barque changed on the hosts is undone. A backup is made first.',
+    lead: ({ nodes }) =>
+      nodes
+        ? 'Everything that Barque changed on the host is undone, and its data of the cluster is deleted. Then it can join as a new node.'
+        : 'All data of the cluster is deleted, and everything that Barque changed on the hosts is undone. A backup is made first.',
   },
   'back-up': {
     offer: 'Back up…',
@@ -69,7 +71,10 @@ const zh: OfAll = {
   reset: {
     offer: '拆除此集群…',
     title: ({ nodes = [] }) => (nodes.length === 0 ? '拆除此集群' : `清理 ${nodes.join('、')}`),
-    lead: () => '将删除集群的全部数据，并把主机恢复到部署之前的状态。会先进行备份。',
+    lead: ({ nodes }) =>
+      nodes
+        ? '将删除该主机上的集群数据，并把它恢复到部署之前的状态。之后它可以作为新节点加入。'
+        : '将删除集群的全部数据，并把主机恢复到部署之前的状态。会先进行备份。',
   },
   'back-up': {
     offer: '备份…',

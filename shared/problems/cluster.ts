@@ -241,7 +241,7 @@ export const clusterProblems = {
       remedies: [
         {
           cli: 'Clean it, then apply again: barque reset --node NAME -f SPEC',
-          window: 'Clean the host from the command line of Barque, then deploy again',
+          window: 'Clean the host with the button on the page “Confirm”, then deploy again',
         },
       ],
     }),
@@ -250,7 +250,10 @@ export const clusterProblems = {
       found: list(p.paths, '、'),
       expected: '已清理的主机',
       remedies: [
-        { cli: '先清理主机再重新应用：barque reset --node 节点名 -f 配置', window: '请先用 Barque 命令行清理该主机，再重新部署' },
+        {
+          cli: '先清理主机再重新应用：barque reset --node 节点名 -f 配置',
+          window: '请先在“确认”页面点击按钮清理该主机，再重新部署',
+        },
       ],
     }),
   }),

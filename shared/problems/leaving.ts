@@ -100,7 +100,8 @@ export const leavingProblems = {
         'Make sure that it is off: if it still runs, two hosts could write to the volumes of its pods',
         {
           cli: 'If it comes back, disconnect it from the network and clean it: barque reset --node NAME -f SPEC, with its row in the spec',
-          window: 'If it comes back, disconnect it from the network, and reinstall it before you use it again',
+          window:
+            'If it comes back, disconnect it from the network, and reinstall it. Or add its row again: the page “Confirm” then offers to clean it',
         },
       ],
     }),
@@ -112,7 +113,7 @@ export const leavingProblems = {
         '请确认主机已关机：如果它仍在运行，其 Pod 的存储卷可能被同时写入',
         {
           cli: '如果主机恢复，请先断开其网络再清理：barque reset --node 节点名 -f 配置（配置中须有该节点）',
-          window: '如果主机恢复，请先断开其网络，重装后再使用',
+          window: '如果主机恢复，请先断开其网络，重装后再使用；也可重新添加该节点，“确认”页面会提供清理按钮',
         },
       ],
     }),

@@ -19,7 +19,8 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
     'operations.preview': ({ dir, order }, signal) =>
       telling<OperationPreview>(async (put, abort) => {
         const workspace = await clusters.of(dir);
-        const spec = await reachableSpec(workspace, specIn(await presentSpec(workspace)), operationOf(order).alsoOn?.(order));
+        const also = operationOf(order).alsoOn?.(order);
+        const spec = await reachableSpec(workspace, specIn(await presentSpec(workspace, also)), also);
         const reaching = await reachBy(engine, workspace, put, abort);
         await withVault(workspace, reaching, async () => {
           put({ type: 'doing', what: 'reach' });
@@ -34,7 +35,8 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
       }, signal),
     'operations.begin': async ({ dir, order }) => {
       const workspace = await clusters.of(dir);
-      return beginRun(engine, workspace, { ...order, spec: await presentSpec(workspace), skipped: [] });
+      const spec = await presentSpec(workspace, operationOf(order).alsoOn?.(order));
+      return beginRun(engine, workspace, { ...order, spec, skipped: [] });
     },
   };
 };

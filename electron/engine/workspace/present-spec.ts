@@ -9,15 +9,19 @@ import type { Workspace } from './workspace.ts';
 /**
  * The text of the spec that was applied last, with the logins and addresses that were typed in the window since: those only say how hosts are
  * reached, so nobody deploys because of them.
+ * @param also names of rows that are only in the draft, and are needed too
  * @throws {ProblemError} `workspace.broken`, `spec.*`
  */
-export async function presentSpec(workspace: Pick<Workspace, 'readSpec' | 'readDraft'>): Promise<string> {
+export async function presentSpec(
+  workspace: Pick<Workspace, 'readSpec' | 'readDraft'>,
+  also: readonly string[] = [],
+): Promise<string> {
   const text = await workspace.readSpec();
   const draft = await workspace.readDraft();
   const typed = draft && specOf(draft);
   if (typed === undefined || 'problems' in typed) return text;
   const applied = specIn(text);
-  const present = withAccessOf(applied, typed.spec);
+  const present = withAccessOf(applied, typed.spec, also);
   return isDeepStrictEqual(waysIn(present), waysIn(applied)) ? text : yaml(present);
 }
 

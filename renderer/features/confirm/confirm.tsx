@@ -18,6 +18,7 @@ import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { useSpec } from '../../store/use-spec.ts';
 import { DraftWrong } from '../checks/draft-wrong.tsx';
 import { alikeHosts } from './alike-hosts.ts';
+import { CleanReturned } from './clean-returned.tsx';
 import { HostPlan } from './host-plan.tsx';
 import { InShort } from './in-short.tsx';
 import { type Plan, withWholePlan } from './whole-plan.ts';
@@ -158,6 +159,7 @@ function Planned() {
       <ProblemList problems={[...start.problems, ...changeSheet.problems]} />
       {'problems' in drafted && <DraftWrong problems={drafted.problems} />}
       {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={again} />}
+      {preview.state === 'failed' && <CleanReturned problems={preview.problems} />}
       {text !== '' && shown === undefined && preview.state !== 'failed' && <Loading what={`${words.doing[doing]}…`} />}
       {shown !== undefined && shown.steps.every(({ satisfied }) => satisfied) && <Blank title={words.nothingToDo} />}
       {shown !== undefined && 'spec' in drafted && (
