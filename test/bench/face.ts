@@ -32,6 +32,8 @@ export async function face(runs = 5): Promise<boolean> {
       try {
         const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
         page.setDefaultTimeout(patience);
+        // the start of the page's process is no delay of the machine
+        await scroll(page, 'body', 1000);
         await measure('an empty page', page, () => scroll(page, 'body', 2000));
         await page.goto(stage.url);
         await page.locator('h1').waitFor();
