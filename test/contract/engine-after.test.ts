@@ -70,7 +70,7 @@ test("a cluster's status comes from the hosts that answer; others are shown as n
 test('a scan has what differs from the benchmark, and is kept for the report', async () => {
   const found = [];
   for await (const item of engine.api['status.scan']({ dir }, never)) if (item.type === 'scan') found.push(...item.differing);
-  expect(found.find(({ id }) => id === '1.1.12')?.hosts).toEqual(['master-1', 'master-2', 'master-3']);
+  expect(found.find(({ id }) => id === '1.2.1')?.hosts).toEqual(['master-1', 'master-2', 'master-3']);
   expect(differing((await readScan(dir))?.items ?? [])).toEqual(found);
 });
 

@@ -102,7 +102,7 @@ describe.skipIf(browser === undefined)(
 
           await button(page, 'Scan now').click();
           const differing = page.getByRole('table', { name: 'Settings that differ from the benchmark' });
-          await differing.getByText('etcd runs as root').waitFor(patience);
+          await differing.getByText('Load balancers ask for the health').waitFor(patience);
           await differing.scrollIntoViewIfNeeded();
           await photograph(page, 'scan', 'table');
 

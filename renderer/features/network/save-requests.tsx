@@ -19,8 +19,18 @@ export function SaveRequests({ spec }: { readonly spec: ClusterSpec | undefined 
   const manifest = useCluster(({ bundle }) => (bundle.state === 'open' ? bundle.manifest : undefined));
   return (
     <div className="fields pairs">
-      <SaveSheet file="ports" label={words.connections} hint={words.connectionsHint} sheet={spec && (() => connectionSheet(spec, language))} />
-      <SaveSheet file="allowlist" label={words.allowlist} hint={words.allowlistHint} sheet={spec && manifest && (() => allowlistSheet(allowlistOf(spec, manifest), language))} />
+      <SaveSheet
+        file="ports"
+        label={words.connections}
+        hint={words.connectionsHint}
+        sheet={spec && (() => connectionSheet(spec, language))}
+      />
+      <SaveSheet
+        file="allowlist"
+        label={words.allowlist}
+        hint={words.allowlistHint}
+        sheet={spec && manifest && (() => allowlistSheet(allowlistOf(spec, manifest), language))}
+      />
     </div>
   );
 }
