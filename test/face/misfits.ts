@@ -7,7 +7,8 @@ const WIDEST = 1760;
 
 /**
  * Finds layout problems on the present screen, one line each: words that are cut off and shown nowhere else, overlapping words,
- * elements outside of their panel or the window, columns that are too wide, two main actions. If a dialog is open, only the dialog is checked.
+ * elements outside of their panel or the window, columns that are too wide, two main actions, a hidden one of a failed run.
+ * If a dialog is open, only the dialog is checked.
  */
 export function misfits(): string[] {
   const found: string[] = [];
@@ -78,5 +79,10 @@ export function misfits(): string[] {
   if (wide > WIDEST) found.push(`a column ${String(Math.round(wide))} px wide`);
   const filled = [...root.querySelectorAll('.mantine-Button-root[data-variant=filled]')].filter((button) => !hidden(button));
   if (filled.length > 1) found.push(`to be done first: ${filled.map((button) => `“${button.textContent}”`).join(', ')}`);
+  const problems = root.querySelector('.run-problems');
+  if (problems?.scrollTop === 0)
+    for (const button of filled.filter((one) => problems.contains(one)))
+      if (button.getBoundingClientRect().bottom > problems.getBoundingClientRect().bottom + SLACK)
+        found.push(`out of sight: “${button.textContent}”`);
   return [...new Set(found)];
 }

@@ -4,6 +4,7 @@ import { failedLike, stepOfProblem } from '../../../shared/run/selectors.ts';
 import { HostRemedy } from '../../components/host-remedy.tsx';
 import { useLongList } from '../../components/long-list.tsx';
 import { ProblemCard } from '../../components/problem-card.tsx';
+import { same } from '../../components/same.ts';
 import { SupportButton } from '../../components/support-button.tsx';
 import { deploy } from '../../locales/deploy.ts';
 import { useWords } from '../../locales/language.tsx';
@@ -36,7 +37,9 @@ export function RunProblems({
   readonly review: Route | undefined;
 }) {
   const words = useWords(deploy);
-  const { shown, filter, more } = useLongList(problems, { first: most });
+  // a lost connection fails every step on its host
+  const different = same(problems, (one) => one).map(([first]) => first);
+  const { shown, filter, more } = useLongList(different, { first: most });
   return (
     <section className="problems run-problems" aria-label={words.problems} role="alert" tabIndex={0}>
       {filter}

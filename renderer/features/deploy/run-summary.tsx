@@ -41,7 +41,11 @@ export function RunSummary({
   return (
     <div className="run-summary">
       <Progress.Root size="md">
-        <Progress.Section value={((done + skipped) / total) * 100} aria-label={words.steps(String(done), String(total))} />
+        <Progress.Section
+          color={failed ? 'var(--bad)' : 'sea'}
+          value={((done + skipped) / total) * 100}
+          aria-label={words.steps(String(done), String(total))}
+        />
       </Progress.Root>
       <div className="number">
         <strong>{words.steps(number(done, language), number(total, language))}</strong>
