@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { ago, bytes, mebibytes, span } from './format.ts';
 
 test.each([
-  [0, '0 bytes', '0字节'],
-  [1, '1 byte', '1字节'],
-  [93, '93 bytes', '93字节'],
+  [0, '0 bytes', '0 字节'],
+  [1, '1 byte', '1 字节'],
+  [93, '93 bytes', '93 字节'],
   [9_300, '9 kB', '9 kB'],
   [1_230_000_000, '1.2 GB', '1.2 GB'],
 ])('%d bytes are formatted for both languages', (of, english, chinese) => {
@@ -22,11 +22,11 @@ test.each([
 });
 
 test.each([
-  [-5_000, '0 seconds ago', '0秒钟前'],
-  [12_400, '12 seconds ago', '12秒钟前'],
-  [60_000, '1 minute ago', '1分钟前'],
-  [3_599_000, '59 minutes ago', '59分钟前'],
-  [90_000_000, '1 day ago', '1天前'],
+  [-5_000, '0 seconds ago', '0 秒钟前'],
+  [12_400, '12 seconds ago', '12 秒钟前'],
+  [60_000, '1 minute ago', '1 分钟前'],
+  [3_599_000, '59 minutes ago', '59 分钟前'],
+  [90_000_000, '1 day ago', '1 天前'],
 ])('%d milliseconds ago is formatted for both languages', (ms, english, chinese) => {
   expect([ago(ms, 'en'), ago(ms, 'zh')]).toEqual([english, chinese]);
 });

@@ -29,19 +29,24 @@ export const clock = (of: number, language: Language): string =>
 
 export const number = (of: number, language: Language): string => numbers(language).format(of);
 
+/** Chinese texts have a space between a number and its word, which `Intl` leaves out. */
+const spaced = (text: string): string => text.replace(/(\d)(\p{Script=Han})/u, '$1 $2');
+
 const units = ['byte', 'kilobyte', 'megabyte', 'gigabyte', 'terabyte'] as const;
 
 /** A size in the largest decimal unit that gives at least 1: 93 bytes, 1.2 GB. */
 export function bytes(of: number, language: Language): string {
   const power = of < 1 ? 0 : Math.min(units.length - 1, Math.floor(Math.log10(of) / 3));
   const unit = units[power] ?? 'byte';
-  return numbers(language, {
-    style: 'unit',
-    unit,
-    // the short unit for bytes is the word in the singular
-    unitDisplay: power === 0 ? 'long' : 'short',
-    maximumFractionDigits: power < 2 ? 0 : 1,
-  }).format(of / 1000 ** power);
+  return spaced(
+    numbers(language, {
+      style: 'unit',
+      unit,
+      // the short unit for bytes is the word in the singular
+      unitDisplay: power === 0 ? 'long' : 'short',
+      maximumFractionDigits: power < 2 ? 0 : 1,
+    }).format(of / 1000 ** power),
+  );
 }
 
 /** A duration in milliseconds as < 1 s, 7 s (7 秒), 2:05 or 1:02:03. */
@@ -62,7 +67,7 @@ export const mebibytes = (of: number, language: Language): string =>
 export function ago(ms: number, language: Language): string {
   const seconds = Math.max(0, Math.floor(ms / 1000));
   const said = (count: number, unit: Intl.RelativeTimeFormatUnit) =>
-    new Intl.RelativeTimeFormat(tags[language], { numeric: 'always' }).format(-count, unit);
+    spaced(new Intl.RelativeTimeFormat(tags[language], { numeric: 'always' }).format(-count, unit));
   if (seconds < 60) return said(seconds, 'second');
   if (seconds < 3600) return said(Math.floor(seconds / 60), 'minute');
   return seconds < 86_400 ? said(Math.floor(seconds / 3600), 'hour') : said(Math.floor(seconds / 86_400), 'day');

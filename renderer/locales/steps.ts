@@ -167,7 +167,7 @@ export const steps = dictionary({
     accept: '接受',
     acceptedBy: (by, reason) => `已由 ${by} 接受：${reason}`,
     takeBack: '撤回',
-    notAcceptable: '不可接受',
+    notAcceptable: '必须处理，不能忽略',
     blocked: '请先处理或接受阻断项',
     packageFirst: '请先选择离线包：检查需要知道其中包含什么',
 

@@ -79,6 +79,16 @@ const en = {
   from: 'It takes a few minutes.',
   openTitle: 'Open a cluster',
   openIntro: 'Each cluster has a folder, its workspace, with the settings, the certificates and all runs.',
+  openWays: [
+    [
+      'If somebody gave you the cluster',
+      'Copy its whole folder to this computer, and choose it above. If its vault has a passphrase, you need that too.',
+    ],
+    [
+      'If the folder is lost',
+      'Begin a new cluster on the first page, and enter one master on the page “Nodes”. A button there makes the workspace anew from what the masters know.',
+    ],
+  ],
   openDo: 'Open',
   openFolder: 'Folder of the cluster',
 };
@@ -162,6 +172,10 @@ export const welcome = dictionary({
     from: '从开始到生成报告只需几分钟。',
     openTitle: '打开集群',
     openIntro: '一个集群对应一个文件夹（工作区），其中保存配置、证书和每次运行的记录。',
+    openWays: [
+      ['接手他人部署的集群', '把集群的整个文件夹复制到本机，然后在上方选择。如果凭据库设有口令，还需要该口令。'],
+      ['文件夹已丢失', '在首页新建集群，在“节点”页面填写一台 master，即可根据 master 上的信息重建工作区。'],
+    ],
     openDo: '打开',
     openFolder: '集群的文件夹',
   },

@@ -74,7 +74,7 @@ function Fingerprints({ questions }: { readonly questions: readonly Trust[] }) {
           <tbody>
             {shown.map((question) => (
               <tr key={question.id}>
-                <td>{question.host}</td>
+                <td className="mono">{question.host}</td>
                 <td className="mono">{question.ask.address}</td>
                 <td className="mono">{question.ask.fingerprint}</td>
                 <td className="right">

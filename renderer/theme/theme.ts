@@ -38,13 +38,14 @@ export const theme = createTheme({
     Select: { defaultProps: { size: 'sm', allowDeselect: false, checkIconPosition: 'right' } },
     // a closed list would be laid out and placed with the page
     Combobox: { defaultProps: { keepMounted: false } },
-    SegmentedControl: { defaultProps: { size: 'sm' } },
+    SegmentedControl: { defaultProps: { size: 'sm' }, classNames: { root: 'segments' } },
+    InputWrapper: { classNames: { description: 'field-note', error: 'field-note' } },
     Checkbox: { defaultProps: { iconColor: 'var(--on-accent)' } },
     // Locking the page's scrolling would create a style element.
     Modal: {
       // a click beside a dialog must not throw away what was typed in it
       defaultProps: { lockScroll: false, centered: true, closeOnClickOutside: false, transitionProps: { duration: 120 } },
-      classNames: { title: 'dialog-title' },
+      classNames: { title: 'dialog-title', content: 'dialog-frame' },
     },
     Drawer: { defaultProps: { lockScroll: false, transitionProps: { duration: 120 } } },
     Tooltip: { defaultProps: { withArrow: true, openDelay: 300 } },

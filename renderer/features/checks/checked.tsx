@@ -6,7 +6,10 @@ import { checksWords } from '../../locales/checks.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { resultsOf, type Result, urgencyOf } from './results.ts';
 
-const tones = { passed: 'ok', accepted: '', warning: 'warn', blocker: 'bad' } satisfies Record<Result['result'], string>;
+const tones = { passed: 'quiet', accepted: 'chip', warning: 'chip warn', blocker: 'chip bad' } satisfies Record<
+  Result['result'],
+  string
+>;
 
 /** Every check that was made, with its result: what an acceptance asks for. */
 export function Checked({
@@ -43,7 +46,7 @@ export function Checked({
         <tr key={name}>
           <td className={byHost ? 'mono whole' : 'whole'}>{byHost ? name : nameOf(name)}</td>
           <td className="whole">
-            <span className={`chip ${tones[result]}`}>{words.results[result]}</span>
+            <span className={tones[result]}>{words.results[result]}</span>
           </td>
           <td className={byHost ? 'rest' : 'rest mono'}>
             {about.map((one) => (byHost ? nameOf(one) : one)).join(byHost ? ' · ' : ' ')}

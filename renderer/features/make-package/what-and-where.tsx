@@ -49,11 +49,14 @@ export function What({ form, change }: PartOfForm) {
             />
           ))}
         </div>
-        <Checkbox
-          label={words.registry}
-          checked={form.registry}
-          onChange={(event) => change({ registry: event.currentTarget.checked })}
-        />
+        <div className="stack">
+          <span className="label">{words.optional}</span>
+          <Checkbox
+            label={words.registry}
+            checked={form.registry}
+            onChange={(event) => change({ registry: event.currentTarget.checked })}
+          />
+        </div>
       </div>
     </Panel>
   );

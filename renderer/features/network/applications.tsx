@@ -32,7 +32,7 @@ export function Applications({ draft, edit }: Pick<DraftEditing, 'draft' | 'edit
           />
         ))}
       </div>
-      <p className="quiet">{words.applicationsMean}</p>
+      <p className="quiet hint">{words.applicationsMean}</p>
     </Panel>
   );
 }

@@ -33,7 +33,7 @@ export function FreeSpace({ draft, hosts }: { readonly draft: Draft; readonly ho
     })
     .sort((a, b) => a.free - b.free);
   const { shown, filter, more } = useLongList(rows);
-  if (rows.length === 0) return <p className="quiet">{words.notConnected}</p>;
+  if (rows.length === 0) return <p className="quiet">{words.spaceLater}</p>;
   return (
     <>
       {filter}

@@ -85,7 +85,7 @@ export function Network() {
             edit((held) => ({ ...held, endpoint: { ...held.endpoint, kind } }));
           }}
         />
-        {fixedKind !== undefined && <p className="quiet">{fixedKind}</p>}
+        {fixedKind !== undefined && <p className="quiet hint">{fixedKind}</p>}
         <div className="fields pairs">
           <DraftText
             label={words.address}
@@ -223,5 +223,5 @@ const firstOfItsNetwork = ({ params }: Problem, i: number, all: readonly Problem
 function Skew({ hosts }: { readonly hosts: Hosts }) {
   const words = useWords(networkWords);
   const skews = [...hosts.values()].flatMap((host) => (host.state === 'known' ? [Math.abs(host.facts.skewMs)] : []));
-  return <p className="quiet">{skews.length === 0 ? words.notConnected : words.skew(Math.max(...skews))}</p>;
+  return <p className="quiet">{skews.length === 0 ? words.clocksLater : words.skew(Math.max(...skews))}</p>;
 }

@@ -36,8 +36,8 @@ export function Validity({ draft, edit }: Pick<DraftEditing, 'draft' | 'edit'>) 
           if (chosen) choose(chosen);
         }}
       />
-      <p className="quiet">{words.termMeans[term ?? 'other']}</p>
-      {draft.parent !== undefined && <p className="quiet">{words.termOfParent}</p>}
+      <p className="quiet hint">{words.termMeans[term ?? 'other']}</p>
+      {draft.parent !== undefined && <p className="quiet hint">{words.termOfParent}</p>}
     </Panel>
   );
 }

@@ -66,7 +66,7 @@ function SeenState({ seen: { status, came }, failed }: { readonly seen: Seen; re
           {stateWords[language][meaning] ?? meaning}
         </strong>
         <span className="quiet">
-          {words.seen} {day(status.at, language)} {clock(status.at, language)} ({ago(now - came, language)})
+          {words.seen(`${day(status.at, language)} ${clock(status.at, language)}`, ago(now - came, language))}
         </span>
       </div>
       {old && <p className="old">{failed ? words.lastSeen : words.stale}</p>}

@@ -96,7 +96,7 @@ function Parts({ status }: { readonly status: ClusterStatus }) {
   return (
     <>
       {order !== undefined && <OperationDialog order={order} close={() => setOrder(undefined)} />}
-      <div className="halves">
+      <div className={kind === 'absent' ? undefined : 'halves uneven'}>
         <HostsTable hosts={status.hosts} missed={missed} leave={leave} />
         {kind !== 'absent' && <KubeNodesTable nodes={status.nodes} wanted={status.hosts.length} missed={missed} />}
       </div>

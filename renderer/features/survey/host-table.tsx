@@ -66,7 +66,7 @@ function Row({ node, host, uid }: { readonly node: NodeDraft; readonly host: Hos
   return (
     <tr>
       <th scope="row">
-        {node.name}
+        <span className="mono">{node.name}</span>
         <small>
           <span className="mono">{node.address}</span> {roles[node.roles]}
         </small>

@@ -63,7 +63,7 @@ function Entries({ title, entries }: { readonly title: string; readonly entries:
   const { shown, more } = useLongList(entries);
   if (entries.length === 0) return null;
   return (
-    <Panel title={title} aside={<span className="quiet">{entries.length}</span>}>
+    <Panel title={title} aside={<span className="chip number">{entries.length}</span>}>
       <div className="entries">
         {shown.map(({ id, what, todo }) => (
           <details key={id} className="disclosure">

@@ -47,6 +47,13 @@ export function Open() {
         </form>
       </Panel>
       <ProblemList problems={open.problems} />
+      <div className="halves even">
+        {words.openWays.map(([title, text]) => (
+          <Panel key={title} title={title}>
+            <p className="quiet">{text}</p>
+          </Panel>
+        ))}
+      </div>
     </Screen>
   );
 }

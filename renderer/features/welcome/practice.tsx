@@ -15,10 +15,11 @@ import { goTo } from '../../router/use-route.tsx';
 const workerCounts = ['0', '1', '2', '3', '5', '10', '30', '97'];
 type Speed = '1' | '10' | '50';
 
+/** With the addresses that practice hosts get. */
 const drawn = (role: 'master' | 'worker', count: string): DrawnNode[] =>
   Array.from({ length: Number(count) }, (_, i) => ({
     name: `${role}-${i + 1}`,
-    address: '',
+    address: role === 'master' ? `10.90.0.${11 + i}` : `10.90.1.${1 + i}`,
     master: role === 'master',
     state: 'planned',
   }));
