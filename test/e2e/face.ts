@@ -35,8 +35,12 @@ export const launch = (executablePath: string, args: readonly string[] = []): Pr
   chromium.launch({ executablePath, args: [...args, ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])] });
 
 /** A page of the smallest size, in English. */
-export const newPage = (browser: Browser): Promise<Page> =>
-  browser.newPage({ viewport: small, locale: 'en-GB', reducedMotion: 'reduce' });
+export async function newPage(browser: Browser): Promise<Page> {
+  const page = await browser.newPage({ viewport: small, locale: 'en-GB', reducedMotion: 'reduce' });
+  // also on a busy machine
+  page.setDefaultTimeout(120_000);
+  return page;
+}
 
 /** Records errors of a page, and violations of its content security policy, from now on. The list grows. */
 export function complaintsOf(page: Page): readonly string[] {

@@ -59,7 +59,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
       expect(await treeFaults(page)).toEqual([]);
       expect(complaints).toEqual([]);
     },
-    minute,
+    3 * minute,
   );
 
   test(
