@@ -15,6 +15,7 @@ export const practiceFaults = [
   'address-taken',
   'helm-removed',
   'programs-forbidden',
+  'power-off',
 ] as const;
 export const practiceFault = z.enum(practiceFaults);
 export type PracticeFault = z.infer<typeof practiceFault>;

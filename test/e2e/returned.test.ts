@@ -10,7 +10,6 @@ const { signal } = new AbortController();
 describe.skipIf(browser === undefined)('a host that came back after it was removed (needs chromium)', () => {
   test('is cleaned from the page Confirm, and can join again', async () => {
     const { page, api, complaints, close } = await openFace(browser ?? '');
-    page.setDefaultTimeout(120_000);
     try {
       const { dir } = await api['practice.start']({ masters: 1, workers: 2, speed: 1000 }, signal);
       const succeeds = async ({ run }: { readonly run: string }) =>
@@ -28,7 +27,7 @@ describe.skipIf(browser === undefined)('a host that came back after it was remov
       };
       await succeeds(await api['runs.start']({ dir, spec: await specIn(api, dir), accepted: [] }, signal));
       const draft = await api['clusters.draft']({ dir }, signal);
-      const fault = { dir, host: 'worker-2', fault: 'connection-lost' } as const;
+      const fault = { dir, host: 'worker-2', fault: 'power-off' } as const;
       await api['practice.inject'](fault, signal);
       await open('status');
       await page.getByRole('button', { name: 'Remove worker-2 from the cluster' }).click();

@@ -158,8 +158,16 @@ async function open(
   };
   const closing = new AbortController();
   const document = documentOf(running.map(shownHost));
+  const harm = (host: string) =>
+    harmOf({ machine: hostNamed(host).machine, cluster, programs: practicePrograms, signal: closing.signal });
   const change = (name: string, fault: PracticeFault, has: boolean) => {
     const { machine } = hostNamed(name);
+    if (fault === 'power-off' && has) harm(name).cutPower();
+    // a boot is given up when the hosts are closed
+    else if (fault === 'power-off' && machine.faults.has(fault))
+      harm(name)
+        .start()
+        .catch(() => undefined);
     if (has) machine.faults.add(fault);
     else machine.faults.delete(fault);
     machine.touch();
@@ -182,7 +190,7 @@ async function open(
       ),
     inject: (host, fault) => change(host, fault, true),
     mend: (host, fault) => change(host, fault, false),
-    harm: (host) => harmOf({ machine: hostNamed(host).machine, cluster, programs: practicePrograms, signal: closing.signal }),
+    harm,
     transport: (host) => memoryTransport(host, { machine: hostNamed(host).machine, cluster, programs: practicePrograms }),
     close: async () => {
       closing.abort();
