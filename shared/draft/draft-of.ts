@@ -28,6 +28,7 @@ import {
   type AccessDraft,
   type BastionDraft,
   type Draft,
+  type HopDraft,
   type NodeDraft,
   type RegistryDraft,
 } from './draft.ts';
@@ -51,7 +52,7 @@ export function draftOf(spec: ClusterSpec): Draft {
 const yaml = (map: JsonObject): string => (Object.keys(map).length === 0 ? '' : dump(map, { lineWidth: -1, noRefs: true }));
 
 /** Without undefined values, as it will be written. */
-function asJson(value: object | undefined): JsonObject {
+export function asJson(value: object | undefined): JsonObject {
   const written = json.parse(JSON.parse(JSON.stringify(value ?? {})));
   return isObject(written) ? written : {};
 }
@@ -200,14 +201,19 @@ function accessDraft({ user, auth, become }: Access): AccessDraft {
   };
 }
 
-const bastionDraft = ({ address, port, user, auth, login: pattern }: Bastion): BastionDraft => {
+const bastionDraft = (bastion: Bastion): BastionDraft => ({
+  ...hopDraft(bastion),
+  ...(bastion.login !== undefined && { login: bastion.login }),
+  ...(bastion.via && { via: hopDraft(bastion.via) }),
+});
+
+const hopDraft = ({ address, port, user, auth }: Bastion): HopDraft => {
   const login = loginSecret(auth);
   const passphrase = auth.kind === 'key' ? auth.passphrase : undefined;
   return {
     address,
     port: unless(22, port),
     user,
-    ...(pattern !== undefined && { login: pattern }),
     ...loginDraft(auth),
     secrets: { ...(login && { login }), ...(passphrase && { passphrase }) },
   };

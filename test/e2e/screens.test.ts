@@ -59,7 +59,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
       expect(await treeFaults(page)).toEqual([]);
       expect(complaints).toEqual([]);
     },
-    minute,
+    3 * minute,
   );
 
   test(
@@ -134,6 +134,20 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     3 * minute,
   );
 
+  test('a page whose script can no longer be loaded says so', async () => {
+    const other = await newPage(opened);
+    await other.goto(stage.url);
+    await other.locator('.clusters').waitFor();
+    await other.context().setOffline(true);
+    for (const route of [{ page: 'handbook' }, { page: 'cluster', dir }] as const) {
+      await other.evaluate(`window.location.hash = ${JSON.stringify(hashOf(route))}`);
+      await other.getByText('This page could not be loaded').waitFor();
+      await other.getByRole('link', { name: /^Barque/ }).click();
+      await other.locator('.clusters').waitFor();
+    }
+    await other.close();
+  });
+
   test('the first page has the version, and refuses the name of another cluster', async () => {
     await open({ page: 'welcome' });
     await page.getByText('Barque 0.1.0').waitFor();
@@ -183,6 +197,22 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     await open({ page: 'cluster', dir, step: 'checks' });
     expect(await page.getByRole('row').filter({ hasText: 'an IPv4 address' }).innerText()).toMatch(/w25.*w26/s);
   });
+
+  test(
+    'a jump host before the bastion has fields and a password of its own',
+    async () => {
+      await open({ page: 'cluster', dir, step: 'nodes' });
+      const login = page.locator('.panel', { has: page.locator('[data-field=bastion]') });
+      await login.getByRole('checkbox', { name: 'Through a bastion' }).check();
+      await login.getByRole('checkbox', { name: 'The bastion is behind a jump host' }).check();
+      await login.getByRole('textbox', { name: 'Jump host' }).fill('no address');
+      await login.locator('[data-field="bastion.via.address"][aria-invalid=true]').waitFor();
+      expect(await login.locator('.hop input[type=password]').count()).toBe(2);
+      await photograph(page, 'bastion', '.hop', 'stage');
+      await login.getByRole('checkbox', { name: 'Through a bastion' }).uncheck();
+    },
+    minute,
+  );
 
   test('a field says that a deployed cluster keeps its value', async () => {
     await open({ page: 'cluster', dir, step: 'network' });

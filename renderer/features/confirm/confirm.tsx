@@ -1,5 +1,5 @@
 import { Button, Menu, TextInput } from '@mantine/core';
-import { memo, startTransition, useMemo, useState } from 'react';
+import { memo, startTransition, useDeferredValue, useMemo, useState } from 'react';
 import type { Preview } from '../../../shared/contract/plans.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useStream } from '../../api/use-stream.ts';
@@ -18,6 +18,7 @@ import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { useSpec } from '../../store/use-spec.ts';
 import { DraftWrong } from '../checks/draft-wrong.tsx';
 import { alikeHosts } from './alike-hosts.ts';
+import { CleanReturned } from './clean-returned.tsx';
 import { HostPlan } from './host-plan.tsx';
 import { InShort } from './in-short.tsx';
 import { type Plan, withWholePlan } from './whole-plan.ts';
@@ -50,7 +51,9 @@ function RunGoesOn() {
 
 /** What will be done, once for all hosts on which the same is done. */
 const Hosts = memo(function Hosts({ steps }: Pick<Plan, 'steps'>) {
-  const groups = useMemo(() => alikeHosts(steps), [steps]);
+  // drawn after the summary, in a frame of its own
+  const later = useDeferredValue(steps, []);
+  const groups = useMemo(() => alikeHosts(later), [later]);
   const { shown, filter, more } = useLongList(groups, {
     textOf: (hosts) => hosts.map(([{ host }]) => host).join(' '),
   });
@@ -156,6 +159,7 @@ function Planned() {
       <ProblemList problems={[...start.problems, ...changeSheet.problems]} />
       {'problems' in drafted && <DraftWrong problems={drafted.problems} />}
       {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={again} />}
+      {preview.state === 'failed' && <CleanReturned problems={preview.problems} />}
       {text !== '' && shown === undefined && preview.state !== 'failed' && <Loading what={`${words.doing[doing]}…`} />}
       {shown !== undefined && shown.steps.every(({ satisfied }) => satisfied) && <Blank title={words.nothingToDo} />}
       {shown !== undefined && 'spec' in drafted && (
