@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { checksumIn } from '../electron/engine/bundle/build/program.ts';
 import { pinnedDigest } from '../shared/catalog/digests.ts';
 import { components } from '../shared/catalog/downloads.ts';
-import { networkChoices } from '../shared/components/chosen.ts';
+import { addOnChoices, networkChoices } from '../shared/components/chosen.ts';
 import { kubeadmImages } from '../shared/catalog/kubeadm-constants.ts';
 import { catalogData, type Release } from '../shared/catalog/releases.ts';
 
@@ -50,7 +50,7 @@ const downloads = (releases: readonly Release[]): ReadonlyMap<string, string> =>
 
 /** The digests of manifests that the catalogue does not have yet. Their publishers state none. */
 async function manifestDigests(): Promise<[string, string][]> {
-  const unknown = networkChoices.flatMap(({ published }) =>
+  const unknown = [...networkChoices, ...addOnChoices].flatMap(({ published }) =>
     published && pinnedDigest(published.url) === undefined ? [published.url] : [],
   );
   return await Promise.all(

@@ -68,6 +68,8 @@ export function settingsIn(language: Language): Readonly<Record<string, Setting>
     at('certificates.leaves', network.leaves),
     at('parent', network.parent),
     at('mutualTrust', network.mutualTrust),
+    at('volumes', network.applications),
+    at('addressPool', network.applications),
     at('more', network.more),
     at('firewall', network.firewall),
     at('selinux', network.selinux),

@@ -29,6 +29,8 @@ export const catalogData = z.strictObject({
     flannelCni: version,
     busybox: version,
     calico: version,
+    localPath: version,
+    metallb: version,
   }),
 });
 

@@ -65,6 +65,36 @@ const configMap = z.looseObject({ data: z.record(z.string(), z.string()) });
 export const withData = (name: string, values: Readonly<Record<string, string>>): Change =>
   changed('ConfigMap', name, configMap, ({ data }) => ({ data: { ...data, ...values } }));
 
+/** Sets the image of the one container of a pod whose YAML is a value of a ConfigMap. */
+export const withPodImage = (name: string, key: string, image: string): Change =>
+  changed('ConfigMap', name, configMap, ({ data }) => {
+    const { data: pod } = podOfOne.safeParse(yamlIn(data[key] ?? ''));
+    if (pod === undefined) throw new Unfit(`ConfigMap ${name}, ${key}`);
+    const containers = [{ ...pod.spec.containers[0], image }];
+    return { data: { ...data, [key]: yaml({ ...pod, spec: { ...pod.spec, containers } }) } };
+  });
+
+const podOfOne = z.looseObject({ spec: z.looseObject({ containers: z.tuple([z.looseObject({ image: z.string() })]) }) });
+
+function yamlIn(text: string): unknown {
+  try {
+    return objectsIn(text)[0];
+  } catch {
+    return undefined;
+  }
+}
+
+const marks = z.record(z.string(), z.string()).nullish();
+const marked = z.looseObject({ metadata: z.looseObject({ labels: marks, annotations: marks }) });
+/** Sets labels or annotations of an object. */
+export const withMetadata = (
+  kind: string,
+  name: string,
+  which: 'labels' | 'annotations',
+  values: Readonly<Record<string, string>>,
+): Change =>
+  changed(kind, name, marked, ({ metadata }) => ({ metadata: { ...metadata, [which]: { ...metadata[which], ...values } } }));
+
 /** What a container gets: environment variables (a text, or a field of its pod) in place of those with the same names, and arguments. */
 interface Given {
   readonly variables: Readonly<Record<string, string | { readonly field: string }>>;

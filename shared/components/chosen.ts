@@ -69,12 +69,16 @@ export const endpointChoices = choices<(typeof endpoints)[EndpointId]>(endpoints
 export const networkChoices = choices<(typeof networks)[NetworkId]>(networks);
 export const registryChoices = choices<(typeof registries)[RegistryId]>(registries);
 export const runtimeChoices = choices<(typeof runtimes)[keyof typeof runtimes]>(runtimes);
+const applicationChoices = choices<(typeof applications)[keyof typeof applications]>(applications);
+/** The applications that a bundle gets from their publishers. */
+export const addOnChoices = applicationChoices.flatMap(({ id, name, published }) => (published ? [{ id, name, published }] : []));
 /** The component with that name, or the usual one. */
 export const choiceOf = <C extends Component>(choices: readonly [C, ...C[]], id: string | undefined): C =>
   choices.find((one) => one.id === id) ?? choices[0];
 
 export const endpointIds = endpointChoices.map(({ id }) => id);
 export const networkIds = networkChoices.map(({ id }) => id);
+export const addOnIds = addOnChoices.map(({ id }) => id);
 export const registryIds = registryChoices.map(({ id }) => id);
 
 /** A schema for the settings of any component in a group, distinguished by `kind`. */
@@ -88,5 +92,5 @@ const anyNetwork = settingsOf(networkChoices);
 export const networkSchema = anyNetwork.default(anyNetwork.parse({ kind: networkChoices[0].id }));
 export const registrySchema = settingsOf(registryChoices);
 export const runtimeSchema = settingsOf(runtimeChoices);
-export const applicationSchema = settingsOf(choices<(typeof applications)[keyof typeof applications]>(applications));
+export const applicationSchema = settingsOf(applicationChoices);
 export const usualRuntime = runtimeSchema.parse({ kind: runtimeChoices[0].id });

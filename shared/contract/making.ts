@@ -1,4 +1,4 @@
-import { networkIds } from '../components/chosen.ts';
+import { addOnIds, networkIds } from '../components/chosen.ts';
 import { z } from 'zod';
 import { packageChoice, arch } from '../model/scalars.ts';
 import { problem } from '../problems/problem-schema.ts';
@@ -32,6 +32,7 @@ export const packageOrder = z.strictObject({
   network: z.enum(networkIds),
   /** Whether to include the registry program, for a spec with a registry on the masters. */
   registry: z.boolean(),
+  addOns: z.array(z.enum(addOnIds)).max(addOnIds.length).optional(),
   archs: z.array(arch).min(1).max(arch.options.length),
   /** Additional images by name, charts and files by path. */
   images: z.array(line).max(500),

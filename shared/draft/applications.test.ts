@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { bundleOf, specOf as fixture } from '../../test/fixtures/site.ts';
 import { clusterSpec } from '../schema/cluster-spec.ts';
-import { applicationsIn } from './applications.ts';
+import { addOnsIn, applicationsIn, applicationsOf } from './applications.ts';
 import { draftOf } from './draft-of.ts';
 import { specOf } from './spec.ts';
 
@@ -27,4 +27,26 @@ test.each([
   expect(draft.applications).toEqual(names);
   expect(draft.more.includes('harbor')).toBe(names === undefined);
   expect(specOf(draft)).toMatchObject({ spec: { applications: spec.applications } });
+});
+
+test("an add-on is offered as such, but not a file of the operator's with the same name", () => {
+  const bundle = bundleOf(fixture());
+  const parts = [
+    { kind: 'file', name: 'metallb-native.yaml', text: 'kind: List', source: 'https://example.org/metallb-native.yaml', ...blob },
+    { kind: 'file', name: 'local-path-storage.yaml', text: 'kind: List', ...blob },
+  ] as const;
+  const both = { ...bundle, parts: [...bundle.parts, ...parts] };
+  expect([addOnsIn(both), applicationsIn(both)]).toEqual([['metallb'], ['local-path-storage.yaml']]);
+});
+
+test('add-ons have fields, and a range may be typed with spaces and any dash', () => {
+  const typed = { volumes: '/data/v/', addressPool: '10.9.0.200 ～ 10.9.0.220，10.9.0.224/28' };
+  const draft = draftOf(clusterSpec.parse({ ...fixture(), ...applicationsOf(typed) }));
+  expect(draft).toMatchObject({ volumes: '/data/v', addressPool: '10.9.0.200-10.9.0.220, 10.9.0.224/28' });
+  expect(draft.more).not.toContain('applications');
+});
+
+test('a wrong pool is reported at its field', () => {
+  const made = specOf({ ...draftOf(clusterSpec.parse(fixture())), addressPool: '10.244.0.0/24' });
+  expect(made).toMatchObject({ problems: [{ problem: { code: 'spec.pool-taken' }, places: [{ field: 'addressPool' }] }] });
 });

@@ -4,7 +4,7 @@ import { load, YAMLException } from 'js-yaml';
 import { json, type Json } from '../model/scalars.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { isObject, merge, type JsonObject } from '../model/merge.ts';
-import { applicationsNamed } from './applications.ts';
+import { applicationsOf } from './applications.ts';
 import { usualRegistryPort, type AccessDraft, type BastionDraft, type Draft, type HopDraft, type NodeDraft } from './draft.ts';
 import { entries, plain, plainNetwork, plainPath, plainRange, readLabels, readTaints, wholeNumber } from './lists.ts';
 import type { Merged } from './place.ts';
@@ -43,7 +43,7 @@ export function documentOf(draft: Draft): DraftDocument {
     ...nested('apiServer', list('extraSans', draft.extraSans)),
     ...nested('certificates', { ...certificatesOf(draft.certificates), ...parentOf(draft) }),
     ...nested('backup', backupOf(draft.backup)),
-    ...(draft.applications?.length ? { applications: applicationsNamed(draft.applications) } : {}),
+    ...applicationsOf(draft),
     ...(draft.mutualTrust ? { mutualTrust: true } : {}),
     ...(draft.selinux === 'permissive' ? { selinux: draft.selinux } : {}),
     ...(draft.clones === 'renew' ? { clones: draft.clones } : {}),

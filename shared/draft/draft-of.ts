@@ -18,7 +18,7 @@ import {
 } from '../schema/cluster-spec.ts';
 import { json, type Json } from '../model/scalars.ts';
 import { isObject, type JsonObject } from '../model/merge.ts';
-import { namesOfApplications } from './applications.ts';
+import { applicationFields } from './applications.ts';
 import { documentOf } from './document.ts';
 import {
   emptyDraft,
@@ -80,7 +80,6 @@ const unless = (usual: string | number, value: string | number): string => (valu
 function fieldsOf(spec: ClusterSpec): Draft {
   const { endpoint, network, time } = spec;
   const empty = emptyDraft(spec.name);
-  const applications = namesOfApplications(spec.applications);
   return {
     ...empty,
     kubernetes: spec.kubernetes.version,
@@ -117,7 +116,7 @@ function fieldsOf(spec: ClusterSpec): Draft {
     ...(spec.etcd.extraSans.length === 0 ? {} : { etcdSans: spec.etcd.extraSans.join(', ') }),
     ...(spec.backup && { backup: { interval: spec.backup.interval, retention: unless(14, spec.backup.retention) } }),
     ...(spec.registry ? { registry: registryDraft(spec.registry) } : {}),
-    ...(applications?.length ? { applications } : {}),
+    ...applicationFields(spec.applications),
     ...(spec.mutualTrust ? { mutualTrust: true } : {}),
     ...(spec.selinux === 'permissive' ? { selinux: spec.selinux } : {}),
     ...(spec.clones === 'renew' ? { clones: spec.clones } : {}),

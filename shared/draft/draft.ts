@@ -152,6 +152,9 @@ export const draft = z.strictObject({
   registry: registryDraft.optional(),
   /** The names of manifests and charts in the package that the cluster gets. Those with settings are in `more`. */
   applications: z.array(typed).max(200).optional(),
+  /** The directory of the add-on for volumes, and the addresses of that for LoadBalancer services; absent without the add-on. */
+  volumes: typed.optional(),
+  addressPool: typed.optional(),
   /** Additional names and addresses in etcd's certificates. */
   etcdSans: typed.optional(),
   /** Whether root on every node may log in to every other node. */

@@ -43,6 +43,8 @@ const fields: Table = [
   ...registryChoices.flatMap((choice) => same(...Object.keys(choice.fields).map((key) => `registry.${key}`))),
   ['registry.login', 'registry.user'],
   ['registry', 'registry.kind'],
+  ['applications.path', 'volumes'],
+  ['applications.addresses', 'addressPool'],
   ...same('mutualTrust', 'firewall', 'clones', 'selinux'),
 ];
 
@@ -79,7 +81,7 @@ export interface Merged {
 export function placeOf(path: string, { all, rows }: Merged): Place {
   if (path === '' || decidedBy(all, path)) return { field: 'more' };
   const [, position, , inside = ''] = /^nodes\[(\d+)\](\.(.*))?$/.exec(path) ?? [];
-  if (position === undefined) return { field: lookUp(fields, path) };
+  if (position === undefined) return { field: lookUp(fields, path.replace(/^applications\[\d+\]/, 'applications')) };
   const row = rows[Number(position)];
   if (!row) return { field: 'more' };
   const field = inside === '' || decidedBy(row.more, inside) ? 'more' : lookUp(columns, inside);

@@ -1,5 +1,7 @@
-/** The first and the last address of a network in CIDR form. */
+/** The first and the last address of a network in CIDR form, or of a range such as `10.0.0.200-10.0.0.220`. */
 function range(cidr: string): readonly [number, number] {
+  const [from = '', to] = cidr.split('-');
+  if (to !== undefined) return [toNumber(from), toNumber(to)];
   const [address = '', prefix] = cidr.split('/');
   const size = 2 ** (32 - Number(prefix));
   const inside = toNumber(address);
@@ -22,7 +24,7 @@ export function networkAround(cidr: string): string {
 /** The last address of a network, which means all of its hosts. */
 export const broadcastOf = (cidr: string): string => toAddress(range(cidr)[1]);
 
-/** Whether two IPv4 networks in CIDR form share an address; host bits are allowed. */
+/** Whether two IPv4 networks in CIDR form, or ranges, share an address; host bits are allowed. */
 export function overlaps(a: string, b: string): boolean {
   const [aFirst, aLast] = range(a);
   const [bFirst, bLast] = range(b);

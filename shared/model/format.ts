@@ -3,6 +3,7 @@ export type Format =
   | 'address'
   | 'addressOrName'
   | 'cidr'
+  | 'addressRange'
   | 'port'
   | 'portRange'
   | 'hostname'

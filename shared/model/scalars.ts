@@ -1,5 +1,6 @@
 import ipaddr from 'ipaddr.js';
 import { z } from 'zod';
+import { toNumber } from './cidr.ts';
 import { as } from './format.ts';
 
 /** An IPv4 address in dotted form, such as 10.0.0.11. */
@@ -8,6 +9,12 @@ export const address = z.ipv4(as('address'));
 export const cidr = z
   .cidrv4({ ...as('cidr'), abort: true })
   .refine((c) => ipaddr.IPv4.networkAddressFromCIDR(c).toString() === c.split('/')[0], as('cidr'));
+/** IPv4 addresses from one to another, such as 10.0.0.200-10.0.0.220, or as a network. */
+export const addressRange = z.string(as('addressRange')).refine((text) => {
+  const [from = '', to, ...more] = text.split('-');
+  if (to === undefined) return cidr.safeParse(text).success;
+  return more.length === 0 && [from, to].every((one) => address.safeParse(one).success) && toNumber(from) <= toNumber(to);
+}, as('addressRange'));
 export const port = z.int(as('port')).min(1, as('port')).max(65535, as('port'));
 const label = '[a-z0-9]([a-z0-9-]*[a-z0-9])?';
 const names = new RegExp(`^${label}(\\.${label})*$`);

@@ -1,4 +1,4 @@
-import { endpointOf, networkOf, registryOf } from '../components/chosen.ts';
+import { applicationOf, endpointOf, networkOf, registryOf } from '../components/chosen.ts';
 import type { Clients, Port } from '../components/component.ts';
 import type { ClusterSpec, Role } from '../schema/cluster-spec.ts';
 
@@ -14,7 +14,10 @@ const etcdClients: Clients = { who: ['masters'], why: { en: 'etcd: status of all
 const etcdPeers: Clients = { who: ['masters'], why: { en: 'etcd: between its members', zh: 'etcd：成员之间的复制' } };
 
 /** Ports that Barque's components listen on, by role (kubernetes.io "Ports and Protocols", etcd's documentation). */
-export function portsOf(role: Role, spec: Pick<ClusterSpec, 'endpoint' | 'network' | 'registry'>): readonly Port[] {
+export function portsOf(
+  role: Role,
+  spec: Pick<ClusterSpec, 'endpoint' | 'network' | 'registry' | 'applications'>,
+): readonly Port[] {
   const tcp = (port: number, component: string, clients?: Clients): Port => ({
     ...{ protocol: 'tcp', port, component },
     ...(clients && { clients }),
@@ -25,6 +28,7 @@ export function portsOf(role: Role, spec: Pick<ClusterSpec, 'endpoint' | 'networ
     tcp(10250, 'kubelet', kubeletClients),
     tcp(10256, 'kube-proxy'),
     ...networkOf(spec.network.plugin).ports,
+    ...spec.applications.flatMap((one) => applicationOf(one).ports ?? []),
   ];
   const { apiPort, workerPorts = [] } = endpointOf(spec.endpoint);
   if (role === 'worker') return [...everywhere, ...workerPorts];

@@ -43,7 +43,7 @@ const carriedBy: Readonly<Partial<Record<Followed, readonly StepKind[]>>> = {
   time: [core.firewall, preparations.time.step],
   packages: [preparations.packages.step],
   backup: [scheduledBackup],
-  applications: [core.images, core.applications],
+  applications: [core.firewall, core.images, core.applications],
   mutualTrust: [core.trust, core.firewall],
   firewall: [core.firewall],
   hardening: [core.roles],
@@ -130,11 +130,11 @@ function onceKnown(drafts: readonly StepDraft[], joining: ReadonlySet<string>): 
   });
 }
 
-/** Applications need their images on all nodes, and a registry goes once no node asks it any more. */
+/** Applications need their images and ports on all nodes, and a registry goes once no node asks it any more. */
 function afterOthers(drafts: readonly StepDraft[]): StepDraft[] {
   const of = (wanted: StepKind) => drafts.filter(({ kind }) => kind === wanted).map(idOf);
   const more = new Map([
-    [core.applications, of(core.images)],
+    [core.applications, [...of(core.images), ...of(core.firewall)]],
     [core.handOver, of(core.runtime)],
   ]);
   return drafts.map((draft) => ({ ...draft, needs: [...new Set([...(draft.needs ?? []), ...(more.get(draft.kind) ?? [])])] }));

@@ -299,7 +299,7 @@ export const bundleProblems = {
       found: p.held.length > 0 ? `the bundle has ${list(p.held)}` : 'the bundle has no manifests',
       expected: p.file,
       remedies: [
-        'For a pod network, make the bundle again for this network',
+        'For a pod network or an add-on, make the bundle again with it',
         `For a manifest of your own, add the file ${p.file} when you make the bundle`,
       ],
     }),
@@ -307,7 +307,7 @@ export const bundleProblems = {
       what: '离线包缺少配置所需的清单',
       found: p.held.length > 0 ? `离线包中有 ${list(p.held, '、')}` : '离线包中没有清单',
       expected: p.file,
-      remedies: ['如为 Pod 网络，请为该网络重新制作离线包', `如为自备清单，请在制作离线包时加入文件 ${p.file}`],
+      remedies: ['如为 Pod 网络或附加组件，请重新制作包含它的离线包', `如为自备清单，请在制作离线包时加入文件 ${p.file}`],
     }),
   }),
   'bundle.manifest-unfit': kind<{ file: string; lacks: string }>({

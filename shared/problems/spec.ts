@@ -215,6 +215,21 @@ export const specProblems = {
       remedies: [`为 ${p.network} 选用其他网段`],
     }),
   }),
+  'spec.pool-taken': kind<{ path: string; range: string; other: string; value: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An address that services would get is in use',
+      found: `${p.path}: ${p.range}; ${p.other}: ${p.value}`,
+      expected: "free addresses in the nodes' network: a service with the address of a node or of the API cuts that off",
+      remedies: [`Choose other addresses in ${p.path}`],
+    }),
+    zh: (p) => ({
+      what: '将分配给服务的地址已被占用',
+      found: `${p.path}：${p.range}；${p.other}：${p.value}`,
+      expected: '节点所在网段中的空闲地址；服务若得到节点或 API 的地址，会使其无法访问',
+      remedies: [`在 ${p.path} 中改用其他地址`],
+    }),
+  }),
   'spec.network-size': kind<{ path: string; cidr: string; largest: number; smallest: number; why: 'nodes' | 'services' }>({
     retry: false,
     en: (p) => ({

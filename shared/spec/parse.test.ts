@@ -247,6 +247,14 @@ describe('contradictions between settings', () => {
     ['an endpoint that is a node', /192\.168\.2\.5/, '192.168.2.12', 'spec.endpoint-is-node'],
     ['overlapping networks', /10\.96\.0\.0\/12/, '10.240.0.0/12', 'spec.networks-overlap'],
     ['an endpoint in the pod network', /192\.168\.2\.5/, '10.244.9.9', 'spec.address-in-network'],
+    ...['192.168.2.5-192.168.2.6', '192.168.2.8/29', '10.244.3.0/24', '192.168.2.200/30, 192.168.2.203-192.168.2.204'].map(
+      (pool): [string, RegExp, string, string] => [
+        `the pool ${pool}`,
+        /# time:/,
+        `applications: [{ kind: metallb, addresses: [${pool}] }]\n#`,
+        'spec.pool-taken',
+      ],
+    ),
     ['a pod network too small for the nodes', /10\.244\.0\.0\/16/, '10.244.0.0/23', 'spec.network-size'],
     ['a service network without a tenth address', /10\.96\.0\.0\/12/, '10.96.0.0/29', 'spec.network-size'],
     [

@@ -1,4 +1,4 @@
-import { endpointOf, registryOf } from '../components/chosen.ts';
+import { applicationOf, endpointOf, registryOf } from '../components/chosen.ts';
 import type { ClusterSpec } from '../schema/cluster-spec.ts';
 import { portsOf } from '../needs/ports.ts';
 import { problem, type Problem } from '../problems/problem.ts';
@@ -17,6 +17,7 @@ export const rules = (spec: ClusterSpec): Problem[] =>
     reserved,
     networks,
     networkSizes,
+    pools,
     ports,
     listeners,
     labels,
@@ -126,6 +127,27 @@ function networkSizes({ network, nodes }: ClusterSpec): Problem[] {
     const prefix = Number(cidr.split('/')[1]);
     const fits = prefix >= size.largest && prefix <= size.smallest;
     return fits ? [] : [problem('spec.network-size', { path: `network.${key}`, cidr, ...size })];
+  });
+}
+
+/** Addresses that an application gives out must belong to nothing else. */
+function pools(spec: ClusterSpec): Problem[] {
+  const { podSubnet, serviceSubnet } = spec.network;
+  const ranges = spec.applications.flatMap((one, i) =>
+    (applicationOf(one).addresses ?? []).map((range, at): Placed => [`applications[${i}].addresses[${at}]`, range]),
+  );
+  if (ranges.length === 0) return [];
+  const reached = spec.nodes.map((node, i): Placed => [place(i, 'address'), node.address]);
+  const addresses: readonly Placed[] = [['endpoint.address', spec.endpoint.address], ...reached, ...nodeAddresses(spec)];
+  const taken: readonly Placed[] = [
+    ...addresses.filter(([, address]) => isAddress(address)),
+    ['network.podSubnet', podSubnet],
+    ['network.serviceSubnet', serviceSubnet],
+  ];
+  return ranges.flatMap(([path, range], at) => {
+    const shares = ([, value]: Placed) => (isAddress(value) ? contains(range, value) : overlaps(range, value));
+    const [other, value] = [...taken, ...ranges.slice(0, at)].find(shares) ?? [];
+    return other === undefined || value === undefined ? [] : [problem('spec.pool-taken', { path, range, other, value })];
   });
 }
 

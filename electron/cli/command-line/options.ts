@@ -231,6 +231,14 @@ export const options = define({
       zh: '包含 CNCF Distribution，用于 `registry.kind: cluster` 的配置：在 master 上运行镜像仓库',
     },
   },
+  'add-on': {
+    value: name,
+    repeated: true,
+    about: {
+      en: 'include local-path (volumes) or metallb (LoadBalancer addresses); may be repeated',
+      zh: '包含 local-path（存储卷）或 metallb（LoadBalancer 地址）；可重复指定',
+    },
+  },
   image: {
     value: { en: 'REFERENCE', zh: '镜像' },
     repeated: true,

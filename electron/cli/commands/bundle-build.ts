@@ -1,4 +1,4 @@
-import { networkChoices, networkIds } from '../../../shared/components/chosen.ts';
+import { addOnIds, networkChoices, networkIds } from '../../../shared/components/chosen.ts';
 import { ofRegistries } from '../../../shared/catalog/downloads.ts';
 import { archesOf, systemsOf } from '../../../shared/doctor/inventory.ts';
 import { packagesFor } from '../../../shared/bundle/os-packages.ts';
@@ -47,6 +47,9 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
   const network = wanted === undefined ? networkChoices[0].id : networkIds.find((id) => id === wanted);
   if (network === undefined) throw wrongValue(`--network ${wanted ?? ''}`, networkIds.join(' | '));
   if (network === 'manifest' && given.file === undefined) throw missing('--file MANIFEST', '--file 清单');
+  const addOns = given['add-on'] ?? [];
+  const unknown = addOns.find((name) => !addOnIds.some((id) => id === name));
+  if (unknown !== undefined) throw wrongValue(`--add-on ${unknown}`, addOnIds.join(' | '));
   const archs = listOf(machines).map(archOf);
   let shown = progressLine(say.fetch, given.json, console);
   try {
@@ -54,6 +57,7 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
       {
         kubernetes: kubernetes.replace(/^v/, ''),
         network,
+        addOns,
         archs,
         images: given.image ?? [],
         charts: given.chart ?? [],

@@ -25,6 +25,7 @@ export interface OrderForm {
   readonly kubernetes: string;
   readonly network: PackageOrder['network'];
   readonly registry: boolean;
+  readonly addOns: NonNullable<PackageOrder['addOns']>;
   readonly archs: readonly Arch[];
   readonly out: string;
   readonly split: keyof typeof splitSizes;
@@ -48,6 +49,7 @@ export const emptyForm: OrderForm = {
   kubernetes: versions()[0] ?? '',
   network: networkChoices[0].id,
   registry: false,
+  addOns: [],
   archs: ['amd64'],
   out: '',
   split: 'whole',
@@ -99,6 +101,7 @@ export function orderOf(form: OrderForm): { readonly order: PackageOrder } | { r
     kubernetes: kubernetes.trim(),
     network,
     registry,
+    ...(form.addOns.length > 0 && { addOns: form.addOns }),
     archs,
     images: lines(images),
     charts: lines(charts),

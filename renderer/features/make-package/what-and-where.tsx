@@ -1,10 +1,11 @@
 import { Autocomplete, Button, Checkbox, Select } from '@mantine/core';
 import { useId, useState } from 'react';
+import { addOnChoices, addOnIds } from '../../../shared/components/chosen.ts';
 import { arch } from '../../../shared/model/scalars.ts';
 import { useAction } from '../../api/use-action.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
-import { useWords } from '../../locales/language.tsx';
+import { useLanguage, useWords } from '../../locales/language.tsx';
 import { makePackage } from '../../locales/make-package.ts';
 import { FromInventory } from './from-inventory.tsx';
 import type { OrderForm } from './order-form.ts';
@@ -20,6 +21,7 @@ export interface PartOfForm {
 /** The cluster that the bundle is for. */
 export function What({ form, change }: PartOfForm) {
   const words = useWords(makePackage);
+  const language = useLanguage();
   const archs = useId();
   return (
     <Panel title={words.what}>
@@ -56,6 +58,16 @@ export function What({ form, change }: PartOfForm) {
             checked={form.registry}
             onChange={(event) => change({ registry: event.currentTarget.checked })}
           />
+          {addOnChoices.map(({ id, name }) => (
+            <Checkbox
+              key={id}
+              label={name[language]}
+              checked={form.addOns.includes(id)}
+              onChange={({ currentTarget: { checked } }) =>
+                change({ addOns: addOnIds.filter((one) => (one === id ? checked : form.addOns.includes(one))) })
+              }
+            />
+          ))}
         </div>
       </div>
     </Panel>

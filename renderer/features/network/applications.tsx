@@ -1,28 +1,58 @@
 import { Checkbox } from '@mantine/core';
-import { applicationsIn } from '../../../shared/draft/applications.ts';
+import { localPath } from '../../../shared/components/application/local-path/definition.ts';
+import { metallb } from '../../../shared/components/application/metallb/definition.ts';
+import { addOnsIn, applicationsIn } from '../../../shared/draft/applications.ts';
 import { Panel } from '../../components/panel.tsx';
-import { useWords } from '../../locales/language.tsx';
+import { useLanguage, useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import type { DraftEditing } from './draft-editing.ts';
+import { DraftText } from './draft-text.tsx';
 
-/** What the cluster gets of the manifests and charts in the package. They are applied in the order of the package. */
-export function Applications({ draft, edit }: Pick<DraftEditing, 'draft' | 'edit'>) {
+/** The add-ons, each with its one field of the draft. */
+const addOns = [
+  { choice: localPath, field: 'volumes', words: localPath.fields['path'], usual: localPath.schema.shape.path.parse(undefined) },
+  { choice: metallb, field: 'addressPool', words: metallb.fields['addresses'], usual: '' },
+] as const;
+
+/** What the cluster gets of the add-ons, manifests and charts in the package. They are applied in the order of the package. */
+export function Applications({ draft, edit, wrong }: DraftEditing) {
   const words = useWords(networkWords);
+  const language = useLanguage();
   const bundle = useCluster((state) => state.bundle);
   const { applications: chosen = [] } = draft;
   const offered = bundle.state === 'open' ? applicationsIn(bundle.manifest) : [];
+  const held = bundle.state === 'open' ? addOnsIn(bundle.manifest) : [];
   // one that only an earlier package had can still be taken away
   const all = [...new Set([...offered, ...chosen])];
-  if (all.length === 0) return null;
+  const shown = addOns.filter(({ choice, field }) => held.includes(choice.id) || draft[field] !== undefined);
+  if (all.length + shown.length === 0) return null;
   const choose = (name: string, wanted: boolean) =>
-    edit((held) => ({
-      ...held,
-      applications: all.filter((one) => (one === name ? wanted : held.applications?.includes(one))),
-    }));
+    edit((now) => ({ ...now, applications: all.filter((one) => (one === name ? wanted : now.applications?.includes(one))) }));
   return (
     <Panel title={words.applications}>
       <div className="fields">
+        {shown.map(({ choice, field, words: own, usual }) => {
+          const value = draft[field];
+          const change = (to: string | undefined) => edit((now) => ({ ...now, [field]: to }));
+          return (
+            <div key={field} className="stack">
+              <Checkbox
+                label={choice.name[language]}
+                checked={value !== undefined}
+                onChange={({ currentTarget: { checked } }) => change(checked ? '' : undefined)}
+              />
+              {value !== undefined && own && (
+                <DraftText
+                  label={own.label[language]}
+                  hint={own.hint?.[language] ?? ''}
+                  at={field}
+                  {...{ value, usual, wrong, change }}
+                />
+              )}
+            </div>
+          );
+        })}
         {all.map((name) => (
           <Checkbox
             key={name}

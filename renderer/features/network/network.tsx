@@ -176,7 +176,7 @@ export function Network() {
       <Validity draft={draft} edit={edit} />
       <ScheduledBackup draft={draft} edit={edit} wrong={wrong} />
       <Registry draft={draft} edit={edit} wrong={wrong} />
-      <Applications draft={draft} edit={edit} />
+      <Applications draft={draft} edit={edit} wrong={wrong} />
       <Advanced draft={draft} edit={edit} wrong={wrong} />
     </Screen>
   );

@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import type { BundleManifest } from '../../model/bundle.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { Resource } from '../../resources/resource.ts';
-import type { Choice, Place } from '../component.ts';
+import type { Choice, Place, Port, PublishedFile } from '../component.ts';
 
 /** What the settings of an application mean for the cluster. */
 export interface ApplicationPart {
@@ -12,7 +12,16 @@ export interface ApplicationPart {
   readonly faults: (bundle: BundleManifest) => readonly Problem[];
   /** What a master does for it: applies it, and waits until it runs. */
   readonly resources: (place: Pick<Place, 'bundle'>) => readonly Resource[];
+  /** The ports that it uses on every node. */
+  readonly ports?: readonly Port[];
+  /** Ranges of addresses in the nodes' network that it gives out. */
+  readonly addresses?: readonly string[];
 }
 
 /** Defines a way in which an application comes into a new cluster. */
-export const application = <const Id extends string, Schema extends z.ZodObject>(of: Choice<ApplicationPart, Id, Schema>) => of;
+export const application = <const Id extends string, Schema extends z.ZodObject>(
+  of: Choice<ApplicationPart, Id, Schema> & {
+    /** Upstream's manifest, for an add-on that `barque bundle build --add-on` knows by its name. */
+    readonly published?: PublishedFile;
+  },
+) => of;

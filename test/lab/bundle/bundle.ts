@@ -39,7 +39,7 @@ class Packer {
   private readonly packed = new Map<string, Promise<Packed>>();
   constructor(
     private readonly blobs: Blobs,
-    private readonly ingredients: Ingredients,
+    private readonly ingredients: Omit<Ingredients, 'keepalived'>,
     private readonly signal: AbortSignal | undefined,
   ) {}
 
@@ -83,6 +83,18 @@ async function imagePart(blobs: Blobs, packer: Packer, { name, layers, entrypoin
     layers: layerBlobs.map((blob) => ({ mediaType: `${oci}.layer.v1.tar+gzip`, ...blob })),
   });
   return { kind: 'image', name, arch, ...manifest, blobs: [config, ...layerBlobs] };
+}
+
+/** Adds images of these programs to the blobs of a bundle's directory. */
+export function imageParts(
+  directory: string,
+  programs: Kit,
+  images: readonly ImageContents[],
+  signal: AbortSignal,
+): Promise<ImagePart[]> {
+  const blobs = new Blobs(directory);
+  const packer = new Packer(blobs, { programs, layers: new Map() }, signal);
+  return Promise.all(images.map((image) => imagePart(blobs, packer, image)));
 }
 
 async function binaryPart(packer: Packer, { name, version, program }: BinaryContents): Promise<BinaryPart> {

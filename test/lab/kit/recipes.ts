@@ -132,3 +132,18 @@ export function goBuild({ tags = [], cgo = false, variables = {} }: Recipe, pack
   const linker = ['-s', '-w', ...(cgo ? ['-linkmode external', '-extldflags "-static"'] : []), ...set].join(' ');
   return ['build', '-trimpath', '-ldflags', linker, ...(tags.length ? ['-tags', tags.join(',')] : []), '-o', out, packagePath];
 }
+
+/** Programs of add-ons. Only the scenario that needs them builds them. */
+export const addOnRecipes = {
+  localPath: {
+    name: 'local-path',
+    version: '0.0.37',
+    ...command('github.com/rancher/local-path-provisioner', 'local-path-provisioner'),
+  },
+  metallb: {
+    name: 'metallb',
+    version: '0.15.2',
+    module: 'go.universe.tf/metallb',
+    programs: { controller: 'go.universe.tf/metallb/controller', speaker: 'go.universe.tf/metallb/speaker' },
+  },
+} as const satisfies Record<string, Recipe>;

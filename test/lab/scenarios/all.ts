@@ -1,4 +1,5 @@
 import { access } from './access.ts';
+import { addOns } from './add-ons.ts';
 import { allLost } from './all-lost.ts';
 import { applications } from './applications.ts';
 import { bastion, bastionLogins } from './bastion.ts';
@@ -51,6 +52,7 @@ export const scenarios: readonly Scenario[] = [
   wizard,
   ownNetwork,
   applications,
+  addOns,
   companyCa,
   secrets,
   killed,

@@ -56,7 +56,8 @@ export const applications: Scenario = {
       const image = findImage({ schema: 'barque-bundle/v1', kubernetes: cluster.version, parts: [...parts] }, busybox)?.name;
       assert.ok(image, 'the bundle has no busybox');
       const text = yaml(...page('by-manifest', image, 'from a manifest'));
-      const chart = await packChart(stage, image);
+      const template = yaml(...page('{{ .Release.Name }}', image, '{{ .Values.says }}'));
+      const chart = await packChart(stage, template.replaceAll(/'(\{\{ \.Release\.Name \}\})'/g, '$1'));
       const added: BundlePart[] = [
         { kind: 'file', name: 'page.yaml', arch: 'any', text, ...(await store(Buffer.from(text))) },
         { kind: 'chart', name: 'page', version: '1.0.0', arch: 'any', ...(await store(chart)) },
@@ -100,16 +101,13 @@ export const applications: Scenario = {
 
 const busybox = 'docker.io/library/busybox';
 
-/** The chart of such a page, as `helm package` would make it. */
-async function packChart({ directory }: Stage, image: string): Promise<Buffer> {
+/** The chart `page` with one template, as `helm package` would make it. */
+export async function packChart({ directory }: Stage, template: string): Promise<Buffer> {
   const folder = await directory();
   const files = {
     'Chart.yaml': yaml({ apiVersion: 'v2', name: 'page', version: '1.0.0' }),
     'values.yaml': yaml({ says: 'nothing' }),
-    'templates/page.yaml': yaml(...page('{{ .Release.Name }}', image, '{{ .Values.says }}')).replaceAll(
-      /'(\{\{ \.Release\.Name \}\})'/g,
-      '$1',
-    ),
+    'templates/page.yaml': template,
   };
   for (const [name, text] of Object.entries(files)) {
     const path = join(folder, 'page', name);

@@ -10,6 +10,8 @@ import type { Stage } from './stage.ts';
 
 /** The blobs of a bundle that is being changed. */
 export interface BundleBlobs {
+  /** The bundle's own. */
+  readonly directory: string;
   readonly read: (digest: string) => Promise<Buffer>;
   readonly store: (bytes: Buffer) => Promise<{ digest: string; size: number }>;
 }
@@ -30,7 +32,7 @@ export async function changedBundle(
   };
   const manifestPath = join(copy, 'barque.json');
   const manifest = bundleManifest.parse(JSON.parse(await readFile(manifestPath, 'utf8')));
-  const parts = await change(manifest.parts, { read: (digest) => readFile(pathOf(digest)), store });
+  const parts = await change(manifest.parts, { directory: copy, read: (digest) => readFile(pathOf(digest)), store });
   await writeFile(manifestPath, `${JSON.stringify({ ...manifest, parts }, null, 1)}\n`);
   await rm(join(copy, 'barque.json.sig'));
   const { private: key } = await signingKeys(lab, signal);

@@ -200,7 +200,19 @@ export const settingTexts: Readonly<Record<string, Words>> = {
     en: 'what the cluster gets from the bundle, in this order: [Applications](handbook/operations.md#applications)',
     zh: '从离线包部署到集群的应用，按所列顺序进行，见 [应用](handbook/operations.zh-CN.md#应用)',
   },
-  'applications[].kind': { en: 'a Helm chart, or a manifest', zh: 'Helm chart 或清单' },
+  'applications[].kind': {
+    en: 'a Helm chart, a manifest, or an add-on by its name',
+    zh: 'Helm chart、清单，或按名称指定的附加组件',
+  },
+  'applications[].path (local-path)': { en: 'the directory for volumes, on every node', zh: '每个节点上存放存储卷的目录' },
+  'applications[].default (local-path)': {
+    en: 'whether claims without a storage class get it',
+    zh: '未指定存储类的 PVC 是否使用它',
+  },
+  'applications[].addresses (metallb)': {
+    en: "free addresses in the nodes' network for LoadBalancer services, as ranges or networks",
+    zh: '节点所在网段中供 LoadBalancer 服务使用的空闲地址，写成范围或网段',
+  },
   'applications[].chart (chart)': { en: "the chart's name in `Chart.yaml`", zh: '`Chart.yaml` 中的名称' },
   'applications[].release (chart)': {
     en: 'the name of the release, if it is not that of the chart',

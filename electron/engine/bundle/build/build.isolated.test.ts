@@ -7,7 +7,7 @@ import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { repositoryOf, requirements } from '../../../../shared/bundle/find.ts';
 import { podsOf } from '../../../../shared/bundle/pods.ts';
 import { tags } from '../../../../shared/catalog/releases.ts';
-import { choiceOf, networkChoices } from '../../../../shared/components/chosen.ts';
+import { addOnChoices, choiceOf, networkChoices } from '../../../../shared/components/chosen.ts';
 import { practiceManifests } from '../../../../shared/practice/network-manifests.ts';
 import { objectsIn } from '../../../../shared/text/kubernetes-yaml.ts';
 import { wantedOf } from '../../../../shared/needs/wanted.ts';
@@ -184,6 +184,18 @@ describe('building a bundle', () => {
     const named = parts.flatMap(({ kind, name }) => (kind === 'image' ? [name] : []));
     expect(named).toEqual(expect.arrayContaining([...images]));
     expect(named.filter((name) => name.includes('flannel'))).toEqual([]);
+  });
+
+  it('includes the manifest and the images of an add-on that is asked for', async () => {
+    const { url } = addOnChoices.find(({ id }) => id === 'metallb')?.published ?? expect.unreachable();
+    const manifest =
+      'apiVersion: v1\nkind: Pod\nmetadata: { name: p }\nspec: { containers: [{ name: c, image: "own/speaker:1" }] }\n';
+    server.files.set(new URL(url).pathname, Buffer.from(manifest));
+    serveImage(server, 'own/speaker', '1', [Buffer.from('speaker')]);
+    await build({ addOns: ['metallb'] });
+    const { parts } = await partsOf();
+    expect(parts.filter(({ kind }) => kind === 'file')).toMatchObject([{ name: 'metallb-native.yaml', source: url }]);
+    expect(parts.map(({ name }) => name)).toContain('docker.io/own/speaker:1');
   });
 
   it("includes the images that the operator's own manifests name", async () => {

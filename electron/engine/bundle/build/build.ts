@@ -2,7 +2,7 @@ import type { KeyObject } from 'node:crypto';
 import { blobsOf } from '../../../../shared/bundle/blobs.ts';
 import { readReference, referenceName } from '../../../../shared/bundle/reference.ts';
 import { components } from '../../../../shared/catalog/downloads.ts';
-import { choiceOf, networkChoices, type NetworkId } from '../../../../shared/components/chosen.ts';
+import { addOnChoices, choiceOf, networkChoices, type NetworkId } from '../../../../shared/components/chosen.ts';
 import { type PublishedImage, publishedImages } from '../../../../shared/needs/published.ts';
 import { newestOf, releaseOf, releases } from '../../../../shared/catalog/releases.ts';
 import { bundleManifest, type BundlePart } from '../../../../shared/model/bundle.ts';
@@ -34,6 +34,8 @@ export interface BuildOrder {
   /** Paths on this machine. */
   readonly charts: readonly string[];
   readonly files: readonly string[];
+  /** Add-ons whose manifests and images are included. */
+  readonly addOns?: readonly string[] | undefined;
   /** Names of catalogue components that are included only on request. */
   readonly onDemand?: readonly string[];
   readonly packages: readonly PackageOrder[];
@@ -85,10 +87,10 @@ export async function buildBundle(order: BuildOrder, onlooker: BuildOnlooker, si
   const counted = { fetched: 0, present: 0, total: 0 };
 
   onlooker.stage('resolve');
-  const { published } = choiceOf(networkChoices, order.network);
+  const ofOthers = [choiceOf(networkChoices, order.network), ...addOnChoices.filter(({ id }) => order.addOns?.includes(id))];
   const manifests = await concurrently(
     [
-      ...(published ? [() => publishedFile(published, { cache, client, mirrors })] : []),
+      ...ofOthers.flatMap(({ published }) => (published ? [() => publishedFile(published, { cache, client, mirrors })] : [])),
       ...order.files.map((path) => () => fileOf(path, cache)),
     ],
     parallel,

@@ -1,0 +1,85 @@
+import { describe, expect, test } from 'vitest';
+import { z } from 'zod';
+import { bundleOf, specOf } from '../../../test/fixtures/site.ts';
+import { findImage } from '../../bundle/find.ts';
+import { pinnedDigest } from '../../catalog/digests.ts';
+import { repositories } from '../../catalog/repositories.ts';
+import type { BundleManifest } from '../../model/bundle.ts';
+import { objectsIn } from '../../text/kubernetes-yaml.ts';
+import { yaml } from '../../text/yaml.ts';
+import { addOnChoices, applicationOf, applicationSchema } from '../chosen.ts';
+
+const usual = bundleOf(specOf());
+const bundleWith = (name: string, ...objects: readonly object[]): BundleManifest => ({
+  ...usual,
+  parts: [
+    ...usual.parts,
+    { kind: 'file', name, arch: 'any', digest: `sha256:${'0'.repeat(64)}`, size: 1, text: yaml(...objects) },
+  ],
+});
+const object = (kind: string, name: string, more: object = {}) => ({ apiVersion: 'v1', kind, metadata: { name }, ...more });
+const partOf = (settings: object) => applicationOf(applicationSchema.parse(settings));
+/** What is applied, in its order; `wait` stands for pods that are awaited. */
+const applied = (settings: object, bundle: BundleManifest): unknown[] =>
+  partOf(settings)
+    .resources({ bundle })
+    .flatMap((one): unknown[] => (one.kind === 'manifest' ? [...objectsIn(one.content)] : ['wait']));
+
+test.each(addOnChoices)('the catalogue has the digest of the manifest of $id', ({ published }) => {
+  expect(pinnedDigest(published.url)).toMatch(/^sha256:/);
+});
+
+describe('local-path', () => {
+  const helper = (image: string) =>
+    object('Pod', 'helper', { spec: { priorityClassName: 'a', containers: [{ name: 'h', image }] } });
+  const bundle = (helperPod: string) =>
+    bundleWith(
+      'local-path-storage.yaml',
+      object('Namespace', 'local-path-storage'),
+      object('StorageClass', 'local-path'),
+      object('ConfigMap', 'local-path-config', { data: { setup: 'mkdir', 'helperPod.yaml': helperPod } }),
+    );
+
+  test("is the default storage class, in the spec's directory, and its helper runs the bundle's busybox", () => {
+    const [namespace, storage, settings] = applied({ kind: 'local-path', path: '/data/v' }, bundle(yaml(helper('busybox'))));
+    expect(namespace).toMatchObject({ metadata: { labels: { 'pod-security.kubernetes.io/enforce': 'privileged' } } });
+    expect(storage).toMatchObject({ metadata: { annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } } });
+    const { data } = z.object({ data: z.record(z.string(), z.string()) }).parse(settings);
+    expect(data).toMatchObject({
+      setup: 'mkdir',
+      'config.json': '{"nodePathMap":[{"node":"DEFAULT_PATH_FOR_NON_LISTED_NODES","paths":["/data/v"]}]}',
+    });
+    const busybox = findImage(usual, repositories.busybox)?.name ?? expect.unreachable();
+    expect(objectsIn(data['helperPod.yaml'] ?? '')).toEqual([helper(busybox)]);
+  });
+
+  test.each(['', '{', yaml(object('Pod', 'helper'))])('refuses a manifest whose helper is %j', (text) => {
+    expect(partOf({ kind: 'local-path' }).faults(bundle(text))).toMatchObject([
+      { code: 'bundle.manifest-unfit', params: { lacks: 'ConfigMap local-path-config, helperPod.yaml' } },
+    ]);
+  });
+});
+
+describe('metallb', () => {
+  test('also answers on masters, and gets its pool once it runs', () => {
+    const containers = [{ name: 'speaker', image: 'quay.io/metallb/speaker:v1', args: ['--port=7472'] }];
+    const bundle = bundleWith(
+      'metallb-native.yaml',
+      object('DaemonSet', 'speaker', { spec: { template: { spec: { containers } } } }),
+    );
+    const addresses = ['10.0.0.200-10.0.0.220', '10.0.0.224/28'];
+    expect(applied({ kind: 'metallb', addresses }, bundle)).toMatchObject([
+      { spec: { template: { spec: { containers: [{ args: ['--port=7472', '--ignore-exclude-lb'] }] } } } },
+      'wait',
+      { kind: 'IPAddressPool', spec: { addresses } },
+      { kind: 'L2Advertisement' },
+    ]);
+  });
+
+  test.each(['10.0.0.9', '10.0.0.9-10.0.0.1', '10.0.0.1-9', '10.0.0.1/24', '1.1.1.1-1.1.1.2-1.1.1.3'])(
+    '%s is no range',
+    (range) => {
+      expect(applicationSchema.safeParse({ kind: 'metallb', addresses: [range] }).success).toBe(false);
+    },
+  );
+});

@@ -1,0 +1,52 @@
+import { z } from 'zod';
+import { findImage } from '../../../bundle/find.ts';
+import { tags } from '../../../catalog/releases.ts';
+import { repositories } from '../../../catalog/repositories.ts';
+import { path as absolutePath } from '../../../model/scalars.ts';
+import { withData, withMetadata, withPodImage } from '../../bundled-manifest.ts';
+import { application } from '../application.ts';
+import { fromManifest } from '../from-manifest.ts';
+
+// Facts: deploy/local-path-storage.yaml and README.md of rancher/local-path-provisioner.
+
+const file = 'local-path-storage.yaml';
+const settings = 'local-path-config';
+
+/** Volumes as directories on the node of their pod. They are lost with that node. */
+export const localPath = application({
+  id: 'local-path',
+  schema: z.strictObject({
+    kind: z.literal('local-path'),
+    path: absolutePath.default('/var/lib/local-path'),
+    default: z.boolean().default(true),
+  }),
+  name: { en: 'Volumes on the nodes (Local Path Provisioner)', zh: '节点本地存储卷（Local Path Provisioner）' },
+  fields: {
+    path: {
+      label: { en: 'Directory for volumes', zh: '存储卷目录' },
+      hint: { en: 'On every node. A volume is lost with its node.', zh: '位于每个节点上。节点损坏时，其上的存储卷也会丢失。' },
+    },
+  },
+  images: [],
+  steps: [],
+  published: {
+    url: `https://raw.githubusercontent.com/rancher/local-path-provisioner/${tags.localPath}/deploy/${file}`,
+    licence: 'Apache-2.0',
+  },
+  with: ({ path, default: isDefault }) =>
+    fromManifest({
+      file,
+      changes: ({ bundle }) => [
+        // the pods that make and remove directories mount the host's
+        withMetadata('Namespace', 'local-path-storage', 'labels', { 'pod-security.kubernetes.io/enforce': 'privileged' }),
+        withMetadata('StorageClass', 'local-path', 'annotations', {
+          'storageclass.kubernetes.io/is-default-class': `${isDefault}`,
+        }),
+        withData(settings, {
+          'config.json': JSON.stringify({ nodePathMap: [{ node: 'DEFAULT_PATH_FOR_NON_LISTED_NODES', paths: [path] }] }),
+        }),
+        // upstream names busybox without a tag, which no node has
+        withPodImage(settings, 'helperPod.yaml', findImage(bundle, repositories.busybox)?.name ?? repositories.busybox),
+      ],
+    }),
+});

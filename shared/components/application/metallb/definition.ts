@@ -1,0 +1,68 @@
+import { z } from 'zod';
+import { tags } from '../../../catalog/releases.ts';
+import { as } from '../../../model/format.ts';
+import { addressRange } from '../../../model/scalars.ts';
+import { yaml } from '../../../text/yaml.ts';
+import { withContainer } from '../../bundled-manifest.ts';
+import type { Clients } from '../../component.ts';
+import { application } from '../application.ts';
+import { fromManifest, manifestPath } from '../from-manifest.ts';
+
+// Facts: config/manifests/metallb-native.yaml and speaker/main.go of metallb/metallb; https://metallb.io/configuration/
+
+const file = 'metallb-native.yaml';
+const speakers: Clients = {
+  who: ['nodes'],
+  why: { en: 'MetalLB: which node answers for an address', zh: 'MetalLB：决定由哪个节点响应某个地址' },
+};
+
+/** Addresses for services of the type LoadBalancer. One node at a time answers ARP for each, so no router has to know them. */
+export const metallb = application({
+  id: 'metallb',
+  schema: z.strictObject({
+    kind: z.literal('metallb'),
+    addresses: z.array(addressRange, as('filledList')).min(1, as('filledList')),
+  }),
+  name: { en: 'Addresses for LoadBalancer services (MetalLB)', zh: 'LoadBalancer 服务的地址（MetalLB）' },
+  fields: {
+    addresses: {
+      label: { en: 'Addresses to give out', zh: '可分配的地址' },
+      hint: {
+        en: "Free ones in the nodes' network: 10.0.0.200-10.0.0.220",
+        zh: '节点所在网段中的空闲地址，例如 10.0.0.200-10.0.0.220',
+      },
+    },
+  },
+  images: [],
+  steps: [],
+  published: {
+    url: `https://raw.githubusercontent.com/metallb/metallb/${tags.metallb}/config/manifests/${file}`,
+    licence: 'Apache-2.0',
+  },
+  with: ({ addresses }) => {
+    const part = fromManifest({
+      file,
+      // kubeadm excludes masters from load balancers; where they are the only nodes, nobody would answer
+      changes: () => [withContainer('speaker', 'speaker', { variables: {}, args: ['--ignore-exclude-lb'] })],
+    });
+    const own = { apiVersion: 'metallb.io/v1beta1', metadata: { name: 'barque', namespace: 'metallb-system' } };
+    const pool = yaml(
+      { ...own, kind: 'IPAddressPool', spec: { addresses, avoidBuggyIPs: true } },
+      { ...own, kind: 'L2Advertisement', spec: { ipAddressPools: [own.metadata.name] } },
+    );
+    return {
+      ...part,
+      addresses,
+      ports: [
+        { protocol: 'tcp', port: 7472, component: 'metallb' },
+        { protocol: 'tcp', port: 7946, component: 'metallb', clients: speakers },
+        { protocol: 'udp', port: 7946, component: 'metallb', clients: speakers },
+      ],
+      // the API accepts the pool only once MetalLB's controller answers
+      resources: (place) => [
+        ...part.resources(place),
+        { kind: 'manifest', path: manifestPath('metallb-pool.yaml'), content: pool },
+      ],
+    };
+  },
+});
