@@ -87,3 +87,6 @@ export function placeOf(path: string, { all, rows }: Merged): Place {
   const field = inside === '' || decidedBy(row.more, inside) ? 'more' : lookUp(columns, inside);
   return { field, node: row.key };
 }
+
+/** The path in the spec of a field of the draft. */
+export const pathOfField = (field: string): string => fields.find(([, own]) => own === field)?.[0] ?? field;

@@ -1,4 +1,5 @@
 import { changeableOf } from '../../../shared/cluster/changeable.ts';
+import { pathOfField } from '../../../shared/draft/place.ts';
 import { fieldWords } from '../../locales/fields.ts';
 import { useWords } from '../../locales/language.tsx';
 import { useCluster } from '../../store/use-cluster.tsx';
@@ -14,7 +15,7 @@ export function useFixed(): (at: string) => Fixed {
   const words = useWords(fieldWords);
   const stands = useCluster(({ summary }) => summary.stands);
   return (at) => {
-    const rule = stands ? changeableOf({ path: at, node: undefined }) : undefined;
+    const rule = stands ? changeableOf({ path: pathOfField(at), node: undefined }) : undefined;
     return rule === 'never' || rule === 'not-yet' ? { description: words.fixed, classNames: { input: 'fixed' } } : {};
   };
 }
