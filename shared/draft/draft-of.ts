@@ -18,7 +18,7 @@ import {
 } from '../schema/cluster-spec.ts';
 import { json, type Json } from '../model/scalars.ts';
 import { isObject, type JsonObject } from '../model/merge.ts';
-import { namesOfApplications } from './applications.ts';
+import { applicationFields } from './applications.ts';
 import { documentOf } from './document.ts';
 import {
   emptyDraft,
@@ -28,6 +28,7 @@ import {
   type AccessDraft,
   type BastionDraft,
   type Draft,
+  type HopDraft,
   type NodeDraft,
   type RegistryDraft,
 } from './draft.ts';
@@ -51,7 +52,7 @@ export function draftOf(spec: ClusterSpec): Draft {
 const yaml = (map: JsonObject): string => (Object.keys(map).length === 0 ? '' : dump(map, { lineWidth: -1, noRefs: true }));
 
 /** Without undefined values, as it will be written. */
-function asJson(value: object | undefined): JsonObject {
+export function asJson(value: object | undefined): JsonObject {
   const written = json.parse(JSON.parse(JSON.stringify(value ?? {})));
   return isObject(written) ? written : {};
 }
@@ -79,7 +80,6 @@ const unless = (usual: string | number, value: string | number): string => (valu
 function fieldsOf(spec: ClusterSpec): Draft {
   const { endpoint, network, time } = spec;
   const empty = emptyDraft(spec.name);
-  const applications = namesOfApplications(spec.applications);
   return {
     ...empty,
     kubernetes: spec.kubernetes.version,
@@ -116,7 +116,7 @@ function fieldsOf(spec: ClusterSpec): Draft {
     ...(spec.etcd.extraSans.length === 0 ? {} : { etcdSans: spec.etcd.extraSans.join(', ') }),
     ...(spec.backup && { backup: { interval: spec.backup.interval, retention: unless(14, spec.backup.retention) } }),
     ...(spec.registry ? { registry: registryDraft(spec.registry) } : {}),
-    ...(applications?.length ? { applications } : {}),
+    ...applicationFields(spec.applications),
     ...(spec.mutualTrust ? { mutualTrust: true } : {}),
     ...(spec.selinux === 'permissive' ? { selinux: spec.selinux } : {}),
     ...(spec.clones === 'renew' ? { clones: spec.clones } : {}),
@@ -200,14 +200,19 @@ function accessDraft({ user, auth, become }: Access): AccessDraft {
   };
 }
 
-const bastionDraft = ({ address, port, user, auth, login: pattern }: Bastion): BastionDraft => {
+const bastionDraft = (bastion: Bastion): BastionDraft => ({
+  ...hopDraft(bastion),
+  ...(bastion.login !== undefined && { login: bastion.login }),
+  ...(bastion.via && { via: hopDraft(bastion.via) }),
+});
+
+const hopDraft = ({ address, port, user, auth }: Bastion): HopDraft => {
   const login = loginSecret(auth);
   const passphrase = auth.kind === 'key' ? auth.passphrase : undefined;
   return {
     address,
     port: unless(22, port),
     user,
-    ...(pattern !== undefined && { login: pattern }),
     ...loginDraft(auth),
     secrets: { ...(login && { login }), ...(passphrase && { passphrase }) },
   };

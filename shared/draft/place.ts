@@ -21,6 +21,10 @@ const fields: Table = [
   ...same('storage.root', 'storage.etcd', 'storage.containerd', 'storage.kubelet', 'storage.logs'),
   ...networkChoices.flatMap((choice) => fieldsOf(choice).map(({ key }) => [`network.plugin.${key}`, `network.${key}`] as const)),
   ['network.plugin', 'podNetwork'],
+  ['access.bastion.via.address', 'bastion.via.address'],
+  ['access.bastion.via.port', 'bastion.via.port'],
+  ['access.bastion.via.user', 'bastion.via.user'],
+  ['access.bastion.via', 'bastion.via.auth'],
   ['access.bastion.address', 'bastion.address'],
   ['access.bastion.port', 'bastion.port'],
   ['access.bastion.user', 'bastion.user'],
@@ -39,6 +43,8 @@ const fields: Table = [
   ...registryChoices.flatMap((choice) => same(...Object.keys(choice.fields).map((key) => `registry.${key}`))),
   ['registry.login', 'registry.user'],
   ['registry', 'registry.kind'],
+  ['applications.path', 'volumes'],
+  ['applications.addresses', 'addressPool'],
   ...same('mutualTrust', 'firewall', 'clones', 'selinux'),
 ];
 
@@ -75,9 +81,12 @@ export interface Merged {
 export function placeOf(path: string, { all, rows }: Merged): Place {
   if (path === '' || decidedBy(all, path)) return { field: 'more' };
   const [, position, , inside = ''] = /^nodes\[(\d+)\](\.(.*))?$/.exec(path) ?? [];
-  if (position === undefined) return { field: lookUp(fields, path) };
+  if (position === undefined) return { field: lookUp(fields, path.replace(/^applications\[\d+\]/, 'applications')) };
   const row = rows[Number(position)];
   if (!row) return { field: 'more' };
   const field = inside === '' || decidedBy(row.more, inside) ? 'more' : lookUp(columns, inside);
   return { field, node: row.key };
 }
+
+/** The path in the spec of a field of the draft. */
+export const pathOfField = (field: string): string => fields.find(([, own]) => own === field)?.[0] ?? field;

@@ -7,8 +7,10 @@ import { authority } from '../../../shared/components/registry/external/definiti
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { Bundle } from '../bundle/bundle.ts';
 import { concurrently } from '../concurrency/concurrently.ts';
+import { slots } from '../concurrency/slots.ts';
 import { mask } from '../journal/mask.ts';
 import { evidenceOf } from '../transport/evidence.ts';
+import { imagesUnder, indexType, type Tagged } from './tagged.ts';
 import { basicOf, type Line, manifestType, refusedBy, type Said, talk, type Talk, Verdict } from './talk.ts';
 
 // Facts: https://github.com/opencontainers/distribution-spec/blob/v1.1.0/spec.md#pushing-blobs
@@ -17,6 +19,13 @@ import { basicOf, type Line, manifestType, refusedBy, type Said, talk, type Talk
 const parallel = 4;
 /** And how many layers of each: a registry hashes a layer that has arrived, and the line would wait for that. */
 const layersAtOnce = 3;
+/**
+ * How many large layers are sent at the same time, of all images. Two fill a line, and Distribution forgets every upload that is under
+ * way when the line is cut.
+ */
+const largeAtOnce = 2;
+/** The size above which a layer is large, in bytes. */
+export const largeLayer = 8 * 2 ** 20;
 /** How long a line may be cut before a push gives up, in ms. */
 const patience = 5 * 60_000;
 
@@ -56,7 +65,7 @@ export async function pushImages(
     counted[what] += bytes;
     onProgress({ done: counted.sent + counted.present, total: counted.total });
   };
-  const line = { hasWorked: false };
+  const line = { hasWorked: false, slotForLarge: slots(largeAtOnce) };
   /** Where the registry has a blob since this push: it can take it from there for other images. */
   const there = new Map<string, Promise<string>>();
   // images of the same name are those of several architectures
@@ -69,6 +78,10 @@ export async function pushImages(
       const repository = [...(host === authority(registry) ? [] : [registry.project]), ...path].join('/');
       // a token is for one repository
       const to = { ...options, ask: patientlyAsked(talk(options), () => (line.hasWorked = true)), line, repository, count };
+      const tag = tagOf(name);
+      const held = await whileCut(to)(() => imagesUnder(to.ask, repository, tag));
+      const others = held.filter(({ platform }) => !parts.some(({ arch }) => isFor(arch, platform)));
+      const isAlone = parts.length === 1 && others.length === 0;
       for (const part of parts) {
         await concurrently(layersOf(part), layersAtOnce, async (digest) => {
           const elsewhere = await there.get(digest)?.catch(() => undefined);
@@ -76,9 +89,10 @@ export async function pushImages(
           there.set(digest, pushing);
           await pushing;
         });
-        await pushManifest(bundle, part, parts.length === 1 ? tagOf(name) : part.digest, to);
+        await pushManifest(bundle, part, isAlone ? tag : part.digest, to);
       }
-      if (parts.length > 1) await pushIndex(parts, tagOf(name), to);
+      const isNamed = parts.every((part) => held.some(({ digest }) => digest === part.digest));
+      if (!isAlone && !isNamed) await pushIndex(parts, others, tag, to);
     });
   } catch (error) {
     signal.throwIfAborted();
@@ -110,8 +124,11 @@ const tagOf = (name: string): string => name.slice(name.lastIndexOf(':') + 1);
 
 interface Target extends PushOptions {
   readonly ask: Talk;
-  /** Whether the registry has answered yet: nobody waits for a wrong address. */
-  readonly line: { readonly hasWorked: boolean };
+  readonly line: {
+    /** Whether the registry has answered yet: nobody waits for a wrong address. */
+    readonly hasWorked: boolean;
+    readonly slotForLarge: ReturnType<typeof slots>;
+  };
   readonly repository: string;
   readonly count: (what: 'sent' | 'present', bytes: number) => void;
 }
@@ -160,6 +177,7 @@ async function pushBlob(
     count('sent', reached - offset);
     offset = reached;
   };
+  const free = size > largeLayer ? await to.line.slotForLarge() : undefined;
   await lasting(
     async () => {
       const from = offset === 0 ? 0 : await keptOf();
@@ -180,7 +198,7 @@ async function pushBlob(
       at = uploadIn(put, at);
     },
     () => offset,
-  );
+  ).finally(free);
   const [pathname = '', query = ''] = at.split('?');
   const ended = new URLSearchParams(query);
   ended.set('digest', digest);
@@ -217,14 +235,20 @@ async function pushManifest(
   await putManifest(await buffer(bundle.open(digest)), mediaType ?? manifestType, reference, to);
 }
 
-/** One name for the images of several architectures. */
-async function pushIndex(parts: readonly ImagePart[], tag: string, to: Target): Promise<void> {
-  const type = 'application/vnd.oci.image.index.v1+json';
-  const manifests = parts.map(({ digest, size, mediaType = manifestType, arch }) => ({
+const isFor = (arch: ImagePart['arch'], { architecture, os }: Tagged['platform']): boolean =>
+  os === 'linux' && architecture === arch;
+
+/**
+ * One name for the images of several architectures.
+ * @param others those that the name has already for other platforms: nodes may depend on them
+ */
+async function pushIndex(parts: readonly ImagePart[], others: readonly Tagged[], tag: string, to: Target): Promise<void> {
+  const own = parts.map(({ digest, size, mediaType = manifestType, arch }) => ({
     ...{ mediaType, digest, size },
     platform: { architecture: arch, os: 'linux' },
   }));
-  await putManifest(Buffer.from(JSON.stringify({ schemaVersion: 2, mediaType: type, manifests })), type, tag, to);
+  const index = { schemaVersion: 2, mediaType: indexType, manifests: [...others, ...own] };
+  await putManifest(Buffer.from(JSON.stringify(index)), indexType, tag, to);
 }
 
 async function putManifest(body: Buffer, type: string, reference: string, to: Target): Promise<void> {

@@ -33,7 +33,7 @@ import { FreeSpace } from './free-space.tsx';
 import { isOfNetwork } from './of-network.ts';
 import { Registry } from './registry.tsx';
 import { ScheduledBackup } from './scheduled-backup.tsx';
-import { SaveConnections } from './save-connections.tsx';
+import { SaveRequests } from './save-requests.tsx';
 import { Validity } from './validity.tsx';
 import { useFixed } from './use-fixed.ts';
 
@@ -85,7 +85,7 @@ export function Network() {
             edit((held) => ({ ...held, endpoint: { ...held.endpoint, kind } }));
           }}
         />
-        {fixedKind !== undefined && <p className="quiet">{fixedKind}</p>}
+        {fixedKind !== undefined && <p className="quiet hint">{fixedKind}</p>}
         <div className="fields pairs">
           <DraftText
             label={words.address}
@@ -135,7 +135,7 @@ export function Network() {
       </Panel>
       <Panel title={words.topology}>
         <Topology cluster={drawnDraft(draft, (name) => (hosts.get(name)?.state === 'failed' ? 'unknown' : 'planned'))} />
-        <SaveConnections spec={'spec' in made ? made.spec : undefined} />
+        <SaveRequests spec={'spec' in made ? made.spec : undefined} />
       </Panel>
       <Panel title={words.storage}>
         <div className="fields pairs">
@@ -176,7 +176,7 @@ export function Network() {
       <Validity draft={draft} edit={edit} />
       <ScheduledBackup draft={draft} edit={edit} wrong={wrong} />
       <Registry draft={draft} edit={edit} wrong={wrong} />
-      <Applications draft={draft} edit={edit} />
+      <Applications draft={draft} edit={edit} wrong={wrong} />
       <Advanced draft={draft} edit={edit} wrong={wrong} />
     </Screen>
   );
@@ -223,5 +223,5 @@ const firstOfItsNetwork = ({ params }: Problem, i: number, all: readonly Problem
 function Skew({ hosts }: { readonly hosts: Hosts }) {
   const words = useWords(networkWords);
   const skews = [...hosts.values()].flatMap((host) => (host.state === 'known' ? [Math.abs(host.facts.skewMs)] : []));
-  return <p className="quiet">{skews.length === 0 ? words.notConnected : words.skew(Math.max(...skews))}</p>;
+  return <p className="quiet">{skews.length === 0 ? words.clocksLater : words.skew(Math.max(...skews))}</p>;
 }

@@ -65,7 +65,7 @@ function Entries({ title, entries }: { readonly title: string; readonly entries:
   const { shown, more } = useLongList(entries);
   if (entries.length === 0) return null;
   return (
-    <Panel title={title} aside={<span className="quiet">{entries.length}</span>}>
+    <Panel title={title} aside={<span className="chip number">{entries.length}</span>}>
       <div className="entries">
         {shown.map(({ id, what, example, todo, commands }) => (
           <details key={id} className="disclosure">
