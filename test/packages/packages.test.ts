@@ -185,12 +185,16 @@ test(
   10 * minute,
 );
 
-// The next two use the libraries that the Debian package has brought.
+/** The libraries that the desktop application needs, by the Debian package's list. */
+async function libraries(): Promise<string[]> {
+  const { stdout } = await promisify(execFile)('dpkg-deb', ['--field', await made(/_amd64\.deb$/), 'Depends']);
+  return stdout.trim().split(', ');
+}
 
 test(
   'the RPM package does the same',
   async () => {
-    await debian.install('rpm');
+    await debian.install('rpm', ...(await libraries()));
     const file = await debian.take(await made(/\.x86_64\.rpm$/));
     await debian.asRoot('rpm', '--install', '--nodeps', file);
     await expectInstalled();
@@ -204,6 +208,7 @@ test(
 test(
   'a practice cluster is deployed in the window of the unpacked desktop application',
   async () => {
+    await debian.install(...(await libraries()));
     await deployInWindow(`${await unpack(/^barque-desktop-.*\.tar\.gz$/, 'desktop')}/barque-desktop`);
   },
   10 * minute,
