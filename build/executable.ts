@@ -66,8 +66,8 @@ async function bundle(outfile: string): Promise<string[]> {
     format: 'cjs',
     sourcemap: false,
     metafile: true,
-    // the files of the program are read from within it, wherever the module is
-    define: { 'import.meta.url': '"file:///"' },
+    // the files of the program are read from within it, wherever the module is; Windows takes no file URL without a drive
+    define: { 'import.meta.url': '"file:///C:/"' },
   });
   return Object.keys(metafile.inputs);
 }
