@@ -34,7 +34,7 @@ export const topologyWords: Readonly<Record<Language, Words>> = {
     pods: 'Pod',
     services: 'Service',
     others: (n) => `另有 ${n} 个`,
-    states: { good: '健康', busy: '进行中', bad: '异常', unknown: '不可达', planned: '' },
+    states: { good: '健康', busy: '进行中', bad: '异常', unknown: '无法连接', planned: '' },
     leads: 'etcd leader',
     holds: 'VIP',
   },

@@ -37,6 +37,8 @@ describe.skipIf(browser === undefined)('a host that came back after it was remov
       await page.getByRole('link', { name: /^Barque/ }).click();
       await api['clusters.saveDraft']({ dir, draft }, signal);
       await open('confirm');
+      // the key of a lost host is forgotten
+      await page.getByRole('dialog').getByRole('button', { name: 'Accept' }).click();
       await photograph(page, 'returned', '.problem');
       await page.getByRole('button', { name: 'Clean worker-2…' }).click();
       await begin('clean');

@@ -79,6 +79,9 @@ export function misfits(): string[] {
   if (wide > WIDEST) found.push(`a column ${String(Math.round(wide))} px wide`);
   const filled = [...root.querySelectorAll('.mantine-Button-root[data-variant=filled]')].filter((button) => !hidden(button));
   if (filled.length > 1) found.push(`to be done first: ${filled.map((button) => `“${button.textContent}”`).join(', ')}`);
+  for (const label of root.querySelectorAll('.segments label'))
+    if (label.getBoundingClientRect().height > 2 * parseFloat(getComputedStyle(label).lineHeight))
+      found.push(`a choice on two lines: “${label.textContent}”`);
   const problems = root.querySelector('.run-problems');
   if (problems?.scrollTop === 0)
     for (const button of filled.filter((one) => problems.contains(one)))
