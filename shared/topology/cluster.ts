@@ -23,13 +23,15 @@ export interface DrawnCluster {
 }
 
 /**
- * A cluster as its hosts last showed it. A host is only good if everything on it is.
+ * A cluster as its hosts last showed it. A host is only good if everything on it is. Before the cluster is finished, no host is good
+ * or bad.
  * @param endpoint where the API is reached
  */
-export function drawnStatus({ hosts, nodes, etcd, apiServers, vip }: ClusterStatus, endpoint: string): DrawnCluster {
+export function drawnStatus({ state, hosts, nodes, etcd, apiServers, vip }: ClusterStatus, endpoint: string): DrawnCluster {
   const members = new Map(etcd.map((member) => [member.host, member]));
   const apis = new Map(apiServers.map(({ host, state }) => [host, state]));
   const ready = new Map(nodes?.map((node) => [node.name, node.ready]));
+  const isUnfinished = state.kind === 'absent' || state.kind === 'begun';
   return {
     endpoint,
     nodes: hosts.map(({ name, address, reached, belongs }): DrawnNode => {
@@ -43,7 +45,7 @@ export function drawnStatus({ hosts, nodes, etcd, apiServers, vip }: ClusterStat
         name,
         address,
         master: apis.has(name),
-        state: !reached ? 'unknown' : isGood ? 'good' : 'bad',
+        state: !reached ? 'unknown' : isUnfinished ? 'planned' : isGood ? 'good' : 'bad',
         also: [...(leads(member) ? (['leads'] as const) : []), ...(vip?.holders.includes(name) ? (['holds'] as const) : [])],
       };
     }),

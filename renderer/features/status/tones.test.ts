@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { clusterState, type ClusterState } from '../../../shared/cluster/state.ts';
 import { type ClusterStatus, isWell, meaningOf } from '../../../shared/cluster/status.ts';
 import { stateWords } from '../../../shared/problems/cluster-words.ts';
+import { drawnStatus } from '../../../shared/topology/cluster.ts';
 import { statusWords } from '../../locales/status.ts';
 import { isExpected, tones } from './tones.ts';
 
@@ -57,4 +58,11 @@ test('missing answers are errors only for a finished cluster', () => {
     { kind: 'silent', said: [] },
   ];
   expect(states.map((state) => isExpected(inState(state)))).toEqual([false, false, true, true]);
+});
+
+test('the drawing calls no host good or bad before the cluster is finished', () => {
+  const drawn = (status: ClusterStatus) => drawnStatus(status, '').nodes.map(({ state }) => state);
+  expect(drawn(well)).toEqual(['good']);
+  expect(drawn({ ...well, etcd: [{ host: 'm1', state: 'unknown' }] })).toEqual(['bad']);
+  expect(drawn(inState({ kind: 'begun', founded: false }))).toEqual(['planned']);
 });
