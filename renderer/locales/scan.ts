@@ -7,6 +7,7 @@ export const scanWords = dictionary({
     scan: 'Scan now',
     lead: (benchmark: string) =>
       `Compares the nodes with the ${benchmark}, and tries which TLS versions and ciphers they accept. Nothing is changed. The report has the latest result.`,
+    practice: 'Practice nodes have only a few of these settings, so more differs than in a real cluster.',
     counts: (recommended: number, all: number) => `${recommended} of ${all} settings are as recommended.`,
     differing: 'Settings that differ from the benchmark',
     heads: ['Item', 'Setting', 'Found', 'Recommended', 'Nodes'],
@@ -21,6 +22,7 @@ export const scanWords = dictionary({
     scan: '立即扫描',
     lead: (benchmark) =>
       `将节点与 ${benchmark} 比对，并测试其接受的 TLS 版本和加密套件。不做任何更改，最近一次的结果会写入报告。`,
+    practice: '演练节点只模拟了其中少数设置，因此不同项会比真实集群多。',
     counts: (recommended, all) => `${all} 项设置中有 ${recommended} 项符合建议。`,
     differing: '与基准不同的设置',
     heads: ['编号', '设置', '实际值', '建议值', '节点'],

@@ -41,6 +41,7 @@ export function ScanPanel() {
         }
       >
         <p className="quiet">{words.lead(benchmark)}</p>
+        {store.getState().summary.practice && <p className="quiet">{words.practice}</p>}
         {found && (
           <p role="status">
             {words.counts(found.recommended, found.all)}{' '}
@@ -59,7 +60,7 @@ export function ScanPanel() {
                 <div className="quiet">{reasons[id]?.[language]}</div>
               </td>
               <td className="mono long">{value}</td>
-              <td className="mono long">{wanted}</td>
+              <td className="mono long setting-value">{wanted}</td>
               <td title={hosts.join(', ')}>
                 {hosts.length > mostNamed ? common.hosts(hosts.length) : <span className="mono">{hosts.join(', ')}</span>}
               </td>
