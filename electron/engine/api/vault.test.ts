@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ProblemError } from '../../../shared/problems/problem.ts';
+import { yaml } from '../../../shared/text/yaml.ts';
+import { specOf } from '../../../test/fixtures/site.ts';
 import type { KeyProtector } from '../vault/vault.ts';
 import { type Engine, openEngine } from './engine.ts';
 
@@ -84,4 +86,12 @@ describe('a vault that the operating system’s keyring can unlock', () => {
     const refused = await api['vault.trustSystem']({ dir, trusted: true }, signal).catch((error: unknown) => error);
     expect(refused instanceof ProblemError && refused.problems[0].code).toBe('vault.no-system');
   });
+});
+
+test('a run is refused while the vault is locked, so that none fails for that', async () => {
+  const api = opened();
+  const dir = await protectedCluster(api);
+  await api['vault.lock']({ dir }, signal);
+  await expect(api['runs.start']({ dir, spec: yaml(specOf()), accepted: [] }, signal)).rejects.toThrow('vault.locked');
+  expect(await api['runs.list']({ dir }, signal)).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptyForm, emptySystem, forInventory, formOf, orderOf, type OrderForm, versions } from './order-form.ts';
+import { emptyForm, emptySystem, faultsIn, forInventory, formOf, orderOf, type OrderForm, versions } from './order-form.ts';
 
 const debian = { ...emptySystem('debian12'), keys: '/keys.asc' };
 const filled: OrderForm = {
@@ -69,4 +69,10 @@ test('the inventory of a site fills in the form; its systems are used only if it
 test('the newest version is selected by default', () => {
   expect(emptyForm.kubernetes).toBe(versions()[0]);
   expect(versions()[0]?.localeCompare(versions()[1] ?? '', 'en', { numeric: true })).toBe(1);
+});
+
+test('a version, a proxy and a rule for a mirror that are none are faults of their fields', () => {
+  expect(faultsIn(emptyForm)).toEqual({ kubernetes: false, proxy: false, mirror: undefined });
+  const typed = { kubernetes: 'latest', proxy: 'no proxy', mirrors: 'docker.io=hub.example.com\nquay.io' };
+  expect(faultsIn(typed)).toEqual({ kubernetes: true, proxy: true, mirror: 'quay.io' });
 });

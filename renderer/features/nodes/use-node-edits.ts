@@ -15,7 +15,7 @@ export interface NodeEdits {
 }
 
 /** The names of rows that now describe another host or another way to reach it. An own login that is the common one is no other. */
-function changedHosts(before: Nodes, after: Nodes, common: AccessDraft): string[] {
+export function changedHosts(before: Nodes, after: Nodes, common: AccessDraft): string[] {
   const now = new Map(after.map((node) => [node.key, node]));
   const loginOf = ({ access }: NodeDraft) => JSON.stringify({ ...(access ?? common), secrets: undefined });
   return before
