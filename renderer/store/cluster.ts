@@ -205,11 +205,10 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
         const come: Surveyed[] = [];
         const show = () => {
           if (until.aborted) return;
-          for (const item of come.splice(0)) {
-            const host = item.type === 'question' ? item.question.host : item.host;
-            if (!edited.has(host)) set((held) => ({ hosts: surveyedHosts(held.hosts, item) }));
-            if (item.type === 'question') get().ask(item.question);
-          }
+          const items = come.splice(0);
+          const valid = items.filter((item) => !edited.has(item.type === 'question' ? item.question.host : item.host));
+          set((held) => ({ hosts: surveyedHosts(held.hosts, valid) }));
+          for (const item of items) if (item.type === 'question') get().ask(item.question);
         };
         try {
           const input = { dir, spec, ...(hosts === undefined ? {} : { hosts: [...hosts] }) };

@@ -14,20 +14,20 @@ export type HostState =
 /** By the names of the hosts in the spec; a host that was never tried is missing. */
 export type Hosts = ReadonlyMap<string, HostState>;
 
-/** The hosts after one more message of a survey. */
-export function surveyedHosts(hosts: Hosts, item: Surveyed): Hosts {
-  const put = (host: string, state: HostState): Hosts => new Map(hosts).set(host, state);
+/** The hosts after more messages of a survey. */
+export const surveyedHosts = (hosts: Hosts, items: readonly Surveyed[]): Hosts => new Map([...hosts, ...items.map(entryOf)]);
+
+function entryOf(item: Surveyed): [string, HostState] {
   switch (item.type) {
     case 'connecting':
-      return put(item.host, { state: 'connecting' });
-    case 'question':
-      return put(item.question.host, { state: 'asking', question: item.question });
     case 'connected':
-      return put(item.host, { state: 'connected' });
+      return [item.host, { state: item.type }];
+    case 'question':
+      return [item.question.host, { state: 'asking', question: item.question }];
     case 'facts':
-      return put(item.host, { state: 'known', facts: item.facts });
+      return [item.host, { state: 'known', facts: item.facts }];
     case 'problem':
-      return put(item.host, { state: 'failed', problems: item.problems });
+      return [item.host, { state: 'failed', problems: item.problems }];
   }
 }
 
