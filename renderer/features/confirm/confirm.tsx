@@ -159,7 +159,7 @@ function Planned() {
       <ProblemList problems={[...start.problems, ...changeSheet.problems]} />
       {'problems' in drafted && <DraftWrong problems={drafted.problems} />}
       {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={again} />}
-      {preview.state === 'failed' && <CleanReturned problems={preview.problems} />}
+      <CleanReturned problems={preview.state === 'failed' ? preview.problems : []} />
       {text !== '' && shown === undefined && preview.state !== 'failed' && <Loading what={`${words.doing[doing]}…`} />}
       {shown !== undefined && shown.steps.every(({ satisfied }) => satisfied) && <Blank title={words.nothingToDo} />}
       {shown !== undefined && 'spec' in drafted && (
