@@ -10,7 +10,7 @@ export function following(typed: Draft, before: ClusterSpec, after: ClusterSpec)
   const rowIn = (nodes: readonly NodeDraft[], { name }: NodeDraft) => nodes.find((row) => row.name === name);
   const rows = typed.nodes.flatMap((row) => {
     const [was, is] = [rowIn(from.nodes, row), rowIn(to.nodes, row)];
-    if (is === undefined) return was === undefined ? [row] : [];
+    if (is === undefined) return was === undefined ? [asJson(row)] : [];
     return [changed(asJson(row), asJson(was && { ...was, key: row.key }), asJson({ ...is, key: row.key }))];
   });
   const keys = new Set(typed.nodes.map(({ key }) => key));
