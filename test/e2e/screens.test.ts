@@ -207,7 +207,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
       await login.getByRole('checkbox', { name: 'The bastion is behind a jump host' }).check();
       await login.getByRole('textbox', { name: 'Jump host' }).fill('no address');
       await login.locator('[data-field="bastion.via.address"][aria-invalid=true]').waitFor();
-      expect(await login.locator('.hop input[type=password]').count()).toBe(2);
+      await expect.poll(() => login.locator('.hop input[type=password]').count()).toBe(2);
       await photograph(page, 'bastion', '.hop', 'stage');
       await login.getByRole('checkbox', { name: 'Through a bastion' }).uncheck();
     },

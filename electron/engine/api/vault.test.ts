@@ -3,6 +3,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { emptyDraft } from '../../../shared/draft/draft.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { yaml } from '../../../shared/text/yaml.ts';
 import { specOf } from '../../../test/fixtures/site.ts';
@@ -91,6 +92,7 @@ describe('a vault that the operating system’s keyring can unlock', () => {
 test('a run is refused while the vault is locked, so that none fails for that', async () => {
   const api = opened();
   const dir = await protectedCluster(api);
+  await api['clusters.saveDraft']({ dir, draft: { ...emptyDraft('demo'), bundle: '/media/site.barque' } }, signal);
   await api['vault.lock']({ dir }, signal);
   await expect(api['runs.start']({ dir, spec: yaml(specOf()), accepted: [] }, signal)).rejects.toThrow('vault.locked');
   expect(await api['runs.list']({ dir }, signal)).toEqual([]);
