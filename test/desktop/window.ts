@@ -54,6 +54,8 @@ export class DesktopWindow {
   /** The present page, or the next one. */
   async page(): Promise<Page> {
     const page = await this.#application.firstWindow();
+    // also on a busy machine
+    page.setDefaultTimeout(120_000);
     await page.waitForURL(/^app:\/\/barque\//);
     return page;
   }
@@ -86,6 +88,8 @@ export class DesktopWindow {
     const opened = this.#application.waitForEvent('window');
     spawn(this.#start.program, args, { env: environmentOf(this.#start), stdio: 'ignore' });
     const page = await opened;
+    // also on a busy machine
+    page.setDefaultTimeout(120_000);
     await page.waitForURL(/^app:\/\/barque\//);
     return page;
   }

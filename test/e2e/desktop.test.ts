@@ -164,7 +164,7 @@ else
           await dialog.getByLabel('New passphrase').fill(passphrase);
           await dialog.getByLabel('Repeat the passphrase').fill(passphrase);
           await dialog.getByRole('button').last().click();
-          await press(vault, /^Let this computer open it too/);
+          await press(vault, /^Let this computer unlock it too/);
           await vault.getByRole('button', { name: /^No longer let this computer/ }).waitFor();
 
           // a new start, without typing anything
@@ -220,7 +220,7 @@ else
           expect(await window.ended).toBe(0);
           window = await open('stop');
           page = await window.page();
-          const banner = page.getByRole('status').filter({ hasText: 'was interrupted' });
+          const banner = page.getByRole('status').filter({ hasText: 'was cancelled' });
           await banner.getByRole('link', { name: 'Open the run' }).click();
           await page.getByRole('heading', { level: 1, name: 'Cancelled' }).waitFor();
           await page.getByRole('button', { name: 'Resume', exact: true }).click();
