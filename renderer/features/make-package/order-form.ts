@@ -139,6 +139,7 @@ export function formOf({ split, key, systems, proxy = '', ...order }: PackageOrd
   const { images, charts, files, packages, mirrors, ...rest } = order;
   return {
     ...rest,
+    addOns: order.addOns ?? [],
     images: text(images),
     charts: text(charts),
     files: text(files),
