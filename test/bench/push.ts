@@ -1,4 +1,3 @@
-import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { inLab } from '../lab/lab.ts';
@@ -28,7 +27,7 @@ export async function push({ lab, signal, step, check, say, directory }: Stage):
     say(`        ${(bytes / 1e9).toFixed(1)} GB in ${seconds(took)}, ${seconds(cut)} of them without a line`);
     say(`        the line carries ${(lineRate / 1e6).toFixed(1)} MB/s; pushed again in ${seconds(again)}, with nothing sent`);
     await check(`${ratio.toFixed(2)} of the line's speed (goal: 0.90 or more)`, () =>
-      Promise.resolve(assert.ok(ratio >= 0.9, 'the goal is not met')),
+      ratio >= 0.9 ? Promise.resolve() : Promise.reject(new Error('the goal is not met')),
     );
   } finally {
     await registry.stop();
