@@ -335,6 +335,27 @@ export const clusterProblems = {
       remedies: [{ cli: '查看现状：barque status', window: '打开“集群状态”页面' }, '先完成部署，或恢复缺失的 master'],
     }),
   }),
+  'cluster.master-silent': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'Certificates cannot be renewed while a master does not answer',
+      found: 'the cluster works, but the API server or etcd of a master does not',
+      expected: 'all masters answer: each is out of service for a moment, and the others have to serve meanwhile',
+      remedies: [
+        'If the master has just started, try again in a minute',
+        { cli: 'See which master it is: barque status', window: 'See which master it is on the page “Cluster status”' },
+      ],
+    }),
+    zh: () => ({
+      what: '有 master 无应答，无法续期证书',
+      found: '集群可用，但某台 master 的 API server 或 etcd 无应答',
+      expected: '所有 master 都有应答：每台都会短暂停止服务，其间须由其他 master 承担',
+      remedies: [
+        '如果该 master 刚刚启动，请一分钟后重试',
+        { cli: '查看是哪台 master：barque status', window: '在“集群状态”页面查看是哪台 master' },
+      ],
+    }),
+  }),
   'cluster.not-now': kind<{ operation: string; state: string }>({
     retry: true,
     en: (p) => ({

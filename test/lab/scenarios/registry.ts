@@ -10,7 +10,7 @@ import { Blobs } from '../bundle/blobs.ts';
 import { run } from '../command.ts';
 import { inLab, type Lab, type LabNode, labSpec, off, on, onNode, signingKeys, virtualAddress } from '../lab.ts';
 import { installPackages } from '../needs.ts';
-import { lastWords, startBarque } from './barque.ts';
+import { lastWords, program, startBarque } from './barque.ts';
 import { customersRegistry } from './customers-registry.ts';
 import { applyAgain, changedSteps, prepare, succeeded } from './deploy.ts';
 import type { Kubectl } from './kubectl.ts';
@@ -69,6 +69,10 @@ export const registry: Scenario = {
     await step('and on again: all masters serve', () =>
       until('all registries', 120, async () => (await Promise.all(masters.map((m) => servedSerial(stage, m))), true), signal),
     );
+    await step('its API server and etcd are back too, which a renewal needs', () => {
+      const status = [process.execPath, program, 'status', '-w', operator.workspace, '--secrets', operator.secrets, '--yes'];
+      return until('barque status', 180, async () => (await inLab(lab, status, { signal }), true), signal, 5000);
+    });
     await renewed(stage, cluster, masters);
     await forgotten(stage, cluster, masters);
   },

@@ -101,7 +101,7 @@ async function renewWithVault(order: RenewalOrder, onlooker: RenewalOnlooker, si
     const manner = before === 'together' ? before : mannerFor(found);
     // an apply may have to put a master right first, and it would wait for a renewal that was begun
     if (!begun?.made && manner === 'in-turns' && hasSilentMaster(found))
-      throw new ProblemError(problem('cluster.no-renewal', { state: 'degraded' }));
+      throw new ProblemError(problem('cluster.master-silent', {}));
     const outline = { leaves, begun: begun?.made ? begun.begun : undefined, manner, unreached: fleet.unreachable } as const;
     if (!(await onlooker.begin(outline))) return 'declined';
 
