@@ -1,6 +1,5 @@
 import { kind } from './define.ts';
-
-const named = (secret: string) => (secret === '' ? '' : ` "${secret}"`);
+import { savedAs } from './saved-as.ts';
 
 /** Problems with becoming root on a host that was reached. */
 export const rootProblems = {
@@ -8,13 +7,13 @@ export const rootProblems = {
     retry: false,
     en: (p) => ({
       what: `${p.how} refuses the password`,
-      found: `user ${p.user}, password${named(p.secret)}: refused by ${p.how}`,
+      found: `user ${p.user}, password${savedAs(p.secret, 'en')}: refused by ${p.how}`,
       expected: p.how === 'su' ? "root's password" : `the password of ${p.user}`,
       remedies: ['Correct the secret; it was tried once and on this host only, so that no account is locked'],
     }),
     zh: (p) => ({
       what: `${p.how} 拒绝了密码`,
-      found: `用户 ${p.user}，密码${named(p.secret)}：被 ${p.how} 拒绝`,
+      found: `用户 ${p.user}，密码${savedAs(p.secret, 'zh')}：被 ${p.how} 拒绝`,
       expected: p.how === 'su' ? 'root 的密码' : `${p.user} 的密码`,
       remedies: ['更正该凭据；只在这一台主机上尝试了一次，以免账号被锁定'],
     }),

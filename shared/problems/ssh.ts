@@ -1,4 +1,5 @@
 import { kind } from './define.ts';
+import { savedAs } from './saved-as.ts';
 
 /** Why an SSH connection failed. */
 export type UnreachableReason = keyof typeof unreachable;
@@ -33,9 +34,6 @@ const methods: Record<string, { en: string; zh: string }> = {
   'keyboard-interactive': { en: 'keyboard-interactive login', zh: '键盘交互登录' },
 };
 const method = (name: string, language: 'en' | 'zh') => methods[name]?.[language] ?? name;
-/** Which secret it was, by its name in the vault. */
-const named = (secret: string, language: 'en' | 'zh') =>
-  secret === '' ? '' : language === 'en' ? ` (saved as \`${secret}\`)` : `（已保存为 \`${secret}\`）`;
 
 const keyFaults = {
   'passphrase-missing': { en: 'it is encrypted and the spec names no passphrase', zh: '私钥已加密，但配置中没有指定口令' },
@@ -144,7 +142,7 @@ export const sshProblems = {
     retry: false,
     en: (p) => ({
       what: 'The host refused the login',
-      found: `user ${p.user}, ${method(p.method, 'en')}${named(p.secret, 'en')}: refused`,
+      found: `user ${p.user}, ${method(p.method, 'en')}${savedAs(p.secret, 'en')}: refused`,
       expected: 'a login that the host accepts',
       remedies: [
         'Check the user and the secret; it was tried once and on this host only, so that no account is locked',
@@ -153,7 +151,7 @@ export const sshProblems = {
     }),
     zh: (p) => ({
       what: '主机拒绝登录',
-      found: `用户 ${p.user}，${method(p.method, 'zh')}${named(p.secret, 'zh')}：被拒绝`,
+      found: `用户 ${p.user}，${method(p.method, 'zh')}${savedAs(p.secret, 'zh')}：被拒绝`,
       expected: '主机接受的登录凭据',
       remedies: [
         '检查用户和凭据；只在这一台主机上尝试了一次，以免账号被锁定',
@@ -165,7 +163,7 @@ export const sshProblems = {
     retry: false,
     en: (p) => ({
       what: 'The host ended the connection while it was checking the login',
-      found: `user ${p.user}, ${method(p.method, 'en')}${named(p.secret, 'en')}: no answer, connection closed`,
+      found: `user ${p.user}, ${method(p.method, 'en')}${savedAs(p.secret, 'en')}: no answer, connection closed`,
       expected: 'a login that the host accepts or refuses',
       remedies: [
         "Look into the host's sshd log: the account may be locked, expired or barred by PAM",
@@ -174,7 +172,7 @@ export const sshProblems = {
     }),
     zh: (p) => ({
       what: '主机在验证登录时断开了连接',
-      found: `用户 ${p.user}，${method(p.method, 'zh')}${named(p.secret, 'zh')}：没有答复，连接被关闭`,
+      found: `用户 ${p.user}，${method(p.method, 'zh')}${savedAs(p.secret, 'zh')}：没有答复，连接被关闭`,
       expected: '主机接受或拒绝登录',
       remedies: ['查看主机的 sshd 日志：账号可能被锁定、过期或被 PAM 禁止', '未在其他主机上尝试，以免账号被锁定'],
     }),
@@ -183,13 +181,13 @@ export const sshProblems = {
     retry: false,
     en: (p) => ({
       what: 'The credential was not tried here, because another host has refused it',
-      found: `user ${p.user}, secret${named(p.secret, 'en')}: refused by ${p.refusedBy}`,
+      found: `user ${p.user}, secret${savedAs(p.secret, 'en')}: refused by ${p.refusedBy}`,
       expected: 'a credential that the first host accepts',
       remedies: [`Correct the credential for ${p.refusedBy}, or give this host its own \`access\`, and run again`],
     }),
     zh: (p) => ({
       what: '未在此主机上尝试该凭据，因为另一台主机已拒绝它',
-      found: `用户 ${p.user}，凭据${named(p.secret, 'zh')}：被 ${p.refusedBy} 拒绝`,
+      found: `用户 ${p.user}，凭据${savedAs(p.secret, 'zh')}：被 ${p.refusedBy} 拒绝`,
       expected: '第一台主机接受的凭据',
       remedies: [`更正 ${p.refusedBy} 的凭据，或为此主机单独配置 \`access\`，然后重新运行`],
     }),
