@@ -77,8 +77,7 @@ describe.skipIf(browser === undefined)('the interface in a browser, in practice 
         await page.keyboard.press('Escape');
         await card.getByRole('button', { name: 'Try again' }).click();
         await page.getByRole('heading', { name: 'Cluster deployed' }).waitFor({ timeout: 3 * minute });
-        // a resumed run has a duration too
-        await page.getByText(/^took (?!0 s)/).waitFor();
+        await page.getByText(/ since the first of 2 attempts$/).waitFor();
       } finally {
         await close();
       }

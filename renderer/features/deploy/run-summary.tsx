@@ -2,11 +2,13 @@ import { Progress } from '@mantine/core';
 import { useEffect, useMemo } from 'react';
 import { counts, elapsed } from '../../../shared/run/selectors.ts';
 import { timeLeft } from '../../../shared/run/time-left.ts';
+import { useCall } from '../../api/use-call.ts';
 import { showInTab, showRunInTab } from '../../components/tab.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { number, span } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { useCluster } from '../../store/use-cluster.tsx';
+import { attemptsUpTo } from './attempts.ts';
 import { NotifyMe } from './notify-me.tsx';
 import { useReadable, type RunStore } from './use-run.ts';
 
@@ -51,6 +53,7 @@ export function RunSummary({
         <strong>{words.steps(number(done, language), number(total, language))}</strong>
         {skipped > 0 && <span className="chip warn">{words.skipped(skipped)}</span>}
         <span className="quiet">{(over ? words.took : words.elapsed)(span(took, language))}</span>
+        {over && <SinceFirstAttempt run={state.run} endedAt={state.at} />}
         {left !== undefined && <span className="quiet">{words.left(Math.ceil(left / 60_000))}</span>}
         {!over && <NotifyMe />}
       </div>
@@ -59,4 +62,15 @@ export function RunSummary({
       </span>
     </div>
   );
+}
+
+/** The whole time of a run that has continued others; nothing for a first attempt. */
+function SinceFirstAttempt({ run, endedAt }: { readonly run: string | undefined; readonly endedAt: number }) {
+  const words = useWords(deploy);
+  const language = useLanguage();
+  const dir = useCluster(({ summary }) => summary.dir);
+  const [runs] = useCall(`${dir} ${run ?? ''}`, (engine, signal) => engine['runs.list']({ dir }, signal));
+  const attempts = runs.state === 'answered' ? attemptsUpTo(runs.answer, run) : [];
+  const first = attempts.slice(1).at(-1);
+  return first && <span className="quiet">{words.sinceFirst(span(endedAt - first.startedAt, language), attempts.length)}</span>;
 }
