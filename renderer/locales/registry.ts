@@ -7,7 +7,7 @@ export const registryWords = dictionary({
     registry: 'Image registry',
     none: 'None',
     aboutNone: 'The nodes do not need one: they get every image from the package.',
-    removesEarlier: 'If the masters have a registry of this cluster, the next deployment removes it with its images.',
+    removesEarlier: 'The masters have a registry now. The next deployment removes it with its images.',
     practice: ({ address, project, user, password }: PracticeRegistry) =>
       `Practice mode has one registry: ${address}, plain HTTP, project ${project}, robot account ${user} with the password ${password}. Practice hosts cannot reach any other address.`,
     address: 'Address',
@@ -33,7 +33,7 @@ export const registryWords = dictionary({
     registry: '镜像仓库',
     none: '不使用',
     aboutNone: '节点不需要镜像仓库：离线包中的镜像都会导入节点。',
-    removesEarlier: '若 master 上已有此集群的镜像仓库，将在下次部署时停止并连同镜像一起删除。',
+    removesEarlier: 'master 上现有的镜像仓库将在下次部署时停止，并连同镜像一起删除。',
     practice: ({ address, project, user, password }: PracticeRegistry) =>
       `演练模式中只有一个镜像仓库：${address}，HTTP（不加密），项目 ${project}，机器人账号 ${user}，密码 ${password}。演练主机无法访问其他地址。`,
     address: '地址',

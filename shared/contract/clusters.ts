@@ -25,6 +25,8 @@ export const clusterSummary = z.strictObject({
   stage,
   /** Whether any run has succeeded. Then there is an endpoint and something to hand over, even if later runs failed. */
   stands: z.boolean(),
+  /** Whether the masters of the deployed cluster have a registry. */
+  ownRegistry: z.literal(true).optional(),
   /** The latest run; `paused` if it is running but starts no new steps. */
   run: z
     .strictObject({

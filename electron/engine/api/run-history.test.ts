@@ -1,9 +1,11 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import type { RunEvent } from '../../../shared/run/event.ts';
+import { clusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { openJournal } from '../journal/journal.ts';
+import { practise } from '../practice/practise.fixture.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { LiveRuns } from './live-runs.ts';
 import { clusterSummary } from './run-history.ts';
@@ -42,4 +44,14 @@ test('a cluster exists from its first successful run on, even if later runs fail
   expect(await told()).toEqual({ stage: 'interrupted', stands: true });
   await ran('failed');
   expect(await told()).toEqual({ stage: 'failed', stands: true });
+});
+
+test('a summary tells of a registry on the masters only once there is one', async () => {
+  const practice = await practise(1, 0, 1000, 'memory');
+  onTestFinished(() => practice.close());
+  const ownRegistry = async () => (await clusterSummary(practice.workspace, new LiveRuns())).ownRegistry;
+  await practice.deploy();
+  expect(await ownRegistry()).toBeUndefined();
+  await practice.deploy({ spec: clusterSpec.parse({ ...practice.spec, registry: { kind: 'cluster' } }) });
+  expect(await ownRegistry()).toBe(true);
 });

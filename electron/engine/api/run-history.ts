@@ -5,7 +5,7 @@ import { parseSpec } from '../../../shared/spec/parse.ts';
 import { wasFinished } from '../journal/was-finished.ts';
 import { journalEnds } from '../journal/journal-ends.ts';
 import { readRunOrder } from '../journal/run-order.ts';
-import { hasEndedCluster } from '../workspace/record.ts';
+import { hasEndedCluster, readRecord } from '../workspace/record.ts';
 import { timeOfRun } from '../workspace/run-id.ts';
 import { isInProgress } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
@@ -70,6 +70,7 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
     practice: cluster.practice === true,
     stage: latest !== undefined && !isEnded ? stageOf(latest) : stands ? 'finished' : await stageBefore(workspace),
     stands,
+    ...(stands && (await readRecord(dir))?.spec.registry?.kind === 'cluster' && { ownRegistry: true as const }),
     ...(latest === undefined
       ? {}
       : {

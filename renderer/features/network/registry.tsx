@@ -38,7 +38,7 @@ export function Registry(editing: DraftEditing) {
     editing.edit((held) => ({ ...held, registry: { ...(held.registry ?? noRegistry), ...change } }));
   };
   const language = useLanguage();
-  const stands = useCluster(({ summary }) => summary.stands);
+  const hasOwn = useCluster(({ summary }) => summary.ownRegistry === true);
   const { kind } = registry;
   const chosen = choiceOf(registryChoices, kind);
   return (
@@ -55,7 +55,7 @@ export function Registry(editing: DraftEditing) {
           onChange={(value) => put({ kind: kinds.find((one) => one === value) ?? kind })}
         />
         <p className="quiet">
-          {kind === 'none' ? [words.aboutNone, ...(stands ? [words.removesEarlier] : [])].join(' ') : chosen.about[language]}
+          {kind === 'none' ? [words.aboutNone, ...(hasOwn ? [words.removesEarlier] : [])].join(' ') : chosen.about[language]}
         </p>
         {Object.keys(chosen.fields).length > 0 && kind !== 'none' && (
           <div className="fields pairs">
