@@ -85,7 +85,7 @@ const en = {
   quorum: (masters: number, survives: number) =>
     masters === 0
       ? 'No master yet: choose 1, 3 or 5 nodes'
-      : `${masters} ${masters === 1 ? 'master' : 'masters'}: ${survives === 0 ? 'none may be lost' : survives === 1 ? 'one may be lost' : `${survives} may be lost`}`,
+      : `${masters} ${masters === 1 ? 'master' : 'masters'}: ${survives === 0 ? 'survives no failure' : survives === 1 ? 'survives the loss of one' : `survives the loss of ${survives}`}`,
   quorumEven: (masters: number) => `, as with ${masters - 1}`,
   connect: 'Connect',
   connectAgain: 'Connect again',

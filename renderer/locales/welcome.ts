@@ -163,7 +163,7 @@ export const welcome = dictionary({
     look: '查看',
     resume: '前往',
     practiceTitle: '演练模式',
-    practiceLead: '使用本程序模拟的服务器，响应与真实服务器一致。您可以完整体验部署的每一步，也可以主动注入故障。',
+    practiceLead: '使用本程序模拟的服务器。您可以完整体验部署的每一步，也可以主动注入故障。',
     masters: 'master 数量',
     mastersHint: '3 台可容忍 1 台故障，5 台可容忍 2 台故障',
     workers: 'worker 数量',

@@ -50,6 +50,6 @@ export const removeNode: StepKind = {
 
 export const follow: StepKind = {
   title: 'follow',
-  words: { en: 'take it from the other nodes’ lists', zh: '从其他节点的列表中删除' },
+  words: { en: 'update its lists of nodes', zh: '更新本机的节点列表' },
   usualMs: 300,
 };
