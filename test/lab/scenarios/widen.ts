@@ -91,7 +91,7 @@ async function othersAreRefused(stage: Stage, operator: Operator, copy: string):
     assert.equal(ended.status, 2, `${what}: ${lastWords(ended)}`);
     const found = ended.problems.find((p) => codes.some((code) => code === p.code));
     assert.ok(found, `${what}: ${lastWords(ended)}`);
-    stage.say(`        ${what}: refused by ${found.host ?? 'this machine'}, ${found.code} ${JSON.stringify(found.params)}`);
+    stage.say(`        ${what}: refused by ${found.host ?? 'this machine'}, ${found.code}`);
   }
 }
 
