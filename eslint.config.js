@@ -1,4 +1,5 @@
 // Lint: typescript-eslint's type-checked rules, plus the rooms of the house (docs/architecture.md) as import rules.
+// `check:lint` starts one process for each TypeScript project: together they need more than Node's heap of 4 GB.
 import tseslint from 'typescript-eslint';
 import { roomOrder } from './build/rooms.js';
 
