@@ -2,7 +2,6 @@
 import { join } from 'node:path';
 import { app, type BrowserWindow, dialog, type MessageBoxOptions, powerSaveBlocker, session } from 'electron';
 import type { Settings } from '../../shared/contract/application.ts';
-import { ApplicationFile } from '../engine/api/application-file.ts';
 import { facesFiles } from '../engine/api/face-files.ts';
 import { foldersOf } from '../engine/api/folders.ts';
 import { programFolder } from '../engine/process/program-files.ts';
@@ -18,8 +17,12 @@ import { language, words } from './words.ts';
 const here = import.meta.dirname;
 const { config } = foldersOf(process.env);
 app.setPath('userData', join(config, 'window'));
-/** The engine's process writes these settings; here they are only read. */
-const settings = new ApplicationFile(config);
+
+/** The settings that the engine's process writes. What reads them is loaded late, because it would delay the window. */
+async function settings(): Promise<Settings> {
+  const { ApplicationFile } = await import('../engine/api/application-file.ts');
+  return new ApplicationFile(config).settings();
+}
 
 /** The package that was opened with the application, until a window shows it. */
 let opened = packageIn(process.argv.slice(1), process.cwd());
@@ -56,7 +59,7 @@ async function run(): Promise<void> {
     },
   );
   connectFaces(engine);
-  // now, and not when the page has loaded: that shows nothing until the engine has told it the settings
+  // now, and not when the page has loaded: its first request is for the list of clusters
   engine.start();
 
   let shown: BrowserWindow | undefined;
@@ -90,7 +93,7 @@ async function run(): Promise<void> {
   const ask = async (window: BrowserWindow | undefined) => {
     if (asking) return;
     asking = true;
-    const { language: chosen = language() } = await settings.settings().catch((): Settings => ({}));
+    const { language: chosen = language() } = await settings().catch((): Settings => ({}));
     const say = words[chosen];
     const question: MessageBoxOptions = {
       type: 'question',

@@ -10,6 +10,6 @@ if (element !== null) {
   if (found === 'refused') startWithoutAccess(element);
   else {
     const { port, connection } = watched(found);
-    void start(element, connectEngine(port), connection);
+    start(element, connectEngine(port), connection);
   }
 }

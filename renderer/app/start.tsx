@@ -2,6 +2,7 @@ import '../face.css';
 import { StrictMode, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { StoreApi } from 'zustand';
+import type { Settings } from '../../shared/contract/application.ts';
 import { type Connection, ConnectionContext } from '../api/connection.tsx';
 import { EngineProvider, type Engine } from '../api/engine.tsx';
 import { App } from '../shell/app.tsx';
@@ -10,17 +11,18 @@ import { Themed } from '../shell/themed.tsx';
 import { createPreferences, type Preferences, PreferencesContext } from '../store/preferences.tsx';
 import { rememberedSettings, rememberSettings } from '../store/remembered.ts';
 
-/** Shows the interface in an element, as soon as the engine has sent the operator's settings. */
-export async function start(element: HTMLElement, engine: Engine, connection?: Connection): Promise<void> {
+/** Shows the interface in an element at once, with the settings that it saw last: the engine may still be starting. */
+export function start(element: HTMLElement, engine: Engine, connection?: Connection): void {
   const signal = new AbortController().signal;
-  // Without an engine the first screen reports that itself.
-  const { settings } = await engine['application.info']({}, signal).catch(() => ({ settings: rememberedSettings() }));
-  const preferences = createPreferences(settings, (chosen) => {
+  const keep = (chosen: Settings) => {
     rememberSettings(chosen);
     // If a setting cannot be saved, that is not worth an error message.
-    engine['application.saveSettings'](chosen, new AbortController().signal).catch(() => undefined);
-  });
-  rememberSettings(settings);
+    engine['application.saveSettings'](chosen, signal).catch(() => undefined);
+  };
+  // Without an engine the first screen reports that itself.
+  const saved = engine['application.info']({}, signal).then(({ settings }) => settings, rememberedSettings);
+  void saved.then(rememberSettings);
+  const preferences = createPreferences(rememberedSettings(), keep, saved);
   const app = (
     <EngineProvider engine={engine}>
       <App />

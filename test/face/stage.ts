@@ -6,7 +6,7 @@ const asked = new URLSearchParams(window.location.search);
 const number = (name: string): number | undefined => (asked.has(name) ? Number(asked.get(name)) : undefined);
 const element = document.getElementById('face');
 if (element !== null)
-  await start(
+  start(
     element,
     stageEngine({
       nodes: number('nodes') ?? 5,
