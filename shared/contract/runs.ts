@@ -46,7 +46,7 @@ export const runs = {
   'runs.start': call(z.strictObject({ dir: path, spec: z.string(), accepted: z.array(acceptance) }), z.strictObject({ run })),
   /**
    * Runs every test of a cluster that was deployed, including those that start pods. If something would have to be changed, the run
-   * reports that and changes nothing. @throws `engine.nothing-to-resume`
+   * reports that and changes nothing. @throws `engine.nothing-to-resume`, `engine.no-package`
    */
   'runs.verify': call(z.strictObject({ dir: path }), z.strictObject({ run })),
   /**

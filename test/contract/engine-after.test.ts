@@ -1,4 +1,4 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -114,6 +114,20 @@ test('a deployed cluster is verified by a run that says so and changes nothing',
   expect([state.status, state.counts.changed]).toEqual(['success', 0]);
   const [latest] = await engine.api['runs.list']({ dir }, never);
   expect(latest).toMatchObject({ id: run, operation: 'verify', outcome: 'success' });
+});
+
+test('it is verified with a package that was moved and chosen again', async () => {
+  const draft = await engine.api['clusters.draft']({ dir }, never);
+  const bundle = join(folder, 'moved');
+  await rename(draft.bundle, bundle);
+  try {
+    await engine.api['clusters.saveDraft']({ dir, draft: { ...draft, bundle } }, never);
+    const { run } = await engine.api['runs.verify']({ dir }, never);
+    expect((await followed(engine.api, dir, run)).state).toMatchObject({ status: 'success', problems: [] });
+  } finally {
+    await rename(bundle, draft.bundle);
+    await engine.api['clusters.saveDraft']({ dir, draft }, never);
+  }
 });
 
 test('a support package is made with the facts of the hosts, and can be read from the exports', async () => {

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
 import type { Followed, runs } from '../../../shared/contract/runs.ts';
@@ -8,6 +9,7 @@ import { latestDeployOrder, latestOrder } from '../journal/run-order.ts';
 import { decideSkips, withSkips } from '../journal/skips.ts';
 import { isInProgress, refuseHeld } from '../workspace/lease.ts';
 import { presentSpec } from '../workspace/present-spec.ts';
+import { isBegun } from '../workspace/record.ts';
 import { runIdPattern } from '../workspace/run-id.ts';
 import { beginRun } from './begin-run.ts';
 import { bundleOf } from './bundle-of.ts';
@@ -48,9 +50,11 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
     },
     'runs.verify': async ({ dir }) => {
       const workspace = await clusters.of(dir);
+      if (!(await isBegun(workspace.dir))) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
       const deployed = await latestDeployOrder(workspace);
-      if (deployed === undefined) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
-      const { bundle, accepted } = deployed;
+      // a copy from a hand-over has no runs, and a bundle may have been moved and chosen again
+      const bundle = deployed !== undefined && existsSync(deployed.bundle) ? deployed.bundle : await bundleOf(workspace);
+      const accepted = [...(deployed?.accepted ?? []), ...((await workspace.readDraft())?.accepted ?? [])];
       const spec = await presentSpec(workspace);
       return beginRun(engine, workspace, { operation: 'verify', spec, bundle, accepted, skipped: [] });
     },
