@@ -22,12 +22,14 @@ const marks: Readonly<Record<StepState, string | undefined>> = {
 export function Sidebar({ dir, current }: { readonly dir: string; readonly current: ScreenName | undefined }) {
   const words = useWords(shell);
   // with hundreds of nodes, running all checks would delay typing
-  const { summary, draft, kept, bundle, hosts, surveying, lost } = useDeferredValue(useCluster((state) => state));
+  const { summary, record, draft, kept, bundle, hosts, surveying, lost, refused } = useDeferredValue(
+    useCluster((state) => state),
+  );
   const isSurvey = draft.purpose === 'survey';
   const names: readonly StepName[] = isSurvey ? surveySteps : deploymentSteps;
   const states = useMemo(
-    () => names.map((step) => stepState(step, { summary, draft, kept, bundle, hosts, surveying, lost })),
-    [names, summary, draft, kept, bundle, hosts, surveying, lost],
+    () => names.map((step) => stepState(step, { summary, record, draft, kept, bundle, hosts, surveying, lost, refused })),
+    [names, summary, record, draft, kept, bundle, hosts, surveying, lost, refused],
   );
   return (
     <nav className="rail" aria-label={isSurvey ? words.surveyRail : words.rail}>

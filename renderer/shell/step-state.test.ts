@@ -20,6 +20,8 @@ const known = (change: Partial<Draft>, more: Partial<Known> = {}): Known => {
     hosts: new Map(),
     surveying: false,
     lost: false,
+    refused: false,
+    record: undefined,
     ...more,
   };
 };

@@ -1,4 +1,5 @@
 import { inTheWay } from '../../shared/checks/accept.ts';
+import { signatureFinding } from '../../shared/checks/signature.ts';
 import { endpointAddress } from '../../shared/draft/document.ts';
 import { lackingForNetwork } from '../../shared/draft/secret-names.ts';
 import { isOfNetwork } from '../features/network/of-network.ts';
@@ -10,7 +11,10 @@ import { findingsOf, specFrom } from '../store/use-spec.ts';
 /** The state of a step in the sidebar. */
 export type StepState = 'todo' | 'busy' | 'paused' | 'unknown' | 'attention' | 'done';
 
-export type Known = Pick<ClusterState, 'summary' | 'draft' | 'kept' | 'bundle' | 'hosts' | 'surveying' | 'lost'>;
+export type Known = Pick<
+  ClusterState,
+  'summary' | 'record' | 'draft' | 'kept' | 'bundle' | 'hosts' | 'surveying' | 'lost' | 'refused'
+>;
 
 /** The state of a step, from what the window knows of the cluster. */
 export function stepState(step: StepName, known: Known): StepState {
@@ -25,7 +29,7 @@ export function stepState(step: StepName, known: Known): StepState {
     case 'checks':
       return checksState(known);
     case 'confirm':
-      return wasDeployed(known) ? 'done' : 'todo';
+      return confirmState(known);
     case 'deploy':
       return runState(known);
     case 'hand-over':
@@ -33,12 +37,16 @@ export function stepState(step: StepName, known: Known): StepState {
   }
 }
 
-/** A copy from a hand-over has no runs, but its cluster exists. */
-const wasDeployed = ({ summary: { run, stands } }: Pick<Known, 'summary'>): boolean => run !== undefined || stands;
+function confirmState({ refused, summary: { run, stands, stage } }: Known): StepState {
+  if (refused && stage !== 'running') return 'attention';
+  // a copy from a hand-over has no runs, but its cluster exists
+  return run !== undefined || stands ? 'done' : 'todo';
+}
 
 const verification: Readonly<Record<Verified['state'], StepState>> = { 'going-on': 'busy', sound: 'done', failed: 'attention' };
 
-function packageState({ bundle }: Known): StepState {
+function packageState(known: Known): StepState {
+  const { bundle } = known;
   switch (bundle.state) {
     case 'none':
       return 'todo';
@@ -47,6 +55,7 @@ function packageState({ bundle }: Known): StepState {
     case 'failed':
       return 'attention';
     case 'open':
+      if (inTheWay(bundle.distrusted.map(signatureFinding), acceptedIn(known)).length > 0) return 'attention';
       return verification[bundle.verified.state];
   }
 }
@@ -72,9 +81,9 @@ function checksState(known: Known): StepState {
   if (known.summary.stands && known.hosts.size === 0) return 'done';
   const made = specFrom(known.draft);
   if (!('spec' in made) || known.hosts.size === 0 || known.surveying) return 'todo';
-  const { findings, unknown } = findingsOf(made.spec, known);
+  const { findings, lacking } = findingsOf(made.spec, known);
   if (inTheWay(findings, acceptedIn(known)).length > 0) return 'attention';
-  return unknown.length === 0 ? 'done' : 'todo';
+  return lacking.length === 0 ? 'done' : 'todo';
 }
 
 function runState({ summary, lost }: Known): StepState {

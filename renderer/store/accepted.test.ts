@@ -10,7 +10,7 @@ test('acceptances are valid only for the bundle that they were given for', () =>
   const earlier = { check: 'system', code: 'check.firewall', host: 'm2', by: 'Li', reason: 'checked' };
   const draft = { ...emptyDraft('demo'), accepted: [given, earlier] };
   const manifest: BundleManifest = { schema: 'barque-bundle/v1', kubernetes: '1.34.4', parts: [] };
-  const open = (digest: string): Package => ({ state: 'open', manifest, digest, verified: { state: 'sound' } });
+  const open = (digest: string): Package => ({ state: 'open', manifest, digest, distrusted: [], verified: { state: 'sound' } });
   expect(acceptedIn({ draft, bundle: open(ours) })).toEqual([given]);
   expect(acceptedIn({ draft, bundle: open(other) })).toEqual([]);
   expect(acceptedIn({ draft, bundle: { state: 'none' } })).toEqual([]);

@@ -27,6 +27,7 @@ function engineOf(asked: string[] = []) {
   return {
     kept,
     'clusters.open': () => Promise.resolve(summary),
+    'clusters.record': () => Promise.resolve({}),
     'clusters.draft': () => Promise.resolve(kept.draft),
     'clusters.saveDraft': ({ draft }: { draft: Draft }) => {
       kept.draft = draft;
@@ -34,6 +35,7 @@ function engineOf(asked: string[] = []) {
     },
     'secrets.names': () => Promise.resolve(['ssh.password']),
     'bundles.open': () => Promise.reject(new Error('no package')),
+    'bundles.signatureProblems': () => Promise.resolve([]),
     'bundles.verify': nothing,
     'hosts.survey': nothing,
     'hosts.forgetKey': ({ address, port }: { address: string; port: number }) => {

@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand';
+import type { ClusterRecord } from '../../shared/cluster/record.ts';
 import type { ClusterSummary } from '../../shared/contract/clusters.ts';
 import type { Question, Surveyed } from '../../shared/contract/hosts.ts';
 import { draft as draftSchema, type Draft } from '../../shared/draft/draft.ts';
@@ -14,7 +15,14 @@ export type Package =
   | { readonly state: 'none' }
   | { readonly state: 'opening' }
   | { readonly state: 'failed'; readonly problems: readonly Problem[] }
-  | { readonly state: 'open'; readonly manifest: BundleManifest; readonly digest: string; readonly verified: Verified };
+  | {
+      readonly state: 'open';
+      readonly manifest: BundleManifest;
+      readonly digest: string;
+      /** Why its signature is not enough; empty if it is. */
+      readonly distrusted: readonly Problem[];
+      readonly verified: Verified;
+    };
 export type Verified =
   | { readonly state: 'going-on'; readonly done: number; readonly total: number }
   | { readonly state: 'sound' }
@@ -32,6 +40,8 @@ export interface ChangedKey {
 /** Everything that the window knows of the open cluster. */
 export interface ClusterState {
   readonly summary: ClusterSummary;
+  /** The nodes and settings as they were deployed; undefined before that. */
+  readonly record: ClusterRecord | undefined;
   readonly draft: Draft;
   /** The names of the secrets in the vault; undefined until they are known. */
   readonly kept: ReadonlySet<string> | undefined;
@@ -44,6 +54,8 @@ export interface ClusterState {
   readonly surveyProblems: readonly Problem[];
   /** Whether the connection to the engine was lost while the run was followed; this page will not get it back. */
   readonly lost: boolean;
+  /** Whether the latest plan was refused, and nothing was changed or looked at again since. */
+  readonly refused: boolean;
   /** Open questions to the operator, shown on every screen. */
   readonly questions: readonly Question[];
 
@@ -55,6 +67,8 @@ export interface ClusterState {
   readonly flush: () => Promise<void>;
   /** Selects the bundle at a path (none if it is empty), opens it, and has it verified. */
   readonly choosePackage: (path: string) => void;
+  /** Judges the bundle's signature again, after the trusted keys were changed. */
+  readonly askSignature: () => Promise<void>;
   /** Connects to hosts of a spec (those given, or all) and probes them; replaces a survey in progress. */
   readonly survey: (spec: string, hosts?: readonly string[]) => Promise<void>;
   /** Removes the facts of hosts that were edited. */
@@ -67,6 +81,8 @@ export interface ClusterState {
   readonly answer: (question: Question, answers: readonly string[] | null) => Promise<void>;
   /** Replaces a host's known key after the operator has compared the new one, without asking again. */
   readonly acceptKey: (changed: ChangedKey) => Promise<void>;
+  /** Whether a plan was refused just now. */
+  readonly tellRefused: (refused: boolean) => void;
   /** Whether the latest run is paused. */
   readonly tellPaused: (paused: boolean) => void;
   /** To be called when the connection to the engine is lost. */
@@ -84,6 +100,7 @@ export async function openCluster(engine: Engine, dir: string, signal: AbortSign
   const summary = await engine['clusters.open']({ dir }, signal);
   const draft = await engine['clusters.draft']({ dir }, signal);
   const store = createClusterStore(engine, summary, draft, signal);
+  store.setState({ record: await recordIn(engine, summary, signal) });
   if (draft.purpose === 'survey')
     await engine['hosts.seen']({ dir }, signal).then(
       (seen) => store.setState({ hosts: rememberedHosts(draft.nodes, seen) }),
@@ -102,15 +119,21 @@ export async function openCluster(engine: Engine, dir: string, signal: AbortSign
 type Asked = Pick<
   Engine,
   | 'clusters.open'
+  | 'clusters.record'
   | 'clusters.draft'
   | 'clusters.saveDraft'
   | 'secrets.names'
   | 'bundles.open'
+  | 'bundles.signatureProblems'
   | 'bundles.verify'
   | 'hosts.survey'
   | 'hosts.forgetKey'
   | 'questions.answer'
 >;
+
+/** The record of a cluster that stands. If it cannot be read, the plan says why. */
+const recordIn = async (engine: Asked, { dir, stands }: ClusterSummary, signal: AbortSignal) =>
+  stands ? (await engine['clusters.record']({ dir }, signal).catch(() => undefined))?.record : undefined;
 
 /** How long the news of a survey are collected before they are shown, in ms: there are three from each host. */
 const surveyMs = 100;
@@ -125,7 +148,7 @@ const waysOf = (of: Draft): string => {
 
 /** The store of a cluster with a known summary and draft. */
 export function createClusterStore(engine: Asked, summary: ClusterSummary, draft: Draft, signal: AbortSignal): ClusterStore {
-  const { dir } = summary;
+  const { dir, practice } = summary;
   // Saving continues after the cluster is closed, so that no change is lost.
   const save = (to: Draft) =>
     engine['clusters.saveDraft']({ dir, draft: to }, new AbortController().signal).then(() => undefined);
@@ -139,14 +162,18 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
   return createStore<ClusterState>((set, get) => {
     const saver = new Saver<Draft>(save, (saving) => set({ saving }));
 
+    const amendPackage = (change: { verified: Verified } | { distrusted: readonly Problem[] }, until: AbortSignal) => {
+      const { bundle } = get();
+      if (!until.aborted && bundle.state === 'open') set({ bundle: { ...bundle, ...change } });
+    };
+
     const openPackage = async (path: string, until: AbortSignal): Promise<void> => {
       const { manifest, digest } = await engine['bundles.open']({ path }, until);
-      const put = (verified: Verified) => {
-        if (!until.aborted) set({ bundle: { state: 'open', manifest, digest, verified } });
-      };
-      put({ state: 'going-on', done: 0, total: 0 });
-      if (!until.aborted && get().draft.kubernetes !== manifest.kubernetes)
-        get().edit((held) => ({ ...held, kubernetes: manifest.kubernetes }));
+      const distrusted = await engine['bundles.signatureProblems']({ path, practice }, until);
+      if (until.aborted) return;
+      set({ bundle: { state: 'open', manifest, digest, distrusted, verified: { state: 'going-on', done: 0, total: 0 } } });
+      if (get().draft.kubernetes !== manifest.kubernetes) get().edit((held) => ({ ...held, kubernetes: manifest.kubernetes }));
+      const put = (verified: Verified) => amendPackage({ verified }, until);
       try {
         for await (const { done, total } of engine['bundles.verify']({ path }, until)) put({ state: 'going-on', done, total });
         put({ state: 'sound' });
@@ -157,6 +184,7 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
 
     return {
       summary,
+      record: undefined,
       draft,
       kept: undefined,
       saving: { state: 'saved' },
@@ -165,6 +193,7 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
       surveying: false,
       surveyProblems: [],
       lost: false,
+      refused: false,
       questions: [],
 
       askKept: async () => {
@@ -173,7 +202,7 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
       },
 
       edit: (change) => {
-        set((held) => ({ draft: change(held.draft) }));
+        set((held) => ({ draft: change(held.draft), refused: false }));
         saver.put(get().draft);
       },
       flush: () => saver.flush(),
@@ -190,6 +219,13 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
         });
       },
 
+      askSignature: async () => {
+        const until = AbortSignal.any([opening.signal, signal]);
+        const distrusted = await engine['bundles.signatureProblems']({ path: get().draft.bundle, practice }, until);
+        amendPackage({ distrusted }, until);
+        set({ refused: false });
+      },
+
       survey: async (spec, hosts) => {
         surveying.abort();
         surveying = new AbortController();
@@ -198,6 +234,7 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
         const again = new Set(hosts);
         set((held) => ({
           surveying: true,
+          refused: false,
           surveyProblems: [],
           questions: [],
           hosts: new Map([...settledHosts(held.hosts)].filter(([name]) => hosts !== undefined && !again.has(name))),
@@ -254,11 +291,14 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
       tellPaused: (paused) =>
         set(({ summary: held }) => (held.run === undefined ? {} : { summary: { ...held, run: { ...held.run, paused } } })),
 
+      tellRefused: (refused) => set({ refused }),
+
       lose: () => set({ lost: true }),
 
       refresh: async () => {
         const latest = await engine['clusters.open']({ dir }, signal);
-        if (!signal.aborted) set({ summary: latest });
+        const record = await recordIn(engine, latest, signal);
+        if (!signal.aborted) set({ summary: latest, record });
       },
 
       catchUp: async () => {

@@ -1,6 +1,10 @@
 import type { Finding, PutRight } from '../../shared/checks/check.ts';
+import { isJoined } from '../../shared/checks/joined.ts';
 import { putRightBy } from '../../shared/checks/put-right.ts';
 import { runChecks } from '../../shared/checks/run.ts';
+import { signatureFinding } from '../../shared/checks/signature.ts';
+import { withFrozenDefaults } from '../../shared/cluster/frozen-defaults.ts';
+import { joiningIn } from '../../shared/cluster/record.ts';
 import type { Draft } from '../../shared/draft/draft.ts';
 import { specOf, type DraftSpec } from '../../shared/draft/spec.ts';
 import type { HostFacts } from '../../shared/model/facts.ts';
@@ -28,40 +32,60 @@ export interface Findings {
   readonly findings: readonly Finding[];
   /** Hosts of the spec without facts, or without a test of the customer's registry. */
   readonly unknown: readonly string[];
+  /** Those of them that a deployment needs: all, but where nodes join an existing cluster, only those. */
+  readonly lacking: readonly string[];
+  /** The checks that were not made. */
+  readonly unmade: readonly string[];
   /** What the deployment will correct on the hosts by itself. */
   readonly byItself: readonly PutRight[];
   /** What the nodes reach of each other; absent where there is nothing to try. */
   readonly xray?: Xray | 'not-tried';
 }
 
-type Known = Pick<ClusterState, 'hosts' | 'bundle' | 'summary'>;
+type Known = Pick<ClusterState, 'hosts' | 'bundle' | 'summary' | 'record'>;
 const latest = new WeakMap<ClusterSpec, Known & { readonly found: Findings }>();
 
 /** Runs the checks with the known facts, once for the sidebar and the page. They need at least one known master and a bundle. */
-export function findingsOf(spec: ClusterSpec, { hosts, bundle, summary }: Known): Findings {
+export function findingsOf(spec: ClusterSpec, { hosts, bundle, summary, record }: Known): Findings {
   const before = latest.get(spec);
-  if (before?.hosts === hosts && before.bundle === bundle && before.summary === summary) return before.found;
-  const found = checked(spec, { hosts, bundle, summary });
-  latest.set(spec, { hosts, bundle, summary, found });
+  if (before?.hosts === hosts && before.bundle === bundle && before.summary === summary && before.record === record)
+    return before.found;
+  const known = { hosts, bundle, summary, record };
+  const found = checked(spec, known);
+  latest.set(spec, { ...known, found });
   return found;
 }
 
-function checked(spec: ClusterSpec, { hosts, bundle, summary }: Known): Findings {
+/** These need answers of the cluster itself: the engine makes them with the plan, and *Confirm* shows what they find. */
+const withThePlan = ['settings', 'pod-security'];
+/** These have nothing to look at until there is a cluster. */
+const ofStanding = ['identity', 'drift', 'new-masters'];
+
+function checked(spec: ClusterSpec, { hosts, bundle, summary, record: kept }: Known): Findings {
   const facts = new Map<string, HostFacts>();
   const asks = spec.registry?.kind === 'external';
   for (const [name, host] of hosts)
     if (host.state === 'known' && (!asks || host.facts.registry !== undefined)) facts.set(name, host.facts);
-  const nodes = spec.nodes.filter(({ name }) => facts.has(name));
   const unknown = spec.nodes.filter(({ name }) => !facts.has(name)).map(({ name }) => name);
-  if (bundle.state !== 'open' || !nodes.some(({ roles }) => roles.includes('master')))
-    return { findings: [], unknown, byItself: [] };
-  const site = siteOf({ ...spec, nodes }, summary.uid, facts, bundle.manifest);
-  const findings = runChecks(site);
+  if (bundle.state !== 'open' || !spec.nodes.some(({ name, roles }) => facts.has(name) && roles.includes('master')))
+    return { findings: [], unknown, lacking: unknown, unmade: [], byItself: [] };
+  // on hosts that were all installed anew, a new cluster is made
+  const record = kept?.stage === 'standing' && [...facts.values()].some((one) => isJoined(one, summary.uid)) ? kept : undefined;
+  const joining = new Set(record && joiningIn(spec, record));
+  const nodes = spec.nodes.filter(({ name }) => facts.has(name) || (record !== undefined && !joining.has(name)));
+  const none = new Set<never>();
+  const scope = { kind: 'follow', joining, started: none, settings: none, ailing: none, left: none } as const;
+  const cluster = record && { record, scope };
+  const site = siteOf({ ...withFrozenDefaults(spec, record), nodes }, summary.uid, facts, bundle.manifest, cluster);
+  const findings = [...bundle.distrusted.map(signatureFinding), ...runChecks(site)];
+  const xray = site.nodes.length > 1 && site.nodes.some(isNew) ? (xrayOf(site) ?? 'not-tried') : undefined;
   return {
     // The number of masters is only certain when all hosts are known.
     findings: unknown.length === 0 ? findings : findings.filter(({ check }) => check !== 'quorum'),
     unknown,
+    lacking: joining.size > 0 ? unknown.filter((name) => joining.has(name)) : unknown,
+    unmade: [...withThePlan, ...(record ? [] : ofStanding), ...(xray === 'not-tried' ? ['connections'] : [])],
     byItself: putRightBy(spec, site.nodes),
-    ...(site.nodes.length > 1 && site.nodes.some(isNew) && { xray: xrayOf(site) ?? 'not-tried' }),
+    ...(xray && { xray }),
   };
 }

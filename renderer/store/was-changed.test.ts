@@ -10,7 +10,7 @@ import { wasChanged } from './was-changed.ts';
 const [ours, other] = [`sha256:${'a'.repeat(64)}`, `sha256:${'b'.repeat(64)}`] as const;
 const accepted: Acceptance = { check: 'system', code: 'check.firewall', host: 'm1', by: 'Li', reason: 'checked', manifest: ours };
 const open = (digest: string): Package => ({
-  ...{ state: 'open', digest, verified: { state: 'sound' } },
+  ...{ state: 'open', digest, distrusted: [], verified: { state: 'sound' } },
   manifest: { schema: 'barque-bundle/v1', kubernetes: '1.34.4', parts: [] },
 });
 

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { bundleManifest } from '../model/bundle.ts';
 import { digest } from '../model/scalars.ts';
+import { problem } from '../problems/problem-schema.ts';
 import { call, stream } from './define.ts';
 import { path, publicKey } from './scalars.ts';
 
@@ -13,6 +14,8 @@ export const bundles = {
   'bundles.open': call(z.strictObject({ path }), z.strictObject({ manifest: bundleManifest, digest })),
   /** The keys that signed it, each with whether the operator trusts it. */
   'bundles.signers': call(z.strictObject({ path }), z.array(z.strictObject({ key: publicKey, trusted: z.boolean() }))),
+  /** Why its signature is not enough: none if a trusted key signed it, or if it is a practice bundle for a practice cluster. */
+  'bundles.signatureProblems': call(z.strictObject({ path, practice: z.boolean() }), z.array(problem)),
   /**
    * Verifies the hash of every blob, and decompresses the programs if no trusted key signed the bundle. Ends when everything is
    * correct. @throws `bundle.*`

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { clusterRecord } from '../cluster/record.ts';
 import { draft } from '../draft/draft.ts';
 import { digest } from '../model/scalars.ts';
 import { problem } from '../problems/problem-schema.ts';
@@ -76,6 +77,8 @@ export const clusters = {
   'clusters.open': call(z.strictObject({ dir: path }), clusterSummary),
   /** Removes it from the list; the workspace stays. */
   'clusters.forget': call(z.strictObject({ dir: path }), nothing),
+  /** What the workspace knows of the cluster's nodes and settings; absent before the first deployment. */
+  'clusters.record': call(z.strictObject({ dir: path }), z.strictObject({ record: clusterRecord.optional() })),
   'clusters.draft': call(z.strictObject({ dir: path }), draft),
   'clusters.saveDraft': call(z.strictObject({ dir: path, draft }), nothing),
   /** The names of the secrets in the vault, never their values. */

@@ -39,7 +39,9 @@ export const preview = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('steps'), steps: z.array(plannedStep) }),
   /** The next piece of the same plan as a document: Markdown for reading, POSIX shell for running it by hand. */
   z.strictObject({ type: z.literal('runbook'), format: z.enum(['markdown', 'shell']), text: z.string() }),
-  /** The last item: the plan is complete. Blockers that were not accepted are sent as problems instead. */
+  /** The blockers that were not accepted. Nothing follows but the same as problems. */
+  z.strictObject({ type: z.literal('blocked'), blockers: z.array(finding) }),
+  /** The last item: the plan is complete. */
   z.strictObject({
     type: z.literal('plan'),
     /** Findings of the checks: warnings, and blockers that were accepted. */

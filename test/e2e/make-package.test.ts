@@ -7,6 +7,7 @@ import { mirrorsTo, publishAll } from '../../electron/engine/bundle/build/publis
 import { startServer, type TestServer } from '../../electron/engine/bundle/build/server.fixture.ts';
 import { openFace, photograph, seriousFaults, type OpenFace } from './face.ts';
 import { provideBrowser } from './needs.ts';
+import { next, practise } from './walk.ts';
 
 vi.mock(import('../../shared/catalog/keepalived-image.ts'), async (original) => ({
   ...(await original()),
@@ -120,9 +121,30 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await dialog.getByText('No key yet').waitFor();
       await dialog.getByRole('button', { name: 'Close' }).click();
       await page.getByText('not trusted', { exact: true }).waitFor();
+      await page.locator('.rail a[href$="/package"][data-state=attention]').waitFor();
+
+      // the checks tell of it, and there somebody can accept it
+      await page.getByRole('link', { name: /^Barque/ }).click();
+      await practise(page, { masters: '1', workers: '0', speed: 'Fifty times as fast' });
+      await page.locator('.rail a[href$="/package"]').click();
+      await page.locator('.path-field input').fill(join(dir, 'site.barque'));
+      await page.keyboard.press('Enter');
+      await page.getByText('not trusted', { exact: true }).waitFor();
+      await page.locator('.rail a[href$="/confirm"]').click();
+      await page.locator('.rail a[href$="/confirm"][data-state=attention]').waitFor();
+      await page.getByRole('link', { name: 'Checks' }).click();
+      const card = page.getByRole('article').filter({ hasText: 'bundle.untrusted' });
+      await card.getByRole('button', { name: 'Accept it…' }).click();
+      await dialog.getByLabel('Your name').fill('Li Lei');
+      await dialog.getByLabel('Reason').fill('made here');
+      await dialog.getByRole('button', { name: 'Accept' }).click();
+      await page.locator('.rail a[href$="/package"][data-state=done]').waitFor();
+      await next(page).click();
+      await page.locator('.planned').first().waitFor();
+      await page.locator('.rail a[href$="/confirm"][data-state=todo]').waitFor();
       expect(faults).toEqual([]);
       expect(face.complaints).toEqual([]);
     },
-    3 * minute,
+    6 * minute,
   );
 });

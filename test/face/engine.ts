@@ -1,4 +1,5 @@
 // A simulated engine in the page itself, for developing, measuring and photographing the interface without a real one.
+import { addOnChoices } from '../../shared/components/chosen.ts';
 import type { FoundCertificate } from '../../shared/contract/certificates.ts';
 import type { ClusterSummary } from '../../shared/contract/clusters.ts';
 import type { Input, Output } from '../../shared/contract/engine-api.ts';
@@ -14,6 +15,14 @@ import { lookAtCluster } from './pretend-status.ts';
 import { pause, PretendRun } from './pretend-run.ts';
 
 const created = '2026-11-22T08:00:00.000Z';
+
+const usual = bundleOf(specOf());
+const addOnFiles = addOnChoices.map(({ published: { url } }) => {
+  const name = url.slice(url.lastIndexOf('/') + 1);
+  return { kind: 'file', name, source: url, arch: 'any', digest: `sha256:${'1'.repeat(64)}`, size: 0, text: '' } as const;
+});
+/** Of every bundle here. */
+const manifest = { ...usual, parts: [...usual.parts, ...addOnFiles] };
 
 interface Cluster {
   summary: ClusterSummary;
@@ -78,6 +87,7 @@ export function stageEngine(options: StageOptions): Engine {
   make('practice-old', true, practiceDraft(3, 1)).summary.stage = 'finished';
   make('prod', false, emptyDraft('prod')).summary.stage = 'interrupted';
   make('site', false, { ...practiceDraft(3, 3), bundle: '', purpose: 'survey' });
+  make('real', false, practiceDraft(3, 32));
   make('demo', true, practiceDraft(3, Math.max(0, options.nodes - 3)));
 
   const parsed = (text: string): ClusterSpec => {
@@ -138,6 +148,7 @@ export function stageEngine(options: StageOptions): Engine {
       clusters.delete(dir);
       return nothing();
     },
+    'clusters.record': nothing,
     'clusters.draft': async ({ dir }) => Promise.resolve(clusterOf(dir).draft),
     'clusters.saveDraft': ({ dir, draft }) => {
       clusterOf(dir).draft = draft;
@@ -187,8 +198,9 @@ export function stageEngine(options: StageOptions): Engine {
     'bundles.open': ({ path }) =>
       path.includes('missing')
         ? Promise.reject(new ProblemError(problem('engine.fault', { call: 'bundles.open', reason: path })))
-        : Promise.resolve({ manifest: bundleOf(specOf()), digest: `sha256:${'0'.repeat(64)}` }),
-    'bundles.signers': () => Promise.resolve([{ key: `ed25519:${'A'.repeat(43)}`, trusted: false }]),
+        : Promise.resolve({ manifest, digest: `sha256:${'0'.repeat(64)}` }),
+    'bundles.signers': () => Promise.resolve([{ key: `ed25519:${'A'.repeat(43)}`, trusted: true }]),
+    'bundles.signatureProblems': () => Promise.resolve([]),
     'bundles.verify': async function* (_, signal) {
       for (let done = 0; done <= 20; done++) {
         yield { done: done * 1e8, total: 20e8 };

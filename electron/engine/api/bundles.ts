@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { bundles } from '../../../shared/contract/bundles.ts';
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import { openBundle } from '../bundle/bundle.ts';
-import { trustedKeys } from '../bundle/signature/trust.ts';
+import { signatureFindings, trustedKeys } from '../bundle/signature/trust.ts';
 import { verifyWhole } from '../bundle/verify-contents.ts';
 import { Feed, telling } from './feed.ts';
 
@@ -19,6 +19,11 @@ export const bundleCalls = (): Pick<EngineApi<AbortSignal>, keyof typeof bundles
     await bundle.close();
     const trusted = await trustedKeys();
     return bundle.signers.map((key) => ({ key, trusted: trusted.includes(key) }));
+  },
+  'bundles.signatureProblems': async ({ path, practice }, signal) => {
+    const bundle = await openBundle(path, signal);
+    await bundle.close();
+    return (await signatureFindings(bundle, practice)).map(({ problem }) => problem);
   },
   'bundles.verify': ({ path }, signal) =>
     paced(

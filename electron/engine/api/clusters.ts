@@ -6,6 +6,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { isClusterSecret } from '../vault/cluster-secrets.ts';
 import { whenIdle } from '../vault/idle.ts';
 import { refuseHeld } from '../workspace/lease.ts';
+import { readRecord } from '../workspace/record.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { clusterSummary } from './run-history.ts';
 import type { EngineState } from './engine-state.ts';
@@ -31,6 +32,7 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
       await file.forget(dir);
       return {};
     },
+    'clusters.record': async ({ dir }) => ({ record: await readRecord((await open.of(dir)).dir) }),
     'clusters.draft': async ({ dir }) => {
       // a directory that was moved has no draft either, but must not be shown as an empty cluster
       return typedOf(await open.again(dir));

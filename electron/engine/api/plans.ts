@@ -36,7 +36,16 @@ export const planCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
         const { reach, conceal } = await reachBy(engine, workspace, put, signal);
         await withFleet(spec, reach, signal, async (fleet) => {
           const deployment = await prepareDeployment(
-            { workspace, spec, bundle, fleet, accepted, secrets: reach.secrets, conceal },
+            {
+              workspace,
+              spec,
+              bundle,
+              fleet,
+              accepted,
+              secrets: reach.secrets,
+              conceal,
+              blocked: (all) => put({ type: 'blocked', blockers: [...all] }),
+            },
             signal,
             doing,
           );

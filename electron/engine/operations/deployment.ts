@@ -57,6 +57,8 @@ export interface Undertaking extends SecretKeeper {
   readonly fleet: Fleet;
   /** The blockers that a person has accepted. Acceptances for another bundle do not count. */
   readonly accepted: readonly Acceptance[];
+  /** Called with the blockers that were not accepted, before their problems are thrown. */
+  readonly blocked?: (blockers: readonly Finding[]) => void;
 }
 
 /** The record of the cluster at the start of a run, and after its success. */
@@ -139,7 +141,9 @@ export async function prepareDeployment(
   const all = [...(await signatureFindings(bundle, workspace.cluster.practice === true)), ...runChecks(site)];
   // other findings on hosts of another cluster are irrelevant here
   const findings = state.kind === 'foreign' ? all.filter(({ check }) => check === 'leftovers') : all;
-  throwAll(inTheWay(findings, accepted).map((f) => f.problem));
+  const blockers = inTheWay(findings, accepted);
+  if (blockers.length > 0) undertaking.blocked?.(blockers);
+  throwAll(blockers.map((f) => f.problem));
   throwAll(refused);
 
   at('plan');

@@ -1,9 +1,9 @@
-import { checks } from '../../../shared/checks/all.ts';
 import type { Finding } from '../../../shared/checks/check.ts';
 import type { Acceptance } from '../../../shared/draft/draft.ts';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { checksWords } from '../../locales/checks.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
+import { namedChecks, nameOfCheck } from './named-checks.ts';
 import { resultsOf, type Result, urgencyOf } from './results.ts';
 
 const tones = { passed: 'quiet', accepted: 'chip', warning: 'chip warn', blocker: 'chip bad' } satisfies Record<
@@ -24,13 +24,13 @@ export function Checked({
   readonly hosts: readonly string[];
   /** One line for each host, or else for each check. */
   readonly byHost: boolean;
-  /** A check that was not made. */
-  readonly without: string | undefined;
+  /** The checks that were not made. */
+  readonly without: readonly string[];
 }) {
   const words = useWords(checksWords);
   const language = useLanguage();
-  const nameOf = (check: string) => checks.find(({ id }) => id === check)?.name[language] ?? check;
-  const made = checks.map(({ id }) => id).filter((id) => id !== without);
+  const nameOf = (check: string) => nameOfCheck(check, language);
+  const made = namedChecks.map(({ id }) => id).filter((id) => !without.includes(id));
   const rows = resultsOf(findings, accepted, { hosts, checks: made })[byHost ? 'hosts' : 'checks'];
   return (
     <TablePanel
@@ -39,7 +39,7 @@ export function Checked({
       heads={[byHost ? words.host : words.check, words.result, '']}
       rows={rows}
       urgency={({ result }) => urgencyOf(result)}
-      first={checks.length}
+      first={namedChecks.length}
       textOf={({ name, result, about }) => [nameOf(name), words.results[result], ...about.map(nameOf)].join(' ')}
     >
       {({ name, result, about }) => (

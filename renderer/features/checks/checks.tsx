@@ -35,6 +35,7 @@ export function Checks() {
   const hosts = useDeferredValue(useCluster((state) => state.hosts));
   const bundle = useCluster((state) => state.bundle);
   const summary = useCluster((state) => state.summary);
+  const record = useCluster((state) => state.record);
   const draft = useCluster((state) => state.draft);
   const accepted = useAccepted();
   const surveying = useCluster((state) => state.surveying);
@@ -43,9 +44,9 @@ export function Checks() {
   const [fixing, setFixing] = useState(false);
   const [accepting, setAccepting] = useState<Alike | undefined>(undefined);
   const spec = 'spec' in drafted ? drafted.spec : undefined;
-  const { findings, unknown, byItself, xray } = useMemo(
-    () => (spec === undefined ? nothingFound : findingsOf(spec, { hosts, bundle, summary })),
-    [spec, hosts, bundle, summary],
+  const { findings, unknown, lacking, unmade, byItself, xray } = useMemo(
+    () => (spec === undefined ? nothingFound : findingsOf(spec, { hosts, bundle, summary, record })),
+    [spec, hosts, bundle, summary, record],
   );
   const failed = [...hosts.values()].flatMap((host) => (host.state === 'failed' ? host.problems : []));
   const blockers = alike(inTheWay(findings, accepted), accepted);
@@ -62,7 +63,7 @@ export function Checks() {
     const facts = [...hosts].flatMap(([name, host]) => (host.state === 'known' ? [[name, host.facts] as const] : []));
     return fixesOf(findings, draft, new Map(facts));
   }, [findings, draft, hosts]);
-  const ready = spec !== undefined && bundle.state === 'open' && unknown.length === 0 && blockers.length === 0;
+  const ready = spec !== undefined && bundle.state === 'open' && lacking.length === 0 && blockers.length === 0;
   const why =
     bundle.state !== 'open'
       ? words.packageFirst
@@ -140,8 +141,8 @@ export function Checks() {
         <Blank title={surveying ? words.checking : words.notYet} lead={words.notYetLead} />
       )}
       {spec !== undefined && known > 0 && findings.length === 0 && failed.length === 0 && unknown.length === 0 && (
-        <div className="banner ok" role="status">
-          <strong>{words.clean}</strong>
+        <div className={xray === 'not-tried' ? 'banner' : 'banner ok'} role="status">
+          <strong>{xray === 'not-tried' ? words.cleanSoFar : words.clean}</strong>
         </div>
       )}
       <FindingGroups
@@ -158,7 +159,7 @@ export function Checks() {
           accepted={accepted}
           hosts={spec.nodes.map(({ name }) => name)}
           byHost={grouping === 'host'}
-          without={xray === 'not-tried' ? 'connections' : undefined}
+          without={unmade}
         />
       )}
       {fixing && <FixDialog fixes={fixes} byItself={byItself} findings={findings} close={() => setFixing(false)} />}
@@ -167,4 +168,4 @@ export function Checks() {
   );
 }
 
-const nothingFound: Findings = { findings: [], unknown: [], byItself: [] };
+const nothingFound: Findings = { findings: [], unknown: [], lacking: [], unmade: [], byItself: [] };

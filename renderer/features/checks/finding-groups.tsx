@@ -1,5 +1,4 @@
 import type { ComponentProps } from 'react';
-import { checks } from '../../../shared/checks/all.ts';
 import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
 import { textIn } from '../../components/filter.ts';
 import { useLongList } from '../../components/long-list.tsx';
@@ -10,6 +9,7 @@ import { steps } from '../../locales/steps.ts';
 import { useAccepted } from '../../store/accepted.ts';
 import { FindingCard } from './finding-card.tsx';
 import { type Group, type Grouping, weightOf } from './group-findings.ts';
+import { nameOfCheck } from './named-checks.ts';
 import { urgencyOf } from './results.ts';
 
 /** The cards of findings below the names of their groups. Of many, the blockers come first, and a filter finds hosts and words. */
@@ -24,7 +24,7 @@ export function FindingGroups({
   const accepted = useAccepted();
   const nameOf = (group: string) =>
     grouping === 'check'
-      ? (checks.find(({ id }) => id === group)?.name[language] ?? group)
+      ? nameOfCheck(group, language)
       : grouping === 'host'
         ? group === ''
           ? words.everywhere

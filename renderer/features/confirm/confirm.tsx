@@ -1,5 +1,6 @@
 import { Button, Menu, TextInput } from '@mantine/core';
-import { memo, startTransition, useDeferredValue, useMemo, useState } from 'react';
+import { memo, startTransition, useDeferredValue, useEffect, useMemo, useState } from 'react';
+import type { Finding } from '../../../shared/checks/check.ts';
 import type { Preview } from '../../../shared/contract/plans.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useStream } from '../../api/use-stream.ts';
@@ -21,6 +22,7 @@ import { alikeHosts } from './alike-hosts.ts';
 import { CleanReturned } from './clean-returned.tsx';
 import { HostPlan } from './host-plan.tsx';
 import { InShort } from './in-short.tsx';
+import { NewFindings, PlanFindings } from './plan-findings.tsx';
 import { type Plan, withWholePlan } from './whole-plan.ts';
 
 /**
@@ -82,19 +84,21 @@ function Planned() {
   const [doing, setDoing] = useState<Extract<Preview, { type: 'doing' }>['what']>('reach');
   const [plan, setPlan] = useState<(Plan & { readonly of: string }) | undefined>(undefined);
   const [typed, setTyped] = useState('');
+  const [blocked, setBlocked] = useState<{ readonly blockers: readonly Finding[]; readonly of: string } | undefined>(undefined);
+  const order = `${round} ${JSON.stringify(accepted)} ${text}`;
   const preview = useStream(
-    text === '' ? '' : `${round} ${language} ${text}`,
+    text === '' ? '' : `${language} ${order}`,
     (engine, signal) => withWholePlan(engine['plans.preview']({ dir, spec: text, accepted: [...accepted], language }, signal)),
     (item) => {
       if (item.type === 'doing') setDoing(item.what);
       else if (item.type === 'question') store.getState().ask(item.question);
-      else startTransition(() => setPlan({ ...item, of: text }));
+      else if (item.type === 'blocked') setBlocked({ ...item, of: order });
+      else startTransition(() => setPlan({ ...item, of: order }));
     },
   );
-  const again = () => {
-    setPlan(undefined);
-    setRound((n) => n + 1);
-  };
+  const refused = preview.state === 'failed';
+  useEffect(() => store.getState().tellRefused(refused), [refused, store]);
+  const again = () => setRound((n) => n + 1);
   const start = useAction(async (engine, signal) => {
     await store.getState().flush();
     await engine['runs.start']({ dir, spec: text, accepted: [...accepted] }, signal);
@@ -102,7 +106,7 @@ function Planned() {
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
   // the settings may have changed in another window
-  const shown = preview.state === 'failed' || plan?.of !== text ? undefined : plan;
+  const shown = refused || plan?.of !== order ? undefined : plan;
   const changeSheet = useAction(async (engine, signal, planned: Plan['steps']) => {
     // the document does not show how files differ, which is most of a large plan
     const steps = planned.map((step) => ({ ...step, changes: step.changes.map((change) => ({ ...change, differences: [] })) }));
@@ -158,13 +162,19 @@ function Planned() {
     >
       <ProblemList problems={[...start.problems, ...changeSheet.problems]} />
       {'problems' in drafted && <DraftWrong problems={drafted.problems} />}
-      {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={again} />}
-      <CleanReturned problems={preview.state === 'failed' ? preview.problems : []} />
-      {text !== '' && shown === undefined && preview.state !== 'failed' && <Loading what={`${words.doing[doing]}…`} />}
+      {refused &&
+        (blocked?.of === order ? (
+          <PlanFindings findings={blocked.blockers} again={again} />
+        ) : (
+          <ProblemList problems={preview.problems} retry={again} />
+        ))}
+      <CleanReturned problems={refused ? preview.problems : []} />
+      {text !== '' && shown === undefined && !refused && <Loading what={`${words.doing[doing]}…`} />}
       {shown !== undefined && shown.steps.every(({ satisfied }) => satisfied) && <Blank title={words.nothingToDo} />}
       {shown !== undefined && 'spec' in drafted && (
         <>
           <InShort spec={drafted.spec} steps={shown.steps} practice={practice} />
+          <NewFindings spec={drafted.spec} findings={shown.warnings} again={again} />
           <Hosts steps={shown.steps} />
         </>
       )}

@@ -1,9 +1,12 @@
+import type { Finding } from '../../../shared/checks/check.ts';
 import type { PlannedStep, Preview } from '../../../shared/contract/plans.ts';
 
 /** A plan: its steps, and the same as documents. */
 export interface Plan {
   readonly type: 'plan';
   readonly steps: readonly PlannedStep[];
+  /** Warnings, and blockers that were accepted. */
+  readonly warnings: readonly Finding[];
   readonly markdown: string;
   readonly shell: string;
 }
@@ -11,12 +14,12 @@ export interface Plan {
 /** A preview with the pieces of its plan put together. A plan that did not arrive completely is never yielded. */
 export async function* withWholePlan(
   preview: AsyncIterable<Preview>,
-): AsyncGenerator<Plan | Extract<Preview, { type: 'doing' | 'question' }>> {
+): AsyncGenerator<Plan | Extract<Preview, { type: 'doing' | 'question' | 'blocked' }>> {
   const steps: PlannedStep[] = [];
   const runbook = { markdown: '', shell: '' };
   for await (const item of preview) {
     if (item.type === 'steps') steps.push(...item.steps);
     else if (item.type === 'runbook') runbook[item.format] += item.text;
-    else yield item.type === 'plan' ? { type: 'plan', steps, ...runbook } : item;
+    else yield item.type === 'plan' ? { ...item, steps, ...runbook } : item;
   }
 }

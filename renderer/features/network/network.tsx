@@ -204,12 +204,13 @@ function useEndpointAtHosts(made: DraftSpec): string | undefined {
   const hosts = useCluster((state) => state.hosts);
   const bundle = useCluster((state) => state.bundle);
   const summary = useCluster((state) => state.summary);
+  const record = useCluster((state) => state.record);
   const found = useMemo(
     () =>
       'spec' in made
-        ? findingsOf(made.spec, { hosts, bundle, summary }).findings.find(({ check }) => check === 'endpoint')
+        ? findingsOf(made.spec, { hosts, bundle, summary, record }).findings.find(({ check }) => check === 'endpoint')
         : undefined,
-    [made, hosts, bundle, summary],
+    [made, hosts, bundle, summary, record],
   );
   if (found === undefined) return undefined;
   const said = explainInWindow(found.problem, language);

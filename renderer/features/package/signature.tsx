@@ -22,6 +22,11 @@ export function Signature({ path, manifest }: { readonly path: string; readonly 
   const words = useWords(trust);
   const common = useWords(shared);
   const [signers, again] = useCall(`signers ${path}`, (engine, signal) => engine['bundles.signers']({ path }, signal));
+  const askSignature = useCluster((state) => state.askSignature);
+  const changed = useAction(() => {
+    again();
+    return askSignature();
+  });
   const [managing, setManaging] = useState(false);
   const isPractice = practice && isPracticeBundle(manifest);
   return (
@@ -48,7 +53,7 @@ export function Signature({ path, manifest }: { readonly path: string; readonly 
             ) : (
               <div className="stack">
                 {known.map(({ key, trusted }) => (
-                  <Signer key={key} signer={key} trusted={trusted} changed={again} />
+                  <Signer key={key} signer={key} trusted={trusted} changed={() => changed.run()} />
                 ))}
                 <p className="quiet">{known.some(({ trusted }) => trusted) ? words.trustedLead : words.untrustedLead}</p>
               </div>
@@ -56,8 +61,9 @@ export function Signature({ path, manifest }: { readonly path: string; readonly 
           }
         </Answer>
       )}
+      <ProblemList problems={changed.problems} />
       <Modal opened={managing} onClose={() => setManaging(false)} size="lg" withCloseButton={false} title={words.keys}>
-        <TrustedKeys changed={again} />
+        <TrustedKeys changed={() => changed.run()} />
         <div className="dialog-actions">
           <Button variant="default" data-autofocus onClick={() => setManaging(false)}>
             {common.close}

@@ -1,6 +1,7 @@
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { blocker, type Finding } from '../../../../shared/checks/check.ts';
+import type { Finding } from '../../../../shared/checks/check.ts';
+import { signatureCheck, signatureFinding } from '../../../../shared/checks/signature.ts';
 import type { Acceptance } from '../../../../shared/draft/draft.ts';
 import { isPracticeBundle } from '../../../../shared/practice/practice.ts';
 import { problem } from '../../../../shared/problems/problem.ts';
@@ -69,11 +70,15 @@ export async function signatureFindings(
     signers.length === 0
       ? problem('bundle.unsigned', { path })
       : problem('bundle.untrusted', { path, keys: [...signers], trusted: trusted.length });
-  return [{ check, ...blocker(found) }];
+  return [signatureFinding(found)];
 }
-
-const check = 'bundle-signature';
 
 /** The acceptance that `--allow-unsigned` gives for one bundle, identified by its manifest's digest. */
 export const unsignedAllowed = (by: string, manifest: string): Acceptance[] =>
-  (['bundle.unsigned', 'bundle.untrusted'] as const).map((code) => ({ check, code, by, reason: '--allow-unsigned', manifest }));
+  (['bundle.unsigned', 'bundle.untrusted'] as const).map((code) => ({
+    check: signatureCheck.id,
+    code,
+    by,
+    reason: '--allow-unsigned',
+    manifest,
+  }));

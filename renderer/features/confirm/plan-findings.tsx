@@ -1,0 +1,42 @@
+import { useState } from 'react';
+import type { Finding } from '../../../shared/checks/check.ts';
+import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { useAccepted } from '../../store/accepted.ts';
+import { useClusterStore } from '../../store/use-cluster.tsx';
+import { findingsOf } from '../../store/use-spec.ts';
+import { AcceptDialog } from '../checks/accept-dialog.tsx';
+import { FindingGroups } from '../checks/finding-groups.tsx';
+import { type Alike, groupFindings } from '../checks/group-findings.ts';
+
+interface Props {
+  readonly findings: readonly Finding[];
+  /** Plans again. */
+  readonly again: () => void;
+}
+
+/** Findings of the engine, which has asked the cluster too. Blockers can be accepted here, as on the page *Checks*. */
+export function PlanFindings({ findings, again }: Props) {
+  const accepted = useAccepted();
+  const [accepting, setAccepting] = useState<Alike | undefined>(undefined);
+  return (
+    <>
+      <FindingGroups
+        groups={groupFindings(findings, 'severity', accepted, [])}
+        grouping="severity"
+        surveying={false}
+        survey={again}
+        accept={setAccepting}
+      />
+      {accepting !== undefined && <AcceptDialog alike={accepting} close={() => setAccepting(undefined)} />}
+    </>
+  );
+}
+
+const keyOf = ({ check, problem: { code, host } }: Finding): string => JSON.stringify([check, code, host]);
+
+/** The findings that the page *Checks* has not shown. */
+export function NewFindings({ spec, findings, again }: Props & { readonly spec: ClusterSpec }) {
+  const store = useClusterStore();
+  const seen = new Set(findingsOf(spec, store.getState()).findings.map(keyOf));
+  return <PlanFindings findings={findings.filter((finding) => !seen.has(keyOf(finding)))} again={again} />;
+}

@@ -1,0 +1,12 @@
+import type { Words } from '../model/language.ts';
+import type { Problem } from '../problems/problem.ts';
+import { blocker, type Finding } from './check.ts';
+
+/** The check of who signed a bundle. Only the engine can make it, because the trusted keys are in a file. */
+export const signatureCheck: { readonly id: string; readonly name: Words } = {
+  id: 'bundle-signature',
+  name: { en: 'Signature of the package', zh: '离线包签名' },
+};
+
+/** A bundle without a trusted signature is a blocker that can be accepted. */
+export const signatureFinding = (problem: Problem): Finding => ({ check: signatureCheck.id, ...blocker(problem) });
