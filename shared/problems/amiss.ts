@@ -61,11 +61,11 @@ const kinds = {
   'held-by-several': { en: (hosts) => `held by several: ${hosts}`, zh: (hosts) => `同时被多台主机持有：${hosts}` },
   'not-served': { en: (about) => `not served: ${about}`, zh: (about) => `未提供服务：${about}` },
   connection: {
-    en: (host) => `the connection to ${host}, which was lost`,
-    zh: (host) => `与 ${host} 的连接恢复（连接已中断）`,
+    en: (host) => `the connection to ${host} is lost`,
+    zh: (host) => `与 ${host} 的连接已断开`,
   },
-  starting: { en: (unit) => `the start of ${unit}`, zh: (unit) => `${unit} 启动` },
-  'no-answer': { en: (unit) => `an answer of ${unit}`, zh: (unit) => `${unit} 应答` },
+  starting: { en: (unit) => `${unit} is still starting`, zh: (unit) => `${unit} 仍在启动` },
+  'no-answer': { en: (unit) => `${unit} does not answer`, zh: (unit) => `${unit} 无应答` },
   more: { en: (count) => `${count} more`, zh: (count) => `另有 ${count} 项` },
 } satisfies Readonly<Record<string, Words>>;
 

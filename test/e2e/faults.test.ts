@@ -129,7 +129,8 @@ describe.skipIf(browser === undefined)('a simulated fault, with the interface in
       await practise(page, practice);
       const password = await breaks(page, 'The password is wrong', ...hosts);
       await button(page, 'Connect again').click();
-      await page.locator('.chip.bad').nth(2).waitFor();
+      await page.getByText('not tried', { exact: true }).nth(1).waitFor();
+      await page.locator('.chip.bad').waitFor();
       const whats: string[] = [];
       for (const host of hosts) {
         await page.getByRole('gridcell', { name: host }).click();
@@ -199,7 +200,7 @@ describe.skipIf(browser === undefined)('a simulated fault, with the interface in
       await card.getByRole('link', { name: 'Review and deploy' }).waitFor();
       await types(page, 'Services', '');
       await mend(page);
-      await card.getByRole('button', { name: 'Try again' }).click();
+      await card.getByRole('button', { name: 'Resume' }).click();
       await finish(page);
     },
     6 * minute,
@@ -245,16 +246,17 @@ describe.skipIf(browser === undefined)('a simulated fault, with the interface in
       await check(page);
       await confirm(page);
       const card = page.getByRole('alert').getByRole('article').first();
-      const removed = await readBoth(page, card, 'helm-removed');
-      expect(['master-2', 'master-3']).toContain(removed.host);
+      await card.getByText('2 hosts').waitFor({ timeout: 3 * minute });
+      await photograph(page, 'fault-helm-removed', '.problem');
+      const what = await card.locator('h3').innerText();
       await card.getByRole('button', { name: 'QR code…' }).click();
-      await page.getByRole('dialog').getByText(removed.what).waitFor();
+      await page.getByRole('dialog').getByText(what).waitFor();
       await photograph(page, 'qr', '.qr img');
       await page.keyboard.press('Escape');
       await card.locator('button:focus', { hasText: 'QR code…' }).waitFor();
       // only the card has the button to continue
       await page.locator('.actions').waitFor({ state: 'detached' });
-      await expect.poll(() => page.getByRole('button', { name: /^(Try again|Resume)$/ }).count(), patience).toBe(1);
+      await expect.poll(() => page.getByRole('button', { name: 'Resume' }).count(), patience).toBe(1);
       await button(page, 'Skip this step…').first().click();
       const dialog = page.getByRole('dialog');
       await dialog.getByText('There is no Helm on this master.').waitFor();
@@ -297,7 +299,7 @@ describe.skipIf(browser === undefined)('a simulated fault, with the interface in
       await breaksInRun(page, 'The connection is lost', 'master-3');
       // the computer is kept awake meanwhile
       await expect.poll(() => locks(page), patience).toBe(1);
-      await page.getByText('the connection to master-3, which was lost').first().waitFor();
+      await page.getByText('the connection to master-3 is lost').first().waitFor();
       await mend(page);
       await finish(page);
       await expect.poll(() => locks(page), patience).toBe(0);
@@ -316,7 +318,7 @@ describe.skipIf(browser === undefined)('a simulated fault, with the interface in
       const lost = await readBoth(page, card, 'connection-lost');
       expect(lost).toMatchObject({ host: 'master-3', found: expect.stringMatching(/attempts to connect again/) as unknown });
       await mend(page);
-      await card.getByRole('button', { name: 'Try again' }).click();
+      await card.getByRole('button', { name: 'Resume' }).click();
       await finish(page);
       expect(face.complaints).toEqual([]);
     },

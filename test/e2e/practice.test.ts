@@ -75,7 +75,7 @@ describe.skipIf(browser === undefined)('the interface in a browser, in practice 
         await dialog.getByRole('button', { name: 'Repair' }).click();
         await dialog.getByText('No faults').waitFor();
         await page.keyboard.press('Escape');
-        await card.getByRole('button', { name: 'Try again' }).click();
+        await card.getByRole('button', { name: 'Resume' }).click();
         await page.getByRole('heading', { name: 'Cluster deployed' }).waitFor({ timeout: 3 * minute });
         await page.getByText(/ since the first of 2 attempts$/).waitFor();
       } finally {

@@ -61,7 +61,7 @@ describe.skipIf(browser === undefined)(
           await photograph(page, 'renewing', '.matrix');
           await button(page, 'Cancel the run').click();
           await dialog.getByRole('button', { name: 'Cancel the run' }).click();
-          await page.getByRole('heading', { name: 'Cancelled' }).waitFor(patience);
+          await page.getByRole('heading', { name: 'Renewal cancelled' }).waitFor(patience);
 
           // the cluster exists all the time
           await page.getByRole('link', { name: /Hand-over/ }).click();

@@ -150,6 +150,8 @@ export async function walk(window: OpenWindow, practice: Practice, look: Look): 
   await look('hand-over', '.report');
   await page.getByRole('button', { name: 'Export', exact: true }).click();
   await page.getByText('Saved as').waitFor();
+  const zip = await saved(() => page.getByRole('button', { name: 'Download', exact: true }).click());
+  expect([zip.name.endsWith('.zip'), zip.content.toString('latin1', 0, 2)]).toEqual([true, 'PK']);
   const report = await saved(() => page.getByRole('button', { name: 'Save as Markdown' }).click());
   expect(report.name).toMatch(/-report\.md$/);
   expect(report.content.toString('utf8')).toContain('master-1');
@@ -236,7 +238,7 @@ export async function resumeInterrupted(page: Page, before: Standing, look: Look
   await banner.waitFor();
   await look('welcome-interrupted', '.banner.warn');
   await banner.getByRole('link', { name: 'Open the run' }).click();
-  await page.getByText('Interrupted', { exact: true }).first().waitFor();
+  await page.getByRole('heading', { name: 'Deployment interrupted' }).waitFor();
   await page.getByText('Finished steps are kept.').waitFor();
   await expectDone(page, before);
   await look('interrupted', '.matrix');

@@ -7,8 +7,8 @@ const WIDEST = 1760;
 
 /**
  * Finds layout problems on the present screen, one line each: words that are cut off and shown nowhere else, overlapping words,
- * elements outside of their panel or the window, columns that are too wide, two main actions, a hidden one of a failed run.
- * If a dialog is open, only the dialog is checked.
+ * elements outside of their panel or the window, columns that are too wide, two main actions, what is out of sight of a
+ * dialog's buttons or of what to do about a failed run. If a dialog is open, only the dialog is checked.
  */
 export function misfits(): string[] {
   const found: string[] = [];
@@ -82,10 +82,9 @@ export function misfits(): string[] {
   for (const label of root.querySelectorAll('.segments label'))
     if (label.getBoundingClientRect().height > 2 * parseFloat(getComputedStyle(label).lineHeight))
       found.push(`a choice on two lines: “${label.textContent}”`);
-  const problems = root.querySelector('.run-problems');
-  if (problems?.scrollTop === 0)
-    for (const button of filled.filter((one) => problems.contains(one)))
-      if (button.getBoundingClientRect().bottom > problems.getBoundingClientRect().bottom + SLACK)
-        found.push(`out of sight: “${button.textContent}”`);
+  const atTop = root.querySelector('.screen > .body')?.scrollTop === 0;
+  const needed = atTop ? '.run-problems > .problem:first-of-type :is(.cause, .remedies, .do)' : '.dialog-actions';
+  for (const part of root.querySelectorAll(needed))
+    if (part.getBoundingClientRect().bottom > innerHeight + SLACK) found.push(`out of sight: “${part.textContent.slice(0, 60)}”`);
   return [...new Set(found)];
 }

@@ -13,9 +13,9 @@ const outcomeWords = {
     skipped: 'SKIPPED',
     failed: 'FAILED',
     cancelled: 'cancelled',
-    waits: 'waits for',
+    waits: 'waiting: ',
   },
-  zh: { satisfied: '无需更改', changed: '完成', skipped: '已跳过', failed: '失败', cancelled: '已取消', waits: '等待' },
+  zh: { satisfied: '无需更改', changed: '完成', skipped: '已跳过', failed: '失败', cancelled: '已取消', waits: '等待中：' },
 } as const;
 
 /** Prints a line when a step begins to wait and when it ends: for pipes, logs and simple terminals. */
@@ -33,7 +33,7 @@ export function lineProgress(write: (text: string) => void, language: Language):
       if (!step) return;
       const title = wordsOf(step.title, language);
       if (event.type === 'step-waiting')
-        line(event.at, step.host, `${title}: ${words.waits} ${waitingWords(event.what, language)}`);
+        line(event.at, step.host, `${title}, ${words.waits}${waitingWords(event.what, language)}`);
       else if (event.outcome !== 'satisfied')
         line(event.at, step.host, `${title}: ${words[event.outcome]} (${seconds(elapsed(step, event.at))})`);
     },

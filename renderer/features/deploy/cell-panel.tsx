@@ -1,5 +1,5 @@
 import { Button, CloseButton } from '@mantine/core';
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { causesOf } from '../../../shared/explain/cause-of.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { elapsed, stepsOf } from '../../../shared/run/selectors.ts';
@@ -22,12 +22,15 @@ export function CellPanel({
   store,
   cell,
   now,
+  reveal,
   close,
 }: {
   readonly dir: string;
   readonly store: RunStore;
   readonly cell: Selected;
   readonly now: number;
+  /** Whether to scroll to it: it was asked for, and may be below the edge of the window. */
+  readonly reveal: boolean;
   readonly close: () => void;
 }) {
   const words = useWords(deploy);
@@ -38,8 +41,13 @@ export function CellPanel({
   const [chosen, setChosen] = useState<string | undefined>(undefined);
   const [maximised, setMaximised] = useState(false);
   const shown = steps.find(({ id }) => id === chosen) ?? telling(steps);
+  const frame = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (reveal) frame.current?.scrollIntoView({ block: 'nearest' });
+  }, [reveal]);
   return (
     <section
+      ref={frame}
       className={maximised ? 'panel cell-panel maximised' : 'panel cell-panel'}
       aria-label={`${cell.host} ${phaseWords[cell.phase][language]}`}
     >

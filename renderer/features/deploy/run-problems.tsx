@@ -15,10 +15,10 @@ import { SkipStep } from './skip-step.tsx';
 import type { RunStore } from './use-run.ts';
 
 /** The number of cards that are shown at first. */
-const most = 20;
+const most = 3;
 
 /**
- * The problems of a run, one card each. If the run can be continued, the first card has that button, or leads to *Confirm* where
+ * The problems of a run, one card for all hosts with the same. If the run can be continued, the first card has that button, or leads to *Confirm* where
  * settings were changed since; a step that may be skipped has its own button.
  */
 export function RunProblems({
@@ -37,22 +37,24 @@ export function RunProblems({
   readonly review: Route | undefined;
 }) {
   const words = useWords(deploy);
-  // a lost connection fails every step on its host
-  const different = same(problems, (one) => one).map(([first]) => first);
+  // a lost connection fails every step on its host, and one cause may fail a step on every host
+  const different = same(problems, (one) => ({ ...one, host: undefined }));
   const { shown, filter, more } = useLongList(different, { first: most });
   return (
-    <section className="problems run-problems" aria-label={words.problems} role="alert" tabIndex={0}>
+    <section className="problems run-problems" aria-label={words.problems} role="alert">
       {filter}
-      {shown.map((problem, index) => {
+      {shown.map((alike, index) => {
+        const [problem] = alike;
+        const hosts = [...new Set(alike.flatMap(({ host }) => host ?? []))];
         const step = stepOfProblem(store.getState(), problem);
         return (
-          <ProblemCard key={`${index} ${problem.code} ${problem.host ?? ''}`} problem={problem}>
+          <ProblemCard key={`${index} ${problem.code} ${problem.host ?? ''}`} problem={problem} hosts={hosts}>
             {resume === undefined ? undefined : (
               <>
                 {index === 0 &&
                   (review === undefined ? (
                     <Button size="xs" loading={resuming} onClick={() => resume([])}>
-                      {words.retry}
+                      {words.resume}
                     </Button>
                   ) : (
                     <Button size="xs" component="a" href={hashOf(review)}>

@@ -32,8 +32,8 @@ import { type RunStore, useRun } from './use-run.ts';
 import { useWakeLock } from './use-wake-lock.ts';
 
 /**
- * With at most this many hosts there is space below the matrix for running steps, problems and output; with more the matrix uses
- * the whole height.
+ * With at most this many hosts there is space below the matrix for running steps and output; with more the matrix uses the whole
+ * height.
  */
 const few = 12;
 
@@ -97,15 +97,17 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const draft = useCluster((known) => known.draft);
   const bundle = useCluster((known) => known.bundle);
   const changed = useMemo(() => canResume && wasChanged({ draft, bundle, summary }), [canResume, draft, bundle, summary]);
-  const titles = { 'not-started': words.gettingReady, cancelled: words.cancelled, ...operationTitles[language][operation] };
-  const going = paused && goesOn ? words.pausedTitle : titles[status];
-  const title = lost ? words.lost : interrupted ? words.interrupted : going;
+  const { name, ...own } = operationTitles[language][operation];
+  const titles = { 'not-started': words.gettingReady, cancelled: words.cancelled(name), ...own };
+  const going = paused && goesOn ? words.pausedTitle(name) : titles[status];
+  const title = lost ? words.lost : interrupted ? words.interrupted(name) : going;
   const leads = [
     goesOn && !paused ? words.lead : '',
     canResume && interrupted ? words.interruptedLead : '',
     canResume && status === 'cancelled' ? words.cancelledLead : '',
     changed ? words.changedLead : '',
     isLatest || startedAt === undefined ? '' : words.past(moment(startedAt, language)),
+    operation === 'renew' && status === 'success' && isLatest ? words.renewedLead : '',
     skipped > 0 && status === 'success' ? words.skippedLead(namesOf(live, language)) : '',
   ].filter((lead) => lead !== '');
   const selected = chosen === undefined ? failedCell(live) : (chosen ?? undefined);
@@ -128,6 +130,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
         store={live}
         cell={selected}
         now={now}
+        reveal={chosen !== undefined}
         close={() => choose(null)}
       />
     ) : (
@@ -149,7 +152,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
       />
       {total === 0 && goesOn && <Loading what={doing === undefined ? title : `${before[doing]}…`} />}
       {total > 0 && <RunSummary store={live} title={title} now={now} over={!goesOn} goesOn={goesOn && !paused} />}
-      {(total === 0 || !isFew) && cards}
+      {cards}
       {total > 0 && (
         <div className={['run-view', isFew ? 'few' : '', !goesOn && status !== 'success' ? 'cut-off' : ''].join(' ')}>
           <div className="left">
@@ -180,14 +183,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
             {view === 'drawing' && <RunDrawing store={live} />}
             {view === 'timeline' && <RunTimeline store={live} now={now} over={!goesOn} />}
           </div>
-          {isFew
-            ? (cards || panel) && (
-                <div className="below">
-                  {cards}
-                  {panel}
-                </div>
-              )
-            : panel}
+          {panel}
         </div>
       )}
     </Screen>

@@ -58,7 +58,7 @@ export function StepDoing({
   const silent = heardAt === undefined ? 0 : now - heardAt;
   const what =
     waitingFor !== undefined
-      ? `${words.waitsFor} ${waitingWords(waitingFor, language)}`
+      ? words.waitsFor(waitingWords(waitingFor, language))
       : progress !== undefined && progress.sent < progress.total
         ? words.sent(bytes(progress.sent, language), bytes(progress.total, language))
         : changing !== undefined

@@ -22,6 +22,14 @@ export function HostChip({ node: { name, address, nodeAddress } }: { readonly no
   const language = useLanguage();
   const host = useCluster((state) => state.hosts.get(name));
   if (host === undefined) return null;
+  const spared = host.state === 'failed' ? host.problems.find((one) => one.code === 'ssh.credential-refused') : undefined;
+  if (spared !== undefined)
+    return (
+      <>
+        <span className="chip warn">{words.notTried}</span>
+        <Beside text={words.refusedElsewhere} />
+      </>
+    );
   return (
     <>
       <span className={`chip ${tone[host.state]}`}>{words.states[host.state]}</span>
