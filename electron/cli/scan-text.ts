@@ -1,5 +1,5 @@
 import type { Language } from '../../shared/model/language.ts';
-import { benchmark, differing, reasons, type Scan } from '../../shared/scan/scan.ts';
+import { benchmark, differing, reasons, type Scan, wantedWords } from '../../shared/scan/scan.ts';
 import { padTo } from './columns.ts';
 
 const words = {
@@ -27,7 +27,7 @@ export function scanText({ items, listeners }: Scan, language: Language): string
     benchmark,
     w.counts(recommended, items.length),
     ...differing(items).flatMap(({ id, subject, found, wanted, hosts }) => [
-      `  ${padTo(id, 7)} ${subject}: ${found} (${w.wanted}: ${wanted})  ${hosts.join(', ')}`,
+      `  ${padTo(id, 7)} ${subject}: ${found} (${w.wanted}: ${wantedWords(wanted, language)})  ${hosts.join(', ')}`,
       ...(reasons[id] === undefined ? [] : [`          ${reasons[id][language]}`]),
     ]),
     ...(listeners.length === 0 ? [] : [w.listeners]),

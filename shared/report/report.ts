@@ -7,7 +7,7 @@ import { phaseWords } from '../run/phases.ts';
 import { wordsOf } from '../run/step-kinds.ts';
 import { elapsed, skippedSteps } from '../run/selectors.ts';
 import { skipCost } from '../run/step-kinds.ts';
-import { benchmark, differing, reasons, type Scan } from '../scan/scan.ts';
+import { benchmark, differing, reasons, type Scan, wantedWords } from '../scan/scan.ts';
 import type { RunState, StepState } from '../run/state.ts';
 import type { Reader } from '../model/sentence.ts';
 import { reportWords } from './words.ts';
@@ -125,7 +125,7 @@ export function reportText(report: Report, language: Language, reader: Reader = 
             table(
               [w.item, w.setting, w.value, w.recommended, w.node, w.reason],
               differing(scan.items).map(({ id, subject, found, wanted, hosts }) => [
-                ...[id, subject, found, wanted, hosts.join(', ')],
+                ...[id, subject, found, wantedWords(wanted, language), hosts.join(', ')],
                 reasons[id]?.[language] ?? '',
               ]),
             ),

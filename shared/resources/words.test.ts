@@ -30,6 +30,7 @@ test.each([
   ['type: missing -> file', 'nothing is there → a file', '不存在 → 文件'],
   ['mode: 0644 -> 0600', 'mode: 0644 → 0600', '权限：0644 → 0600'],
   ['block: missing -> 5 lines', 'block: missing → 5 lines', '内容：无 → 5 行'],
+  ['block: 6 lines, 1 differ -> 6 lines', 'block: 6 lines, 1 differ → 6 lines', '内容：6 行，其中 1 行不同 → 6 行'],
   ['value: no such setting -> 1', 'value: no such setting → 1', '值：无此参数 → 1'],
   ['toString: constructor -> __proto__', 'toString: constructor → __proto__', 'toString：constructor → __proto__'],
 ])('%s is translated', (line, en, zh) => {

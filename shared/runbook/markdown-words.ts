@@ -27,7 +27,7 @@ export const runbookWords: Readonly<Record<Language, RunbookWords>> = {
     aside: (text) => ` (${text})`,
     summary: (steps, hosts, forever) =>
       `${steps} steps on ${hosts} hosts change something. ${forever} of them cannot be undone; they are marked.`,
-    nothing: 'Nothing is to be changed: everything is as it should be.',
+    nothing: 'Nothing is to be changed: everything is up to date.',
     changes: 'What changes',
     services: 'Services that are started, restarted or stopped',
     noServices: 'None.',

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Language } from '../model/language.ts';
 import type { Words } from '../steps/step-kind.ts';
 
 const text = z.string().max(300);
@@ -65,6 +66,10 @@ export function differing(items: readonly ScannedItem[]): Finding[] {
     return one.map((n, at) => n - (other[at] ?? 0)).find((difference) => difference !== 0) ?? 0;
   });
 }
+
+/** What an item wants, in a language: a value, `set`, `not` and a value, or values with `or`. */
+export const wantedWords = (wanted: string, language: Language): string =>
+  language === 'en' ? wanted : wanted.replace(/^set$/, '已设置').replace(/^not /, '非 ').replace(' or ', ' 或 ');
 
 /** Why a cluster of Barque differs on purpose, by the number of the item. */
 export const reasons: Readonly<Record<string, Words>> = {

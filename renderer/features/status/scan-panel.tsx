@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
 import type { Scanned } from '../../../shared/contract/status.ts';
-import { benchmark, reasons, type ScannedListener } from '../../../shared/scan/scan.ts';
+import { benchmark, reasons, type ScannedListener, wantedWords } from '../../../shared/scan/scan.ts';
 import { useAction } from '../../api/use-action.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
@@ -60,9 +60,15 @@ export function ScanPanel() {
                 <div className="quiet">{reasons[id]?.[language]}</div>
               </td>
               <td className="mono long">{value}</td>
-              <td className="mono long setting-value">{wanted}</td>
+              <td className="mono long setting-value">{wantedWords(wanted, language)}</td>
               <td title={hosts.join(', ')}>
-                {hosts.length > mostNamed ? common.hosts(hosts.length) : <span className="mono">{hosts.join(', ')}</span>}
+                {hosts.length > mostNamed
+                  ? common.hosts(hosts.length)
+                  : hosts.map((host) => (
+                      <div key={host} className="mono whole">
+                        {host}
+                      </div>
+                    ))}
               </td>
             </tr>
           )}

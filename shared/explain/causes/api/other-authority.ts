@@ -7,13 +7,13 @@ export const otherAuthority: KnownCause = {
   line: /x509: certificate signed by unknown authority/,
   words: {
     en: () => ({
-      what: 'The certificate is of an authority that the program does not trust',
+      what: 'The certificate is from a CA that the program does not trust',
       todo: [
         {
           cli: 'Compare the certificates on the masters (`barque certs list`): files of an earlier cluster may be left',
           window: 'Compare the certificates on the masters on the cluster’s page: files of an earlier cluster may be left',
         },
-        'If it is that of a registry, name its authority in the settings (`registry.ca`)',
+        'If it is that of a registry, name its CA in the settings (`registry.ca`)',
       ],
     }),
     zh: () => ({
