@@ -98,6 +98,8 @@ describe.skipIf(browser === undefined)(
           await page.getByText(/^Virtual address 10\.90\.0\.10 held by master-\d$/).waitFor();
           await expect.poll(() => page.locator('.main .chip:is(.warn, .bad)').count()).toBe(0);
           await photograph(page, 'status-standing', '.seen-state');
+          await page.getByRole('meter', { name: /^Certificates: \d/ }).waitFor();
+          await page.getByRole('meter', { name: /^Disk of etcd: \d/ }).waitFor();
           expect(await seriousFaults(page)).toEqual([]);
 
           await button(page, 'Scan now').click();
@@ -117,6 +119,7 @@ describe.skipIf(browser === undefined)(
           await expect.poll(() => page.locator('.main .chip.ok').count()).toBe(0);
           const card = page.getByRole('article');
           expect(await card.locator('.host').innerText()).toBe('master-3');
+          await page.locator('h1').scrollIntoViewIfNeeded();
           await photograph(page, 'status-degraded', '.seen-state');
           expect(await seriousFaults(page)).toEqual([]);
 

@@ -3,19 +3,17 @@ import { plainPath } from '../../../shared/draft/lists.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
 import { defaultStorage } from '../../../shared/spec/resolve.ts';
 import { useLongList } from '../../components/long-list.tsx';
+import { DiskMeter } from '../../components/meter.tsx';
 import { bytes } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
 import type { Hosts } from '../../store/hosts.ts';
 
-/** The free space for a directory that may not exist yet: that of the file system with the longest matching mount point. */
-function freeAt({ mounts }: HostFacts, directory: string): number | undefined {
-  const above = mounts.filter(({ path }) => path === '/' || directory === path || directory.startsWith(`${path}/`));
-  return above.reduce<{ path: string; freeBytes: number } | undefined>(
-    (best, mount) => (best && best.path.length >= mount.path.length ? best : mount),
-    undefined,
-  )?.freeBytes;
-}
+/** The file system of a directory that may not exist yet: the one with the longest matching mount point. */
+const mountOf = ({ mounts }: HostFacts, directory: string) =>
+  mounts
+    .filter(({ path }) => path === '/' || directory === path || directory.startsWith(`${path}/`))
+    .sort((a, b) => b.path.length - a.path.length)[0];
 
 /** The data directories of the connected nodes with their free space, the smallest first. */
 export function FreeSpace({ draft, hosts }: { readonly draft: Draft; readonly hosts: Hosts }) {
@@ -28,8 +26,10 @@ export function FreeSpace({ draft, hosts }: { readonly draft: Draft; readonly ho
       const [own, all] = [plainPath(node.storageRoot), plainPath(draft.storage.root)];
       const common = plainPath(draft.storage.containerd) || (all === '' ? defaultStorage.containerd : `${all}/containerd`);
       const containerd = own === '' ? common : `${own}/containerd`;
-      const free = freeAt(host.facts, containerd);
-      return free === undefined ? [] : [{ name: node.name, directory: containerd, free }];
+      const mount = mountOf(host.facts, containerd);
+      return mount === undefined
+        ? []
+        : [{ name: node.name, directory: containerd, free: mount.freeBytes, size: mount.sizeBytes }];
     })
     .sort((a, b) => a.free - b.free);
   const { shown, filter, more } = useLongList(rows);
@@ -43,16 +43,20 @@ export function FreeSpace({ draft, hosts }: { readonly draft: Draft; readonly ho
           <tr>
             <th scope="col">{words.node}</th>
             <th scope="col">{words.directory}</th>
+            <th scope="col">{words.used}</th>
             <th scope="col" className="right">
               {words.freeSpace}
             </th>
           </tr>
         </thead>
         <tbody>
-          {shown.map(({ name, directory, free }) => (
+          {shown.map(({ name, directory, free, size }) => (
             <tr key={name}>
-              <td>{name}</td>
+              <td className="mono">{name}</td>
               <td className="mono">{directory}</td>
+              <td>
+                <DiskMeter free={free} size={size} label={`${words.used}: ${bytes(size - free, language)}`} />
+              </td>
               <td className="right number">{bytes(free, language)}</td>
             </tr>
           ))}

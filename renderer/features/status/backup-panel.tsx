@@ -3,6 +3,8 @@ import { mayDo } from '../../../shared/cluster/operations.ts';
 import { backedUpIn, type ClusterStatus } from '../../../shared/cluster/status.ts';
 import { nameAt } from '../../../shared/operations/back-up/backup.ts';
 import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import { mostWithoutFilter } from '../../components/filter.ts';
+import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { clock, day } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
@@ -26,6 +28,7 @@ export function BackupPanel({
   const { name } = useCluster(({ summary }) => summary);
   const now = () => nameAt(new Date());
   const timeIn = (at: number) => `${day(at, language)} ${clock(at, language)}`;
+  const { shown, filter, more } = useLongList(backups, { first: mostWithoutFilter, textOf: ({ at }) => timeIn(at) });
   return (
     <Panel
       title={words.backup}
@@ -39,7 +42,8 @@ export function BackupPanel({
                 </Button>
               </Menu.Target>
               <Menu.Dropdown mah={320} style={{ overflowY: 'auto' }}>
-                {backups.map(({ name: backup, at, former }) => (
+                {filter}
+                {shown.map(({ name: backup, at, former }) => (
                   <Menu.Item
                     key={backup}
                     onClick={() => begin({ operation: 'restore', backup, ordered: now(), cluster: name })}
@@ -48,6 +52,7 @@ export function BackupPanel({
                     {timeIn(at)}
                   </Menu.Item>
                 ))}
+                {more}
               </Menu.Dropdown>
             </Menu>
           )}

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { ClusterStatus } from '../../../shared/cluster/status.ts';
 import { purposeOf } from '../../../shared/certificates/purpose.ts';
+import { DiskMeter, Meter } from '../../components/meter.tsx';
 import { after } from '../../locales/after.ts';
 import { soonDays } from '../../components/hand-over-tables.tsx';
 import { bytes, day, daysUntil } from '../../locales/format.ts';
@@ -8,12 +9,7 @@ import { useLanguage, useWords } from '../../locales/language.tsx';
 import { purposes } from '../../locales/purposes.ts';
 import { statusWords } from '../../locales/status.ts';
 
-/** etcd stops when its disk is full. */
-const littleSpace = 0.1;
-
-type Tone = 'ok' | 'warn' | 'bad';
-
-/** How much is left: until the first certificate expires, and on the fullest disk of etcd. */
+/** How much is used up: of the validity of the certificate that expires first, and of the fullest disk of etcd. */
 export function Gauges({ status: { at, expires, etcdDisks } }: { readonly status: ClusterStatus }) {
   const words = useWords(statusWords);
   const named = useWords(after);
@@ -26,53 +22,35 @@ export function Gauges({ status: { at, expires, etcdDisks } }: { readonly status
   const [fullest] = [...etcdDisks].sort((a, b) => a.free / a.size - b.free / b.size);
   if (expires === undefined && fullest === undefined) return null;
   const days = expires === undefined ? 0 : daysUntil(expires.until, at);
-  const free = fullest === undefined ? 0 : fullest.free / Math.max(1, fullest.size);
+  const space = fullest === undefined ? '' : words.freeOf(bytes(fullest.free, language), bytes(fullest.size, language));
   return (
     <div className="gauges">
       {expires !== undefined && (
-        <Gauge
-          name={words.certificates}
-          left={(Date.parse(expires.until) - at) / Math.max(1, Date.parse(expires.until) - Date.parse(expires.from))}
-          tone={days < 0 ? 'bad' : days < soonDays ? 'warn' : 'ok'}
-          value={named.days(days)}
-        >
-          {words.expiresFirst(nameOf(expires.certificate), expires.host ?? '', day(expires.until, language))}
+        <Gauge name={words.certificates} value={named.days(days)}>
+          <Meter
+            share={(at - Date.parse(expires.from)) / Math.max(1, Date.parse(expires.until) - Date.parse(expires.from))}
+            tone={days < 0 ? 'bad' : days < soonDays ? 'warn' : 'ok'}
+            label={`${words.certificates}: ${named.days(days)}`}
+          />
+          <small className="quiet">
+            {words.expiresFirst(nameOf(expires.certificate), expires.host ?? '', day(expires.until, language))}
+          </small>
         </Gauge>
       )}
       {fullest !== undefined && (
-        <Gauge
-          name={words.etcdDisk}
-          left={free}
-          tone={free < littleSpace / 2 ? 'bad' : free < littleSpace ? 'warn' : 'ok'}
-          value={words.freeOf(bytes(fullest.free, language), bytes(fullest.size, language))}
-        >
-          {words.fullest(fullest.host)}
+        <Gauge name={words.etcdDisk} value={space}>
+          <DiskMeter free={fullest.free} size={fullest.size} label={`${words.etcdDisk}: ${space}`} />
+          <small className="quiet">{words.fullest(fullest.host)}</small>
         </Gauge>
       )}
     </div>
   );
 }
 
-function Gauge({
-  name,
-  left,
-  tone,
-  value,
-  children,
-}: {
-  readonly name: string;
-  /** Between 0 and 1. */
-  readonly left: number;
-  readonly tone: Tone;
-  readonly value: string;
-  readonly children: ReactNode;
-}) {
-  return (
-    <div className="gauge">
-      <span className="quiet">{name}</span>
-      <strong className="number">{value}</strong>
-      <meter className={tone} min={0} max={1} value={Math.min(1, Math.max(0, left))} aria-label={`${name}: ${value}`} />
-      <small className="quiet">{children}</small>
-    </div>
-  );
-}
+const Gauge = ({ name, value, children }: { readonly name: string; readonly value: string; readonly children: ReactNode }) => (
+  <div className="gauge">
+    <span className="quiet">{name}</span>
+    <strong className="number">{value}</strong>
+    {children}
+  </div>
+);

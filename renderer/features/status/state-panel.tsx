@@ -12,6 +12,7 @@ import { useLanguage, useWords } from '../../locales/language.tsx';
 import { statusWords } from '../../locales/status.ts';
 import { hashOf, type ScreenName } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
+import { Gauges } from './gauges.tsx';
 import { tones } from './tones.ts';
 import type { Look, Seen } from './use-look.ts';
 
@@ -57,6 +58,7 @@ function SeenState({ seen: { status, came }, failed }: { readonly seen: Seen; re
   const [means, next] = words.says[meaning];
   const tone = tones[meaning];
   const now = useNow(true);
+  const running = useCluster(({ summary }) => summary.stage === 'running');
   const old = failed || now - came > staleMs;
   return (
     <div className="seen-state">
@@ -76,9 +78,10 @@ function SeenState({ seen: { status, came }, failed }: { readonly seen: Seen; re
         <Why state={status.state} />
         <dt>{words.next}</dt>
         <dd>
-          {failed ? words.firstMend : next} {!old && <Way meaning={meaning} />}
+          {failed ? words.firstMend : running ? words.awaitRun : next} {!old && !running && <Way meaning={meaning} />}
         </dd>
       </dl>
+      <Gauges status={status} />
     </div>
   );
 }

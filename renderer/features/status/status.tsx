@@ -20,7 +20,6 @@ import { wasBegun } from '../../store/was-begun.ts';
 import { OperationDialog } from '../operations/operation-dialog.tsx';
 import { ApiServersTable } from './api-servers-table.tsx';
 import { BackupPanel } from './backup-panel.tsx';
-import { Gauges } from './gauges.tsx';
 import { ScanPanel } from './scan-panel.tsx';
 import { SkippedSteps } from './skipped-steps.tsx';
 import { StatePanel } from './state-panel.tsx';
@@ -74,7 +73,6 @@ function Looked({ dir }: { readonly dir: string }) {
         <>
           <Panel title={words.topology}>
             <Topology cluster={drawnStatus(seen.status, endpoint)} />
-            <Gauges status={seen.status} />
           </Panel>
           <Unreached problems={seen.status.problems} again={again} looking={looking} />
           <Parts status={seen.status} />

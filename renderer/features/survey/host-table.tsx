@@ -6,6 +6,7 @@ import { surveyWords } from '../../../shared/survey/words.ts';
 import { textIn } from '../../components/filter.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';
+import { DiskMeter } from '../../components/meter.tsx';
 import { bytes, number } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { nodesWords } from '../../locales/nodes.ts';
@@ -123,6 +124,7 @@ function Cells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string
           .map(({ path, freeBytes, sizeBytes }) => (
             <div key={path}>
               <span className="mono">{path}</span>
+              <DiskMeter free={freeBytes} size={sizeBytes} label={path} />
               <small>{words.free(bytes(freeBytes, language), bytes(sizeBytes, language))}</small>
             </div>
           ))}

@@ -1,0 +1,15 @@
+export type Tone = 'ok' | 'warn' | 'bad';
+
+/** A bar that is filled to `share`, between 0 and 1. */
+export const Meter = ({ share, tone, label }: { readonly share: number; readonly tone: Tone; readonly label: string }) => (
+  <meter className={`meter ${tone}`} min={0} max={1} value={Math.min(1, Math.max(0, share))} aria-label={label} />
+);
+
+/** With less than this part of a disk free, the kubelet evicts pods. */
+const littleSpace = 0.1;
+
+/** A disk as a bar: what is filled is used, as in `df`. Sizes in bytes. */
+export function DiskMeter({ free, size, label }: { readonly free: number; readonly size: number; readonly label: string }) {
+  const left = free / Math.max(1, size);
+  return <Meter share={1 - left} tone={left < littleSpace / 2 ? 'bad' : left < littleSpace ? 'warn' : 'ok'} label={label} />;
+}
