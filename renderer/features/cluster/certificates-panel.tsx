@@ -29,7 +29,8 @@ export function CertificatesPanel({
   readonly dir: string;
   /** Called with whether there is an unfinished renewal. */
   readonly looked: (unfinished: boolean) => void;
-  readonly renew: () => void;
+  /** Undefined where the keys that sign are gone. */
+  readonly renew: (() => void) | undefined;
 }) {
   const words = useWords(clusterWords);
   const language = useLanguage();
@@ -52,7 +53,7 @@ export function CertificatesPanel({
           <Button size="xs" variant="default" loading={look.busy} onClick={() => look.run()}>
             {found === undefined ? words.look : words.lookAgain}
           </Button>
-          {found?.unfinished === undefined && (
+          {found?.unfinished === undefined && renew !== undefined && (
             <Button size="xs" variant="default" onClick={renew}>
               {words.renew}
             </Button>

@@ -37,6 +37,8 @@ export function Cluster() {
   const [unfinished, setUnfinished] = useState(false);
   const [renewing, setRenewing] = useState(false);
   const renew = () => setRenewing(true);
+  const [vault, askVault] = useCall(dir, (engine, signal) => engine['vault.status']({ dir }, signal));
+  const hasNoKeys = vault.state === 'answered' && vault.answer.erased !== undefined;
   const next: StepName = stage === 'survey' ? 'survey' : !begun ? 'package' : stage === 'finished' ? 'hand-over' : 'deploy';
   const goOn = unfinished ? (
     <Button onClick={renew}>{named.goOnRenewing}</Button>
@@ -61,8 +63,8 @@ export function Cluster() {
       actions={goOn}
     >
       <About stands={stands}>
-        {begun && <CertificatesPanel dir={dir} looked={setUnfinished} renew={renew} />}
-        <VaultPanel dir={dir} />
+        {begun && <CertificatesPanel dir={dir} looked={setUnfinished} renew={hasNoKeys ? undefined : renew} />}
+        <VaultPanel dir={dir} status={vault} again={askVault} />
         <NotifyPanel dir={dir} />
       </About>
       {renewing && <RenewDialog dir={dir} goesOn={unfinished} close={() => setRenewing(false)} />}

@@ -127,8 +127,11 @@ function Touched({ turns }: { readonly turns: readonly Turn[] }) {
 
 /** Names in a list, without line breaks inside them. */
 const Names = ({ names }: { readonly names: readonly string[] }) =>
-  names.map((name) => (
+  names.map((name, index) => (
     <Fragment key={name}>
-      <span className="mono whole">{name}</span>{' '}
+      <span className="mono whole">
+        {name}
+        {index < names.length - 1 && ','}
+      </span>{' '}
     </Fragment>
   ));

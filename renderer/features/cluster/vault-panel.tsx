@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { useState, type ReactNode } from 'react';
 import type { Output } from '../../../shared/contract/engine-api.ts';
 import { useAction } from '../../api/use-action.ts';
-import { useCall } from '../../api/use-call.ts';
+import type { Asked } from '../../api/use-call.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Answer } from '../../components/states.tsx';
@@ -24,9 +24,16 @@ const dialogs: Readonly<Record<Dialog, (props: VaultDialogProps) => ReactNode>> 
 };
 
 /** The state of the cluster's vault, the records about its keys, and the actions for it. */
-export function VaultPanel({ dir }: { readonly dir: string }) {
+export function VaultPanel({
+  dir,
+  status,
+  again,
+}: {
+  readonly dir: string;
+  readonly status: Asked<Status>;
+  readonly again: () => void;
+}) {
   const words = useWords(clusterWords);
-  const [status, again] = useCall(dir, (engine, signal) => engine['vault.status']({ dir }, signal));
   return (
     <Panel title={words.vault}>
       <Answer of={status} again={again}>
@@ -45,6 +52,7 @@ function Vault({ dir, status, again }: { readonly dir: string; readonly status: 
     await engine['vault.lock']({ dir }, signal);
     again();
   });
+  const isEmptied = erased !== undefined && secrets === 0;
   const Dialog = dialog === undefined ? undefined : dialogs[dialog];
   const close = () => {
     open(undefined);
@@ -52,11 +60,17 @@ function Vault({ dir, status, again }: { readonly dir: string; readonly status: 
   };
   return (
     <div className="stack">
-      <p>
-        <span className={`chip ${state === 'plain' ? 'warn' : 'ok'}`}>{words.vaultStates[state]}</span>
-        {secrets !== undefined && <span className="quiet"> {words.secrets(secrets)}</span>}
-        {protectors.length > 0 && <span className="quiet"> · {words.protectors(protectors.map(words.system).join(', '))}</span>}
-      </p>
+      {isEmptied ? (
+        <p>
+          <span className="chip">{words.noKeys}</span>
+        </p>
+      ) : (
+        <p>
+          <span className={`chip ${state === 'plain' ? 'warn' : 'ok'}`}>{words.vaultStates[state]}</span>
+          {secrets !== undefined && <span className="quiet"> {words.secrets(secrets)}</span>}
+          {protectors.length > 0 && <span className="quiet"> · {words.protectors(protectors.map(words.system).join(', '))}</span>}
+        </p>
+      )}
       {(handedOver.length > 0 || erased !== undefined) && (
         <ul className="quiet">
           {handedOver.map(({ at, by, to }) => (
@@ -66,31 +80,33 @@ function Vault({ dir, status, again }: { readonly dir: string; readonly status: 
         </ul>
       )}
       <ProblemList problems={lock.problems} />
-      <div className="buttons">
-        {state !== 'locked' && (
-          <Button size="xs" variant="default" onClick={() => open('passphrase')}>
-            {state === 'plain' ? words.protect : words.change}
+      {!isEmptied && (
+        <div className="buttons">
+          {state !== 'locked' && (
+            <Button size="xs" variant="default" onClick={() => open('passphrase')}>
+              {state === 'plain' ? words.protect : words.change}
+            </Button>
+          )}
+          {state === 'unlocked' && (
+            <Button size="xs" variant="default" loading={lock.busy} onClick={() => lock.run()}>
+              {words.lock}
+            </Button>
+          )}
+          {state === 'locked' ? (
+            <Button size="xs" onClick={() => open('unlock')}>
+              {words.unlock}
+            </Button>
+          ) : (
+            <Button size="xs" variant="default" onClick={() => open('hand-over')}>
+              {words.handOver}
+            </Button>
+          )}
+          <VaultSystem dir={dir} status={status} changed={again} />
+          <Button size="xs" variant="subtle" color="red" onClick={() => open('forget')}>
+            {words.forget}
           </Button>
-        )}
-        {state === 'unlocked' && (
-          <Button size="xs" variant="default" loading={lock.busy} onClick={() => lock.run()}>
-            {words.lock}
-          </Button>
-        )}
-        {state === 'locked' ? (
-          <Button size="xs" onClick={() => open('unlock')}>
-            {words.unlock}
-          </Button>
-        ) : (
-          <Button size="xs" variant="default" onClick={() => open('hand-over')}>
-            {words.handOver}
-          </Button>
-        )}
-        <VaultSystem dir={dir} status={status} changed={again} />
-        <Button size="xs" variant="subtle" color="red" onClick={() => open('forget')}>
-          {words.forget}
-        </Button>
-      </div>
+        </div>
+      )}
       {Dialog !== undefined && <Dialog dir={dir} status={status} close={close} />}
     </div>
   );
