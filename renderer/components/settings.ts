@@ -68,8 +68,8 @@ export function settingsIn(language: Language): Readonly<Record<string, Setting>
     at('certificates.leaves', network.leaves),
     at('parent', network.parent),
     at('mutualTrust', network.mutualTrust),
-    // their fields are shown only where the add-on is chosen
-    ...['volumes', 'addressPool'].map((key): [string, Setting] => [key, { step: 'network', label: [network.applications] }]),
+    at('volumes', network.applications),
+    at('addressPool', network.applications),
     at('more', network.more),
     at('firewall', network.firewall),
     at('selinux', network.selinux),

@@ -24,6 +24,7 @@ const screens: readonly (readonly [name: string, route: Route, settled: string])
   ['package', { page: 'cluster', dir, step: 'package' }, '.facts'],
   ['nodes', { page: 'cluster', dir, step: 'nodes' }, '[role=grid]'],
   ['network', { page: 'cluster', dir, step: 'network' }, '.topology'],
+  ['confirm', { page: 'cluster', dir: '/srv/barque/real', step: 'confirm' }, '.planned'],
   ['status', { page: 'cluster', dir, step: 'status' }, '.seen-state'],
   ['hand-over', { page: 'cluster', dir, step: 'hand-over' }, '.report'],
   ['cluster', { page: 'cluster', dir }, '.facts'],
@@ -212,6 +213,23 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
       await login.getByRole('checkbox', { name: 'Through a bastion' }).uncheck();
     },
     minute,
+  );
+
+  test(
+    'add-ons of the package are chosen, and their settings are checked',
+    async () => {
+      await open({ page: 'cluster', dir, step: 'network' });
+      const choices = page.getByRole('region', { name: 'Applications' }).getByRole('checkbox');
+      for (const box of [choices.first(), choices.nth(1)]) await box.check();
+      const pool = page.getByRole('textbox', { name: 'Addresses to give out' });
+      await pool.fill('10.0.0.220-10.0.0.200');
+      await pool.and(page.locator('[aria-invalid=true]')).scrollIntoViewIfNeeded();
+      await photograph(page, 'add-ons', '[aria-invalid=true]', 'stage');
+      await pool.fill('10.0.0.200-10.0.0.220');
+      await pool.and(page.locator(':not([aria-invalid=true])')).waitFor();
+      for (const box of [choices.first(), choices.nth(1)]) await box.uncheck();
+    },
+    3 * minute,
   );
 
   test('a field says that a deployed cluster keeps its value', async () => {

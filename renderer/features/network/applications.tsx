@@ -40,6 +40,8 @@ export function Applications({ draft, edit, wrong }: DraftEditing) {
               <Checkbox
                 label={choice.name[language]}
                 checked={value !== undefined}
+                // until there is a field, a link to it leads here
+                data-field={value === undefined ? field : undefined}
                 onChange={({ currentTarget: { checked } }) => change(checked ? '' : undefined)}
               />
               {value !== undefined && own && (
