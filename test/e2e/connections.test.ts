@@ -13,7 +13,7 @@ describe.skipIf(browser === undefined)('the page Checks (needs chromium)', () =>
     try {
       await practise(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
       await check(page);
-      await page.getByText('Not tried yet').waitFor();
+      await page.getByText('Not tried yet', { exact: true }).waitFor();
       await page.getByRole('button', { name: 'Try the connections' }).click();
       await photograph(page, 'connections', '.connection-matrix');
       await expect.poll(() => page.getByRole('img', { name: 'all gets through' }).count()).toBe(5 * 4);

@@ -7,7 +7,7 @@ import { mirrorsTo, publishAll } from '../../electron/engine/bundle/build/publis
 import { startServer, type TestServer } from '../../electron/engine/bundle/build/server.fixture.ts';
 import { openFace, photograph, seriousFaults, type OpenFace } from './face.ts';
 import { provideBrowser } from './needs.ts';
-import { next, practise } from './walk.ts';
+import { practise } from './walk.ts';
 
 vi.mock(import('../../shared/catalog/keepalived-image.ts'), async (original) => ({
   ...(await original()),
@@ -139,9 +139,11 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await dialog.getByLabel('Reason').fill('made here');
       await dialog.getByRole('button', { name: 'Accept' }).click();
       await page.locator('.rail a[href$="/package"][data-state=done]').waitFor();
-      await next(page).click();
-      await page.locator('.planned').first().waitFor();
-      await page.locator('.rail a[href$="/confirm"][data-state=todo]').waitFor();
+      // the engine no longer refuses it for that, only for being no practice package
+      await page.locator('.rail a[href$="/confirm"]').click();
+      await page.getByRole('heading', { level: 1, name: 'Confirm' }).waitFor();
+      await page.getByRole('article').filter({ hasText: 'check.practice' }).waitFor();
+      await card.waitFor({ state: 'detached' });
       expect(faults).toEqual([]);
       expect(face.complaints).toEqual([]);
     },

@@ -67,6 +67,7 @@ describe.skipIf(browser === undefined)('the interface in a browser, in practice 
         expect(await card.locator('.host').innerText()).toBe('master-2');
         await card.locator('.remedies li').first().waitFor();
         // without the pointer on a cell, the line below the matrix describes the failed one
+        await page.mouse.move(0, 0);
         await page.locator('#cell-detail', { hasText: /^master-2/ }).waitFor();
         await page.locator('.matrix .cell.failed').first().click();
         await page.getByRole('region', { name: /^master-2/ }).waitFor();
