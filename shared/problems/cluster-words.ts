@@ -1,3 +1,5 @@
+import { list } from './define.ts';
+
 const absenceWords = {
   en: {
     unreached: 'not reached',
@@ -71,3 +73,10 @@ export function awayInWords(away: string, language: 'en' | 'zh'): string {
   const words: Readonly<Record<string, string>> = absenceWords[language];
   return `${host} ${words[how] ?? how}`;
 }
+
+/** The same for several nodes. */
+export const allAwayInWords = (away: readonly string[], language: 'en' | 'zh'): string =>
+  list(
+    away.map((one) => awayInWords(one, language)),
+    language === 'en' ? ', ' : '、',
+  );

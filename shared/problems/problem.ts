@@ -4,6 +4,7 @@ import { bundleProblems } from './bundle.ts';
 import { certificateProblems } from './certificates.ts';
 import { checkProblems } from './checks/all.ts';
 import { clusterProblems } from './cluster.ts';
+import { membershipProblems } from './membership.ts';
 import type { Language } from '../model/language.ts';
 import { type Reader, saidTo, sentencesFor } from '../model/sentence.ts';
 import type { ProblemKind, ProblemParams, ProblemText } from './define.ts';
@@ -37,6 +38,7 @@ const catalog = {
   ...certificateProblems,
   ...checkProblems,
   ...clusterProblems,
+  ...membershipProblems,
   ...doctorProblems,
   ...engineProblems,
   ...documentProblems,
