@@ -5,11 +5,11 @@ import { repositoryProblems } from './package-repositories.ts';
 const where = {
   en: {
     cli: 'If you use a mirror, add a rule: --mirror HOST=MIRROR/PATH',
-    window: 'If you use a mirror, add a rule under “Mirrors”: HOST=MIRROR/PATH',
+    window: 'If you use a mirror, add or correct its rule under “Mirrors”: HOST=MIRROR/PATH',
   },
   zh: {
     cli: '如需经由镜像站，请添加规则：--mirror 主机=镜像站/路径',
-    window: '如需经由镜像站，请在“镜像站规则”中添加：主机=镜像站/路径',
+    window: '如需经由镜像站，请在“镜像站规则”中添加或更正：主机=镜像站/路径',
   },
 };
 

@@ -41,7 +41,7 @@ export const bundleSignatureProblems = {
       expected: '由您信任的人签名的离线包',
       remedies: [
         { cli: `在制作处为它签名：barque bundle sign ${p.path} --key 文件.key`, window: '使用签名密钥重新制作' },
-        { cli: '如果清楚其来源，可加 --allow-unsigned 使用', window: '如果清楚其来源，可署名接受此项' },
+        { cli: '如果清楚其来源，可加 --allow-unsigned 使用', window: '如果清楚其来源，可填写姓名并接受此项' },
       ],
     }),
   }),
@@ -72,7 +72,7 @@ export const bundleSignatureProblems = {
           cli: '请制作者将公钥交给您，与上面的密钥比对后信任它：barque bundle trust 文件.pub',
           window: '请制作者将公钥交给您，与上面的密钥比对后，在“离线包”页面信任它',
         },
-        { cli: '如果清楚离线包的来源，可加 --allow-unsigned 使用', window: '如果清楚离线包的来源，可署名接受此项' },
+        { cli: '如果清楚离线包的来源，可加 --allow-unsigned 使用', window: '如果清楚离线包的来源，可填写姓名并接受此项' },
       ],
     }),
   }),

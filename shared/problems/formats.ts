@@ -17,7 +17,8 @@ export const formatsEn: Record<Format, string> = {
     'a project or repository in a registry: lower-case letters, digits, `.`, `_`, `-` and `/`, such as k8s or library/mirror',
   partName: 'the name of a file in the package, such as metrics-server.yaml',
   namespace: 'lower-case letters, digits and `-`, at most 63 characters',
-  addressRange: 'a first and a last IPv4 address, such as 10.0.0.200-10.0.0.220, or a network, such as 10.0.0.192/28',
+  addressRange:
+    'a lower and a higher IPv4 address, in this order, such as 10.0.0.200-10.0.0.220, or a network, such as 10.0.0.192/28',
   releaseName: 'lower-case letters, digits and `-`, at most 53 characters',
   packageChoice: 'the name of an OS package, perhaps after its system and `/`, such as chrony or rocky9/conntrack-tools',
   secretName:
@@ -47,7 +48,7 @@ export const formatsZh: Record<Format, string> = {
   addressOrName: 'IPv4 地址或 DNS 名称，例如 10.0.0.5 或 api.example.com',
   cidr: '带前缀长度、主机位全为零的 IPv4 网段，例如 10.244.0.0/16',
   port: '端口：1 到 65535 的整数',
-  portRange: '端口范围，小的在前，例如 30000-32767',
+  portRange: '端口范围，从小到大，例如 30000-32767',
   hostname: '主机名：小写字母、数字、`-` 和 `.`，最多 63 个字符，首尾为字母或数字',
   dnsName: 'DNS 名称：小写字母、数字、`-` 和 `.`，最多 63 个字符，首尾为字母或数字',
   interface: '网卡名，例如 eth0：最多 15 个字母、数字、`.`、`_`、`@` 或 `-`',
@@ -55,7 +56,7 @@ export const formatsZh: Record<Format, string> = {
   repositoryPath: '镜像仓库中的项目或路径：小写字母、数字、`.`、`_`、`-` 和 `/`，例如 k8s 或 library/mirror',
   partName: '离线包中的文件名，例如 metrics-server.yaml',
   namespace: '小写字母、数字和 `-`，最多 63 个字符',
-  addressRange: '起止 IPv4 地址，例如 10.0.0.200-10.0.0.220；或一个网段，例如 10.0.0.192/28',
+  addressRange: '起止 IPv4 地址（从小到大），例如 10.0.0.200-10.0.0.220；或一个网段，例如 10.0.0.192/28',
   releaseName: '小写字母、数字和 `-`，最多 53 个字符',
   packageChoice: '操作系统软件包的名称，前面可带系统名和 `/`，例如 chrony 或 rocky9/conntrack-tools',
   secretName: '凭据的名称（不是凭据本身）：小写字母、数字、`.` 和 `-`，最多 63 个字符，例如 ssh.password',

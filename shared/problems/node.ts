@@ -70,7 +70,7 @@ export const nodeProblems = {
       what: '主机未能完成请求的操作',
       found: `“${p.verb}”以状态 ${p.status} 结束：${p.target}`,
       expected: '状态 0',
-      remedies: ['查看主机的输出，在主机上排除原因，然后继续运行'],
+      remedies: ['查看主机的输出，在主机上排除故障，然后继续运行'],
     }),
   }),
   'node.held': kind<{ who: string; run: string; life: string; session: string }>({

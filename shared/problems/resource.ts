@@ -15,10 +15,10 @@ export const resourceProblems = {
       ],
     }),
     zh: (p) => ({
-      what: `更改未能保持：${resourceWords(p.resource, 'zh')}`,
+      what: `更改后又被改回：${resourceWords(p.resource, 'zh')}`,
       found: aspectWords(p.aspect, p.found, 'zh'),
       expected: aspectWords(p.aspect, p.wanted, 'zh'),
-      remedies: ['检查主机上是什么将其改回：配置管理工具、其他管理员、只读或已满的磁盘', '然后继续运行'],
+      remedies: ['请查明原因，例如：配置管理工具、其他管理员、只读或已满的磁盘', '然后继续运行'],
     }),
   }),
   'resource.failed': kind<{ resource: string }>({
@@ -33,7 +33,7 @@ export const resourceProblems = {
       what: `无法更改主机：${resourceWords(p.resource, 'zh')}`,
       found: '主机拒绝执行，其输出见下',
       expected: '更改已生效',
-      remedies: ['在主机上排除原因，然后继续运行'],
+      remedies: ['在主机上排除故障，然后继续运行'],
     }),
   }),
   'resource.package-removed': kind<{ package: string; removed: string }>({
@@ -71,7 +71,7 @@ export const resourceProblems = {
     zh: (p) => ({
       what: '主机磁盘已满',
       found: `没有剩余空间：${resourceWords(p.resource, 'zh')}`,
-      expected: '有足够空间存放要发送的内容，如检查时一样',
+      expected: '与检查时一样，有足够的可用空间',
       remedies: [
         '在主机上查看哪个文件系统已满（`df -h`；inode 用 `df -i`）以及被什么占用，并释放空间',
         '然后重试：已完整送达的内容不会再次发送',
@@ -93,7 +93,7 @@ export const resourceProblems = {
       what: `服务无法启动：${p.unit}`,
       found: `其状态为 ${p.state}，日志末尾见下`,
       expected: '服务正在运行',
-      remedies: [`根据日志排除原因（在主机上用 \`journalctl -u ${p.unit}\` 查看完整日志）`, '然后继续运行：该服务会再次启动'],
+      remedies: [`根据日志排除故障（在主机上用 \`journalctl -u ${p.unit}\` 查看完整日志）`, '然后继续运行：该服务会再次启动'],
     }),
   }),
   'service.silent': kind<{ unit: string; seconds: number }>({
@@ -111,7 +111,7 @@ export const resourceProblems = {
       what: `服务在运行但未正常工作：${p.unit}`,
       found: `启动 ${p.seconds} 秒后仍无应答，询问结果和日志末尾见下`,
       expected: '服务能够应答',
-      remedies: [`根据日志排除原因（在主机上用 \`journalctl -u ${p.unit}\` 查看完整日志）`, '然后继续运行：该服务会再次启动'],
+      remedies: [`根据日志排除故障（在主机上用 \`journalctl -u ${p.unit}\` 查看完整日志）`, '然后继续运行：该服务会再次启动'],
     }),
   }),
   'service.waits': kind<{ unit: string; others: readonly string[]; seconds: number }>({
@@ -157,9 +157,9 @@ export const resourceProblems = {
     }),
     zh: (p) => ({
       what: `命令失败：${p.command}`,
-      found: `退出状态 ${p.status}，其输出的末尾见下`,
+      found: `退出状态 ${p.status}，最后几行输出见下方`,
       expected: '退出状态 0',
-      remedies: ['根据输出排除原因，然后继续运行'],
+      remedies: ['根据输出排除故障，然后继续运行'],
     }),
   }),
   'command.timeout': kind<{ command: string; seconds: number }>({
@@ -172,7 +172,7 @@ export const resourceProblems = {
     }),
     zh: (p) => ({
       what: `命令超时并已停止：${p.command}`,
-      found: `${p.seconds} 秒后仍在运行，其输出的末尾见下`,
+      found: `${p.seconds} 秒后仍在运行，最后几行输出见下方`,
       expected: `${p.seconds} 秒内结束`,
       remedies: ['查看输出中它在等待什么，排除后继续运行'],
     }),
@@ -242,7 +242,7 @@ export const resourceProblems = {
       what: '集群未接受这些对象',
       found: `kubectl apply ${p.path} 失败，其输出见下`,
       expected: '对象存在于集群中',
-      remedies: ['根据 kubectl 的输出排除原因，然后继续运行'],
+      remedies: ['根据 kubectl 的输出排除故障，然后继续运行'],
     }),
   }),
 };

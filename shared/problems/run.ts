@@ -97,7 +97,7 @@ export const runProblems = {
         'not-failed': `${p.step} 并没有失败`,
       }[p.reason],
       expected: p.may.length > 0 ? `以下之一：${p.may.join('、')}` : '已失败、且没有它集群也能建成的步骤',
-      remedies: ['按其问题说明排除原因后继续：已完成的工作不会重做'],
+      remedies: ['按其问题说明排除故障后继续：已完成的工作不会重做'],
     }),
   }),
   'run.step-crashed': kind<{ step: string; reason: string }>({

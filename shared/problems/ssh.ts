@@ -81,9 +81,7 @@ export const sshProblems = {
         (p.reason === 'silent' ? `${p.address} no longer answers` : `the connection to ${p.address} was closed`) +
         (p.attempts === undefined ? '' : `; ${p.attempts} attempts to connect again in ${p.seconds ?? 0} s did not help`),
       expected: 'a connection that stays up for the whole run',
-      remedies: [
-        'Check the network and that the host is on, then resume the run: work on the host continues without the connection',
-      ],
+      remedies: ['Check the network and that the host is on, then try again: work on the host continues without the connection'],
     }),
     zh: (p) => ({
       what: '与主机的 SSH 连接中断',
@@ -91,7 +89,7 @@ export const sshProblems = {
         (p.reason === 'silent' ? `${p.address} 不再应答` : `与 ${p.address} 的连接被关闭`) +
         (p.attempts === undefined ? '' : `；${p.seconds ?? 0} 秒内重新连接 ${p.attempts} 次，均未恢复`),
       expected: '整个运行期间连接保持畅通',
-      remedies: ['检查网络以及主机是否开机，然后恢复运行：主机上正在执行的工作不受连接中断影响'],
+      remedies: ['检查网络以及主机是否开机，然后重试：主机上正在执行的工作不受连接中断影响'],
     }),
   }),
   'ssh.host-key-changed': kind<{ address: string; port: number; algorithm: string; pinned: string; found: string }>({
@@ -115,7 +113,7 @@ export const sshProblems = {
       expected: `\`${p.pinned}\``,
       remedies: [
         '查明原因：主机是否重装、地址是否分配给了另一台机器，或者有人在中间劫持？',
-        '与主机本机上 `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` 的输出核对新密钥',
+        '与主机控制台上 `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` 的输出核对新密钥',
         {
           cli: '仅当两者一致时，才在工作区的 known_hosts 中删除该主机的行；然后重试',
           window: '仅当两者一致时，才通过“比对密钥…”接受新密钥；然后重试',
@@ -135,7 +133,7 @@ export const sshProblems = {
       what: '首次连接时未接受主机密钥；未向其发送任何内容',
       found: `${p.address}:${p.port}：\`${p.fingerprint}\``,
       expected: '操作员认可的主机密钥',
-      remedies: ['与主机本机上 `ssh-keygen -lf` 输出的指纹核对后再接受'],
+      remedies: ['与主机控制台上 `ssh-keygen -lf` 输出的指纹核对后再接受'],
     }),
   }),
   'ssh.login-refused': kind<{ user: string; method: string; secret: string }>({

@@ -53,7 +53,7 @@ export const vaultProblems = {
     zh: (p) => ({
       what: '口令无法打开凭据库',
       found: `与 ${p.path} 的口令不符`,
-      expected: '最近一次保护凭据库时使用的口令',
+      expected: '凭据库当前的口令',
       remedies: ['重试；注意键盘布局和大写锁定键', '遗失的口令无法找回：请恢复一份口令已知的旧 vault.json'],
     }),
   }),

@@ -29,7 +29,7 @@ export const runbookWords: Readonly<Record<Language, RunbookWords>> = {
       `${steps} steps on ${hosts} hosts change something. ${forever} of them cannot be undone; they are marked.`,
     nothing: 'Nothing is to be changed: everything is up to date.',
     changes: 'What changes',
-    services: 'Services that are started, restarted or stopped',
+    services: 'systemd units that are started, restarted or stopped',
     noServices: 'None.',
     undo: 'How it is undone',
     forever:

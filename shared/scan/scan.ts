@@ -69,7 +69,7 @@ export function differing(items: readonly ScannedItem[]): Finding[] {
 
 /** What an item wants, in a language: a value, `set`, `not` and a value, or values with `or`. */
 export const wantedWords = (wanted: string, language: Language): string =>
-  language === 'en' ? wanted : wanted.replace(/^set$/, '已设置').replace(/^not /, '非 ').replace(' or ', ' 或 ');
+  language === 'en' ? wanted : wanted.replace(/^set$/, '应设置').replace(/^not /, '不应为 ').replace(' or ', ' 或 ');
 
 /** Why a cluster of Barque differs on purpose, by the number of the item. */
 export const reasons: Readonly<Record<string, Words>> = {

@@ -78,7 +78,7 @@ export const takeSnapshot: StepKind = {
 
 export const proveSnapshot: StepKind = {
   title: 'prove-snapshot',
-  words: { en: 'test: etcd begins anew with the snapshot', zh: '验证：etcd 能从快照启动' },
+  words: { en: 'test: the snapshot can be restored', zh: '验证：etcd 能从快照启动' },
   without: notProven('the cluster can be restored from the snapshot', '可用该快照恢复集群'),
 };
 

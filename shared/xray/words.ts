@@ -19,7 +19,7 @@ export const xrayWords: Readonly<Record<Language, typeof en>> = {
   en,
   zh: {
     title: '节点之间的连接',
-    lead: '在做任何更改之前，节点之间互相测试：集群用到的每个端口和协议、最大尺寸的包，以及主机名。',
+    lead: '在做任何更改之前，节点之间互相测试：集群用到的每个端口和协议、达到 MTU 上限的数据包，以及主机名。',
     corner: '源 ↓ 目的 →',
     clock: '时钟偏差',
     results: { passed: '全部连通', failed: '不通', untried: '未全部测试', none: '无需测试' },

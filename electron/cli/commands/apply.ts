@@ -44,7 +44,7 @@ const words = {
     standsWithout: (dir: string) => `集群已建成，但有步骤被跳过。kubeconfig、证书与配置文件位于 ${dir}`,
     without: (step: string, cost: string) => `已跳过：${step}。${cost}`,
     orWithout: (skips: string) => `失败的步骤中可以跳过：${skips}`,
-    resume: (dir: string, local: string) => `已完成的步骤会保留。排除原因后继续：barque resume -w ${dir}${local}`,
+    resume: (dir: string, local: string) => `已完成的步骤会保留。排除故障后继续：barque resume -w ${dir}${local}`,
     otherSpec: '当前配置与该次运行所用的配置不同；将按当时的配置继续。如需部署当前配置：barque apply',
   },
 };

@@ -52,7 +52,7 @@ const words: Readonly<Record<Language, Words>> = {
     begin: '开始吗？',
     nothing: '没有需要更换的证书。',
     done: (dir) => `证书已续期并已启用。如果所选范围包含管理员的 kubeconfig，${dir} 中的文件也已更新。`,
-    again: '已完成的步骤会保留。排除原因后继续：barque certs renew',
+    again: '已完成的步骤会保留。排除故障后继续：barque certs renew',
   },
 };
 

@@ -32,7 +32,7 @@ const words = {
     begin: '开始吗？',
     done: '已完成。',
     joins: '失效的节点已移出集群。新主机将在下一次 apply 时加入。',
-    resume: (dir: string) => `已完成的步骤会保留。排除原因后继续：barque resume -w ${dir}`,
+    resume: (dir: string) => `已完成的步骤会保留。排除故障后继续：barque resume -w ${dir}`,
   },
 };
 

@@ -13,7 +13,7 @@ export const newMasters = {
     zh: () => ({
       what: '单 master 集群加入其他 master，etcd 会短暂处于两个成员缺一不可的状态',
       found: '在第三个成员获得投票权之前，只要两个成员之一没有应答，写入就会等待；数据没有风险',
-      expected: '在不受影响的时间进行',
+      expected: '在业务空闲时进行',
       remedies: ['一次加入两台 master：有三个成员时，集群可容忍一台故障'],
     }),
   }),

@@ -6,7 +6,7 @@ export const quorum = {
     retry: false,
     en: (p) => ({
       what: 'This number of masters is not good for etcd',
-      found: `${p.members}: the cluster survives the loss of ${p.survives}`,
+      found: `${p.members}, of which ${p.survives === 0 ? 'none' : p.survives} may be lost`,
       expected: '3 (survives the loss of 1) or 5 (survives the loss of 2)',
       remedies: ['Use three masters'],
     }),

@@ -13,7 +13,7 @@ export const settings = {
     zh: () => ({
       what: '唯一的 master 应用新设置期间，Kubernetes API 没有应答',
       found: '只有一台 master，其 API server 会重新启动，约需半分钟',
-      expected: '在不受影响的时间进行。Pod 会继续运行',
+      expected: '在业务空闲时进行。Pod 会继续运行',
       remedies: ['有三台 master 时，API 始终可用'],
     }),
   }),
@@ -29,7 +29,7 @@ export const settings = {
     zh: () => ({
       what: '不同节点上的 Pod 会有几秒钟无法互相访问',
       found: '所有节点同时切换节点间 Pod 通信方式，因为方式不同的节点之间不通',
-      expected: '在不受影响的时间进行',
+      expected: '在业务空闲时进行',
       remedies: ['之后请重启需要发送大数据包的 Pod：在重启之前，它们仍使用原方式的数据包大小'],
     }),
   }),

@@ -28,7 +28,7 @@ export const metallb = application({
     addresses: {
       label: { en: 'Addresses to give out', zh: '可分配的地址' },
       hint: {
-        en: "Free ones in the nodes' network: 10.0.0.200-10.0.0.220",
+        en: "Free ones in the nodes' network, such as 10.0.0.200-10.0.0.220",
         zh: '节点所在网段中的空闲地址，例如 10.0.0.200-10.0.0.220',
       },
     },

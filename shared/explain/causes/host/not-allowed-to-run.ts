@@ -17,7 +17,7 @@ export const notAllowedToRun: KnownCause = {
       ],
     }),
     zh: (path = '') => ({
-      what: `主机禁止启动 ${path}`,
+      what: `主机不允许运行 ${path}`,
       todo: ['检查是否被 SELinux 或 fapolicyd 拒绝，并在其中放行', '检查文件系统是否以 `noexec` 挂载，并去掉该选项'],
     }),
   },

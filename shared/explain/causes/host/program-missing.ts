@@ -17,7 +17,7 @@ export const programMissing: KnownCause = {
       ],
     }),
     zh: (path = '') => ({
-      what: `主机上的程序不见了：${path}`,
+      what: `主机上缺少程序：${path}`,
       todo: ['查明是什么将其删除（杀毒软件、配置管理工具），并在其中排除', '继续运行：Barque 会重新放置该程序'],
     }),
   },

@@ -7,7 +7,7 @@ export const cgroupDriver: KnownCause = {
   line: /kubelet cgroup driver: \\?"'?(\w{1,20})'?\\?" is different from .{1,40}: \\?"(\w{1,20})/,
   words: {
     en: (kubelet = '', runtime = '') => ({
-      what: `The kubelet uses the cgroup driver ${kubelet}, and the container runtime ${runtime}`,
+      what: `The kubelet uses the cgroup driver ${kubelet}, but the container runtime uses ${runtime}`,
       todo: [
         'Find out who changed `/var/lib/kubelet/config.yaml` or the configuration of containerd',
         'Both must say `systemd`; resume the run, which writes its own files again',
