@@ -8,6 +8,10 @@ export const Meter = ({ share, tone, label }: { readonly share: number; readonly
 /** With less than this part of a disk free, the kubelet evicts pods. */
 const littleSpace = 0.1;
 
+/** How full a disk is, from 0 to 100. */
+export const usedPercent = ({ free, size }: { readonly free: number; readonly size: number }): number =>
+  Math.round(100 * (1 - free / Math.max(1, size)));
+
 /** A disk as a bar: what is filled is used, as in `df`. Sizes in bytes. */
 export function DiskMeter({ free, size, label }: { readonly free: number; readonly size: number; readonly label: string }) {
   const left = free / Math.max(1, size);

@@ -30,7 +30,7 @@ export const clock = (of: number, language: Language): string =>
 export const number = (of: number, language: Language): string => numbers(language).format(of);
 
 /** Chinese texts have a space between a number and its word, which `Intl` leaves out. */
-const spaced = (text: string): string => text.replace(/(\d)(\p{Script=Han})/u, '$1 $2');
+const spaced = (text: string): string => text.replace(/(\d)(\p{Script=Han})/u, '$1 $2').replace('秒钟', '秒');
 
 const units = ['byte', 'kilobyte', 'megabyte', 'gigabyte', 'terabyte'] as const;
 

@@ -38,7 +38,7 @@ export const networkWords = dictionary({
     otherTerm: 'other',
     termMeans: {
       'year-1':
-        'Somebody has to renew the certificates every year, on the page of the cluster. The cluster stays available. A stolen key is useless after a year at most. The CAs are valid for 10 years.',
+        'Somebody has to renew the certificates every year, on the page of the cluster. The cluster stays available. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',
       'years-10':
         'Nobody has to renew a certificate for 10 years. Then all of them expire on the same day, and the cluster with them. A stolen key works until then: Kubernetes cannot revoke certificates.',
       'years-100':

@@ -139,7 +139,7 @@ export const nodesWords = dictionary({
     kept: '已存入凭据库',
     keep: '保存',
     bastion: '通过堡垒机连接',
-    bastionHint: '即跳板机，本机无法直接连接节点时使用',
+    bastionHint: '本机无法直接连接节点时使用',
     bastionAddress: '堡垒机',
     via: '堡垒机之前还有一台跳板机',
     viaAddress: '跳板机',

@@ -32,7 +32,7 @@ const en: OfAll = {
     title: ({ nodes = [] }) => (nodes.length === 0 ? 'Delete this cluster' : `Clean ${nodes.join(', ')}`),
     lead: ({ nodes }) =>
       nodes
-        ? 'Everything that Barque changed on the host is undone, and its data of the cluster is deleted. Then it can join as a new node.'
+        ? 'Everything that Barque changed on the host is undone, and the cluster’s data on it is deleted. Then it can join as a new node.'
         : 'All data of the cluster is deleted, and everything that Barque changed on the hosts is undone. A backup is made first.',
   },
   'back-up': {

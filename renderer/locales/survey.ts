@@ -3,7 +3,7 @@ import { dictionary } from './dictionary.ts';
 const en = {
   beginTitle: 'Survey a site',
   beginLead:
-    'Enter the servers. Barque logs in to each and reports what would prevent a cluster. It changes nothing on them, and needs no package.',
+    'Name the site, then enter its servers. Barque logs in to each and reports what would prevent a cluster. It changes nothing on them, and needs no package.',
   real: 'Survey servers',
   realLead: 'You need their addresses and a login. If you deploy a cluster later, it gets this name.',
   name: 'Name of the site',
@@ -49,7 +49,6 @@ const en = {
   clock: 'Clock',
   occupants: 'Other software',
   cpus: (n: string) => `${n} CPUs`,
-  free: (free: string, size: string) => `${free} of ${size} free`,
   clockRight: 'correct',
   selinuxOff: 'SELinux off',
   nothing: 'nothing',
@@ -71,7 +70,7 @@ export const surveyText = dictionary({
     practise: '演练勘察',
     practiseLead: '流程相同，但节点只存在于本程序中。',
     practiseDo: '勘察演练节点',
-    earlier: '本机上的勘察',
+    earlier: '本机上的勘察记录',
 
     lead: '各主机的现状，以及部署集群前需要解决的问题。未对主机做任何更改。',
     look: '勘察主机',
@@ -108,12 +107,11 @@ export const surveyText = dictionary({
     clock: '时钟',
     occupants: '已有软件与设置',
     cpus: (n) => `${n} 核`,
-    free: (free, size) => `可用 ${free} / ${size}`,
     clockRight: '准确',
     selinuxOff: 'SELinux 未启用',
     nothing: '无',
     findings: '需要解决的问题',
     clean: '没有需要解决的问题',
-    cleanLead: '离线包需要包含的内容，在选择离线包之后检查。',
+    cleanLead: '选择离线包之后，还会检查其内容是否齐全。',
   },
 });

@@ -8,14 +8,12 @@ const en = {
   practice: 'A practice package needs no signature.',
   trusted: 'trusted',
   untrusted: 'not trusted',
-  untrustedLead:
-    'The signature is valid, but you do not trust this key yet. Until you do, that is a blocker for the deployment, and all programs are decompressed and compared here.',
-  trustedLead:
-    'The package is unchanged since the owner of this key signed it, so its programs need not be decompressed and compared here.',
+  untrustedLead: 'The signature is valid, but you do not trust this key yet. Until you do, that is a blocker for the deployment.',
+  trustedLead: 'The list of the package’s files was signed with a key that you trust. Every file is compared with that list.',
   trust: 'Trust this key…',
   trustTitle: 'Trust this key?',
   trustTitleLead:
-    'This computer will accept all packages that its owner signs. Compare the key with the one that the maker of the package tells you in another way, such as by phone or with their .pub file.',
+    'This computer will accept every package that is signed with this key. Compare the key with the one that the maker of the package tells you in another way, such as by phone or with their .pub file.',
   compared: 'I have compared every character: this is the key of the maker of our packages.',
   trustNow: 'Trust',
   manage: 'Trusted keys…',
@@ -35,12 +33,12 @@ export const trust = dictionary({
   zh: {
     signature: '签名',
     unsigned: '没有签名',
-    unsignedLead: '无法确认该离线包由谁制作。检查会将其列为阻断项，须由负责人署名接受后才能部署。',
+    unsignedLead: '无法确认该离线包由谁制作。检查会将其列为阻断项，须由负责人填写姓名并接受后才能部署。',
     practice: '演练离线包无需签名。',
     trusted: '已信任',
     untrusted: '未信任',
-    untrustedLead: '签名有效，但您尚未信任该密钥。在信任之前，检查会将其列为阻断项，并且需要在本机解压并比对其中的程序。',
-    trustedLead: '内容与该密钥的持有者制作时一致，无需在本机解压并比对其中的程序。',
+    untrustedLead: '签名有效，但您尚未信任该密钥。在信任之前，检查会将其列为阻断项。',
+    trustedLead: '离线包的文件清单由受信任的密钥签名，每个文件都会与该清单比对。',
     trust: '信任该密钥…',
     trustTitle: '信任该密钥？',
     trustTitleLead:

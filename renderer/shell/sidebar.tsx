@@ -1,5 +1,6 @@
 import { useDeferredValue, useMemo } from 'react';
-import { useWords } from '../locales/language.tsx';
+import { operationTitles } from '../../shared/run/operations.ts';
+import { useLanguage, useWords } from '../locales/language.tsx';
 import { shell } from '../locales/shell.ts';
 import { deploymentSteps, hashOf, surveySteps, type ScreenName, type StepName } from '../router/route.ts';
 import { useCluster } from '../store/use-cluster.tsx';
@@ -25,6 +26,9 @@ export function Sidebar({ dir, current }: { readonly dir: string; readonly curre
   const { summary, record, draft, kept, bundle, hosts, surveying, lost, refused } = useDeferredValue(
     useCluster((state) => state),
   );
+  const language = useLanguage();
+  // every run is shown on the page of the deployment
+  const operation = summary.run?.operation ?? 'deploy';
   const isSurvey = draft.purpose === 'survey';
   const names: readonly StepName[] = isSurvey ? surveySteps : deploymentSteps;
   const states = useMemo(
@@ -49,6 +53,7 @@ export function Sidebar({ dir, current }: { readonly dir: string; readonly curre
                 </span>
                 <span>
                   {words.steps[step]}
+                  {step === 'deploy' && operation !== 'deploy' && <small>{operationTitles[language][operation].name}</small>}
                   {says !== '' && <small>{says}</small>}
                 </span>
               </a>
@@ -56,18 +61,26 @@ export function Sidebar({ dir, current }: { readonly dir: string; readonly curre
           );
         })}
       </ol>
-      {!isSurvey && wasBegun(summary) && (
-        <a
-          className="beside"
-          href={hashOf({ page: 'cluster', dir, step: 'status' })}
-          aria-current={current === 'status' ? 'page' : undefined}
-        >
-          <span className="mark" aria-hidden>
-            ≡
-          </span>
-          {words.steps.status}
-        </a>
-      )}
+      {!isSurvey &&
+        wasBegun(summary) &&
+        (
+          [
+            ['status', '≡', words.steps.status],
+            [undefined, '⌂', words.clusterPage],
+          ] as const
+        ).map(([step, mark, name]) => (
+          <a
+            key={mark}
+            className="beside"
+            href={hashOf({ page: 'cluster', dir, step })}
+            aria-current={current === step ? 'page' : undefined}
+          >
+            <span className="mark" aria-hidden>
+              {mark}
+            </span>
+            {name}
+          </a>
+        ))}
     </nav>
   );
 }

@@ -60,10 +60,12 @@ function packageState(known: Known): StepState {
   }
 }
 
+/** Whether a deployment has reached and checked the hosts, or does so now. One that failed may not have. */
+const wasChecked = ({ stands, stage }: Known['summary']): boolean => stands || stage === 'running' || stage === 'interrupted';
+
 function nodesState({ draft, hosts, surveying, summary }: Known): StepState {
   if (draft.nodes.length === 0) return 'todo';
-  // all of them were reached when the cluster was deployed
-  if (hosts.size === 0 && summary.stands) return 'done';
+  if (hosts.size === 0 && wasChecked(summary)) return 'done';
   if (surveying) return 'busy';
   const states = [...hosts.values()].map(({ state }) => state);
   if (states.includes('failed')) return 'attention';
@@ -78,7 +80,7 @@ function networkState({ draft, kept, summary }: Known): StepState {
 }
 
 function checksState(known: Known): StepState {
-  if (known.summary.stands && known.hosts.size === 0) return 'done';
+  if (wasChecked(known.summary) && known.hosts.size === 0) return 'done';
   const made = specFrom(known.draft);
   if (!('spec' in made) || known.hosts.size === 0 || known.surveying) return 'todo';
   const { findings, lacking } = findingsOf(made.spec, known);

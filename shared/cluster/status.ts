@@ -19,6 +19,7 @@ const isoTime = said().describe('ISO 8601');
 export const hostStatus = z.strictObject({
   name: said(),
   address: said(),
+  nodeAddress: said().optional().describe('where it is not the address for SSH'),
   reached: z.boolean(),
   belongs: z
     .enum(['here', 'elsewhere', 'nowhere', 'unknown'])
@@ -117,9 +118,15 @@ export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterSta
   return clusterStatus.parse({
     at: observed.at,
     state: stateOf(uid, record, observed),
-    hosts: spec.nodes.map(({ name, address }): HostStatus => {
+    hosts: spec.nodes.map(({ name, address, nodeAddress = address }): HostStatus => {
       const view = viewOf(name);
-      return { name, address, reached: view !== undefined, belongs: belonging(uid, view) };
+      return {
+        name,
+        address,
+        ...(nodeAddress !== address && { nodeAddress }),
+        reached: view !== undefined,
+        belongs: belonging(uid, view),
+      };
     }),
     nodes: observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0],
     etcd: resolved.map(({ name, nodeAddress }): MemberStatus => {

@@ -34,7 +34,7 @@ export function drawnStatus({ state, hosts, nodes, etcd, apiServers, vip }: Clus
   const isUnfinished = state.kind === 'absent' || state.kind === 'begun';
   return {
     endpoint,
-    nodes: hosts.map(({ name, address, reached, belongs }): DrawnNode => {
+    nodes: hosts.map(({ name, address, nodeAddress = address, reached, belongs }): DrawnNode => {
       const member = members.get(name);
       const isGood =
         belongs === 'here' &&
@@ -43,7 +43,7 @@ export function drawnStatus({ state, hosts, nodes, etcd, apiServers, vip }: Clus
         (apis.get(name) ?? 'answers') === 'answers';
       return {
         name,
-        address,
+        address: nodeAddress,
         master: apis.has(name),
         state: !reached ? 'unknown' : isUnfinished ? 'planned' : isGood ? 'good' : 'bad',
         also: [...(leads(member) ? (['leads'] as const) : []), ...(vip?.holders.includes(name) ? (['holds'] as const) : [])],

@@ -12,7 +12,7 @@ type Typed = readonly [field: string, typed: string, english: string, chinese: s
 
 const first: readonly Typed[] = [
   ['endpoint.address', '１０．９０．０．１１：６４４３', 'Leave out “:6443”', '请去掉“:6443”'],
-  ['endpoint.name', 'API.corp', 'Lower-case letters only', '只能使用小写字母'],
+  ['endpoint.name', 'API.corp', 'No capital letters', '不能使用大写字母'],
   ['endpoint.port', '0', 'from 1 to 65535', '1 到 65535'],
   ['network.podSubnet', '10.244.1.5/16', 'The network of this address is 10.244.0.0/16', '该地址所在的网段是 10.244.0.0/16'],
   ['network.serviceSubnet', 'fd00::/108', 'IPv6 is not supported', '不支持 IPv6'],
@@ -20,7 +20,7 @@ const first: readonly Typed[] = [
   ['time.servers', 'ntp.corp，10.0.0.300', '“10.0.0.300”: An IPv4 address has four', '“10.0.0.300”：IPv4 地址由四个'],
   ['extraSans', '*.corp', '“*.corp”: A name may have', '“*.corp”：名称'],
   ['certificates.leaves', '-5', 'from 1 to 36500', '1 到 36500'],
-  ['network.nodePorts', '32767-30000', 'The smaller number comes first', '小的在前'],
+  ['network.nodePorts', '32767-30000', 'The smaller number comes first', '从小到大'],
   ['network.dnsDomain', 'a_b', 'A name may have', '名称只能包含'],
 ];
 const second: readonly Typed[] = [

@@ -224,6 +224,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
       const pool = page.getByRole('textbox', { name: 'Addresses to give out' });
       await pool.fill('10.0.0.220-10.0.0.200');
       await pool.and(page.locator('[aria-invalid=true]')).scrollIntoViewIfNeeded();
+      await page.locator('.rail a[href$="/network"][data-state=attention]').waitFor();
       await photograph(page, 'add-ons', '[aria-invalid=true]', 'stage');
       await pool.fill('10.0.0.200-10.0.0.220');
       await pool.and(page.locator(':not([aria-invalid=true])')).waitFor();

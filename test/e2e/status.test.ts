@@ -71,7 +71,7 @@ describe.skipIf(browser === undefined)(
           await button(page, 'Pause').click();
           await page.getByText('Paused: running steps finish').waitFor(patience);
           await lookAtStatus(page);
-          const going = page.getByRole('status').filter({ hasText: 'A run of this cluster is in progress' });
+          const going = page.getByRole('status').filter({ hasText: 'A run of this cluster is paused' });
           await said(page)
             .getByText(/^(no cluster yet|started, not finished)$/)
             .waitFor();

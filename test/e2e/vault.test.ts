@@ -80,6 +80,11 @@ describe.skipIf(browser === undefined)('the vault, in practice (needs chromium)'
         const name = await header.innerText();
         await answer(page, { [`Type the name of the cluster, ${name}, to erase`]: name });
         await vault.getByText(/erased \d+ secrets here/).waitFor();
+        await page
+          .getByRole('cell', { name: /^report/ })
+          .first()
+          .waitFor();
+        await page.getByRole('cell', { name: 'admin.conf' }).waitFor({ state: 'detached' });
         await photograph(page, 'vault-erased', '.screen h2');
         expect(complaints).toEqual([]);
       } finally {

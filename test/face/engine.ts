@@ -7,6 +7,7 @@ import { emptyDraft, emptyNode, type Draft } from '../../shared/draft/draft.ts';
 import { specOf as specOfDraft } from '../../shared/draft/spec.ts';
 import type { ClusterSpec } from '../../shared/schema/cluster-spec.ts';
 import { problem, ProblemError } from '../../shared/problems/problem.ts';
+import { nameOf } from '../../shared/resources/name.ts';
 import { parseSpec } from '../../shared/spec/parse.ts';
 import type { Engine } from '../../renderer/api/engine.tsx';
 import { bundleOf, clusterUid, factsOf, specOf, planFor } from '../fixtures/site.ts';
@@ -260,12 +261,7 @@ export function stageEngine(options: StageOptions): Engine {
           risk: step.risk,
           satisfied: false,
           changes: step.resources.map((resource) => ({
-            what:
-              'path' in resource
-                ? `${resource.kind} ${resource.path}`
-                : 'unit' in resource
-                  ? `service ${resource.unit}`
-                  : resource.kind,
+            what: nameOf(resource),
             kind: resource.kind,
             differences:
               resource.kind === 'file'

@@ -62,7 +62,8 @@ export function Cluster() {
       }
       actions={goOn}
     >
-      <About stands={stands}>
+      {/* erasing the keys takes files away too */}
+      <About key={String(hasNoKeys)} stands={stands}>
         {begun && <CertificatesPanel dir={dir} looked={setUnfinished} renew={hasNoKeys ? undefined : renew} />}
         <VaultPanel dir={dir} status={vault} again={askVault} />
         <NotifyPanel dir={dir} />
@@ -117,13 +118,13 @@ function Stands({
   return (
     <>
       <Standing facts={[state, ...known, workspace]} />
+      {answer && <CertificatesInShort certificates={answer.certificates} />}
       <div className="halves">
         <Answer of={asked} again={again}>
           {({ nodes }) => <NodesTable nodes={nodes} />}
         </Answer>
         <Runs dir={dir} />
       </div>
-      {answer && <CertificatesInShort certificates={answer.certificates} />}
       {children}
       {answer && <FilesTable files={answer.files} />}
     </>

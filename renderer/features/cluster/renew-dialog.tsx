@@ -108,7 +108,7 @@ function Touched({ turns }: { readonly turns: readonly Turn[] }) {
       <thead>
         <tr>
           <th>{words.hosts}</th>
-          <th className="right">{words.newOnes}</th>
+          <th className="right whole">{words.newOnes}</th>
           <th>{words.restarts}</th>
         </tr>
       </thead>

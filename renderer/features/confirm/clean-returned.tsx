@@ -17,9 +17,7 @@ export function CleanReturned({ problems }: { readonly problems: readonly Proble
     <>
       {nodes.length > 0 && (
         <div className="buttons">
-          <Button variant="default" onClick={() => open(order)}>
-            {reset.title(order)}…
-          </Button>
+          <Button onClick={() => open(order)}>{reset.title(order)}…</Button>
         </div>
       )}
       {opened !== undefined && <OperationDialog order={opened} close={() => open(undefined)} />}

@@ -143,6 +143,9 @@ function Planned() {
       why={forever ? words.sure(name) : undefined}
       actions={
         <>
+          <Button variant="default" disabled={text === ''} onClick={again}>
+            {words.again}
+          </Button>
           {forever && (
             <TextInput
               aria-label={words.typeName}
@@ -151,9 +154,6 @@ function Planned() {
               onChange={(event) => setTyped(event.currentTarget.value)}
             />
           )}
-          <Button variant="default" disabled={text === ''} onClick={again}>
-            {words.again}
-          </Button>
           <Button disabled={shown === undefined || !sure} loading={start.busy} onClick={() => start.run()}>
             {words.start}
           </Button>

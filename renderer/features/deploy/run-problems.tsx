@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import type { Problem } from '../../../shared/problems/problem.ts';
+import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
 import { failedLike, stepOfProblem } from '../../../shared/run/selectors.ts';
 import { HostRemedy } from '../../components/host-remedy.tsx';
 import { useLongList } from '../../components/long-list.tsx';
@@ -38,7 +38,8 @@ export function RunProblems({
 }) {
   const words = useWords(deploy);
   // a lost connection fails every step on its host, and one cause may fail a step on every host
-  const different = same(problems, (one) => ({ ...one, host: undefined }));
+  const ofHosts = same(problems, (one) => [one.host, explainInWindow(one, 'en').what]).map(([first]) => first);
+  const different = same(ofHosts, (one) => ({ ...one, host: undefined }));
   const { shown, filter, more } = useLongList(different, { first: most });
   return (
     <section className="problems run-problems" aria-label={words.problems} role="alert">
@@ -63,7 +64,7 @@ export function RunProblems({
                   ))}
                 <HostRemedy problem={problem} mended={() => (review === undefined ? resume([]) : goTo(review))} />
                 {index === 0 && <SupportButton />}
-                <QrButton problem={problem} />
+                <QrButton problem={hosts.length > 1 ? { ...problem, host: hosts.slice(0, 5).join(' ') } : problem} />
                 {step !== undefined && (
                   <SkipStep step={step} alike={failedLike(store.getState(), step)} skip={resume} busy={resuming} />
                 )}

@@ -38,7 +38,7 @@ export function SkipStep({
       <Modal
         opened={asking}
         onClose={() => ask(false)}
-        title={words.skipTitle(wordsOf(step.title, language), step.host)}
+        title={words.skipTitle(wordsOf(step.title, language), all ? common.hosts(alike.length) : step.host)}
         withCloseButton={false}
       >
         <div className="stack">

@@ -62,7 +62,7 @@ export function StepDoing({
       : progress !== undefined && progress.sent < progress.total
         ? words.sent(bytes(progress.sent, language), bytes(progress.total, language))
         : changing !== undefined
-          ? `${words.changing} ${resourceWords(changing, language)}`
+          ? `${changing.startsWith('command ') ? words.executing : words.changing} ${resourceWords(changing, language)}`
           : '';
   return (
     <span className="at">

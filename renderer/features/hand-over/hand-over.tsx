@@ -132,14 +132,14 @@ function Document({ dir, named, done }: { readonly dir: string; readonly named: 
         )}
         <ProblemList problems={[...keep.problems, ...make.problems, ...download.problems]} />
         {path !== undefined && <Saved path={path} />}
-        <div className="row">
+        <div className="buttons">
           <Button variant="default" loading={make.busy} onClick={() => make.run()}>
             {words.doDocument}
           </Button>
-          <BrowseButton title={words.ownTemplate} wanted="file" choose={setTemplate} variant="subtle">
+          <BrowseButton title={words.ownTemplate} wanted="file" choose={setTemplate} variant="default">
             {words.ownTemplate}
           </BrowseButton>
-          <Button variant="subtle" loading={download.busy} onClick={() => download.run()}>
+          <Button variant="default" loading={download.busy} onClick={() => download.run()}>
             {words.saveTemplate}
           </Button>
         </div>

@@ -34,7 +34,7 @@ test.each<[string, Draft, string, string]>([
   ['endpoint.address', endpoint({ address: '10.0.0.11' }), 'A node has this address', '该地址属于某个节点'],
   ['endpoint.address', endpoint({ address: '10.244.0.9' }), 'It is in 10.244.0.0/16', '位于 10.244.0.0/16 内'],
   ['endpoint.address', endpoint({ address: '127.0.0.1' }), 'No host can have this address', '任何主机都不能使用该地址'],
-  ['endpoint.name', endpoint({ name: 'API.corp' }), 'Lower-case letters only', '只能使用小写字母'],
+  ['endpoint.name', endpoint({ name: 'API.corp' }), 'No capital letters', '不能使用大写字母'],
   ['endpoint.port', endpoint({ port: '0' }), '1 to 65535', '1 到 65535'],
   [
     'endpoint.port',

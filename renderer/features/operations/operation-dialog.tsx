@@ -70,20 +70,22 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
           <ProblemCard key={index} problem={problem} severity="warning" />
         ))}
         {plan !== undefined && <Steps steps={open} />}
-        {forever && (
-          <TextInput
-            label={words.sure(name)}
-            placeholder={words.typeName}
-            value={typed}
-            onChange={(event) => setTyped(event.currentTarget.value)}
-          />
-        )}
         <ProblemList problems={begin.problems} />
         <div className="dialog-actions">
+          {forever && (
+            <TextInput
+              className="whole-line"
+              label={words.sure(name)}
+              placeholder={words.typeName}
+              value={typed}
+              onChange={(event) => setTyped(event.currentTarget.value)}
+            />
+          )}
           <Button variant="default" onClick={close}>
             {common.cancel}
           </Button>
           <Button
+            {...(forever && { color: 'red' })}
             disabled={open.length === 0 || (forever && typed.trim() !== name)}
             loading={begin.busy}
             onClick={() => begin.run()}
@@ -106,6 +108,7 @@ function Steps({ steps }: { readonly steps: Plan['steps'] }) {
   if (steps.length === 0) return <p role="status">{words.nothing}</p>;
   return (
     <>
+      <h3>{words.steps}</h3>
       {filter}
       <ol aria-label={words.steps}>
         {shown.map(({ id, title, risk }) => (

@@ -126,7 +126,7 @@ function Contents({ manifest }: { readonly manifest: BundleManifest }) {
   const facts: readonly (readonly [string, string])[] = [
     [words.kubernetes, manifest.kubernetes],
     [words.podNetwork, networks.join(', ')],
-    [words.architectures, [...new Set(parts.map(({ arch }) => arch))].join(', ')],
+    [words.architectures, [...new Set(parts.flatMap(({ arch }) => (arch === 'any' ? [] : arch)))].join(', ')],
     [words.size, bytes(size, language)],
   ];
   return (

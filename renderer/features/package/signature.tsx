@@ -48,14 +48,18 @@ export function Signature({ path, manifest }: { readonly path: string; readonly 
             known.length === 0 ? (
               <div className="stack">
                 <strong>{words.unsigned}</strong>
-                <p className="quiet">{words.unsignedLead}</p>
+                <p className="banner warn">{words.unsignedLead}</p>
               </div>
             ) : (
               <div className="stack">
                 {known.map(({ key, trusted }) => (
                   <Signer key={key} signer={key} trusted={trusted} changed={() => changed.run()} />
                 ))}
-                <p className="quiet">{known.some(({ trusted }) => trusted) ? words.trustedLead : words.untrustedLead}</p>
+                {known.some(({ trusted }) => trusted) ? (
+                  <p className="quiet">{words.trustedLead}</p>
+                ) : (
+                  <p className="banner warn">{words.untrustedLead}</p>
+                )}
               </div>
             )
           }

@@ -30,6 +30,7 @@ export function ScanPanel() {
       else setFound(item);
   });
   const weak = found?.listeners.filter(isWeak) ?? [];
+  const unreached = weak.filter(({ protocol }) => protocol === undefined).length;
   return (
     <>
       <Panel
@@ -45,7 +46,7 @@ export function ScanPanel() {
         {found && (
           <p role="status">
             {words.counts(found.recommended, found.all)}{' '}
-            {words.sound(found.listeners.length - weak.length, found.listeners.length)}
+            {words.sound(found.listeners.length - unreached, found.listeners.length, weak.length - unreached)}
           </p>
         )}
         <ProblemList problems={[...scan.problems, ...(found?.unreachable ?? [])]} />

@@ -54,6 +54,7 @@ export function Status() {
 function Looked({ dir }: { readonly dir: string }) {
   const words = useWords(statusWords);
   const running = useCluster(({ summary }) => summary.stage === 'running');
+  const paused = useCluster(({ summary }) => summary.run?.paused === true);
   const look = useLook(dir);
   const { seen, looking, problems, again } = look;
   const endpoint = useDraft(({ endpoint: { address, port } }) => `${plain(address)}:${plain(port) || '6443'}`);
@@ -61,7 +62,7 @@ function Looked({ dir }: { readonly dir: string }) {
     <>
       {running && (
         <div className="banner run" role="status">
-          <span>{words.runGoesOn}</span>
+          <span>{paused ? words.runPaused : words.runGoesOn}</span>
           <Button size="xs" variant="default" component="a" href={hashOf({ page: 'cluster', dir, step: 'deploy' })}>
             {words.toRun}
           </Button>
@@ -114,7 +115,7 @@ function Parts({ status }: { readonly status: ClusterStatus }) {
               </Button>
             ))}
           {mayDo(kind, 'reset') && (
-            <Button variant="default" color="red" onClick={() => setOrder({ operation: 'reset', cluster: name })}>
+            <Button variant="outline" color="red" onClick={() => setOrder({ operation: 'reset', cluster: name })}>
               {of.reset.offer}
             </Button>
           )}

@@ -6,9 +6,10 @@ import { surveyWords } from '../../../shared/survey/words.ts';
 import { textIn } from '../../components/filter.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';
-import { DiskMeter } from '../../components/meter.tsx';
+import { DiskMeter, usedPercent } from '../../components/meter.tsx';
 import { bytes, number } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
+import { shared } from '../../locales/shared.ts';
 import { nodesWords } from '../../locales/nodes.ts';
 import { surveyText } from '../../locales/survey.ts';
 import type { Hosts, HostState } from '../../store/hosts.ts';
@@ -99,6 +100,7 @@ const tone: Readonly<Record<Occupant['what'], string>> = {
 };
 
 function Cells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string }) {
+  const common = useWords(shared);
   const words = useWords(surveyText);
   const language = useLanguage();
   const { occupant } = surveyWords[language];
@@ -125,7 +127,7 @@ function Cells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string
             <div key={path}>
               <span className="mono">{path}</span>
               <DiskMeter free={freeBytes} size={sizeBytes} label={path} />
-              <small>{words.free(bytes(freeBytes, language), bytes(sizeBytes, language))}</small>
+              <small>{common.disk(usedPercent({ free: freeBytes, size: sizeBytes }), bytes(freeBytes, language))}</small>
             </div>
           ))}
       </td>
