@@ -81,7 +81,7 @@ describe.skipIf(browser === undefined)('the vault, in practice (needs chromium)'
         await answer(page, { [`Type the name of the cluster, ${name}, to erase`]: name });
         await vault.getByText(/erased \d+ secrets here/).waitFor();
         await page
-          .getByRole('cell', { name: /^report/ })
+          .getByRole('cell', { name: /\.crt$/ })
           .first()
           .waitFor();
         await page.getByRole('cell', { name: 'admin.conf' }).waitFor({ state: 'detached' });

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { useState, type ReactNode } from 'react';
+import { useState } from 'react';
 import type { RunSummary } from '../../../shared/contract/runs.ts';
 import { operationTitles } from '../../../shared/run/operations.ts';
 import { useCall } from '../../api/use-call.ts';
@@ -39,6 +39,17 @@ export function Cluster() {
   const renew = () => setRenewing(true);
   const [vault, askVault] = useCall(dir, (engine, signal) => engine['vault.status']({ dir }, signal));
   const hasNoKeys = vault.state === 'answered' && vault.answer.erased !== undefined;
+  // erasing the keys takes files away too
+  const [asked, again] = useCall(`${dir} ${String(stands)} ${String(hasNoKeys)}`, async (engine, signal) =>
+    stands ? engine['handOver.summary']({ dir }, signal) : undefined,
+  );
+  const known = asked.state === 'answered' ? asked.answer : undefined;
+  const facts = known
+    ? ([
+        [words.endpoint, known.endpoint],
+        [words.kubernetes, known.kubernetes],
+      ] as const)
+    : [];
   const next: StepName = stage === 'survey' ? 'survey' : !begun ? 'package' : stage === 'finished' ? 'hand-over' : 'deploy';
   const goOn = unfinished ? (
     <Button onClick={renew}>{named.goOnRenewing}</Button>
@@ -62,72 +73,20 @@ export function Cluster() {
       }
       actions={goOn}
     >
-      {/* erasing the keys takes files away too */}
-      <About key={String(hasNoKeys)} stands={stands}>
-        {begun && <CertificatesPanel dir={dir} looked={setUnfinished} renew={hasNoKeys ? undefined : renew} />}
-        <VaultPanel dir={dir} status={vault} again={askVault} />
-        <NotifyPanel dir={dir} />
-      </About>
-      {renewing && <RenewDialog dir={dir} goesOn={unfinished} close={() => setRenewing(false)} />}
-    </Screen>
-  );
-}
-
-/** The parts of the page that are known: for a cluster that was never deployed only its state and its runs. */
-function About({ stands, children }: { readonly stands: boolean; readonly children: ReactNode }) {
-  const words = useWords(after);
-  const summary = useCluster((state) => state.summary);
-  const state = [words.stage, <StageChips key="stage" of={summary} />] as const;
-  const workspace = [words.workspace, summary.dir] as const;
-  if (stands)
-    return (
-      <Stands state={state} workspace={workspace}>
-        {children}
-      </Stands>
-    );
-  return (
-    <>
-      <Standing facts={[state, workspace]} />
-      <Runs dir={summary.dir} />
-      {children}
-    </>
-  );
-}
-
-type Fact = readonly [string, ReactNode];
-
-function Stands({
-  state,
-  workspace,
-  children,
-}: {
-  readonly state: Fact;
-  readonly workspace: Fact;
-  readonly children: ReactNode;
-}) {
-  const words = useWords(after);
-  const { dir } = useCluster(({ summary }) => summary);
-  const [asked, again] = useCall(dir, (engine, signal) => engine['handOver.summary']({ dir }, signal));
-  const answer = asked.state === 'answered' ? asked.answer : undefined;
-  const known: readonly Fact[] = answer
-    ? [
-        [words.endpoint, answer.endpoint],
-        [words.kubernetes, answer.kubernetes],
-      ]
-    : [];
-  return (
-    <>
-      <Standing facts={[state, ...known, workspace]} />
-      {answer && <CertificatesInShort certificates={answer.certificates} />}
-      <div className="halves">
+      <Standing facts={[[words.stage, <StageChips key="stage" of={summary} />], ...facts, [words.workspace, dir]]} />
+      {known && <CertificatesInShort certificates={known.certificates} />}
+      <div className={stands ? 'halves' : undefined}>
         <Answer of={asked} again={again}>
-          {({ nodes }) => <NodesTable nodes={nodes} />}
+          {(answer) => answer && <NodesTable nodes={answer.nodes} />}
         </Answer>
         <Runs dir={dir} />
       </div>
-      {children}
-      {answer && <FilesTable files={answer.files} />}
-    </>
+      {begun && <CertificatesPanel dir={dir} looked={setUnfinished} renew={hasNoKeys ? undefined : renew} />}
+      <VaultPanel dir={dir} status={vault} again={askVault} />
+      <NotifyPanel dir={dir} />
+      {known && <FilesTable files={known.files} />}
+      {renewing && <RenewDialog dir={dir} goesOn={unfinished} close={() => setRenewing(false)} />}
+    </Screen>
   );
 }
 
