@@ -7,12 +7,14 @@ export const scanWords = dictionary({
     scan: 'Scan now',
     lead: (benchmark: string) =>
       `Compares the nodes with the ${benchmark}, and tries which TLS versions and ciphers they accept. Nothing is changed. The report has the latest result.`,
-    practice: 'Practice nodes have only a few of these settings, so more differs than in a real cluster.',
+    practice: 'Practice nodes have only a few of these settings and no TLS listeners, so more differs than in a real cluster.',
     counts: (recommended: number, all: number) => `${recommended} of ${all} settings, counted on each node, are as recommended.`,
     differing: 'Settings that differ from the benchmark',
     heads: ['Item', 'Setting', 'Found', 'Recommended', 'Nodes'],
     sound: (reached: number, all: number, old: number) =>
-      `${reached} of ${all} TLS listeners were reached; ${old} of them accept something old.`,
+      reached === 0
+        ? 'No TLS listener was reached, so none was tested.'
+        : `${reached} of ${all} TLS listeners were reached; ${old} of them accept something old.`,
     listeners: 'TLS listeners to look at',
     listenerHeads: ['Host', 'Listener', 'Found'],
     notReached: 'not reached',
@@ -23,11 +25,14 @@ export const scanWords = dictionary({
     scan: '立即扫描',
     lead: (benchmark) =>
       `将节点与 ${benchmark} 比对，并测试其接受的 TLS 版本和加密套件。不做任何更改，最近一次的结果会写入报告。`,
-    practice: '演练节点只模拟了其中少数设置，因此不同项会比真实集群多。',
+    practice: '演练节点只模拟了其中少数设置，也没有 TLS 监听端口，因此不同项会比真实集群多。',
     counts: (recommended, all) => `各节点共 ${all} 项设置，其中 ${recommended} 项符合建议。`,
     differing: '与基准不同的设置',
     heads: ['编号', '设置', '实际值', '建议值', '节点'],
-    sound: (reached, all, old) => `${all} 个 TLS 监听端口中有 ${reached} 个可以连接，其中 ${old} 个接受过时的协议或套件。`,
+    sound: (reached, all, old) =>
+      reached === 0
+        ? '未能连接任何 TLS 监听端口，因此没有测试。'
+        : `${all} 个 TLS 监听端口中有 ${reached} 个可以连接，其中 ${old} 个接受过时的协议或套件。`,
     listeners: '需要关注的 TLS 监听端口',
     listenerHeads: ['主机', '监听端口', '结果'],
     notReached: '未能连接',

@@ -46,7 +46,7 @@ export const runbookWords: Readonly<Record<Language, RunbookWords>> = {
     summary: (steps, hosts, forever) => `${hosts} 台主机上有 ${steps} 个步骤会做更改，其中 ${forever} 个无法撤销，已标明。`,
     nothing: '无需更改：所有内容均已符合要求。',
     changes: '更改内容',
-    services: '启动、重启或停止的服务',
+    services: '启动、重启或停止的 systemd 单元',
     noServices: '无。',
     undo: '如何撤销',
     forever: '无法单独撤销的步骤：{steps}。从该主机移除集群会删除集群中保存的全部内容。',

@@ -26,8 +26,8 @@ export function misfits(): string[] {
     readonly text: string;
     readonly element: Element;
     readonly box: DOMRect;
-    /** Stays in place while other content scrolls. */
-    readonly floats: boolean;
+    /** What holds it in place while other content scrolls, if anything does. */
+    readonly holder: Element | undefined;
   }
   const seen: Words[] = [];
   const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
@@ -38,7 +38,7 @@ export function misfits(): string[] {
     const range = document.createRange();
     range.selectNodeContents(node);
     const above = chain(element);
-    const floats = above.some((at) => ['sticky', 'fixed'].includes(getComputedStyle(at).position));
+    const holder = above.find((at) => ['sticky', 'fixed'].includes(getComputedStyle(at).position));
     for (const line of range.getClientRects()) {
       let { left, right, top, bottom } = line;
       for (const at of above) {
@@ -60,7 +60,7 @@ export function misfits(): string[] {
       const trim = (bottom - top) * LEADING;
       const box = new DOMRect(left, top + trim, right - left, bottom - top - 2 * trim);
       if (box.width > SLACK && box.height > SLACK && box.bottom > 0 && box.top < innerHeight)
-        seen.push({ text, element, box, floats });
+        seen.push({ text, element, box, holder });
     }
   }
 
@@ -69,7 +69,7 @@ export function misfits(): string[] {
     for (const lower of seen.slice(index + 1)) {
       if (lower.box.top > upper.box.bottom) break;
       const together = Math.min(upper.box.right, lower.box.right) - Math.max(upper.box.left, lower.box.left);
-      if (together > SLACK && upper.floats === lower.floats && upper.element !== lower.element)
+      if (together > SLACK && upper.holder === lower.holder && upper.element !== lower.element)
         found.push(`over one another: “${upper.text.slice(0, 40)}” and “${lower.text.slice(0, 40)}”`);
     }
 

@@ -102,7 +102,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const going = paused && goesOn ? words.pausedTitle(name) : titles[status];
   const title = lost ? words.lost : interrupted ? words.interrupted(name) : going;
   const leads = [
-    goesOn && !paused ? words.lead : '',
+    goesOn && !paused ? (problems.length > 0 ? words.failingLead : words.lead) : '',
     canResume && interrupted ? words.interruptedLead : '',
     canResume && status === 'cancelled' ? words.cancelledLead : '',
     changed ? words.changedLead : '',

@@ -24,7 +24,7 @@ export function HostsTable({
 }: Pick<ClusterStatus, 'hosts'> & Missed & { readonly leave: ((order: OrderOf<'leave'>) => void) | undefined }) {
   const words = useWords(statusWords);
   const dir = useCluster(({ summary }) => summary.dir);
-  const heads = [words.name, words.address, words.connection, words.cluster];
+  const heads = [words.name, words.sshAddress, words.connection, words.cluster];
   return (
     <TablePanel
       title={words.hosts}
