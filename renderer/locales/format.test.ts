@@ -22,8 +22,8 @@ test.each([
 });
 
 test.each([
-  [-5_000, '0 seconds ago', '0 秒钟前'],
-  [12_400, '12 seconds ago', '12 秒钟前'],
+  [-5_000, '0 seconds ago', '0 秒前'],
+  [12_400, '12 seconds ago', '12 秒前'],
   [60_000, '1 minute ago', '1 分钟前'],
   [3_599_000, '59 minutes ago', '59 分钟前'],
   [90_000_000, '1 day ago', '1 天前'],

@@ -254,7 +254,7 @@ const gates: readonly Mutant[] = [
   {
     name: 'blockers-not-thrown',
     file: 'electron/engine/operations/deployment.ts',
-    text: '  throwAll(inTheWay(findings, accepted).map((f) => f.problem));\n',
+    text: '  throwAll(blockers.map((f) => f.problem));\n',
     instead: '',
     killers: ['electron/engine/operations/deployment.test.ts'],
   },
