@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Question } from '../../shared/contract/hosts.ts';
 import { type Draft, emptyDraft } from '../../shared/draft/draft.ts';
+import { recordFor } from '../../test/fixtures/cluster.ts';
+import { specOf } from '../../test/fixtures/site.ts';
 import { createClusterStore } from './cluster.ts';
 
 const trust = (host: string, fingerprint: string): Question => ({
@@ -86,4 +88,21 @@ it('keeps its own unsaved changes, and the facts of hosts that were not edited',
   await store.getState().catchUp();
   expect(store.getState()).toMatchObject({ draft: { endpoint: { address: '10.0.0.7' } } });
   expect(store.getState().hosts.size).toBe(1);
+});
+
+it('forgets the facts of hosts when a node has joined, and not otherwise', async () => {
+  let record = recordFor(specOf({ workers: 1 }));
+  const engine = {
+    ...engineOf(),
+    'clusters.open': () => Promise.resolve({ ...summary, stands: true }),
+    'clusters.record': () => Promise.resolve({ record }),
+  };
+  const store = createClusterStore(engine, summary, engine.kept.draft, new AbortController().signal);
+  await store.getState().refresh();
+  store.setState({ hosts: new Map([['m1', { state: 'connecting' }]]) });
+  await store.getState().refresh();
+  expect(store.getState().hosts.size).toBe(1);
+  record = recordFor(specOf({ workers: 2 }));
+  await store.getState().refresh();
+  expect(store.getState().hosts.size).toBe(0);
 });

@@ -135,6 +135,9 @@ type Asked = Pick<
 const recordIn = async (engine: Asked, { dir, stands }: ClusterSummary, signal: AbortSignal) =>
   stands ? (await engine['clusters.record']({ dir }, signal).catch(() => undefined))?.record : undefined;
 
+const joinedIn = (record: ClusterRecord | undefined): string =>
+  record?.nodes.flatMap(({ name, joined }) => (joined ? name : [])).join() ?? '';
+
 /** How long the news of a survey are collected before they are shown, in ms: there are three from each host. */
 const surveyMs = 100;
 
@@ -298,7 +301,10 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
       refresh: async () => {
         const latest = await engine['clusters.open']({ dir }, signal);
         const record = await recordIn(engine, latest, signal);
-        if (!signal.aborted) set({ summary: latest, record });
+        if (signal.aborted) return;
+        // joining may change a host's name and machine id, so earlier facts would contradict the record
+        const areStale = joinedIn(record) !== joinedIn(get().record);
+        set({ summary: latest, record, ...(areStale && { hosts: new Map() }) });
       },
 
       catchUp: async () => {

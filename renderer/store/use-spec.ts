@@ -74,7 +74,11 @@ function checked(spec: ClusterSpec, { hosts, bundle, summary, record: kept }: Kn
   const joining = new Set(record && joiningIn(spec, record));
   const nodes = spec.nodes.filter(({ name }) => facts.has(name) || (record !== undefined && !joining.has(name)));
   const none = new Set<never>();
-  const scope = { kind: 'follow', joining, started: none, settings: none, ailing: none, left: none } as const;
+  // of the changed settings, only this one decides how grave a finding is
+  const settings = new Set(
+    JSON.stringify(spec.registry) === JSON.stringify(record?.spec.registry) ? [] : (['registry'] as const),
+  );
+  const scope = { kind: 'follow', joining, started: none, settings, ailing: none, left: none } as const;
   const cluster = record && { record, scope };
   const site = siteOf({ ...withFrozenDefaults(spec, record), nodes }, summary.uid, facts, bundle.manifest, cluster);
   const findings = [...bundle.distrusted.map(signatureFinding), ...runChecks(site)];

@@ -64,13 +64,14 @@ export function Checks() {
     return fixesOf(findings, draft, new Map(facts));
   }, [findings, draft, hosts]);
   const ready = spec !== undefined && bundle.state === 'open' && lacking.length === 0 && blockers.length === 0;
+  const lost = lacking.filter((name) => hosts.get(name)?.state === 'failed').length;
   const why =
     bundle.state !== 'open'
       ? words.packageFirst
-      : notReached > 0
-        ? words.notReached(notReached)
-        : notAsked > 0
-          ? words.unknown(notAsked)
+      : lost > 0
+        ? words.notReached(lost)
+        : lacking.length > 0
+          ? words.unknown(lacking.length)
           : blockers.length > 0
             ? words.blocked
             : undefined;

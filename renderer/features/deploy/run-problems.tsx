@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
+import type { Problem } from '../../../shared/problems/problem.ts';
 import { failedLike, stepOfProblem } from '../../../shared/run/selectors.ts';
 import { HostRemedy } from '../../components/host-remedy.tsx';
 import { useLongList } from '../../components/long-list.tsx';
@@ -37,8 +37,10 @@ export function RunProblems({
   readonly review: Route | undefined;
 }) {
   const words = useWords(deploy);
-  // a lost connection fails every step on its host, and one cause may fail a step on every host
-  const ofHosts = same(problems, (one) => [one.host, explainInWindow(one, 'en').what]).map(([first]) => first);
+  // a full disk fails every step on its host, and one cause may fail a step on every host
+  const ofHosts = same(problems, (one) => (one.code === 'resource.disk-full' ? [one.host, one.code] : one)).map(
+    ([first]) => first,
+  );
   const different = same(ofHosts, (one) => ({ ...one, host: undefined }));
   const { shown, filter, more } = useLongList(different, { first: most });
   return (
