@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
+import type { ClusterRecord } from '../../shared/cluster/record.ts';
 import type { Question } from '../../shared/contract/hosts.ts';
 import { type Draft, emptyDraft } from '../../shared/draft/draft.ts';
-import { recordFor } from '../../test/fixtures/cluster.ts';
-import { specOf } from '../../test/fixtures/site.ts';
+import { exampleSpec } from '../../shared/spec/example.ts';
+import { parseSpec } from '../../shared/spec/parse.ts';
 import { createClusterStore } from './cluster.ts';
 
 const trust = (host: string, fingerprint: string): Question => ({
@@ -90,8 +91,16 @@ it('keeps its own unsaved changes, and the facts of hosts that were not edited',
   expect(store.getState().hosts.size).toBe(1);
 });
 
+function recordWith(...names: readonly string[]): ClusterRecord {
+  const read = parseSpec(exampleSpec('three-in-one'));
+  if ('problems' in read) throw new Error('the example is valid');
+  const storage = { etcd: '/e', containerd: '/c', kubelet: '/k', logs: '/l' };
+  const nodes = names.map((name) => ({ name, hostname: name, nodeAddress: '10.0.0.11', master: true, storage, joined: true }));
+  return { schema: 'barque-cluster-record/v1', stage: 'standing', founder: 'm1', nodes, spec: read.spec };
+}
+
 it('forgets the facts of hosts when a node has joined, and not otherwise', async () => {
-  let record = recordFor(specOf({ workers: 1 }));
+  let record = recordWith('m1');
   const engine = {
     ...engineOf(),
     'clusters.open': () => Promise.resolve({ ...summary, stands: true }),
@@ -102,7 +111,7 @@ it('forgets the facts of hosts when a node has joined, and not otherwise', async
   store.setState({ hosts: new Map([['m1', { state: 'connecting' }]]) });
   await store.getState().refresh();
   expect(store.getState().hosts.size).toBe(1);
-  record = recordFor(specOf({ workers: 2 }));
+  record = recordWith('m1', 'm2');
   await store.getState().refresh();
   expect(store.getState().hosts.size).toBe(0);
 });
