@@ -1,6 +1,6 @@
 import type { Draft } from '../../../shared/draft/draft.ts';
 import { plainPath } from '../../../shared/draft/lists.ts';
-import type { HostFacts } from '../../../shared/model/facts.ts';
+import { mountOf } from '../../../shared/facts/mount-of.ts';
 import { defaultStorage } from '../../../shared/spec/resolve.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { DiskMeter } from '../../components/meter.tsx';
@@ -8,12 +8,6 @@ import { bytes } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
 import type { Hosts } from '../../store/hosts.ts';
-
-/** The file system of a directory that may not exist yet: the one with the longest matching mount point. */
-const mountOf = ({ mounts }: HostFacts, directory: string) =>
-  mounts
-    .filter(({ path }) => path === '/' || directory === path || directory.startsWith(`${path}/`))
-    .sort((a, b) => b.path.length - a.path.length)[0];
 
 /** The data directories of the connected nodes with their free space, the smallest first. */
 export function FreeSpace({ draft, hosts }: { readonly draft: Draft; readonly hosts: Hosts }) {
@@ -26,7 +20,7 @@ export function FreeSpace({ draft, hosts }: { readonly draft: Draft; readonly ho
       const [own, all] = [plainPath(node.storageRoot), plainPath(draft.storage.root)];
       const common = plainPath(draft.storage.containerd) || (all === '' ? defaultStorage.containerd : `${all}/containerd`);
       const containerd = own === '' ? common : `${own}/containerd`;
-      const mount = mountOf(host.facts, containerd);
+      const mount = mountOf(containerd, host.facts.mounts);
       return mount === undefined
         ? []
         : [{ name: node.name, directory: containerd, free: mount.freeBytes, size: mount.sizeBytes }];
