@@ -209,7 +209,11 @@ describe('site settings', () => {
     });
   });
 
-  const rendered = Object.entries({ 'service-node-port-range': '30000-32767', 'permit-port-sharing': 'true' });
+  const rendered = Object.entries({
+    'service-node-port-range': '30000-32767',
+    'shutdown-watch-termination-grace-period': '5s',
+    'permit-port-sharing': 'true',
+  });
   const lists = [
     { name: 'v', value: '4' },
     { name: 'feature-gates', value: 'A=true' },

@@ -213,6 +213,8 @@ function clusterConfiguration({ spec, masters }: Cluster): JsonObject {
       certSANs: [...new Set(sans)],
       extraArgs: {
         'service-node-port-range': network.nodePorts,
+        // without it an API server that is told to end waits for its watchers until it is killed
+        'shutdown-watch-termination-grace-period': '5s',
         ...endpointOf(endpoint).apiServerFlags,
         ...hardened?.apiServer(hardenedBy(spec)),
       },
