@@ -36,6 +36,10 @@ export const pkiNames = {
   join: (node: string) => credential(`join.${node}`),
 } as const;
 
+/** All names that belong to one node. */
+export const namesOfNode = (node: string): PairNames[] =>
+  Object.values(pkiNames).flatMap((entry) => (typeof entry === 'function' ? [entry(node)] : []));
+
 /** The node that a join credential is for; undefined for any other secret. */
 export const joiningNode = (secret: string): string | undefined => /^join\.(.+)\.conf$/.exec(secret)?.[1];
 

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import { readdir } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
 import type { LeafGroup } from '../../../shared/certificates/leaf-groups.ts';
 import { type LeafStage, wantedLeaves } from '../../../shared/certificates/wanted-leaves.ts';
 import { type Finding, warning } from '../../../shared/checks/check.ts';
-import { encryptionKey, pkiNames } from '../../../shared/model/pki-names.ts';
+import { encryptionKey, namesOfNode, pkiNames } from '../../../shared/model/pki-names.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { outsideUrl } from '../../../shared/spec/resolve.ts';
@@ -96,6 +96,18 @@ export async function keepMaterial(workspace: Workspace, pki: ClusterPki, existi
   await Promise.all(
     isNew(pki.certificates, existing?.certificates).map(([name, pem]) => writeDurably(join(workspace.pki, name), pem, 0o600)),
   );
+}
+
+/**
+ * Deletes the certificates and keys of nodes that have left. A host that takes the name of one gets new keys: the former host may still
+ * have the old ones.
+ */
+export async function forgetNodes({ pki, vault }: Workspace, nodes: readonly string[]): Promise<void> {
+  const names = nodes.flatMap(namesOfNode);
+  if (names.length === 0) return;
+  // certificates first: a key without its certificate is only made again
+  await Promise.all(names.map(({ certificate }) => rm(join(pki, certificate), { force: true })));
+  await vault.remove(names.flatMap(({ key, kubeconfig }) => (kubeconfig === undefined ? [key] : [key, kubeconfig])));
 }
 
 /** The certificate files in the workspace's `pki`; an interrupted write may have left others. */

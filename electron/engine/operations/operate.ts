@@ -22,7 +22,7 @@ import { withoutFaulty, workersOf } from '../hosts/faulty-hosts.ts';
 import { type Reaching, withVault } from '../hosts/reach.ts';
 import { booting } from '../hosts/starting-hosts.ts';
 import { keepRunOrder } from '../journal/run-order.ts';
-import { keptMaterial } from '../material/cluster-material.ts';
+import { forgetNodes, keptMaterial } from '../material/cluster-material.ts';
 import { nodeTrust } from '../material/node-trust.ts';
 import { run } from '../node/verbs.ts';
 import { forgetHostKey } from '../transport/host-keys.ts';
@@ -151,6 +151,7 @@ export async function prepareOperation(
       const gone = spec.nodes.filter(({ name }) => left.includes(name) && !fleet.nodes.has(name));
       for (const { address, port } of gone.map((row) => resolveNode(spec, row)))
         await forgetHostKey(workspace.knownHosts, `[${address}]:${port}`);
+      await forgetNodes(workspace, left);
       await dropRows(
         workspace,
         left.filter((name) => intent.replaced?.includes(name) !== true),
