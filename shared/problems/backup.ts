@@ -209,7 +209,7 @@ export const backupProblems = {
       remedies: [
         'Start one of the masters again',
         'If a disk is not mounted, mount it',
-        'If all masters are lost: deploy the cluster to new hosts from this workspace, and restore the backup then',
+        'If all masters are lost: reset the hosts that are left, deploy the cluster again from this workspace, and restore the backup then',
       ],
     }),
     zh: () => ({
@@ -219,7 +219,7 @@ export const backupProblems = {
       remedies: [
         '恢复其中一台 master',
         '如果是磁盘未挂载，请先挂载',
-        '如果所有 master 均已丢失：用此工作区将集群部署到新主机，然后恢复备份',
+        '如果所有 master 均已丢失：先重置剩余主机，再用此工作区重新部署集群，然后恢复备份',
       ],
     }),
   }),
@@ -288,6 +288,7 @@ export const backupProblems = {
       remedies: [
         'If possible, bring it back first, and start again',
         'Otherwise keep it off the network until it was replaced or removed: with others that are left out it could go on as the former cluster',
+        'After the restore, replace the skipped masters',
       ],
     }),
     zh: () => ({
@@ -297,6 +298,7 @@ export const backupProblems = {
       remedies: [
         '如果可以恢复该主机，请先恢复再重新开始',
         '否则在替换或移除它之前请勿将其接入网络：它可能与其他未参与恢复的 master 一起以原集群继续运行',
+        '恢复完成后，替换未参与恢复的 master',
       ],
     }),
   }),

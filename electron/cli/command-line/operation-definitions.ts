@@ -22,7 +22,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
         en: 'put a new host in the place of one that is lost; its address is that of its row in the spec',
         zh: '用新主机替换已永久失效的主机；新主机的地址以配置中该节点一行为准',
       },
-      operand: { name: { en: 'NODE', zh: '节点' } },
+      operand: { name: { en: 'NODE[,NODE]', zh: '节点[,节点]' } },
       oneOf: ['file', 'workspace'],
       required: ['bundle'],
       options: [...hosts, 'bundle', 'allow-unsigned'],

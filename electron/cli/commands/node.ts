@@ -20,20 +20,22 @@ export const nodeRemove: Command = async (invocation) => {
   return operateFor(invocation, session, { operation: 'leave', nodes: nodes.split(','), gone, losePods });
 };
 
-/** `barque node replace`: the lost node leaves, then the host that its row in the spec names now joins. Given again, it goes on. */
+/** `barque node replace`: the lost nodes leave, then the hosts that their rows in the spec name now join. Given again, it goes on. */
 export const nodeReplace: Command = async (invocation) => {
   const { arguments: given, console, signal } = invocation;
-  const { operand: node, bundle } = given;
-  if (node === undefined) throw nodeMissing();
+  const { operand, bundle } = given;
+  if (operand === undefined) throw nodeMissing();
   if (bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
   const session = await openSession(given, console, false, signal);
   const { workspace, spec, reach } = session;
   const record = await readRecord(workspace.dir);
-  const hasLeft = record && identityOf(record, node)?.joined !== true && spec.nodes.some(({ name }) => name === node);
-  if (!hasLeft) {
+  const hasLeft = (node: string) =>
+    record !== undefined && identityOf(record, node)?.joined !== true && spec.nodes.some(({ name }) => name === node);
+  const nodes = operand.split(',').filter((node) => !hasLeft(node));
+  if (nodes.length > 0) {
     // a bundle that cannot be read is reported while the lost node can still come back
     await (await openBundle(bundle, signal)).close();
-    const end = await operateFor(invocation, session, { operation: 'leave', nodes: [node], gone: 'replaced' });
+    const end = await operateFor(invocation, session, { operation: 'leave', nodes, gone: 'replaced' });
     if (end !== exit.success) return end;
   }
   // the lost host's key is forgotten

@@ -8,6 +8,7 @@ import type { NamedNode } from '../../spec/resolve.ts';
 import * as leaving from '../../steps/leaving.ts';
 import { stepId } from '../../steps/step-draft.ts';
 import { cleaning } from '../cleaning.ts';
+import { withoutEmptied } from '../emptied.ts';
 import { following, owedToAway, stayingSite } from '../following.ts';
 import { nodeRemoved } from '../node-removed.ts';
 import type { Answer, FoundCluster, Operation } from '../operation.ts';
@@ -28,7 +29,7 @@ export const leave: Operation<Order> = {
   plan: (cluster, order, [volumes, budgets, ...pods]) => {
     const nodes = leavingOf(cluster, order);
     const masters = nodes.filter(({ master }) => master);
-    const staying = stayingSite(cluster, ({ name }) => !order.nodes.includes(name));
+    const staying = stayingSite(withoutEmptied(cluster), ({ name }) => !order.nodes.includes(name));
     const gone = isGone(order)
       ? [...new Set([...(cluster.gone ?? []), ...masters.map((node) => node.nodeAddress)])]
       : cluster.gone;

@@ -17,8 +17,14 @@ import type { OrderOf } from '../orders.ts';
 /** Refuses a removal after which too few masters would remain for a majority. */
 export function lostQuorum({ record, observed }: FoundCluster, { nodes }: OrderOf<'leave'>): Problem[] {
   const memberOf = (name: string) => observed.hosts.find(({ host }) => host === name)?.etcd;
-  // one that is still to join has no vote
-  const masters = record.nodes.filter(({ master, joined, name }) => master && (joined || memberOf(name) !== undefined));
+  const listed = observed.hosts.find(({ etcd }) => isServing(etcd) && etcd?.members)?.etcd?.members;
+  // a restore leaves lost masters out of etcd, and one that is still to join has no vote
+  const masters = record.nodes.filter(
+    ({ master, joined, name, nodeAddress }) =>
+      master &&
+      (listed?.some(({ peerAddresses, learner }) => !learner && peerAddresses.includes(nodeAddress)) ??
+        (joined || memberOf(name) !== undefined)),
+  );
   const staying = masters.filter(({ name }) => !nodes.includes(name));
   const left = staying.filter(({ name }) => isServing(memberOf(name))).length;
   return left > staying.length / 2 ? [] : [problem('leave.quorum', { masters: masters.length, left })];

@@ -8,6 +8,7 @@ import { layout } from '../../model/layout.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { SiteNode } from '../../site/site.ts';
 import { type Backup, timeOf } from '../back-up/backup.ts';
+import { withoutEmptied } from '../emptied.ts';
 import type { FoundCluster, Operation } from '../operation.ts';
 import type { OrderOf } from '../orders.ts';
 import { dataQuery, etcdutl, keptData, restoredWith } from './new-member.ts';
@@ -19,10 +20,11 @@ import { type Restoring, restoreSteps } from './steps.ts';
  */
 export const restore: Operation<OrderOf<'restore'>> = {
   asks: (cluster) =>
-    reachedMasters(cluster).flatMap((node) =>
+    withoutEmptied(cluster).masters.flatMap((node) =>
       [dataQuery(node), ['test', '-f', etcdutl]].map((argv) => ({ host: node.name, argv })),
     ),
-  plan: (cluster, { backup, ordered, cluster: typed }, answers) => {
+  plan: (found, { backup, ordered, cluster: typed }, answers) => {
+    const cluster = withoutEmptied(found);
     const { backups, spec, nodes, record } = cluster;
     const from = backups.find(({ name }) => name === backup);
     const nothing = { warnings: [], steps: [], after: (kept: ClusterRecord) => kept };
@@ -32,7 +34,7 @@ export const restore: Operation<OrderOf<'restore'>> = {
         refused: [problem('restore.unknown-backup', { name: backup, known: backups.map(({ name }) => name) })],
       };
     if (typed !== spec.name) return { ...nothing, refused: [problem('restore.not-named', { typed, name: spec.name })] };
-    const reached = reachedMasters(cluster).map((node, at) => ({
+    const reached = cluster.masters.map((node, at) => ({
       node,
       members: restoredWith(answers[2 * at]?.output ?? '', ordered),
       hasProgram: answers[2 * at + 1]?.status === 0,
@@ -73,10 +75,6 @@ export const restore: Operation<OrderOf<'restore'>> = {
     };
   },
 };
-
-/** The masters that still have their certificates and kubelets. */
-const reachedMasters = ({ masters, observed }: FoundCluster): SiteNode[] =>
-  masters.filter(({ name }) => observed.hosts.some(({ host, signs }) => host === name && signs.length > 0));
 
 /** Whether a node joined since the backup, perhaps in the place of another one with its name. */
 function hasJoinedSince(cluster: FoundCluster, from: Backup, name: string): boolean {

@@ -1,0 +1,63 @@
+import { readdir } from 'node:fs/promises';
+import { afterEach, describe, expect, test } from 'vitest';
+import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import { makeSentinel, shownOn } from '../practice/cluster-view.fixture.ts';
+import { type Practice, practise } from '../practice/practise.fixture.ts';
+
+let practice: Practice;
+afterEach(() => practice.close());
+
+const backup = '20260131-093005';
+const restore = { operation: 'restore', backup, ordered: '20260201-000000', cluster: 'practice' } as const;
+const replaced = (node: string): OperationOrder => ({ operation: 'leave', nodes: [node], gone: 'replaced' });
+const success = { outcome: 'success', problems: [] };
+
+/** A cluster with a backup, and what it shows. */
+async function saved(topology: 'external' | 'stacked') {
+  practice = await practise(3, 1, 1000, 'memory');
+  const spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
+  expect((await practice.deploy({ spec })).result).toMatchObject(success);
+  await makeSentinel(practice, 'master-1');
+  expect(await practice.operate({ operation: 'back-up', name: backup }, { spec })).toMatchObject(success);
+  return { spec, before: await shownOn(practice, 'master-1') };
+}
+
+describe.each(['external', 'stacked'] as const)('with %s etcd,', (topology) => {
+  test('two masters with emptied disks are left out of a restore, and then replaced', async () => {
+    const { spec, before } = await saved(topology);
+    for (const host of ['master-1', 'master-3']) await practice.harm(host).reinstall();
+    expect(await practice.stateNow(spec)).toMatchObject({ kind: 'silent' });
+    expect(await practice.operate(restore, { spec })).toMatchObject(success);
+    for (const host of ['master-1', 'master-3']) expect(await practice.operate(replaced(host), { spec })).toMatchObject(success);
+    expect((await practice.deploy({ spec })).result).toMatchObject(success);
+    expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
+    const after = await shownOn(practice, 'master-3');
+    expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
+  });
+});
+
+test('if all masters are lost, the workers are reset, and the backup is restored to a new cluster', async () => {
+  const { before } = await saved('external');
+  for (const host of ['master-1', 'master-2', 'master-3']) await practice.harm(host).reinstall();
+  await expect(practice.operate(restore)).rejects.toMatchObject({ problems: [{ code: 'restore.no-master' }] });
+  expect(await practice.operate({ operation: 'reset', cluster: 'practice' })).toMatchObject(success);
+  expect((await practice.deploy()).result).toMatchObject(success);
+  expect(await practice.operate(restore)).toMatchObject(success);
+  const after = await shownOn(practice, 'master-3');
+  expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
+});
+
+test('the keys of a lost master are deleted, and the host in its place gets new ones', async () => {
+  await saved('external');
+  const { pki, vault } = practice.workspace;
+  const keyOn = () => practice.harm('master-2').readFile('/etc/kubernetes/pki/apiserver.key');
+  const kept = async () => [...(await readdir(pki)), ...(await vault.names())].filter((name) => name.includes('master-2'));
+  const old = keyOn();
+  await practice.harm('master-2').reinstall();
+  expect(await kept()).not.toEqual([]);
+  expect(await practice.operate(replaced('master-2'))).toMatchObject(success);
+  expect(await kept()).toEqual([]);
+  expect((await practice.deploy()).result).toMatchObject(success);
+  expect(keyOn()).toMatch(/PRIVATE KEY/);
+  expect(keyOn()).not.toBe(old);
+});

@@ -1,0 +1,16 @@
+import type { SiteNode } from '../site/site.ts';
+import type { FoundCluster } from './operation.ts';
+
+/** The cluster in which hosts with emptied disks count as away: they answer, but have nothing that an operation could start or change. */
+export function withoutEmptied(cluster: FoundCluster): FoundCluster {
+  const { nodes, masters, workers, away, observed } = cluster;
+  const filled = new Set(observed.hosts.filter(({ signs }) => signs.length > 0).map(({ host }) => host));
+  const hasFiles = ({ name }: SiteNode) => filled.has(name);
+  return {
+    ...cluster,
+    nodes: nodes.filter(hasFiles),
+    masters: masters.filter(hasFiles),
+    workers: workers.filter(hasFiles),
+    away: [...away, ...nodes.filter((node) => !hasFiles(node))],
+  };
+}
