@@ -37,7 +37,8 @@ function resourcesOf(cluster: FoundCluster, node: SiteNode): Resource[] {
   const { spec, masters } = cluster;
   const serves = kubeletServing(spec);
   return [
-    ...(node.master && spec.etcd.topology === 'external' ? [etcdService({ spec, masters }, node)] : []),
+    // a member that runs is left alone, also if its files are newer: all of them would restart at once
+    ...(node.master && spec.etcd.topology === 'external' ? [{ ...etcdService({ spec, masters }, node), watch: [] }] : []),
     { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [], ...(serves && { serves }) },
     ...(node.master ? [proof({ name: 'api-servers-ready', servers: [api(cluster, node)] }, 300)] : []),
   ];
