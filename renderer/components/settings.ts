@@ -66,6 +66,7 @@ export function settingsIn(language: Language): Readonly<Record<string, Setting>
     at('certificates.algorithm', network.algorithm),
     at('certificates.authorities', network.authorities),
     at('certificates.leaves', network.leaves),
+    at('autoRenew', network.validity, network.autoRenew),
     at('parent', network.parent),
     at('mutualTrust', network.mutualTrust),
     at('volumes', network.applications),

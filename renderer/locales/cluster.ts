@@ -75,7 +75,7 @@ const en = {
   match: {
     same: 'the same',
     other: 'different',
-    rotated: 'renewed by the kubelet',
+    rotated: 'renewed on the node',
     'not-kept': 'made on the node',
     missing: 'missing',
     unreadable: 'not a certificate',
@@ -184,7 +184,7 @@ export const clusterWords = dictionary({
     match: {
       same: '一致',
       other: '不一致',
-      rotated: '由 kubelet 轮换',
+      rotated: '已在节点上自动续期',
       'not-kept': '在节点上生成',
       missing: '不存在',
       unreadable: '不是证书',

@@ -45,6 +45,9 @@ export const networkWords = dictionary({
         'Nobody ever has to renew a certificate. A stolen key works for as long as the cluster exists: Kubernetes cannot revoke certificates.',
       other: 'As entered under Advanced.',
     },
+    autoRenew: 'The masters renew their certificates by themselves',
+    autoRenewMeans:
+      'At night, one after the other, when a third of the time is left. For this they keep the key of etcd’s CA. Your own kubeconfig still has to be renewed here. Not with strict hardening.',
     termOfParent: 'The company’s CA signs the CAs of this cluster, so no certificate is valid for longer than the company’s.',
     backup: 'Scheduled backups',
     interval: 'The masters back up etcd',
@@ -135,6 +138,9 @@ export const networkWords = dictionary({
       'years-100': '无需续期。私钥一旦泄露，在集群的整个使用期内一直有效：Kubernetes 不能吊销证书。',
       other: '以“高级”中填写的天数为准。',
     },
+    autoRenew: 'master 自动续期证书',
+    autoRenewMeans:
+      '有效期剩余三分之一时，在夜间逐台续期。为此 master 会保存 etcd CA 的私钥。您自己的 kubeconfig 仍需在此续期。不能与严格加固同时使用。',
     termOfParent: '集群的 CA 由企业 CA 签发，因此所有证书的有效期都不会超过企业 CA 的证书。',
     backup: '定时备份',
     interval: 'master 自动备份 etcd',

@@ -2,7 +2,7 @@ import { layout } from '../model/layout.ts';
 import { type CertificateName, kubernetesAnchor, pkiNames } from '../model/pki-names.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';
 import type { Length } from './validity.ts';
-import { kubeletClient, kubeletPki, type LeafCluster, type LeafGroup, leavesOf, type Signer } from './leaves.ts';
+import { isAutoRenewed, kubeletClient, kubeletPki, type LeafCluster, type LeafGroup, leavesOf, type Signer } from './leaves.ts';
 
 /** A place of a certificate on a node: a PEM file, or a kubeconfig with the certificate inside. */
 export interface Place {
@@ -15,7 +15,7 @@ export interface Place {
   readonly kept: readonly CertificateName[];
   /** Who may have signed a certificate here that is not the kept one: it was made on the node, or renewed by the kubelet. */
   readonly signers: readonly SeenCertificate['signer'][];
-  /** Whether the kubelet renews it by itself, so that a different certificate can be correct. */
+  /** Whether its node renews it by itself, so that a different certificate can be correct. */
   readonly rotates: boolean;
 }
 
@@ -30,7 +30,8 @@ export function placesOf(cluster: LeafCluster): Place[] {
     const as = lies.as === 'kubeconfig' ? 'kubeconfig' : 'pem';
     // a kubelet without a serving certificate makes a self-signed one
     const signers: Place['signers'] = path === kubeletServed ? [signer, 'itself'] : [signer];
-    return [{ host: on.host, path, as, group, kept: [names.certificate], signers, rotates: path === kubeletClient }];
+    const rotates = path === kubeletClient || isAutoRenewed(cluster.spec, { on, group });
+    return [{ host: on.host, path, as, group, kept: [names.certificate], signers, rotates }];
   });
   return [...cluster.nodes.flatMap(({ name, master }) => authorities(cluster, name, master)), ...leaves];
 }
@@ -76,7 +77,7 @@ export interface SeenCertificate {
 
 /**
  * How the certificate in a place compares with the one that the workspace keeps: `same`; `other` although it should be the same;
- * `rotated` by the kubelet itself; `not-kept` because kubeadm or the kubelet made it on the node; `missing`; `unreadable`, so
+ * `rotated` by the node itself; `not-kept` because kubeadm or the kubelet made it on the node; `missing`; `unreadable`, so
  * that it is no certificate.
  */
 export type Match = 'same' | 'other' | 'rotated' | 'not-kept' | 'missing' | 'unreadable';

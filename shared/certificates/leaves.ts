@@ -73,6 +73,10 @@ export function leavesOf(cluster: LeafCluster): Leaf[] {
   ];
 }
 
+/** Whether the masters renew a certificate by themselves. The kubelets' and the operator's are not theirs. */
+export const isAutoRenewed = ({ certificates }: ClusterSpec, { on, group }: Pick<Leaf, 'on' | 'group'>): boolean =>
+  certificates.autoRenew === true && on !== undefined && group !== 'kubelet';
+
 /** A leaf certificate that is stored beside its key. */
 export type PlacedLeaf = Leaf & { readonly on: { readonly host: string; readonly lies: Extract<Lies, { as: 'pair' }> } };
 

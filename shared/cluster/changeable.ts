@@ -22,6 +22,7 @@ export const followed = [
   'apiServer.extraSans',
   'etcd.extraSans',
   'certificates.validity.leaves',
+  'certificates.autoRenew',
   'merge.containerd',
   'merge.kubeadm.cluster.apiServer',
   'merge.kubeadm.cluster.controllerManager',
@@ -41,6 +42,7 @@ const deployed: readonly Followed[] = [
   'applications',
   'firewall',
   'selinux',
+  'certificates.autoRenew',
   'network.plugin.backend',
   'merge.containerd',
 ];

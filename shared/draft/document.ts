@@ -41,7 +41,11 @@ export function documentOf(draft: Draft): DraftDocument {
     ...timeOf(draft.time),
     ...nested('registry', registryOf(draft)),
     ...nested('apiServer', list('extraSans', draft.extraSans)),
-    ...nested('certificates', { ...certificatesOf(draft.certificates), ...parentOf(draft) }),
+    ...nested('certificates', {
+      ...certificatesOf(draft.certificates),
+      ...(draft.autoRenew ? { autoRenew: true } : {}),
+      ...parentOf(draft),
+    }),
     ...nested('backup', backupOf(draft.backup)),
     ...applicationsOf(draft),
     ...(draft.mutualTrust ? { mutualTrust: true } : {}),

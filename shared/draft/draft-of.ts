@@ -117,6 +117,7 @@ function fieldsOf(spec: ClusterSpec): Draft {
     ...(spec.backup && { backup: { interval: spec.backup.interval, retention: unless(14, spec.backup.retention) } }),
     ...(spec.registry ? { registry: registryDraft(spec.registry) } : {}),
     ...applicationFields(spec.applications),
+    ...(spec.certificates.autoRenew === true ? { autoRenew: true } : {}),
     ...(spec.mutualTrust ? { mutualTrust: true } : {}),
     ...(spec.selinux === 'permissive' ? { selinux: spec.selinux } : {}),
     ...(spec.clones === 'renew' ? { clones: spec.clones } : {}),

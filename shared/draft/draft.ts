@@ -137,6 +137,8 @@ export const draft = z.strictObject({
   extraSans: typed,
   /** For all certificates that are created; validity in days. */
   certificates: z.strictObject({ algorithm: typed, authorities: typed, leaves: typed }).optional(),
+  /** Whether the masters renew their certificates by themselves. */
+  autoRenew: z.boolean().optional(),
   /** The company's CA that signs the cluster's CAs: its certificate, PEM. Its key is in the vault. */
   parent: z
     .strictObject({

@@ -36,6 +36,7 @@ const fields: Table = [
   ['certificates.algorithm', 'certificates.algorithm'],
   ['certificates.validity.authorities', 'certificates.authorities'],
   ['certificates.validity.leaves', 'certificates.leaves'],
+  ['certificates.autoRenew', 'autoRenew'],
   ['certificates.parent', 'parent'],
   ...same('backup.retention'),
   ['backup', 'backup.interval'],

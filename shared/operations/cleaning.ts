@@ -13,6 +13,7 @@ import type { SiteNode } from '../site/site.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';
 import { defaultStorage, type NodeStorage } from '../spec/resolve.ts';
 import * as leaving from '../steps/leaving.ts';
+import { autoRenewal } from '../templates/auto-renewal.ts';
 import { scheduledBackups } from '../templates/scheduled-backup.ts';
 import { stepId } from '../steps/step-draft.ts';
 
@@ -55,7 +56,8 @@ function ended({ network, runtime }: ClusterSpec, { storage }: SiteNode): Resour
     cleared('cards', 'kube-ipvs0'),
     noService(layout.etcdUnit),
     ...registryChoices.flatMap(({ leftovers }) => leftovers.filter(({ kind }) => kind === 'no-service')),
-    ...[scheduledBackups.timer, scheduledBackups.service, 'barque-time.service', runtimeOf(runtime).unit].map(noService),
+    ...[scheduledBackups, autoRenewal].flatMap(({ timer, service }) => [timer, service]).map(noService),
+    ...['barque-time.service', runtimeOf(runtime).unit].map(noService),
     ...[storage.kubelet, storage.containerd, `${layout.run}/containerd`].map((below) => cleared('mounts', below)),
     cleared('routes', network.podSubnet),
     cleared('firewall', firewallPaths.script),

@@ -4,6 +4,7 @@ import * as core from '../steps/core.ts';
 import { keptKeyFiles } from '../model/key-files.ts';
 import { layout } from '../model/layout.ts';
 import type { Site } from '../site/site.ts';
+import { noRenewalTimer } from './auto-renewal.ts';
 import { addOnSteps, idsOf } from './components.ts';
 import { othersBack } from './other-cni.ts';
 import { noScheduledBackup } from './scheduled-backup.ts';
@@ -13,7 +14,7 @@ import type { StepDraft } from './step.ts';
 
 /**
  * Phase 15: removes what no node should keep: the super-administrator's kubeconfig, the blob store, copies of private keys from
- * earlier versions of Barque, and a registry and scheduled backups that are no longer in the spec. From here on no etcd
+ * earlier versions of Barque, and a registry and timers that are no longer in the spec. From here on no etcd
  * member may start without data, and the masters keep the proof that the cluster was completed, and its spec.
  */
 export function handOver(site: Site): StepDraft[] {
@@ -35,7 +36,7 @@ export function handOver(site: Site): StepDraft[] {
       ...othersBack(spec, node),
       ...(node.master ? unwanted : []),
       ...(node.master && spec.backup === undefined ? noScheduledBackup : []),
-      ...(node.master ? [applied] : []),
+      ...(node.master ? [...noRenewalTimer(site), applied] : []),
       ...(node.master && (scope.kind === 'create' || scope.joining.has(node.name))
         ? [{ kind: 'file', path: layout.completed, mode: 0o600, content: `${cluster}\n` } as const]
         : []),

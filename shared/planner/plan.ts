@@ -11,6 +11,7 @@ import { packages } from './packages.ts';
 import { prepare } from './prepare.ts';
 import { inScope } from './scope.ts';
 import { placeLabels } from './reconfigure/labels.ts';
+import { renewalTimers } from './auto-renewal.ts';
 import { scheduledBackup } from './scheduled-backup.ts';
 import { step } from '../steps/step-draft.ts';
 import type { StepDraft } from './step.ts';
@@ -34,6 +35,7 @@ const chapters: readonly ((site: Site) => StepDraft[])[] = [
   placeLabels,
   addOnSteps,
   scheduledBackup,
+  renewalTimers,
   verify,
   handOver,
 ];

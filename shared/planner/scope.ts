@@ -1,6 +1,7 @@
 import { endpointChoices, registryChoices } from '../components/chosen.ts';
 import * as preparations from '../components/preparations.ts';
 import { etcdHealth, nodesReady } from '../steps/proofs.ts';
+import { renewalTimer } from '../steps/renewal.ts';
 import { storeSettings } from '../steps/settings.ts';
 import type { StepKind } from '../steps/step-kind.ts';
 import { scheduledBackup } from '../steps/backup.ts';
@@ -48,7 +49,9 @@ const carriedBy: Readonly<Partial<Record<Followed, readonly StepKind[]>>> = {
   firewall: [core.firewall],
   hardening: [core.roles],
   selinux: [core.selinux],
-  registry: [core.firewall, core.runtime, ...registrySteps],
+  registry: [core.firewall, core.runtime, ...registrySteps, renewalTimer],
+  'certificates.autoRenew': [renewalTimer],
+  'certificates.validity.leaves': [renewalTimer],
   'merge.containerd': [core.runtime],
   // another bundle may have other images of the pod network
   'network.plugin.backend': [core.firewall, core.images],

@@ -23,7 +23,7 @@ test('for every step it is defined whether it may be skipped', () => {
         'pod-network',
         'registry-serves',
       ],
-      ...['stop-workloads', 'stop-system-pods', 'scheduled-backup', 'applications', 'node-local-balancer'],
+      ...['stop-workloads', 'stop-system-pods', 'scheduled-backup', 'renewal-timer', 'applications', 'node-local-balancer'],
     ]),
   );
 });

@@ -156,6 +156,8 @@ export const certificates = z.strictObject({
   algorithm: keyAlgorithm.default('rsa-2048'),
   /** In days from when a certificate is made. No leaf certificate is valid longer than its CA. */
   validity: z.strictObject({ authorities: days.default(3650), leaves: days.default(365) }).prefault({}),
+  /** Whether the masters renew their own certificates, one after the other, when a third of the time is left. */
+  autoRenew: z.boolean().optional(),
   /** The company's CA, which signs the cluster's CAs. Its key is needed once, when they are made. */
   parent: z
     .strictObject({

@@ -26,6 +26,7 @@ export const rules = (spec: ClusterSpec): Problem[] =>
     stackedEtcd,
     etcdNames,
     algorithm,
+    autoRenewal,
     inlineSecrets,
     contradictions,
   ].flatMap((rule) => rule(spec));
@@ -223,6 +224,22 @@ function algorithm({ kubernetes: { version }, certificates }: ClusterSpec): Prob
   const since = { 'rsa-2048': 0, 'rsa-3072': 31, 'rsa-4096': 31, 'ecdsa-p256': 31, 'ecdsa-p384': 34 }[certificates.algorithm];
   if (Number(version.split('.')[1]) >= since) return [];
   return [problem('spec.algorithm-version', { algorithm: certificates.algorithm, version, since: `1.${since}` })];
+}
+
+/**
+ * kubeadm renews for a chosen time since 1.31. With strict hardening the API servers verify the kubelets' serving certificates, which
+ * masters cannot renew.
+ */
+function autoRenewal({ kubernetes: { version }, certificates, hardening }: ClusterSpec): Problem[] {
+  if (certificates.autoRenew !== true) return [];
+  const obstacles = [
+    ...(Number(version.split('.')[1]) < 31 ? ['kubernetes.version < 1.31'] : []),
+    ...(hardening === 'strict' ? ['hardening: strict'] : []),
+    ...(certificates.validity.leaves < 30 ? ['certificates.validity.leaves < 30'] : []),
+  ];
+  return obstacles.map((obstacle) =>
+    problem('spec.choice', { path: 'certificates.autoRenew', found: 'true', allowed: [`false (${obstacle})`] }),
+  );
 }
 
 function stackedEtcd(spec: ClusterSpec): Problem[] {

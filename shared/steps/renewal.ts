@@ -14,3 +14,13 @@ export const renewKubelet: StepKind = {
   title: 'renew-kubelet',
   words: { en: 'renew the kubelet’s certificates', zh: 'kubelet 证书续期' },
 };
+
+export const renewalTimer: StepKind = {
+  title: 'renewal-timer',
+  words: { en: 'a timer that renews the master’s certificates', zh: '自动续期 master 证书的定时器' },
+  usualMs: 500,
+  without: {
+    en: 'This master does not renew its certificates by itself. Somebody has to renew them before they expire.',
+    zh: '此 master 不会自动续期证书，需要有人在到期前续期。',
+  },
+};

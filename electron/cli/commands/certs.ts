@@ -47,7 +47,7 @@ const words: Readonly<Record<Language, Words>> = {
     match: {
       same: 'the same',
       other: 'DIFFERENT',
-      rotated: 'renewed by the kubelet',
+      rotated: 'renewed on the node',
       'not-kept': 'made on the node',
       missing: 'MISSING',
       unreadable: 'NOT A CERTIFICATE',
@@ -71,7 +71,7 @@ const words: Readonly<Record<Language, Words>> = {
     match: {
       same: '一致',
       other: '不一致',
-      rotated: '由 kubelet 自动轮换',
+      rotated: '已在节点上自动续期',
       'not-kept': '在节点上生成',
       missing: '不存在',
       unreadable: '不是证书',

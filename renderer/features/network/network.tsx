@@ -173,7 +173,7 @@ export function Network() {
         </div>
         <Skew hosts={hosts} />
       </Panel>
-      <Validity draft={draft} edit={edit} />
+      <Validity draft={draft} edit={edit} wrong={wrong} />
       <ScheduledBackup draft={draft} edit={edit} wrong={wrong} />
       <Registry draft={draft} edit={edit} wrong={wrong} />
       <Applications draft={draft} edit={edit} wrong={wrong} />

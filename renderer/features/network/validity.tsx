@@ -1,15 +1,17 @@
-import { SegmentedControl } from '@mantine/core';
+import { Checkbox, SegmentedControl } from '@mantine/core';
 import { type Term, termOf, terms } from '../../../shared/certificates/validity.ts';
 import { Panel } from '../../components/panel.tsx';
-import { useWords } from '../../locales/language.tsx';
+import { useLanguage, useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
 import type { DraftEditing } from './draft-editing.ts';
+import { fieldError } from './field-error.ts';
 
 const usual = terms['year-1'];
 
 /** How long the certificates of the cluster are valid, and what that means; other numbers of days are entered under Advanced. */
-export function Validity({ draft, edit }: Pick<DraftEditing, 'draft' | 'edit'>) {
+export function Validity({ draft, edit, wrong }: Pick<DraftEditing, 'draft' | 'edit' | 'wrong'>) {
   const words = useWords(networkWords);
+  const language = useLanguage();
   const { algorithm, authorities, leaves } = draft.certificates ?? { algorithm: '', authorities: '', leaves: '' };
   const daysOf = (typed: string, unless: number) => (typed.trim() === '' ? unless : Number(typed));
   const term = termOf({ authorities: daysOf(authorities, usual.authorities), leaves: daysOf(leaves, usual.leaves) });
@@ -38,6 +40,16 @@ export function Validity({ draft, edit }: Pick<DraftEditing, 'draft' | 'edit'>) 
       />
       <p className="quiet hint">{words.termMeans[term ?? 'other']}</p>
       {draft.parent !== undefined && <p className="quiet hint">{words.termOfParent}</p>}
+      {(term === 'year-1' || term === undefined || draft.autoRenew === true) && (
+        <Checkbox
+          data-field="autoRenew"
+          label={words.autoRenew}
+          description={words.autoRenewMeans}
+          error={fieldError(wrong, 'autoRenew', language)}
+          checked={draft.autoRenew ?? false}
+          onChange={({ currentTarget: { checked } }) => edit((held) => ({ ...held, autoRenew: checked }))}
+        />
+      )}
     </Panel>
   );
 }

@@ -16,6 +16,7 @@ const spec = clusterSpec.parse({
   ...before,
   registry: { kind: 'cluster' },
   backup: {},
+  certificates: { autoRenew: true },
   merge: { kubeadm: { cluster: { scheduler: { extraArgs: [{ name: 'v', value: '4' }] } } } },
   nodes: before.nodes.map((row) => ({ ...row, labels: { site: 'a' } })),
 });

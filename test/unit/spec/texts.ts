@@ -189,6 +189,10 @@ export const settingTexts: Readonly<Record<string, Words>> = {
     en: 'how long all other certificates are valid, from the next renewal on',
     zh: '其他证书的有效期，从下一次续期起生效',
   },
+  'certificates.autoRenew': {
+    en: 'whether the masters [renew their certificates by themselves](handbook/operations.md#certificates-that-renew-themselves)',
+    zh: 'master 是否[自动续期证书](handbook/operations.zh-CN.md#证书自动续期)',
+  },
   'certificates.parent': { en: "a company's CA that signs those of the cluster", zh: '为集群 CA 签发证书的企业 CA' },
   'certificates.parent.certificate': { en: 'its certificate, with those above it', zh: '企业 CA 的证书，含其上级证书' },
   'certificates.parent.secret': { en: 'its private key, which is needed once', zh: '企业 CA 的私钥，只需使用一次' },

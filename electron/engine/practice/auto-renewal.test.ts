@@ -1,0 +1,26 @@
+import { afterEach, expect, it } from 'vitest';
+import { unitPath } from '../../../shared/model/layout.ts';
+import { autoRenewal } from '../../../shared/templates/auto-renewal.ts';
+import { type Practice, practise } from './practise.fixture.ts';
+
+let practice: Practice;
+afterEach(() => practice.close());
+
+const hostsWith = (path: string) =>
+  practice.hosts.all.map(({ name }) => name).filter((host) => practice.harm(host).readFile(path) !== undefined);
+
+it('an apply gives the masters their timers and the key of etcd’s CA, and another takes both away', async () => {
+  practice = await practise(3, 1, 1000, 'memory');
+  const { spec } = practice;
+  const masters = ['master-1', 'master-2', 'master-3'];
+  expect((await practice.deploy()).result.problems).toEqual([]);
+  expect(hostsWith(autoRenewal.etcdAuthorityKey)).toEqual([]);
+
+  const renewing = { ...spec, certificates: { ...spec.certificates, autoRenew: true } };
+  expect((await practice.deploy({ spec: renewing })).result.problems).toEqual([]);
+  expect([hostsWith(unitPath(autoRenewal.timer)), hostsWith(autoRenewal.etcdAuthorityKey)]).toEqual([masters, masters]);
+  expect((await practice.deploy({ spec: renewing })).changes).toBe(0);
+
+  expect((await practice.deploy()).result.problems).toEqual([]);
+  expect([hostsWith(unitPath(autoRenewal.timer)), hostsWith(autoRenewal.etcdAuthorityKey)]).toEqual([[], []]);
+});

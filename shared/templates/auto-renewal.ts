@@ -1,0 +1,262 @@
+import { isAutoRenewed, type LeafCluster, leavesOf, type Signer } from '../certificates/leaves.ts';
+import { endpointOf, registryOf } from '../components/chosen.ts';
+import { layout } from '../model/layout.ts';
+import { etcdctl } from '../proof/etcd.ts';
+import type { EtcdClientPki } from '../resources/proof.ts';
+import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import { etcdFiles } from '../spec/etcd-files.ts';
+import { apiPort, type NamedNode } from '../spec/resolve.ts';
+import { commandLine, quoted } from '../text/shell-words.ts';
+import { pathEnvironment } from '../text/unit.ts';
+import { yaml } from '../text/yaml.ts';
+
+// Facts: `kubeadm certs renew` takes subject, names and purposes from the certificate that it replaces, and `--rootfs` makes it work
+// in another root (cmd/kubeadm/app/phases/certs/renewal/manager.go). etcd reads its certificates for each new connection
+// (client/pkg/transport/listener.go). `etcdctl lock NAME COMMAND` ends with the command's status.
+
+const directory = `${layout.config}/renewal`;
+
+/** What renews a master's certificates without the operator. */
+export const autoRenewal = {
+  directory,
+  script: `${directory}/renew`,
+  kubeadmConfig: `${directory}/kubeadm.yaml`,
+  /** Only with external etcd; kubeadm's own has the key beside the certificate. */
+  etcdAuthorityKey: `${directory}/pki/etcd-ca.key`,
+  /** Exists from the first changed file until the programs run with all of them. */
+  begun: `${layout.state}/renewal-begun`,
+  service: 'barque-renewal.service',
+  timer: 'barque-renewal.timer',
+  /** The condition of a master's Node object that tells whether the latest try failed. */
+  condition: 'CertificateRenewalFailed',
+} as const;
+
+/** Tells kubeadm how to make certificates. The rest keeps it from looking at a host that it does not see in its root. */
+export const renewalDocuments = ({ certificates, kubernetes }: ClusterSpec, { hostname, nodeAddress }: NamedNode): string =>
+  yaml(
+    {
+      apiVersion: 'kubeadm.k8s.io/v1beta4',
+      kind: 'InitConfiguration',
+      localAPIEndpoint: { advertiseAddress: nodeAddress },
+      nodeRegistration: { name: hostname, criSocket: `unix://${layout.containerdSocket}` },
+    },
+    {
+      apiVersion: 'kubeadm.k8s.io/v1beta4',
+      kind: 'ClusterConfiguration',
+      kubernetesVersion: `v${kubernetes.version}`,
+      encryptionAlgorithm: certificates.algorithm.toUpperCase(),
+      certificateValidityPeriod: `${certificates.validity.leaves * 24}h0m0s`,
+    },
+  );
+
+/** The certificate and the key of a CA on a master. */
+function authorityOf(spec: ClusterSpec, signer: Signer): string[] {
+  if (signer === 'etcd' && spec.etcd.topology === 'external') return [etcdFiles(spec).ca, autoRenewal.etcdAuthorityKey];
+  const stem = { kubernetes: 'ca', etcd: 'etcd/ca', 'front-proxy': 'front-proxy-ca' }[signer];
+  return [`${layout.kubernetesPki}/${stem}.crt`, `${layout.kubernetesPki}/${stem}.key`];
+}
+
+/** One line of the script for each certificate of a master: its CA's files, then its own. */
+const leafLines = (cluster: LeafCluster, node: NamedNode): string[] =>
+  leavesOf(cluster).flatMap((leaf) => {
+    if (leaf.on?.host !== node.name || !isAutoRenewed(cluster.spec, leaf)) return [];
+    const { lies } = leaf.on;
+    const files = lies.as === 'pair' ? [lies.certificate, lies.key] : [lies.path];
+    return [`  "$1" ${commandLine([...authorityOf(cluster.spec, leaf.signer), ...files])}`];
+  });
+
+/** The lines that move the virtual address to another master, and that let it come back; none if the endpoint has no such address. */
+function asideLines({ endpoint }: ClusterSpec): readonly [go: string, back: string] {
+  const proof = endpointOf(endpoint).aside?.proof;
+  if (proof?.name !== 'stands-aside') return [':', ':'];
+  const marks = commandLine([proof.until, proof.marker]);
+  return [
+    `echo $(($(date +%s) + ${proof.seconds})) >${quoted(proof.until)}
+  touch ${quoted(proof.marker)}
+  within 60 without_address ${quoted(`${proof.address}/32`)} || fail "the virtual address did not move to another master"`,
+    `rm -f ${marks}`,
+  ];
+}
+
+const DAY = 86_400;
+
+/**
+ * Renews the certificates of a master once one of them has less than a third of its time left. Masters take turns by a lock in etcd, and none
+ * begins while another one is not well. New certificates are made apart from the cluster, so a failure until then changes nothing.
+ */
+export function renewalScript(cluster: LeafCluster, node: NamedNode, pki: EtcdClientPki): string {
+  const { spec } = cluster;
+  const [aside, back] = asideLines(spec);
+  const server = (address: string) => `https://${address}:${apiPort(spec)}`;
+  return `#!/bin/sh
+# Renews the certificates of this master (Barque). ${autoRenewal.timer} starts this every night.
+set -eu
+umask 077
+work=${layout.run}/renewal
+root=$work/root/etc/kubernetes
+# exists from the first changed file until the programs run with all of them
+begun=${autoRenewal.begun}
+
+etcd() { ${commandLine(['etcdctl', ...etcdctl(pki)])} "$@"; }
+kube() { kubectl --kubeconfig ${layout.adminConf} --request-timeout=5s "$@"; }
+containers() { ctr -a ${layout.containerdSocket} -n k8s.io "$@"; }
+certs() { kubeadm --rootfs "$work/root" certs "$@" --config /kubeadm.yaml; }
+fail() { echo "$1" | tee "$work/reason" >&2; exit 1; }
+within() {
+  end=$(($(date +%s) + $1))
+  shift
+  until "$@" >/dev/null 2>&1; do
+    [ "$(date +%s)" -lt "$end" ] || return 1
+    sleep 1
+  done
+}
+
+# Calls a function for each certificate with its CA's certificate and key, and its own two files or its kubeconfig.
+each() {
+${leafLines(cluster, node).join('\n')}
+}
+
+# kubeadm knows certificates only by its own names, so each one is shown to it as one of those.
+stage() {
+  rm -rf "$work/root"
+  mkdir -p "$root/pki"
+  cp ${autoRenewal.kubeadmConfig} "$work/root"
+  cp "$1" "$root/pki/ca.crt"
+  cp "$2" "$root/pki/ca.key"
+  if [ $# = 4 ]; then
+    name=apiserver
+    cp "$3" "$root/pki/apiserver.crt"
+    cp "$4" "$root/pki/apiserver.key"
+  else
+    name=scheduler.conf
+    cp "$3" "$root/scheduler.conf"
+  fi
+}
+look() {
+  stage "$@"
+  left=$(certs check-expiration -o json | sed -n "/\\"name\\": \\"$name\\"/,/}/s/.*\\"residualTime\\": \\([-0-9]*\\).*/\\1/p")
+  [ -n "$left" ] || fail "$3 cannot be read"
+  [ "$left" -gt ${Math.round((spec.certificates.validity.leaves * DAY) / 3)} ] || due=yes
+}
+make() {
+  stage "$@"
+  certs renew "$name" >/dev/null || fail "$3 could not be renewed"
+  if [ $# = 4 ]; then
+    install -m 644 "$root/pki/apiserver.crt" "$3.renewed"
+    cp "$root/pki/apiserver.key" "$4.renewed"
+  else
+    cp "$root/scheduler.conf" "$3.renewed"
+  fi
+}
+use() {
+  shift 2
+  for file; do [ ! -e "$file.renewed" ] || mv "$file.renewed" "$file"; done
+}
+discard() {
+  shift 2
+  for file; do rm -f "$file.renewed"; done
+}
+
+masters() { etcd member list | sed -n 's|.*https://\\([^:,]*\\):2380.*|\\1|p'; }
+is_ready() { kube --server "${server('$1')}" get --raw /readyz; }
+others_are_well() {
+  etcd endpoint health --cluster || return
+  all=$(masters) && [ -n "$all" ] || return
+  for master in $all; do [ "$master" = ${node.nodeAddress} ] || is_ready "$master" || return; done
+}
+without_address() { [ -z "$(ip -o addr show to "$1")" ]; }
+running() {
+  for id in $(containers containers ls --quiet "labels.\\"io.kubernetes.pod.name\\"==$1-${node.hostname},labels.\\"io.kubernetes.container.name\\"==$1"); do
+    containers tasks ls --quiet | grep -xF "$id" || :
+  done
+}
+is_replaced() { now=$(running "$1") && [ -n "$now" ] && [ "$now" != "$2" ]; }
+has_ended() { [ "$(running "$1")" != "$2" ]; }
+restart() {
+  old=$(running "$1")
+  if [ -n "$old" ]; then
+    containers tasks kill --signal SIGTERM "$old" || :
+    within 10 has_ended "$1" "$old" || containers tasks kill --signal SIGKILL "$old" || :
+  fi
+  within 360 is_replaced "$1" "$old" || fail "$1 did not start again"
+}
+
+take_turn() {
+  within 120 others_are_well || fail "another master is not well"
+  if [ ! -e "$begun" ]; then
+    each make
+    sync
+    touch "$begun"
+    sync
+  fi
+  each use
+  sync
+  trap ${quoted(back)} EXIT
+  if [ "$(masters)" != ${node.nodeAddress} ]; then
+  ${aside}
+  fi
+  for program in kube-apiserver kube-controller-manager kube-scheduler; do restart "$program"; done
+  ${registryOf(spec.registry).serves ? `systemctl try-restart ${layout.registryUnit}` : ':'}
+  within 240 is_ready ${node.nodeAddress} || fail "the API server is not ready with its new certificates"
+  rm "$begun"
+}
+
+tell() {
+  condition="{\\"type\\":\\"${autoRenewal.condition}\\",\\"status\\":\\"$1\\",\\"reason\\":\\"$2\\",\\"message\\":\\"$3\\",\\"lastHeartbeatTime\\":\\"$(date -u +%FT%TZ)\\"}"
+  kube patch node ${node.hostname} --subresource=status --patch "{\\"status\\":{\\"conditions\\":[$condition]}}" >/dev/null
+}
+finish() {
+  status=$?
+  [ -e "$begun" ] || each discard
+  if [ "$status" = 0 ]; then
+    tell False UpToDate "no certificate is due" || :
+  else
+    tell True Failed "$(cat "$work/reason" 2>/dev/null || echo "see journalctl -u ${autoRenewal.service}")" || :
+  fi
+  rm -rf "$work"
+}
+
+if [ "\${1-}" = turn ]; then
+  take_turn
+  exit
+fi
+rm -rf "$work"
+mkdir -p "$work"
+trap finish EXIT
+trap 'exit 1' TERM
+due=no
+if [ -e "$begun" ]; then
+  # a power cut may have left a certificate beside another's key
+  each use
+  due=yes
+else
+  each look
+fi
+[ "$due" = yes ] || exit 0
+within 300 etcd endpoint health || fail "etcd does not answer on this master"
+etcd lock --ttl 120 /barque/renewal -- sh ${autoRenewal.script} turn
+echo "the certificates are renewed"
+`;
+}
+
+export const renewalService = `[Unit]
+Description=Renewal of this master's certificates (Barque)
+
+[Service]
+Type=oneshot
+${pathEnvironment}
+ExecStart=/bin/sh ${autoRenewal.script}
+TimeoutStartSec=7200
+`;
+
+/** A site that is off at night catches up when it starts. */
+export const renewalTimer = `[Unit]
+Description=Renewals of this master's certificates (Barque)
+
+[Timer]
+OnCalendar=*-*-* 03:17:00
+Persistent=true
+
+[Install]
+WantedBy=timers.target
+`;
