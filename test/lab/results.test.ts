@@ -19,8 +19,8 @@ test('the table of reliability names scenarios that exist, with their results', 
 
 test('the table of reliability shows the longest silence that a scenario measured', () => {
   const measured = ['away 344 ms at most; 0 of 463 writes failed', 'away 22056 ms at most; 2 of 30 writes failed'];
-  const page = reliabilityOf({ replace: { commit: '0123abcd', passed: false, measured } });
-  expect(page).toContain('| `replace` | **failed** at 0123abcd | 22.1 s |');
+  const page = reliabilityOf({ members: { commit: '0123abcd', passed: false, measured } });
+  expect(page).toContain('| `members` | **failed** at 0123abcd | 22.1 s |');
   expect(page).toContain('| `power` | not recorded |  |');
 });
 

@@ -5,6 +5,7 @@ import { dump } from 'js-yaml';
 import { down, inLab, type LabNode, labSpec, onNode, secretsFile, up } from '../lab.ts';
 import { program, startBarque } from './barque.ts';
 import { applyAgain, deploy, succeeded } from './deploy.ts';
+import { lastingKeys } from './etcd.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from './kubectl.ts';
 import type { Operator } from './operator.ts';
 import { proveFromOutside } from './proofs.ts';
@@ -40,6 +41,7 @@ async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
     await succeeded(barque(stage, operator, 'backup'));
   });
   const before = await uidsIn(kubectl);
+  const keys = await lastingKeys(lab, 'm1', etcd);
   const [backup = ''] = await readdir(join(operator.workspace, 'backups'));
 
   await step('all machines are replaced', async () => {
@@ -56,7 +58,8 @@ async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
   const anew = await step('apply: the cluster is created anew', () => succeeded(operator.run('apply')));
   const ended = await step('barque restore', () => succeeded(barque(stage, operator, 'restore', backup, '--confirm', 'lab')));
   say(`        ${etcd} etcd: deployed in ${anew.seconds.toFixed(0)} s, restored in ${ended.seconds.toFixed(0)} s`);
-  await step('all objects are back with their uids, and the workload serves', async () => {
+  await step(`all ${keys.length} keys and the objects’ uids are back, and the workload serves`, async () => {
+    assert.deepEqual(await lastingKeys(lab, 'm1', etcd), keys);
     assert.deepEqual(await uidsIn(kubectl), before);
     await serving(stage, kubectl);
   });

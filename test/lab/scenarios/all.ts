@@ -2,6 +2,7 @@ import { access } from './access.ts';
 import { addOns } from './add-ons.ts';
 import { allLost } from './all-lost.ts';
 import { applications } from './applications.ts';
+import { autoRenewal, autoRenewalStacked } from './auto-renewal.ts';
 import { bastion, bastionLogins } from './bastion.ts';
 import { bundle } from './bundle/bundle.ts';
 import { companyCa } from './company-ca.ts';
@@ -13,8 +14,7 @@ import { firewall, firewallStacked } from './firewall.ts';
 import { killed } from './killed.ts';
 import { leave } from './leave.ts';
 import { matrix } from './matrix/matrix.ts';
-import { fiveMasters, members } from './members.ts';
-import { masterLeaves } from './master-leaves.ts';
+import { members, membersStacked } from './members/members.ts';
 import { onSite } from './on-site.ts';
 import { neighbours } from './neighbours.ts';
 import { nodeLocal } from './node-local.ts';
@@ -22,12 +22,11 @@ import { old } from './old.ts';
 import { ownNetwork } from './own-network.ts';
 import { plantedFaults } from './planted-faults.ts';
 import { power } from './power.ts';
-import { reconfigure } from './reconfigure.ts';
+import { reconfigure } from './reconfigure/reconfigure.ts';
 import { reconnect } from './reconnect.ts';
 import { kubeletFails } from './kubelet-fails.ts';
 import { recover } from './recover.ts';
 import { refusals } from './refusals.ts';
-import { replace } from './replace.ts';
 import { reset } from './reset.ts';
 import { secrets } from './secrets.ts';
 import { registry } from './registry.ts';
@@ -70,8 +69,6 @@ export const scenarios: readonly Scenario[] = [
   firewallStacked,
   neighbours,
   leave,
-  masterLeaves,
-  replace,
   reset,
   access,
   bastion,
@@ -79,6 +76,8 @@ export const scenarios: readonly Scenario[] = [
   onSite,
   renew,
   renewStacked,
+  autoRenewal,
+  autoRenewalStacked,
   tenYears,
   restore,
   restoreStacked,
@@ -86,7 +85,7 @@ export const scenarios: readonly Scenario[] = [
   scheduledBackup,
   recover,
   members,
-  fiveMasters,
+  membersStacked,
   reconfigure,
   nodeLocal,
   old,

@@ -20,7 +20,8 @@ export interface Operator {
   /** The arguments of `apply` and `plan` with the spec and the bundle. */
   readonly start: (command: 'apply' | 'plan', options?: BarqueOptions) => Barque;
   readonly run: (command: 'apply' | 'plan', options?: BarqueOptions) => Promise<Ended>;
-  /** `barque COMMAND -w WORKSPACE`. */
+  /** `barque WORDS -w WORKSPACE`. */
+  readonly operate: (words: readonly string[], options?: BarqueOptions) => Barque;
   readonly startInWorkspace: (command: 'resume' | 'verify', options?: BarqueOptions) => Barque;
   /** The same operator with some of these changed. */
   readonly with: (other: { bundle?: string; secrets?: string; workspace?: string }) => Operator;
@@ -55,7 +56,8 @@ function operatorOf(stage: Pick<Stage, 'lab' | 'signal'>, belongings: Belongings
     writeSpec: (spec) => writeFile(specFile, dump(spec, { lineWidth: 130, noRefs: true })),
     start: (command, options) => startBarque(lab, [command, '-f', specFile, '-b', path, ...access], { signal, ...options }),
     run: (command, options) => operator.start(command, options).ended,
-    startInWorkspace: (command, options) => startBarque(lab, [command, ...access], { signal, ...options }),
+    operate: (words, options) => startBarque(lab, [...words, ...access], { signal, ...options }),
+    startInWorkspace: (command, options) => operator.operate([command], options),
     with: (other) => operatorOf(stage, { ...belongings, ...other }),
   };
   return operator;

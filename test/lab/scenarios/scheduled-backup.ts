@@ -2,27 +2,29 @@ import assert from 'node:assert/strict';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { labSpec, onNode } from '../lab.ts';
-import { startBarque } from './barque.ts';
 import { applyAgain, changedSteps, deploy, succeeded } from './deploy.ts';
-import { getObjects, kubectlOutside } from './kubectl.ts';
+import { lastingKeys } from './etcd.ts';
+import { getObjects, isReady, kubectlOutside } from './kubectl.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario } from './stage.ts';
+import { reinstall } from './standing/harms.ts';
+import { until } from './until.ts';
 
 const backups = '/var/lib/barque/backups';
 
-/** The masters of an existing cluster are told to make backups by themselves; the newest is fetched and restored. */
+/** The masters of an existing cluster are told to make backups by themselves; the newest saves it when two of them are lost. */
 export const scheduledBackup: Scenario = {
   name: 'scheduled-backup',
-  shows: 'an existing cluster begins to make backups by itself, one master at a time; the newest is fetched, and restored',
-  minutes: 20,
+  shows:
+    'an existing cluster makes a backup every minute, on one master at a time; two disks are emptied: the newest is restored, and both masters are replaced',
+  minutes: 30,
   run: async (stage) => {
-    const { lab, step, check, signal } = stage;
+    const { lab, step, check, say, signal } = stage;
     const cluster = await deploy(stage);
     const { operator, nodes } = cluster;
     const masters = nodes.filter(({ role }) => role === 'master').map(({ name }) => name);
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
-    const barque = (...words: string[]) =>
-      succeeded(startBarque(lab, [...words, '-w', operator.workspace, '--secrets', operator.secrets, '--yes'], { signal }).ended);
+    const barque = (...words: string[]) => succeeded(operator.operate(words).ended);
 
     await operator.writeSpec({ ...labSpec(nodes), backup: { interval: '24h', retention: 2 } });
     await step('apply: a backup every day', async () => {
@@ -45,10 +47,20 @@ export const scheduledBackup: Scenario = {
       const found = await Promise.all(masters.map((name) => onNode(lab, name, `ls ${backups}`)));
       return found.flatMap((text) => text.split('\n').filter(Boolean));
     };
-    await step('its time comes: one master makes a snapshot', async () => {
-      await Promise.all(masters.map((name) => onNode(lab, name, 'systemctl start barque-backup.service')));
-      assert.equal((await snapshots()).length, 1);
+    const dropIn = '/run/systemd/system/barque-backup.timer.d';
+    const onMasters = (command: string) =>
+      Promise.all(
+        masters.map((name) => onNode(lab, name, `${command}; systemctl daemon-reload; systemctl restart barque-backup.timer`)),
+      );
+    await step('the timers are set to every minute: each time one master makes a snapshot', async () => {
+      await onMasters(`mkdir -p ${dropIn}; printf '[Timer]\\nOnCalendar=minutely\\nAccuracySec=1\\n' >${dropIn}/lab.conf`);
+      const two = async () => ((await snapshots()).filter((name) => name.endsWith('.db')).length >= 2 ? true : undefined);
+      await until('two snapshots', 150, two, signal, 2000);
+      await onMasters(`rm -r ${dropIn}`);
+      const minutes = (await snapshots()).map((name) => name.slice(0, 'YYYYMMDD-hhmm'.length));
+      assert.deepEqual([minutes.length, new Set(minutes).size], [2, 2]);
     });
+    const keys = await lastingKeys(lab, 'm2', 'external');
     await check('only root can read it', async () => {
       const modes = await Promise.all(masters.map((name) => onNode(lab, name, `find ${backups} -perm /077`)));
       assert.equal(modes.join(''), '');
@@ -57,17 +69,22 @@ export const scheduledBackup: Scenario = {
       const full = `sed 's/+ 1048576/+ 1048576000000/' /etc/barque/backup-etcd | sh`;
       const ended = await Promise.all(masters.map((name) => onNode(lab, name, `${full} >/dev/null 2>&1; echo $?`)));
       assert.deepEqual(ended.map((text) => text.trim()).sort(), ['0', '0', '1']);
-      assert.equal((await snapshots()).length, 1);
+      assert.equal((await snapshots()).length, 2);
     });
 
     await kubectl(['delete', 'configmap', 'sentinel']);
     await step('barque backup --fetch', () => barque('backup', '--fetch'));
     const [name = ''] = await readdir(join(operator.workspace, 'backups'));
-    await step('it is restored', () => barque('restore', name, '--confirm', 'lab'));
-    await check('what was there is back', async () => {
-      const found = await getObjects(kubectl, 'configmaps', '-n', 'default');
-      assert.ok(found.some(({ metadata }) => metadata.name === 'sentinel'));
+    await step('the disks of m1 and m3 are emptied', () => Promise.all(['m1', 'm3'].map((node) => reinstall(stage, node))));
+    const restored = await step('barque restore', () => barque('restore', name, '--confirm', 'lab'));
+    await check(`the same ${keys.length} keys are back, with what was deleted since`, async () => {
+      assert.ok(keys.includes('/registry/configmaps/default/sentinel'));
+      assert.deepEqual(await lastingKeys(lab, 'm2', 'external'), keys);
     });
+    const areMissed = async () => (await getObjects(kubectl, 'nodes')).filter(isReady).length === 2 || undefined;
+    await step('Kubernetes notices that they are lost', () => until('two nodes are Ready', 120, areMissed, signal, 2000));
+    const replaced = await step('barque node replace m1,m3', () => barque('node', 'replace', 'm1,m3', '-b', operator.bundle));
+    say(`        restored in ${restored.seconds.toFixed(0)} s, both masters replaced in ${replaced.seconds.toFixed(0)} s`);
     await proveFromOutside(stage, cluster);
     await applyAgain(stage, operator);
   },

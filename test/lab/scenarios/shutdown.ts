@@ -16,7 +16,7 @@ import { until } from './until.ts';
 export const shutdown: Scenario = {
   name: 'shutdown',
   shows:
-    'a site in use is shut down and started, in order and in others, with either kind of etcd: pods end in their time and keep their data, and nothing is lost',
+    'a site in use is shut down and started, in order and in five others, with either kind of etcd: pods end in their time and keep their data, and nothing is lost',
   minutes: 90,
   run: async (stage) => {
     for (const etcd of ['external', 'stacked'] as const) {
@@ -55,7 +55,7 @@ async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
     await step('barque start', () => started(ground));
     await check('the pod is the same again', () => pod.isBack());
 
-    for (const order of orders.slice(0, 3)) {
+    for (const order of etcd === 'external' ? orders.slice(0, 3) : orders.slice(3)) {
       const life = await lifeOf(lab, masters);
       await step('barque shutdown --power-off', () => shutDown(ground, '--power-off'));
       await check(`without barque start, ${order.title}`, () => comesBack(ground, order, life));

@@ -1,36 +1,65 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
+import { now } from '../../bench/api-client.ts';
+import { outage } from '../../bench/probe.ts';
 import type { Ended } from './barque.ts';
 import { kubectlOutside } from './kubectl.ts';
 import type { Cluster } from './proofs.ts';
 import type { Stage } from './stage.ts';
 import { until } from './until.ts';
-import { silenceOf, startWriter } from './writer.ts';
+import { silenceOf, startWriters, type Writer } from './writer.ts';
 
-/** A step during which a client writes through the endpoint. Fails if an acknowledged write is lost, or after a long silence. */
-export const whileWriting = (
+/** The longest time without a successful write that an operation may cause, in ms. */
+const longest = 3000;
+/** So many writes of each kind show the cluster before the operation. */
+const idleWrites = 15;
+
+/** What is known of an operation that has ended. */
+type Done = Pick<Ended, 'seconds' | 'events'>;
+
+/**
+ * A step during which a client writes through the endpoint, on new connections and on one that it keeps. Fails if an acknowledged write is
+ * lost, or after a silence of more than `limitMs`. Returns the longest silence too.
+ */
+export const whileWriting = <T extends Done>(
   stage: Stage,
   { operator, version }: Cluster,
   title: string,
-  run: () => Promise<Ended>,
-): Promise<Ended> =>
+  run: () => Promise<T>,
+  limitMs = longest,
+): Promise<T & { readonly awayMs: number }> =>
   stage.step(title, async () => {
     const kubectl = await kubectlOutside(stage, operator, version);
     const namespace = `written-${randomUUID()}`;
     await kubectl(['create', 'namespace', namespace]);
-    const writer = startWriter(stage.lab, operator.adminConf, namespace);
-    const ended = await until('the client writes', 60, () => Promise.resolve(writer.writes.find(({ ok }) => ok)), stage.signal)
-      .then(() => run())
-      .finally(writer.stop);
-    stage.say(`        ${title}: ${ended.seconds.toFixed(0)} s; ${silenceOf(writer, ended.events)}`);
+    const writers = Object.entries(startWriters(stage.lab, operator.adminConf, namespace));
+    const all = writers.map(([, writer]) => writer);
+    const hasBegun = () => Promise.resolve(all.every((writer) => acknowledged(writer).length >= idleWrites) || undefined);
+    let begun = 0;
+    const ended = await until('the client writes', 60, hasBegun, stage.signal)
+      .then(() => {
+        begun = now();
+        return run();
+      })
+      .finally(() => Promise.all(all.map((writer) => writer.stop())));
+    stage.say(`        ${title}: ${ended.seconds.toFixed(0)} s`);
+    for (const [kind, writer] of writers)
+      stage.say(`        ${kind} connections: idle ${idleMs(writer, begun).toFixed(0)} ms; ${silenceOf(writer, ended.events)}`);
     const there = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
     assert.deepEqual(
-      writer.writes.filter(({ ok, name }) => ok && !there.has(`configmap/${name}`)),
+      all.flatMap(acknowledged).filter((name) => !there.has(`configmap/${name}`)),
       [],
+      'acknowledged writes were lost',
     );
-    await stage.check('writes were away for 3 s at most', () => {
-      assert.ok(writer.away().awayMs <= 3000);
+    const awayMs = Math.max(...all.map((writer) => writer.away().awayMs));
+    await stage.check(`writes were away for ${limitMs / 1000} s at most`, () => {
+      assert.ok(awayMs <= limitMs, `it was ${awayMs.toFixed(0)} ms`);
       return Promise.resolve();
     });
-    return ended;
+    return { ...ended, awayMs };
   });
+
+const acknowledged = ({ writes }: Writer): string[] => writes.filter(({ ok }) => ok).map(({ name }) => name);
+
+/** The longest time without a successful write before the operation began. */
+const idleMs = ({ writes }: Writer, begun: number): number => outage(writes, 'write', writes[0]?.sent ?? 0, begun).awayMs;

@@ -25,13 +25,21 @@ const expiredOnes = new Map<string, string>();
  * Signs each leaf certificate in a file again with its own CA, changing only the serial number and the validity: it expired an
  * hour before `now`. Leaf certificates are PEM blocks or in kubeconfigs. CAs, and certificates of other CAs, are not changed.
  */
-export function withExpiredLeaves(text: string, authorities: readonly SigningAuthority[], now: Date): string {
+export const withExpiredLeaves = (text: string, authorities: readonly SigningAuthority[], now: Date): string =>
+  withValidity(text, authorities, { notBefore: new Date(now.getTime() - 48 * HOUR), notAfter: new Date(now.getTime() - HOUR) });
+
+interface Validity {
+  readonly notBefore: Date;
+  readonly notAfter: Date;
+}
+
+function withValidity(text: string, authorities: readonly SigningAuthority[], validity: Validity): string {
   const expire = (pem: string): string => {
     const certificate = new X509Certificate(pem);
     const signer = authorities.find((one) => certificate.checkIssued(new X509Certificate(one.certificate)));
     if (certificate.ca || !signer) return pem;
-    const key = `${now.getTime()} ${pem.trim()}`;
-    const made = expiredOnes.get(key) ?? endedBefore(certificate, signer, now);
+    const key = `${validity.notAfter.getTime()} ${pem.trim()}`;
+    const made = expiredOnes.get(key) ?? signedAgain(certificate, signer, validity);
     expiredOnes.set(key, made);
     return made;
   };
@@ -44,7 +52,7 @@ export function withExpiredLeaves(text: string, authorities: readonly SigningAut
     );
 }
 
-function endedBefore(certificate: X509Certificate, { certificate: issuer, key }: SigningAuthority, now: Date): string {
+function signedAgain(certificate: X509Certificate, { certificate: issuer, key }: SigningAuthority, validity: Validity): string {
   const [parts, signer] = [partsOf(certificate), partsOf(new X509Certificate(issuer))];
   assert.ok(parts && signer, 'a certificate that cannot be read');
   return signCertificate(
@@ -52,7 +60,7 @@ function endedBefore(certificate: X509Certificate, { certificate: issuer, key }:
       subject: parts.subject,
       issuer: signer.subject,
       publicKey: certificate.publicKey,
-      validity: { notBefore: new Date(now.getTime() - 48 * HOUR), notAfter: new Date(now.getTime() - HOUR) },
+      validity,
       extensions: parts.extensions,
     },
     createPrivateKey(key),
@@ -78,17 +86,35 @@ export async function expireCertificates(
   workspacePath: string,
   kubelets: readonly string[] = [],
 ): Promise<void> {
-  const workspace = await openWorkspace(workspacePath);
+  const { workspace, kept, authorities } = await materialOf(workspacePath);
+  const now = new Date();
+  const expired = (text: string) => withExpiredLeaves(text, authorities, now);
+  const all = (texts: Readonly<Record<string, string>>) =>
+    Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, expired(text)]));
+  await onNodes(lab, masters, kubelets, expired);
+  await keepMaterial(workspace, { certificates: all(kept.certificates), secrets: all(kept.secrets) }, kept);
+  const adminConf = join(workspace.exports, 'admin.conf');
+  await writeFile(adminConf, expired(await readFile(adminConf, 'utf8')));
+}
+
+/** Gives the certificates on the masters another validity, as if they had been made by a clock that is far behind. */
+export async function backdateLeaves(lab: Lab, masters: readonly string[], workspace: string, validity: Validity): Promise<void> {
+  const { authorities } = await materialOf(workspace);
+  await onNodes(lab, masters, [], (text) => withValidity(text, authorities, validity));
+}
+
+async function materialOf(path: string) {
+  const workspace = await openWorkspace(path);
   const kept = await keptMaterial(workspace);
   assert.ok(kept, 'the workspace has no certificates');
-  const now = new Date();
   const authorities = [pkiNames.etcdAuthority, pkiNames.kubernetesAuthority, pkiNames.frontProxyAuthority].map((names) => ({
     certificate: kept.certificates[names.certificate] ?? '',
     key: kept.secrets[names.key] ?? '',
   }));
-  const expired = (text: string) => withExpiredLeaves(text, authorities, now);
-  const all = (texts: Readonly<Record<string, string>>) =>
-    Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, expired(text)]));
+  return { workspace, kept, authorities };
+}
+
+async function onNodes(lab: Lab, masters: readonly string[], kubelets: readonly string[], change: (text: string) => string) {
   await Promise.all(
     [...new Set([...masters, ...kubelets])].map(async (node) => {
       const isMaster = masters.includes(node);
@@ -97,13 +123,10 @@ export async function expireCertificates(
       const changed = lines.flatMap((line) => {
         const [file = '', data = ''] = line.split(' ');
         const text = Buffer.from(data, 'base64').toString('utf8');
-        return expired(text) === text ? [] : [`${file} ${Buffer.from(expired(text)).toString('base64')}\n`];
+        return change(text) === text ? [] : [`${file} ${Buffer.from(change(text)).toString('base64')}\n`];
       });
       assert.ok(changed.length >= (isMaster ? 6 : 1), `${node}: hardly a leaf among ${lines.length} files`);
       await onNode(lab, node, write, { input: changed.join('') });
     }),
   );
-  await keepMaterial(workspace, { certificates: all(kept.certificates), secrets: all(kept.secrets) }, kept);
-  const adminConf = join(workspace.exports, 'admin.conf');
-  await writeFile(adminConf, expired(await readFile(adminConf, 'utf8')));
 }

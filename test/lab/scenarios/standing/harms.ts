@@ -5,6 +5,7 @@ import { run } from '../../command.ts';
 import { off, on, onNode } from '../../lab.ts';
 import { files } from '../../settings.ts';
 import { getObjects, isReady } from '../kubectl.ts';
+import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import type { Ground } from './ground.ts';
 
@@ -64,14 +65,18 @@ const traces = [
 ];
 
 /** Simulates a reinstalled machine: nothing of the cluster is left or running, but its SSH keys are the same. */
-export const emptyDisk = (node: string) => async (ground: Ground) => {
-  const { lab, signal } = ground.stage;
+export async function reinstall({ lab, signal }: Stage, node: string): Promise<void> {
   await off(lab, node);
   const gone = await globbed(files.node(lab, node), traces);
   assert.ok(gone.length >= 10, `hardly a trace of a cluster: ${gone.join(', ')}`);
   await run('rm', ['-rf', '--one-file-system', ...gone]);
   await on(lab, node, { wait: false, signal });
   await until(`${node} answers by SSH`, 90, () => onNode(lab, node, 'echo up'), signal);
+}
+
+/** The same, and waits until the other nodes work. */
+export const emptyDisk = (node: string) => async (ground: Ground) => {
+  await reinstall(ground.stage, node);
   await allReady(ground, [node]);
 };
 

@@ -48,6 +48,9 @@ const uid = (key: string) =>
 export const startsOf = (...names: readonly string[]): string =>
   'for d in /proc/[0-9]*; do read -r comm 2>/dev/null <"$d/comm" || continue; ' +
   `case $comm in ${names.join('|')}) echo "$comm \${d#/proc/} $(cut -d" " -f22 "$d/stat")";; esac; done`;
+/** The processes of etcd and the API server on these masters, with their start times. */
+export const startsOn = (lab: Lab, masters: readonly string[]): Promise<string[]> =>
+  Promise.all(masters.map((name) => onNode(lab, name, `{ ${startsOf(...everyProcess)}; } | sort`)));
 const question = [
   'set -eo pipefail',
   `members=$(${etcdctl} member list -w json)`,

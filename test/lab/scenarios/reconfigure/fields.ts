@@ -1,22 +1,15 @@
 import assert from 'node:assert/strict';
-import type { RunEvent } from '../../../shared/run/event.ts';
-import { type Outage, outage } from '../../bench/probe.ts';
-import { down, inLab, type LabNode, labSpec, onNode, virtualAddress } from '../lab.ts';
-import { lastWords } from './barque.ts';
-import { applyAgain, changedSteps, deploy, succeeded } from './deploy.ts';
-import { type Kubectl, kubectlOutside } from './kubectl.ts';
-import type { Spec } from './operator.ts';
-import { type Cluster, proveFromOutside } from './proofs.ts';
-import type { Scenario, Stage } from './stage.ts';
-import { written } from './standing/life.ts';
-import { until } from './until.ts';
-import { silenceOf, startWriters, type Writer } from './writer.ts';
-
-/** The longest time without a successful write while a setting is changed, in ms. */
-const longest = 3000;
+import type { Followed } from '../../../../shared/cluster/changeable.ts';
+import { inLab, type LabNode, onNode, virtualAddress } from '../../lab.ts';
+import { installPackages } from '../debian-packages.ts';
+import { raise } from '../firewall/raise.ts';
+import type { Kubectl } from '../kubectl.ts';
+import type { Spec } from '../operator.ts';
+import type { Cluster } from '../proofs.ts';
+import type { Stage } from '../stage.ts';
 
 /** A cluster whose settings are changed. */
-interface On {
+export interface On {
   readonly stage: Stage;
   readonly cluster: Cluster;
   readonly masters: readonly LabNode[];
@@ -24,8 +17,10 @@ interface On {
 }
 
 /** A setting, its change, and what must be running on the nodes afterwards. */
-interface Field {
+export interface Field {
   readonly name: string;
+  /** What the hosts need before. */
+  readonly prepare?: (on: On) => Promise<void>;
   readonly change: (spec: Spec) => Spec;
   readonly runs: (on: On) => Promise<void>;
 }
@@ -34,7 +29,7 @@ const merged = (spec: Spec, kubeadm: NonNullable<NonNullable<Spec['merge']>['kub
   ...spec,
   merge: { ...spec.merge, kubeadm: { ...spec.merge?.kubeadm, ...kubeadm } },
 });
-const clusterMerged = (spec: Spec, change: Record<string, { extraArgs: { name: string; value: string }[] }>): Spec =>
+export const clusterMerged = (spec: Spec, change: Record<string, { extraArgs: { name: string; value: string }[] }>): Spec =>
   merged(spec, { cluster: { ...spec.merge?.kubeadm?.cluster, ...change } });
 const worker = (change: Partial<Spec['nodes'][number]>) => (spec: Spec) => ({
   ...spec,
@@ -42,7 +37,7 @@ const worker = (change: Partial<Spec['nodes'][number]>) => (spec: Spec) => ({
 });
 
 /** Every process of this name on the masters has this flag. */
-const hasFlag =
+export const hasFlag =
   (program: string, flag: string) =>
   async ({ stage, masters }: On): Promise<void> => {
     for (const { name } of masters) {
@@ -86,13 +81,13 @@ const onEveryNode =
     }
   };
 
-const fields: readonly Field[] = [
+export const fields: readonly Field[] = [
   {
     name: 'network.nodePorts',
     change: (spec) => ({ ...spec, network: { ...spec.network, nodePorts: '20000-21000' } }),
     runs: async (on) => {
       await hasFlag('kube-apiserver', '--service-node-port-range=20000-21000')(on);
-      await on.kubectl(['create', 'service', 'nodeport', 'low', '--tcp=80', '--node-port=20080', '-n', written]);
+      await on.kubectl(['create', 'service', 'nodeport', 'low', '--tcp=80', '--node-port=20080']);
     },
   },
   {
@@ -149,12 +144,12 @@ const fields: readonly Field[] = [
     },
   },
   {
-    name: 'merge.kubeadm.cluster of the API servers',
+    name: 'merge.kubeadm.cluster.apiServer',
     change: (spec) => clusterMerged(spec, { apiServer: { extraArgs: [{ name: 'v', value: '3' }] } }),
     runs: hasFlag('kube-apiserver', '--v=3'),
   },
   {
-    name: 'merge.kubeadm.cluster of the controller managers and schedulers',
+    name: 'merge.kubeadm.cluster.controllerManager and merge.kubeadm.cluster.scheduler',
     change: (spec) =>
       clusterMerged(spec, {
         controllerManager: { extraArgs: [{ name: 'terminated-pod-gc-threshold', value: '500' }] },
@@ -212,128 +207,47 @@ const fields: readonly Field[] = [
     runs: async ({ kubectl }) =>
       assert.match(await kubectl(['get', 'configmap', 'kubeadm-config', '-n', 'kube-system', '-o', 'yaml']), /9600h0m0s/),
   },
+  {
+    name: 'mutualTrust',
+    change: (spec) => ({ ...spec, mutualTrust: true }),
+    runs: onEveryNode('ssh -n -o BatchMode=yes m2 uname -n', 'm2'),
+  },
+  {
+    name: 'time',
+    prepare: async ({ stage, cluster }) => {
+      // it refuses to run in a container; it cannot set this machine's clock, because no server answers
+      const dropIn = '/etc/systemd/system/systemd-timesyncd.service.d';
+      const allow = `mkdir -p ${dropIn} && printf '[Unit]\\nConditionVirtualization=\\nConditionCapability=\\n' >${dropIn}/lab.conf`;
+      for (const node of cluster.nodes) {
+        await installPackages(stage, node, ['systemd-timesyncd']);
+        await onNode(stage.lab, node.name, `${allow} && systemctl daemon-reload`);
+      }
+    },
+    change: (spec) => ({ ...spec, time: { source: 'servers', servers: ['10.77.0.123'] } }),
+    runs: onEveryNode('timedatectl show-timesync', 'SystemNTPServers=10.77.0.123'),
+  },
+  {
+    name: 'firewall left alone',
+    change: (spec) => ({ ...spec, firewall: 'leave' }),
+    runs: onEveryNode('systemctl is-active barque-firewall.service || :', 'inactive'),
+  },
+  {
+    name: 'firewall',
+    prepare: async ({ stage, cluster }) => {
+      for (const node of cluster.nodes.filter(({ role }) => role === 'worker')) await raise(stage, node, 'nftables');
+    },
+    change: (spec) => ({ ...spec, firewall: 'manage' }),
+    runs: async ({ stage }) => assert.match(await onNode(stage.lab, 'w1', 'nft list table inet filter'), /\b10250\b/),
+  },
 ];
 
-/** Changes every setting that can be changed, one after the other, while a client writes. */
-export const reconfigure: Scenario = {
-  name: 'reconfigure',
-  shows: 'each setting that can be changed: what runs is what the spec says; how long writes are away, and none is lost',
-  minutes: 150,
-  run: async (stage) => {
-    for (const etcd of ['external', 'stacked'] as const) {
-      await reconfigureOn(stage, etcd);
-      await down(stage.lab);
-    }
-  },
+/** The other settings that can be changed, and where that is shown. */
+export const elsewhere: Readonly<Partial<Record<Followed, string>>> = {
+  hardening: 'the scenario hardening',
+  backup: 'the scenario scheduled-backup',
+  registry: 'the scenario registry',
+  applications: 'the scenario applications',
+  'certificates.autoRenew': 'the scenario auto-renewal',
+  packages: "only in practice: the lab's bundle has no packages of the system",
+  selinux: "only with substitutes: the lab's kernel has no SELinux",
 };
-
-async function reconfigureOn(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
-  const { lab, step, check, say, signal } = stage;
-  const cluster = await deploy(stage, { etcd });
-  const { operator, version } = cluster;
-  const kubectl = await kubectlOutside(stage, operator, version);
-  const on: On = { stage, cluster, kubectl, masters: cluster.nodes.filter(({ role }) => role === 'master') };
-  let spec = labSpec(cluster.nodes, { etcd, kubernetes: version });
-  await kubectl(['create', 'namespace', written]);
-  const writers = Object.values(startWriters(lab, operator.adminConf, written));
-  try {
-    for (const { writes } of writers)
-      await until('the first write', 30, () => Promise.resolve(writes.find(({ ok }) => ok)), signal);
-    const pattern = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');
-    for (const { name, change, runs } of fields.filter((one) => pattern.test(one.name))) {
-      spec = change(spec);
-      const from = writers.map(({ writes }) => writes.length);
-      const { events } = await step(`${name}: apply`, async () => {
-        await operator.writeSpec(spec);
-        const ended = await succeeded(operator.run('apply'));
-        say(`        took ${ended.seconds.toFixed(1)} s; changed ${changedSteps(ended).join(', ')}`);
-        return ended;
-      });
-      await check(`${name}: what runs is what the spec says`, () =>
-        until(name, 60, () => runs(on).then(() => true), signal).then(() => undefined),
-      );
-      await check(`${name}: no write is away for longer than ${longest} ms`, async () => {
-        await Promise.resolve();
-        const away = writers.map((writer, i) => awaySince(writer, from[i] ?? 0));
-        const told = away.map(({ awayMs, since }) => `${awayMs.toFixed(0)} ms (${stepsAt(events, since).join(', ')})`);
-        say(`        away for ${told.join(' on new connections, ')} on reused ones, at most`);
-        assert.ok(Math.max(...away.map(({ awayMs }) => awayMs)) <= longest, 'it was longer');
-      });
-      await applyAgain(stage, operator);
-    }
-    await interrupted(on, spec);
-    await wrongFlag(on, spec);
-    await step('a changed data path is refused, with how it can be had', async () => {
-      await operator.writeSpec({ ...spec, storage: { etcd: '/data/etcd' } });
-      const ended = await operator.run('apply');
-      assert.equal(ended.status, 2, lastWords(ended));
-      assert.ok(ended.problems.every(({ code, params }) => code === 'spec.cannot-change' && params['way'] === 'rejoin'));
-      await operator.writeSpec(spec);
-    });
-  } finally {
-    await Promise.all(writers.map((writer) => writer.stop()));
-    for (const writer of writers) say(`        ${silenceOf(writer, [])}`);
-  }
-  await step('no write that was acknowledged is lost', async () => {
-    const names = await kubectl(['get', 'configmaps', '-n', written, '-o', 'jsonpath={.items[*].metadata.name}']);
-    const there = new Set(names.split(' '));
-    const acknowledged = writers.flatMap(({ writes }) => writes.filter(({ ok }) => ok).map(({ name }) => name));
-    assert.ok(acknowledged.length > 0);
-    assert.deepEqual(
-      acknowledged.filter((name) => !there.has(name)),
-      [],
-    );
-  });
-  await proveFromOutside(stage, cluster);
-  await applyAgain(stage, operator);
-}
-
-/** The longest time without a successful write since the write with this number. */
-function awaySince({ writes }: Writer, from: number): Outage {
-  const since = writes.slice(from);
-  return outage(since, 'write', since[0]?.sent ?? 0, since.at(-1)?.sent ?? 0);
-}
-
-/** The steps that were under way at a moment. */
-function stepsAt(events: readonly RunEvent[], moment: number): string[] {
-  const going = new Set<string>();
-  for (const event of events) {
-    if (event.at > moment) break;
-    if (event.type === 'step-started') going.add(event.step);
-    if (event.type === 'step-finished') going.delete(event.step);
-  }
-  return [...going];
-}
-
-/** An apply is killed while the second master is changed; the next one goes on, and back to the former value. */
-async function interrupted(on: On, spec: Spec): Promise<void> {
-  const { operator } = on.cluster;
-  await on.stage.step('killed in the turn of the second master, and gone on with', async () => {
-    await operator.writeSpec({ ...spec, network: { ...spec.network, nodePorts: '22000-23000' } });
-    const barque = operator.start('apply', {
-      onEvent: (event) => {
-        if (event.type === 'resource-changed' && event.step === 'change-control-plane/m2') barque.kill();
-      },
-    });
-    assert.equal((await barque.ended).status, null, 'it was to be killed');
-    await succeeded(operator.run('apply'));
-    await hasFlag('kube-apiserver', '--service-node-port-range=22000-23000')(on);
-    await operator.writeSpec(spec);
-    await succeeded(operator.run('apply'));
-  });
-}
-
-/** A setting that no API server runs with stops at the first master; the cluster goes on, and the former setting puts it right. */
-async function wrongFlag({ stage, cluster: { operator } }: On, spec: Spec): Promise<void> {
-  await stage.step('a flag that no API server has stops at the first master', async () => {
-    await operator.writeSpec(clusterMerged(spec, { apiServer: { extraArgs: [{ name: 'no-such-flag', value: '1' }] } }));
-    const ended = await operator.run('apply');
-    assert.equal(ended.status, 1, lastWords(ended));
-    const turns = changedSteps(ended).filter((id) => id.startsWith('change-control-plane/'));
-    assert.deepEqual(turns, []);
-  });
-  await stage.step('the former setting puts it right', async () => {
-    await operator.writeSpec(spec);
-    await succeeded(operator.run('apply'));
-  });
-}

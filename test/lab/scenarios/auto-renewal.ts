@@ -1,0 +1,114 @@
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { autoRenewal as files } from '../../../shared/templates/auto-renewal.ts';
+import { labSpec, onNode } from '../lab.ts';
+import { applyAgain, prepare, succeeded } from './deploy.ts';
+import { etcdSays } from './etcd.ts';
+import { type Kubectl, kubectlOutside } from './kubectl.ts';
+import { type Cluster, proveFromOutside } from './proofs.ts';
+import { certificatesOf } from './renew.ts';
+import type { Scenario, Stage } from './stage.ts';
+import { backdateLeaves } from './standing/expire.ts';
+import { until } from './until.ts';
+import { whileWriting } from './while-writing.ts';
+
+const DAY = 86_400_000;
+/** The old certificates expire so long after they were put in place, in ms. */
+const lastMs = 210_000;
+
+/** Masters whose certificates are about to expire renew them without the operator. */
+export const autoRenewal: Scenario = {
+  name: 'auto-renewal',
+  shows:
+    'certificates that were made a year ago are renewed by the masters’ timers, in turns, and the cluster outlives them; a timer that cannot renew says why',
+  minutes: 25,
+  run: (stage) => play(stage, 'external'),
+};
+
+/** The same if kubeadm runs etcd. */
+export const autoRenewalStacked: Scenario = {
+  name: 'auto-renewal-stacked',
+  shows: 'the same where kubeadm runs etcd',
+  minutes: 25,
+  run: (stage) => play(stage, 'stacked'),
+};
+
+async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
+  const { lab, step, check, signal } = stage;
+  const cluster = await prepare(stage, { etcd });
+  const { operator, nodes, version } = cluster;
+  const masters = nodes.filter(({ role }) => role === 'master').map(({ name }) => name);
+  const onMasters = (command: string) => Promise.all(masters.map((name) => onNode(lab, name, command, { signal })));
+  await operator.writeSpec({ ...labSpec(nodes, { etcd }), certificates: { autoRenew: true } });
+  await step(`apply: ${etcd} etcd, the masters renew by themselves`, () => succeeded(operator.run('apply')));
+  const kubectl = await kubectlOutside(stage, operator, version);
+  const sums = () => onMasters('find /etc/kubernetes /etc/etcd -type f -exec sha256sum {} + | sort');
+
+  await step('nothing is due: nothing is changed', async () => {
+    const before = await sums();
+    await onMasters(`systemctl start ${files.service}`);
+    assert.deepEqual(await sums(), before);
+    assert.deepEqual(await conditions(kubectl, 'status'), ['False', 'False', 'False']);
+  });
+
+  const end = Date.now() + lastMs;
+  await step('the clock is shifted: the masters’ certificates are a year old, and expire in a few minutes', () =>
+    backdateLeaves(lab, masters, operator.workspace, { notBefore: new Date(end - 365 * DAY), notAfter: new Date(end) }),
+  );
+  await step('a master that cannot renew changes nothing, and its Node says why', async () => {
+    const before = await sums();
+    const key = '/etc/kubernetes/pki/front-proxy-ca.key';
+    const start = `systemctl start ${files.service} 2>/dev/null || echo failed`;
+    assert.equal(await onNode(lab, 'm1', `cp -p ${key} /root/key; echo >${key}; ${start}; mv /root/key ${key}`), 'failed\n');
+    assert.deepEqual(await sums(), before);
+    assert.deepEqual(await conditions(kubectl, 'status'), ['True', 'False', 'False']);
+    assert.match((await conditions(kubectl, 'message'))[0] ?? '', /front-proxy-client\.crt/);
+  });
+
+  await whileWriting(stage, cluster, 'the timers of all masters fire at once', async () => {
+    const from = performance.now();
+    const dropIn = `/run/systemd/system/${files.timer}.d`;
+    const soon = `mkdir -p ${dropIn}; printf '[Timer]\\nOnActiveSec=1\\nAccuracySec=1\\n' >${dropIn}/lab.conf`;
+    await onMasters(`${soon}; systemctl daemon-reload; systemctl restart ${files.timer}`);
+    const areDone = async () => {
+      const logs = await onMasters(`journalctl -u ${files.service} -o cat`);
+      return logs.every((log) => log.includes('the certificates are renewed')) || undefined;
+    };
+    await until('all masters have renewed', 400, areDone, signal, 3000);
+    return { seconds: (performance.now() - from) / 1000, events: [] };
+  });
+  await check('no Node tells of a failure', async () => {
+    assert.deepEqual(await conditions(kubectl, 'status'), ['False', 'False', 'False']);
+  });
+  await check('barque certs list: every certificate of the masters is valid for a year, and none deviates', () =>
+    allRenewed(stage, cluster),
+  );
+
+  await step('the old certificates have expired', () => sleep(Math.max(0, end + 2000 - Date.now()), undefined, { signal }));
+  await step('a member of etcd that starts again is accepted by the others, which were not restarted', async () => {
+    await onNode(lab, 'm3', 'pkill -x etcd; while pgrep -x etcd >/dev/null && [ $((n += 1)) -lt 20 ]; do sleep 0.1; done');
+    const isWhole = async () => (await etcdSays(lab, 'm3', etcd)).members.every(({ healthy }) => healthy) || undefined;
+    await until('all members are healthy', 90, isWhole, signal);
+  });
+  await step('barque verify', () => succeeded(operator.startInWorkspace('verify').ended));
+  await proveFromOutside(stage, cluster);
+  await applyAgain(stage, operator);
+}
+
+/** A field of the masters' conditions, in the order of their names. */
+async function conditions(kubectl: Kubectl, field: 'status' | 'message'): Promise<string[]> {
+  const path = `jsonpath={range .items[*]}{.status.conditions[?(@.type=="${files.condition}")].${field}}{"\\n"}{end}`;
+  return (await kubectl(['get', 'nodes', '-l', 'node-role.kubernetes.io/control-plane', '-o', path])).trimEnd().split('\n');
+}
+
+async function allRenewed(stage: Stage, cluster: Cluster): Promise<void> {
+  const found = [...(await certificatesOf(stage, cluster))];
+  const wrong = found.filter(
+    ([, { certificate, match }]) =>
+      match === 'other' || certificate?.length !== 'as-specified' || Date.parse(certificate.notAfter) < Date.now() + 364 * DAY,
+  );
+  assert.deepEqual(wrong, []);
+  stage.say(
+    `        ${found.filter(([, { match }]) => match === 'rotated').length} of ${found.length} certificates were renewed`,
+  );
+}

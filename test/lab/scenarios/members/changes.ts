@@ -1,0 +1,109 @@
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { off, on, onNode } from '../../lab.ts';
+import type { BarqueOptions } from '../barque.ts';
+import { succeeded } from '../deploy.ts';
+import { changesBetween, type Footprint, wholeMachines } from '../footprint.ts';
+import { getObjects, isReady } from '../kubectl.ts';
+import { holdersOf } from '../proofs.ts';
+import { reinstall } from '../standing/harms.ts';
+import { until } from '../until.ts';
+import { startsOn } from '../standing/life.ts';
+import type { Membership } from './membership.ts';
+
+/** Two masters join, and nothing is started again on those that were there. */
+export async function grow(membership: Membership, limitMs?: number): Promise<void> {
+  const { stage, masters: before } = membership;
+  const { operator } = membership.cluster();
+  const joining = membership.spare().slice(0, 2);
+  const masters = [...before, ...joining];
+  const started = await startsOn(stage.lab, before);
+  await membership.writeSpec(masters);
+  await membership.change({
+    ...{ title: `${before.length} to ${masters.length} masters`, masters, joining, limitMs },
+    start: (options) => operator.start('apply', options),
+    resume: (options) => operator.startInWorkspace('resume', options),
+  });
+  await stage.check('nothing was started again on the masters that were there', async () => {
+    assert.deepEqual(await startsOn(stage.lab, before), started);
+  });
+}
+
+/** The two oldest masters leave. @param untouched their hosts before they were in any cluster */
+export async function shrink(membership: Membership, untouched?: ReadonlyMap<string, Footprint>): Promise<void> {
+  const { stage, masters: before } = membership;
+  const { operator } = membership.cluster();
+  const [leaving, masters] = [before.slice(0, 2), before.slice(2)];
+  await membership.change({
+    ...{ title: `${before.length} to ${masters.length} masters`, masters, joining: [] },
+    start: (options) => operator.operate(['node', 'remove', leaving.join(',')], options),
+    resume: (options) => operator.startInWorkspace('resume', options),
+  });
+  await membership.writeSpec(masters);
+  if (untouched === undefined) return;
+  await stage.check('their hosts are what they were before', async () => {
+    assert.deepEqual(changesBetween(untouched, await wholeMachines(stage, leaving)), []);
+  });
+}
+
+/** The oldest master gets a new disk, and joins again with its name and address. */
+export async function replaceAtSameAddress(membership: Membership): Promise<void> {
+  const [lost = '', ...others] = membership.masters;
+  await membership.stage.step(`${lost} has a new disk`, async () => {
+    await reinstall(membership.stage, lost);
+    await isMissed(membership, lost);
+  });
+  await replace(membership, 'replaced at the same address', lost, [...others, lost]);
+}
+
+/**
+ * The oldest master loses its power, and another host takes its place. Then the lost one comes back, is kept out, and is cleaned.
+ * @param watchSeconds for how long it is watched before it is cleaned
+ */
+export async function replaceByAnother(membership: Membership, watchSeconds: number): Promise<void> {
+  const { stage, hosts } = membership;
+  const { lab, step, signal } = stage;
+  const [lost = '', ...others] = membership.masters;
+  const masters = [...others, ...membership.spare().slice(0, 1)];
+  await step(`${lost} is lost`, async () => {
+    await off(lab, lost);
+    await isMissed(membership, lost);
+  });
+  membership.lost = [lost];
+  await membership.writeSpec(masters);
+  await replace(membership, 'replaced at another address', lost, masters);
+
+  const { operator, card } = membership.cluster();
+  await step(`${lost} comes back, and does not take the virtual address`, async () => {
+    await on(lab, lost, { signal });
+    for (let second = 0; second < watchSeconds; second += 2) {
+      await sleep(2000, undefined, { signal });
+      const holders = await holdersOf(stage, hosts, card);
+      assert.ok(holders.length === 1 && !holders.includes(lost), `held by ${holders.join(', ') || 'nobody'}`);
+    }
+  });
+  await step(`barque reset --node ${lost}`, async () => {
+    await until(`${lost} takes logins`, 60, () => takesLogins(stage, lost), signal);
+    await membership.writeSpec([...masters, lost]);
+    await succeeded(operator.operate(['reset', '--node', lost, '-f', operator.specFile]).ended);
+    await membership.writeSpec(masters);
+  });
+  membership.lost = [];
+}
+
+const takesLogins = ({ lab }: Membership['stage'], node: string) => onNode(lab, node, 'test ! -e /run/nologin');
+
+/** `barque node replace`. After a kill the same command goes on. @param masters the new one is the last */
+function replace(membership: Membership, title: string, lost: string, masters: readonly string[]): Promise<void> {
+  const { operator } = membership.cluster();
+  const start = (options: BarqueOptions) =>
+    operator.operate(['node', 'replace', lost, '-f', operator.specFile, '-b', operator.bundle], options);
+  return membership.change({ title, masters, joining: masters.slice(-1), start, resume: start });
+}
+
+/** Waits until Kubernetes has noticed that a node is lost. */
+async function isMissed({ stage, kubectl }: Membership, node: string): Promise<void> {
+  const isLost = async () =>
+    (await getObjects(kubectl, 'nodes')).some((one) => one.metadata.name === node && !isReady(one)) || undefined;
+  await until(`${node} is not Ready`, 120, isLost, stage.signal, 2000);
+}

@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict';
+import { type LabNode, labSpec, list } from '../../lab.ts';
+import { applyAgain, prepare, succeeded } from '../deploy.ts';
+import { wholeMachines } from '../footprint.ts';
+import { kubectlOutside } from '../kubectl.ts';
+import { proveFromOutside } from '../proofs.ts';
+import type { Scenario, Stage } from '../stage.ts';
+import { grow, replaceAtSameAddress, replaceByAnother, shrink } from './changes.ts';
+import { Membership } from './membership.ts';
+
+/** Each change is made so often. The second time Barque is killed in it. */
+const runs = 3;
+/** The limit for the median of a change's silences, in ms. */
+const usualMs = 1500;
+/** A single etcd member has no majority from the moment when a second one votes until that one has caught up. */
+const oneToThreeMs = 10_000;
+
+/** Masters join, leave and are replaced while the cluster is in use. */
+export const members: Scenario = {
+  name: 'members',
+  shows:
+    'one master becomes three; then, three times, five and three again, and a lost one is replaced at its address and at another; killed once in each; no write is lost',
+  minutes: 100,
+  run: (stage) => play(stage, 'external'),
+};
+
+/** The same if kubeadm runs etcd. */
+export const membersStacked: Scenario = {
+  name: 'members-stacked',
+  shows: 'the same where kubeadm runs etcd',
+  minutes: 100,
+  run: (stage) => play(stage, 'stacked'),
+};
+
+async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
+  const { lab, step, check, say } = stage;
+  const cluster = await prepare(stage, { etcd, masters: 5, choose: (all) => all.filter(({ name }) => name.endsWith('1')) });
+  const { operator, version } = cluster;
+  const hosts: readonly LabNode[] = await list(lab);
+  const untouched = await wholeMachines(stage, ['m1', 'm2']);
+  await step(`apply: one master and a worker, ${etcd} etcd`, () => succeeded(operator.run('apply')));
+  const kubectl = await kubectlOutside(stage, operator, version);
+  const specOf = (nodes: typeof hosts) => labSpec(nodes, { etcd, kubernetes: version });
+  const membership = new Membership(stage, cluster, hosts, kubectl, specOf);
+
+  await grow(membership, oneToThreeMs);
+  for (let run = 1; run <= runs; run++) {
+    say(`  run ${run} of ${runs}`);
+    await grow(membership);
+    await shrink(membership, run === 1 ? untouched : undefined);
+    await replaceAtSameAddress(membership);
+    await replaceByAnother(membership, run === 1 ? 30 : 0);
+  }
+  for (const [change, silences] of membership.silences()) {
+    if (silences.length < runs) continue;
+    const median = [...silences].sort((a, b) => a - b)[(runs - 1) / 2] ?? Infinity;
+    say(`        ${change}: median ${median.toFixed(0)} ms of ${silences.map((ms) => ms.toFixed(0)).join(', ')}`);
+    await check(`${change}: the median silence is ${usualMs / 1000} s or less`, () => {
+      assert.ok(median <= usualMs);
+      return Promise.resolve();
+    });
+  }
+  await proveFromOutside(stage, membership.cluster());
+  await applyAgain(stage, operator);
+}

@@ -1,0 +1,97 @@
+import assert from 'node:assert/strict';
+import { down, labSpec } from '../../lab.ts';
+import { lastWords } from '../barque.ts';
+import { applyAgain, changedSteps, deploy, succeeded } from '../deploy.ts';
+import { kubectlOutside } from '../kubectl.ts';
+import type { Spec } from '../operator.ts';
+import { proveFromOutside } from '../proofs.ts';
+import type { Scenario, Stage } from '../stage.ts';
+import { until } from '../until.ts';
+import { whileWriting } from '../while-writing.ts';
+import { clusterMerged, type Field, fields, hasFlag, type On } from './fields.ts';
+
+const pattern = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');
+const chosen = fields.filter(({ name }) => pattern.test(name));
+
+/** Changes every setting that can be changed, one after the other, while a client writes. */
+export const reconfigure: Scenario = {
+  name: 'reconfigure',
+  shows:
+    'each setting that can be changed, alone, and with stacked etcd all at once: what runs is what the spec says; how long writes are away, and none is lost',
+  minutes: 100,
+  run: async (stage) => {
+    const [on, deployed] = await deployedOn(stage, 'external');
+    let spec = deployed;
+    for (const field of chosen) spec = await changed(on, spec, field.name, [field]);
+    await stage.step('a changed data path is refused, with how it can be had', async () => {
+      const { operator } = on.cluster;
+      await operator.writeSpec({ ...spec, storage: { etcd: '/data/etcd' } });
+      const ended = await operator.run('apply');
+      assert.equal(ended.status, 2, lastWords(ended));
+      assert.ok(ended.problems.every(({ code, params }) => code === 'spec.cannot-change' && params['way'] === 'rejoin'));
+    });
+    await wrongFlag(on, spec);
+    await proveFromOutside(stage, on.cluster);
+    await down(stage.lab);
+
+    const [stacked, first] = await deployedOn(stage, 'stacked');
+    const together = chosen.filter(({ name, prepare }) => prepare === undefined && !name.endsWith('taken back'));
+    await interrupted(stacked, await changed(stacked, first, 'stacked etcd, all at once', together));
+    await proveFromOutside(stage, stacked.cluster);
+  },
+};
+
+async function deployedOn(stage: Stage, etcd: 'external' | 'stacked'): Promise<[On, Spec]> {
+  const cluster = await deploy(stage, { etcd });
+  const { operator, nodes, version } = cluster;
+  const kubectl = await kubectlOutside(stage, operator, version);
+  const masters = nodes.filter(({ role }) => role === 'master');
+  return [{ stage, cluster, kubectl, masters }, labSpec(nodes, { etcd, kubernetes: version })];
+}
+
+/** Changes settings by one apply, and returns the new spec. */
+async function changed(on: On, before: Spec, title: string, changes: readonly Field[]): Promise<Spec> {
+  const { stage, cluster } = on;
+  const spec = changes.reduce((held, { change }) => change(held), before);
+  for (const { name, prepare } of changes) if (prepare) await stage.step(`${name}: the hosts are prepared`, () => prepare(on));
+  await cluster.operator.writeSpec(spec);
+  await whileWriting(stage, cluster, title, () => succeeded(cluster.operator.run('apply')));
+  for (const { name, runs } of changes)
+    await stage.check(`${name}: what runs is what the spec says`, async () => {
+      await until(name, 60, () => runs(on).then(() => true), stage.signal);
+    });
+  await applyAgain(stage, cluster.operator);
+  return spec;
+}
+
+/** An apply is killed while the second master is changed, and resumed. */
+async function interrupted(on: On, spec: Spec): Promise<void> {
+  const { operator } = on.cluster;
+  await operator.writeSpec({ ...spec, network: { ...spec.network, nodePorts: '22000-23000' } });
+  await whileWriting(on.stage, on.cluster, 'killed in the turn of the second master, and resumed', async () => {
+    const barque = operator.start('apply', {
+      onEvent: (event) => {
+        if (event.type === 'resource-changed' && event.step === 'change-control-plane/m2') barque.kill();
+      },
+    });
+    assert.equal((await barque.ended).status, null, 'it was to be killed');
+    const ended = await succeeded(operator.startInWorkspace('resume').ended);
+    await hasFlag('kube-apiserver', '--service-node-port-range=22000-23000')(on);
+    return ended;
+  });
+}
+
+/** A setting that no API server runs with stops at the first master; the cluster goes on, and the former setting puts it right. */
+async function wrongFlag({ stage, cluster: { operator } }: On, spec: Spec): Promise<void> {
+  await stage.step('a flag that no API server has stops at the first master', async () => {
+    await operator.writeSpec(clusterMerged(spec, { apiServer: { extraArgs: [{ name: 'no-such-flag', value: '1' }] } }));
+    const ended = await operator.run('apply');
+    assert.equal(ended.status, 1, lastWords(ended));
+    const turns = changedSteps(ended).filter((id) => id.startsWith('change-control-plane/'));
+    assert.deepEqual(turns, []);
+  });
+  await stage.step('the former setting puts it right', async () => {
+    await operator.writeSpec(spec);
+    await succeeded(operator.run('apply'));
+  });
+}
