@@ -24,7 +24,7 @@ while :; do
   done
   [ "$n" = "$WANTED" ] || amiss="$amiss dns:$n/$WANTED"
   [ "$(timeout 2 wget -q -O - "http://$SERVICE:8080/" 2>/dev/null)" = "$page" ] || amiss="$amiss service"
-  if [ -z "$amiss" ]; then touch /tmp/proven; echo proven; sleep 3600; fi
+  if [ -z "$amiss" ]; then touch /tmp/www/proven; echo proven; sleep 3600; fi
   echo "amiss:$amiss"
   sleep 1
 done
@@ -91,7 +91,8 @@ export function proofManifest(nodes: readonly string[], image: string, dnsDomain
                   { name: 'SERVICE', value: `page.${domain}` },
                   { name: 'WANTED', value: String(nodes.length) },
                 ],
-                readinessProbe: { exec: { command: ['sh', '-c', '[ -e /tmp/proven ]'] }, periodSeconds: 1 },
+                // a probe that runs a command would start runc on every node each second
+                readinessProbe: { httpGet: { port: 8080, path: '/proven' }, periodSeconds: 1 },
               },
             ],
           },
