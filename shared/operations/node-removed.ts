@@ -13,3 +13,20 @@ export const nodeRemoved = (hostname: string, unit: string): CommandResource => 
   timeoutSeconds: 60,
   undo: 'none-needed',
 });
+
+/**
+ * A namespace has no pods of a node that was removed. Kubernetes deletes them by itself, but only after a minute, and until then they
+ * count as pods that are not Ready (pkg/controller/podgc).
+ */
+export function podsRemoved(hostname: string, namespace: string, unit: string): CommandResource {
+  const pods = ['pods', '--namespace', namespace, `--field-selector=spec.nodeName=${hostname}`];
+  return {
+    kind: 'command',
+    unit,
+    argv: kubectl('delete', ...pods, '--force', '--grace-period=0', '--ignore-not-found'),
+    done: kubectl('--request-timeout=10s', 'get', ...pods, '-o', 'jsonpath={.items[*].metadata.name}'),
+    donePrints: '',
+    timeoutSeconds: 60,
+    undo: 'none-needed',
+  };
+}

@@ -1,3 +1,4 @@
+import { networkOf } from '../../components/chosen.ts';
 import { budgetsQuery, claimsBoundTo, evictionOf, podsQuery, volumesQuery } from '../../cluster/eviction.ts';
 import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
 import type { StepId } from '../../steps/plan.ts';
@@ -10,7 +11,7 @@ import { stepId } from '../../steps/step-draft.ts';
 import { cleaning } from '../cleaning.ts';
 import { withoutEmptied } from '../emptied.ts';
 import { following, owedToAway, stayingSite } from '../following.ts';
-import { nodeRemoved } from '../node-removed.ts';
+import { nodeRemoved, podsRemoved } from '../node-removed.ts';
 import type { Answer, FoundCluster, Operation } from '../operation.ts';
 import type { OrderOf } from '../orders.ts';
 import { lostQuorum, masterSteps, stillBalanced, withoutTime } from './master.ts';
@@ -146,14 +147,19 @@ function stepsOf(cluster: FoundCluster, site: Site, order: Order, nodes: readonl
   ];
 }
 
-const removal = ({ first }: Site, of: NamedNode, needs: readonly StepId[]): StepDraft => ({
+const removal = ({ first, spec }: Site, of: NamedNode, needs: readonly StepId[]): StepDraft => ({
   phase: 'leave',
   kind: leaving.removeNode,
   node: first,
   of,
   needs,
   risk: 'irreversible',
-  resources: [nodeRemoved(of.hostname, `remove-${of.name}`)],
+  resources: [
+    nodeRemoved(of.hostname, `remove-${of.name}`),
+    ...['kube-system', ...networkOf(spec.network.plugin).namespaces].map((namespace, at) =>
+      podsRemoved(of.hostname, namespace, `remove-pods-${at}-${of.name}`),
+    ),
+  ],
 });
 
 /** The record of the cluster without these nodes. */
