@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { run } from './command.ts';
 import type { Lab } from './settings.ts';
 
 /** Where a version of cgroups has the weight of a group, and the usual weight. */
@@ -15,12 +17,35 @@ async function weigh(group: string, times: number): Promise<void> {
 /** Lets the lab compete with the operator's programs as that many machines, not as one. */
 export const competeAs = (lab: Lab, nodes: number): Promise<void> => weigh(lab.net, nodes);
 
+/** The programs that answer a request to the endpoint. */
+const serving = ['etcd', 'kube-apiserver', 'keepalived', 'haproxy'];
+
 /**
- * Gives a node processor time only while the others leave some. On a site a machine that installs software takes nothing from the
- * machines that serve; here they share the processors. Returns a function that gives it its full share again.
+ * Gives the programs that answer clients processor time before all others; also those that start until the returned function is called. On a site a machine that
+ * installs software takes nothing from those that serve; here all share the processors. Does nothing with cgroup v2, where a process
+ * cannot leave the group of its node for one controller.
  */
-export async function letOthersFirst(lab: Lab, name: string): Promise<() => Promise<void>> {
-  const group = join(lab.net, `lxc.payload.${name}`);
-  await weigh(group, 1 / 4);
-  return () => weigh(group, 1);
+export async function serveFirst(lab: Lab): Promise<() => Promise<void>> {
+  if (!existsSync(join(v1.in, v1.file))) return () => Promise.resolve();
+  const group = join(lab.net, 'serving');
+  await mkdir(join(v1.in, group), { recursive: true });
+  await weigh(group, 64);
+  const move = async () => {
+    const found = await run('pgrep', ['-x', serving.join('|')]).catch(() => '');
+    for (const pid of found.split('\n').filter(Boolean)) {
+      // it may have ended meanwhile
+      const groups = await readFile(`/proc/${pid}/cgroup`, 'utf8').catch(() => '');
+      if (groups.includes(`/${lab.net}/lxc.payload.`) && !groups.includes(`/${group}`))
+        await writeFile(join(v1.in, group, 'cgroup.procs'), pid).catch(() => undefined);
+    }
+  };
+  await move();
+  const end = new AbortController();
+  const moving = (async () => {
+    while (await sleep(2000, true, { signal: end.signal }).catch(() => false)) await move();
+  })();
+  return async () => {
+    end.abort();
+    await moving;
+  };
 }

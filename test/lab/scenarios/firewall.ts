@@ -3,7 +3,6 @@ import { type LabNode, labSpec, list, off, on } from '../lab.ts';
 import { applyAgain, prepare, succeeded } from './deploy.ts';
 import { listedOn, loadAgain, raise } from './firewall/raise.ts';
 import { listenOnStray, openPorts, takesStrayDatagrams } from './firewall/scan.ts';
-import { joinLast } from './joining.ts';
 import { isReady, getObjects, kubectlOutside } from './kubectl.ts';
 import { operate } from './leave.ts';
 import { proveFromOutside } from './proofs.ts';
@@ -36,8 +35,7 @@ const behindFirewalls = (etcd: 'external' | 'stacked'): Scenario => ({
 
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
     await operator.writeSpec(labSpec(all, { etcd }));
-    const onEvent = await joinLast(lab, ['w2']);
-    await whileWriting(stage, cluster, 'one more worker', () => succeeded(operator.run('apply', { onEvent })));
+    await whileWriting(stage, cluster, 'one more worker', () => succeeded(operator.run('apply')));
     await whileWriting(stage, cluster, 'renewed', () => succeeded(operate(stage, operator, 'certs', 'renew')));
     await proveFromOutside(stage, { ...cluster, nodes: all });
     await check('nothing else is open with one more', () => onlyFlows(stage, all));

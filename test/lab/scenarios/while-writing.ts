@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { now } from '../../bench/api-client.ts';
 import { outage } from '../../bench/probe.ts';
+import { serveFirst } from '../lab.ts';
 import type { Ended } from './barque.ts';
 import { kubectlOutside } from './kubectl.ts';
 import type { Cluster } from './proofs.ts';
@@ -32,6 +33,7 @@ export const whileWriting = <T extends Done>(
     const kubectl = await kubectlOutside(stage, operator, version);
     const namespace = `written-${randomUUID()}`;
     await kubectl(['create', 'namespace', namespace]);
+    const stopMoving = await serveFirst(stage.lab);
     const writers = Object.entries(startWriters(stage.lab, operator.adminConf, namespace));
     const all = writers.map(([, writer]) => writer);
     const hasBegun = () => Promise.resolve(all.every((writer) => acknowledged(writer).length >= idleWrites) || undefined);
@@ -41,7 +43,7 @@ export const whileWriting = <T extends Done>(
         begun = now();
         return run();
       })
-      .finally(() => Promise.all(all.map((writer) => writer.stop())));
+      .finally(() => Promise.all([stopMoving(), ...all.map((writer) => writer.stop())]));
     stage.say(`        ${title}: ${ended.seconds.toFixed(0)} s`);
     for (const [kind, writer] of writers)
       stage.say(`        ${kind} connections: idle ${idleMs(writer, begun).toFixed(0)} ms; ${silenceOf(writer, ended.events)}`);

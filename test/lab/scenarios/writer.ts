@@ -43,7 +43,19 @@ function writing(
   connections: readonly Connections[],
 ): (of: Connections) => Writer {
   const script = join(import.meta.dirname, 'write-client.ts');
-  const [file, ...args] = argvInLab(lab, [process.execPath, '--import', 'tsx', script, kubeconfig, namespace, ...connections]);
+  // a client that has to wait for a processor would measure its own silence
+  const [file, ...args] = argvInLab(lab, [
+    'nice',
+    '-n',
+    '-15',
+    process.execPath,
+    '--import',
+    'tsx',
+    script,
+    kubeconfig,
+    namespace,
+    ...connections,
+  ]);
   const child = spawn(file, args, { stdio: ['pipe', 'pipe', 'inherit'] });
   const closed = new Promise((resolve) => child.once('close', resolve));
   const all: Readonly<Record<Connections, Written[]>> = { new: [], reused: [] };

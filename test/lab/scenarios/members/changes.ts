@@ -20,9 +20,9 @@ export async function grow(membership: Membership, limitMs?: number): Promise<vo
   const started = await startsOn(stage.lab, before);
   await membership.writeSpec(masters);
   await membership.change({
-    ...{ title: `${before.length} to ${masters.length} masters`, masters, joining, limitMs },
+    ...{ title: `${before.length} to ${masters.length} masters`, masters, limitMs },
     start: (options) => operator.start('apply', options),
-    resume: (options) => operator.startInWorkspace('resume', options),
+    resume: () => operator.startInWorkspace('resume'),
   });
   await stage.check('nothing was started again on the masters that were there', async () => {
     assert.deepEqual(await startsOn(stage.lab, before), started);
@@ -35,9 +35,9 @@ export async function shrink(membership: Membership, untouched?: ReadonlyMap<str
   const { operator } = membership.cluster();
   const [leaving, masters] = [before.slice(0, 2), before.slice(2)];
   await membership.change({
-    ...{ title: `${before.length} to ${masters.length} masters`, masters, joining: [] },
+    ...{ title: `${before.length} to ${masters.length} masters`, masters },
     start: (options) => operator.operate(['node', 'remove', leaving.join(',')], options),
-    resume: (options) => operator.startInWorkspace('resume', options),
+    resume: () => operator.startInWorkspace('resume'),
   });
   await membership.writeSpec(masters);
   if (untouched === undefined) return;
@@ -93,12 +93,12 @@ export async function replaceByAnother(membership: Membership, watchSeconds: num
 
 const takesLogins = ({ lab }: Membership['stage'], node: string) => onNode(lab, node, 'test ! -e /run/nologin');
 
-/** `barque node replace`. After a kill the same command goes on. @param masters the new one is the last */
+/** `barque node replace`. After a kill the same command goes on. */
 function replace(membership: Membership, title: string, lost: string, masters: readonly string[]): Promise<void> {
   const { operator } = membership.cluster();
-  const start = (options: BarqueOptions) =>
+  const start = (options?: BarqueOptions) =>
     operator.operate(['node', 'replace', lost, '-f', operator.specFile, '-b', operator.bundle], options);
-  return membership.change({ title, masters, joining: masters.slice(-1), start, resume: start });
+  return membership.change({ title, masters, start, resume: start });
 }
 
 /** Waits until Kubernetes has noticed that a node is lost. */

@@ -19,6 +19,8 @@ export async function isExactly(stage: Stage, cluster: Cluster, kubectl: Kubectl
   const { lab, check } = stage;
   const { nodes, topology, operator, card } = cluster;
   const masters = nodes.filter(({ role }) => role === 'master');
+  const printed = (on: readonly LabNode[], path: string) =>
+    Promise.all(on.map(async (node) => [node, await onNode(lab, node.name, `cat ${path}`)] as const));
   await check(`etcd's voters and the Node objects are those of the spec: ${namesOf(masters).join(', ')}`, async () => {
     const { members } = await etcdSays(lab, masters[0]?.name ?? '', topology);
     assert.deepEqual(namesOf(members), namesOf(masters));
@@ -26,12 +28,10 @@ export async function isExactly(stage: Stage, cluster: Cluster, kubectl: Kubectl
     assert.deepEqual(namesOf((await getObjects(kubectl, 'nodes')).map(({ metadata }) => metadata)), namesOf(nodes));
   });
   await check("so are the hosts files and Keepalived's peers", async () => {
-    for (const { name } of nodes) {
-      const hosts = await onNode(lab, name, 'cat /etc/hosts');
+    for (const [{ name }, hosts] of await printed(nodes, '/etc/hosts')) {
       assert.deepEqual([...hosts.matchAll(/^10\.\S+ (\w+)/gm)].map(([, host]) => host).sort(), namesOf(nodes), name);
     }
-    for (const master of masters) {
-      const settings = await onNode(lab, master.name, 'cat /etc/barque/keepalived/keepalived.conf');
+    for (const [master, settings] of await printed(masters, '/etc/barque/keepalived/keepalived.conf')) {
       const peers = /unicast_peer \{([^}]*)\}/.exec(settings)?.[1]?.trim().split(/\s+/) ?? [];
       assert.deepEqual(peers.sort(), [...masters.filter((one) => one !== master), ...lost].map(addressOf).sort(), master.name);
     }

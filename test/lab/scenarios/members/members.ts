@@ -3,7 +3,9 @@ import { type LabNode, labSpec, list } from '../../lab.ts';
 import { applyAgain, prepare, succeeded } from '../deploy.ts';
 import { wholeMachines } from '../footprint.ts';
 import { kubectlOutside } from '../kubectl.ts';
+import type { Spec } from '../operator.ts';
 import { proveFromOutside } from '../proofs.ts';
+import { clusterMerged } from '../reconfigure/fields.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { grow, replaceAtSameAddress, replaceByAnother, shrink } from './changes.ts';
 import { Membership } from './membership.ts';
@@ -32,15 +34,20 @@ export const membersStacked: Scenario = {
   run: (stage) => play(stage, 'stacked'),
 };
 
+/** Kubernetes notices a lost node after 25 s and not after 50. The scenario waits for that six times. */
+const soonMissed = (spec: Spec): Spec =>
+  clusterMerged(spec, { controllerManager: { extraArgs: [{ name: 'node-monitor-grace-period', value: '25s' }] } });
+
 async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
   const { lab, step, check, say } = stage;
   const cluster = await prepare(stage, { etcd, masters: 5, choose: (all) => all.filter(({ name }) => name.endsWith('1')) });
   const { operator, version } = cluster;
   const hosts: readonly LabNode[] = await list(lab);
   const untouched = await wholeMachines(stage, ['m1', 'm2']);
+  const specOf = (nodes: typeof hosts) => soonMissed(labSpec(nodes, { etcd, kubernetes: version }));
+  await operator.writeSpec(specOf(cluster.nodes));
   await step(`apply: one master and a worker, ${etcd} etcd`, () => succeeded(operator.run('apply')));
   const kubectl = await kubectlOutside(stage, operator, version);
-  const specOf = (nodes: typeof hosts) => labSpec(nodes, { etcd, kubernetes: version });
   const membership = new Membership(stage, cluster, hosts, kubectl, specOf);
 
   await grow(membership, oneToThreeMs);
@@ -49,7 +56,7 @@ async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
     await grow(membership);
     await shrink(membership, run === 1 ? untouched : undefined);
     await replaceAtSameAddress(membership);
-    await replaceByAnother(membership, run === 1 ? 30 : 0);
+    await replaceByAnother(membership, run === 1 ? 20 : 0);
   }
   for (const [change, silences] of membership.silences()) {
     if (silences.length < runs) continue;

@@ -4,7 +4,6 @@ import type { RunEvent } from '../../../../shared/run/event.ts';
 import type { LabNode } from '../../lab.ts';
 import { type Barque, type BarqueOptions, type Ended, lastWords } from '../barque.ts';
 import { succeeded } from '../deploy.ts';
-import { joinLast } from '../joining.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
 import type { Cluster } from '../proofs.ts';
@@ -18,10 +17,9 @@ export interface Change {
   readonly title: string;
   /** The masters afterwards, the oldest first. */
   readonly masters: readonly string[];
-  readonly joining: readonly string[];
   readonly start: (options: BarqueOptions) => Barque;
   /** What the operator runs after Barque was killed. */
-  readonly resume: (options: BarqueOptions) => Barque;
+  readonly resume: () => Barque;
   readonly limitMs?: number | undefined;
 }
 
@@ -67,12 +65,11 @@ export class Membership {
   async change(change: Change): Promise<void> {
     const { stage } = this;
     const earlier = this.#runs.get(change.title) ?? [];
-    const onEvent = await joinLast(stage.lab, change.joining);
     const [first, second] = earlier;
     const run = () =>
       first !== undefined && second === undefined
-        ? this.#killedAndResumed(change, first.changes, onEvent)
-        : succeeded(change.start({ onEvent }).ended);
+        ? this.#killedAndResumed(change, first.changes)
+        : succeeded(change.start({}).ended);
     const { awayMs, events } = await whileWriting(stage, this.deployed, change.title, run, change.limitMs);
     this.#runs.set(change.title, [...earlier, { awayMs, changes: events.filter(isChange).length }]);
     this.masters = change.masters;
@@ -85,13 +82,12 @@ export class Membership {
   }
 
   /** @param changes how many resources the first run changed; this one may have a few less */
-  async #killedAndResumed(change: Change, changes: number, onEvent: (event: RunEvent) => void): Promise<Ended> {
+  async #killedAndResumed(change: Change, changes: number): Promise<Ended> {
     const chance =
       createHash('sha256').update(`${seed} ${this.deployed.topology} ${change.title}`).digest().readUInt16BE() / 2 ** 16;
     let left = Math.floor(chance * changes * 0.9);
     const barque = change.start({
       onEvent: (event) => {
-        onEvent(event);
         if (event.type !== 'resource-changing' || left-- !== 0) return;
         barque.kill();
         this.stage.say(`        killed in ${event.step}, at ${event.what} (BARQUE_LAB_SEED=${seed})`);
@@ -99,7 +95,7 @@ export class Membership {
     });
     const killed = await barque.ended;
     assert.equal(killed.status, null, `it was to be killed: ${lastWords(killed)}`);
-    const resumed = await succeeded(change.resume({ onEvent }).ended);
+    const resumed = await succeeded(change.resume().ended);
     return { ...resumed, seconds: killed.seconds + resumed.seconds, events: [...killed.events, ...resumed.events] };
   }
 }
