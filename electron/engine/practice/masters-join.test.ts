@@ -3,6 +3,7 @@ import { layout } from '../../../shared/model/layout.ts';
 import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { readRecord } from '../workspace/record.ts';
 import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
+import { interrupted } from './interrupted.fixture.ts';
 import { type Practice, practise } from './practise.fixture.ts';
 
 let practice: Practice;
@@ -79,25 +80,7 @@ describe.each(['external', 'stacked'] as const)('masters that join a practice cl
     const [before, after] = [withMasters(1, topology), withMasters(3, topology)];
     expect((await practice.deploy({ spec: before })).result.problems).toEqual([]);
     await makeSentinel(practice, 'master-1');
-    const cuts: string[] = [];
-    for (let outcome = ''; outcome !== 'success';) {
-      const abort = new AbortController();
-      const run = practice.deploy({
-        spec: after,
-        signal: abort.signal,
-        observer: (event) => {
-          if (event.type !== 'step-finished' || event.outcome !== 'changed' || cuts.includes(event.step)) return;
-          cuts.push(event.step);
-          abort.abort();
-        },
-      });
-      // a run that is interrupted after its last step has no result
-      const ended = await run.catch((error: unknown) => {
-        if (!abort.signal.aborted) throw error;
-      });
-      outcome = ended?.result.outcome ?? '';
-      expect([cuts.at(-1), ended?.result.problems ?? []]).toEqual([cuts.at(-1), []]);
-    }
+    const cuts = await interrupted((options) => practice.deploy({ spec: after, ...options }));
     expect(cuts.length).toBeGreaterThan(10);
     await expectWhole(after);
   });

@@ -5,6 +5,7 @@ import { layout } from '../../../shared/model/layout.ts';
 import { type ClusterSpec, clusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { readRecord } from '../workspace/record.ts';
 import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
+import { interrupted, stepsHit } from './interrupted.fixture.ts';
 import { type Practice, practise } from './practise.fixture.ts';
 
 const masters = ['master-1', 'master-2', 'master-3'];
@@ -97,26 +98,8 @@ describe.each(['external', 'stacked'] as const)('settings of a practice cluster 
 
   it('arrive wherever a run was cut off: after each step that changed something, a run ends and another one begins', async () => {
     const wanted = changed(spec);
-    const cuts: string[] = [];
-    for (let outcome = ''; outcome !== 'success';) {
-      const abort = new AbortController();
-      const run = practice.deploy({
-        spec: wanted,
-        signal: abort.signal,
-        observer: (event) => {
-          if (event.type !== 'step-finished' || event.outcome !== 'changed' || cuts.includes(event.step)) return;
-          cuts.push(event.step);
-          abort.abort();
-        },
-      });
-      // one that is cut off after its last step has no result
-      const ended = await run.catch((error: unknown) => {
-        if (!abort.signal.aborted) throw error;
-      });
-      outcome = ended?.result.outcome ?? '';
-      expect([cuts.at(-1), ended?.result.problems ?? []]).toEqual([cuts.at(-1), []]);
-    }
-    expect(cuts).toEqual(expect.arrayContaining(masters.map((host) => `change-control-plane/${host}`)));
+    const cuts = await interrupted((options) => practice.deploy({ spec: wanted, ...options }));
+    expect(stepsHit(cuts)).toEqual(expect.arrayContaining(masters.map((host) => `change-control-plane/${host}`)));
     await expectChanged(wanted);
   });
 });
