@@ -132,36 +132,4 @@ describe.each(['external', 'stacked'] as const)('a restore, with %s etcd,', (top
     const after = await shownOn(practice, 'master-2');
     expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
   });
-
-  test('succeeds after an interruption at any step, if it is resumed', async () => {
-    const spec = await deployed(topology);
-    const before = await shownOn(practice, 'master-2');
-    expect((await practice.operate({ operation: 'back-up', name }, { spec })).problems).toEqual([]);
-    const titles = new Set<string>();
-    for (let round = 1; ; round++) {
-      const order = {
-        operation: 'restore',
-        backup: name,
-        ordered: `20260201-${String(round).padStart(6, '0')}`,
-        cluster: 'practice',
-      } as const;
-      const killed = new AbortController();
-      const observer = (event: RunEvent) => {
-        if (event.type !== 'step-finished' || event.outcome !== 'changed') return;
-        const [title = ''] = event.step.split('/');
-        if (killed.signal.aborted || titles.has(title)) return;
-        titles.add(title);
-        killed.abort();
-      };
-      const first = await practice.operate(order, { spec, signal: killed.signal, observer });
-      if (!killed.signal.aborted) break;
-      expect([...titles, first.outcome].at(-1)).toBe('cancelled');
-      expect(await practice.operate(order, { spec })).toMatchObject({ outcome: 'success', problems: [] });
-      expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
-      expect((await shownOn(practice, 'master-3'))?.uid).toBe(before?.uid);
-    }
-    expect([...titles]).toEqual(
-      expect.arrayContaining(['bring-snapshot', 'stop-control-plane', 'restore-etcd', 'start-etcd', 'start-control-plane']),
-    );
-  });
 });

@@ -2,7 +2,6 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { wasFinished } from '../journal/was-finished.ts';
 import { latestOrder } from '../journal/run-order.ts';
-import type { RunEvent } from '../../../shared/run/event.ts';
 import { kubectl, shownOn } from '../practice/cluster-view.fixture.ts';
 import { practise, type Practice } from '../practice/practise.fixture.ts';
 import { readRecord } from '../workspace/record.ts';
@@ -95,31 +94,6 @@ describe('a worker that leaves', () => {
     expect(await refusals(practice.operate(leave('worker-2'), { spec: without('worker-2') }))).toEqual(['cluster.row-removed ']);
     expect(await practice.operate(leave('worker-2'))).toMatchObject({ outcome: 'success', problems: [] });
     expect(practice.harm('worker-2').disks()).toEqual(before);
-  });
-
-  it('can be resumed after an interruption at any step', async () => {
-    const before = await cluster();
-    const broken: string[] = [];
-    for (;;) {
-      const abort = new AbortController();
-      const end = await practice
-        .operate(leave('worker-2'), {
-          signal: abort.signal,
-          observer: (event) => {
-            if (event.type !== 'step-finished' || event.outcome !== 'changed' || broken.includes(event.step)) return;
-            broken.push(event.step);
-            abort.abort();
-          },
-        })
-        .catch(() => undefined);
-      if (end?.outcome === 'success') break;
-      expect(broken.length).toBeLessThan(20);
-    }
-    expect(broken).toEqual(
-      expect.arrayContaining(['clean/worker-2', 'as-before/worker-2', 'forget/worker-2', 'remove-node/worker-2']),
-    );
-    expect(practice.harm('worker-2').disks()).toEqual(before.get('worker-2'));
-    expect(await nodesOf()).toEqual(['master-1', 'worker-1']);
   });
 });
 
@@ -227,29 +201,6 @@ describe('a master that is replaced', () => {
     expect(await practice.operate(replaced('master-3'), { spec })).toMatchObject({ outcome: 'success', problems: [] });
     expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
     expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
-  });
-
-  it('is gone on with wherever it was broken off', async () => {
-    await cluster(3, 0);
-    await practice.harm('master-2').reinstall();
-    const broken = new Set<string>();
-    /** Tries it until it succeeds; it is broken off once after each step that changed something. */
-    const done = async (attempt: (cut: { signal: AbortSignal; observer: (event: RunEvent) => void }) => Promise<string>) => {
-      for (let tries = 0; ; tries++) {
-        const abort = new AbortController();
-        const observer = (event: RunEvent) => {
-          if (event.type !== 'step-finished' || event.outcome !== 'changed' || broken.has(event.step)) return;
-          broken.add(event.step);
-          abort.abort();
-        };
-        if ((await attempt({ signal: abort.signal, observer }).catch(String)) === 'success') return;
-        expect(tries).toBeLessThan(60);
-      }
-    };
-    await done(async (cut) => (await practice.operate(replaced('master-2'), cut)).outcome);
-    await done(async (cut) => (await practice.deploy(cut)).result.outcome);
-    expect([...broken]).toEqual(expect.arrayContaining(['leave-etcd/master-2', 'remove-node/master-2', 'join/master-2']));
-    expect(await practice.stateNow()).toEqual({ kind: 'standing' });
   });
 
   it('is refused while it works', async () => {

@@ -1,10 +1,8 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { layout } from '../../../shared/model/layout.ts';
-import type { OperationOrder } from '../../../shared/operations/orders.ts';
 import type { RunEvent } from '../../../shared/run/event.ts';
 import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { listBackups } from '../backups/backups.ts';
-import { kubectl, makeSentinel, shownOn } from '../practice/cluster-view.fixture.ts';
+import { kubectl, makeSentinel, runningOn, shownOn } from '../practice/cluster-view.fixture.ts';
 import { practise, type Practice } from '../practice/practise.fixture.ts';
 import type { Deployment } from './deployment.ts';
 
@@ -23,19 +21,6 @@ async function cluster(topology: ClusterSpec['etcd']['topology'] = 'external'): 
   return spec;
 }
 
-/** What still runs of the cluster on any host. */
-async function running(): Promise<string[]> {
-  const all = practice.hosts.all.map(async ({ name }) => {
-    const units = [layout.kubeletUnit, layout.etcdUnit].map(async (unit) => {
-      const { status } = await practice.run(name, 'systemctl', 'is-active', unit);
-      return status === 0 ? [`${name} ${unit}`] : [];
-    });
-    const { output } = await practice.run(name, 'find', '/run', '-name', 'init.pid');
-    return [...(await Promise.all(units)).flat(), ...output.split('\n').filter((line) => line !== '')];
-  });
-  return (await Promise.all(all)).flat();
-}
-
 /** The kinds of the steps that changed something, in the order in which the last of each was done. */
 function changing() {
   const kinds = new Set<string>();
@@ -48,23 +33,6 @@ function changing() {
   return { observer, kinds };
 }
 
-/** Does it until it succeeds, broken off after every step that changed something. Returns these steps. */
-async function brokenOff(order: OperationOrder): Promise<string[]> {
-  const broken: string[] = [];
-  for (;;) {
-    const abort = new AbortController();
-    const observer = (event: RunEvent) => {
-      if (event.type !== 'step-finished' || event.outcome !== 'changed' || broken.includes(event.step)) return;
-      broken.push(event.step);
-      abort.abort();
-    };
-    const end = await practice.operate(order, { signal: abort.signal, observer }).catch(() => undefined);
-    if (end?.outcome === 'success') return broken;
-    expect(end?.problems ?? []).toEqual([]);
-    expect(broken.length).toBeLessThan(30);
-  }
-}
-
 describe('a cluster that is shut down', () => {
   it.each(['external', 'stacked'] as const)(
     'is saved, stops in order, and starts with all that it had: %s etcd',
@@ -75,23 +43,13 @@ describe('a cluster that is shut down', () => {
       expect(await practice.operate(shutDown, { spec, observer })).toMatchObject({ outcome: 'success', problems: [] });
       expect([...kinds].slice(-3)).toEqual(['stop-workloads', 'stop-system-pods', 'stop-etcd']);
       expect(await listBackups(practice.workspace)).toHaveLength(1);
-      expect(await running()).toEqual([]);
+      expect(await runningOn(practice)).toEqual([]);
       expect(await practice.stateNow(spec)).toMatchObject({ kind: 'silent' });
       expect(await practice.operate(start, { spec })).toMatchObject({ outcome: 'success', problems: [] });
       expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
       expect(await shownOn(practice, 'master-2')).toEqual(before);
     },
   );
-
-  it('is gone on with wherever it was broken off, and so is its start', async () => {
-    await cluster();
-    // what goes on beside the step that was broken off may end with it
-    const kinds = (await brokenOff(shutDown)).map((step) => step.split('/')[0]);
-    expect(kinds).toEqual(expect.arrayContaining(['keep-backup', 'stop-workloads', 'stop-system-pods', 'stop-etcd']));
-    expect(await running()).toEqual([]);
-    await brokenOff(start);
-    expect(await practice.stateNow()).toEqual({ kind: 'standing' });
-  });
 
   it('comes back by itself, in whatever order its hosts are switched on', async () => {
     await cluster();

@@ -59,8 +59,22 @@ export async function shownOn(practice: Practice, host: string): Promise<Shown |
 
 const sentinel = '/root/sentinel.yaml';
 
-/** Creates a namespace `sentinel`. */
+/** Creates a namespace `sentinel`, and leaves no file on the host. */
 export async function makeSentinel(practice: Practice, host: string): Promise<void> {
   practice.hosts.harm(host).writeFile(sentinel, 'apiVersion: v1\nkind: Namespace\nmetadata: { name: sentinel }\n');
   await kubectl(practice, host, 'apply', '-f', sentinel);
+  await practice.run(host, 'rm', sentinel);
+}
+
+/** What still runs of the cluster on any host. */
+export async function runningOn(practice: Practice): Promise<string[]> {
+  const all = practice.hosts.all.map(async ({ name }) => {
+    const units = [layout.kubeletUnit, layout.etcdUnit].map(async (unit) => {
+      const { status } = await practice.run(name, 'systemctl', 'is-active', unit);
+      return status === 0 ? [`${name} ${unit}`] : [];
+    });
+    const { output } = await practice.run(name, 'find', '/run', '-name', 'init.pid');
+    return [...(await Promise.all(units)).flat(), ...output.split('\n').filter((line) => line !== '')];
+  });
+  return (await Promise.all(all)).flat();
 }

@@ -1,0 +1,205 @@
+import { afterEach, expect, it } from 'vitest';
+import { layout } from '../../../shared/model/layout.ts';
+import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { listBackups } from '../backups/backups.ts';
+import { kubectl, makeSentinel, runningOn, shownOn } from '../practice/cluster-view.fixture.ts';
+import { interrupted, type Interruption, stepsHit } from '../practice/interrupted.fixture.ts';
+import { type Practice, practise } from '../practice/practise.fixture.ts';
+import { readRecord } from '../workspace/record.ts';
+
+let practice: Practice;
+afterEach(() => practice.close());
+
+interface Case {
+  readonly title: string;
+  readonly hosts: readonly [masters: number, workers: number];
+  /** Whether it is the same for every topology of etcd, so that one is enough. */
+  readonly anyEtcd?: true;
+  /** The hosts that are no nodes before it. */
+  readonly joining?: readonly string[];
+  /** The hosts that are no nodes after it, and are as they were before the deployment. */
+  readonly cleaned?: readonly string[];
+  /** The hosts that are no nodes after it, and stay off. */
+  readonly lost?: readonly string[];
+  /** Does it, given the spec of all hosts. */
+  readonly run: (spec: ClusterSpec) => Promise<Interruption[]>;
+  /** Some kinds of the steps at which it must be interrupted. */
+  readonly kinds: readonly string[];
+}
+
+const without = (spec: ClusterSpec, names: readonly string[]): ClusterSpec => ({
+  ...spec,
+  nodes: spec.nodes.filter(({ name }) => !names.includes(name)),
+});
+const apply = (spec: ClusterSpec) => interrupted((options) => practice.deploy({ spec, ...options }));
+const operate = (order: OperationOrder, spec: ClusterSpec, earlier?: readonly Interruption[]) =>
+  interrupted((options) => practice.operate(order, { spec, ...options }), earlier);
+
+const backUp = { operation: 'back-up', name: '20260131-093005' } as const;
+const cleaning = ['clean', 'as-before', 'forget'];
+const adding = ['prepare', 'runtime', 'kubernetes', 'images', 'join', 'hand-over'];
+const replacing = ['leave-etcd', 'remove-node', 'follow', ...adding];
+
+const cases: readonly Case[] = [
+  {
+    title: 'three workers join at once',
+    hosts: [1, 4],
+    anyEtcd: true,
+    joining: ['worker-2', 'worker-3', 'worker-4'],
+    run: apply,
+    kinds: adding,
+  },
+  {
+    title: 'two masters join three',
+    hosts: [5, 0],
+    joining: ['master-4', 'master-5'],
+    run: apply,
+    kinds: [...adding, 'certificates', 'endpoint'],
+  },
+  {
+    title: 'two masters of five leave at once',
+    hosts: [5, 0],
+    cleaned: ['master-1', 'master-4'],
+    run: (spec) => operate({ operation: 'leave', nodes: ['master-1', 'master-4'] }, spec),
+    kinds: ['keep-backup', 'drain', 'leave-etcd', ...cleaning, 'remove-node', 'follow'],
+  },
+  {
+    title: 'a worker leaves',
+    hosts: [1, 2],
+    anyEtcd: true,
+    cleaned: ['worker-2'],
+    run: (spec) => operate({ operation: 'leave', nodes: ['worker-2'] }, spec),
+    kinds: ['keep-backup', 'drain', ...cleaning, 'remove-node', 'follow'],
+  },
+  {
+    title: 'a worker that is gone is removed',
+    hosts: [1, 2],
+    anyEtcd: true,
+    lost: ['worker-2'],
+    run: (spec) => {
+      practice.harm('worker-2').cutPower();
+      return operate({ operation: 'leave', nodes: ['worker-2'], gone: true }, spec);
+    },
+    kinds: ['keep-backup', 'remove-node', 'follow'],
+  },
+  {
+    title: 'a master is replaced at the same address',
+    hosts: [3, 0],
+    run: async (spec) => {
+      await practice.harm('master-1').reinstall();
+      return [...(await operate({ operation: 'leave', nodes: ['master-1'], gone: 'replaced' }, spec)), ...(await apply(spec))];
+    },
+    kinds: replacing,
+  },
+  {
+    title: 'a master is replaced at another address',
+    hosts: [4, 0],
+    joining: ['master-4'],
+    lost: ['master-3'],
+    run: async (all) => {
+      practice.harm('master-3').cutPower();
+      const spec = without(all, ['master-3']);
+      return [...(await operate({ operation: 'leave', nodes: ['master-3'], gone: 'replaced' }, spec)), ...(await apply(spec))];
+    },
+    kinds: replacing,
+  },
+  {
+    title: 'all hosts are reset',
+    hosts: [3, 1],
+    cleaned: ['master-1', 'master-2', 'master-3', 'worker-1'],
+    run: (spec) => operate({ operation: 'reset', cluster: spec.name }, spec),
+    kinds: ['keep-backup', ...cleaning],
+  },
+  {
+    title: 'a backup is made',
+    hosts: [3, 0],
+    run: async (spec) => {
+      const made = await operate(backUp, spec);
+      expect(await listBackups(practice.workspace)).toMatchObject([{ name: backUp.name }]);
+      for (const { name } of spec.nodes) expect((await practice.run(name, 'ls', layout.snapshots)).output).toBe('');
+      return made;
+    },
+    kinds: ['take-snapshot', 'keep-backup'],
+  },
+  {
+    title: 'the cluster is shut down and started',
+    hosts: [3, 1],
+    run: async (spec) => {
+      const made = await operate({ operation: 'shut-down' }, spec);
+      expect(await runningOn(practice)).toEqual([]);
+      return [...made, ...(await operate({ operation: 'start' }, spec))];
+    },
+    kinds: ['keep-backup', 'stop-workloads', 'stop-system-pods', 'stop-etcd', 'start-node'],
+  },
+  {
+    title: 'a backup is restored',
+    hosts: [3, 1],
+    run: async (spec) => {
+      expect((await practice.operate(backUp, { spec })).problems).toEqual([]);
+      await kubectl(practice, 'master-1', 'delete', 'namespace', 'sentinel');
+      expect((await shownOn(practice, 'master-2'))?.namespaces).not.toContain('sentinel');
+      const made: Interruption[] = [];
+      // of steps that run side by side, only the first to end is followed by an interruption: the next restore takes the others
+      for (let round = 1; made.length < 20; round++) {
+        const order = { operation: 'restore', backup: backUp.name, ordered: `20260201-0000${10 + round}` } as const;
+        const more = await operate({ ...order, cluster: spec.name }, spec, made);
+        expect(more, `interrupted only ${made.length} times`).not.toEqual([]);
+        made.push(...more);
+      }
+      return made;
+    },
+    kinds: ['bring-snapshot', 'stop-control-plane', 'restore-etcd', 'start-etcd', 'start-control-plane', 'restart-kubelet'],
+  },
+  {
+    title: 'the certificates are renewed',
+    hosts: [3, 1],
+    run: async (spec) => {
+      const certificates = () =>
+        ['master-1', 'master-2', 'master-3'].map((host) => practice.harm(host).readFile(`${layout.kubernetesPki}/apiserver.crt`));
+      const before = certificates();
+      const made = await interrupted((options) => practice.renew({ spec, ...options }));
+      expect(certificates().filter((text) => before.includes(text))).toEqual([]);
+      return made;
+    },
+    kinds: ['renew', 'take-part', 'renew-kubelet'],
+  },
+];
+
+const rows = cases.flatMap((one) =>
+  (one.anyEtcd ? (['external'] as const) : (['external', 'stacked'] as const)).map(
+    (topology) => [one.title, topology, one] as const,
+  ),
+);
+
+it.each(rows)('%s in spite of an interruption after every step: %s etcd', async (_, topology, one) => {
+  const { hosts, joining = [], cleaned = [], lost = [] } = one;
+  practice = await practise(...hosts, 1000, 'memory');
+  const all = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
+  const disks = () => cleaned.map((host) => [host, practice.harm(host).disks()]);
+  const untouched = disks();
+  expect((await practice.deploy({ spec: without(all, joining) })).result).toMatchObject({ outcome: 'success', problems: [] });
+  await makeSentinel(practice, 'master-1');
+  const { uid } = (await shownOn(practice, 'master-1')) ?? expect.unreachable();
+
+  const made = await one.run(all);
+  expect(stepsHit(made).map((step) => step.split('/')[0])).toEqual(expect.arrayContaining([...one.kinds]));
+
+  expect(disks()).toEqual(untouched);
+  const spec = without(all, [...cleaned, ...lost]);
+  const names = spec.nodes.map(({ name }) => name);
+  const record = await readRecord(practice.workspace.dir);
+  if (names.length === 0) {
+    expect([await practice.stateNow(all), record]).toEqual([{ kind: 'absent' }, undefined]);
+    return;
+  }
+  expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
+  expect(record?.nodes.map(({ name, joined }) => joined && name).sort()).toEqual(names);
+  for (const { name } of spec.nodes.filter(({ roles }) => roles.includes('master'))) {
+    const shown = await shownOn(practice, name);
+    expect(shown?.uid).toBe(uid);
+    expect(shown?.namespaces).toContain('sentinel');
+    expect(shown?.nodes.map((node) => node.name).sort()).toEqual(names);
+  }
+  expect(await practice.deploy({ spec })).toMatchObject({ changes: 0, result: { outcome: 'success' } });
+});
