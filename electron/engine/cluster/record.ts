@@ -145,6 +145,8 @@ export const recordAtEnd = (
       reached.has(node.name) && !node.joined ? { ...node, joined: true, joinedAt: Date.now() } : node,
     ),
     left: [...new Set([...(left ?? []), ...owed])],
+    // a lost master cannot come back at an address that another one has now
+    ...(begun.gone && { gone: begun.gone.filter((address) => !site.masters.some(({ nodeAddress }) => nodeAddress === address)) }),
     ...(seen && { seen }),
   };
 };
