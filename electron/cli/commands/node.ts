@@ -29,8 +29,9 @@ export const nodeReplace: Command = async (invocation) => {
   const session = await openSession(given, console, false, signal);
   const { workspace, spec, reach } = session;
   const record = await readRecord(workspace.dir);
-  const hasLeft = (node: string) =>
-    record !== undefined && identityOf(record, node)?.joined !== true && spec.nodes.some(({ name }) => name === node);
+  const isMember = (name: string) => record === undefined || identityOf(record, name)?.joined === true;
+  // the host that takes its place may have another name
+  const hasLeft = (node: string) => !isMember(node) && spec.nodes.some(({ name }) => !isMember(name));
   const nodes = operand.split(',').filter((node) => !hasLeft(node));
   if (nodes.length > 0) {
     // a bundle that cannot be read is reported while the lost node can still come back
