@@ -4,7 +4,7 @@ import { readdir, rm } from 'node:fs/promises';
 import type { LeafGroup } from '../../../shared/certificates/leaf-groups.ts';
 import { type LeafStage, wantedLeaves } from '../../../shared/certificates/wanted-leaves.ts';
 import { type Finding, warning } from '../../../shared/checks/check.ts';
-import { encryptionKey, namesOfNode, pkiNames } from '../../../shared/model/pki-names.ts';
+import { encryptionKey, namesOfNode, nodeTrustKey, pkiNames } from '../../../shared/model/pki-names.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { outsideUrl } from '../../../shared/spec/resolve.ts';
@@ -107,7 +107,8 @@ export async function forgetNodes({ pki, vault }: Workspace, nodes: readonly str
   if (names.length === 0) return;
   // certificates first: a key without its certificate is only made again
   await Promise.all(names.map(({ certificate }) => rm(join(pki, certificate), { force: true })));
-  await vault.remove(names.flatMap(({ key, kubeconfig }) => (kubeconfig === undefined ? [key] : [key, kubeconfig])));
+  const secrets = names.flatMap(({ key, kubeconfig }) => (kubeconfig === undefined ? [key] : [key, kubeconfig]));
+  await vault.remove([...secrets, ...nodes.map(nodeTrustKey)]);
 }
 
 /** The certificate files in the workspace's `pki`; an interrupted write may have left others. */
