@@ -89,7 +89,7 @@ export function renewalScript(cluster: LeafCluster, node: NamedNode, pki: EtcdCl
   const [aside, back] = asideLines(spec);
   const server = (address: string) => `https://${address}:${apiPort(spec)}`;
   return `#!/bin/sh
-# Renews the certificates of this master (Barque). ${autoRenewal.timer} starts this every night.
+# Renews the certificates of this master (Barque). ${autoRenewal.timer} starts this every night and after a boot.
 set -eu
 umask 077
 work=${layout.run}/renewal
@@ -98,7 +98,7 @@ root=$work/root/etc/kubernetes
 begun=${autoRenewal.begun}
 
 etcd() { ${commandLine(['etcdctl', ...etcdctl(pki)])} "$@"; }
-kube() { kubectl --kubeconfig ${layout.adminConf} --request-timeout=5s "$@"; }
+kube() { kubectl --kubeconfig ${layout.adminConf} --cache-dir "$work/cache" --request-timeout=5s "$@"; }
 containers() { ctr -a ${layout.containerdSocket} -n k8s.io "$@"; }
 certs() { kubeadm --rootfs "$work/root" certs "$@" --config /kubeadm.yaml; }
 fail() { echo "$1" | tee "$work/reason" >&2; exit 1; }
@@ -136,6 +136,7 @@ look() {
   stage "$@"
   left=$(certs check-expiration -o json | sed -n "/\\"name\\": \\"$name\\"/,/}/s/.*\\"residualTime\\": \\([-0-9]*\\).*/\\1/p")
   [ -n "$left" ] || fail "$3 cannot be read"
+  [ "$left" -gt 0 ] || fail "$3 has expired: run barque certs renew"
   [ "$left" -gt ${Math.round((spec.certificates.validity.leaves * DAY) / 3)} ] || due=yes
 }
 make() {
@@ -181,7 +182,14 @@ restart() {
   within 360 is_replaced "$1" "$old" || fail "$1 did not start again"
 }
 
+# The fourth line of a lease is the process of the operator's connection.
+has_operator() {
+  for process in $(sed -sn 4p ${layout.run}/leases/[0-9]* 2>/dev/null); do [ ! -d "/proc/$process" ] || return 0; done
+  return 1
+}
+
 take_turn() {
+  ! has_operator || fail "Barque is changing this master"
   within 120 others_are_well || fail "another master is not well"
   if [ ! -e "$begun" ]; then
     each make
@@ -249,13 +257,13 @@ ExecStart=/bin/sh ${autoRenewal.script}
 TimeoutStartSec=7200
 `;
 
-/** A site that is off at night catches up when it starts. */
+/** Also after each boot: a site may be off at night, and a power cut may have interrupted a renewal. */
 export const renewalTimer = `[Unit]
 Description=Renewals of this master's certificates (Barque)
 
 [Timer]
 OnCalendar=*-*-* 03:17:00
-Persistent=true
+OnBootSec=60
 
 [Install]
 WantedBy=timers.target

@@ -3,6 +3,7 @@ import { layout } from '../../../../shared/model/layout.ts';
 import { encryptionKey, kubernetesAnchor, pkiNames } from '../../../../shared/model/pki-names.ts';
 import type { Site } from '../../../../shared/site/site.ts';
 import { etcdFiles } from '../../../../shared/spec/etcd-files.ts';
+import { autoRenewal } from '../../../../shared/templates/auto-renewal.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import { keyOnMasters } from '../../material/encryption-key.ts';
 import { read } from '../../node/verbs.ts';
@@ -59,6 +60,7 @@ function authorities({ spec }: Site): MaterialFile[] {
     { path: `${pki}/sa.key`, secret: serviceAccount.key },
     { path: stacked ? `${pki}/etcd/ca.crt` : etcdFiles(spec).ca, certificate: etcdAuthority.certificate },
     ...(stacked ? [{ path: `${pki}/etcd/ca.key`, secret: etcdAuthority.key }] : []),
+    ...(!stacked && spec.certificates.autoRenew ? [{ path: autoRenewal.etcdAuthorityKey, secret: etcdAuthority.key }] : []),
     ...(spec.certificates.parent ? [{ path: layout.kubernetesAnchor, certificate: kubernetesAnchor }] : []),
   ];
 }
