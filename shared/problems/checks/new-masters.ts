@@ -7,13 +7,13 @@ export const newMasters = {
     en: () => ({
       what: 'With a second master, etcd needs both members for a short time',
       found: 'until the third member has its vote, writes wait whenever one of the two does not answer; no data is at risk',
-      expected: 'a time when this does no harm',
+      expected: 'a time when writes may wait for up to 3 s',
       remedies: ['Add two masters at once: with three members the cluster survives the loss of one'],
     }),
     zh: () => ({
       what: '单 master 集群加入其他 master，etcd 会短暂处于两个成员缺一不可的状态',
       found: '在第三个成员获得投票权之前，只要两个成员之一没有应答，写入就会等待；数据没有风险',
-      expected: '在业务空闲时进行',
+      expected: '在允许写入最多等待 3 秒的时段进行',
       remedies: ['一次加入两台 master：有三个成员时，集群可容忍一台故障'],
     }),
   }),

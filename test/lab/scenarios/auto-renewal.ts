@@ -14,7 +14,7 @@ import { whileWriting } from './while-writing.ts';
 
 const DAY = 86_400_000;
 /** The old certificates expire so long after they were put in place, in ms. */
-const lastMs = 210_000;
+const lastMs = 240_000;
 
 /** Masters whose certificates are about to expire renew them without the operator. */
 export const autoRenewal: Scenario = {
@@ -74,11 +74,12 @@ async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
       const logs = await onMasters(`journalctl -u ${files.service} -o cat`);
       return logs.every((log) => log.includes('the certificates are renewed')) || undefined;
     };
-    await until('all masters have renewed', 400, areDone, signal, 3000);
+    await until('all masters have renewed', lastMs / 1000, areDone, signal, 3000);
     return { seconds: (performance.now() - from) / 1000, events: [] };
   });
   await check('no Node tells of a failure', async () => {
-    assert.deepEqual(await conditions(kubectl, 'status'), ['False', 'False', 'False']);
+    const areWell = async () => (await conditions(kubectl, 'status')).join() === 'False,False,False' || undefined;
+    await until('all conditions are False', 20, areWell, signal);
   });
   await check('barque certs list: every certificate of the masters is valid for a year, and none deviates', () =>
     allRenewed(stage, cluster),

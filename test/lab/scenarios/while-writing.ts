@@ -20,14 +20,13 @@ type Done = Pick<Ended, 'seconds' | 'events'>;
 
 /**
  * A step during which a client writes through the endpoint, on new connections and on one that it keeps. Fails if an acknowledged write is
- * lost, or after a silence of more than `limitMs`. Returns the longest silence too.
+ * lost, or after a silence of more than 3 s. Returns the longest silence too.
  */
 export const whileWriting = <T extends Done>(
   stage: Stage,
   { operator, version }: Cluster,
   title: string,
   run: () => Promise<T>,
-  limitMs = longest,
 ): Promise<T & { readonly awayMs: number }> =>
   stage.step(title, async () => {
     const kubectl = await kubectlOutside(stage, operator, version);
@@ -54,8 +53,8 @@ export const whileWriting = <T extends Done>(
       'acknowledged writes were lost',
     );
     const awayMs = Math.max(...all.map((writer) => writer.away().awayMs));
-    await stage.check(`writes were away for ${limitMs / 1000} s at most`, () => {
-      assert.ok(awayMs <= limitMs, `it was ${awayMs.toFixed(0)} ms`);
+    await stage.check(`writes were away for ${longest / 1000} s at most`, () => {
+      assert.ok(awayMs <= longest, `it was ${awayMs.toFixed(0)} ms`);
       return Promise.resolve();
     });
     return { ...ended, awayMs };

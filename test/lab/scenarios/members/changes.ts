@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { off, on, onNode } from '../../lab.ts';
+import { off, on } from '../../lab.ts';
 import type { BarqueOptions } from '../barque.ts';
 import { succeeded } from '../deploy.ts';
 import { changesBetween, type Footprint, wholeMachines } from '../footprint.ts';
 import { getObjects, isReady } from '../kubectl.ts';
 import { holdersOf } from '../proofs.ts';
-import { reinstall } from '../standing/harms.ts';
+import { reinstall, takesLogins } from '../standing/harms.ts';
 import { until } from '../until.ts';
 import { startsOn } from '../standing/life.ts';
 import type { Membership } from './membership.ts';
 
 /** Two masters join, and nothing is started again on those that were there. */
-export async function grow(membership: Membership, limitMs?: number): Promise<void> {
+export async function grow(membership: Membership): Promise<void> {
   const { stage, masters: before } = membership;
   const { operator } = membership.cluster();
   const joining = membership.spare().slice(0, 2);
@@ -20,7 +20,7 @@ export async function grow(membership: Membership, limitMs?: number): Promise<vo
   const started = await startsOn(stage.lab, before);
   await membership.writeSpec(masters);
   await membership.change({
-    ...{ title: `${before.length} to ${masters.length} masters`, masters, limitMs },
+    ...{ title: `${before.length} to ${masters.length} masters`, masters },
     start: (options) => operator.start('apply', options),
     resume: () => operator.startInWorkspace('resume'),
   });
@@ -83,15 +83,13 @@ export async function replaceByAnother(membership: Membership, watchSeconds: num
     }
   });
   await step(`barque reset --node ${lost}`, async () => {
-    await until(`${lost} takes logins`, 60, () => takesLogins(stage, lost), signal);
+    await takesLogins(stage, lost);
     await membership.writeSpec([...masters, lost]);
     await succeeded(operator.operate(['reset', '--node', lost, '-f', operator.specFile]).ended);
     await membership.writeSpec(masters);
   });
   membership.lost = [];
 }
-
-const takesLogins = ({ lab }: Membership['stage'], node: string) => onNode(lab, node, 'test ! -e /run/nologin');
 
 /** `barque node replace`. After a kill the same command goes on. */
 function replace(membership: Membership, title: string, lost: string, masters: readonly string[]): Promise<void> {

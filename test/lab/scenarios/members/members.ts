@@ -14,8 +14,6 @@ import { Membership } from './membership.ts';
 const runs = 3;
 /** The limit for the median of a change's silences, in ms. */
 const usualMs = 1500;
-/** A single etcd member has no majority from the moment when a second one votes until that one has caught up. */
-const oneToThreeMs = 10_000;
 
 /** Masters join, leave and are replaced while the cluster is in use. */
 export const members: Scenario = {
@@ -50,7 +48,7 @@ async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
   const kubectl = await kubectlOutside(stage, operator, version);
   const membership = new Membership(stage, cluster, hosts, kubectl, specOf);
 
-  await grow(membership, oneToThreeMs);
+  await grow(membership);
   for (let run = 1; run <= runs; run++) {
     say(`  run ${run} of ${runs}`);
     await grow(membership);

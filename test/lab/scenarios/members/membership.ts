@@ -20,7 +20,6 @@ export interface Change {
   readonly start: (options: BarqueOptions) => Barque;
   /** What the operator runs after Barque was killed. */
   readonly resume: () => Barque;
-  readonly limitMs?: number | undefined;
 }
 
 /** Decides where Barque is killed. */
@@ -70,7 +69,7 @@ export class Membership {
       first !== undefined && second === undefined
         ? this.#killedAndResumed(change, first.changes)
         : succeeded(change.start({}).ended);
-    const { awayMs, events } = await whileWriting(stage, this.deployed, change.title, run, change.limitMs);
+    const { awayMs, events } = await whileWriting(stage, this.deployed, change.title, run);
     this.#runs.set(change.title, [...earlier, { awayMs, changes: events.filter(isChange).length }]);
     this.masters = change.masters;
     await isExactly(

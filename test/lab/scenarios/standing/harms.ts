@@ -64,6 +64,10 @@ const traces = [
   ...['barque', 'etcd', 'kubelet'].map((name) => `disks/var/lib/${name}`),
 ];
 
+/** Waits until a node that boots accepts logins of all users: pam_nologin admits only root at first. */
+export const takesLogins = ({ lab, signal }: Pick<Stage, 'lab' | 'signal'>, node: string): Promise<string> =>
+  until(`${node} takes logins`, 90, () => onNode(lab, node, 'test ! -e /run/nologin'), signal);
+
 /** Simulates a reinstalled machine: nothing of the cluster is left or running, but its SSH keys are the same. */
 export async function reinstall({ lab, signal }: Stage, node: string): Promise<void> {
   await off(lab, node);
@@ -71,7 +75,7 @@ export async function reinstall({ lab, signal }: Stage, node: string): Promise<v
   assert.ok(gone.length >= 10, `hardly a trace of a cluster: ${gone.join(', ')}`);
   await run('rm', ['-rf', '--one-file-system', ...gone]);
   await on(lab, node, { wait: false, signal });
-  await until(`${node} answers by SSH`, 90, () => onNode(lab, node, 'echo up'), signal);
+  await takesLogins({ lab, signal }, node);
 }
 
 /** The same, and waits until the other nodes work. */
