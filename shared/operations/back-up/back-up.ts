@@ -31,7 +31,8 @@ export const backUp: Operation<OrderOf<'back-up'>> = {
 };
 
 /** Brings the newest snapshot that the masters have made by themselves, unless the workspace has it. */
-function fetched({ masters, backups }: FoundCluster, answers: readonly Answer[]): StepDraft[] | { readonly refused: Problem } {
+function fetched(cluster: FoundCluster, answers: readonly Answer[]): StepDraft[] | { readonly refused: Problem } {
+  const { masters, backups } = cluster;
   const newest = newestScheduled(new Map(masters.map(({ name }, i) => [name, answers[i]?.output ?? ''])));
   const node = masters.find(({ name }) => name === newest?.host);
   if (newest === undefined || node === undefined) return { refused: problem('backup.none-scheduled', {}) };
@@ -55,13 +56,7 @@ function fetched({ masters, backups }: FoundCluster, answers: readonly Answer[])
         },
       ],
     },
-    {
-      phase: 'etcd',
-      kind: steps.keepBackup,
-      node,
-      needs: [stepId(steps.takeSnapshot, node)],
-      resources: [{ kind: 'backup', name: newest.name, path }],
-    },
+    ...provenAndKept(cluster, node, newest.name, path),
   ];
 }
 
@@ -79,7 +74,6 @@ export function backupOf(cluster: FoundCluster, name: string): StepDraft[] | { r
       refused: problem('backup.no-room', { path: layout.snapshots, free, needed: 2 * size + spare }, { host: node.name }),
     };
   const path = `${layout.snapshots}/${name}.db`;
-  const isProvable = cluster.spec.etcd.topology === 'external';
   return [
     {
       phase: 'etcd',
@@ -98,6 +92,14 @@ export function backupOf(cluster: FoundCluster, name: string): StepDraft[] | { r
         },
       ],
     },
+    ...provenAndKept(cluster, node, name, path),
+  ];
+}
+
+/** The steps after a snapshot was taken: it is restored beside the cluster where that is possible, and copied into the workspace. */
+function provenAndKept(cluster: FoundCluster, node: SiteNode, name: string, path: string): StepDraft[] {
+  const isProvable = cluster.spec.etcd.topology === 'external';
+  return [
     ...(isProvable
       ? [
           {
