@@ -1,4 +1,4 @@
-import { identityOf } from '../../../shared/cluster/record.ts';
+import { stillToLeave } from '../../../shared/operations/leave/still-to-leave.ts';
 import { openBundle } from '../../engine/bundle/bundle.ts';
 import { openHostKeys } from '../../engine/transport/host-keys.ts';
 import { readRecord } from '../../engine/workspace/record.ts';
@@ -28,11 +28,7 @@ export const nodeReplace: Command = async (invocation) => {
   if (bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
   const session = await openSession(given, console, false, signal);
   const { workspace, spec, reach } = session;
-  const record = await readRecord(workspace.dir);
-  const isMember = (name: string) => record === undefined || identityOf(record, name)?.joined === true;
-  // the host that takes its place may have another name
-  const hasLeft = (node: string) => !isMember(node) && spec.nodes.some(({ name }) => !isMember(name));
-  const nodes = operand.split(',').filter((node) => !hasLeft(node));
+  const nodes = stillToLeave(operand.split(','), spec, await readRecord(workspace.dir));
   if (nodes.length > 0) {
     // a bundle that cannot be read is reported while the lost node can still come back
     await (await openBundle(bundle, signal)).close();

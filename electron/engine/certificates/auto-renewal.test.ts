@@ -115,6 +115,13 @@ describe.skipIf(process.platform !== 'linux')('the renewal on a master', () => {
     });
   });
 
+  test('does not begin while an operator has the master’s lease', async () => {
+    await put('run/barque/leases/7', `owner\nrun\nli@laptop\n${process.pid}\n1\n`);
+    expect(await runWith(10)).toMatchObject({ status: 1, ...untouched });
+    await put('run/barque/leases/7', '');
+    expect(await runWith(10)).toMatchObject(renewed);
+  });
+
   test('finishes what a power cut has interrupted, although the new certificates are not due', async () => {
     for (const path of leafFiles) await put(path.endsWith('.key') ? `${path}.renewed` : path, 'new');
     await put(autoRenewal.begun, '');

@@ -3,6 +3,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import type { OperationOrder } from '../../../shared/operations/orders.ts';
 import { makeSentinel, shownOn } from '../practice/cluster-view.fixture.ts';
 import { type Practice, practise } from '../practice/practise.fixture.ts';
+import { readRecord } from '../workspace/record.ts';
 
 let practice: Practice;
 afterEach(() => practice.close());
@@ -47,7 +48,7 @@ test('if all masters are lost, the workers are reset, and the backup is restored
   expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
 });
 
-test('the keys of a lost master are deleted, and the host in its place gets new ones', async () => {
+test('the keys of a lost master are deleted, and the host in its place gets new ones and takes over its address', async () => {
   await saved('external');
   const { pki, vault } = practice.workspace;
   const keyOn = () => practice.harm('master-2').readFile('/etc/kubernetes/pki/apiserver.key');
@@ -60,4 +61,5 @@ test('the keys of a lost master are deleted, and the host in its place gets new 
   expect((await practice.deploy()).result).toMatchObject(success);
   expect(keyOn()).toMatch(/PRIVATE KEY/);
   expect(keyOn()).not.toBe(old);
+  expect((await readRecord(practice.workspace.dir))?.gone).toEqual([]);
 });

@@ -64,6 +64,16 @@ describe('a cluster that is shut down', () => {
     expect([...kinds]).toEqual([]);
   });
 
+  it('restarts no member of etcd that runs, also if its certificates were renewed since it started', async () => {
+    await cluster();
+    const master = practice.harm('master-2');
+    const path = '/etc/etcd/pki/server.crt';
+    master.writeFile(path, `${master.readFile(path) ?? ''}\n`);
+    const { kinds, observer } = changing();
+    expect(await practice.operate(start, { observer })).toMatchObject({ outcome: 'success', problems: [] });
+    expect([...kinds]).toEqual([]);
+  });
+
   it('leaves nodes as people cordoned them', async () => {
     await cluster();
     const taints = async () => (await shownOn(practice, 'master-1'))?.nodes.map((node) => node.taints);

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { recordFor } from '../../../test/fixtures/cluster.ts';
+import { specOf } from '../../../test/fixtures/site.ts';
+import { without } from './leave.ts';
+import { stillToLeave } from './still-to-leave.ts';
+
+const spec = specOf();
+const record = recordFor(spec);
+const renamed = { ...spec, nodes: spec.nodes.map((row) => (row.name === 'm3' ? { ...row, name: 'm4' } : row)) };
+
+test('a replacement goes on with those that are still members, whatever the new hosts are called', () => {
+  expect(stillToLeave(['m1', 'm3'], spec, record)).toEqual(['m1', 'm3']);
+  expect(stillToLeave(['m1', 'm3'], spec, without(record, ['m3']))).toEqual(['m1']);
+  expect(stillToLeave(['m3'], renamed, without(record, ['m3']))).toEqual([]);
+});
+
+test('an unknown name is left to be refused if no host waits to join', () => {
+  expect(stillToLeave(['m9'], spec, record)).toEqual(['m9']);
+});

@@ -1,0 +1,12 @@
+import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
+import type { ClusterSpec } from '../../schema/cluster-spec.ts';
+
+/**
+ * The lost nodes of a replacement that have not left yet. One has left if it is no member while a row of the spec waits to join: its own, or
+ * one with another name.
+ */
+export function stillToLeave(lost: readonly string[], { nodes }: ClusterSpec, record: ClusterRecord | undefined): string[] {
+  const isMember = (name: string) => record === undefined || identityOf(record, name)?.joined === true;
+  const isAwaited = nodes.some(({ name }) => !isMember(name));
+  return lost.filter((name) => isMember(name) || !isAwaited);
+}
