@@ -311,6 +311,29 @@ export const specProblems = {
       remedies: ['改用 rsa-2048，或使用更高版本的 Kubernetes'],
     }),
   }),
+  'spec.auto-renewal': kind<{ path: string; why: 'version' | 'strict' | 'short' }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The masters cannot renew their certificates by themselves',
+      found: {
+        version: 'Kubernetes is older than 1.31',
+        strict: 'strict hardening needs certificates of the kubelets that masters cannot renew',
+        short: 'the certificates are valid for less than 30 days',
+      }[p.why],
+      expected: 'Kubernetes 1.31 or later, no strict hardening, and certificates for 30 days or more',
+      remedies: ['Switch off `certificates.autoRenew`, and renew in time or choose a longer validity'],
+    }),
+    zh: (p) => ({
+      what: 'master 无法自动续期证书',
+      found: {
+        version: 'Kubernetes 版本低于 1.31',
+        strict: '严格加固依赖 kubelet 的证书，而 master 无法为其续期',
+        short: '证书有效期不足 30 天',
+      }[p.why],
+      expected: 'Kubernetes 1.31 及以上，未启用严格加固，且证书有效期不少于 30 天',
+      remedies: ['关闭 `certificates.autoRenew`，改为按时续期或选择更长的有效期'],
+    }),
+  }),
   'spec.stacked-etcd-path': kind<{ node: string; path: string; others: string }>({
     retry: false,
     en: (p) => ({

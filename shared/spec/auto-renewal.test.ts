@@ -5,13 +5,13 @@ import { rules } from './rules.ts';
 
 const usual = specOf();
 const certificates = { ...usual.certificates, autoRenew: true };
-const allowedWith = (change: Partial<ClusterSpec>) =>
-  rules({ ...usual, certificates, ...change }).map(({ params }) => params['allowed']);
+const refusedWith = (change: Partial<ClusterSpec>) =>
+  rules({ ...usual, certificates, ...change }).map(({ params }) => params['why']);
 
 test('masters are not asked to renew their certificates where they could not', () => {
-  expect(allowedWith({})).toEqual([]);
-  expect(allowedWith({ hardening: 'strict' })).toEqual([['false (hardening: strict)']]);
-  expect(allowedWith({ kubernetes: { version: '1.30.1' } })).toEqual([['false (kubernetes.version < 1.31)']]);
+  expect(refusedWith({})).toEqual([]);
+  expect(refusedWith({ hardening: 'strict' })).toEqual(['strict']);
+  expect(refusedWith({ kubernetes: { version: '1.30.1' } })).toEqual(['version']);
   const validity = { authorities: 3650, leaves: 7 };
-  expect(allowedWith({ certificates: { ...certificates, validity } })).toEqual([['false (certificates.validity.leaves < 30)']]);
+  expect(refusedWith({ certificates: { ...certificates, validity } })).toEqual(['short']);
 });

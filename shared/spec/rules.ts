@@ -233,13 +233,11 @@ function algorithm({ kubernetes: { version }, certificates }: ClusterSpec): Prob
 function autoRenewal({ kubernetes: { version }, certificates, hardening }: ClusterSpec): Problem[] {
   if (certificates.autoRenew !== true) return [];
   const obstacles = [
-    ...(Number(version.split('.')[1]) < 31 ? ['kubernetes.version < 1.31'] : []),
-    ...(hardening === 'strict' ? ['hardening: strict'] : []),
-    ...(certificates.validity.leaves < 30 ? ['certificates.validity.leaves < 30'] : []),
-  ];
-  return obstacles.map((obstacle) =>
-    problem('spec.choice', { path: 'certificates.autoRenew', found: 'true', allowed: [`false (${obstacle})`] }),
-  );
+    ['version', Number(version.split('.')[1]) < 31],
+    ['strict', hardening === 'strict'],
+    ['short', certificates.validity.leaves < 30],
+  ] as const;
+  return obstacles.filter(([, is]) => is).map(([why]) => problem('spec.auto-renewal', { path: 'certificates.autoRenew', why }));
 }
 
 function stackedEtcd(spec: ClusterSpec): Problem[] {

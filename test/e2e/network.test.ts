@@ -121,4 +121,29 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
     },
     4 * minute,
   );
+
+  test(
+    'offers the renewal by the masters for short terms, and says when it cannot work',
+    async () => {
+      const { page, complaints, close } = await openFace(browser ?? '');
+      try {
+        await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
+        await page.getByRole('link', { name: /Network/ }).click();
+        const box = page.getByLabel('The masters renew their certificates by themselves');
+        await page.getByText('10 years', { exact: true }).click();
+        await box.waitFor({ state: 'detached' });
+        await page.getByText('1 year', { exact: true }).click();
+        await box.check();
+        await page.locator('details.advanced summary').click();
+        await field(page, 'certificates.leaves').fill('7');
+        await page.getByText('valid for less than 30 days').waitFor();
+        await box.uncheck();
+        await page.getByText('valid for less than 30 days').waitFor({ state: 'detached' });
+        expect(complaints).toEqual([]);
+      } finally {
+        await close();
+      }
+    },
+    2 * minute,
+  );
 });

@@ -42,6 +42,7 @@ export function Validity({ draft, edit, wrong }: Pick<DraftEditing, 'draft' | 'e
       {draft.parent !== undefined && <p className="quiet hint">{words.termOfParent}</p>}
       {(term === 'year-1' || term === undefined || draft.autoRenew === true) && (
         <Checkbox
+          mt="md"
           data-field="autoRenew"
           label={words.autoRenew}
           description={words.autoRenewMeans}
