@@ -66,10 +66,23 @@ const hasName =
     }
   };
 
-const readSerial = readNames.replace('subjectaltname', 'serialNumber');
-/** The serial number of the certificate of the API server that answers. */
-const serialAt = ({ lab, signal }: Stage, address: string): Promise<string> =>
-  inLab(lab, [process.execPath, '-e', readSerial, address, '6443'], { signal });
+// the connections stay open together: HAProxy gives each to the server that has the fewest
+const readSerials = `
+const [, host] = process.argv;
+const serials = new Set();
+const next = (left) => {
+  const socket = require('node:tls').connect({ host, port: 6443, rejectUnauthorized: false }, () => {
+    serials.add(socket.getPeerCertificate().serialNumber);
+    if (left > 0) return next(left - 1);
+    console.log(serials.size);
+    process.exit();
+  });
+};
+next(30);
+`;
+/** How many API servers answer at the virtual address: each has a certificate of its own. */
+const serversBehind = async ({ stage: { lab, signal }, cluster }: On): Promise<number> =>
+  Number(await inLab(lab, [process.execPath, '-e', readSerials, virtualAddress(cluster.card)], { signal }));
 
 /** What a program on a node answers contains this text. */
 const onEveryNode =
@@ -103,28 +116,25 @@ export const fields: readonly Field[] = [
   {
     name: 'endpoint.balancer',
     change: (spec) => ({ ...spec, endpoint: { ...spec.endpoint, balancer: 'haproxy' } }),
-    runs: async ({ stage, cluster, masters, kubectl }) => {
+    runs: async (on) => {
+      const { stage, cluster, masters, kubectl } = on;
       const address = `${virtualAddress(cluster.card)}:6443`;
       for (const { name } of masters) {
         const listeners = await onNode(stage.lab, name, 'ss --listening --tcp --numeric --processes');
         assert.match(listeners, new RegExp(`${address.replaceAll('.', '\\.')}\\s.*"haproxy"`), `${name}: ${listeners}`);
       }
-      // each API server has a certificate of its own
-      const serials = new Set<string>();
-      for (let i = 0; i < 4 * masters.length; i++) serials.add(await serialAt(stage, virtualAddress(cluster.card)));
-      assert.equal(serials.size, masters.length, 'all API servers answer at the virtual address');
+      assert.equal(await serversBehind(on), masters.length, 'all API servers answer at the virtual address');
       await kubectl(['get', 'nodes']);
     },
   },
   {
     name: 'endpoint.balancer taken back',
     change: (spec) => ({ ...spec, endpoint: { ...spec.endpoint, balancer: 'none' } }),
-    runs: async ({ stage, cluster, masters }) => {
+    runs: async (on) => {
+      const { stage, masters } = on;
       for (const { name } of masters)
         assert.equal((await onNode(stage.lab, name, 'pgrep -x haproxy || echo none')).trim(), 'none', name);
-      const serials = new Set<string>();
-      for (let i = 0; i < 6; i++) serials.add(await serialAt(stage, virtualAddress(cluster.card)));
-      assert.equal(serials.size, 1, 'only the master with the address answers');
+      assert.equal(await serversBehind(on), 1, 'only the master with the address answers');
     },
   },
   {
