@@ -188,6 +188,7 @@ else
           vault = await toVault(window);
           await press(vault, /^Unlock with this computer/);
           await press(vault, /^No longer let this computer/);
+          await vault.getByRole('button', { name: /^Let this computer unlock it too/ }).waitFor();
           await press(vault, /^Lock$/);
           await locked(vault);
           await vault.getByRole('button', { name: /^Unlock with this computer/ }).waitFor({ state: 'detached' });
