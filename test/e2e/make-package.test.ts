@@ -98,6 +98,8 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await page.getByPlaceholder('prod').fill('site');
       await page.getByPlaceholder('prod').press('Enter');
       await page.getByRole('button', { name: 'Browse…' }).click();
+      // the first listing would change the field while it is filled
+      await expect.poll(() => page.getByRole('textbox', { name: 'Path' }).inputValue(), { timeout: 60_000 }).not.toBe('');
       await page.getByRole('textbox', { name: 'Path' }).fill(dir);
       await page.getByRole('button', { name: 'Go', exact: true }).click();
       await page.getByRole('button', { name: 'site.barque' }).click();
