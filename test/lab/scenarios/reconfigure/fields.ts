@@ -7,6 +7,7 @@ import type { Kubectl } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
 import type { Cluster } from '../proofs.ts';
 import type { Stage } from '../stage.ts';
+import { labPackage } from './with-package.ts';
 
 /** A cluster whose settings are changed. */
 export interface On {
@@ -95,6 +96,11 @@ const onEveryNode =
   };
 
 export const fields: readonly Field[] = [
+  {
+    name: 'packages',
+    change: (spec) => ({ ...spec, packages: [labPackage] }),
+    runs: onEveryNode(`dpkg-query --status ${labPackage}`, 'Status: install ok installed'),
+  },
   {
     name: 'network.nodePorts',
     change: (spec) => ({ ...spec, network: { ...spec.network, nodePorts: '20000-21000' } }),
@@ -258,6 +264,5 @@ export const elsewhere: Readonly<Partial<Record<Followed, string>>> = {
   registry: 'the scenario registry',
   applications: 'the scenario applications',
   'certificates.autoRenew': 'the scenario auto-renewal',
-  packages: "only in practice: the lab's bundle has no packages of the system",
   selinux: "only with substitutes: the lab's kernel has no SELinux",
 };

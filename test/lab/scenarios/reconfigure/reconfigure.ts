@@ -9,6 +9,7 @@ import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { whileWriting } from '../while-writing.ts';
 import { clusterMerged, type Field, fields, hasFlag, type On } from './fields.ts';
+import { withPackage } from './with-package.ts';
 
 const pattern = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');
 const chosen = fields.filter(({ name }) => pattern.test(name));
@@ -42,8 +43,10 @@ export const reconfigure: Scenario = {
 };
 
 async function deployedOn(stage: Stage, etcd: 'external' | 'stacked'): Promise<[On, Spec]> {
-  const cluster = await deploy(stage, { etcd });
-  const { operator, nodes, version } = cluster;
+  const deployed = await deploy(stage, { etcd });
+  const operator = deployed.operator.with({ bundle: await withPackage(stage, deployed.operator.bundle) });
+  const cluster = { ...deployed, operator };
+  const { nodes, version } = cluster;
   const kubectl = await kubectlOutside(stage, operator, version);
   const masters = nodes.filter(({ role }) => role === 'master');
   return [{ stage, cluster, kubectl, masters }, labSpec(nodes, { etcd, kubernetes: version })];
@@ -74,10 +77,11 @@ async function interrupted(on: On, spec: Spec): Promise<void> {
         if (event.type === 'resource-changed' && event.step === 'change-control-plane/m2') barque.kill();
       },
     });
-    assert.equal((await barque.ended).status, null, 'it was to be killed');
+    const killed = await barque.ended;
+    assert.equal(killed.status, null, 'it was to be killed');
     const ended = await succeeded(operator.startInWorkspace('resume').ended);
     await hasFlag('kube-apiserver', '--service-node-port-range=22000-23000')(on);
-    return ended;
+    return { seconds: killed.seconds + ended.seconds, events: [...killed.events, ...ended.events] };
   });
 }
 
