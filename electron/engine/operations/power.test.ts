@@ -120,3 +120,17 @@ describe('hosts that are off', () => {
       expect(await practice.run(name, 'systemctl', 'is-active', 'barque-power-off.timer')).toMatchObject({ status: 0 });
   });
 });
+
+describe('a master with an emptied disk', () => {
+  it.each(['external', 'stacked'] as const)('is told, and the others stop and start without it: %s etcd', async (topology) => {
+    const spec = await cluster(topology);
+    await practice.harm('master-1').reinstall();
+    const told: string[] = [];
+    const decided = ({ warnings }: Deployment) => warnings.forEach(({ problem: { code, host } }) => told.push(`${code} ${host}`));
+    expect(await practice.operate(shutDown, { spec, decided })).toMatchObject({ outcome: 'success', problems: [] });
+    expect(await runningOn(practice)).toEqual([]);
+    expect(await practice.operate(start, { spec, decided })).toMatchObject({ outcome: 'success', problems: [] });
+    expect(told).toEqual(['cluster.emptied master-1', 'cluster.emptied master-1']);
+    expect(await practice.stateNow(spec)).toMatchObject({ kind: 'degraded' });
+  });
+});

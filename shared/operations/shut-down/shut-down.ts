@@ -11,6 +11,7 @@ import type { SiteNode } from '../../site/site.ts';
 import * as power from '../../steps/power.ts';
 import { stepId } from '../../steps/step-draft.ts';
 import type { StepKind } from '../../steps/step-kind.ts';
+import { emptiedIn, withoutEmptied } from '../emptied.ts';
 import type { FoundCluster, Operation } from '../operation.ts';
 import type { OrderOf } from '../orders.ts';
 
@@ -22,7 +23,7 @@ export const shutDown: Operation<OrderOf<'shut-down'>> = {
   savesFirst: true,
   plan: (cluster, { powerOff = false }) => ({
     refused: [],
-    warnings: cluster.away.map(({ name }) => problem('shut-down.unreached', {}, { host: name })),
+    warnings: [...cluster.away.map(({ name }) => problem('shut-down.unreached', {}, { host: name })), ...emptiedIn(cluster)],
     steps: stepsOf(cluster, powerOff),
     after: (record) => record,
   }),
@@ -32,7 +33,7 @@ export const shutDown: Operation<OrderOf<'shut-down'>> = {
 const noKubelet: Resource = { kind: 'stopped', unit: layout.kubeletUnit };
 
 function stepsOf(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
-  const { spec, nodes, masters, first } = cluster;
+  const { spec, nodes, masters, first } = withoutEmptied(cluster);
   const isStacked = spec.etcd.topology === 'stacked';
   const each = (kind: StepKind, on: readonly SiteNode[], before: readonly StepDraft[], resources: readonly Resource[]) =>
     on.map((node): StepDraft => ({
@@ -56,7 +57,7 @@ function stepsOf(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
     [...systemPods, ...level],
     [isStacked ? { kind: 'no-containers', but: [] } : { kind: 'stopped', unit: layout.etcdUnit }],
   );
-  const hosts = powerOff ? each(power.powerOff, nodes, [...systemPods, ...members], [off]) : [];
+  const hosts = powerOff ? each(power.powerOff, cluster.nodes, [...systemPods, ...members], [off]) : [];
   return [...workloads, ...systemPods, ...level, ...members, ...hosts];
 }
 

@@ -8,6 +8,7 @@ import { problem } from '../../problems/problem.ts';
 import type { Resource } from '../../resources/resource.ts';
 import type { SiteNode } from '../../site/site.ts';
 import { startNode } from '../../steps/power.ts';
+import { emptiedIn, withoutEmptied } from '../emptied.ts';
 import type { FoundCluster, Operation } from '../operation.ts';
 import type { OrderOf } from '../orders.ts';
 
@@ -17,7 +18,8 @@ import type { OrderOf } from '../orders.ts';
  */
 export const start: Operation<OrderOf<'start'>> = {
   awaitsHosts: true,
-  plan: (cluster) => {
+  plan: (found) => {
+    const cluster = withoutEmptied(found);
     const steps = cluster.nodes.map((node): StepDraft => ({
       phase: 'power',
       kind: startNode,
@@ -26,7 +28,7 @@ export const start: Operation<OrderOf<'start'>> = {
     }));
     return {
       refused: [],
-      warnings: cluster.away.map(({ name }) => problem('start.unreached', {}, { host: name })),
+      warnings: [...found.away.map(({ name }) => problem('start.unreached', {}, { host: name })), ...emptiedIn(found)],
       steps: [...steps, ...standsAfter(cluster, steps)],
       after: (record) => record,
     };
