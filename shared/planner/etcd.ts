@@ -90,16 +90,24 @@ const etcdWatched = (site: Pick<Site, 'spec'>, node: SiteNode): string[] => [
   `${layout.units}/${layout.etcdUnit}`,
 ];
 
+/** Where kubeadm has the files of a stacked member. */
+const stackedPki = `${layout.kubernetesPki}/etcd`;
+
 /** The files that etcdctl needs on a master, in either topology. */
 export function etcdClientPkiOf(spec: ClusterSpec): EtcdClientPki {
   const { ca, client } = etcdFiles(spec);
   if (spec.etcd.topology === 'external') return { ca, ...client };
-  const directory = `${layout.kubernetesPki}/etcd`;
   return {
-    ca: `${directory}/ca.crt`,
-    certificate: `${directory}/healthcheck-client.crt`,
-    key: `${directory}/healthcheck-client.key`,
+    ca: `${stackedPki}/ca.crt`,
+    certificate: `${stackedPki}/healthcheck-client.crt`,
+    key: `${stackedPki}/healthcheck-client.key`,
   };
+}
+
+/** The certificate and the key that a master's member serves its clients with. */
+export function etcdServerFilesOf(spec: ClusterSpec): EtcdFiles['server'] {
+  if (spec.etcd.topology === 'external') return etcdFiles(spec).server;
+  return { certificate: `${stackedPki}/server.crt`, key: `${stackedPki}/server.key` };
 }
 
 /** A separate step, so that no member occupies a connection while it waits for the quorum. etcdctl asks here. */

@@ -52,12 +52,14 @@ export type Proof =
   /** Every member of etcd has the same data. */
   | { readonly name: 'etcd-agrees'; readonly pki: EtcdClientPki }
   /**
-   * A member of etcd of its own, which `argv` starts on this host at port 22379 for as long as the proof takes, has the namespace kube-system
-   * with that uid.
+   * A member of etcd of its own, started with these options on this host at port 22379 for as long as the proof takes, has the namespace
+   * kube-system with that uid.
    */
   | {
       readonly name: 'snapshot-serves';
-      readonly argv: readonly string[];
+      /** The pod of a stacked member. Its program is used, because the host has none. */
+      readonly pod?: string;
+      readonly options: readonly string[];
       readonly pki: EtcdClientPki;
       readonly kubeSystem?: string;
     }

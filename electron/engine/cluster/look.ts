@@ -4,6 +4,7 @@ import { etcdViewOf } from '../../../shared/cluster/etcd-answers.ts';
 import { leftoverPaths } from '../../../shared/checks/leftovers.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
 import { layout } from '../../../shared/model/layout.ts';
+import { etcdutl } from '../../../shared/operations/restore/new-member.ts';
 import type { HostView, Observed } from '../../../shared/model/observed.ts';
 import type { ClusterSpec, NodeSpec } from '../../../shared/schema/cluster-spec.ts';
 import { etcdClientPkiOf } from '../../../shared/planner/etcd.ts';
@@ -57,7 +58,7 @@ async function lookAtHost(
   const { master, nodeAddress, storage } = resolveNode(spec, row);
   const query = { ...probeQueryOf(spec), ...ownQueryOf(spec, row) };
   const members = [...leftoverPaths, `${storage.etcd}/member`];
-  const paths = [...new Set([...query.paths, ...members, layout.completed])];
+  const paths = [...new Set([...query.paths, ...members, layout.completed, etcdutl])];
   const probed = master
     ? await probeWith(node, { ...query, paths }, [look('kubeadm'), ...questionsFor(spec, nodeAddress)], signal)
     : await probeWith(node, { ...query, paths }, [look('kubeadm')], signal);

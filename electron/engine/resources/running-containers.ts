@@ -45,6 +45,8 @@ export const idsQuestion = ({ namespace, pod, container }: ContainerName): Quest
 
 /** containerd has a directory for each running container. It contains the process id in a file that is written at the start. */
 const bundles = `${layout.run}/containerd/io.containerd.runtime.v2.task/k8s.io`;
+/** Where the host sees the files of a running container. */
+export const rootOf = ({ id }: Running): string => `${bundles}/${id}/rootfs`;
 /** Prints when each running container started. */
 export const startsQuestion: Question = {
   seconds: 15,

@@ -1,21 +1,24 @@
 import { layout } from '../../model/layout.ts';
-import { etcdFiles } from '../../spec/etcd-files.ts';
+import { etcdClientPkiOf, etcdServerFilesOf } from '../../planner/etcd.ts';
 import type { ClusterSpec } from '../../schema/cluster-spec.ts';
 import type { Resource } from '../../resources/resource.ts';
+import type { SiteNode } from '../../site/site.ts';
 
 /** The temporary directory for the test restore of a snapshot. */
 const asideOf = (snapshot: string): string => snapshot.replace(/(\.db)?$/, '.aside');
 
 /** With the lowest priority, and with a time limit. */
-const quietly = ['timeout', '600', 'nice', '-n', '19'];
+export const quietly = ['timeout', '600', 'nice', '-n', '19'];
 
 /**
  * Restores a snapshot beside the cluster and has a member of its own serve it, on loopback and to this cluster's clients alone, until it was
- * seen whose data it is. Only where etcd's program is on the host: a stacked one is in an image.
+ * seen whose data it is.
  * @param kubeSystem the uid that the namespace kube-system must have in it
  */
-export const servedAside = (spec: ClusterSpec, snapshot: string, kubeSystem: string | undefined): Resource[] => {
-  const { ca, client, server } = etcdFiles(spec);
+export const servedAside = (spec: ClusterSpec, node: SiteNode, snapshot: string, kubeSystem: string | undefined): Resource[] => {
+  const pki = etcdClientPkiOf(spec);
+  const { ca } = pki;
+  const server = etcdServerFilesOf(spec);
   const aside = asideOf(snapshot);
   return [
     {
@@ -33,9 +36,10 @@ export const servedAside = (spec: ClusterSpec, snapshot: string, kubeSystem: str
       kind: 'proof',
       proof: {
         name: 'snapshot-serves',
-        pki: { ca, ...client },
-        argv: [
-          ...[...quietly, `${layout.bin}/etcd`, `--data-dir=${aside}`],
+        pki,
+        ...(spec.etcd.topology === 'stacked' && { pod: `etcd-${node.hostname}` }),
+        options: [
+          `--data-dir=${aside}`,
           ...['--listen-client-urls=https://127.0.0.1:22379', '--advertise-client-urls=https://127.0.0.1:22379'],
           ...['--listen-peer-urls=https://127.0.0.1:22380', '--client-cert-auth', '--peer-client-cert-auth'],
           ...[`--trusted-ca-file=${ca}`, `--cert-file=${server.certificate}`, `--key-file=${server.key}`],

@@ -12,6 +12,7 @@ import { stepId } from '../../steps/step-draft.ts';
 import { servedAside } from './aside.ts';
 import type { Answer, FoundCluster, Operation } from '../operation.ts';
 import type { OrderOf } from '../orders.ts';
+import { etcdutl } from '../restore/new-member.ts';
 import { newestScheduled, pathOfScheduled, scheduledQuery } from './scheduled.ts';
 
 /**
@@ -96,21 +97,19 @@ export function backupOf(cluster: FoundCluster, name: string): StepDraft[] | { r
   ];
 }
 
-/** The steps after a snapshot was taken: it is restored beside the cluster where that is possible, and copied into the workspace. */
+/** The steps after a snapshot was taken: it is restored beside the cluster, and copied into the workspace. */
 function provenAndKept(cluster: FoundCluster, node: SiteNode, name: string, path: string): StepDraft[] {
-  const isProvable = cluster.spec.etcd.topology === 'external';
+  const proven: StepDraft = {
+    phase: 'etcd',
+    kind: steps.proveSnapshot,
+    node,
+    needs: [stepId(steps.takeSnapshot, node)],
+    resources: servedAside(cluster.spec, node, path, kubeSystemOf(cluster)),
+  };
+  // clusters made by an earlier Barque have none
+  const isProvable = node.facts.present.includes(etcdutl);
   return [
-    ...(isProvable
-      ? [
-          {
-            phase: 'etcd',
-            kind: steps.proveSnapshot,
-            node,
-            needs: [stepId(steps.takeSnapshot, node)],
-            resources: servedAside(cluster.spec, path, kubeSystemOf(cluster)),
-          } as const,
-        ]
-      : []),
+    ...(isProvable ? [proven] : []),
     {
       phase: 'etcd',
       kind: steps.keepBackup,

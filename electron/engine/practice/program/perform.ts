@@ -1,4 +1,5 @@
 import { layout } from '../../../../shared/model/layout.ts';
+import { containerOf, idOf } from '../machine/containers.ts';
 import { Refusal } from '../machine/file-tree.ts';
 import type { Call, Program } from './program.ts';
 
@@ -28,6 +29,8 @@ export async function perform(call: Call): Promise<number> {
 
 function find({ machine, programs }: Call, path: string): Program | undefined {
   const name = path.slice(path.lastIndexOf('/') + 1);
+  const container = path.includes('/rootfs/') ? containerOf(machine, name) : undefined;
+  if (container && path.includes(`/${idOf(machine, name, container)}/`)) return programs.brought.get(name);
   const isThere = machine.files.at(`${layout.bin}/${name}`)?.type === 'file';
   if (path.startsWith(`${layout.bin}/`)) return isThere ? programs.brought.get(name) : undefined;
   return (isThere ? programs.brought.get(name) : undefined) ?? programs.system.get(name);
