@@ -1,5 +1,5 @@
 import type { ClusterRecord } from '../cluster/record.ts';
-import type { ClusterState } from '../cluster/state.ts';
+import type { ClusterState, StateKind } from '../cluster/state.ts';
 import type { Observed } from '../model/observed.ts';
 import type { StepDraft } from '../planner/step.ts';
 import type { Problem } from '../problems/problem.ts';
@@ -51,8 +51,10 @@ export interface Operation<Order> {
   readonly alsoOn?: (order: Order) => readonly string[];
   /** A backup is made first, although nothing of it is irreversible. */
   readonly savesFirst?: true;
-  /** Its hosts may just be starting: those that do not answer yet are waited for, and the cluster may change by itself meanwhile. */
+  /** Its hosts may just be starting: those that do not answer yet are waited for. */
   readonly awaitsHosts?: true;
+  /** Whether the plan still holds if the cluster has come into this state since it was made. By default it does not. */
+  readonly mayBecome?: (state: StateKind, order: Order) => boolean;
   /** What it has to know beyond what is seen of every cluster; all asked in one round trip a host. */
   readonly asks?: (cluster: FoundCluster, order: Order) => readonly Question[];
   /** @param answers to the questions, in the same order */

@@ -51,6 +51,16 @@ describe('a backup', () => {
     }
     for (const master of masters) expect((await practice.run(master, 'ls', layout.snapshots)).output).toBe('');
   });
+
+  test.each(['external', 'stacked'] as const)('is restored and served beside a cluster with %s etcd', async (topology) => {
+    const spec = await deployed(topology);
+    const done: string[] = [];
+    const observer = (event: RunEvent) => {
+      if (event.type === 'step-finished' && event.outcome === 'changed') done.push(event.step.replace(/\/.*/, ''));
+    };
+    expect(await practice.operate({ operation: 'back-up', name }, { spec, observer })).toMatchObject({ outcome: 'success' });
+    expect(done).toEqual(['take-snapshot', 'prove-snapshot', 'keep-backup']);
+  });
 });
 
 test('a backup is made before anything irreversible, unless there is a recent one', async () => {
@@ -67,6 +77,24 @@ test('a backup is made before anything irreversible, unless there is a recent on
   expect(await practice.operate(leaving, { decided })).toMatchObject({ outcome: 'success', problems: [] });
   expect(await listBackups(practice.workspace)).toHaveLength(1);
   expect([first[0], first[1] === first[0]]).toEqual(['take-snapshot', false]);
+});
+
+test('a recent backup of the former cluster does not count', async () => {
+  await deployed();
+  const reset: OperationOrder = { operation: 'reset', cluster: 'practice' };
+  expect((await practice.operate(reset)).outcome).toBe('success');
+  expect((await practice.deploy({ spec: practice.spec })).result.problems).toEqual([]);
+  const titles: string[] = [];
+  const decided = ({ plan }: Deployment) => void titles.push(...plan.steps.map(({ title }) => title));
+  expect((await practice.operate(reset, { decided })).outcome).toBe('success');
+  expect(titles).toContain('keep-backup');
+});
+
+test('a cluster without etcdutl is backed up all the same', async () => {
+  await deployed();
+  for (const master of masters) await practice.run(master, 'rm', '-rf', `${layout.bin}/etcdutl`);
+  expect(await practice.operate({ operation: 'back-up', name })).toMatchObject({ outcome: 'success', problems: [] });
+  expect((await listBackups(practice.workspace)).map(({ etcd }) => etcd.keys)).toEqual([undefined]);
 });
 
 describe.each(['external', 'stacked'] as const)('a restore, with %s etcd,', (topology) => {

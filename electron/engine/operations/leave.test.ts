@@ -1,4 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { layout } from '../../../shared/model/layout.ts';
+import { nameAt } from '../../../shared/operations/back-up/backup.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { wasFinished } from '../journal/was-finished.ts';
 import { latestOrder } from '../journal/run-order.ts';
@@ -234,6 +236,15 @@ describe('a reset', () => {
     expect(practice.harm('worker-1').disks()).toEqual(before.get('worker-1'));
     expect(await readRecord(practice.workspace.dir)).toBeUndefined();
     expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
+  });
+
+  it('begins although the cluster has fallen silent since the plan, as it does after an interruption', async () => {
+    await cluster();
+    await practice.operate({ operation: 'back-up', name: nameAt(new Date()) });
+    const decided = () => practice.hosts.all.forEach(({ name }) => practice.harm(name).emptyDirectory(layout.staticPods));
+    expect(await practice.operate({ operation: 'reset', cluster: 'practice' }, { decided })).toMatchObject({
+      outcome: 'success',
+    });
   });
 
   it('undoes a deployment that was never completed', async () => {

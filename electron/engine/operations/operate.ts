@@ -1,4 +1,5 @@
-import { identityOf } from '../../../shared/cluster/record.ts';
+import { identityOf, isOfFormer } from '../../../shared/cluster/record.ts';
+import { seenIn } from '../../../shared/cluster/state.ts';
 import { mayDo } from '../../../shared/cluster/operations.ts';
 import { type Finding, warning } from '../../../shared/checks/check.ts';
 import type { Answer, FoundCluster, Intent, Question } from '../../../shared/operations/operation.ts';
@@ -166,13 +167,15 @@ export async function prepareOperation(
   };
 }
 
-/** The steps of the backup before an irreversible operation; none if there is a recent one, or nothing in etcd yet. */
+/** The steps of the backup before an irreversible operation; none if this cluster has a recent one, or nothing in etcd yet. */
 function backupBefore(cluster: FoundCluster): ReturnType<typeof backupOf> {
   if (kubeSystemOf(cluster) === undefined) return [];
-  // one that was made while the clock was ahead is not recent
-  const isRecent = cluster.backups.some(({ name }) => {
+  // not the recorded uid: an interrupted restore has recorded that of its backup
+  const seen = seenIn(cluster.observed);
+  const isRecent = cluster.backups.some(({ name, kubeSystem }) => {
+    // one that was made while the clock was ahead is not recent
     const age = Date.now() - timeOf(name);
-    return age >= 0 && age < RECENT;
+    return age >= 0 && age < RECENT && !isOfFormer(kubeSystem, { seen });
   });
   return isRecent ? [] : backupOf(cluster, nameAt(new Date()));
 }
@@ -210,7 +213,7 @@ async function answersTo(questions: readonly Question[], { nodes }: Fleet, signa
 /** @throws {ProblemError} `cluster.changed-meanwhile` */
 async function confirm({ state, stateNow }: Found, order: OperationOrder, signal: AbortSignal): Promise<void> {
   const now = await stateNow(signal);
-  const same = now.kind === state.kind || operationOf(order).awaitsHosts;
+  const same = now.kind === state.kind || operationOf(order).mayBecome?.(now.kind, order) === true;
   if (!same || !mayDo(now.kind, order.operation))
     throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: now.kind }));
 }

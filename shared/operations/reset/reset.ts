@@ -9,6 +9,8 @@ type Order = OrderOf<'reset'>;
 /** Undoes everything that Barque changed, on all hosts at the same time. No pods are moved to other nodes first. */
 export const reset: Operation<Order> = {
   alsoOn: ({ nodes = [] }) => nodes,
+  // after an interruption the cluster goes on falling apart
+  mayBecome: (state, { nodes }) => nodes === undefined && (state === 'degraded' || state === 'silent'),
   plan: (cluster, order) => {
     const { nodes, away } = cluster;
     const isMeant = ({ name }: { readonly name: string }) => order.nodes?.includes(name) !== false;

@@ -18,6 +18,7 @@ import type { OrderOf } from '../orders.ts';
  */
 export const start: Operation<OrderOf<'start'>> = {
   awaitsHosts: true,
+  mayBecome: () => true,
   plan: (found) => {
     const cluster = withoutEmptied(found);
     const steps = cluster.nodes.map((node): StepDraft => ({
