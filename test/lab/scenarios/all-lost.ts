@@ -3,7 +3,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
 import { down, inLab, type LabNode, labSpec, onNode, secretsFile, up } from '../lab.ts';
-import { program, startBarque } from './barque.ts';
+import { program } from './barque.ts';
 import { applyAgain, deploy, succeeded } from './deploy.ts';
 import { lastingKeys } from './etcd.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from './kubectl.ts';
@@ -38,7 +38,7 @@ async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
     );
     await kubectl(['apply', '-f', '-'], { input: dump(web(image.trim().split('\n')[0] ?? '')) });
     await serving(stage, kubectl);
-    await succeeded(barque(stage, operator, 'backup'));
+    await succeeded(operator.operate(['backup']).ended);
   });
   const before = await uidsIn(kubectl);
   const keys = await lastingKeys(lab, 'm1', etcd);
@@ -56,7 +56,7 @@ async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
   assert.ok(m1);
   await operator.writeSpec(labSpec(inOrder([...others, m1]), { etcd, kubernetes: version }));
   const anew = await step('apply: the cluster is created anew', () => succeeded(operator.run('apply')));
-  const ended = await step('barque restore', () => succeeded(barque(stage, operator, 'restore', backup, '--confirm', 'lab')));
+  const ended = await step('barque restore', () => succeeded(operator.operate(['restore', backup, '--confirm', 'lab']).ended));
   say(`        ${etcd} etcd: deployed in ${anew.seconds.toFixed(0)} s, restored in ${ended.seconds.toFixed(0)} s`);
   await step(`all ${keys.length} keys and the objects’ uids are back, and the workload serves`, async () => {
     assert.deepEqual(await lastingKeys(lab, 'm1', etcd), keys);
@@ -72,9 +72,6 @@ const inOrder = (nodes: readonly LabNode[]): LabNode[] => [
   ...nodes.filter(({ role }) => role === 'master'),
   ...nodes.filter(({ role }) => role !== 'master'),
 ];
-
-const barque = ({ lab, signal }: Stage, { workspace, secrets }: Operator, ...words: string[]) =>
-  startBarque(lab, [...words, '-w', workspace, '--secrets', secrets, '--yes'], { signal }).ended;
 
 const forgetKey = ({ lab, signal }: Stage, { workspace }: Operator, address: string) =>
   inLab(lab, [process.execPath, program, 'known-hosts', 'remove', address, '-w', workspace], { signal });

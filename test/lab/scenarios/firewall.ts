@@ -4,7 +4,6 @@ import { applyAgain, prepare, succeeded } from './deploy.ts';
 import { listedOn, loadAgain, raise } from './firewall/raise.ts';
 import { listenOnStray, openPorts, takesStrayDatagrams } from './firewall/scan.ts';
 import { isReady, getObjects, kubectlOutside } from './kubectl.ts';
-import { operate } from './leave.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { until } from './until.ts';
@@ -36,7 +35,7 @@ const behindFirewalls = (etcd: 'external' | 'stacked'): Scenario => ({
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
     await operator.writeSpec(labSpec(all, { etcd }));
     await whileWriting(stage, cluster, 'one more worker', () => succeeded(operator.run('apply')));
-    await whileWriting(stage, cluster, 'renewed', () => succeeded(operate(stage, operator, 'certs', 'renew')));
+    await whileWriting(stage, cluster, 'renewed', () => succeeded(operator.operate(['certs', 'renew']).ended));
     await proveFromOutside(stage, { ...cluster, nodes: all });
     await check('nothing else is open with one more', () => onlyFlows(stage, all));
 
@@ -60,7 +59,7 @@ const behindFirewalls = (etcd: 'external' | 'stacked'): Scenario => ({
     await check('nothing else is open after a restart', () => onlyFlows(stage, all));
     await applyAgain(stage, operator);
 
-    await step('reset', () => succeeded(operate(stage, operator, 'reset', '--all', '--confirm', 'lab')));
+    await step('reset', () => succeeded(operator.operate(['reset', '--all', '--confirm', 'lab']).ended));
     for (const { name } of all) {
       await check(`the firewall of ${name} is as it was`, async () => {
         assert.equal(await listedOn(stage, name), before.get(name));

@@ -5,7 +5,6 @@ import { labSpec, list, onNode } from '../lab.ts';
 import { lastWords } from './barque.ts';
 import { prepare, succeeded } from './deploy.ts';
 import { proveStrict } from './hardening/proofs.ts';
-import { operate } from './leave.ts';
 import { type Cluster, proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { until } from './until.ts';
@@ -86,7 +85,7 @@ export const hostile: Scenario = {
       );
     const renewsTheOthers = async (...only: readonly string[]) => {
       const before = await certificates();
-      const ended = await succeeded(operate(stage, operator, 'certs', 'renew', ...only));
+      const ended = await succeeded(operator.operate(['certs', 'renew', ...only]).ended);
       const after = await certificates();
       assert.deepEqual(
         nodes.filter((_, i) => before[i] === after[i]).map(({ name }) => name),
@@ -122,7 +121,7 @@ export const hostile: Scenario = {
     await check('another host key is refused before anything is sent', async () => {
       const key = '/etc/ssh/ssh_host_ed25519_key';
       await asRoot(`rm ${key} && ssh-keygen -q -t ed25519 -N '' -f ${key} && systemctl restart ssh`);
-      const { problems } = await operate(stage, operator, 'verify');
+      const { problems } = await operator.operate(['verify']).ended;
       assert.deepEqual(
         problems.map(({ code, host }) => [code, host]),
         [['ssh.host-key-changed', taken]],

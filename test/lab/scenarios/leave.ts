@@ -1,24 +1,19 @@
 import assert from 'node:assert/strict';
 import { dump } from 'js-yaml';
 import { labSpec, type LabNode, onNode } from '../lab.ts';
-import { type BarqueOptions, lastWords, startBarque } from './barque.ts';
+import { type BarqueOptions, type Ended, lastWords } from './barque.ts';
 import { changedSteps, prepare, succeeded } from './deploy.ts';
 import { changesBetween, wholeMachines } from './footprint.ts';
+import { killedAndResumed } from './killed-and-resumed.ts';
 import { type Kubectl, getObjects, isReady, kubectlOutside } from './kubectl.ts';
 import type { Operator } from './operator.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { startsOf } from './standing/life.ts';
 import { until } from './until.ts';
+import { whileWriting } from './while-writing.ts';
 
-/** Runs `barque ARGS` with this operator's workspace. */
-export const operate = (
-  { lab, signal, onEvent }: Pick<Stage, 'lab' | 'signal'> & Pick<BarqueOptions, 'onEvent'>,
-  { workspace, secrets }: Operator,
-  ...args: readonly string[]
-) => startBarque(lab, [...args, '-w', workspace, '--secrets', secrets, '--yes'], { signal, onEvent }).ended;
-
-/** A worker leaves and joins again three times; another one is held by a disruption budget. */
+/** A worker leaves and joins again three times. The second time Barque is killed; the third time a disruption budget holds it up. */
 export const leave: Scenario = {
   name: 'leave',
   shows: 'a worker leaves and its host is what it was before; a drain that is held up says by what; the others notice nothing',
@@ -33,13 +28,15 @@ export const leave: Scenario = {
     await step(`apply: ${nodes.length} nodes`, () => succeeded(operator.run('apply')));
     const started = await startedAt(stage, staying);
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
+    const start = (options?: BarqueOptions) => operator.operate(['node', 'remove', 'w2'], options);
+    const leaving = { title: 'a worker leaves', start, resume: () => operator.startInWorkspace('resume') };
+    let last: Ended | undefined;
     for (const turn of [1, 2, 3]) {
       // then it leaves and joins again all the same
       if (turn === 3) await held(stage, operator, kubectl);
-      await step(`w2 leaves (${turn})`, async () => {
-        const ended = await succeeded(operate(stage, operator, 'node', 'remove', 'w2'));
-        stage.say(`        took ${ended.seconds.toFixed(1)} s; changed ${changedSteps(ended).join(', ')}`);
-      });
+      last = await whileWriting(stage, cluster, `w2 leaves (${turn})`, () =>
+        last !== undefined && turn === 2 ? killedAndResumed(stage, leaving, last) : succeeded(start().ended),
+      );
       await stage.check('its host is what it was before', async () => {
         assert.deepEqual(changesBetween(before, await wholeMachines(stage, ['w2'])), []);
       });
@@ -104,7 +101,7 @@ async function held(stage: Stage, operator: Operator, kubectl: Kubectl): Promise
       return pods.length === 2 ? pods : undefined;
     };
     await until('two pods on w2', 60, running, signal);
-    const ended = await operate(stage, operator, 'node', 'remove', 'w2');
+    const ended = await operator.operate(['node', 'remove', 'w2']).ended;
     assert.equal(ended.status, 1, lastWords(ended));
     const problem = ended.problems.find(({ code }) => code === 'leave.held-up');
     assert.deepEqual(problem?.params['budgets'], ['default/held'], lastWords(ended));

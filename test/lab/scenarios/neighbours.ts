@@ -6,7 +6,6 @@ import { z } from 'zod';
 import { argvInLab, type LabNode, labSpec, onNode } from '../lab.ts';
 import { installPackages } from './debian-packages.ts';
 import { prepare, succeeded } from './deploy.ts';
-import { operate } from './leave.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
 
@@ -42,9 +41,9 @@ export const neighbours: Scenario = {
     });
     await serve('resume', () => succeeded(operator.startInWorkspace('resume').ended));
     await proveFromOutside(stage, cluster);
-    await serve('w2 leaves', () => succeeded(operate(stage, operator, 'node', 'remove', 'w2')));
+    await serve('w2 leaves', () => succeeded(operator.operate(['node', 'remove', 'w2']).ended));
     await operator.writeSpec(labSpec(nodes.filter(({ name }) => name !== 'w2')));
-    await serve('reset', () => succeeded(operate(stage, operator, 'reset', '--all', '--confirm', 'lab')));
+    await serve('reset', () => succeeded(operator.operate(['reset', '--all', '--confirm', 'lab']).ended));
     await stage.check('nothing was restarted', async () => {
       assert.deepEqual(await startedOn(stage, shared), before);
     });

@@ -3,7 +3,6 @@ import { dump } from 'js-yaml';
 import { down, list, on, onNode } from '../lab.ts';
 import { changedSteps, succeeded } from './deploy.ts';
 import { getObjects, isReady } from './kubectl.ts';
-import { operate } from './leave.ts';
 import { comesBack, orders } from './power.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
@@ -68,7 +67,7 @@ async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
 
 async function shutDown({ stage, cluster }: Ground, ...options: readonly string[]): Promise<void> {
   const { lab, say, signal } = stage;
-  const ended = await succeeded(operate(stage, cluster.operator, 'shutdown', ...options));
+  const ended = await succeeded(cluster.operator.operate(['shutdown', ...options]).ended);
   say(`        took ${ended.seconds.toFixed(1)} s; changed ${changedSteps(ended).join(', ')}`);
   if (options.length === 0) return;
   const areOff = async () => (await list(lab)).every(({ running }) => !running) || undefined;
@@ -76,7 +75,7 @@ async function shutDown({ stage, cluster }: Ground, ...options: readonly string[
 }
 
 async function started({ stage, cluster }: Ground): Promise<void> {
-  const ended = await succeeded(operate(stage, cluster.operator, 'start'));
+  const ended = await succeeded(cluster.operator.operate(['start']).ended);
   stage.say(`        took ${ended.seconds.toFixed(1)} s; changed ${changedSteps(ended).join(', ')}`);
 }
 

@@ -7,16 +7,17 @@ import { applyAgain, changedSteps, prepare, succeeded } from './deploy.ts';
 import type { Operator } from './operator.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
+import { whileWriting } from './while-writing.ts';
 
 /** The classic names of etcd's files. */
 const etcd = 'classic';
 const labSpec = (nodes: readonly LabNode[]) => labSpecOf(nodes, { etcd });
 
-/** Adds a worker to an existing cluster. Changes that are impossible, or that belong to another workspace, are refused. */
+/** Adds two workers to an existing cluster. Changes that are impossible, or that belong to another workspace, are refused. */
 export const widen: Scenario = {
   name: 'widen',
   shows:
-    "etcd's files under their classic names (`etcd.files: classic`); one more worker is added; another podSubnet and a second apply at the same time are refused",
+    "etcd's files under their classic names (`etcd.files: classic`); two workers are added at once; another podSubnet and a second apply at the same time are refused",
   minutes: 25,
   run: async (stage) => {
     const { lab, step } = stage;
@@ -24,10 +25,10 @@ export const widen: Scenario = {
       bare: true,
       workers: 2,
       etcd,
-      choose: (all) => all.filter((node) => node.name !== 'w2'),
+      choose: (all) => all.filter((node) => node.role === 'master'),
     });
     const { operator } = cluster;
-    await step('apply: 4 nodes, and others who try meanwhile', async () => {
+    await step('apply: 3 masters, and others who try meanwhile', async () => {
       const copy = join(await stage.directory(), 'lab.barque');
       const meanwhile: { others?: Promise<void> } = {};
       const first = operator.start('apply', {
@@ -60,13 +61,13 @@ export const widen: Scenario = {
       );
     });
     const before = await startedAt(stage, cluster.nodes);
-    await step('a spec with one more worker adds it', async () => {
-      await operator.writeSpec(labSpec(all));
-      const ended = await succeeded(operator.run('apply'));
-      stage.say(`        took ${ended.seconds.toFixed(1)} s; changed ${changedSteps(ended).join(', ')}`);
-      assert.ok(changedSteps(ended).includes('join/w2'), 'w2 did not join');
-      const again = changedSteps(ended).filter((id) => /^(init|join|etcd|images|certificates)\//.test(id) && !id.endsWith('/w2'));
-      assert.deepEqual(again, [], 'done again on nodes that stood');
+    await operator.writeSpec(labSpec(all));
+    const ended = await whileWriting(stage, cluster, 'two workers join', () => succeeded(operator.run('apply')));
+    await step('nothing was done again on the nodes that stood', () => {
+      const done = changedSteps(ended).filter((id) => /^(init|join|etcd|images|certificates)\//.test(id));
+      const joined = done.filter((id) => id.startsWith('join/'));
+      assert.deepEqual([joined.sort(), done.filter((id) => !/\/w\d$/.test(id))], [['join/w1', 'join/w2'], []]);
+      return Promise.resolve();
     });
     await step('nothing was restarted on the nodes that stood', async () => {
       assert.deepEqual(await startedAt(stage, cluster.nodes), before);

@@ -1,9 +1,7 @@
-import assert from 'node:assert/strict';
-import { createHash } from 'node:crypto';
-import type { RunEvent } from '../../../../shared/run/event.ts';
 import type { LabNode } from '../../lab.ts';
-import { type Barque, type BarqueOptions, type Ended, lastWords } from '../barque.ts';
+import type { Ended } from '../barque.ts';
 import { succeeded } from '../deploy.ts';
+import { killedAndResumed, type Resumable } from '../killed-and-resumed.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
 import type { Cluster } from '../proofs.ts';
@@ -11,20 +9,11 @@ import type { Stage } from '../stage.ts';
 import { whileWriting } from '../while-writing.ts';
 import { isExactly } from './is-exactly.ts';
 
-/** A change of the masters. */
-export interface Change {
-  /** The same for every run of this change. */
-  readonly title: string;
+/** A change of the masters. Its title is the same for every run. */
+export interface Change extends Resumable {
   /** The masters afterwards, the oldest first. */
   readonly masters: readonly string[];
-  readonly start: (options: BarqueOptions) => Barque;
-  /** What the operator runs after Barque was killed. */
-  readonly resume: () => Barque;
 }
-
-/** Decides where Barque is killed. */
-const seed = process.env['BARQUE_LAB_SEED'] ?? '1';
-const isChange = ({ type }: RunEvent): boolean => type === 'resource-changing';
 
 /** A cluster whose masters change, and what each change has cost its clients. */
 export class Membership {
@@ -32,7 +21,7 @@ export class Membership {
   masters: readonly string[] = ['m1'];
   /** Masters that were lost and not reset since: the others still send them Keepalived's adverts. */
   lost: readonly string[] = [];
-  readonly #runs = new Map<string, { readonly awayMs: number; readonly changes: number }[]>();
+  readonly #runs = new Map<string, (Ended & { readonly awayMs: number })[]>();
 
   constructor(
     readonly stage: Stage,
@@ -67,10 +56,9 @@ export class Membership {
     const [first, second] = earlier;
     const run = () =>
       first !== undefined && second === undefined
-        ? this.#killedAndResumed(change, first.changes)
+        ? killedAndResumed(stage, { ...change, title: `${this.deployed.topology} ${change.title}` }, first)
         : succeeded(change.start({}).ended);
-    const { awayMs, events } = await whileWriting(stage, this.deployed, change.title, run);
-    this.#runs.set(change.title, [...earlier, { awayMs, changes: events.filter(isChange).length }]);
+    this.#runs.set(change.title, [...earlier, await whileWriting(stage, this.deployed, change.title, run)]);
     this.masters = change.masters;
     await isExactly(
       stage,
@@ -78,23 +66,5 @@ export class Membership {
       this.kubectl,
       this.hosts.filter(({ name }) => this.lost.includes(name)),
     );
-  }
-
-  /** @param changes how many resources the first run changed; this one may have a few less */
-  async #killedAndResumed(change: Change, changes: number): Promise<Ended> {
-    const chance =
-      createHash('sha256').update(`${seed} ${this.deployed.topology} ${change.title}`).digest().readUInt16BE() / 2 ** 16;
-    let left = Math.floor(chance * changes * 0.9);
-    const barque = change.start({
-      onEvent: (event) => {
-        if (event.type !== 'resource-changing' || left-- !== 0) return;
-        barque.kill();
-        this.stage.say(`        killed in ${event.step}, at ${event.what} (BARQUE_LAB_SEED=${seed})`);
-      },
-    });
-    const killed = await barque.ended;
-    assert.equal(killed.status, null, `it was to be killed: ${lastWords(killed)}`);
-    const resumed = await succeeded(change.resume().ended);
-    return { ...resumed, seconds: killed.seconds + resumed.seconds, events: [...killed.events, ...resumed.events] };
   }
 }
