@@ -1,0 +1,66 @@
+import type { Page } from 'playwright';
+import { describe, expect, test } from 'vitest';
+import type { OperationId } from '../../shared/operations/orders.ts';
+import { operationTitles } from '../../shared/run/operations.ts';
+import { openFace, photograph, seriousFaults } from './face.ts';
+import { provideBrowser } from './needs.ts';
+import { check, confirm, finish, lookAtStatus, practise } from './walk.ts';
+
+const browser = await provideBrowser();
+const minute = 60_000;
+/** The time limit for answers of hosts, also on a busy machine. */
+const patience = { timeout: 2 * minute };
+
+const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click(patience);
+
+/** Begins the operation whose dialog is open, waits for its success, and goes back to the status if there still is a cluster. */
+async function carryOut(page: Page, operation: OperationId, { needsName = false } = {}): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('list', { name: 'Steps' }).waitFor(patience);
+  await photograph(page, `operation-${operation}`, '[role=dialog]');
+  expect(await seriousFaults(page)).toEqual([]);
+  expect(await dialog.getByRole('button', { name: 'Begin' }).isDisabled()).toBe(needsName);
+  if (needsName) await dialog.getByPlaceholder("Cluster's name").fill(await page.locator('.header .name').innerText());
+  await click(page, 'Begin');
+  await page.getByRole('heading', { name: operationTitles.en[operation].success }).waitFor(patience);
+  if (operation !== 'reset') await lookAtStatus(page);
+}
+
+describe.skipIf(browser === undefined)('operations on a practice cluster, in a browser (needs chromium)', () => {
+  test(
+    'it is backed up, restored, shut down, started and deleted; what cannot be undone needs its name',
+    async () => {
+      const { page, complaints, close } = await openFace(browser ?? '');
+      const state = page.locator('.seen-state .said');
+      try {
+        await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
+        await check(page);
+        await confirm(page);
+        await finish(page);
+        await lookAtStatus(page);
+
+        await click(page, 'Back up…');
+        await carryOut(page, 'back-up');
+        await click(page, 'Restore…');
+        await page.getByRole('menuitem').click();
+        await carryOut(page, 'restore', { needsName: true });
+        await state.getByText('healthy').waitFor(patience);
+
+        await click(page, 'Shut down…');
+        await carryOut(page, 'shut-down');
+        await state.locator('.chip.bad').waitFor(patience);
+        await click(page, 'Start…');
+        await carryOut(page, 'start');
+        await state.getByText('healthy').waitFor(patience);
+
+        await click(page, 'Delete this cluster…');
+        await carryOut(page, 'reset', { needsName: true });
+        await page.getByRole('link', { name: 'Cluster status' }).waitFor({ state: 'detached' });
+        expect(complaints).toEqual([]);
+      } finally {
+        await close();
+      }
+    },
+    12 * minute,
+  );
+});
