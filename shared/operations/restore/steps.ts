@@ -111,6 +111,7 @@ export function restoreSteps(cluster: FoundCluster, restoring: Restoring): StepD
       { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [restoredFile] },
       // after an outage of the API they retry with growing pauses, and use outdated names and addresses for up to a minute
       { kind: 'restarted', containers: watching, watch: restoredFile },
+      reported(ordered),
     ]),
     ...each(
       steps.registerAgain,
@@ -146,3 +147,16 @@ const registered = (spec: ClusterSpec, node: SiteNode): LabelsResource => ({
 
 /** The file that names the restore after which a node's kubelet was last started. */
 const restoredFile = `${layout.state}/restored`;
+
+/**
+ * Waits for two status updates of the kubelet (`nodeStatusUpdateFrequency`, 10 s). Until it has reported, the API shows its pods as they
+ * were in the backup, and the tests at the end would pass on that.
+ */
+const reported = (ordered: string): Resource => ({
+  kind: 'command',
+  unit: `await-status-${ordered}`,
+  argv: ['sh', '-c', 'sleep 20 && touch "$0"', `${restoredFile}-${ordered}`],
+  done: ['test', '-f', `${restoredFile}-${ordered}`],
+  timeoutSeconds: 60,
+  undo: 'none-needed',
+});
