@@ -71,7 +71,8 @@ describe('the plan of a restore', () => {
     const cluster = clusterOf();
     const commands = restore
       .plan(cluster, order, none)
-      .steps.flatMap(({ resources }) => resources.flatMap((resource) => (resource.kind === 'command' ? [resource.argv] : [])));
+      .steps.filter(({ kind }) => kind.title === 'restore-etcd')
+      .flatMap(({ resources }) => resources.flatMap((resource) => (resource.kind === 'command' ? [resource.argv] : [])));
     const shared = /^--(initial-cluster|initial-cluster-token|bump-revision)=/;
     const common = commands.map((argv) => argv.filter((word) => shared.test(word)).join(' '));
     expect(commands).toHaveLength(3);
