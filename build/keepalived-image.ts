@@ -1,5 +1,5 @@
 // npm run keepalived-image -- KEYRING: updates shared/catalog/keepalived-image.json with the present Debian 12 packages, verified with the
-// archive keys in KEYRING, and their files: Keepalived, HAProxy, curl and all libraries they are linked to. Needs dpkg-deb and readelf.
+// archive keys in KEYRING, and their files: Keepalived, HAProxy, NGINX, curl and their libraries. Needs dpkg-deb and readelf.
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdtemp, readdir, readFile, readlink, rm, writeFile } from 'node:fs/promises';
@@ -22,8 +22,9 @@ const repositories = (
     ['debian-security', 'bookworm-security'],
   ] as const
 ).map(([name, suite]) => ({ kind: 'deb', url: `${debian}/${name}`, suite, components: ['main'] }) as const);
-const roots = ['usr/sbin/keepalived', 'usr/sbin/haproxy', 'usr/bin/curl', 'bin/busybox'];
-const packages = ['keepalived', 'haproxy', 'curl', 'busybox-static'];
+const nginx = ['usr/sbin/nginx', 'usr/lib/nginx/modules/ngx_stream_module.so'];
+const roots = ['usr/sbin/keepalived', 'usr/sbin/haproxy', ...nginx, 'usr/bin/curl', 'bin/busybox'];
+const packages = ['keepalived', 'haproxy', 'nginx', 'libnginx-mod-stream', 'curl', 'busybox-static'];
 
 const execute = promisify(execFile);
 const { signal } = new AbortController();

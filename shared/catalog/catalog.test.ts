@@ -102,7 +102,7 @@ describe('the catalogue', () => {
       for (const { path } of packages) expect(path).toMatch(new RegExp(`_(${arch}|all)\\.deb$`));
       const files = packages.flatMap((one) => Object.keys(one.files));
       expect(files.filter((name, i) => files.indexOf(name) !== i)).toEqual([]);
-      for (const program of ['usr/sbin/keepalived', 'usr/sbin/haproxy', 'usr/bin/curl', 'bin/busybox'])
+      for (const program of ['usr/sbin/keepalived', 'usr/sbin/haproxy', 'usr/sbin/nginx', 'usr/bin/curl', 'bin/busybox'])
         expect(files).toContain(program);
     }
     expect(amd64.packages.find(({ name }) => name === 'keepalived')?.version).toContain(`:${keepalivedImage.version}-`);

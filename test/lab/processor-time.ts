@@ -18,7 +18,7 @@ async function weigh(group: string, times: number): Promise<void> {
 export const competeAs = (lab: Lab, nodes: number): Promise<void> => weigh(lab.net, nodes);
 
 /** The programs that answer a request to the endpoint. */
-const serving = ['etcd', 'kube-apiserver', 'keepalived', 'haproxy'];
+const serving = ['etcd', 'kube-apiserver', 'keepalived', 'haproxy', 'nginx'];
 
 /**
  * Gives the programs that answer clients processor time before all others; also those that start until the returned function is called. On a site a machine that

@@ -5,6 +5,7 @@ import { noteConfiguration } from '../kubernetes/virtual-address.ts';
 import { addressesOf } from './addresses.ts';
 import { systemdRun } from './power-off.ts';
 import { balancer } from '../../../../shared/components/endpoint/keepalived/haproxy.ts';
+import { nginx } from '../../../../shared/components/endpoint/keepalived/nginx.ts';
 import { keepalivedContainer } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
 import { balancer as nodeLocalBalancer } from '../../../../shared/components/endpoint/node-local/balancer.ts';
 import { kubeadmPrograms } from '../../../../shared/catalog/kubeadm-programs.ts';
@@ -79,7 +80,7 @@ function containersIn(machine: Machine, filter: string): string[] {
 }
 
 /**
- * `ctr ... tasks kill --signal SIGNAL ID`; a process ends by any but SIGHUP, by which Keepalived and HAProxy read their configuration again. `ctr ... plugins ls`: its CRI plugin is loaded.
+ * `ctr ... tasks kill --signal SIGNAL ID`; a process ends by any but SIGHUP, by which Keepalived and load balancers read their configuration again. `ctr ... plugins ls`: its CRI plugin is loaded.
  * `ctr ... containers ls --quiet FILTER`: the ids of containers by namespace and name; `containers info`: nothing special.
  */
 const ctr: Program = ({ argv, machine, print, complain }) => {
@@ -107,7 +108,7 @@ const ctr: Program = ({ argv, machine, print, complain }) => {
     const container = containerOf(machine, component);
     return container !== undefined && idOf(machine, component, container) === id;
   };
-  if (argv.includes('SIGHUP') && [keepalivedContainer, balancer.name, nodeLocalBalancer.name].some(isOf)) {
+  if (argv.includes('SIGHUP') && [keepalivedContainer, balancer.name, nginx.name, nodeLocalBalancer.name].some(isOf)) {
     noteConfiguration(machine);
     return 0;
   }

@@ -2,6 +2,7 @@ import { haproxyFiles } from '../../../../shared/components/endpoint/haproxy.ts'
 import { balancer } from '../../../../shared/components/endpoint/keepalived/haproxy.ts';
 import { balancer as nodeLocalBalancer } from '../../../../shared/components/endpoint/node-local/balancer.ts';
 import { keepalivedPaths } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
+import { nginxFiles } from '../../../../shared/components/endpoint/keepalived/nginx.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import { containerAfter, containerOf } from '../machine/containers.ts';
 import { durations } from '../machine/durations.ts';
@@ -19,6 +20,7 @@ export function virtualAddressOf(machine: Machine): { address: string; prefix: s
 const revisions = [
   [keepalivedPaths, /check-api (\w+)"/],
   [haproxyFiles(balancer), / string "(\w+) up"/],
+  [{ config: nginxFiles.masters, revision: nginxFiles.revision }, /^(\w+) /],
   [haproxyFiles(nodeLocalBalancer), / string "(\w+) up"/],
 ] as const;
 

@@ -9,8 +9,7 @@ import { stepId } from '../../../steps/step-draft.ts';
 import type { StepKind } from '../../../steps/step-kind.ts';
 import type { ComponentNode, Peer, Place } from '../../component.ts';
 import { endpoint } from '../endpoint.ts';
-import { haproxyFiles, haproxyNotes, haproxyPod, haproxyServes } from '../haproxy.ts';
-import { balancer, balancerConfiguration } from './haproxy.ts';
+import { balancers } from './balancers.ts';
 import {
   asideSeconds,
   keepalivedCheck,
@@ -28,11 +27,11 @@ const schema = z.strictObject({
   name: dnsName.optional(),
   port: port.default(6443),
   virtualRouterId: z.int(as('routerId')).min(1, as('routerId')).max(255, as('routerId')).default(51),
-  balancer: z.enum(['none', 'haproxy']).default('none'),
+  balancer: z.enum(['none', 'haproxy', 'nginx']).default('none'),
 });
 type Settings = z.output<typeof schema>;
 
-const balancerFiles = haproxyFiles(balancer);
+const balancerOf = ({ balancer }: Settings) => (balancer === 'none' ? undefined : balancers[balancer]);
 
 const virtualAddress: StepKind = {
   title: 'endpoint',
@@ -69,17 +68,21 @@ export const keepalived = endpoint({
     balancer: {
       label: { en: 'Load balancer', zh: '负载均衡' },
       hint: {
-        en: 'Without one, the master with the address answers alone. Can be changed later. With HAProxy, the API sees that master’s address instead of the client’s.',
+        en: 'Without one, the master with the address answers alone. Can be changed later. With one, the API sees that master’s address instead of the client’s.',
         zh: '不启用时，由持有虚拟地址的 master 单独应答。之后可更改。启用后 API 看到的来源地址是该 master，而不是客户端。',
       },
       choices: {
         none: { en: 'None', zh: '无' },
         haproxy: { en: 'HAProxy: all masters answer', zh: 'HAProxy：所有 master 分担请求' },
+        nginx: { en: 'NGINX: the same, but slower to notice a lost master', zh: 'NGINX：同上，但发现 master 故障较慢' },
       },
       advanced: true,
     },
   },
-  leftovers: [keepalivedPaths.pod, balancerFiles.pod].map((path) => ({ kind: 'absent', path })),
+  leftovers: [keepalivedPaths.pod, ...Object.values(balancers).map(({ paths: [pod] }) => pod)].map((path) => ({
+    kind: 'absent',
+    path,
+  })),
   noted: keepalivedPaths.revision,
   pod: keepalivedContainer,
   images: [{ repository }],
@@ -89,7 +92,7 @@ export const keepalived = endpoint({
     ...(settings.name !== undefined && { name: settings.name, hosts: () => [`${settings.address} ${settings.name}`] }),
     apiPort: settings.port,
     vrrp: true,
-    // HAProxy listens on the same port, on the virtual address
+    // a load balancer listens on the same port, on the virtual address
     apiServerFlags: { 'permit-port-sharing': 'true' },
     /**
      * Phase 9: Keepalived as a static pod on every master. On the first master it starts before init, so that the address works
@@ -106,28 +109,15 @@ export const keepalived = endpoint({
           { kind: 'directory', path: layout.staticPods, mode: 0o755 },
           file(keepalivedPaths.pod, keepalivedPod(imageOf(bundle, archOf(node), repository).name)),
           reload({ ...settings, peersOnly }, peers, node),
-          ...(settings.balancer === 'haproxy'
-            ? [
-                ...balanced(settings, peers, node),
-                file(
-                  balancerFiles.pod,
-                  haproxyPod(balancer, {
-                    image: imageOf(bundle, archOf(node), repository).name,
-                    tier: 'control-plane',
-                    requests: { cpu: '50m', memory: '64Mi' },
-                    trustAnchor,
-                  }),
-                ),
-              ]
-            : [balancerFiles.pod, balancerFiles.config].map((path) => ({ kind: 'absent', path }) as const)),
+          ...balancing(settings, { peers, trustAnchor }, node, imageOf(bundle, archOf(node), repository).name),
         ],
       })),
     peers: ({ peers, peersOnly }, node) => [
       ...files({ ...settings, peersOnly }, peers, node),
       reload({ ...settings, peersOnly }, peers, node),
-      ...(settings.balancer === 'haproxy' ? balanced(settings, peers, node) : []),
+      ...balanced(settings, peers, node),
     ],
-    ...(settings.balancer === 'haproxy' && { serving: (masters, node) => balanced(settings, masters, node) }),
+    ...(settings.balancer !== 'none' && { serving: (masters, node) => balanced(settings, masters, node) }),
     aside: {
       proof: {
         name: 'stands-aside',
@@ -155,11 +145,7 @@ const files = (...[settings, peers, node]: Told): Resource[] => [
     kind: 'file',
     path: keepalivedPaths.check,
     mode: 0o755,
-    content: keepalivedCheck(
-      settings,
-      node,
-      settings.balancer === 'haproxy' ? { notes: haproxyNotes(balancer), serves: haproxyServes } : undefined,
-    ),
+    content: keepalivedCheck(settings, node, balancerOf(settings)?.check),
   },
   { kind: 'file', path: keepalivedPaths.config, mode: 0o644, content: keepalivedConfig(settings, peers, node) },
 ];
@@ -172,11 +158,22 @@ const reload = (...told: Told): Resource => ({
   timeoutSeconds: 60,
 });
 
-/** What HAProxy reads on a master. */
-function balanced(...told: Told): Resource[] {
-  const { text, revision } = balancerConfiguration(...told);
+/** What the load balancer reads on a master, if there is one. */
+const balanced = (...told: Told): Resource[] => balancerOf(told[0])?.configured(...told) ?? [];
+
+/** The load balancer that the settings name, and no other. */
+function balancing(
+  settings: Settings,
+  { peers, trustAnchor }: Pick<Place, 'peers' | 'trustAnchor'>,
+  node: ComponentNode,
+  image: string,
+): Resource[] {
+  const chosen = balancerOf(settings);
+  const pod = { image, tier: 'control-plane', requests: { cpu: '50m', memory: '64Mi' }, trustAnchor } as const;
+  const others = Object.values(balancers).filter((one) => one !== chosen);
   return [
-    { kind: 'file', path: balancerFiles.config, mode: 0o644, content: text },
-    { kind: 'reload', container: balancer.name, noted: balancerFiles.revision, revision, timeoutSeconds: 60 },
+    ...balanced(settings, peers, node),
+    ...(chosen ? [file(chosen.paths[0], chosen.pod(pod))] : []),
+    ...others.flatMap(({ paths }) => paths.map((path) => ({ kind: 'absent', path }) as const)),
   ];
 }

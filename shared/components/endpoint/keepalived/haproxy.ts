@@ -1,9 +1,10 @@
 import type { Peer } from '../../component.ts';
-import { type Configuration, type Haproxy, haproxyAnchor, haproxyConfiguration, haproxyServers } from '../haproxy.ts';
+import { anchorInPod, type Balancer, type Configuration } from '../balancer-pod.ts';
+import { haproxyConfiguration, haproxyServers } from '../haproxy.ts';
 import { keepalivedDirectory, keepalivedRun, type Settings } from './keepalived.ts';
 
 /** HAProxy beside Keepalived: a pod of its own, so that Keepalived is not restarted when it comes or goes. */
-export const balancer: Haproxy = {
+export const balancer: Balancer = {
   // guides for kubeadm call the operator's own one haproxy.yaml
   name: 'keepalived-haproxy',
   directory: keepalivedDirectory,
@@ -38,7 +39,7 @@ export const balancerConfiguration = (
 backend masters
     balance leastconn
     option httpchk GET /readyz
-    default-server check check-ssl verify required ca-file ${haproxyAnchor} inter 1s fall 2 rise 2 on-marked-down shutdown-sessions
+    default-server check check-ssl verify required ca-file ${anchorInPod} inter 1s fall 2 rise 2 on-marked-down shutdown-sessions
 ${haproxyServers(
   masters.flatMap(({ nodeAddress, gone }) => (gone ? [] : [nodeAddress])),
   port,

@@ -1,16 +1,10 @@
 import { layout } from '../../../model/layout.ts';
 import type { Peer } from '../../component.ts';
-import {
-  type Configuration,
-  type Haproxy,
-  haproxyConfiguration,
-  haproxyNotes,
-  haproxyServers,
-  haproxyServes,
-} from '../haproxy.ts';
+import type { Balancer, Configuration } from '../balancer-pod.ts';
+import { haproxyConfiguration, haproxyNotes, haproxyServers, haproxyServes } from '../haproxy.ts';
 
 /** HAProxy on a worker. */
-export const balancer: Haproxy = {
+export const balancer: Balancer = {
   name: 'node-local-balancer',
   directory: `${layout.config}/balancer`,
   run: `${layout.run}/balancer`,

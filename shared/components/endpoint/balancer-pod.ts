@@ -1,0 +1,71 @@
+import { yaml } from '../../text/yaml.ts';
+
+/** A load balancer that runs as a static pod. Its directories have the same paths on the host and in its container. */
+export interface Balancer {
+  /** The name of its container and of its pod. */
+  readonly name: string;
+  /** The directory of its configuration. */
+  readonly directory: string;
+  /** The directory of its sockets and of the noted revision; a reboot deletes it. */
+  readonly run: string;
+}
+
+/** A configuration, and the revision that tells it from its other versions. */
+export interface Configuration {
+  readonly text: string;
+  readonly revision: string;
+}
+
+/** The cluster's CA in the container. */
+export const anchorInPod = '/etc/kubernetes/ca.crt';
+
+/** What differs between the pods of load balancers. */
+export interface BalancerPod {
+  readonly image: string;
+  readonly tier: 'control-plane' | 'node';
+  readonly requests: { readonly cpu: string; readonly memory: string };
+  /** The path of the cluster's CA on the host, signed by itself; absent if nothing reads `anchorInPod`. */
+  readonly trustAnchor?: string;
+  /** A shell script that succeeds while the pod is ready; absent if something else looks after that. */
+  readonly ready?: string;
+}
+
+/** The manifest of a load balancer as a static pod. */
+export function balancerPod(
+  of: Balancer,
+  command: readonly string[],
+  { image, tier, requests, trustAnchor, ready }: BalancerPod,
+): string {
+  const { name, directory, run } = of;
+  return yaml({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, namespace: 'kube-system', labels: { component: name, tier } },
+    spec: {
+      hostNetwork: true,
+      priorityClassName: 'system-node-critical',
+      containers: [
+        {
+          name,
+          image,
+          imagePullPolicy: 'IfNotPresent',
+          command,
+          resources: { requests },
+          ...(ready !== undefined && {
+            readinessProbe: { exec: { command: ['sh', '-c', ready] }, periodSeconds: 5, timeoutSeconds: 5 },
+          }),
+          volumeMounts: [
+            { name: 'config', mountPath: directory, readOnly: true },
+            { name: 'run', mountPath: run },
+            ...(trustAnchor === undefined ? [] : [{ name: 'ca', mountPath: anchorInPod, readOnly: true }]),
+          ],
+        },
+      ],
+      volumes: [
+        { name: 'config', hostPath: { path: directory, type: 'Directory' } },
+        { name: 'run', hostPath: { path: run, type: 'DirectoryOrCreate' } },
+        ...(trustAnchor === undefined ? [] : [{ name: 'ca', hostPath: { path: trustAnchor, type: 'File' } }]),
+      ],
+    },
+  });
+}

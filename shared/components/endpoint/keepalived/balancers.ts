@@ -1,0 +1,50 @@
+import type { Resource } from '../../../resources/resource.ts';
+import type { Peer } from '../../component.ts';
+import { balancerPod, type BalancerPod } from '../balancer-pod.ts';
+import { haproxyFiles, haproxyNotes, haproxyPod, haproxyServes } from '../haproxy.ts';
+import { balancer as haproxy, balancerConfiguration } from './haproxy.ts';
+import type { Settings } from './keepalived.ts';
+import { nginx, nginxConfig, nginxFiles, nginxMasters, nginxScript } from './nginx.ts';
+
+/** A load balancer that can run beside Keepalived. */
+interface BesideKeepalived {
+  /** Its files on a master, the manifest of its pod first. */
+  readonly paths: readonly [pod: string, ...string[]];
+  readonly pod: (of: BalancerPod) => string;
+  /** What it reads on a master, and that it runs with that. */
+  readonly configured: (settings: Settings, masters: readonly Peer[], node: Peer) => Resource[];
+  /** Its lines in Keepalived's health check. */
+  readonly check?: { readonly notes: string; readonly serves: string };
+}
+
+const ofHaproxy = haproxyFiles(haproxy);
+const timeoutSeconds = 60;
+
+/** By their names in the spec. */
+export const balancers: Readonly<Record<'haproxy' | 'nginx', BesideKeepalived>> = {
+  haproxy: {
+    paths: [ofHaproxy.pod, ofHaproxy.config],
+    pod: (of) => haproxyPod(haproxy, of),
+    configured: (...told) => {
+      const { text, revision } = balancerConfiguration(...told);
+      return [
+        { kind: 'file', path: ofHaproxy.config, mode: 0o644, content: text },
+        { kind: 'reload', container: haproxy.name, noted: ofHaproxy.revision, revision, timeoutSeconds },
+      ];
+    },
+    check: { notes: haproxyNotes(haproxy), serves: haproxyServes },
+  },
+  nginx: {
+    paths: [nginxFiles.pod, nginxFiles.config, nginxFiles.script, nginxFiles.masters],
+    pod: (of) => balancerPod(nginx, ['sh', nginxFiles.script], of),
+    configured: (settings, masters, node) => {
+      const { text, revision } = nginxMasters(masters);
+      return [
+        { kind: 'file', path: nginxFiles.config, mode: 0o644, content: nginxConfig(settings) },
+        { kind: 'file', path: nginxFiles.script, mode: 0o644, content: nginxScript(settings, node) },
+        { kind: 'file', path: nginxFiles.masters, mode: 0o644, content: text },
+        { kind: 'reload', container: nginx.name, noted: nginxFiles.revision, revision, timeoutSeconds },
+      ];
+    },
+  },
+};
