@@ -1,3 +1,4 @@
+import { networkOf } from '../components/chosen.ts';
 import type { Rule } from '../components/firewall/firewall.ts';
 import { opened } from '../components/firewall/opened.ts';
 import { networksOf } from '../model/cidr.ts';
@@ -30,5 +31,7 @@ export function rulesFor(
       .concat(flow.protocol === 'vrrp' ? networksOf(gone) : [])
       .map((from): Rule => (flow.port === undefined ? `${flow.protocol} - ${from}` : `${flow.protocol} ${flow.port} ${from}`)),
   );
-  return [...new Set<Rule>([...rules, `from - ${podSubnet}`, `to - ${podSubnet}`])];
+  const { podCard } = networkOf(spec.network.plugin);
+  const routed: Rule[] = podCard !== undefined && node.card ? [`routed ${node.card.name} ${podCard}`] : [];
+  return [...new Set<Rule>([...rules, `from - ${podSubnet}`, `to - ${podSubnet}`, ...routed])];
 }

@@ -55,7 +55,12 @@ esac`),
   });
 
   test('VRRP is a protocol, and the traffic of pods is forwarded', async () => {
-    const { calls: added } = await open('iptables', ['vrrp - 10.0.0.12/31', 'from - 10.244.0.0/16', 'to - 10.244.0.0/16']);
+    const { calls: added } = await open('iptables', [
+      'vrrp - 10.0.0.12/31',
+      'from - 10.244.0.0/16',
+      'to - 10.244.0.0/16',
+      'routed eth0 cni0',
+    ]);
     expect(added.map((line) => line.replace(/ -m comment.*/, '')).sort()).toEqual([
       'iptables -w -I FORWARD -d 10.244.0.0/16',
       'iptables -w -I FORWARD -s 10.244.0.0/16',
@@ -102,6 +107,8 @@ describe('with firewalld', () => {
       'firewall-cmd',
       calling(`case $* in
   --get-default-zone) echo public ;;
+  --get-zone-of-interface=eth1) echo internal ;;
+  --get-zone-of-interface=*) exit 2 ;;
   *--permanent*--list-all-zones) cat <<'X'
 ${zone('internal', '')}
 ${zone('public', '', rich(2379))}
@@ -125,6 +132,16 @@ esac`),
     expect((await open('firewalld', ['from - 10.244.0.0/16', 'to - 10.244.0.0/16'])).calls).toContain(
       'firewall-cmd --zone=trusted --add-source=10.244.0.0/16',
     );
+  });
+
+  test.each([
+    ['eth1', 'internal'],
+    ['eth0', 'public'],
+  ])("where packets for pods arrive at %s by routes, the pods' card joins the zone %s", async (card, joined) => {
+    expect((await open('firewalld', [`routed ${card} cni0`])).calls).toEqual([
+      `firewall-cmd --zone=${joined} --add-interface=cni0`,
+      `firewall-cmd --permanent --zone=${joined} --add-interface=cni0`,
+    ]);
   });
 
   test('it is removed from wherever it is', async () => {

@@ -1,8 +1,10 @@
 /**
  * What a firewall of a host is to let through, as the words of a line: a protocol, a port and the network that it comes from. VRRP and IPIP
- * have no port. `from` and `to` are for packets that the host only forwards: those of pods.
+ * have no port. `from` and `to` are for packets that the host only forwards: those of pods. `routed` names the card at which packets for pods arrive
+ * as they are, and the card of the pods: only firewalld needs it beside `to`.
  */
-export type Rule = `${'tcp' | 'udp'} ${number} ${string}` | `${'vrrp' | 'ipip' | 'from' | 'to'} - ${string}`;
+export type Rule =
+  `${'tcp' | 'udp'} ${number} ${string}` | `${'vrrp' | 'ipip' | 'from' | 'to'} - ${string}` | `routed ${string} ${string}`;
 
 /** A firewall that may run on a host. */
 export interface Firewall {

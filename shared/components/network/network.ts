@@ -22,6 +22,8 @@ export interface NetworkPart {
    * the same network.
    */
   readonly routed?: 'always' | 'in-network';
+  /** The card behind which a node has its pods; a `+` at the end stands for any rest of a name. Needed with `routed`. */
+  readonly podCard?: string;
   /** Whether packets of pods travel between nodes as IPIP, an IP protocol of its own (4). */
   readonly ipip?: boolean;
   /** Its file in /etc/cni/net.d. containerd takes the first one there. */

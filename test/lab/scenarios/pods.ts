@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { dump } from 'js-yaml';
+import { onNode } from '../lab.ts';
 import { getObjects, isReady, type Kubectl } from './kubectl.ts';
 import type { Stage } from './stage.ts';
 import { until } from './until.ts';
@@ -40,11 +41,11 @@ const manifest = (image: string) => [
 ];
 
 /**
- * Tests the pod network with its own pods, independent of Barque's test: every pod reaches every other one, DNS and a service.
+ * Tests the pod network with its own pods, independent of Barque's test: every pod reaches every other one, DNS and a service, and every host reaches every pod.
  * (Debian's static busybox crashes in `wget -T`.)
  */
 export async function provePods(
-  { step, signal }: Stage,
+  { lab, step, signal }: Stage,
   kubectl: Kubectl,
   { nodes, image }: { readonly nodes: readonly string[]; readonly image: string },
 ): Promise<void> {
@@ -73,6 +74,11 @@ export async function provePods(
       const answers = await inNamespace('exec', metadata.name, '--', 'sh', '-c', fetches);
       assert.deepEqual(answers.trim().split('\n'), expected, `what the pod on ${spec?.nodeName ?? '?'} was answered`);
     }
+  });
+  // as an API server asks a webhook, and as a NodePort passes a request on
+  await step('each host reaches every pod', async () => {
+    const connects = pods.map(({ status }) => `timeout 3 bash -c ': </dev/tcp/${status?.podIP ?? ''}/8080'`).join(' && ');
+    await Promise.all(nodes.map((name) => onNode(lab, name, connects, { signal })));
   });
   await step('DNS and a service answer in every pod', async () => {
     const ask =

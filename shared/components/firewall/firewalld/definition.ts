@@ -4,7 +4,8 @@ import type { Firewall } from '../firewall.ts';
  * The one of Red Hat and openEuler. Each rule is put into what is in force now and into what is kept: a reload would drop connections, and
  * VRRP with them. So there are no zones of Barque's own, which need one. Rules by source go into every zone that is in use, since any of them
  * may judge what comes from a node. The pods' network becomes a source of the zone `trusted`, the only one that lets forwarded packets
- * through.
+ * through. From 1.0 on that does not cover what another host sends to a pod by a route; for that, the pods' card joins the zone of the host's
+ * card, unless it is in a zone already.
  */
 export const firewalld: Firewall = {
   id: 'firewalld',
@@ -34,6 +35,14 @@ firewalld_rules() {
         case $zone,$protocol in
           trusted,from) option=source= rule=$net ;;
           trusted,* | *,from | *,to) continue ;;
+          *,routed)
+            option=interface= rule=$net
+            if [ "$verb" != remove ]; then
+              case $zones in *" $net"*) continue ;; esac
+              own=$($tool --get-zone-of-interface="$port" 2>/dev/null) || own=$($tool --get-default-zone)
+              [ "$zone" = "$own" ] || continue
+            fi
+            ;;
           *,vrrp) option=rich-rule= rule="$rule protocol value=\\"vrrp\\" accept" ;;
           *,ipip) option=rich-rule= rule="$rule protocol value=\\"4\\" accept" ;;
           *) option=rich-rule= rule="$rule port port=\\"$port\\" protocol=\\"$protocol\\" accept" ;;

@@ -21,7 +21,7 @@ export const iptables: Firewall = {
 }
 missing_iptables() {
   there=$(iptables -w -S | sed -n 's/.*--comment "barque \\([^"]*\\)".*/\\1/p')
-  grep -vxF "$there"
+  grep -v '^routed ' | grep -vxF "$there"
 }
 add_iptables() { while read -r rule; do iptables_rule -I $rule || return; done; }
 drop_iptables() { while read -r rule; do iptables_rule -D $rule 2>/dev/null || :; done; }

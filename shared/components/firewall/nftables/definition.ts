@@ -32,7 +32,7 @@ nft_lacking() {
   chains=$(nft_chains)
   there=$(nft_there | sed 's/ [0-9]*$//')
   while read -r rule; do
-    case $rule in from* | to*) at=forward ;; *) at=input ;; esac
+    case $rule in routed*) continue ;; from* | to*) at=forward ;; *) at=input ;; esac
     while read -r hook chain; do [ "$hook" != "$at" ] || printf '%s\\n' "$chain $rule"; done <<X
 $chains
 X

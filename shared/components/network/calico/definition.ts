@@ -46,7 +46,7 @@ export const calico = network({
     programs: ['cni-loopback', 'cni-portmap', 'cni-bandwidth'],
     ports: [vxlanPort(4789, 'calico'), { protocol: 'tcp', port: 9099, component: 'calico-node' }],
     modules: ['vxlan'],
-    ...(vxlan === 'between-networks' && { routed: 'in-network' }),
+    ...(vxlan === 'between-networks' && { routed: 'in-network', podCard: 'cali+' }),
     // its pods mount /sys/fs/bpf, which older kernels do not have
     kernel: '4.18',
     configuration,

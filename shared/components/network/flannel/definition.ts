@@ -46,7 +46,7 @@ export const flannel = network({
     // with routes too: while the backend is changed, packets of both kinds arrive
     ports: [vxlanPort(8472, 'flannel')],
     modules: backend === 'vxlan' ? ['vxlan'] : [],
-    ...(backend === 'host-gw' && { routed: 'always' }),
+    ...(backend === 'host-gw' && { routed: 'always', podCard: 'cni0' }),
     configuration,
     namespaces: ['kube-flannel'],
     traces: [
