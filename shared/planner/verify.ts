@@ -29,6 +29,18 @@ const certificatePlaces = (site: Site): CertificatePlace[] =>
     return { host, path, as, ...(days !== undefined && { days }) };
   });
 
+/**
+ * The customer's load balancer must pass TLS on, lead to API servers that are ready, and also lead a master to itself, which many cannot
+ * (hairpin). Each master asks it so often that all are met. One that knows no health checks fails while a master is away, so nobody asks then.
+ */
+function balancerTests({ spec, masters, away }: Site, needs: readonly string[]): StepDraft[] {
+  const { balancer } = endpointOf(spec.endpoint);
+  if (balancer === undefined || away.some(({ master }) => master)) return [];
+  const servers = new Array<string>(3 * masters.length).fill(`https://${balancer}:${spec.endpoint.port}`);
+  const resources = [{ kind: 'proof', proof: { name: 'api-servers-ready', servers }, timeoutSeconds: 90 } as const];
+  return masters.map((node) => ({ phase: 'verify', kind: proofs.balancerServes, node, needs, risk: 'read-only', resources }));
+}
+
 /** Phase 14: the tests that the cluster works, run on the first master. */
 export function verify(site: Site): StepDraft[] {
   const { spec, nodes, masters, first } = site;
@@ -54,6 +66,7 @@ export function verify(site: Site): StepDraft[] {
     ...(virtualAddress === undefined
       ? []
       : [prove(proofs.singleVip, { name: 'single-vip', address: virtualAddress, hosts: masters.map((m) => m.name) }, ready, 60)]),
+    ...balancerTests(site, ready),
     // an earlier Barque made clusters on which some certificates are valid for a year, whatever the spec says: `certs list` shows them
     ...(site.scope.kind === 'create'
       ? [prove(proofs.certificateValidity, { name: 'certificate-validity', places: certificatePlaces(site) }, ready)]

@@ -34,6 +34,12 @@ export const singleVip: StepKind = {
   without: notProven('exactly one master holds the virtual address', '虚拟地址只在一台 master 上'),
 };
 
+export const balancerServes: StepKind = {
+  title: 'balancer-serves',
+  words: { en: 'test: this master reaches the API through the load balancer', zh: '验证：此 master 能通过负载均衡访问 API' },
+  without: notProven('this master reaches the API through the load balancer', '此 master 能通过负载均衡访问 API'),
+};
+
 export const certificateValidity: StepKind = {
   title: 'certificate-validity',
   words: { en: 'test: every certificate is valid for as long as specified', zh: '验证：所有证书的有效期与配置一致' },

@@ -8,17 +8,26 @@ import { put, run } from '../node/verbs.ts';
 import { evidenceOf } from '../transport/evidence.ts';
 import { kubectl } from './kubernetes.ts';
 import type { Look } from './look.ts';
+import type { Why } from './why.ts';
 
 /** All of these API servers report that they are ready. */
-export const apiServersReady =
-  (node: Node, { servers }: Extract<Proof, { name: 'api-servers-ready' }>): Look =>
-  async (signal) => {
-    const answers = await node.ask(
-      servers.map((server) => run(10, kubectl('--server', server, 'get', '--raw', '/readyz'))),
-      signal,
-    );
-    return servers.filter((_, i) => answers[i]?.status !== 0).map((server) => amiss('not-ready', server));
+export function apiServersReady(
+  node: Node,
+  { servers }: Extract<Proof, { name: 'api-servers-ready' }>,
+): { look: Look; why: Why } {
+  let errors = '';
+  return {
+    look: async (signal) => {
+      const answers = await node.ask(
+        servers.map((server) => run(10, kubectl('--server', server, 'get', '--raw', '/readyz'))),
+        signal,
+      );
+      errors = answers.map((answer) => answer.errors).join('\n');
+      return [...new Set(servers.filter((_, i) => answers[i]?.status !== 0))].map((server) => amiss('not-ready', server));
+    },
+    why: () => Promise.resolve([...new Set(evidenceOf(errors))]),
   };
+}
 
 const seconds = z.stringFormat('seconds since the epoch', /^\d{1,12}\n$/).transform(Number);
 

@@ -44,7 +44,7 @@ export function lookOf(proof: Proof, node: Node, nodes: Nodes): Proving {
     case 'single-vip':
       return { look: singleVip(nodes, proof) };
     case 'api-servers-ready':
-      return { look: apiServersReady(node, proof) };
+      return apiServersReady(node, proof);
     case 'stands-aside':
       return { look: standsAside(node, proof) };
     case 'follows':
