@@ -16,6 +16,10 @@ const flannel = (podSubnet: string): string[] => [
   '  /root/packages/kube-flannel.yml | kubectl apply -f -',
 ];
 
+/** Waits until so many nodes are Ready, and fails after five minutes. The kubectl of 2018 has no `wait`. */
+const untilReady = ({ length }: readonly unknown[]): string =>
+  `timeout 300 sh -c 'until [ "$(kubectl get nodes --no-headers | grep -cw Ready)" -ge ${length} ]; do sleep 2; done'`;
+
 /** Points 11 to 17: the cluster, what runs in it, and its address. */
 export function clusterPoints({ spec, nodes, masters, first, workers, virtual }: ClassicSite): readonly Point[] {
   const url = `https://${virtual.address}:${apiPort(spec)}`;
@@ -54,8 +58,11 @@ export function clusterPoints({ spec, nodes, masters, first, workers, virtual }:
         zh: '主机有多块网卡时，`--iface` 让 Flannel 使用节点地址所在的网卡。也可改用 Calico、Canal 或 Weave Net，但 kubeadm 配置中的 podSubnet 须与其一致。',
       },
       work: [{ on: [first], lines: flannel(spec.network.podSubnet) }],
-      check: { on: [first], lines: ['sleep 60', 'kubectl -n kube-system get pods -o wide', 'kubectl get nodes'] },
-      expected: { en: 'All pods run, and all masters are Ready.', zh: '所有 Pod 均为 Running，所有 master 均为 Ready。' },
+      check: { on: [first], lines: [untilReady(masters), 'kubectl -n kube-system get pods -o wide', 'kubectl get nodes'] },
+      expected: {
+        en: 'All masters are Ready, and all pods run soon after.',
+        zh: '所有 master 均为 Ready，随后所有 Pod 均为 Running。',
+      },
     },
     {
       title: { en: 'If pods do not reach each other', zh: 'Pod 之间不通时' },
@@ -74,8 +81,8 @@ export function clusterPoints({ spec, nodes, masters, first, workers, virtual }:
           ],
         },
       ],
-      check: { on: [first], lines: ['sleep 60', 'kubectl -n kube-system get pods -o wide'] },
-      expected: { en: 'All pods run.', zh: '所有 Pod 均为 Running。' },
+      check: { on: [first], lines: [untilReady(masters), 'kubectl -n kube-system get pods -o wide'] },
+      expected: { en: 'All pods run again within a minute.', zh: '一分钟内所有 Pod 恢复为 Running。' },
     },
     {
       title: { en: 'Workers', zh: 'worker 加入集群' },
@@ -86,7 +93,7 @@ export function clusterPoints({ spec, nodes, masters, first, workers, virtual }:
       work: [
         { lines: workers.map((node) => `${remote(first, 'kubeadm token create --print-join-command')} | ${remote(node, 'sh')}`) },
       ],
-      check: { on: [first], lines: ['sleep 60', 'kubectl get nodes'] },
+      check: { on: [first], lines: [untilReady(nodes), 'kubectl get nodes'] },
       expected: { en: 'All nodes are Ready.', zh: '所有节点均为 Ready。' },
     },
     {
