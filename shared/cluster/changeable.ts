@@ -23,6 +23,7 @@ export const followed = [
   'etcd.extraSans',
   'certificates.validity.leaves',
   'certificates.autoRenew',
+  'runtime.classes',
   'merge.containerd',
   'merge.kubeadm.cluster.apiServer',
   'merge.kubeadm.cluster.controllerManager',
@@ -44,6 +45,7 @@ const deployed: readonly Followed[] = [
   'selinux',
   'certificates.autoRenew',
   'network.plugin.backend',
+  'runtime.classes',
   'merge.containerd',
 ];
 export const isDeployed = (how: Changeable): boolean => deployed.some((setting) => setting === how);
@@ -85,6 +87,8 @@ const rules: readonly Rule[] = [
   ['certificates.validity.authorities', 'never'],
   ['certificates.parent', 'never'],
   ['network.plugin.ports', 'firewall'],
+  // another version of the operator's manifest; with another `configuration` it would be another network
+  ['network.plugin.file', 'network.plugin.backend'],
   // names of secrets in the vault
   ['certificates.parent.secret', 'operators-own'],
   ['certificates.parent.passphrase', 'operators-own'],

@@ -8,6 +8,7 @@ import {
   hardeningOf,
   networkOf,
   registryOf,
+  runtimeOf,
 } from '../components/chosen.ts';
 import type { Needs } from '../facts/query.ts';
 import { layout } from '../model/layout.ts';
@@ -18,6 +19,7 @@ import * as core from '../steps/core.ts';
 import { nodesReady } from '../steps/proofs.ts';
 import { changeEndpoint } from '../steps/settings.ts';
 import { stepId } from '../steps/step-draft.ts';
+import { yaml } from '../text/yaml.ts';
 import { placeOf } from './place.ts';
 import { kubeletSeconds, manifestOf } from './reconfigure/written-by-kubeadm.ts';
 import { staticPods } from './renew/parts.ts';
@@ -89,9 +91,21 @@ function roles({ spec, first }: Site): StepDraft[] {
   return [{ phase: 'add-ons', kind: core.roles, node: first, needs: [stepId(nodesReady, first)], resources }];
 }
 
+function runtimeClasses({ runtime }: Site['spec']): Resource[] {
+  const objects = runtimeOf(runtime).classes.map((name) => ({
+    apiVersion: 'node.k8s.io/v1',
+    kind: 'RuntimeClass',
+    metadata: { name },
+    handler: name,
+  }));
+  return objects.length === 0
+    ? []
+    : [{ kind: 'manifest', path: `${layout.manifests}/runtime-classes.yaml`, content: yaml(...objects) }];
+}
+
 /** One step for all, because each may need those before it. */
 function applications({ spec, bundle, first }: Site): StepDraft[] {
-  const resources = spec.applications.flatMap((one) => applicationOf(one).resources({ bundle }));
+  const resources = [...runtimeClasses(spec), ...spec.applications.flatMap((one) => applicationOf(one).resources({ bundle }))];
   const needs = [stepId(nodesReady, first), stepId(addOns.helm.step, first)];
   return resources.length === 0 ? [] : [{ phase: 'add-ons', kind: core.applications, node: first, needs, resources }];
 }

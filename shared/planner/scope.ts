@@ -52,6 +52,7 @@ const carriedBy: Readonly<Partial<Record<Followed, readonly StepKind[]>>> = {
   registry: [core.firewall, core.runtime, ...registrySteps, renewalTimer],
   'certificates.autoRenew': [renewalTimer],
   'certificates.validity.leaves': [renewalTimer],
+  'runtime.classes': [core.runtime, core.applications],
   'merge.containerd': [core.runtime],
   // another bundle may have other images of the pod network
   'network.plugin.backend': [core.firewall, core.images],
@@ -133,11 +134,11 @@ function onceKnown(drafts: readonly StepDraft[], joining: ReadonlySet<string>): 
   });
 }
 
-/** Applications need their images and ports on all nodes, and a registry goes once no node asks it any more. */
+/** Applications need their images, ports and runtimes on all nodes, and a registry goes once no node asks it any more. */
 function afterOthers(drafts: readonly StepDraft[]): StepDraft[] {
   const of = (wanted: StepKind) => drafts.filter(({ kind }) => kind === wanted).map(idOf);
   const more = new Map([
-    [core.applications, [...of(core.images), ...of(core.firewall)]],
+    [core.applications, [...of(core.images), ...of(core.firewall), ...of(core.runtime)]],
     [core.handOver, of(core.runtime)],
   ]);
   return drafts.map((draft) => ({ ...draft, needs: [...new Set([...(draft.needs ?? []), ...(more.get(draft.kind) ?? [])])] }));

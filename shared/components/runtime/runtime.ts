@@ -7,6 +7,8 @@ import type { Mirror } from '../registry/registry.ts';
 export interface RuntimePart {
   /** The programs that a bundle must have for it. */
   readonly programs: readonly string[];
+  /** The names of its further handlers. The cluster gets a RuntimeClass for each. */
+  readonly classes: readonly string[];
   /** The CRI socket for the kubelet and crictl. */
   readonly socket: string;
   /** The systemd unit that the kubelet starts after. */

@@ -28,3 +28,10 @@ test('the data is in the configured directory, and the unit waits until its disk
 test('a percent sign in a path is escaped for systemd', () => {
   expect(containerdUnit('/data/50%')).toContain('\nRequiresMountsFor=/data/50%%\n');
 });
+
+test('a runtime class is a runtime beside runc, with the same cgroup driver, and cannot take its place', () => {
+  const config = containerdConfig({ ...told, classes: { nvidia: '/usr/bin/nvidia-container-runtime', runc: '/bin/false' } });
+  const options = (BinaryName: string) => ({ options: { BinaryName, SystemdCgroup: true } });
+  const runtimes = { nvidia: options('/usr/bin/nvidia-container-runtime'), runc: options('/opt/barque/bin/runc') };
+  expect(parse(config)).toMatchObject({ plugins: { 'io.containerd.cri.v1.runtime': { containerd: { runtimes } } } });
+});

@@ -15,6 +15,8 @@ export interface Containerd {
   readonly systemdCgroup: boolean;
   /** Whether the kernel is older than 4.11. */
   readonly oldKernel?: boolean;
+  /** Further runtimes: the path of a program like runc, by the name of its RuntimeClass. */
+  readonly classes?: Readonly<Record<string, string>>;
   /** Site settings, merged last. */
   readonly site: JsonObject;
 }
@@ -24,7 +26,11 @@ export interface Containerd {
  * state, socket, NRI socket and `opt` directory, and ignores /etc/containerd/conf.d.
  * Facts: containerd's docs/cri/config.md, docs/NRI.md and plugins/services/opt.
  */
-export function containerdConfig({ root, pause, hosts, systemdCgroup, oldKernel = false, site }: Containerd): string {
+export function containerdConfig({ root, pause, hosts, systemdCgroup, oldKernel = false, classes, site }: Containerd): string {
+  const runtimes = Object.entries({ ...classes, runc: `${layout.bin}/runc` }).map(
+    ([name, program]) =>
+      [name, { runtime_type: 'io.containerd.runc.v2', options: { BinaryName: program, SystemdCgroup: systemdCgroup } }] as const,
+  );
   const rendered = {
     version: 3,
     root,
@@ -47,12 +53,7 @@ export function containerdConfig({ root, pause, hosts, systemdCgroup, oldKernel 
         cni: { bin_dirs: [layout.cniBin], conf_dir: '/etc/cni/net.d' },
         containerd: {
           default_runtime_name: 'runc',
-          runtimes: {
-            runc: {
-              runtime_type: 'io.containerd.runc.v2',
-              options: { BinaryName: `${layout.bin}/runc`, SystemdCgroup: systemdCgroup },
-            },
-          },
+          runtimes: Object.fromEntries(runtimes),
         },
       },
       'io.containerd.nri.v1.nri': { socket_path: `${layout.run}/nri/nri.sock` },
@@ -62,6 +63,14 @@ export function containerdConfig({ root, pause, hosts, systemdCgroup, oldKernel 
   };
   return `${stringify(merge(rendered, site))}\n`;
 }
+
+/** Agents and GPU toolkits look for containerd there. */
+const standardSocket = '/run/containerd/containerd.sock';
+/** Relative, so that it also works in a container that has the host's /run at another path. */
+const socketLink = layout.containerdSocket.replace(/^\/run\//, '../');
+/** Never on a host that has a containerd or a Docker of its own: one that starts later would take Barque's containerd for its own. */
+const linked = `PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin; command -v containerd || command -v dockerd || test -e ${standardSocket} || { mkdir -p -m 711 /run/containerd && ln -s ${socketLink} ${standardSocket}; }`;
+const unlinked = `if readlink ${standardSocket} | grep -qxF ${socketLink}; then rm ${standardSocket}; fi`;
 
 /**
  * The systemd unit, as in containerd's own containerd.service. The OOM score is in the configuration, where an error does not
@@ -77,6 +86,8 @@ ${requiresMounts(root)}
 ${pathEnvironment}
 ExecStartPre=-/sbin/modprobe overlay
 ExecStart=${layout.bin}/containerd --config ${layout.containerdConfig}
+ExecStartPost=-/bin/sh -c '${linked}'
+ExecStopPost=-/bin/sh -c '${unlinked}'
 Type=notify
 Delegate=yes
 KillMode=process

@@ -5,7 +5,9 @@ import { older } from '../../../catalog/newest.ts';
 import { runtimePrograms } from '../../../catalog/programs.ts';
 import { repositories } from '../../../catalog/repositories.ts';
 import { holdsSecret } from '../../../model/content.ts';
+import { as } from '../../../model/format.ts';
 import { layout, unitPath } from '../../../model/layout.ts';
+import { namespace, path as absolutePath } from '../../../model/scalars.ts';
 import type { Resource } from '../../../resources/resource.ts';
 import type { Serving } from '../../../resources/service.ts';
 import { systemOf, systems } from '../../../systems/all.ts';
@@ -32,13 +34,14 @@ const serves: Serving = {
 /** Barque's own containerd. It does not touch another one on the host. */
 export const containerd = runtime({
   id: 'containerd',
-  schema: z.strictObject({ kind: z.literal('containerd') }),
+  schema: z.strictObject({ kind: z.literal('containerd'), classes: z.record(namespace, absolutePath, as('map')).optional() }),
   usual: true,
   name: { en: 'containerd', zh: 'containerd' },
   fields: {},
   images: [],
   steps: [],
-  with: () => ({
+  with: ({ classes = {} }) => ({
+    classes: Object.keys(classes),
     programs: runtimePrograms,
     socket: layout.containerdSocket,
     unit: layout.containerdUnit,
@@ -55,6 +58,7 @@ export const containerd = runtime({
         hosts,
         systemdCgroup,
         oldKernel: older(facts.kernel, '4.11'),
+        classes,
         site: merge.containerd,
       });
       return [

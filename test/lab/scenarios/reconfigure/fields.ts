@@ -259,6 +259,7 @@ export const fields: readonly Field[] = [
 
 /** The other settings that can be changed, and where that is shown. */
 export const elsewhere: Readonly<Partial<Record<Followed, string>>> = {
+  'runtime.classes': 'the scenario add-ons',
   hardening: 'the scenario hardening',
   backup: 'the scenario scheduled-backup',
   registry: 'the scenario registry',
