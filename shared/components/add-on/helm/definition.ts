@@ -15,6 +15,14 @@ const install: StepKind = {
   },
 };
 
+/** Each program is asked for its completion when that is first needed, so no login waits for it. With 124, bash then tries again. */
+const completion = `_barque_load_completion() {
+  local script
+  script=$("$1" completion bash) && eval "$script" && return 124
+}
+complete -F _barque_load_completion helm kubectl
+`;
+
 /** Phase 13: Helm on the masters, after the nodes are Ready. */
 export const helm: AddOn = {
   id: 'helm',
@@ -31,6 +39,7 @@ export const helm: AddOn = {
       resources: [
         ...programs(bundle, archOf(node), ['helm']),
         { kind: 'link', path: '/usr/local/bin/helm', to: `${layout.bin}/helm`, unlessPresent: true },
+        { kind: 'file', path: '/etc/bash_completion.d/barque', mode: 0o644, content: completion },
       ],
     })),
 };
