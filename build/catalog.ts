@@ -50,9 +50,11 @@ const downloads = (releases: readonly Release[]): ReadonlyMap<string, string> =>
 
 /** The digests of manifests that the catalogue does not have yet. Their publishers state none. */
 async function manifestDigests(): Promise<[string, string][]> {
-  const unknown = [...networkChoices, ...addOnChoices].flatMap(({ published }) =>
-    published && pinnedDigest(published.url) === undefined ? [published.url] : [],
-  );
+  const all = [
+    ...networkChoices.flatMap(({ published }) => published ?? []),
+    ...addOnChoices.flatMap(({ manifests }) => manifests),
+  ];
+  const unknown = all.map(({ url }) => url).filter((url) => pinnedDigest(url) === undefined);
   return await Promise.all(
     unknown.map(async (url): Promise<[string, string]> => [
       url,

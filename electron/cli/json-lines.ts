@@ -147,6 +147,11 @@ export const jsonLines = {
     parts: count.describe('programs, images, packages, charts and files in it'),
     fetched: bytes.describe('bytes that were downloaded'),
     present: bytes.describe('bytes that were in the cache'),
+    unread: z
+      .array(
+        z.strictObject({ chart: z.string().describe('its name'), reason: z.string().describe('what Helm or the system said') }),
+      )
+      .describe('charts whose images could not be found'),
   }),
   pushed: z.strictObject({
     type: z.literal('pushed'),

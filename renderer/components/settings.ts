@@ -70,6 +70,7 @@ export function settingsIn(language: Language): Readonly<Record<string, Setting>
     at('parent', network.parent),
     at('mutualTrust', network.mutualTrust),
     at('volumes', network.applications),
+    at('nfsExport', network.applications),
     at('addressPool', network.applications),
     at('more', network.more),
     at('firewall', network.firewall),

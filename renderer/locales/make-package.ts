@@ -47,6 +47,9 @@ const en = {
   charts: 'Helm charts (.tgz)',
   files: 'Other files',
   pathsHint: 'Paths, one per line',
+  unread: (chart: string) => `The images of the chart ${chart} were not found`,
+  unreadTodo:
+    'Finding them needs Helm on this machine. Or add them to the images, and name them with the chart under “Further settings”.',
   packages: 'OS packages',
   packagesHint:
     'None is required. One name per line: chrony, or rocky9/conntrack-tools for one system. Dependencies are included.',
@@ -139,6 +142,8 @@ export const makePackage = dictionary({
     charts: 'Helm chart（.tgz）',
     files: '其他文件',
     pathsHint: '路径，每行一个',
+    unread: (chart) => `未能识别 chart ${chart} 的镜像`,
+    unreadTodo: '识别需要本机装有 Helm。也可以把它们加入镜像列表，并在“其他设置”中写在该 chart 下。',
     packages: '操作系统软件包',
     packagesHint: '默认不需要。名称每行一个：chrony；只用于某个系统则写 rocky9/conntrack-tools。依赖会一并放入。',
     system: '系统',

@@ -31,6 +31,11 @@ export const catalogData = z.strictObject({
     calico: version,
     localPath: version,
     metallb: version,
+    nfs: version,
+    metricsServer: version,
+    traefik: version,
+    gatewayApi: version,
+    prometheus: version,
   }),
 });
 

@@ -31,6 +31,7 @@ import { podSecurity } from './pod-security.ts';
 import { ports } from './ports.ts';
 import { practice } from './practice.ts';
 import { programs } from './programs.ts';
+import { applicationPrograms } from './application-programs.ts';
 import { proven } from './proven.ts';
 import { quorum } from './quorum.ts';
 import { registry } from './registry.ts';
@@ -75,6 +76,7 @@ export const hostChecks: readonly HostCheck[] = [
   securityAgents,
   drift,
   programs,
+  applicationPrograms,
 ];
 /** All of them, in the order in which they are told. */
 export const checks: readonly Check[] = [

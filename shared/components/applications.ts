@@ -3,3 +3,7 @@ export { manifest } from './application/manifest/definition.ts';
 export { chart } from './application/chart/definition.ts';
 export { localPath as 'local-path' } from './application/local-path/definition.ts';
 export { metallb } from './application/metallb/definition.ts';
+export { nfs } from './application/nfs/definition.ts';
+export { metricsServer as 'metrics-server' } from './application/metrics-server/definition.ts';
+export { gateway } from './application/gateway/definition.ts';
+export { monitoring } from './application/monitoring/definition.ts';

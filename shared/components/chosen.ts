@@ -71,7 +71,9 @@ export const registryChoices = choices<(typeof registries)[RegistryId]>(registri
 export const runtimeChoices = choices<(typeof runtimes)[keyof typeof runtimes]>(runtimes);
 const applicationChoices = choices<(typeof applications)[keyof typeof applications]>(applications);
 /** The applications that a bundle gets from their publishers. */
-export const addOnChoices = applicationChoices.flatMap(({ id, name, published }) => (published ? [{ id, name, published }] : []));
+export const addOnChoices = applicationChoices.flatMap(({ id, name, images, addOn }) =>
+  addOn ? [{ id, name, images, ...addOn }] : [],
+);
 /** The component with that name, or the usual one. */
 export const choiceOf = <C extends Component>(choices: readonly [C, ...C[]], id: string | undefined): C =>
   choices.find((one) => one.id === id) ?? choices[0];

@@ -78,6 +78,8 @@ export const making = z.strictObject({
       /** Bytes that were downloaded, and bytes that were in the cache. */
       fetched: z.number(),
       present: z.number(),
+      /** The charts whose images could not be found. */
+      unread: z.array(z.strictObject({ chart: z.string(), reason: z.string() })).optional(),
       /** The key that signed it. */
       signer: z.string().optional(),
     })

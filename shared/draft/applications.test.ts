@@ -50,3 +50,17 @@ test('a wrong pool is reported at its field', () => {
   const made = specOf({ ...draftOf(clusterSpec.parse(fixture())), addressPool: '10.244.0.0/24' });
   expect(made).toMatchObject({ problems: [{ problem: { code: 'spec.pool-taken' }, places: [{ field: 'addressPool' }] }] });
 });
+
+test('NFS is the default storage class if there is no other, and add-ons without settings are a list', () => {
+  const typed = { nfsExport: ' 10.9.0.9：/data/k8s/', addOns: ['monitoring', 'gateway'] };
+  const spec = clusterSpec.parse({ ...fixture(), ...applicationsOf(typed) });
+  expect(spec.applications).toMatchObject([
+    { kind: 'nfs', export: '10.9.0.9:/data/k8s', default: true },
+    { kind: 'gateway' },
+    { kind: 'monitoring' },
+  ]);
+  expect(draftOf(spec)).toMatchObject({ nfsExport: '10.9.0.9:/data/k8s', addOns: ['gateway', 'monitoring'] });
+  expect(applicationsOf({ ...typed, volumes: '' }).applications).toContainEqual(
+    expect.objectContaining({ kind: 'nfs', default: false }),
+  );
+});

@@ -154,9 +154,12 @@ export const draft = z.strictObject({
   registry: registryDraft.optional(),
   /** The names of manifests and charts in the package that the cluster gets. Those with settings are in `more`. */
   applications: z.array(typed).max(200).optional(),
-  /** The directory of the add-on for volumes, and the addresses of that for LoadBalancer services; absent without the add-on. */
+  /** The one setting of an add-on: the directory for volumes, that on an NFS server, addresses for services; absent without the add-on. */
   volumes: typed.optional(),
+  nfsExport: typed.optional(),
   addressPool: typed.optional(),
+  /** The other add-ons that the cluster gets. */
+  addOns: z.array(typed).max(20).optional(),
   /** Additional names and addresses in etcd's certificates. */
   etcdSans: typed.optional(),
   /** Whether root on every node may log in to every other node. */

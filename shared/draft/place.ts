@@ -45,6 +45,7 @@ const fields: Table = [
   ['registry.login', 'registry.user'],
   ['registry', 'registry.kind'],
   ['applications.path', 'volumes'],
+  ['applications.export', 'nfsExport'],
   ['applications.addresses', 'addressPool'],
   ...same('mutualTrust', 'firewall', 'clones', 'selinux'),
 ];

@@ -56,6 +56,8 @@ export const chartPart = z.strictObject({
   name: partName,
   version: text,
   arch: z.literal('any'),
+  /** The images of the bundle that its pods run; absent if they could not be found. */
+  images: z.array(imagePart.shape.name).optional(),
   ...blob,
   ...origin,
 });

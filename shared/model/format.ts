@@ -4,6 +4,7 @@ export type Format =
   | 'addressOrName'
   | 'cidr'
   | 'addressRange'
+  | 'nfsExport'
   | 'port'
   | 'portRange'
   | 'hostname'

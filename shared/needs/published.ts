@@ -1,4 +1,5 @@
 import { repositories as r } from '../catalog/repositories.ts';
+import type { ComponentImage } from '../components/component.ts';
 import { endpointChoices, imagesOfChoice, type NetworkId } from '../components/chosen.ts';
 import { kubeadmTags, type Release, tags } from '../catalog/releases.ts';
 
@@ -15,6 +16,10 @@ const image = (repository: string, tag: string, licence = 'Apache-2.0'): Publish
   licence,
 });
 
+/** Those of a component's images that are published. */
+export const publishedOf = (images: readonly ComponentImage[]): PublishedImage[] =>
+  images.flatMap(({ repository, published }) => (published ? [image(repository, published.tag, published.licence)] : []));
+
 /**
  * The published images of a cluster with this version: kubeadm's, those of the pod network and of every kind of endpoint, and
  * those that the tests run.
@@ -27,9 +32,7 @@ export function publishedImages(release: Release & { readonly patch: number }, n
     image(r.pause, pause),
     image(r.coredns, coredns),
     image(r.etcd, etcd),
-    ...[...imagesOfChoice(network), ...endpointChoices.flatMap(({ images }) => images)].flatMap(({ repository, published }) =>
-      published ? [image(repository, published.tag, published.licence)] : [],
-    ),
+    ...publishedOf([...imagesOfChoice(network), ...endpointChoices.flatMap(({ images }) => images)]),
     image(r.busybox, tags.busybox, 'GPL-2.0-only'),
   ];
 }

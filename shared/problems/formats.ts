@@ -5,6 +5,7 @@ export const formatsEn: Record<Format, string> = {
   address: 'an IPv4 address, such as 10.0.0.11',
   addressOrName: 'an IPv4 address or a DNS name, such as 10.0.0.5 or api.example.com',
   cidr: 'an IPv4 network with its prefix length and all host bits zero, such as 10.244.0.0/16',
+  nfsExport: 'the address or name of an NFS server, a colon and an absolute path, such as 10.0.0.9:/data/k8s',
   port: 'a port: a whole number from 1 to 65535',
   portRange: 'a range of ports, the smaller first, such as 30000-32767',
   hostname:
@@ -47,6 +48,7 @@ export const formatsZh: Record<Format, string> = {
   address: 'IPv4 地址，例如 10.0.0.11',
   addressOrName: 'IPv4 地址或 DNS 名称，例如 10.0.0.5 或 api.example.com',
   cidr: '带前缀长度、主机位全为零的 IPv4 网段，例如 10.244.0.0/16',
+  nfsExport: 'NFS 服务器的地址或域名、冒号和绝对路径，例如 10.0.0.9:/data/k8s',
   port: '端口：1 到 65535 的整数',
   portRange: '端口范围，从小到大，例如 30000-32767',
   hostname: '主机名：小写字母、数字、`-` 和 `.`，最多 63 个字符，首尾为字母或数字',

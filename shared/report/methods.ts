@@ -8,6 +8,10 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     en: ['Compare the package with the settings', 'Right version, nothing missing'],
     zh: ['将离线包与配置比对', '版本一致，内容齐全'],
   },
+  'application-programs': {
+    en: ['Look for the programs that the chosen add-ons require', 'There, or installed by the deployment'],
+    zh: ['查找所选附加组件必需的程序', '已存在，或由部署安装'],
+  },
   swap: { en: ['Read the size of swap', 'Off, or turned off by the deployment'], zh: ['读取 swap 大小', '已关闭，或由部署关闭'] },
   hostnames: { en: ['Compare the names of all hosts', 'Valid and unique'], zh: ['比对所有主机名', '合法且不重复'] },
   identity: {
@@ -150,6 +154,13 @@ export const testMethods: Readonly<Record<string, Method>> = {
   'single-vip': {
     en: ['Look for the virtual address on the cards of every master', 'Exactly one master has it'],
     zh: ['在每台 master 的网卡上查找虚拟地址', '恰好一台 master 持有'],
+  },
+  'balancer-serves': {
+    en: [
+      'Ask the load balancer three times for each master, trusting the cluster’s CA only',
+      'An API server that is ready answers each time',
+    ],
+    zh: ['按每台 master 三次请求负载均衡，只信任集群的 CA', '每次均由就绪的 API server 应答'],
   },
   'certificate-validity': {
     en: ['Read the certificates on every node', 'Each is there, with the validity that was set'],

@@ -1,5 +1,6 @@
 // A simulated engine in the page itself, for developing, measuring and photographing the interface without a real one.
 import { addOnChoices } from '../../shared/components/chosen.ts';
+import { publishedOf } from '../../shared/needs/published.ts';
 import type { FoundCertificate } from '../../shared/contract/certificates.ts';
 import type { ClusterSummary } from '../../shared/contract/clusters.ts';
 import type { Input, Output } from '../../shared/contract/engine-api.ts';
@@ -18,12 +19,18 @@ import { pause, PretendRun } from './pretend-run.ts';
 const created = '2026-11-22T08:00:00.000Z';
 
 const usual = bundleOf(specOf());
-const addOnFiles = addOnChoices.map(({ published: { url } }) => {
-  const name = url.slice(url.lastIndexOf('/') + 1);
-  return { kind: 'file', name, source: url, arch: 'any', digest: `sha256:${'1'.repeat(64)}`, size: 0, text: '' } as const;
-});
+const addOnFiles = addOnChoices
+  .flatMap(({ manifests }) => manifests)
+  .map(({ url }) => {
+    const name = url.slice(url.lastIndexOf('/') + 1);
+    return { kind: 'file', name, source: url, arch: 'any', digest: `sha256:${'1'.repeat(64)}`, size: 0, text: '' } as const;
+  });
+const addOnImages = publishedOf(addOnChoices.flatMap(({ images }) => images)).map((image) => ({
+  ...({ kind: 'image', arch: 'amd64', digest: `sha256:${'1'.repeat(64)}`, size: 0 } as const),
+  ...{ ...image, blobs: [] },
+}));
 /** Of every bundle here. */
-const manifest = { ...usual, parts: [...usual.parts, ...addOnFiles] };
+const manifest = { ...usual, parts: [...usual.parts, ...addOnFiles, ...addOnImages] };
 
 interface Cluster {
   summary: ClusterSummary;

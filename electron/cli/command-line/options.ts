@@ -231,12 +231,18 @@ export const options = define({
       zh: '包含 CNCF Distribution，用于 `registry.kind: cluster` 的配置：在 master 上运行镜像仓库',
     },
   },
+  alone: {
+    about: {
+      en: 'only your own images, charts and files, without Kubernetes: for `barque images push`',
+      zh: '只包含自有的镜像、chart 和文件，不含 Kubernetes：用于 `barque images push`',
+    },
+  },
   'add-on': {
     value: name,
     repeated: true,
     about: {
-      en: 'include local-path (volumes) or metallb (LoadBalancer addresses); may be repeated',
-      zh: '包含 local-path（存储卷）或 metallb（LoadBalancer 地址）；可重复指定',
+      en: 'include local-path, nfs, metallb, gateway, metrics-server or monitoring; may be repeated',
+      zh: '包含 local-path、nfs、metallb、gateway、metrics-server 或 monitoring；可重复指定',
     },
   },
   image: {
@@ -248,7 +254,10 @@ export const options = define({
     value: file,
     completes: 'file',
     repeated: true,
-    about: { en: 'a Helm chart (.tgz); may be repeated', zh: 'Helm chart（.tgz）；可重复指定' },
+    about: {
+      en: 'a Helm chart (.tgz), with its images if Helm is on this machine; may be repeated',
+      zh: 'Helm chart（.tgz），本机装有 Helm 时包含其镜像；可重复指定',
+    },
   },
   os: {
     value: { en: 'SYSTEM[,SYSTEM]', zh: '系统[,系统]' },

@@ -17,6 +17,7 @@ export const bundleArguments = z.object({
   arch: text,
   programs: flag,
   registry: flag,
+  alone: flag,
   'add-on': several,
   image: several,
   chart: several,

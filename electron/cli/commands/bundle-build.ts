@@ -26,12 +26,16 @@ const words = {
     write: 'writing',
     built: (parts: number, fetched: string, present: string) =>
       `${parts} parts; ${fetched} MB downloaded, ${present} MB were in the cache.`,
+    unread: (chart: string, reason: string) =>
+      `The images of the chart ${chart} were not found (${reason}). Finding them needs Helm on this machine; or name them with --image and in the spec.`,
   },
   zh: {
     resolve: '正在查找镜像……',
     fetch: '正在下载',
     write: '正在写入',
     built: (parts: number, fetched: string, present: string) => `${parts} 个部件；下载 ${fetched} MB，已有 ${present} MB。`,
+    unread: (chart: string, reason: string) =>
+      `未能识别 chart ${chart} 的镜像（${reason}）。识别需要本机装有 Helm；也可以用 --image 指定，并写在配置中。`,
   },
 };
 
@@ -58,6 +62,7 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
         kubernetes: kubernetes.replace(/^v/, ''),
         network,
         addOns,
+        alone: given.alone,
         archs,
         images: given.image ?? [],
         charts: given.chart ?? [],
@@ -88,6 +93,7 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
     if (given.json) console.print(jsonLine({ type: 'built', ...built }));
     else
       console.print(`${say.built(built.parts, megabytes(built.fetched), megabytes(built.present))}\n${built.files.join('\n')}\n`);
+    if (!given.json) for (const { chart, reason } of built.unread) console.note(say.unread(chart, reason));
     return exit.success;
   } finally {
     shown.end();

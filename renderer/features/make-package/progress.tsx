@@ -45,6 +45,15 @@ export function Finished({ built }: { readonly built: NonNullable<Making['built'
           <p>{words.carry}</p>
         </div>
       </div>
+      {built.unread?.map(({ chart, reason }) => (
+        <div key={chart} className="banner warn">
+          <div>
+            <strong>{words.unread(chart)}</strong>
+            <p>{words.unreadTodo}</p>
+            <p className="quiet">{reason}</p>
+          </div>
+        </div>
+      ))}
       <Panel title={words.madeFiles}>
         <div className="stack">
           <Commands lines={built.files} />

@@ -1,7 +1,8 @@
 import { Checkbox } from '@mantine/core';
 import { localPath } from '../../../shared/components/application/local-path/definition.ts';
 import { metallb } from '../../../shared/components/application/metallb/definition.ts';
-import { addOnsIn, applicationsIn } from '../../../shared/draft/applications.ts';
+import { nfs } from '../../../shared/components/application/nfs/definition.ts';
+import { addOnsIn, applicationsIn, plainAddOns } from '../../../shared/draft/applications.ts';
 import { Panel } from '../../components/panel.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
@@ -12,6 +13,7 @@ import { DraftText } from './draft-text.tsx';
 /** The add-ons, each with its one field of the draft. */
 const addOns = [
   { choice: localPath, field: 'volumes', words: localPath.fields['path'], usual: localPath.schema.shape.path.parse(undefined) },
+  { choice: nfs, field: 'nfsExport', words: nfs.fields['export'], usual: '' },
   { choice: metallb, field: 'addressPool', words: metallb.fields['addresses'], usual: '' },
 ] as const;
 
@@ -26,7 +28,10 @@ export function Applications({ draft, edit, wrong }: DraftEditing) {
   // one that only an earlier package had can still be taken away
   const all = [...new Set([...offered, ...chosen])];
   const shown = addOns.filter(({ choice, field }) => held.includes(choice.id) || draft[field] !== undefined);
-  if (all.length + shown.length === 0) return null;
+  const plain = plainAddOns.filter(({ id }) => held.includes(id) || draft.addOns?.includes(id));
+  if (all.length + shown.length + plain.length === 0) return null;
+  const add = (id: string, wanted: boolean) =>
+    edit((now) => ({ ...now, addOns: [...(now.addOns ?? []).filter((one) => one !== id), ...(wanted ? [id] : [])] }));
   const choose = (name: string, wanted: boolean) =>
     edit((now) => ({ ...now, applications: all.filter((one) => (one === name ? wanted : now.applications?.includes(one))) }));
   return (
@@ -55,6 +60,14 @@ export function Applications({ draft, edit, wrong }: DraftEditing) {
             </div>
           );
         })}
+        {plain.map(({ id, name }) => (
+          <Checkbox
+            key={id}
+            label={name[language]}
+            checked={draft.addOns?.includes(id) ?? false}
+            onChange={({ currentTarget: { checked } }) => add(id, checked)}
+          />
+        ))}
         {all.map((name) => (
           <Checkbox
             key={name}

@@ -3,7 +3,7 @@ import { fieldsOf } from '../../../shared/components/fields.ts';
 import type { Place } from '../../../shared/draft/place.ts';
 
 const fields =
-  /^(endpoint|network|podNetwork|storage|time|extraSans|etcd|certificates|parent|autoRenew|backup|registry|mutualTrust|firewall|clones|selinux|volumes|addressPool|applications|more)/;
+  /^(endpoint|network|podNetwork|storage|time|extraSans|etcd|certificates|parent|autoRenew|backup|registry|mutualTrust|firewall|clones|selinux|volumes|nfsExport|addressPool|applications|more)/;
 const advanced =
   /^(network\.(nodePorts|dnsDomain)|podNetwork|storage\.(?!root)|extraSans|etcd|certificates|parent|mutualTrust|firewall|clones|selinux|more)/;
 

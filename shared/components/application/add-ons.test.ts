@@ -25,8 +25,36 @@ const applied = (settings: object, bundle: BundleManifest): unknown[] =>
     .resources({ bundle })
     .flatMap((one): unknown[] => (one.kind === 'manifest' ? [...objectsIn(one.content)] : ['wait']));
 
-test.each(addOnChoices)('the catalogue has the digest of the manifest of $id', ({ published }) => {
-  expect(pinnedDigest(published.url)).toMatch(/^sha256:/);
+test.each(addOnChoices.flatMap(({ manifests }) => manifests))('the catalogue has the digest of $url', ({ url }) => {
+  expect(pinnedDigest(url)).toMatch(/^sha256:/);
+});
+
+test.each([
+  { kind: 'nfs', export: 'nas.example:/data/k8s' },
+  { kind: 'metrics-server' },
+  { kind: 'monitoring', storageClass: 'nfs' },
+])('the objects of $kind', async (settings) => {
+  const objects = applied(settings, usual).map((one) => (one === 'wait' ? { wait: true } : z.looseObject({}).parse(one)));
+  await expect(yaml(...objects)).toMatchFileSnapshot(`golden/${settings.kind}.yaml.golden`);
+});
+
+test.each(['10.0.0.9', '10.0.0.9:data', ':/data', 'a b:/data', '10.0.0.9:/a:/b', '10.0.0.9:/../etc'])(
+  '%s is no NFS export',
+  (text) => {
+    expect(applicationSchema.safeParse({ kind: 'nfs', export: text }).success).toBe(false);
+  },
+);
+
+test('a gateway is refused without the definitions of the Gateway API', () => {
+  expect(partOf({ kind: 'gateway' }).faults(usual)).toContainEqual(expect.objectContaining({ code: 'bundle.manifest-lacking' }));
+});
+
+test("nodes get a chart's images, those that were found and those that the spec names, unless they pull them", () => {
+  const chart = { kind: 'chart', name: 'c', version: '1', arch: 'any', digest: `sha256:${'0'.repeat(64)}`, size: 1 } as const;
+  const bundle = { ...usual, parts: [{ ...chart, images: ['a.io/found:1'] }] };
+  const settings = { kind: 'chart', chart: 'c', images: ['a.io/named:1'] };
+  expect(partOf(settings).images(bundle)).toEqual(['a.io/found:1', 'a.io/named:1']);
+  expect(partOf({ ...settings, pull: true }).images(bundle)).toEqual([]);
 });
 
 describe('local-path', () => {

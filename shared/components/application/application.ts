@@ -14,6 +14,8 @@ export interface ApplicationPart {
   readonly resources: (place: Pick<Place, 'bundle'>) => readonly Resource[];
   /** The ports that it uses on every node. */
   readonly ports?: readonly Port[];
+  /** Programs that every host must have for it, each with the OS packages that contain it. */
+  readonly hostPrograms?: Readonly<Record<string, readonly string[]>>;
   /** Ranges of addresses in the nodes' network that it gives out. */
   readonly addresses?: readonly string[];
 }
@@ -21,7 +23,7 @@ export interface ApplicationPart {
 /** Defines a way in which an application comes into a new cluster. */
 export const application = <const Id extends string, Schema extends z.ZodObject>(
   of: Choice<ApplicationPart, Id, Schema> & {
-    /** Upstream's manifest, for an add-on that `barque bundle build --add-on` knows by its name. */
-    readonly published?: PublishedFile;
+    /** For an add-on, which `barque bundle build --add-on` knows by its name: upstream's manifests. The bundle also gets its `images`. */
+    readonly addOn?: { readonly manifests: readonly PublishedFile[] };
   },
 ) => of;

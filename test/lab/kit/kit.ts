@@ -1,5 +1,6 @@
 import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { z } from 'zod';
 import { madeOnce, recipeKey } from '../cache.ts';
 import { run } from '../command.ts';
 import type { Lab } from '../settings.ts';
@@ -52,4 +53,10 @@ export async function kit(lab: Lab, version: KubernetesVersion, say?: Say, signa
     for (const name of Object.keys(recipe.programs)) programs.set(name, join(directory, name));
   }
   return programs;
+}
+
+/** The directory with the sources of a Go module, given as `path@version`. */
+export async function sourcesOf(module: string, signal: AbortSignal): Promise<string> {
+  const said = await run('go', ['mod', 'download', '-json', module], { cwd: '/', signal });
+  return z.object({ Dir: z.string() }).parse(JSON.parse(said)).Dir;
 }

@@ -146,4 +146,18 @@ export const addOnRecipes = {
     module: 'go.universe.tf/metallb',
     programs: { controller: 'go.universe.tf/metallb/controller', speaker: 'go.universe.tf/metallb/speaker' },
   },
+  metricsServer: {
+    name: 'metrics-server',
+    version: '0.8.1',
+    module: 'sigs.k8s.io/metrics-server',
+    programs: { 'metrics-server': 'sigs.k8s.io/metrics-server/cmd/metrics-server' },
+  },
+  /** Version 3.16.0, without its web pages and the discovery in clouds. */
+  prometheus: {
+    name: 'prometheus',
+    version: '0.316.0',
+    module: 'github.com/prometheus/prometheus',
+    programs: { prometheus: 'github.com/prometheus/prometheus/cmd/prometheus' },
+    tags: ['remove_all_sd', 'enable_kubernetes_sd'],
+  },
 } as const satisfies Record<string, Recipe>;

@@ -41,8 +41,8 @@ export const settingTexts: Readonly<Record<string, Words>> = {
     zh: 'master 的 VRRP 组号，所在网络中不能有其他设备使用',
   },
   'endpoint.balancer (keepalived)': {
-    en: '`haproxy`: all masters answer, and not only the one with the virtual address',
-    zh: '`haproxy`：由所有 master 分担请求，而不只是持有虚拟地址的那一台',
+    en: '`haproxy` or `nginx`: all masters answer, and not only the one with the virtual address',
+    zh: '`haproxy` 或 `nginx`：由所有 master 分担请求，而不只是持有虚拟地址的那一台',
   },
   'endpoint.address (external)': { en: 'where your load balancer is', zh: '已有负载均衡的地址' },
   'endpoint.address (node-local)': {
@@ -176,6 +176,10 @@ export const settingTexts: Readonly<Record<string, Words>> = {
   'registry.login.user (external)': { en: 'the user', zh: '用户名' },
   'registry.login.secret (external)': { en: 'the password', zh: '密码' },
   runtime: { en: 'the container runtime', zh: '容器运行时' },
+  'runtime.classes': {
+    en: 'further runtimes that the hosts have, by the name of their RuntimeClass: `{ nvidia: /usr/bin/nvidia-container-runtime }`',
+    zh: '主机上已有的其他运行时，按 RuntimeClass 名称列出：`{ nvidia: /usr/bin/nvidia-container-runtime }`',
+  },
   'runtime.kind': { en: 'which one', zh: '容器运行时的类型' },
   packages: { en: 'OS packages of the bundle that every node gets', zh: '每个节点都要安装的操作系统软件包，来自离线包' },
   hardening: {
@@ -217,6 +221,21 @@ export const settingTexts: Readonly<Record<string, Words>> = {
     en: "free addresses in the nodes' network for LoadBalancer services, as ranges or networks",
     zh: '节点所在网段中供 LoadBalancer 服务使用的空闲地址，写成范围或网段',
   },
+  'applications[].export (nfs)': { en: 'the directory on your NFS server', zh: 'NFS 服务器上的共享目录' },
+  'applications[].default (nfs)': { en: 'whether claims without a storage class get it', zh: '未指定存储类的 PVC 是否使用它' },
+  'applications[].verifyKubelets (metrics-server, monitoring)': {
+    en: '`false` where kubelets have signed their own certificates, as on nodes that joined by hand',
+    zh: 'kubelet 使用自签证书时（例如手工加入的节点）设为 `false`',
+  },
+  'applications[].storageClass (monitoring)': {
+    en: 'the storage class of its volume; without one the figures are lost with the pod',
+    zh: '其存储卷的存储类；不指定时，数据随 Pod 一起丢失',
+  },
+  'applications[].gigabytes (monitoring)': { en: 'the space for its figures', zh: '监控数据可用的空间' },
+  'applications[].pull (manifest, chart)': {
+    en: 'the nodes pull its images from a registry, and do not get them from the bundle',
+    zh: '节点从镜像仓库拉取其镜像，而不是从离线包获得',
+  },
   'applications[].chart (chart)': { en: "the chart's name in `Chart.yaml`", zh: '`Chart.yaml` 中的名称' },
   'applications[].release (chart)': {
     en: 'the name of the release, if it is not that of the chart',
@@ -224,7 +243,10 @@ export const settingTexts: Readonly<Record<string, Words>> = {
   },
   'applications[].namespace (chart)': { en: 'its namespace', zh: '命名空间' },
   'applications[].values (chart)': { en: 'its values', zh: 'values 的内容' },
-  'applications[].images (chart)': { en: 'the images that its pods run', zh: '其 Pod 使用的镜像' },
+  'applications[].images (chart)': {
+    en: 'images that its pods run, beside those that were found in it',
+    zh: '除自动识别的镜像外，其 Pod 还需要的镜像',
+  },
   'applications[].file (manifest)': { en: 'the manifest in the bundle', zh: '离线包中的清单' },
   distribution: {
     en: 'how files get to the hosts: from your computer to each (`direct`), from node to node (`chain`), or whichever is faster',
@@ -269,6 +291,7 @@ export const settingTexts: Readonly<Record<string, Words>> = {
 /** Short names of the formats that settings have. */
 export const formatNames: Readonly<Partial<Record<Format, Words>>> = {
   address: { en: 'address', zh: '地址' },
+  nfsExport: { en: 'server:/path', zh: '服务器:/路径' },
   addressOrName: { en: 'address or name', zh: '地址或域名' },
   cidr: { en: 'network', zh: '网段' },
   port: { en: 'port', zh: '端口' },

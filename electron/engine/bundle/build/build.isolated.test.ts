@@ -32,6 +32,7 @@ beforeEach(async () => {
   await publishAll(server, kubernetes);
 });
 afterEach(async () => {
+  vi.unstubAllEnvs();
   await server.close();
   await rm(dir, { recursive: true });
 });
@@ -167,6 +168,46 @@ describe('building a bundle', () => {
     ]);
   });
 
+  describe.skipIf(process.platform === 'win32')('the images of a chart', () => {
+    const withHelm = async (does: string | undefined) => {
+      vi.stubEnv('PATH', dir);
+      if (does !== undefined) await writeFile(join(dir, 'helm'), `#!/bin/sh\n${does}\n`, { mode: 0o755 });
+      await writeFile(join(dir, 'c.tgz'), gzipSync(await tarOf({ 'c/Chart.yaml': Buffer.from('name: ours\nversion: 0.1.0\n') })));
+      const { unread } = await build({ charts: [join(dir, 'c.tgz')], alone: true });
+      return { unread, parts: (await partsOf()).parts };
+    };
+
+    it('are those that Helm renders with the values beside it; alone, the bundle has nothing else', async () => {
+      await writeFile(join(dir, 'c.values.yaml'), 'own/app:1\n');
+      serveImage(server, 'own/app', '1', [Buffer.from('app')]);
+      const pod = '{ apiVersion: v1, kind: Pod, metadata: { name: p }, spec: { containers: [{ name: c, image: $image }] } }';
+      expect(await withHelm(`for last; do :; done; read -r image <"$last"; echo "${pod}"`)).toMatchObject({
+        unread: [],
+        parts: [
+          { kind: 'chart', images: ['docker.io/own/app:1'] },
+          { kind: 'image', name: 'docker.io/own/app:1' },
+        ],
+      });
+    });
+
+    it.each([
+      ['without Helm', undefined, 'spawn helm ENOENT'],
+      ['if Helm fails', 'echo "Error: a password is required" >&2; exit 1', 'Error: a password is required'],
+    ])('are reported as unknown %s', async (_, does, reason) => {
+      const { unread, parts } = await withHelm(does);
+      expect(unread).toEqual([{ chart: 'ours', reason }]);
+      expect(parts).toEqual([expect.not.objectContaining({ images: [] })]);
+    });
+  });
+
+  it('includes the image of an add-on whose objects Barque makes', async () => {
+    serveImage(server, 'prometheus/prometheus', tags.prometheus, [Buffer.from('prometheus')]);
+    await build({ addOns: ['monitoring'], alone: true });
+    expect((await partsOf()).parts).toMatchObject([
+      { name: `quay.io/prometheus/prometheus:${tags.prometheus}`, licence: 'Apache-2.0' },
+    ]);
+  });
+
   it("includes a pod network's published manifest, with the images that it names", async () => {
     const { published } = choiceOf(networkChoices, 'calico');
     const manifest = practiceManifests['calico-vxlan.yaml'] ?? '';
@@ -187,7 +228,7 @@ describe('building a bundle', () => {
   });
 
   it('includes the manifest and the images of an add-on that is asked for', async () => {
-    const { url } = addOnChoices.find(({ id }) => id === 'metallb')?.published ?? expect.unreachable();
+    const { url } = addOnChoices.find(({ id }) => id === 'metallb')?.manifests[0] ?? expect.unreachable();
     const manifest =
       'apiVersion: v1\nkind: Pod\nmetadata: { name: p }\nspec: { containers: [{ name: c, image: "own/speaker:1" }] }\n';
     server.files.set(new URL(url).pathname, Buffer.from(manifest));

@@ -3,7 +3,7 @@ import { blobsOf } from '../../../../shared/bundle/blobs.ts';
 import { readReference, referenceName } from '../../../../shared/bundle/reference.ts';
 import { components } from '../../../../shared/catalog/downloads.ts';
 import { addOnChoices, choiceOf, networkChoices, type NetworkId } from '../../../../shared/components/chosen.ts';
-import { type PublishedImage, publishedImages } from '../../../../shared/needs/published.ts';
+import { type PublishedImage, publishedImages, publishedOf } from '../../../../shared/needs/published.ts';
 import { newestOf, releaseOf, releases } from '../../../../shared/catalog/releases.ts';
 import { bundleManifest, type BundlePart } from '../../../../shared/model/bundle.ts';
 import type { Arch } from '../../../../shared/model/scalars.ts';
@@ -18,6 +18,7 @@ import { type OnBytes, openCache } from '../fetch/cache.ts';
 import { httpClient } from '../fetch/client.ts';
 import type { Login } from '../fetch/credentials.ts';
 import type { Mirror } from '../fetch/mirrors.ts';
+import { chartImages } from './chart-images.ts';
 import { type ImageOrder, provideImage, resolveImage } from './image.ts';
 import { provideKeepalived } from './keepalived-image.ts';
 import { chartOf, fileOf, imagesNamedIn, publishedFile } from './local-file.ts';
@@ -36,6 +37,8 @@ export interface BuildOrder {
   readonly files: readonly string[];
   /** Add-ons whose manifests and images are included. */
   readonly addOns?: readonly string[] | undefined;
+  /** Whether it has only the images, charts, files and add-ons that are named, and nothing of Kubernetes. */
+  readonly alone?: boolean | undefined;
   /** Names of catalogue components that are included only on request. */
   readonly onDemand?: readonly string[];
   readonly packages: readonly PackageOrder[];
@@ -69,6 +72,8 @@ export interface Built {
   /** The bytes that were downloaded in this build, and those that were in the cache. */
   readonly fetched: number;
   readonly present: number;
+  /** The charts whose images could not be found, each with what Helm or the system said. */
+  readonly unread: { readonly chart: string; readonly reason: string }[];
 }
 
 /**
@@ -87,17 +92,31 @@ export async function buildBundle(order: BuildOrder, onlooker: BuildOnlooker, si
   const counted = { fetched: 0, present: 0, total: 0 };
 
   onlooker.stage('resolve');
-  const ofOthers = [choiceOf(networkChoices, order.network), ...addOnChoices.filter(({ id }) => order.addOns?.includes(id))];
+  const { alone = false } = order;
+  const addOns = addOnChoices.filter(({ id }) => order.addOns?.includes(id));
+  const ofNetwork = alone ? undefined : choiceOf(networkChoices, order.network).published;
+  const ofOthers = [...(ofNetwork ? [ofNetwork] : []), ...addOns.flatMap(({ manifests }) => manifests)];
   const manifests = await concurrently(
     [
-      ...ofOthers.flatMap(({ published }) => (published ? [() => publishedFile(published, { cache, client, mirrors })] : [])),
+      ...ofOthers.map((file) => () => publishedFile(file, { cache, client, mirrors })),
       ...order.files.map((path) => () => fileOf(path, cache)),
     ],
     parallel,
     (begin) => begin(),
   );
-  const named = { ...order, images: [...new Set([...order.images, ...imagesNamedIn(manifests)])] };
-  const images = await concurrently(imageOrders(named, publishedImages(release, order.network)), parallel, (image) =>
+  const charts = await concurrently(order.charts, parallel, async (path) => {
+    const part = await chartOf(path, cache);
+    const found = await chartImages(path, kubernetes, signal);
+    return 'images' in found
+      ? { part: { ...part, images: [...found.images] } }
+      : { part, unread: { chart: part.name, ...found } };
+  });
+  const own = [...order.images, ...imagesNamedIn(manifests), ...charts.flatMap(({ part }) => part.images ?? [])];
+  const published = [
+    ...(alone ? [] : publishedImages(release, order.network)),
+    ...publishedOf(addOns.flatMap(({ images }) => images)),
+  ];
+  const images = await concurrently(imageOrders(own, published, order.archs), parallel, (image) =>
     resolveImage(image, client, mirrors),
   );
   const sizes = new Map(images.flatMap(({ blobs }) => blobs.map(({ digest, size }) => [digest, size] as const)));
@@ -121,7 +140,8 @@ export async function buildBundle(order: BuildOrder, onlooker: BuildOnlooker, si
     };
   };
   const chosen = components.filter(({ name, onDemand }) => !onDemand || order.onDemand?.includes(name));
-  const programs = order.archs.flatMap((arch) =>
+  const ofKubernetes = alone ? [] : order.archs;
+  const programs = ofKubernetes.flatMap((arch) =>
     chosen.map((component) => ({ component, version: component.version(release), arch })),
   );
   const work: (() => Promise<readonly BundlePart[]>)[] = [
@@ -131,15 +151,15 @@ export async function buildBundle(order: BuildOrder, onlooker: BuildOnlooker, si
       await provideImage(image, cache, client, counting(true));
       return [image.part];
     }),
-    ...order.archs.map((arch) => async () => [
+    ...ofKubernetes.map((arch) => async () => [
       await provideKeepalived(arch, { cache, client, mirrors, onBytes: counting(false) }),
     ]),
     ...order.packages.map(
       (packages) => () => providePackages(packages, { cache, client, mirrors, isos, onBytes: counting(false) }),
     ),
-    ...order.charts.map((path) => async () => [await chartOf(path, cache)]),
   ];
-  const parts = [...manifests, ...(await concurrently(work, parallel, (begin) => begin()).finally(isos.close)).flat()];
+  const provided = await concurrently(work, parallel, (begin) => begin()).finally(isos.close);
+  const parts = [...manifests, ...provided.flat(), ...charts.map(({ part }) => part)];
 
   onlooker.stage('write');
   const documents = new Map(documentsFor(kubernetes, parts, order.created));
@@ -152,7 +172,8 @@ export async function buildBundle(order: BuildOrder, onlooker: BuildOnlooker, si
     { documents, blobs: listed.blobs, open: cache.read },
     { signal, split: order.split, onProgress: onlooker.progress },
   );
-  return { files, parts: parts.length, fetched: counted.fetched, present: counted.present };
+  const unread = charts.flatMap((one) => one.unread ?? []);
+  return { files, parts: parts.length, fetched: counted.fetched, present: counted.present, unread };
 }
 
 /** A minor version means its newest patch version. */
@@ -164,8 +185,10 @@ function versionOf(asked: string): string {
 const unknownVersion = (version: string) =>
   new ProblemError(problem('build.unknown-version', { version, known: releases.map(newestOf) }));
 
-function imageOrders({ images, archs }: BuildOrder, published: readonly PublishedImage[]): ImageOrder[] {
-  const own = images.map((name) => ({ name: referenceName(referenceOf(name)), licence: undefined }));
+function imageOrders(images: readonly string[], published: readonly PublishedImage[], archs: readonly Arch[]): ImageOrder[] {
+  const names = new Set(images.map((name) => referenceName(referenceOf(name))));
+  for (const { name } of published) names.delete(name);
+  const own = [...names].map((name) => ({ name, licence: undefined }));
   return [...published, ...own].flatMap(({ name, licence }) =>
     archs.map((arch) => ({ name, from: referenceOf(name), arch, licence })),
   );

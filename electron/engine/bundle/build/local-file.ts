@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { podsOf } from '../../../../shared/bundle/pods.ts';
 import { pinnedDigest } from '../../../../shared/catalog/digests.ts';
 import type { PublishedFile } from '../../../../shared/components/component.ts';
-import { type BundlePart, chartPart, type FilePart, filePart, largestText } from '../../../../shared/model/bundle.ts';
+import { chartPart, type FilePart, filePart, largestText } from '../../../../shared/model/bundle.ts';
 import { isManifestName } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import { objectsIn } from '../../../../shared/text/kubernetes-yaml.ts';
@@ -73,7 +73,7 @@ export function imagesNamedIn(files: readonly FilePart[]): string[] {
 /**
  * Adds a Helm chart of this machine, with the name and version in its Chart.yaml. @throws {ProblemError} also `build.malformed`
  */
-export async function chartOf(path: string, cache: Cache): Promise<BundlePart> {
+export async function chartOf(path: string, cache: Cache): Promise<z.infer<typeof chartPart>> {
   const blob = await kept(path, cache);
   for await (const { name, size, content } of untar(gunzipped(cache.read(blob.digest), path), path)) {
     if (!/^[^/]+\/Chart\.yaml$/.test(name) || size > largestChartFile) continue;

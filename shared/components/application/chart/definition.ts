@@ -24,8 +24,10 @@ export const chart = application({
     release: releaseName.optional(),
     namespace: namespaceName.default('default'),
     values: z.record(z.string(), json, as('map')).default({}),
-    /** The images that its pods run, by name. Only Helm can tell what a chart needs. */
+    /** Images that its pods run, beside those that were found when the bundle was made. */
     images: z.array(z.string(), as('list')).default([]),
+    /** Whether the nodes pull them from a registry instead. */
+    pull: z.boolean().optional(),
   }),
   name: { en: 'A Helm chart', zh: 'Helm Chart' },
   fields: {
@@ -37,8 +39,8 @@ export const chart = application({
   },
   images: [],
   steps: [],
-  with: ({ chart: name, release = name, namespace, values, images }) => ({
-    images: () => images,
+  with: ({ chart: name, release = name, namespace, values, images, pull }) => ({
+    images: (bundle) => (pull === true ? [] : [...(chartIn(bundle, name)?.images ?? []), ...images]),
     faults: (bundle) => (chartIn(bundle, name) ? [] : [lacking(bundle, name)]),
     resources: ({ bundle }) => {
       const part = chartIn(bundle, name);

@@ -29,9 +29,13 @@ export const localPath = application({
   },
   images: [],
   steps: [],
-  published: {
-    url: `https://raw.githubusercontent.com/rancher/local-path-provisioner/${tags.localPath}/deploy/${file}`,
-    licence: 'Apache-2.0',
+  addOn: {
+    manifests: [
+      {
+        url: `https://raw.githubusercontent.com/rancher/local-path-provisioner/${tags.localPath}/deploy/${file}`,
+        licence: 'Apache-2.0',
+      },
+    ],
   },
   with: ({ path, default: isDefault }) =>
     fromManifest({

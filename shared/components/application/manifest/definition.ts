@@ -6,10 +6,10 @@ import { fromManifest } from '../from-manifest.ts';
 /** Kubernetes objects from a file in the bundle, applied as they are. */
 export const manifest = application({
   id: 'manifest',
-  schema: z.strictObject({ kind: z.literal('manifest'), file: partName }),
+  schema: z.strictObject({ kind: z.literal('manifest'), file: partName, pull: z.boolean().optional() }),
   name: { en: 'A manifest', zh: '资源清单' },
   fields: { file: { label: { en: 'Its file in the package', zh: '离线包中的清单文件名' } } },
   images: [],
   steps: [],
-  with: ({ file }) => fromManifest({ file, changes: () => [] }),
+  with: ({ file, pull }) => ({ ...fromManifest({ file, changes: () => [] }), ...(pull === true && { images: () => [] }) }),
 });

@@ -2,11 +2,10 @@ import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
 import { as } from '../../../model/format.ts';
 import { addressRange } from '../../../model/scalars.ts';
-import { yaml } from '../../../text/yaml.ts';
 import { withContainer } from '../../bundled-manifest.ts';
 import type { Clients } from '../../component.ts';
 import { application } from '../application.ts';
-import { fromManifest, manifestPath } from '../from-manifest.ts';
+import { applied, fromManifest } from '../from-manifest.ts';
 
 // Facts: config/manifests/metallb-native.yaml and speaker/main.go of metallb/metallb; https://metallb.io/configuration/
 
@@ -35,9 +34,13 @@ export const metallb = application({
   },
   images: [],
   steps: [],
-  published: {
-    url: `https://raw.githubusercontent.com/metallb/metallb/${tags.metallb}/config/manifests/${file}`,
-    licence: 'Apache-2.0',
+  addOn: {
+    manifests: [
+      {
+        url: `https://raw.githubusercontent.com/metallb/metallb/${tags.metallb}/config/manifests/${file}`,
+        licence: 'Apache-2.0',
+      },
+    ],
   },
   with: ({ addresses }) => {
     const part = fromManifest({
@@ -46,7 +49,8 @@ export const metallb = application({
       changes: () => [withContainer('speaker', 'speaker', { variables: {}, args: ['--ignore-exclude-lb'] })],
     });
     const own = { apiVersion: 'metallb.io/v1beta1', metadata: { name: 'barque', namespace: 'metallb-system' } };
-    const pool = yaml(
+    const pool = applied(
+      'metallb-pool.yaml',
       { ...own, kind: 'IPAddressPool', spec: { addresses, avoidBuggyIPs: true } },
       { ...own, kind: 'L2Advertisement', spec: { ipAddressPools: [own.metadata.name] } },
     );
@@ -59,10 +63,7 @@ export const metallb = application({
         { protocol: 'udp', port: 7946, component: 'metallb', clients: speakers },
       ],
       // the API accepts the pool only once MetalLB's controller answers
-      resources: (place) => [
-        ...part.resources(place),
-        { kind: 'manifest', path: manifestPath('metallb-pool.yaml'), content: pool },
-      ],
+      resources: (place) => [...part.resources(place), pool],
     };
   },
 });

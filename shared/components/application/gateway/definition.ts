@@ -1,0 +1,98 @@
+import { z } from 'zod';
+import { tags } from '../../../catalog/releases.ts';
+import { application } from '../application.ts';
+import { may, reading, running, service } from '../controller.ts';
+import { applied, fromManifest } from '../from-manifest.ts';
+
+// Facts: Traefik's reference of the providers Kubernetes Gateway and Kubernetes Ingress, and pkg/provider/kubernetes/*/client.go for what it reads.
+
+const name = 'gateway';
+const repository = 'docker.io/library/traefik';
+const group = 'gateway.networking.k8s.io';
+/** It does not run as root, so its own ports are high ones. Listeners of a Gateway name these. */
+const ports = { http: 8000, https: 8443, health: 8080 } as const;
+
+const withStatus = ['gatewayclasses', 'gateways', 'httproutes', 'grpcroutes', 'tlsroutes', 'backendtlspolicies'];
+const kinds = [...withStatus, 'referencegrants'];
+const fileOf = (kind: string) => `${group}_${kind}.yaml`;
+const definitions = kinds.map((kind) => fromManifest({ file: fileOf(kind), changes: () => [] }));
+
+const classes = [
+  {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'IngressClass',
+    metadata: { name: 'traefik' },
+    spec: { controller: 'traefik.io/ingress-controller' },
+  },
+  {
+    apiVersion: `${group}/v1`,
+    kind: 'GatewayClass',
+    metadata: { name: 'traefik' },
+    spec: { controllerName: 'traefik.io/gateway-controller' },
+  },
+];
+const forAll = {
+  ...{ apiVersion: `${group}/v1`, kind: 'Gateway', metadata: { name, namespace: name } },
+  spec: {
+    gatewayClassName: 'traefik',
+    listeners: [{ name: 'http', protocol: 'HTTP', port: ports.http, allowedRoutes: { namespaces: { from: 'All' } } }],
+  },
+};
+
+/** HTTP and HTTPS from outside to services, by the Gateway API or by Ingress objects. */
+export const gateway = application({
+  id: name,
+  schema: z.strictObject({ kind: z.literal(name) }),
+  name: { en: 'A gateway for web pages (Traefik)', zh: 'Web 网关（Traefik）' },
+  fields: {},
+  images: [{ repository, published: { tag: tags.traefik, licence: 'MIT' } }],
+  steps: [],
+  addOn: {
+    manifests: kinds.map((kind) => ({
+      url: `https://raw.githubusercontent.com/kubernetes-sigs/gateway-api/${tags.gatewayApi}/config/crd/standard/${fileOf(kind)}`,
+      licence: 'Apache-2.0',
+    })),
+  },
+  with: () => ({
+    images: () => [repository],
+    faults: (bundle) => definitions.flatMap(({ faults }) => faults(bundle)),
+    resources: ({ bundle }) => [
+      ...definitions.flatMap(({ resources }) => resources({ bundle })),
+      ...running(bundle, {
+        ...{ name, repository, replicas: 2 },
+        rules: [
+          may(reading, '', 'namespaces', 'nodes', 'services', 'secrets', 'configmaps'),
+          may(reading, 'discovery.k8s.io', 'endpointslices'),
+          may(reading, 'networking.k8s.io', 'ingresses', 'ingressclasses'),
+          may(['update'], 'networking.k8s.io', 'ingresses/status'),
+          may(reading, group, ...kinds),
+          may(['update'], group, ...withStatus.map((kind) => `${kind}/status`)),
+        ],
+        container: {
+          args: [
+            ...[`--entrypoints.web.address=:${ports.http}`, `--entrypoints.websecure.address=:${ports.https}`],
+            ...['--entrypoints.websecure.http.tls=true', `--entrypoints.traefik.address=:${ports.health}`, '--ping=true'],
+            `--providers.kubernetesingress.ingressendpoint.publishedservice=${name}/${name}`,
+            `--providers.kubernetesgateway.statusaddress.service.name=${name}`,
+            `--providers.kubernetesgateway.statusaddress.service.namespace=${name}`,
+            // it would ask the internet
+            '--global.checknewversion=false',
+          ],
+          readinessProbe: { httpGet: { path: '/ping', port: ports.health }, periodSeconds: 2, timeoutSeconds: 2 },
+          resources: { requests: { cpu: '50m', memory: '64Mi' } },
+        },
+        objects: [
+          // without an add-on for addresses it has NodePorts only
+          service(name, {
+            type: 'LoadBalancer',
+            ports: [
+              { name: 'http', port: 80, targetPort: ports.http },
+              { name: 'https', port: 443, targetPort: ports.https },
+            ],
+          }),
+        ],
+      }),
+      applied('add-on-gateway-classes.yaml', ...classes, forAll),
+    ],
+  }),
+});

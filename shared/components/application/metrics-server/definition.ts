@@ -1,0 +1,80 @@
+import { z } from 'zod';
+import { tags } from '../../../catalog/releases.ts';
+import { application } from '../application.ts';
+import { bound, may, reading, running, service } from '../controller.ts';
+import { applied } from '../from-manifest.ts';
+
+// Facts: README.md and FAQ.md of kubernetes-sigs/metrics-server; https://kubernetes.io/docs/tasks/extend-kubernetes/configure-aggregation-layer/
+
+const name = 'metrics-server';
+const repository = 'registry.k8s.io/metrics-server/metrics-server';
+const [group, version, port] = ['metrics.k8s.io', 'v1beta1', 10_250];
+const probe = (path: string) => ({ httpGet: { path, port, scheme: 'HTTPS' }, periodSeconds: 5, timeoutSeconds: 5 });
+
+/** Whoever may view pods may see their use. */
+const viewers = {
+  apiVersion: 'rbac.authorization.k8s.io/v1',
+  kind: 'ClusterRole',
+  metadata: { name: `barque:${name}:view`, labels: { 'rbac.authorization.k8s.io/aggregate-to-view': 'true' } },
+  rules: [may(reading, group, 'pods', 'nodes')],
+};
+
+/** The server makes its own certificate when it starts, so the API server cannot know it. */
+const api = {
+  apiVersion: 'apiregistration.k8s.io/v1',
+  kind: 'APIService',
+  metadata: { name: `${version}.${group}` },
+  spec: {
+    group,
+    version,
+    service: { name, namespace: name },
+    insecureSkipTLSVerify: true,
+    groupPriorityMinimum: 100,
+    versionPriority: 100,
+  },
+};
+
+/** The use of processors and memory, for `kubectl top` and for autoscalers. */
+export const metricsServer = application({
+  id: name,
+  schema: z.strictObject({ kind: z.literal(name), verifyKubelets: z.boolean().default(true) }),
+  name: { en: 'Use of processors and memory (Metrics Server)', zh: 'CPU 与内存用量（Metrics Server）' },
+  fields: {},
+  images: [{ repository, published: { tag: tags.metricsServer, licence: 'Apache-2.0' } }],
+  steps: [],
+  addOn: { manifests: [] },
+  with: ({ verifyKubelets }) => ({
+    images: () => [repository],
+    faults: () => [],
+    resources: ({ bundle }) => [
+      ...running(bundle, {
+        // while its API does not answer, no namespace can be deleted
+        ...{ name, repository, replicas: 2 },
+        rules: [
+          may(reading, '', 'nodes', 'pods'),
+          may(['get'], '', 'nodes/metrics'),
+          may(['create'], 'authentication.k8s.io', 'tokenreviews'),
+          may(['create'], 'authorization.k8s.io', 'subjectaccessreviews'),
+        ],
+        container: {
+          args: [
+            ...[`--secure-port=${port}`, '--cert-dir=/tmp', '--metric-resolution=15s'],
+            ...['--kubelet-preferred-address-types=InternalIP', '--kubelet-use-node-status-port'],
+            ...(verifyKubelets ? [] : ['--kubelet-insecure-tls']),
+          ],
+          readinessProbe: probe('/readyz'),
+          livenessProbe: { ...probe('/livez'), failureThreshold: 12 },
+          resources: { requests: { cpu: '50m', memory: '100Mi' } },
+          volumeMounts: [{ name: 'tmp', mountPath: '/tmp' }],
+        },
+        pod: { priorityClassName: 'system-cluster-critical', volumes: [{ name: 'tmp', emptyDir: {} }] },
+        objects: [
+          bound(name, 'extension-apiserver-authentication-reader', 'kube-system'),
+          viewers,
+          service(name, { ports: [{ port: 443, targetPort: port }] }),
+        ],
+      }),
+      applied('add-on-metrics-api.yaml', api),
+    ],
+  }),
+});

@@ -1,0 +1,75 @@
+import { z } from 'zod';
+import { tags } from '../../../catalog/releases.ts';
+import { as } from '../../../model/format.ts';
+import { clusterName as objectName } from '../../../model/scalars.ts';
+import { revisionOf } from '../../../text/revision.ts';
+import { application } from '../application.ts';
+import { may, reading, running, service } from '../controller.ts';
+import { prometheusConfig } from './config.ts';
+
+const name = 'monitoring';
+const repository = 'quay.io/prometheus/prometheus';
+const port = 9090;
+const metadata = { name, namespace: name };
+
+/** Prometheus, which keeps the figures of the API servers, the nodes, their containers, and of pods that ask for it. */
+export const monitoring = application({
+  id: name,
+  schema: z.strictObject({
+    kind: z.literal(name),
+    storageClass: objectName.optional(),
+    gigabytes: z.int(as('count')).min(1, as('count')).max(1000, as('count')).default(10),
+    verifyKubelets: z.boolean().default(true),
+  }),
+  name: { en: 'Monitoring (Prometheus)', zh: '监控（Prometheus）' },
+  fields: {},
+  images: [{ repository, published: { tag: tags.prometheus, licence: 'Apache-2.0' } }],
+  steps: [],
+  addOn: { manifests: [] },
+  with: ({ storageClass, gigabytes, verifyKubelets }) => {
+    const config = prometheusConfig(gigabytes, verifyKubelets);
+    const storage = `${gigabytes}Gi`;
+    const claim = {
+      ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata },
+      spec: { storageClassName: storageClass, accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } },
+    };
+    const data =
+      storageClass === undefined ? { emptyDir: { sizeLimit: storage } } : { persistentVolumeClaim: { claimName: name } };
+    return {
+      images: () => [repository],
+      faults: () => [],
+      resources: ({ bundle }) =>
+        running(bundle, {
+          ...{ name, repository, replicas: 1 },
+          rules: [
+            may(reading, '', 'nodes', 'pods', 'services'),
+            may(reading, 'discovery.k8s.io', 'endpointslices'),
+            may(['get'], '', 'nodes/metrics'),
+            { nonResourceURLs: ['/metrics'], verbs: ['get'] },
+          ],
+          container: {
+            args: ['--config.file=/etc/monitoring/prometheus.yaml', '--storage.tsdb.path=/data'],
+            readinessProbe: { httpGet: { path: '/-/ready', port }, periodSeconds: 2, timeoutSeconds: 2 },
+            resources: { requests: { cpu: '100m', memory: '512Mi' } },
+            volumeMounts: [
+              { name: 'config', mountPath: '/etc/monitoring' },
+              { name: 'data', mountPath: '/data' },
+            ],
+          },
+          pod: {
+            volumes: [
+              { name: 'config', configMap: { name } },
+              { name: 'data', ...data },
+            ],
+          },
+          // it reads its configuration only when it starts
+          annotations: { 'barque/settings': revisionOf(config) },
+          objects: [
+            { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { 'prometheus.yaml': config } },
+            ...(storageClass === undefined ? [] : [claim]),
+            service(name, { ports: [{ port }] }),
+          ],
+        }),
+    };
+  },
+});

@@ -1,0 +1,77 @@
+import { z } from 'zod';
+import { tags } from '../../../catalog/releases.ts';
+import { as } from '../../../model/format.ts';
+import { addressOrName, path as absolutePath } from '../../../model/scalars.ts';
+import { application } from '../application.ts';
+import { may, reading, running } from '../controller.ts';
+
+// Facts: README.md of kubernetes-sigs/nfs-subdir-external-provisioner. Not proven on real hosts here: the lab's kernel has no NFS.
+
+const name = 'nfs-volumes';
+const repository = 'registry.k8s.io/sig-storage/nfs-subdir-external-provisioner';
+const provisioner = 'k8s-sigs.io/nfs-subdir-external-provisioner';
+
+function partsOf(exported: string): { readonly server: string; readonly path: string } {
+  const [server = '', ...rest] = exported.split(':');
+  return { server, path: rest.join(':') };
+}
+
+const nfsExport = z.string(as('nfsExport')).refine((text) => {
+  const { server, path } = partsOf(text);
+  return addressOrName.safeParse(server).success && (path === '/' || absolutePath.safeParse(path).success);
+}, as('nfsExport'));
+
+/** Volumes as directories on the site's NFS server. Pods on any node can use them. */
+export const nfs = application({
+  id: 'nfs',
+  schema: z.strictObject({ kind: z.literal('nfs'), export: nfsExport, default: z.boolean().default(false) }),
+  name: { en: 'Volumes on your NFS server (not proven on real hosts here)', zh: 'NFS 服务器上的存储卷（未在真实主机上验证）' },
+  fields: {
+    export: {
+      label: { en: 'Exported directory', zh: 'NFS 共享目录' },
+      hint: {
+        en: 'Such as 10.0.0.9:/data/k8s. root on every node must be able to write there.',
+        zh: '例如 10.0.0.9:/data/k8s。各节点的 root 必须能够写入。',
+      },
+    },
+  },
+  images: [{ repository, published: { tag: tags.nfs, licence: 'Apache-2.0' } }],
+  steps: [],
+  addOn: { manifests: [] },
+  with: (settings) => {
+    const { server, path } = partsOf(settings.export);
+    const variables = { PROVISIONER_NAME: provisioner, NFS_SERVER: server, NFS_PATH: path, ENABLE_LEADER_ELECTION: 'false' };
+    const storageClass = {
+      apiVersion: 'storage.k8s.io/v1',
+      kind: 'StorageClass',
+      metadata: { name: 'nfs', annotations: { 'storageclass.kubernetes.io/is-default-class': `${settings.default}` } },
+      provisioner,
+      // the directory of a deleted claim is renamed and kept
+      parameters: { archiveOnDelete: 'true' },
+    };
+    return {
+      images: () => [repository],
+      faults: () => [],
+      hostPrograms: { 'mount.nfs': ['nfs-common', 'nfs-utils'] },
+      resources: ({ bundle }) =>
+        running(bundle, {
+          ...{ name, repository, replicas: 1 },
+          rules: [
+            may(reading, '', 'nodes'),
+            may([...reading, 'create', 'delete'], '', 'persistentvolumes'),
+            may([...reading, 'update'], '', 'persistentvolumeclaims'),
+            may(reading, 'storage.k8s.io', 'storageclasses'),
+            may(['create', 'update', 'patch'], '', 'events'),
+          ],
+          container: {
+            env: Object.entries(variables).map(([variable, value]) => ({ name: variable, value })),
+            volumeMounts: [{ name: 'export', mountPath: '/persistentvolumes' }],
+            // as root, with root's usual rights: the directories belong to the users of other pods
+            securityContext: { allowPrivilegeEscalation: false },
+          },
+          pod: { securityContext: {}, volumes: [{ name: 'export', nfs: { server, path } }] },
+          objects: [storageClass],
+        }),
+    };
+  },
+});

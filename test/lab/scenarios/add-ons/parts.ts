@@ -1,0 +1,73 @@
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { pinnedDigest } from '../../../../shared/catalog/digests.ts';
+import { tags } from '../../../../shared/catalog/releases.ts';
+import { addOnChoices } from '../../../../shared/components/chosen.ts';
+import type { BundlePart } from '../../../../shared/model/bundle.ts';
+import { publishedOf } from '../../../../shared/needs/published.ts';
+import { imageParts } from '../../bundle/bundle.ts';
+import { madeOnce } from '../../cache.ts';
+import { run } from '../../command.ts';
+import { component, sourcesOf } from '../../kit/kit.ts';
+import { addOnRecipes } from '../../kit/recipes.ts';
+import type { BundleBlobs } from '../changed-bundle.ts';
+import type { Stage } from '../stage.ts';
+
+/** Traefik takes a quarter of an hour to build. This is the newest that conda-forge has of the catalogue's minor version. */
+const traefik = '3.7.1';
+
+const { localPath, metallb } = addOnRecipes;
+/** The Go modules that have the manifests of the add-ons. */
+const modules = {
+  'local-path': `${localPath.module ?? ''}@${tags.localPath}`,
+  metallb: `${metallb.module}@${tags.metallb}`,
+  gateway: `sigs.k8s.io/gateway-api@${tags.gatewayApi}`,
+} as const;
+
+const addOn = (id: string) => addOnChoices.find((one) => one.id === id) ?? assert.fail(`no add-on ${id}`);
+
+/** The manifests of the add-ons as the Go modules have them, which must be those that the catalogue knows, and their images. */
+export async function addOnParts(stage: Stage, blobs: BundleBlobs): Promise<BundlePart[]> {
+  const parts: BundlePart[] = [];
+  for (const [id, module] of Object.entries(modules))
+    for (const { url: source } of addOn(id).manifests) {
+      const bytes = await readFile(join(await sourcesOf(module, stage.signal), source.split(/\/v[\d.]+\//)[1] ?? ''));
+      const stored = await blobs.store(bytes);
+      assert.equal(stored.digest, pinnedDigest(source));
+      parts.push({ kind: 'file', name: basename(source), arch: 'any', source, text: bytes.toString(), ...stored });
+    }
+  const named = (id: string) => publishedOf(addOn(id).images)[0]?.name ?? '';
+  const images = Object.entries({
+    'local-path-provisioner': `docker.io/rancher/local-path-provisioner:${tags.localPath}`,
+    controller: `quay.io/metallb/controller:${tags.metallb}`,
+    speaker: `quay.io/metallb/speaker:${tags.metallb}`,
+    'metrics-server': named('metrics-server'),
+    prometheus: named('monitoring'),
+    traefik: named('gateway'),
+  }).map(([program, name]) => ({
+    name,
+    layers: [{ files: { [`usr/bin/${program}`]: program } }],
+    entrypoint: [`/usr/bin/${program}`],
+  }));
+  return [...parts, ...(await imageParts(blobs.directory, await programs(stage), images, stage.signal))];
+}
+
+async function programs({ lab, say, signal }: Stage): Promise<Map<string, string>> {
+  const all = new Map<string, string>();
+  for (const recipe of Object.values(addOnRecipes)) {
+    const built = await component(lab, recipe, say, signal);
+    for (const name of Object.keys(recipe.programs)) all.set(name, join(built, name));
+  }
+  const install = async (work: string) => {
+    await run(
+      'micromamba',
+      ['create', '--yes', '--no-deps', '-c', 'conda-forge', '-p', join(work, 'conda'), `traefik=${traefik}`],
+      { signal },
+    );
+  };
+  return all.set(
+    'traefik',
+    join(await madeOnce(join(lab.cache, 'kit', `traefik-${traefik}`), install, signal), 'conda/bin/traefik'),
+  );
+}
