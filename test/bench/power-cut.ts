@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { argvInLab, type Lab, off, on, onNode } from '../lab/lab.ts';
 import { deploy } from '../lab/scenarios/deploy.ts';
-import { etcdctl, etcdSays } from '../lab/scenarios/etcd.ts';
-import { getObjects, isReady, type Kubectl, kubectlOutside } from '../lab/scenarios/kubectl.ts';
-import { type Cluster, holdersOf } from '../lab/scenarios/proofs.ts';
+import { holderOf, isWell, lead } from '../lab/scenarios/endpoints/masters.ts';
+import { kubectlOutside } from '../lab/scenarios/kubectl.ts';
+import type { Cluster } from '../lab/scenarios/proofs.ts';
 import type { Stage } from '../lab/scenarios/stage.ts';
 import { until } from '../lab/scenarios/until.ts';
 import { row, seconds, table } from './figures.ts';
@@ -81,44 +81,6 @@ export async function measure(stage: Stage, cluster: Cluster): Promise<void> {
   }
   stage.say(`\n${table(rows)}`);
   stage.say(prober.reasons());
-}
-
-async function holderOf(stage: Stage, { nodes, card }: Cluster): Promise<string> {
-  const [holder, ...more] = await holdersOf(stage, nodes, card);
-  if (holder === undefined || more.length > 0) throw new Error('not exactly one node holds the address');
-  return holder;
-}
-
-/** Moves etcd's leadership to a suitable member. */
-async function lead({ lab, signal }: Stage, { nodes, topology }: Cluster, wanted: (name: string) => boolean): Promise<void> {
-  const master = nodes.find((node) => node.role === 'master')?.name ?? '';
-  await until(
-    "etcd's leader",
-    30,
-    async () => {
-      const { members } = await etcdSays(lab, master, topology);
-      const leader = members.find((member) => member.leads);
-      if (leader && wanted(leader.name)) return leader;
-      const next = members.find((member) => wanted(member.name));
-      if (leader && next) await onNode(lab, leader.name, etcdctl(topology, 'move-leader', BigInt(next.id).toString(16)));
-      return undefined;
-    },
-    signal,
-  );
-}
-
-/** Waits until a master's own API server is ready and every node is Ready. */
-async function isWell({ signal }: Stage, { nodes, card }: Cluster, kubectl: Kubectl, master: string): Promise<void> {
-  const address = nodes.find((node) => node.name === master)?.addresses[card - 1] ?? '';
-  await until(
-    `${master} is well`,
-    180,
-    async () => {
-      await kubectl(['--server', `https://${address}:6443`, 'get', '--raw', '/readyz']);
-      return (await getObjects(kubectl, 'nodes')).every(isReady) || undefined;
-    },
-    signal,
-  );
 }
 
 interface Prober {

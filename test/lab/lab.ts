@@ -2,6 +2,7 @@
 export { labFromEnvironment, type Lab } from './settings.ts';
 export { up, down, off, on, cut, mend, shape, shapeOperator, list, type UpOptions } from './nodes.ts';
 export { argvInLab, inLab, inLabHere, type Shape } from './network.ts';
+export { inNetworkOf } from './machine.ts';
 export { serveFirst } from './processor-time.ts';
 export { onNode, password, secretsFile, sshArgv } from './access.ts';
 export { labSpec, labSpecYaml, type SpecOptions } from './spec.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { run, succeeds } from './command.ts';
 import { containerConfig, disks } from './container.ts';
 import { thaw } from './leftovers.ts';
-import { argvInLab } from './network.ts';
+import { argvInLab, inLab } from './network.ts';
 import { files, type Lab } from './settings.ts';
 import { networks, type LabNode } from './topology.ts';
 
@@ -93,3 +93,9 @@ export const isRunning = async (lab: Lab, name: string): Promise<boolean> => {
   const [file, ...args] = argvInLab(lab, ['lxc-wait', '-P', files.nodes(lab), '-n', name, '-s', 'RUNNING', '-t', '0']);
   return await succeeds(file, args);
 };
+
+/** The beginning of a command that runs a program of this machine in the network of a node. */
+export async function inNetworkOf(lab: Lab, name: string): Promise<string[]> {
+  const pid = await inLab(lab, ['lxc-info', '-P', files.nodes(lab), '-n', name, '--pid', '--no-humanize']);
+  return ['nsenter', '--target', pid.trim(), '--net', '--'];
+}

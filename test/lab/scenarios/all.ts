@@ -1,13 +1,15 @@
 import { access } from './access.ts';
-import { addOns } from './add-ons.ts';
+import { addOns } from './add-ons/add-ons.ts';
 import { allLost } from './all-lost.ts';
 import { applications } from './applications.ts';
 import { autoRenewal, autoRenewalStacked } from './auto-renewal.ts';
 import { bastion, bastionLogins } from './bastion.ts';
 import { bundle } from './bundle/bundle.ts';
+import { classic } from './classic/classic.ts';
 import { companyCa } from './company-ca.ts';
 import { cutOff } from './cut-off.ts';
 import { distribute } from './distribute.ts';
+import { endpoints } from './endpoints/endpoints.ts';
 import { hardening } from './hardening/hardening.ts';
 import { hostile } from './hostile.ts';
 import { firewall, firewallStacked } from './firewall.ts';
@@ -88,12 +90,14 @@ export const scenarios: readonly Scenario[] = [
   membersStacked,
   reconfigure,
   nodeLocal,
+  ...endpoints,
   old,
   power,
   shutdown,
   states,
   standing,
-  matrix,
+  ...matrix,
+  classic,
   registry,
   bundle,
 ];

@@ -23,16 +23,23 @@ export const neighbours: Scenario = {
   shows: "Docker with a container, a web server and a registry on a cluster's hosts serve without a gap, from apply to reset",
   minutes: 30,
   run: async (stage) => {
-    const { step } = stage;
+    const { step, lab } = stage;
     const cluster = await prepare(stage, { workers: 2 });
     const { operator, nodes } = cluster;
     const shared = nodes.filter(({ name }) => name === 'm2' || name === 'w2');
-    await step('two hosts serve something already', async () => {
-      for (const node of shared) await moveIn(stage, node);
-    });
+    await step('two hosts serve something already', () => Promise.all(shared.map((node) => moveIn(stage, node))));
     const before = await startedOn(stage, shared);
     const serve = <T>(what: string, work: () => Promise<T>) => step(what, () => withoutGap(stage, shared, work));
 
+    await serve('apply, which fails because a directory of m2 cannot be written', async () => {
+      await onNode(lab, 'm2', 'mkdir /etc/etcd && mount -t tmpfs -o ro none /etc/etcd');
+      const { status, events } = await operator.run('apply');
+      assert.equal(status, 1);
+      assert.ok(
+        events.some((event) => event.type === 'step-finished' && event.outcome === 'changed' && event.step.endsWith('/m2')),
+      );
+      await onNode(lab, 'm2', 'umount /etc/etcd && rmdir /etc/etcd');
+    });
     await serve('apply, killed when a master joins', async () => {
       const running = operator.start('apply', {
         onEvent: (event) => event.type === 'step-started' && event.step === 'join/m2' && running.kill(),
@@ -41,6 +48,9 @@ export const neighbours: Scenario = {
     });
     await serve('resume', () => succeeded(operator.startInWorkspace('resume').ended));
     await proveFromOutside(stage, cluster);
+    await stage.check("the standard socket of containerd is still Docker's", async () => {
+      assert.equal(await onNode(lab, 'm2', 'ctr namespaces list --quiet'), 'moby\n');
+    });
     await serve('w2 leaves', () => succeeded(operator.operate(['node', 'remove', 'w2']).ended));
     await operator.writeSpec(labSpec(nodes.filter(({ name }) => name !== 'w2')));
     await serve('reset', () => succeeded(operator.operate(['reset', '--all', '--confirm', 'lab']).ended));

@@ -30,9 +30,14 @@ type Connections = 'new' | 'reused';
 export const startWriter = (lab: Lab, kubeconfig: string, namespace: string): Writer =>
   writing(lab, kubeconfig, namespace, ['new'])('new');
 
-/** Starts a client that writes every 100 ms, in turns on a new connection and on one that is kept: two writers. */
-export function startWriters(lab: Lab, kubeconfig: string, namespace: string): Readonly<Record<Connections, Writer>> {
-  const writer = writing(lab, kubeconfig, namespace, ['new', 'reused']);
+/** Starts a client that writes every 100 ms, in turns on a new connection and on one that is kept: two writers. @param from as `inNetworkOf` returns it */
+export function startWriters(
+  lab: Lab,
+  kubeconfig: string,
+  namespace: string,
+  from: readonly string[] = [],
+): Readonly<Record<Connections, Writer>> {
+  const writer = writing(lab, kubeconfig, namespace, ['new', 'reused'], from);
   return { new: writer('new'), reused: writer('reused') };
 }
 
@@ -41,10 +46,12 @@ function writing(
   kubeconfig: string,
   namespace: string,
   connections: readonly Connections[],
+  from: readonly string[] = [],
 ): (of: Connections) => Writer {
   const script = join(import.meta.dirname, 'write-client.ts');
   // a client that has to wait for a processor would measure its own silence
   const [file, ...args] = argvInLab(lab, [
+    ...from,
     'nice',
     '-n',
     '-15',

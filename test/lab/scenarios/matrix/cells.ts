@@ -1,8 +1,9 @@
+import type { Endpoint } from '../endpoints/kinds.ts';
 import type { Firewall } from '../firewall/raise.ts';
 
 /** What a cluster of the matrix is made of. */
 export interface Cell {
-  readonly endpoint: 'keepalived' | 'haproxy' | 'node-local' | 'external';
+  readonly endpoint: Endpoint;
   readonly firewall: Firewall;
   readonly network: 'vxlan' | 'host-gw' | 'manifest';
   readonly etcd: 'external' | 'stacked';
@@ -11,7 +12,8 @@ export interface Cell {
   readonly card: 1 | 2;
 }
 
-const endpoints = ['keepalived', 'haproxy', 'node-local', 'external'] as const;
+/** Keepalived without a load balancer is the endpoint of nearly all other scenarios. */
+export const endpoints = ['haproxy', 'nginx', 'node-local', 'external'] as const;
 const firewalls = ['ufw', 'nftables', 'firewalld', 'iptables'] as const;
 const networks = ['vxlan', 'host-gw', 'manifest', 'vxlan'] as const;
 

@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { commandLine } from '../../../../shared/text/shell-words.ts';
+import { run } from '../../command.ts';
+import { inLab, off, onNode, sshArgv, virtualAddress } from '../../lab.ts';
+import { program } from '../barque.ts';
+import { prepare } from '../deploy.ts';
+import { holderOf } from '../endpoints/masters.ts';
+import { raise } from '../firewall/raise.ts';
+import { kubectlOutside } from '../kubectl.ts';
+import { provePods } from '../pods.ts';
+import type { Scenario } from '../stage.ts';
+import { until } from '../until.ts';
+import { containerCommands, installCurrent, translateKubeadm } from './current-programs.ts';
+
+/** The script that `barque classic` writes, unchanged. Point 5 installs programs of 2018, and Tiller of point 15 needs an API of that time. */
+export const classic: Scenario = {
+  name: 'classic',
+  shows: 'the procedure of 2018 by its own script, with a current Kubernetes: all points but 5 (packages) and 15 (Helm 2)',
+  minutes: 30,
+  run: async (stage) => {
+    const { lab, step, signal } = stage;
+    const cluster = await prepare(stage, { as: 'root' });
+    const { operator, nodes, version } = cluster;
+    const [first, second] = nodes;
+    assert.ok(first && second);
+    const folder = join(operator.directory, 'classic');
+    const bin = await stage.directory();
+    await step('barque classic writes the procedure', async () => {
+      await run(process.execPath, [program, 'classic', '-f', operator.specFile, '--to', folder], { signal });
+      await translateKubeadm(folder, cluster);
+      await writeFile(join(bin, 'ssh'), `#!/bin/sh\nexec /usr/bin/${commandLine(sshArgv(lab, first).slice(0, -1))} "$@"\n`, {
+        mode: 0o755,
+      });
+      await Promise.all([raise(stage, second, 'firewalld'), ...nodes.map(({ name }) => onNode(lab, name, containerCommands))]);
+    });
+    const env = { PATH: `${bin}:${process.env['PATH'] ?? ''}` };
+    const point = (number: number) =>
+      step(`point ${number}`, () => inLab(lab, [join(folder, 'procedure.sh'), String(number)], { env, signal }));
+
+    for (const number of [1, 2, 3]) await point(number);
+    assert.match(await point(4), /2379-2380\/tcp/);
+    await step('in place of point 5: current programs', () => installCurrent(stage, cluster));
+    assert.equal((await point(6)).match(/Cgroup Driver: systemd/g)?.length, nodes.length);
+    for (const number of [7, 8, 9, 10, 11, 12, 13, 14, 16, 17]) await point(number);
+
+    const server = `server: https://${virtualAddress(1)}:6443`;
+    await mkdir(dirname(operator.adminConf), { recursive: true });
+    const kubeconfig = await onNode(lab, first.name, 'cat ~/.kube/config');
+    await writeFile(operator.adminConf, kubeconfig.replace(/server: .*/, server), { mode: 0o600 });
+    const kubectl = await kubectlOutside(stage, operator, version);
+    await step("kube-proxy and the worker's kubelet use the virtual address", async () => {
+      assert.ok(
+        (await kubectl(['-n', 'kube-system', 'get', 'configmap', 'kube-proxy', '-o', 'jsonpath={.data}'])).includes(server),
+      );
+      assert.ok((await onNode(lab, 'w1', 'cat /etc/kubernetes/kubelet.conf')).includes(server));
+    });
+    await provePods(stage, kubectl, { nodes: nodes.map(({ name }) => name), image: 'docker.io/library/busybox:1.37' });
+    await step('the master with the address loses its power: the API answers, and the worker reports', async () => {
+      await off(lab, await holderOf(stage, cluster));
+      const cutAt = Date.now();
+      const lease = ['get', 'lease', 'w1', '-n', 'kube-node-lease', '-o', 'jsonpath={.spec.renewTime}'];
+      await until('a report of the worker', 90, async () => Date.parse(await kubectl(lease)) > cutAt || undefined, signal);
+      stage.say(`        the worker reported ${((Date.now() - cutAt) / 1000).toFixed(0)} s after the power cut`);
+    });
+  },
+};

@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { labSpec, onNode } from '../../lab.ts';
+import { deploy, prepare, succeeded } from '../deploy.ts';
+import type { Scenario } from '../stage.ts';
+import { until } from '../until.ts';
+import { whileWriting } from '../while-writing.ts';
+import { settingsOf, withBalancer } from './kinds.ts';
+import { holderOf } from './masters.ts';
+import { cutPower } from './power-cut.ts';
+
+const virtualAddress: Scenario = {
+  name: 'endpoints',
+  shows: 'Keepalived alone, with HAProxy and with NGINX, changed under a client that writes; what a power cut costs with each',
+  minutes: 45,
+  run: async (stage) => {
+    const cluster = await deploy(stage);
+    const { operator, nodes } = cluster;
+    const kubeconfig = await readFile(operator.adminConf, 'utf8');
+    await cutPower(stage, cluster, 'keepalived', 'holder');
+    for (const endpoint of ['haproxy', 'nginx', 'keepalived'] as const) {
+      await operator.writeSpec(labSpec(nodes, { endpoint: settingsOf(endpoint) }));
+      await whileWriting(stage, cluster, `the endpoint becomes ${endpoint}`, () => succeeded(operator.run('apply')));
+      await stage.step('it alone listens on the address, and the kubeconfig is the same', async () => {
+        const listeners = `ss --listening --tcp --numeric --processes src ${settingsOf(endpoint).address ?? ''}`;
+        const listens = async () => {
+          const found = (await onNode(stage.lab, await holderOf(stage, cluster), listeners)).match(/(?<=")[a-z]+(?=")/g);
+          return (assert.deepEqual([...new Set(found)], endpoint === 'keepalived' ? [] : [endpoint]), true);
+        };
+        await until('the listeners', 60, listens, stage.signal);
+        assert.equal(await readFile(operator.adminConf, 'utf8'), kubeconfig);
+      });
+      if (endpoint !== 'keepalived')
+        for (const victim of ['behind', 'holder'] as const) await cutPower(stage, cluster, endpoint, victim);
+    }
+  },
+};
+
+const behind = (endpoint: 'node-local' | 'external', what: string): Scenario => ({
+  name: `endpoints-${endpoint}`,
+  shows: `what a power cut costs with ${what}`,
+  minutes: 20,
+  run: async (stage) => {
+    const cluster = await prepare(stage, { endpoint: settingsOf(endpoint) });
+    await withBalancer(stage, endpoint, cluster, async () => {
+      await stage.step('apply', () => succeeded(cluster.operator.run('apply')));
+      await cutPower(stage, cluster, endpoint, 'behind');
+    });
+  },
+});
+
+/** What clients of each endpoint notice of a power cut. */
+export const endpoints: readonly Scenario[] = [
+  virtualAddress,
+  behind('node-local', 'a load balancer on each worker'),
+  behind('external', "the customer's load balancer, which has no health checks"),
+];

@@ -1,0 +1,34 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { get } from 'node:http';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { z } from 'zod';
+import { argvInLab } from '../../lab.ts';
+import type { Stage } from '../stage.ts';
+
+/** Kubernetes' own client with its one HTTP/2 connection, as a kubelet or a controller has it. */
+export interface KeptConnection {
+  /** The address of the API server that answers on it. @throws if none does within a second */
+  readonly server: () => Promise<string>;
+  readonly close: () => void;
+}
+
+const versions = z.object({ serverAddressByClientCIDRs: z.tuple([z.object({ serverAddress: z.string() })]) });
+
+/** @param kubectl the command, with its kubeconfig */
+export async function keptConnection({ lab, signal, directory }: Stage, kubectl: readonly string[]): Promise<KeptConnection> {
+  const socketPath = join(await directory(), 'proxy');
+  const [file, ...args] = argvInLab(lab, [...kubectl, 'proxy', '--unix-socket', socketPath]);
+  const child = spawn(file, args, { stdio: ['ignore', 'pipe', 'ignore'] });
+  const close = () => void child.kill();
+  signal.addEventListener('abort', close);
+  await once(child.stdout, 'data', { signal });
+  const server = async () => {
+    const body = await new Promise<string>((resolve, reject) => {
+      get({ socketPath, path: '/api', signal: AbortSignal.timeout(1000) }, (answer) => resolve(text(answer))).on('error', reject);
+    });
+    return versions.parse(JSON.parse(body)).serverAddressByClientCIDRs[0].serverAddress.replace(/:\d+$/, '');
+  };
+  return { server, close };
+}

@@ -1,0 +1,124 @@
+import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { now } from '../../../bench/api-client.ts';
+import { outage } from '../../../bench/probe.ts';
+import { cut, inNetworkOf, off, on, serveFirst } from '../../lab.ts';
+import { kubectlOutside } from '../kubectl.ts';
+import type { Cluster } from '../proofs.ts';
+import type { Stage } from '../stage.ts';
+import { until } from '../until.ts';
+import { startWriters } from '../writer.ts';
+import { keptConnection } from './kept-connection.ts';
+import type { Endpoint } from './kinds.ts';
+import { holderOf, isWell, lead } from './masters.ts';
+
+/** The longest time without a successful write, in ms. */
+const longest = 3000;
+/** How long the writers are watched after the cut at least, in ms: longer than a load balancer takes to notice it. */
+const watched = 15_000;
+
+/** Which master loses its power: the one with the virtual address, or another that a load balancer has led Kubernetes' client to. */
+export type Victim = 'holder' | 'behind';
+
+/** Cuts the power of a master that does not lead etcd, and starts it again. Reports what three clients of the endpoint notice. */
+export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, victim: Victim): Promise<void> =>
+  stage.step(
+    `${endpoint}: power cut of ${victim === 'holder' ? 'the master with the address' : 'a master behind it'}`,
+    async () => {
+      const { lab, signal, say } = stage;
+      const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
+      const namespace = `written-${randomUUID()}`;
+      await kubectl(['create', 'namespace', namespace]);
+      const { from, kubeconfig } = await placeOfClients(stage, cluster, endpoint);
+      const { kept, name } = await connected(
+        stage,
+        cluster,
+        [...from, join(cluster.operator.directory, 'kubectl'), '--kubeconfig', kubeconfig],
+        victim,
+      );
+      await lead(stage, cluster, (other) => other !== name);
+      const stopMoving = await serveFirst(lab);
+      const writers = Object.entries(startWriters(lab, kubeconfig, namespace, from));
+      const away: number[] = [];
+      const report = (what: string, since: number, more: readonly string[] = []) => {
+        const figures = writers.map(([kind, { writes }]) => {
+          const { awayMs, failed, sent } = outage(writes, 'write', since, now() - 1100);
+          away.push(awayMs);
+          return `${kind} connections ${(awayMs / 1000).toFixed(1)} s (${failed} of ${sent} writes failed)`;
+        });
+        say(`        ${endpoint}, ${victim}, ${what}: ${[...figures, ...more].join('; ')}`);
+      };
+      try {
+        const writes = () =>
+          Promise.resolve(writers.every(([, one]) => one.writes.filter(({ ok }) => ok).length >= 10) || undefined);
+        await until('the clients write', 60, writes, signal);
+        const cutAt = now();
+        await cut(lab, name);
+        const gone = off(lab, name);
+        const answered = await until(
+          "Kubernetes' client has another server",
+          90,
+          () => answeredByAnother(cluster, kept.server, name),
+          signal,
+          100,
+        );
+        await gone;
+        await sleep(Math.max(0, cutAt + watched - now()), undefined, { signal });
+        report('power cut', cutAt, [`Kubernetes' client ${((answered - cutAt) / 1000).toFixed(1)} s`]);
+        const onAt = now();
+        await on(lab, name, { signal });
+        await isWell(stage, cluster, kubectl, name);
+        await sleep(5000, undefined, { signal });
+        report('back again', onAt);
+      } finally {
+        kept.close();
+        await Promise.all([stopMoving(), ...writers.map(([, writer]) => writer.stop())]);
+      }
+      const there = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
+      const lost = writers.flatMap(([, { writes }]) =>
+        writes.filter((write) => write.ok && !there.has(`configmap/${write.name}`)),
+      );
+      assert.deepEqual(lost, [], 'acknowledged writes were lost');
+      await stage.check(`writes were away for ${longest / 1000} s at most`, () =>
+        Promise.resolve(assert.ok(Math.max(...away) <= longest, away.join(', '))),
+      );
+    },
+  );
+
+/** A load balancer on a worker serves that worker only, so its clients run there. */
+async function placeOfClients({ lab, directory }: Stage, { operator }: Cluster, endpoint: Endpoint) {
+  if (endpoint !== 'node-local') return { from: [], kubeconfig: operator.adminConf };
+  const kubeconfig = join(await directory(), 'kubeconfig');
+  const text = (await readFile(operator.adminConf, 'utf8')).replace(/server: .*/, 'server: https://127.0.0.1:6443');
+  await writeFile(kubeconfig, text, { mode: 0o600 });
+  return { from: await inNetworkOf(lab, 'w1'), kubeconfig };
+}
+
+const masterAt = ({ nodes }: Cluster, address: string): string =>
+  nodes.find(({ addresses }) => addresses.includes(address))?.name ?? assert.fail(`${address} is no master`);
+
+/** Connects Kubernetes' client, and names the master that is to lose its power. */
+async function connected(stage: Stage, cluster: Cluster, kubectl: readonly string[], victim: Victim) {
+  const holder = cluster.holders === 1 ? await holderOf(stage, cluster) : undefined;
+  // those that led to the wrong master stay open meanwhile, or a load balancer would choose it again
+  const unsuitable: (() => void)[] = [];
+  const connect = async () => {
+    const kept = await keptConnection(stage, kubectl);
+    unsuitable.push(kept.close);
+    const serving = masterAt(cluster, await kept.server());
+    if (victim === 'behind' && serving === holder) return undefined;
+    unsuitable.pop();
+    return { kept, name: victim === 'holder' ? (holder ?? assert.fail('nobody has the address')) : serving };
+  };
+  return await until('a connection to a suitable master', 30, connect, stage.signal).finally(() => {
+    for (const close of unsuitable) close();
+  });
+}
+
+/** The time of an answer that another master than the lost one gave. */
+async function answeredByAnother(cluster: Cluster, server: () => Promise<string>, lost: string): Promise<number | undefined> {
+  return masterAt(cluster, await server()) === lost ? undefined : now();
+}
