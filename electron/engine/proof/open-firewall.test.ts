@@ -144,6 +144,12 @@ esac`),
     ]);
   });
 
+  test("the pods' card has a call of its own: firewall-cmd refuses it beside rich rules", async () => {
+    const { calls: made } = await open('firewalld', ['tcp 2381 10.0.0.12/31', 'routed eth0 cni0']);
+    expect(made).toContain('firewall-cmd --zone=public --add-interface=cni0');
+    expect(made).toContain(`firewall-cmd --zone=public --add-rich-rule=${rich(2381)}`);
+  });
+
   test('it is removed from wherever it is', async () => {
     await mkdir(join(dir, 'added'));
     await writeFile(join(dir, 'added/firewalld'), 'tcp 2380 10.0.0.12/31\n');

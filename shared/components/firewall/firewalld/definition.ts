@@ -52,7 +52,12 @@ firewalld_rules() {
           remove,* | *,*"$rule"*) continue ;;
           *) case " $used " in *" $zone "*) ;; *) continue ;; esac ;;
         esac
-        if [ "$verb" = missing ]; then printf '%s\\n' "$protocol $port $net"; else set -- "$@" "--$verb-$option$rule"; fi
+        case $verb,$option in
+          missing,*) printf '%s\\n' "$protocol $port $net" ;;
+          # a call takes options of one kind only
+          *,interface=) $tool $kept --zone="$zone" "--$verb-$option$rule" >/dev/null || return ;;
+          *) set -- "$@" "--$verb-$option$rule" ;;
+        esac
       done <<X
 $rules
 X
