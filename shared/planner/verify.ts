@@ -32,10 +32,12 @@ const certificatePlaces = (site: Site): CertificatePlace[] =>
 /**
  * The customer's load balancer must pass TLS on, lead to API servers that are ready, and also lead a master to itself, which many cannot
  * (hairpin). Each master asks it so often that all are met. One that knows no health checks fails while a master is away, so nobody asks then.
+ * Nor does an apply that brings no new master.
  */
-function balancerTests({ spec, masters, away }: Site, needs: readonly string[]): StepDraft[] {
+function balancerTests({ spec, masters, away, scope }: Site, needs: readonly string[]): StepDraft[] {
   const { balancer } = endpointOf(spec.endpoint);
-  if (balancer === undefined || away.some(({ master }) => master)) return [];
+  const hasNew = scope.kind === 'create' || masters.some(({ name }) => scope.joining.has(name));
+  if (balancer === undefined || !hasNew || away.some(({ master }) => master)) return [];
   const servers = new Array<string>(3 * masters.length).fill(`https://${balancer}:${spec.endpoint.port}`);
   const resources = [{ kind: 'proof', proof: { name: 'api-servers-ready', servers }, timeoutSeconds: 90 } as const];
   return masters.map((node) => ({ phase: 'verify', kind: proofs.balancerServes, node, needs, risk: 'read-only', resources }));
