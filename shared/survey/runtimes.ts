@@ -1,4 +1,5 @@
 import type { Needs } from '../facts/query.ts';
+import { layout } from '../model/layout.ts';
 
 /** Container runtimes and Kubernetes distributions, recognised by their sockets in /run, which exist only while they run. */
 export const runtimeSockets = {
@@ -10,8 +11,10 @@ export const runtimeSockets = {
   '/run/k0s/containerd.sock': 'k0s',
 } as const;
 
-export const runtimeNeeds: Needs = { paths: Object.keys(runtimeSockets) };
+export const runtimeNeeds: Needs = { paths: [...Object.keys(runtimeSockets), layout.containerdSocket] };
 
-/** Those that run on a host. */
+/** Those that run on a host. Beside Barque's containerd the standard socket may be a link to that, so it shows no other. */
 export const runtimesIn = (present: readonly string[]): string[] =>
-  Object.entries(runtimeSockets).flatMap(([path, name]) => (present.includes(path) ? [name] : []));
+  Object.entries(runtimeSockets)
+    .flatMap(([path, name]) => (present.includes(path) ? [name] : []))
+    .filter((name) => name !== 'containerd' || !present.includes(layout.containerdSocket));
