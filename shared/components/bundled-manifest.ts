@@ -10,6 +10,8 @@ import type { Place } from './component.ts';
 export interface BundledManifest<Where = Pick<Place, 'endpoint' | 'podSubnet' | 'nodes'>> {
   /** Its name in the bundle. */
   readonly file: string;
+  /** Whether nodes pull its images from a registry. They are then left as it names them. */
+  readonly pull?: boolean | undefined;
   /** What a cluster changes in it; everything else stays as it is. */
   readonly changes: (place: Where) => readonly Change[];
 }
@@ -148,15 +150,18 @@ function contentOf({ parts }: BundleManifest, file: string): { readonly objects:
 export function manifestFor<Where>(place: Where & Pick<Place, 'bundle'>, of: BundledManifest<Where>): string {
   const { objects } = contentOf(place.bundle, of.file);
   try {
-    return yaml(...[withImagesOfBundle, ...of.changes(place)].reduce((all, change) => change(all), objects));
+    return yaml(
+      ...[...(of.pull === true ? [] : [withImagesOfBundle]), ...of.changes(place)].reduce((all, change) => change(all), objects),
+    );
   } catch (error) {
     throw error instanceof Unfit ? unfit(of.file, error.message) : error;
   }
 }
 
 /** What the pods of a manifest in the bundle need. @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit` */
-export function podsIn(bundle: BundleManifest, { file }: Pick<BundledManifest, 'file'>): Pods {
+export function podsIn(bundle: BundleManifest, { file, pull }: Pick<BundledManifest, 'file' | 'pull'>): Pods {
   const { pods } = contentOf(bundle, file);
+  if (pull === true) return { ...pods, images: [], unknown: [] };
   const [image] = pods.unknown;
   if (image !== undefined) throw unfit(file, `image: ${image}`);
   return pods;

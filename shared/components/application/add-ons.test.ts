@@ -45,7 +45,10 @@ test.each(['10.0.0.9', '10.0.0.9:data', ':/data', 'a b:/data', '10.0.0.9:/a:/b',
   },
 );
 
-test('a gateway is refused without the definitions of the Gateway API', () => {
+test('a gateway is refused without the definitions of the Gateway API, and on Kubernetes 1.30', () => {
+  expect(partOf({ kind: 'gateway' }).faults({ ...usual, kubernetes: '1.30.14' })).toMatchObject([
+    { code: 'check.application-version' },
+  ]);
   expect(partOf({ kind: 'gateway' }).faults(usual)).toContainEqual(expect.objectContaining({ code: 'bundle.manifest-lacking' }));
 });
 
@@ -110,4 +113,14 @@ describe('metallb', () => {
       expect(applicationSchema.safeParse({ kind: 'metallb', addresses: [range] }).success).toBe(false);
     },
   );
+});
+
+test('a manifest whose images are pulled keeps their digests', () => {
+  const containers = [`a.io/b:1@sha256:${'1'.repeat(64)}`, `a.io/c@sha256:${'2'.repeat(64)}`].map((image) => ({
+    name: 'c',
+    image,
+  }));
+  const pod = object('Pod', 'p', { spec: { containers } });
+  const [settings, bundle] = [{ kind: 'manifest', file: 'own.yaml', pull: true }, bundleWith('own.yaml', pod)];
+  expect([partOf(settings).faults(bundle), partOf(settings).images(bundle), applied(settings, bundle)]).toEqual([[], [], [pod]]);
 });

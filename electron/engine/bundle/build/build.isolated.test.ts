@@ -192,6 +192,11 @@ describe('building a bundle', () => {
 
     it.each([
       ['without Helm', undefined, 'spawn helm ENOENT'],
+      [
+        'if one has a digest',
+        'printf "apiVersion: v1\\nkind: X\\nmetadata: { name: x }\\nimage: a:1@sha256:00\\n"',
+        'no plain tag: image: a:1@sha256:00',
+      ],
       ['if Helm fails', 'echo "Error: a password is required" >&2; exit 1', 'Error: a password is required'],
     ])('are reported as unknown %s', async (_, does, reason) => {
       const { unread, parts } = await withHelm(does);

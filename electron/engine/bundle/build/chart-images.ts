@@ -38,7 +38,9 @@ export async function chartImages(
       windowsHide: true,
     });
     const { images, unknown } = podsOf(objectsIn(stdout));
-    return unknown.length === 0 ? { images } : { reason: `image: ${evidenceOf(unknown.join(', '), 1).join()}` };
+    // nodes know the images of a bundle by their tags, and nobody takes the digest out of what Helm applies
+    const unusable = [...unknown, ...(/^[ -]*image: .*@sha256:.*/m.exec(stdout) ?? [])];
+    return unusable.length === 0 ? { images } : { reason: `no plain tag: ${evidenceOf(unusable.join(', '), 1).join()}` };
   } catch (error) {
     signal.throwIfAborted();
     const { message, stderr } = failure.parse(error);

@@ -1,5 +1,7 @@
 import { z } from 'zod';
+import { older } from '../../../catalog/newest.ts';
 import { tags } from '../../../catalog/releases.ts';
+import { problem } from '../../../problems/problem.ts';
 import { application } from '../application.ts';
 import { may, reading, running, service } from '../controller.ts';
 import { applied, fromManifest } from '../from-manifest.ts';
@@ -12,6 +14,8 @@ const group = 'gateway.networking.k8s.io';
 /** It does not run as root, so its own ports are high ones. Listeners of a Gateway name these. */
 const ports = { http: 8000, https: 8443, health: 8080 } as const;
 
+/** The definition of TLSRoute has a rule that older versions of Kubernetes cannot read. */
+const oldest = '1.31';
 const withStatus = ['gatewayclasses', 'gateways', 'httproutes', 'grpcroutes', 'tlsroutes', 'backendtlspolicies'];
 const kinds = [...withStatus, 'referencegrants'];
 const fileOf = (kind: string) => `${group}_${kind}.yaml`;
@@ -55,7 +59,10 @@ export const gateway = application({
   },
   with: () => ({
     images: () => [repository],
-    faults: (bundle) => definitions.flatMap(({ faults }) => faults(bundle)),
+    faults: (bundle) =>
+      older(bundle.kubernetes, oldest)
+        ? [problem('check.application-version', { application: name, found: bundle.kubernetes, needs: oldest })]
+        : definitions.flatMap(({ faults }) => faults(bundle)),
     resources: ({ bundle }) => [
       ...definitions.flatMap(({ resources }) => resources({ bundle })),
       ...running(bundle, {

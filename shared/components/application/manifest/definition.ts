@@ -11,5 +11,5 @@ export const manifest = application({
   fields: { file: { label: { en: 'Its file in the package', zh: '离线包中的清单文件名' } } },
   images: [],
   steps: [],
-  with: ({ file, pull }) => ({ ...fromManifest({ file, changes: () => [] }), ...(pull === true && { images: () => [] }) }),
+  with: ({ file, pull }) => fromManifest({ file, pull, changes: () => [] }),
 });

@@ -29,12 +29,13 @@ export const monitoring = application({
   with: ({ storageClass, gigabytes, verifyKubelets }) => {
     const config = prometheusConfig(gigabytes, verifyKubelets);
     const storage = `${gigabytes}Gi`;
+    // a claim can get neither another class nor, in most classes, another size
+    const claimName = `${name}-${storageClass ?? ''}-${gigabytes}`;
     const claim = {
-      ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata },
+      ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { ...metadata, name: claimName } },
       spec: { storageClassName: storageClass, accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } },
     };
-    const data =
-      storageClass === undefined ? { emptyDir: { sizeLimit: storage } } : { persistentVolumeClaim: { claimName: name } };
+    const data = storageClass === undefined ? { emptyDir: { sizeLimit: storage } } : { persistentVolumeClaim: { claimName } };
     return {
       images: () => [repository],
       faults: () => [],
