@@ -7,8 +7,8 @@ import type { NamedNode } from '../spec/resolve.ts';
 
 /** What must be known before anything of the procedure is used. */
 export const notice: Words = {
-  en: 'For Kubernetes 1.10 only, which has had no security fixes for years. Barque writes this procedure, but does not run it, and it was not tested on real hosts.',
-  zh: '仅适用于 Kubernetes 1.10，该版本多年前已停止安全更新。Barque 只生成此部署步骤，不会执行；未在真实主机上测试。',
+  en: 'For Kubernetes 1.10 only, which has had no security fixes for years. Barque writes this procedure, but does not run it, and it was only tested with current programs.',
+  zh: '仅适用于 Kubernetes 1.10，该版本多年前已停止安全更新。Barque 只生成此部署步骤，不会执行；仅用当前版本的程序测试过。',
 };
 
 /** The programs of the procedure. */
