@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
+import { readFile, realpath } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { pinnedDigest } from '../../../../shared/catalog/digests.ts';
 import { tags } from '../../../../shared/catalog/releases.ts';
@@ -16,6 +16,8 @@ import type { Stage } from '../stage.ts';
 
 /** Traefik takes a quarter of an hour to build. This is the newest that conda-forge has of the catalogue's minor version. */
 const traefik = '3.7.1';
+/** That build needs no library, but the loader. */
+const loader = '/lib64/ld-linux-x86-64.so.2';
 
 const { localPath, metallb } = addOnRecipes;
 /** The Go modules that have the manifests of the add-ons. */
@@ -47,14 +49,14 @@ export async function addOnParts(stage: Stage, blobs: BundleBlobs): Promise<Bund
     traefik: named('gateway'),
   }).map(([program, name]) => ({
     name,
-    layers: [{ files: { [`usr/bin/${program}`]: program } }],
+    layers: [{ files: { [`usr/bin/${program}`]: program, [loader.slice(1)]: 'loader' } }],
     entrypoint: [`/usr/bin/${program}`],
   }));
   return [...parts, ...(await imageParts(blobs.directory, await programs(stage), images, stage.signal))];
 }
 
 async function programs({ lab, say, signal }: Stage): Promise<Map<string, string>> {
-  const all = new Map<string, string>();
+  const all = new Map([['loader', await realpath(loader)]]);
   for (const recipe of Object.values(addOnRecipes)) {
     const built = await component(lab, recipe, say, signal);
     for (const name of Object.keys(recipe.programs)) all.set(name, join(built, name));
