@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { labSpec, onNode } from '../../lab.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { labSpec, networks, onNode } from '../../lab.ts';
 import { deploy, prepare, succeeded } from '../deploy.ts';
-import type { Scenario } from '../stage.ts';
+import type { Cluster } from '../proofs.ts';
+import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { whileWriting } from '../while-writing.ts';
 import { settingsOf, withBalancer } from './kinds.ts';
@@ -17,6 +19,9 @@ const virtualAddress: Scenario = {
     const cluster = await deploy(stage);
     const { operator, nodes } = cluster;
     const kubeconfig = await readFile(operator.adminConf, 'utf8');
+    await stage.check('a neighbour with the same VRID and a higher priority changes nothing', () =>
+      besideNeighbour(stage, cluster),
+    );
     await cutPower(stage, cluster, 'keepalived', 'holder');
     for (const endpoint of ['haproxy', 'nginx', 'keepalived'] as const) {
       await operator.writeSpec(labSpec(nodes, { endpoint: settingsOf(endpoint) }));
@@ -35,6 +40,40 @@ const virtualAddress: Scenario = {
     }
   },
 };
+
+/** As most routers and guides have it: by multicast. */
+const neighbour = `global_defs {
+  vrrp_version 3
+}
+vrrp_instance other {
+  interface eth0
+  virtual_router_id 51
+  priority 250
+  advert_int 0.2
+  virtual_ipaddress {
+    ${networks[0]}.99
+  }
+}
+`;
+
+/** The masters speak to each other by unicast, so neither side hears the other, and Barque need not look for a free VRID. */
+async function besideNeighbour(stage: Stage, cluster: Cluster): Promise<void> {
+  const { lab, signal } = stage;
+  const holder = await holderOf(stage, cluster);
+  await onNode(lab, 'w1', 'cat >/etc/keepalived/keepalived.conf && systemctl start keepalived', { input: neighbour });
+  try {
+    await until("the neighbour's address", 30, () => onNode(lab, 'w1', `ip -o address | grep -F ${networks[0]}.99/`), signal);
+    // fifteen of its adverts
+    await sleep(3000, undefined, { signal });
+    assert.equal(await holderOf(stage, cluster), holder);
+    assert.doesNotMatch(
+      await onNode(lab, holder, 'cat /var/log/pods/kube-system_keepalived-*/keepalived/*.log'),
+      /10\.77\.0\.21/,
+    );
+  } finally {
+    await onNode(lab, 'w1', 'systemctl stop keepalived');
+  }
+}
 
 const behind = (endpoint: 'node-local' | 'external', what: string): Scenario => ({
   name: `endpoints-${endpoint}`,
