@@ -18,9 +18,10 @@ test('two prefix lengths are one network if each node is in that of the other', 
   expect(found(podRoutes, { spec: flannel('host-gw'), workers: 0, facts })).toEqual([]);
 });
 
-test('firewalld rejects what hosts send to pods by routes', () => {
+test('firewalld rejects what hosts send to pods by routes, if Barque leaves it alone', () => {
   const facts = { m1: { firewalls: ['firewalld'] }, m2: { firewalls: ['ufw'] } };
-  const warning = ['warning m1 check.pods-behind-firewalld'];
-  expect(found(podRoutes, { spec: flannel('host-gw'), workers: 0, facts })).toEqual(warning);
-  expect(found(podRoutes, { spec: flannel('vxlan'), workers: 0, facts })).toEqual([]);
+  const reported = (backend: 'host-gw' | 'vxlan', firewall: 'leave' | 'manage') =>
+    found(podRoutes, { spec: { ...flannel(backend), firewall }, workers: 0, facts });
+  expect(reported('host-gw', 'leave')).toEqual(['warning m1 check.pods-behind-firewalld']);
+  expect([...reported('vxlan', 'leave'), ...reported('host-gw', 'manage')]).toEqual([]);
 });

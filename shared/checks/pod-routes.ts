@@ -20,8 +20,8 @@ export const podRoutes: HostCheck = {
     if (nodes.every(({ identity }) => identity !== undefined)) return [];
     const [one, ...others] = nodes.filter(({ card }) => card !== undefined);
     const isApart = one !== undefined && others.some((other) => !reaches(one, other) || !reaches(other, one));
-    // it rejects what a host, and not one of its pods, sends to the pods of another (firewalld 1.0 and later)
-    const rejecting = nodes.filter(({ facts }) => facts.firewalls.includes('firewalld'));
+    // it rejects what a host, and not one of its pods, sends to the pods of another (firewalld 1.0 and later), unless Barque opens it
+    const rejecting = nodes.filter(({ facts }) => spec.firewall === 'leave' && facts.firewalls.includes('firewalld'));
     return [
       ...(routed === 'always' && isApart
         ? [

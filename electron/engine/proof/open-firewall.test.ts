@@ -146,6 +146,8 @@ esac`),
 
   test("the pods' card has a call of its own: firewall-cmd refuses it beside rich rules", async () => {
     const { calls: made } = await open('firewalld', ['tcp 2381 10.0.0.12/31', 'routed eth0 cni0']);
+    // once to find what is missing, and once to add it: a call for each zone took longer than the service may
+    expect((await calls()).filter((line) => line.includes('--get-zone-of-interface'))).toHaveLength(2);
     expect(made).toContain('firewall-cmd --zone=public --add-interface=cni0');
     expect(made).toContain(`firewall-cmd --zone=public --add-rich-rule=${rich(2381)}`);
   });

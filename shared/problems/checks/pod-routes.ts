@@ -23,13 +23,21 @@ export const podRoutes = {
       what: 'firewalld will reject what other hosts send to the pods here',
       found: 'firewalld runs, and the pod network uses routes instead of VXLAN',
       expected: 'VXLAN: without it, API servers do not reach webhooks and metrics on other hosts, though pods reach each other',
-      remedies: ['Use VXLAN between all nodes', 'Or stop firewalld on all nodes: `systemctl disable --now firewalld`'],
+      remedies: [
+        'Use VXLAN between all nodes',
+        'Or let Barque open it: set `firewall` to `manage`',
+        'Or stop firewalld on all nodes: `systemctl disable --now firewalld`',
+      ],
     }),
     zh: () => ({
       what: 'firewalld 会拒绝其他主机发往此处 Pod 的流量',
       found: 'firewalld 正在运行，而 Pod 网络使用路由而非 VXLAN',
       expected: '使用 VXLAN：否则尽管 Pod 之间可以互通，API server 无法访问其他主机上的 webhook 和监控指标',
-      remedies: ['所有节点之间使用 VXLAN', '或在所有节点上停用 firewalld：`systemctl disable --now firewalld`'],
+      remedies: [
+        '所有节点之间使用 VXLAN',
+        '或由 Barque 放行：将 `firewall` 设为 `manage`',
+        '或在所有节点上停用 firewalld：`systemctl disable --now firewalld`',
+      ],
     }),
   }),
 };

@@ -21,7 +21,8 @@ firewalld_rules() {
     # switched off since: what it keeps would be in force again with its next start
     tool=firewall-offline-cmd places=now
   fi
-  used="trusted $($tool --get-default-zone)"
+  default=$($tool --get-default-zone) own=
+  used="trusted $default"
   for kept in $places; do
     [ "$kept" != now ] || kept=
     zones=$($tool $kept --list-all-zones) || return
@@ -39,7 +40,8 @@ firewalld_rules() {
             option=interface= rule=$net
             if [ "$verb" != remove ]; then
               case $zones in *" $net"*) continue ;; esac
-              own=$($tool --get-zone-of-interface="$port" 2>/dev/null) || own=$($tool --get-default-zone)
+              # each call takes a second, so once for all zones
+              [ -n "$own" ] || own=$($tool --get-zone-of-interface="$port" 2>/dev/null) || own=$default
               [ "$zone" = "$own" ] || continue
             fi
             ;;
