@@ -1,9 +1,10 @@
 // What every endpoint, pod network, runtime and firewall must do. A new one is tested here without a line of its own, unless it has a
-// setting without a default. On practice hosts this is a rehearsal; `npm run test:lab -- matrix` is the evidence.
+// setting without a default. On practice hosts this is a rehearsal; the lab's scenarios `matrix-…` are the evidence.
 import { afterEach, describe, expect, test } from 'vitest';
 import { type Practice, practise } from '../../electron/engine/practice/practise.fixture.ts';
 import { endpointChoices, networkChoices, runtimeChoices } from '../../shared/components/chosen.ts';
 import type { Component } from '../../shared/components/component.ts';
+import { balancers } from '../../shared/components/endpoint/keepalived/balancers.ts';
 import * as firewalls from '../../shared/components/firewalls.ts';
 import { type ClusterSpec, clusterSpec } from '../../shared/schema/cluster-spec.ts';
 
@@ -26,6 +27,10 @@ const casesOf = (group: string, all: readonly Component[], into: (spec: ClusterS
 
 const cases: readonly Case[] = [
   ...casesOf('the endpoint', endpointChoices, (_, endpoint) => ({ endpoint })),
+  ...Object.keys(balancers).map((balancer): Case => ({
+    title: `the load balancer ${balancer}`,
+    change: ({ endpoint }) => ({ endpoint: { ...endpoint, balancer } }),
+  })),
   ...casesOf('the pod network', networkChoices, ({ network }, plugin) => ({ network: { ...network, plugin } })),
   ...casesOf('the runtime', runtimeChoices, (_, runtime) => ({ runtime })),
   ...Object.values(firewalls).map(({ id }) => ({ title: `the firewall ${id}`, firewall: id })),

@@ -17,6 +17,14 @@ describe('API servers', () => {
     const servers = ['https://10.0.0.12:6443', 'https://10.0.0.13:6443'];
     expect(await look({ name: 'api-servers-ready', servers })).toEqual(['not-ready: https://10.0.0.12:6443']);
   });
+
+  test('a load balancer that loses every third request is named once, with what kubectl said', async () => {
+    let asked = 0;
+    node.run = () => (++asked % 3 === 0 ? { status: 1, errors: 'i/o timeout\n' } : { status: 0 });
+    const proving = lookOf({ name: 'api-servers-ready', servers: new Array<string>(9).fill('https://lb:6443') }, node, new Map());
+    expect(await proving.look(signal)).toEqual(['not-ready: https://lb:6443']);
+    expect(await proving.why?.([], signal)).toEqual(['i/o timeout']);
+  });
 });
 
 describe('a master that is taken out of service', () => {

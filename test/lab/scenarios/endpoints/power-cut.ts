@@ -82,9 +82,10 @@ export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, vic
         writes.filter((write) => write.ok && !there.has(`configmap/${write.name}`)),
       );
       assert.deepEqual(lost, [], 'acknowledged writes were lost');
-      await stage.check(`writes were away for ${longest / 1000} s at most`, () =>
-        Promise.resolve(assert.ok(Math.max(...away) <= longest, away.join(', '))),
-      );
+      await stage.check(`writes were away for ${longest / 1000} s at most`, () => {
+        assert.ok(Math.max(...away) <= longest, away.join(', '));
+        return Promise.resolve();
+      });
     },
   );
 
