@@ -1,5 +1,6 @@
 import type { Browser, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { addOnIds } from '../../shared/components/chosen.ts';
 import { settingsIn } from '../../renderer/components/settings.ts';
 import { gridColumns } from '../../renderer/features/nodes/grid-model.ts';
 import { hashOf, type Route } from '../../renderer/router/route.ts';
@@ -220,7 +221,9 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     async () => {
       await open({ page: 'cluster', dir, step: 'network' });
       const choices = page.getByRole('region', { name: 'Applications' }).getByRole('checkbox');
-      for (const box of [choices.first(), choices.nth(1)]) await box.check();
+      const boxes = addOnIds.map((_, at) => choices.nth(at));
+      for (const box of boxes) await box.check();
+      await page.getByRole('textbox', { name: 'Exported directory' }).fill('10.0.0.9:/data/k8s');
       const pool = page.getByRole('textbox', { name: 'Addresses to give out' });
       await pool.fill('10.0.0.220-10.0.0.200');
       await pool.and(page.locator('[aria-invalid=true]')).scrollIntoViewIfNeeded();
@@ -228,7 +231,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
       await photograph(page, 'add-ons', '[aria-invalid=true]', 'stage');
       await pool.fill('10.0.0.200-10.0.0.220');
       await pool.and(page.locator(':not([aria-invalid=true])')).waitFor();
-      for (const box of [choices.first(), choices.nth(1)]) await box.uncheck();
+      for (const box of boxes) await box.uncheck();
     },
     3 * minute,
   );
