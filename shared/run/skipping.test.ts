@@ -19,6 +19,7 @@ test('for every step it is defined whether it may be skipped', () => {
         'etcd-health',
         'etcd-level',
         'single-vip',
+        'balancer-serves',
         'rolled-out',
         'pod-network',
         'registry-serves',
