@@ -13,10 +13,17 @@ const usage = `npm run test:lab -- [--skip-unable] [--keep] [--record] [SCENARIO
 ${scenarios.map(({ name, shows }) => `  ${name.padEnd(10)} ${shows}`).join('\n')}
 `;
 
+/** The scenario of this name, or else those that are its parts: `matrix` for `matrix-nginx` and the others. */
+function named(name: string): Scenario[] {
+  const exact = scenarios.filter((one) => one.name === name);
+  return exact.length > 0 ? exact : scenarios.filter((one) => one.name.startsWith(`${name}-`));
+}
+
 function chosen(names: readonly string[]): Scenario[] {
-  const unknown = names.filter((name) => !scenarios.some((one) => one.name === name));
+  const unknown = names.filter((name) => named(name).length === 0);
   if (unknown.length > 0) throw new TypeError(`no scenario '${unknown.join(', ')}'`);
-  return scenarios.filter(({ name }) => names.length === 0 || names.includes(name));
+  const wanted = names.flatMap(named);
+  return scenarios.filter((one) => names.length === 0 || wanted.includes(one));
 }
 
 async function main(args: readonly string[]): Promise<number> {
