@@ -23,7 +23,7 @@ import { until } from '../until.ts';
 import { page, routes } from './page.ts';
 import { addOnParts } from './parts.ts';
 
-/** Every add-on that this kernel can run, with programs that are built from their sources. */
+/** Every add-on that this kernel can run, with programs that are built from their sources; Traefik is conda-forge's. */
 export const addOns: Scenario = {
   name: 'add-ons',
   shows:

@@ -14,7 +14,7 @@ import { addOnRecipes } from '../../kit/recipes.ts';
 import type { BundleBlobs } from '../changed-bundle.ts';
 import type { Stage } from '../stage.ts';
 
-/** Traefik takes a quarter of an hour to build. This is the newest that conda-forge has of the catalogue's minor version. */
+/** Traefik is not built here: it has the clients of dozens of clouds in it. This is the newest that conda-forge has of the catalogue's minor version. */
 const traefik = '3.7.1';
 /** That build needs no library, but the loader. */
 const loader = '/lib64/ld-linux-x86-64.so.2';
