@@ -87,8 +87,6 @@ const rules: readonly Rule[] = [
   ['certificates.validity.authorities', 'never'],
   ['certificates.parent', 'never'],
   ['network.plugin.ports', 'firewall'],
-  // another version of the operator's manifest; with another `configuration` it would be another network
-  ['network.plugin.file', 'network.plugin.backend'],
   // names of secrets in the vault
   ['certificates.parent.secret', 'operators-own'],
   ['certificates.parent.passphrase', 'operators-own'],
