@@ -201,6 +201,20 @@ describe('a run', () => {
     expect((await recorded())?.left).toEqual(['helm/master-1']);
   });
 
+  it('that is cancelled after its last step ends as cancelled, and says so in its journal', async () => {
+    operator = new Operator(await practise(1, 0, 1000, 'memory'));
+    const { deployment } = await operator.prepare();
+    const abort = new AbortController();
+    const events: RunEvent[] = [];
+    const observer = (event: RunEvent) => {
+      events.push(event);
+      if (events.filter(({ type }) => type === 'step-finished').length === deployment.plan.steps.length) abort.abort();
+    };
+    expect(await operator.carryOut(deployment, { observer }, abort.signal)).toMatchObject({ outcome: 'cancelled', problems: [] });
+    expect(events.at(-1)).toMatchObject({ type: 'run-finished', outcome: 'cancelled' });
+    expect(await operator.leases()).toEqual(nobody());
+  });
+
   it('fails if the files for the hand-over cannot be written; then the cluster is not recorded as finished', async () => {
     operator = new Operator(await practise(1, 0, 1000, 'memory'));
     const { workspace } = operator.practice;

@@ -1,6 +1,6 @@
 import { init } from '../../../shared/steps/core.ts';
 import type { Step, StepId } from '../../../shared/steps/plan.ts';
-import { problem, type Problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { Happening, Outcome, RunEvent } from '../../../shared/run/event.ts';
 import { type Skip, skipsIn } from '../../../shared/run/skipping.ts';
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
@@ -122,7 +122,7 @@ export async function carryOut(deployment: Deployment, order: Order, signal: Abo
     let result = await runSteps(plan.steps, inTime, lanes, emit, all, order.pausing);
     if (late.length > 0) result = { ...result, problems: [...result.problems, problem('run.window-over', { steps: late })] };
     if (result.outcome === 'success') {
-      const problems = await reconnecting
+      const ended = await reconnecting
         .lasting(
           async () => {
             await deployment.finish(all);
@@ -134,8 +134,11 @@ export async function carryOut(deployment: Deployment, order: Order, signal: Abo
           () => undefined,
           all,
         )
-        .then(() => [], problemsOf);
-      if (problems.length > 0) result = { ...result, outcome: 'failed', problems };
+        .then(
+          () => ({}),
+          (error: unknown) => endedBy(error, signal),
+        );
+      result = { ...result, ...ended };
     }
     const { outcome, problems, skipped } = result;
     emit({ type: 'run-finished', outcome, problems, ...(skipped.length > 0 && { skipped }) });
@@ -153,8 +156,10 @@ async function seenNow({ site, fleet }: Deployment, signal: AbortSignal): Promis
   return seenIn((await lookAt({ ...site.spec, nodes: masters }, fleet, signal)).observed);
 }
 
-function problemsOf(error: unknown): readonly Problem[] {
-  if (error instanceof ProblemError) return error.problems;
+/** The end of a run that failed or was cancelled after its last step. */
+function endedBy(error: unknown, signal: AbortSignal): Pick<RunResult, 'outcome' | 'problems'> {
+  if (error instanceof ProblemError) return { outcome: 'failed', problems: error.problems };
+  if (signal.aborted) return { outcome: 'cancelled', problems: [] };
   throw error;
 }
 
