@@ -23,6 +23,7 @@ export async function bring(resources: readonly Resource[], context: ResourceCon
   const known = await look(resources.map(wantsOf), contents, context);
   const unsatisfied = new Set(judgeAll(resources, known).flatMap((j) => (j.state === 'unsatisfied' ? [j.resource] : [])));
   let changed = false;
+  let waited = false;
   for (const group of neighbours(resources.filter((resource) => unsatisfied.has(resource)))) {
     const [first] = group;
     const kind = kindOf(first);
@@ -32,8 +33,9 @@ export async function bring(resources: readonly Resource[], context: ResourceCon
       continue;
     }
     const lookAgain = () => look([wantsOf(first)], contents, context);
-    // earlier resources may have changed what this one depends on, or this one itself
-    const now = changed ? await lookAgain() : known;
+    // earlier resources may have changed what this one depends on, or this one itself; a test may have waited for minutes
+    const now = changed || waited ? await lookAgain() : known;
+    waited ||= 'prove' in kind;
     if ('prove' in kind) await kind.prove(first, context);
     else if (judge(first, now).state === 'unsatisfied') {
       await changing([first], context, async () => (await kind.bring(first, context, { known: now, progress })) ?? lookAgain());

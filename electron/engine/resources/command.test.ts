@@ -49,6 +49,20 @@ describe('a command', () => {
     expect(await bring([command], context)).toBe('satisfied');
   });
 
+  it('asks once before it runs whether it is done, and once afterwards', async () => {
+    const asked = vi.spyOn(node, 'run');
+    node.script = () => succeeding;
+    await bring([command], context);
+    expect(asked.mock.calls.map(([argv]) => argv)).toEqual([command.done, command.done]);
+  });
+
+  it('is observed again after a test, which may have waited for long', async () => {
+    const prove = () => Promise.resolve(void (joined = true));
+    const proof = { kind: 'proof', proof: { name: 'nodes-ready', nodes: [] }, timeoutSeconds: 1 } as const;
+    expect(await bring([proof, command], { ...context, prove })).toBe('satisfied');
+    expect(node.commands.size).toBe(0);
+  });
+
   it('ends with its time limit, though the host goes on with its output without end', async () => {
     let asked = 0;
     node.script = () => ({

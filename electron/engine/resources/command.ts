@@ -2,10 +2,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandResource } from '../../../shared/resources/command.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { look, start, stop, wait, type CommandState } from '../node/command-verbs.ts';
-import { put, remove, run, type Ran } from '../node/verbs.ts';
+import { put, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { ownershipOf, render } from './documents.ts';
-import type { SlowKind } from './kind.ts';
+import type { Known, Now, SlowKind } from './kind.ts';
+import { look as observe } from './look.ts';
 import { OutputLines } from './output-lines.ts';
 import { questionKey, type Question } from './seen.ts';
 
@@ -18,8 +19,10 @@ const SHOWN_WITHIN = 60;
 
 const question = ({ done }: CommandResource): Question => ({ seconds: 15, argv: done });
 
-const isDone = ({ donePrints }: CommandResource, ran: Ran | undefined): boolean =>
-  ran?.status === 0 && (donePrints === undefined || ran.output.split('\n').some((line) => line.trim() === donePrints));
+function showsDone({ done, donePrints }: CommandResource, { seen }: Known): boolean {
+  const ran = seen.runs.get(questionKey(done));
+  return ran?.status === 0 && (donePrints === undefined || ran.output.split('\n').some((line) => line.trim() === donePrints));
+}
 
 export const command: SlowKind<CommandResource> = {
   wants: (resource) => ({
@@ -27,9 +30,9 @@ export const command: SlowKind<CommandResource> = {
     runs: [question(resource)],
     paths: (resource.inputs ?? []).map((input) => input.path),
   }),
-  differences: (resource, { seen }): Difference[] => {
-    const ran = seen.runs.get(questionKey(resource.done));
-    if (!isDone(resource, ran)) {
+  differences: (resource, known): Difference[] => {
+    const { seen } = known;
+    if (!showsDone(resource, known)) {
       const state = seen.commands.get(resource.unit)?.state;
       return [{ aspect: 'done', found: state === 'running' ? 'running' : 'no', wanted: 'yes' }];
     }
@@ -42,33 +45,34 @@ export const command: SlowKind<CommandResource> = {
 
 /**
  * Runs a command to its end, or waits for it if it is running already. Its inputs are on the host only during that time.
+ * Without `now`, it is observed first.
  * @throws {ProblemError} `command.guarded`, `command.not-shown` if it was not started; `command.failed`, `command.timeout`,
  * `command.lost` with the end of its output and of the commands that explain a failure
  */
-export async function bringCommand(resource: CommandResource, context: ResourceContext): Promise<undefined> {
-  const { node, signal } = context;
-  const { unit } = resource;
-  const [before, ran] = await node.ask([look(unit), run(question(resource).seconds, resource.done)], signal);
-  if (before.state === 'running' || !(isDone(resource, ran) || (await isDoneSoon(resource, before, context)))) {
+export async function bringCommand(resource: CommandResource, context: ResourceContext, now?: Now): Promise<Known> {
+  const known = now?.known ?? (await observe([command.wants(resource)], new Map(), context));
+  const before = known.seen.commands.get(resource.unit);
+  if (before === undefined) throw new Error(`the command ${resource.unit} was not observed`);
+  if (before.state === 'running' || !(showsDone(resource, known) || (await isDoneSoon(resource, before, context)))) {
     if (before.state !== 'running') {
       if (hasSucceeded(before, context) && resource.undo === 'irreversible') throw notShown(resource, context);
       await startCommand(resource, before, context);
     }
     await untilItsSuccess(resource, context);
   }
-  await node.ask(
+  await context.node.ask(
     (resource.inputs ?? []).map((input) => remove(input.path, 'own')),
-    signal,
+    context.signal,
   );
-  await isShown(resource, context);
+  return untilShown(resource, context);
 }
 
 /**
  * The command has succeeded before, but its result does not show. The cluster may just not answer, and a second run would do
  * harm.
  */
-const isDoneSoon = (resource: CommandResource, before: CommandState, context: ResourceContext): Promise<boolean> =>
-  resource.undo === 'irreversible' && hasSucceeded(before, context) ? isShown(resource, context) : Promise.resolve(false);
+const isDoneSoon = async (resource: CommandResource, before: CommandState, context: ResourceContext): Promise<boolean> =>
+  resource.undo === 'irreversible' && hasSucceeded(before, context) && showsDone(resource, await untilShown(resource, context));
 
 const hasSucceeded = (before: CommandState, { cluster }: ResourceContext): boolean =>
   before.state === 'finished' && before.status === 0 && before.cluster === cluster;
@@ -185,13 +189,12 @@ async function told(tells: readonly (readonly string[])[], { node, signal, emit 
   });
 }
 
-/** Waits until the command's result shows; false after the time limit. */
-async function isShown(resource: CommandResource, { node, signal }: ResourceContext): Promise<boolean> {
+/** Observes the command until its result shows, or the time is up. */
+async function untilShown(resource: CommandResource, context: ResourceContext): Promise<Known> {
   const deadline = performance.now() + SHOWN_WITHIN * 1000;
   for (;;) {
-    const [ran] = await node.ask([run(question(resource).seconds, resource.done)], signal);
-    if (isDone(resource, ran)) return true;
-    if (performance.now() > deadline) return false;
-    await sleep(1000, undefined, { signal });
+    const known = await observe([command.wants(resource)], new Map(), context);
+    if (showsDone(resource, known) || performance.now() > deadline) return known;
+    await sleep(1000, undefined, { signal: context.signal });
   }
 }
