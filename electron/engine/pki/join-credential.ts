@@ -19,7 +19,9 @@ export async function joinCredential(pki: ClusterPki, spec: ClusterSpec, identit
   );
   if (!authorities) throw new ProblemError(problem('certificates.none', { path: spec.name }));
   const { kubernetes } = authorities;
-  const made = await issue(kubernetes, identity, now, spec.certificates.algorithm);
+  const { algorithm } = spec.certificates;
+  // every join waits for its key: P-256 is stronger than the default, and is made in a millisecond instead of a quarter of a second
+  const made = await issue(kubernetes, identity, now, algorithm === 'rsa-2048' ? 'ecdsa-p256' : algorithm);
   return kubeconfig({
     cluster: spec.name,
     server: endpointUrl(spec),

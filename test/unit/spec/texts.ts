@@ -187,7 +187,10 @@ export const settingTexts: Readonly<Record<string, Words>> = {
     zh: '加固级别，见 [加固](handbook/security.zh-CN.md#加固)',
   },
   'apiServer.extraSans': { en: 'more names and addresses in the certificate of the API', zh: 'API 证书中额外的名称和地址' },
-  'certificates.algorithm': { en: 'the type of all keys', zh: '全部密钥的类型' },
+  'certificates.algorithm': {
+    en: 'the type of all keys; with rsa-2048, the short-lived key for a join is ecdsa-p256',
+    zh: '全部密钥的类型；选用 rsa-2048 时，节点加入所用的短期密钥为 ecdsa-p256',
+  },
   'certificates.validity.authorities': { en: 'how long the CAs are valid', zh: 'CA 的有效期' },
   'certificates.validity.leaves': {
     en: 'how long all other certificates are valid, from the next renewal on',
