@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { apiViewOf, clusterQuery } from '../../../shared/cluster/kubernetes-answers.ts';
 import { etcdViewOf } from '../../../shared/cluster/etcd-answers.ts';
 import { leftoverPaths } from '../../../shared/checks/leftovers.ts';
+import type { FactsQuery } from '../../../shared/facts/query.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { etcdutl } from '../../../shared/operations/restore/new-member.ts';
@@ -37,12 +38,28 @@ const PATIENCE = 10;
  * directly on its own master. Changes nothing and does not wait: members that do not answer are reported as such.
  * @throws {ProblemError} as `Node.ask`
  */
-export async function lookAt(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Look> {
+export const lookAt = (spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Look> =>
+  lookWith(spec, fleet, () => ({ addresses: [] }), signal);
+
+/**
+ * The same, with the facts that only the checks need. These take time: a host waits a second for an address that nobody has, and measures
+ * its disk.
+ */
+export const lookForChecks = (spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Look> =>
+  lookWith(spec, fleet, (row) => ownQueryOf(spec, row), signal);
+
+async function lookWith(
+  spec: ClusterSpec,
+  fleet: Fleet,
+  ownQuery: (row: NodeSpec) => Partial<FactsQuery>,
+  signal: AbortSignal,
+): Promise<Look> {
+  const query = probeQueryOf(spec);
   const facts = new Map<string, HostFacts>();
   const hosts = await concurrently(spec.nodes, Math.max(1, fleet.nodes.size), async (row): Promise<HostView> => {
     const node = fleet.nodes.get(row.name);
     if (node === undefined) return { host: row.name, reached: false, signs: [], completed: false, kubeadmStarted: false };
-    const seen = await lookAtHost(spec, row, node, signal);
+    const seen = await lookAtHost(spec, row, node, { ...query, ...ownQuery(row) }, signal);
     facts.set(row.name, seen.facts);
     return seen.view;
   });
@@ -53,10 +70,10 @@ async function lookAtHost(
   spec: ClusterSpec,
   row: NodeSpec,
   node: Node,
+  query: FactsQuery,
   signal: AbortSignal,
 ): Promise<{ facts: HostFacts; view: HostView }> {
   const { master, nodeAddress, storage } = resolveNode(spec, row);
-  const query = { ...probeQueryOf(spec), ...ownQueryOf(spec, row) };
   const members = [...leftoverPaths, `${storage.etcd}/member`];
   const paths = [...new Set([...query.paths, ...members, layout.completed, etcdutl])];
   const probed = master

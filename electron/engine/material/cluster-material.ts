@@ -12,6 +12,8 @@ import { renamedLeaves } from '../../../shared/planner/reconfigure/renamed-leave
 import type { Site } from '../../../shared/site/site.ts';
 import { type ClusterPki, ensurePki, type WantedPki } from '../pki/cluster-pki.ts';
 import { describe } from '../pki/inspect.ts';
+import type { KeySource } from '../pki/key.ts';
+import { keysAhead } from '../pki/keys-ahead.ts';
 import { parentWarnings, readParent } from '../pki/parent.ts';
 import type { Secrets } from '../transport/secrets.ts';
 import { isMaterial } from '../vault/cluster-secrets.ts';
@@ -29,6 +31,30 @@ export interface MaterialContext {
   readonly secrets: Secrets;
   /** The key for Secrets that the masters have already. */
   readonly keyInUse?: string | undefined;
+  /** The result of `whileMakingKeys`. */
+  readonly keys?: KeySource;
+}
+
+/** The keys that every new cluster needs: three CAs, the service accounts' and the administrator's. */
+const FIRST_KEYS = 5;
+
+/**
+ * Does `work`, such as looking at the hosts. If the workspace has no certificates yet, keys for them are made meanwhile: an RSA key takes
+ * a quarter of a second.
+ */
+export async function whileMakingKeys<T>(
+  { pki }: Workspace,
+  { certificates, nodes }: ClusterSpec,
+  work: () => Promise<T>,
+): Promise<[T, KeySource]> {
+  const count = (await certificateNames(pki)).length === 0 ? FIRST_KEYS + 2 * nodes.length : 0;
+  const ended = new AbortController();
+  const keys = keysAhead(certificates.algorithm, count, ended.signal);
+  try {
+    return [await work(), keys];
+  } finally {
+    ended.abort();
+  }
 }
 
 /**
@@ -62,14 +88,14 @@ export const renamedMaterial = (
   return leaves.length === 0 ? Promise.resolve(kept) : ensurePki(kept, wantedPki(context, leaves, clock), clock, signal);
 };
 
-function wantedPki({ site, secrets: secretOf }: MaterialContext, leaves: WantedPki['leaves'], clock: Date): WantedPki {
+function wantedPki({ site, secrets: secretOf, keys }: MaterialContext, leaves: WantedPki['leaves'], clock: Date): WantedPki {
   const { spec } = site;
   const { algorithm, validity, parent } = spec.certificates;
   return {
     clusterName: spec.name,
     endpoint: outsideUrl(spec),
     leaves,
-    policy: { algorithm, validity },
+    policy: { algorithm: keys ?? algorithm, validity },
     parent: parent && {
       certificate: parent.certificate,
       read: async () => {

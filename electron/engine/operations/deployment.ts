@@ -25,7 +25,13 @@ import { signatureFindings } from '../bundle/signature/trust.ts';
 import { firstAsked } from './first-asked.ts';
 import { handOver } from './hand-over.ts';
 import { dropRenewal, refuseUnfinishedRenewal } from './renew/renewal-record.ts';
-import { clusterMaterial, keepMaterial, materialFindings, renamedMaterial } from '../material/cluster-material.ts';
+import {
+  clusterMaterial,
+  keepMaterial,
+  materialFindings,
+  renamedMaterial,
+  whileMakingKeys,
+} from '../material/cluster-material.ts';
 import { recordAtBegin, recordAtEnd, recordOf } from '../cluster/record.ts';
 import { concurrently } from '../concurrency/concurrently.ts';
 import { withoutFaulty, workersOf } from '../hosts/faulty-hosts.ts';
@@ -33,7 +39,7 @@ import type { Fleet } from '../hosts/fleet.ts';
 import { membersWith } from '../material/etcd-members.ts';
 import { type Material, materialOf } from '../material/late-values.ts';
 import { nodeTrust } from '../material/node-trust.ts';
-import { type Look, lookAt } from '../cluster/look.ts';
+import { type Look, lookAt, lookForChecks } from '../cluster/look.ts';
 import { joining } from '../pki/identities.ts';
 import { joinCredential } from '../pki/join-credential.ts';
 import { askWorkloads } from '../cluster/workloads.ts';
@@ -111,9 +117,13 @@ export async function prepareDeployment(
   await refuseForgotten(workspace.dir);
   at('survey');
   const registry = await externalRegistry(ordered, undertaking);
-  const [found, fleet] = await withoutFaulty(undertaking.fleet, workersOf(ordered), (hosts) => lookAt(ordered, hosts, signal));
-  if (registry) await askRegistry(registry, fleet, found.facts, signal);
-  await askNeighbours(ordered, fleet, found.facts, signal);
+  const [{ found, fleet }, keys] = await whileMakingKeys(workspace, ordered, async () => {
+    const look = (hosts: Fleet) => lookForChecks(ordered, hosts, signal);
+    const [found, fleet] = await withoutFaulty(undertaking.fleet, workersOf(ordered), look);
+    if (registry) await askRegistry(registry, fleet, found.facts, signal);
+    await askNeighbours(ordered, fleet, found.facts, signal);
+    return { found, fleet };
+  });
   at('check');
   const before = await recordOf(workspace, found);
   // one that was derived from an earlier workspace: the spec that it comes from is replaced when the run begins
@@ -152,7 +162,7 @@ export async function prepareDeployment(
   const recording = { atBegin, atEnd: (of: Pick<ClusterRecord, 'seen' | 'left'>) => recordAtEnd(site, atBegin, of) };
   const now = () => new Date();
   const keyInUse = changesHardening(site) ? await keyOnMasters(site, fleet, signal) : undefined;
-  const making = { workspace, site, secrets: undertaking.secrets, keyInUse };
+  const making = { workspace, site, secrets: undertaking.secrets, keyInUse, keys };
   const kept = await clusterMaterial(making, now(), signal);
   const pki = await renamedMaterial(kept, making, now(), signal);
   const late = { ...pki, secrets: { ...pki.secrets, ...trust?.secrets, ...registry?.late } };

@@ -1,11 +1,10 @@
 import { createPrivateKey, createPublicKey, X509Certificate } from 'node:crypto';
-import type { KeyAlgorithm } from '../../../shared/schema/cluster-spec.ts';
 import type { Signer } from '../../../shared/certificates/leaves.ts';
 import type { AuthorityFault } from '../../../shared/problems/pki.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { createAuthority, type Authority } from './authority.ts';
 import { DAY, validFor, type KeyedCertificate } from './certificate.ts';
-import { newKeyPair, privatePem, publicPem } from './key.ts';
+import { type KeySource, newKeyPair, privatePem, publicPem } from './key.ts';
 import { pkiNames, type PairNames } from '../../../shared/model/pki-names.ts';
 
 /** A stored certificate and its key; either may be missing. */
@@ -43,7 +42,7 @@ export const authorityNames: Readonly<Record<keyof Authorities, PairNames>> = {
 
 /** Options for the certificates of a cluster. */
 export interface Policy {
-  readonly algorithm: KeyAlgorithm;
+  readonly algorithm: KeySource;
   /** In days. */
   readonly validity: { readonly authorities: number; readonly leaves: number };
 }

@@ -1,9 +1,8 @@
 import { createPrivateKey, createPublicKey, X509Certificate, type KeyObject } from 'node:crypto';
-import type { KeyAlgorithm } from '../../../shared/schema/cluster-spec.ts';
 import { distinguishedName, extensionOf, extensions, keyIdentifier, partsOf, signCertificate } from './certificate.ts';
 import type { KeyedCertificate, Validity } from './certificate.ts';
 import { bytesOf, sequence, type Asn1 } from './der.ts';
-import { newKeyPair, privatePem } from './key.ts';
+import { type KeySource, newKeyPair, privatePem } from './key.ts';
 
 /** A CA: a certificate that signs others, and its key. */
 export type Authority = KeyedCertificate;
@@ -11,7 +10,7 @@ export type Authority = KeyedCertificate;
 export interface AuthorityContent {
   readonly commonName: string;
   readonly validity: Validity;
-  readonly algorithm?: KeyAlgorithm;
+  readonly algorithm?: KeySource;
 }
 
 /**

@@ -18,8 +18,11 @@ const kinds: Record<KeyAlgorithm, () => Promise<KeyPair>> = {
   'ecdsa-p384': () => generate('ec', { namedCurve: 'P-384' }),
 };
 
+/** Where new keys come from: they are made by an algorithm, or were begun earlier (`keysAhead`). */
+export type KeySource = KeyAlgorithm | (() => Promise<KeyPair>);
+
 /** Creates a key on another thread; several calls in parallel use several cores. */
-export const newKeyPair = (algorithm: KeyAlgorithm): Promise<KeyPair> => kinds[algorithm]();
+export const newKeyPair = (source: KeySource): Promise<KeyPair> => (typeof source === 'string' ? kinds[source]() : source());
 
 /** How a key signs: the hash, and the name of the algorithm in a certificate. */
 export interface SignatureAlgorithm {

@@ -1,10 +1,9 @@
 import { createPrivateKey, createPublicKey, X509Certificate, type KeyObject } from 'node:crypto';
-import type { KeyAlgorithm } from '../../../shared/schema/cluster-spec.ts';
 import { keyIdentifierOf, subjectOf as authorityName, within, type Authority } from './authority.ts';
 import { extensions, distinguishedName, partsOf, signCertificate, validFor } from './certificate.ts';
 import type { AlternativeNames, KeyedCertificate, Purpose } from './certificate.ts';
 import { encode, sequence, type Asn1 } from './der.ts';
-import { newKeyPair, privatePem } from './key.ts';
+import { type KeySource, newKeyPair, privatePem } from './key.ts';
 
 /** The subject, purpose and validity of a certificate. */
 export interface Identity {
@@ -37,7 +36,7 @@ export async function issue(
   authority: Authority,
   identity: Identity,
   clock: Date,
-  algorithm: KeyAlgorithm = 'rsa-2048',
+  algorithm: KeySource = 'rsa-2048',
 ): Promise<KeyedCertificate> {
   const issuer = new X509Certificate(authority.certificate);
   const { publicKey, privateKey } = await newKeyPair(algorithm);
