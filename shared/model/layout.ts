@@ -17,6 +17,8 @@ export const layout = {
   config: '/etc/barque',
   run: '/run/barque',
   bin: '/opt/barque/bin',
+  /** The store for programs, until the hand-over. /var is often another file system, from which each would have to be copied. */
+  programStore: '/opt/barque/blobs',
   cniBin: '/opt/cni/bin',
   containerdSocket: '/run/barque/containerd/containerd.sock',
   containerdConfig: '/etc/barque/containerd.toml',

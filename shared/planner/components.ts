@@ -16,7 +16,7 @@ import type { Resource } from '../resources/resource.ts';
 import type { Site, SiteNode } from '../site/site.ts';
 import type { StepId } from '../steps/plan.ts';
 import * as core from '../steps/core.ts';
-import { nodesReady } from '../steps/proofs.ts';
+import { nodesReady, systemPodsReady } from '../steps/proofs.ts';
 import { changeEndpoint } from '../steps/settings.ts';
 import { stepId } from '../steps/step-draft.ts';
 import { yaml } from '../text/yaml.ts';
@@ -78,11 +78,20 @@ export const network = (site: Site): StepDraft[] => networkOf(site.spec.network.
 
 /** Phase 13: the add-ons. */
 export const addOnSteps = (site: Site): StepDraft[] => [
-  ...Object.values(addOns).flatMap(({ plan }) => plan(placeOf(site))),
+  ...Object.values(addOns).flatMap(({ plan }) => plan(placeOf(site)).map((draft) => afterSystemPods(site, draft))),
   ...registryOf(site.spec.registry).steps(placeOf(site)),
   ...roles(site),
   ...applications(site),
 ];
+
+/**
+ * In a new cluster, an add-on leaves the processors and the line to the system pods. Not where applications wait for it: one of them may be
+ * what those pods need.
+ */
+const afterSystemPods = (site: Site, draft: StepDraft): StepDraft =>
+  site.scope.kind === 'create' && applications(site).length === 0
+    ? { ...draft, needs: [...(draft.needs ?? []), stepId(systemPodsReady, site.first)] }
+    : draft;
 
 function roles({ spec, first }: Site): StepDraft[] {
   const content = hardeningOf(spec.hardening)?.roles?.();

@@ -148,6 +148,13 @@ describe('the plan of a cluster', () => {
     expect(plan().steps.map((s) => s.title)).not.toContain('time');
   });
 
+  test('installs Helm after the system pods are Ready, but protects the masters without waiting for either', () => {
+    const p = plan();
+    expect(before(p, 'helm/m2')).toContain('system-pods-ready/m1');
+    expect(before(p, 'hand-over/m2')).not.toContain('system-pods-ready/m1');
+    expect([...before(p, 'empty-stores/m2')]).toEqual(expect.arrayContaining(['helm/m2', 'hand-over/m2']));
+  });
+
   test('keeps the order of phases on each host', () => {
     const order = plan()
       .steps.filter((s) => s.host === 'w1')

@@ -115,3 +115,9 @@ export const handOver: StepKind = {
   words: { en: 'clean up', zh: '清理' },
   usualMs: 300,
 };
+
+export const emptyStores: StepKind = {
+  title: 'empty-stores',
+  words: { en: 'delete the installation files', zh: '删除安装文件' },
+  usualMs: 100,
+};

@@ -271,6 +271,31 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
       ]);
     });
 
+    it('keeps a file in another store, also one that is made of a file in the usual store, and installs it from there', async () => {
+      const [sent, delivered] = [randomBytes(1000), randomBytes(1000)];
+      const packed = gzipSync(delivered);
+      const store = at('programs/store');
+      await node.ask(
+        [
+          verbs.blob(sha256(sent), 'none', payload(sent), store),
+          verbs.blob(sha256(packed), 'none', payload(packed)),
+          verbs.unpack(sha256(packed), 'gzip', sha256(delivered), store),
+          verbs.install(at('programs/bin/sent'), sha256(sent), 'own', 0o755, store),
+          verbs.install(at('programs/bin/delivered'), sha256(delivered), 'own', 0o755, store),
+        ],
+        signal,
+      );
+      const usual = at(`state/blobs/${sha256(sent).slice(7)}`);
+      expect(
+        await one(verbs.paths([at('programs/bin/sent'), at('programs/bin/delivered'), at('programs'), usual])),
+      ).toMatchObject([
+        { digest: sha256(sent) },
+        { digest: sha256(delivered) },
+        { type: 'directory', mode: 0o755 },
+        { type: 'missing' },
+      ]);
+    });
+
     it('reads a file in pieces, and installs one with the given mode', async () => {
       const large = randomBytes(200_003);
       const path = at('snapshots/one');

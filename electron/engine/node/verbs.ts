@@ -188,17 +188,23 @@ export const link = (path: string, to: string, ownership: Ownership): Ask<void> 
 /** Removes a file, or a directory below Barque's own state directory. */
 export const remove = (path: string, ownership: Ownership): Ask<void> => ask('remove', [path, ownership], done);
 
-/** Sends a file to the host's store, which decompresses it and checks its digest. */
-export const blob = (installed: string, compression: 'none' | 'gzip', payload: Payload): Ask<void> =>
-  ask('blob', [payload.size, compression, hex(installed)], done, { payload, seconds: SLOW, long: true });
+/** A file in a store of the host. Without `store`, the directory, it is the usual one. */
+const inStore = (digest: string, store: string | undefined): string => (store === undefined ? '' : `${store}/`) + hex(digest);
 
-/** Decompresses a file in the host's store into another one. */
-export const unpack = (stored: string, compression: 'none' | 'gzip', installed: string): Ask<void> =>
-  ask('blob', [0, compression, hex(installed), hex(stored)], done, { payload: payloadOf(Buffer.alloc(0)), seconds: SLOW });
+/** Sends a file to a store of the host, which decompresses it and checks its digest. */
+export const blob = (installed: string, compression: 'none' | 'gzip', payload: Payload, store?: string): Ask<void> =>
+  ask('blob', [payload.size, compression, inStore(installed, store)], done, { payload, seconds: SLOW, long: true });
 
-/** Installs a file from the host's store, as a program unless `mode` is given. */
-export const install = (path: string, installed: string, ownership: Ownership, mode = 0o755): Ask<void> =>
-  ask('install', [path, hex(installed), ownership, octal(mode)], done, { seconds: SLOW });
+/** Decompresses a file in the host's usual store into another one. */
+export const unpack = (stored: string, compression: 'none' | 'gzip', installed: string, store?: string): Ask<void> =>
+  ask('blob', [0, compression, inStore(installed, store), hex(stored)], done, {
+    payload: payloadOf(Buffer.alloc(0)),
+    seconds: SLOW,
+  });
+
+/** Installs a file from a store of the host, as a program unless `mode` is given. */
+export const install = (path: string, installed: string, ownership: Ownership, mode = 0o755, store?: string): Ask<void> =>
+  ask('install', [path, inStore(installed, store), ownership, octal(mode)], done, { seconds: SLOW });
 
 /** Renames a file or directory within its file system, atomically. Nothing may exist at the new path. */
 export const move = (from: string, to: string): Ask<void> => ask('move', [from, to], done, { seconds: SLOW });

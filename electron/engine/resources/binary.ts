@@ -1,3 +1,4 @@
+import { layout } from '../../../shared/model/layout.ts';
 import type { BinaryResource } from '../../../shared/resources/binary.ts';
 import { blob, install, unpack } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
@@ -8,32 +9,40 @@ import { differsAs, stateOf } from './path-state.ts';
 import type { Progress } from './progress.ts';
 
 const modeOf = ({ mode = 0o755 }: BinaryResource): number => mode;
+/** The store on the file system where the file is installed, if that is not the usual one. */
+const storeOf = ({ path }: BinaryResource): string | undefined => (path.startsWith('/opt/') ? layout.programStore : undefined);
 
 export const binary: QuickKind<BinaryResource> = {
-  wants: (resource) => ({ paths: [resource.path, storePath(resource.installed)] }),
+  wants: (resource) => ({ paths: [resource.path, storePath(resource.installed, storeOf(resource))] }),
   differences: (resource, known) => {
     const state = stateOf(known, resource.path);
     const found = differsAs('file', state, modeOf(resource));
     return state.type === 'file' ? [...found, ...differs('content', state.digest, resource.installed)] : found;
   },
   blobs: (resource) => [resource.blob.digest],
-  changes: (resource) => [install(resource.path, resource.installed, ownershipOf(resource.path), modeOf(resource))],
+  changes: (resource) => [
+    install(resource.path, resource.installed, ownershipOf(resource.path), modeOf(resource), storeOf(resource)),
+  ],
   sends: (resource, known) =>
     isStored(resource, known)
       ? undefined
-      : { content: resource.installed, ask: (context, progress) => send(resource, context, progress) },
+      : {
+          content: storePath(resource.installed, storeOf(resource)),
+          ask: (context, progress) => send(resource, context, progress),
+        },
 };
 
 /** Whether the host's store has the program already, under any name. */
 const isStored = (resource: BinaryResource, known: Known): boolean => {
-  const state = stateOf(known, storePath(resource.installed));
+  const state = stateOf(known, storePath(resource.installed, storeOf(resource)));
   return state.type === 'file' && state.digest === resource.installed && state.mode === modeOf(resource);
 };
 
 /** Puts a program into the host's store: from a blob that was delivered there, or from this machine. */
-async function send({ blob: of, installed }: BinaryResource, context: ResourceContext, progress: Progress) {
+async function send(resource: BinaryResource, context: ResourceContext, progress: Progress) {
+  const { blob: of, installed } = resource;
   const { digest, size, compression } = of;
-  if (await isDelivered([digest], context, progress)) return unpack(digest, compression, installed);
+  if (await isDelivered([digest], context, progress)) return unpack(digest, compression, installed, storeOf(resource));
   const open = () => context.blobs.open(digest);
-  return blob(installed, compression, { size, open, progress: progress.transfer(size) });
+  return blob(installed, compression, { size, open, progress: progress.transfer(size) }, storeOf(resource));
 }

@@ -28,6 +28,6 @@ const ownRoots = [layout.state, layout.config, layout.run, layout.bin].map((root
 
 /** Whether the original file at a path is kept: not in Barque's own directories, and never if it may contain a private key. */
 export const ownershipOf = (path: string): Ownership => {
-  if (ownRoots.some((root) => path.startsWith(root))) return 'own';
+  if (path === layout.programStore || ownRoots.some((root) => path.startsWith(root))) return 'own';
   return holdsKeys(path) ? 'secret' : 'keep';
 };

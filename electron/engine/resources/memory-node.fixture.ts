@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { createHash } from 'node:crypto';
 import { gunzipSync } from 'node:zlib';
 import type { Answer, Ask, Results } from '../node/ask.ts';
@@ -116,12 +117,12 @@ export class MemoryNode implements Node {
         return {};
       case 'blob': {
         const content = second === 'gzip' ? gunzipSync(payload) : payload;
-        if (hex(content) !== third) return { status: 1, errors: `has the digest ${hex(content)}` };
-        this.files.set(`/var/lib/barque/blobs/${third}`, { type: 'file', mode: 0o755, content });
+        if (!third.endsWith(hex(content))) return { status: 1, errors: `has the digest ${hex(content)}` };
+        this.files.set(posix.resolve('/var/lib/barque/blobs', third), { type: 'file', mode: 0o755, content });
         return {};
       }
       case 'install': {
-        const stored = this.files.get(`/var/lib/barque/blobs/${second}`);
+        const stored = this.files.get(posix.resolve('/var/lib/barque/blobs', second));
         if (!stored) return { status: 1, errors: 'no such blob' };
         this.files.set(first, stored);
         return {};

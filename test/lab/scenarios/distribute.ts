@@ -12,7 +12,7 @@ const [victim, behind] = ['m2', 'w1'];
 /** Prints files that the distribution may have left on a node. */
 const relics =
   'ls -d /run/barque-relay.* /run/barque/relay.* 2>/dev/null; grep -h barque-relay /root/.ssh/authorized_keys /home/*/.ssh/authorized_keys 2>/dev/null';
-const store = 'ls -d /var/lib/barque/blobs 2>/dev/null';
+const store = 'ls -d /var/lib/barque/blobs /opt/barque/blobs 2>/dev/null';
 
 /** Distributes from node to node, while the program is killed and a node loses power. */
 export const distribute: Scenario = {

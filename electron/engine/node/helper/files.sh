@@ -74,16 +74,23 @@ verb_link() {
 # PATH keep|own|secret: a whole directory only where it is Barque's own.
 verb_remove() {
   case $1 in
-    "$state"/?*) rm -rf "$1" ;;
+    "$state"/?* | /opt/barque/blobs) rm -rf "$1" ;;
     *) { [ "$2" != keep ] || keep "$1"; } && rm -f "$1" ;;
   esac
 }
 
+# HEX, or DIRECTORY/HEX for another store than the usual one: sets $blob to the file and $hex to its digest.
+locate() {
+  case $1 in /*) blob=$1 ;; *) blob=$state/blobs/$1 ;; esac
+  hex=${blob##*/}
+}
+
 # SIZE gzip|none HEX [STORED] + payload: a file for the store, which has the digest HEX once it is decompressed. With STORED, it is
-# made of that one, which the store has, and the payload is empty.
+# made of that one, which the usual store has, and the payload is empty.
 verb_blob() {
-  blob=$state/blobs/$3 new=$state/blobs/.$$
-  [ -d "$state/blobs" ] || mkdir -p "$state/blobs" || return
+  locate "$3"
+  new=${blob%/*}/.$$
+  [ -d "${blob%/*}" ] || { parent "${blob%/*}" && mkdir -p "${blob%/*}"; } || return
   if [ "$2${4:+ stored}" = none ]; then
     # read again from memory: that costs less than handing it from one process to the next
     receive "$1" >"$new" && digest=$(sum "$1" <"$new") || { rm -f "$new" && return 1; }
@@ -97,8 +104,8 @@ verb_blob() {
       esac | { tee "$new" || rm -f "$new"; } | sum "$1"
     )
   fi
-  { [ "${digest%% *}" = "$3" ] || { echo "has the digest ${digest%% *}" >&2 && false; }; } &&
-    mv -f "$new" "$blob" && remember "$blob" "$3" && return
+  { [ "${digest%% *}" = "$hex" ] || { echo "has the digest ${digest%% *}" >&2 && false; }; } &&
+    mv -f "$new" "$blob" && remember "$blob" "$hex" && return
   rm -f "$new"
   return 1
 }
@@ -120,8 +127,9 @@ verb_move() {
 verb_install() {
   [ ! -d "$1" ] || { echo "$1 is a directory" >&2 && return 1; }
   new=${1%/*}/.barque.$$
-  parent "$1" && chmod "$4" "$state/blobs/$2" && { ln "$state/blobs/$2" "$new" 2>/dev/null || cp -p "$state/blobs/$2" "$new"; } &&
-    { [ "$3" != keep ] || { keep "$1" && own "$1" "$2"; }; } && mv -f "$new" "$1" && label "$1" && remember "$1" "$2"
+  locate "$2"
+  parent "$1" && chmod "$4" "$blob" && { ln "$blob" "$new" 2>/dev/null || cp -p "$blob" "$new"; } &&
+    { [ "$3" != keep ] || { keep "$1" && own "$1" "$hex"; }; } && mv -f "$new" "$1" && label "$1" && remember "$1" "$hex"
   failed=$?
   rm -f "$new" # rename leaves both names of one file
   return $failed

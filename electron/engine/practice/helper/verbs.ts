@@ -1,3 +1,4 @@
+import { layout } from '../../../../shared/model/layout.ts';
 import { gunzipSync } from 'node:zlib';
 import { durations } from '../machine/durations.ts';
 import { factsOf } from './facts.ts';
@@ -29,6 +30,10 @@ export const changing: ReadonlySet<string> = new Set(
     ' ',
   ),
 );
+
+/** The file that a request names by its digest alone, or together with its store. */
+const inStore = (state: string, name: string): string => (name.startsWith('/') ? name : `${state}/blobs/${name}`);
+const hexOf = (name: string): string => name.slice(name.lastIndexOf('/') + 1);
 
 const noSpace = 'No space left on device';
 
@@ -85,7 +90,7 @@ async function answerOf(helper: Helper, verb: string, args: readonly string[], p
     case 'stop':
       return stopCommand(machine, first);
     case 'remove': {
-      if (first.startsWith(`${state}/`)) files.removeTree(first);
+      if (first.startsWith(`${state}/`) || first === layout.programStore) files.removeTree(first);
       else {
         if (second === 'keep') keep(helper, first);
         files.remove(first);
@@ -186,10 +191,13 @@ async function writing(
       const packed = args[3] === undefined ? payload : (files.read(`${state}/blobs/${args[3]}`) ?? payload);
       const content = second === 'gzip' ? unzipped(packed) : packed;
       const digest = content && hexDigest(content);
-      if (!content || digest !== third)
+      if (!content || digest !== hexOf(third))
         return { status: 1, errors: `has the digest ${digest ?? 'of nothing: not in gzip format'}\n` };
       await clock.wait(durations.blob, signal);
-      files.write(`${state}/blobs/${third}`, 0o755, content, 0o700);
+      const above = parentOf(parentOf(inStore(state, third)));
+      making(helper, above);
+      files.makeDirectories(above, 0o755);
+      files.write(inStore(state, third), 0o755, content, 0o700);
       return {};
     }
     case 'install': {
@@ -197,11 +205,11 @@ async function writing(
       making(helper, parentOf(first));
       if (third === 'keep') {
         keep(helper, first);
-        own(helper, first, second);
+        own(helper, first, hexOf(second));
       }
       if (isRemoved(machine, first)) return {};
-      files.changeMode(`${state}/blobs/${second}`, parseInt(args[3] ?? '', 8));
-      files.copy(`${state}/blobs/${second}`, first);
+      files.changeMode(inStore(state, second), parseInt(args[3] ?? '', 8));
+      files.copy(inStore(state, second), first);
       return {};
     }
     case 'import': {
