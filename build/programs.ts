@@ -2,7 +2,13 @@
 // beside them.
 import { cp, readdir, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { build, type BuildOptions } from 'esbuild';
+import { build, type BuildOptions, type Plugin } from 'esbuild';
+
+/** Leaves out zod's messages in other languages. Barque has its own, and every start would have to read them. */
+const withoutZodLocales: Plugin = {
+  name: 'without-zod-locales',
+  setup: (bundler) => bundler.onLoad({ filter: /zod[\\/]v4[\\/]locales[\\/]index\.js$/ }, () => ({ contents: 'export {};' })),
+};
 
 /** The common options for all programs that run in Node.js. */
 export const forNode = {
@@ -11,6 +17,7 @@ export const forNode = {
   target: 'node20',
   // ssh2 works without its native code; its modules are CommonJS and need `require` and `__dirname`
   external: ['cpu-features', './crypto/build/Release/sshcrypto.node', 'electron'],
+  plugins: [withoutZodLocales],
   sourcemap: 'linked',
   logLevel: 'warning',
 } as const satisfies BuildOptions;

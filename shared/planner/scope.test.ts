@@ -38,6 +38,13 @@ describe('a plan for an existing cluster', () => {
     expect([ids(plan), plan.steps.length > 0]).toEqual([[], true]);
   });
 
+  test('tests nodes and system pods side by side, but only if nothing is changed', () => {
+    const needsOf = (plan: Plan, title: string) => plan.steps.find((step) => step.title === title)?.needs;
+    expect(needsOf(planFor(follow({})), 'system-pods-ready')).toEqual([]);
+    expect(needsOf(planFor(follow({})), 'pod-network')).toEqual(['nodes-ready/m1', 'system-pods-ready/m1']);
+    expect(needsOf(planFor(follow({ joining: new Set(['w2']) })), 'system-pods-ready')).toEqual(['nodes-ready/m1']);
+  });
+
   test('restarts a service on one node after the other', () => {
     const plan = planFor(follow({ settings: new Set(['registry']) }));
     expect(turnsOf(plan, 'runtime')).toEqual([

@@ -1,6 +1,6 @@
 import { endpointChoices, registryChoices } from '../components/chosen.ts';
 import * as preparations from '../components/preparations.ts';
-import { etcdHealth, nodesReady } from '../steps/proofs.ts';
+import { etcdHealth, nodesReady, systemPodsReady } from '../steps/proofs.ts';
 import { renewalTimer } from '../steps/renewal.ts';
 import { storeSettings } from '../steps/settings.ts';
 import type { StepKind } from '../steps/step-kind.ts';
@@ -87,6 +87,7 @@ function followed(site: Site, scope: Extract<Scope, { kind: 'follow' }>, drafts:
   // what comes after the proof that all nodes are Ready cannot come before these changes
   const before = steps.filter(({ phase }) => phase !== 'add-ons' && phase !== 'hand-over').map(idOf);
   const changes = reconfigure(site, scope, before);
+  if (steps.length + changes.length === 0) return sideBySide(site, proofs);
   const rolled = rolledOut(site, changes);
   const after = [...changes, ...rolled].map(idOf);
   return [
@@ -95,6 +96,15 @@ function followed(site: Site, scope: Extract<Scope, { kind: 'follow' }>, drafts:
     ...rolled,
     ...proofs.map((draft) => (draft.kind === nodesReady ? { ...draft, needs: [...(draft.needs ?? []), ...after] } : draft)),
   ];
+}
+
+/** Where nothing is changed, no system pod is still to come. So their test does not wait for that of the nodes. */
+function sideBySide({ first }: Site, proofs: readonly StepDraft[]): StepDraft[] {
+  const [nodes, pods] = [stepId(nodesReady, first), stepId(systemPodsReady, first)];
+  return proofs.map((draft) => {
+    if (draft.kind === systemPodsReady) return { ...draft, needs: [] };
+    return draft.needs?.includes(pods) === true ? { ...draft, needs: [nodes, ...draft.needs] } : draft;
+  });
 }
 
 /** kubeadm gives a node that joins the settings that are stored then: the new ones. */

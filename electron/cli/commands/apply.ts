@@ -12,9 +12,7 @@ import { exit, type Exit } from '../exit.ts';
 import { missing, UsageError } from '../arguments.ts';
 import { summaryText } from '../plan-text.ts';
 import { openSession, type Session } from '../session.ts';
-import { renewFor } from './certs-renew.ts';
 import type { Command, Invocation } from './command.ts';
-import { operateFor } from './operate.ts';
 import { runUnderLease } from './run-under-lease.ts';
 import { delayOf, verifyLater } from './verify-later.ts';
 import { minute } from '../../../shared/report/local-time.ts';
@@ -99,8 +97,14 @@ export const resume: Command = async (invocation) => {
   const decided = await decideSkips(workspace, given.skip, who, Date.now(), signal);
   const skipped = withSkips(order.skipped, decided);
   const ordered = { ...session, spec: specIn(order.spec), yaml: order.spec };
-  if (order.operation === 'renew') return renewFor(invocation, ordered, { groups: order.groups, nodes: order.nodes, skipped });
-  if (order.operation !== 'deploy') return operateFor(invocation, ordered, order, skipped);
+  // loaded only here, so that an apply does not wait for them
+  if (order.operation === 'renew')
+    return (await import('./certs-renew.ts')).renewFor(invocation, ordered, {
+      groups: order.groups,
+      nodes: order.nodes,
+      skipped,
+    });
+  if (order.operation !== 'deploy') return (await import('./operate.ts')).operateFor(invocation, ordered, order, skipped);
   const { accepted } = order;
   return deployUnderLease(
     invocation,

@@ -98,5 +98,6 @@ export function wordPackage(body: readonly string[]): Buffer {
     'word/document.xml': `${head}<w:document ${namespace}><w:body>${body.join('')}<w:sectPr><w:footerReference xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships" w:type="default" r:id="r2"/><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="1134" w:right="1134" w:bottom="1134" w:left="1134" w:header="600" w:footer="600" w:gutter="0"/></w:sectPr></w:body></w:document>`,
   };
   for (const [name, text] of Object.entries(files)) zip.file(name, text, { date: new Date(1980, 0, 1) });
-  return zip.generate({ type: 'nodebuffer', compression: 'DEFLATE' });
+  // a few pages: compressing them would take longer than making them
+  return zip.generate({ type: 'nodebuffer', compression: 'STORE' });
 }

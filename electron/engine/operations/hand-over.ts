@@ -1,4 +1,4 @@
-import { readdir, stat } from 'node:fs/promises';
+import { lstat, readdir, stat } from 'node:fs/promises';
 import { dirname, join, relative, sep } from 'node:path';
 import type { Output } from '../../../shared/contract/engine-api.ts';
 import { holdsSecret } from '../../../shared/model/content.ts';
@@ -15,8 +15,7 @@ import type { ClusterPki } from '../pki/cluster-pki.ts';
 import { powerSheets } from '../documents/power-sheets.ts';
 import { gatherReport } from '../export/report.ts';
 import { makeDirectory, unusable, writeDurably } from '../files/durable-file.ts';
-import { makeOwnDirectory } from '../files/own-file.ts';
-import { openPlain } from '../files/own-file.ts';
+import { makeOwnDirectory, openPlain, readPlain } from '../files/own-file.ts';
 import { withServer } from '../pki/kubeconfig.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
@@ -96,7 +95,14 @@ async function keepAll(
 ): Promise<void> {
   const directories = new Set(files.map(([path]) => dirname(join(workspace.exports, path))));
   for (const directory of directories) await makeOwnDirectory(workspace.dir, directory);
-  await Promise.all(files.map(([path, content]) => writeDurably(join(workspace.exports, path), content, 0o600)));
+  await Promise.all(files.map(([path, content]) => keep(join(workspace.exports, path), Buffer.from(content))));
+}
+
+/** Most files are the same after every run. Those are left alone: reading them is much faster than syncing them. */
+async function keep(path: string, content: Buffer): Promise<void> {
+  const there = await lstat(path).catch(() => undefined);
+  const isAlike = there?.isFile() === true && there.size === content.length && (there.mode & 0o777) === 0o600;
+  if (!isAlike || (await readPlain(path))?.equals(content) !== true) await writeDurably(path, content, 0o600);
 }
 
 /** The size of a piece of a file, in bytes: a multiple of three, so that pieces of base64 can be joined. */

@@ -1,7 +1,8 @@
-import forge from 'node-forge';
+import type forge from 'node-forge';
+// only this part: the whole library takes much longer to load
+import asn1 from 'node-forge/lib/asn1.js';
 
 /** Encodes and decodes ASN.1 (X.690 DER) for certificates, with node-forge. Bytes are latin1 strings, as in node-forge. */
-const { asn1 } = forge;
 const { Class, Type } = asn1;
 export type Asn1 = forge.asn1.Asn1;
 

@@ -4,6 +4,7 @@ import { amiss } from '../../../shared/problems/amiss.ts';
 import { nodesNotReady, nodesOf, nodesQuery } from '../../../shared/proof/nodes-ready.ts';
 import { podsNotReady, podsQuery, readyPods } from '../../../shared/proof/pods-ready.ts';
 import { daemonSetsQuery, notRolledOut } from '../../../shared/proof/rolled-out.ts';
+import { concurrently } from '../concurrency/concurrently.ts';
 import type { Node } from '../node/node.ts';
 import { run } from '../node/verbs.ts';
 import type { Look } from './look.ts';
@@ -59,10 +60,8 @@ export function systemPodsReady(node: Node, { namespaces, away, of }: Extract<Pr
   let watching: ReturnType<typeof watchPod> = [];
   return async (signal, saw) => {
     await node.ask(watching.slice(0, 1), signal);
-    const answers = await node.ask(
-      namespaces.map((namespace) => run(10, kubectl(...podsQuery(namespace)))),
-      signal,
-    );
+    const ask = (namespace: string) => node.ask([run(10, kubectl(...podsQuery(namespace)))], signal);
+    const answers = (await concurrently(namespaces, 2, ask)).flat();
     const found = answers.map(({ status, output }, at) => ({
       namespace: namespaces[at] ?? '',
       output,
