@@ -24,6 +24,7 @@ const usage = `npm run lab -- <verb>
   spec [--as ops|root] [--kubernetes 1.34.4] [--etcd external|stacked] [--card 1|2]   a cluster.yaml for these nodes
   kit [--kubernetes 1.34.4]                            builds the programs that a cluster runs
   bundle [--kubernetes 1.34.4]                         makes a bundle of them and prints its path
+  outdated                                             the scenarios that have not passed since the code that they cover changed
   secrets                                              the path of the secrets file that the spec names`;
 
 class UsageError extends Error {}
@@ -61,6 +62,23 @@ const verbsOf = (lab: Lab): Record<string, (args: string[]) => Promise<number>> 
     const still = await install(await missing(), signal);
     for (const need of still) say(`${need.what} is missing (for ${need.for === 'kit' ? 'building the kit' : 'nodes'})`);
     return still.length ? 1 : 0;
+  },
+  outdated: async () => {
+    const [{ whyOutdated }, { readResults }, { scenarios }] = await Promise.all([
+      import('./covered.ts'),
+      import('./results.ts'),
+      import('./scenarios/all.ts'),
+    ]);
+    const results = readResults();
+    const found = scenarios.flatMap(({ name }) => {
+      const why = whyOutdated(name, results[name]);
+      return why === undefined ? [] : [{ name, why, minutes: Math.ceil((results[name]?.seconds ?? 0) / 60) }];
+    });
+    for (const { name, why, minutes } of found) say(`${name.padEnd(22)} ${String(minutes).padStart(3)} min  ${why}`);
+    say(
+      `${found.length} of ${scenarios.length} are outdated, ${found.reduce((sum, { minutes }) => sum + minutes, 0)} min in all`,
+    );
+    return found.length > 0 ? 1 : 0;
   },
   up: async (args) => {
     const { values } = parseArgs({

@@ -1,0 +1,40 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { covered, coveredBy, whyOutdated } from './covered.ts';
+import { scenarios } from './scenarios/all.ts';
+
+test('every scenario names the code that it covers, and that code exists', () => {
+  expect(scenarios.filter(({ name }) => coveredBy(name) === undefined)).toEqual([]);
+  const paths = Object.values(covered).flat();
+  expect(paths.filter((path) => !existsSync(join(import.meta.dirname, '../..', path.replace('/*.ts', ''))))).toEqual([]);
+});
+
+test('a result is outdated by a change of covered code, and not by other code or by tests', async () => {
+  const cwd = await mkdtemp(join(tmpdir(), 'barque-covered-'));
+  onTestFinished(() => rm(cwd, { recursive: true, force: true }));
+  const git = (...args: string[]) =>
+    execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args], { cwd, encoding: 'utf8' });
+  const commit = async (path: string) => {
+    await writeFile(join(cwd, path), path);
+    git('add', '.');
+    git('commit', '--quiet', '--no-gpg-sign', '-m', path);
+  };
+  git('init', '--quiet');
+  await mkdir(join(cwd, 'shared/classic'), { recursive: true });
+  await commit('shared/classic/first.ts');
+  const last = { commit: git('rev-parse', 'HEAD').trim(), date: '2026-01-02', seconds: 1, passed: true, measured: [] };
+
+  await commit('shared/other.ts');
+  await commit('shared/classic/first.test.ts');
+  expect(whyOutdated('classic', last, cwd)).toBeUndefined();
+  expect(whyOutdated('classic', { ...last, passed: false }, cwd)).toBe('failed');
+  expect(whyOutdated('classic', { ...last, commit: `${last.commit}+` }, cwd)).toMatch(/not committed/);
+  expect(whyOutdated('classic', { ...last, commit: '0123abcd' }, cwd)).toBe('this clone does not have 0123abcd');
+
+  await commit('shared/classic/second.ts');
+  expect(whyOutdated('classic', last, cwd)).toBe('changed: shared/classic/second.ts');
+});

@@ -1,0 +1,91 @@
+import { spawnSync } from 'node:child_process';
+import type { Result } from './results.ts';
+
+const engine = (...paths: string[]) => paths.map((path) => `electron/engine/${path}`);
+const shared = (...paths: string[]) => paths.map((path) => `shared/${path}`);
+
+const deployment = [...shared('planner', 'templates'), ...engine('node', 'resources', 'runner', 'operations/*.ts')];
+const knowing = [...shared('cluster', 'planner/scope.ts'), ...engine('cluster', 'operations/deployment.ts')];
+const commands = engine('resources/command.ts', 'node/helper/commands.sh', 'node/lease.ts', 'operations/carry-out.ts');
+const endpoint = shared('components/endpoint');
+const firewall = shared('components/firewall', 'planner/firewall.ts', 'needs/flows.ts');
+const cleaning = [...shared('operations/cleaning.ts'), ...engine('node/helper/clean.sh', 'resources/cleared.ts')];
+const renewal = [...shared('planner/renew', 'certificates'), ...engine('operations/renew')];
+const backup = [...shared('operations/back-up', 'operations/restore'), ...engine('backups')];
+const units = shared('templates/etcd.ts', 'templates/kubelet.ts', 'components/runtime', 'components/endpoint/keepalived');
+const applications = shared('components/application');
+
+/**
+ * The code that each scenario is there to test, as paths for git; a name also stands for those that begin with it and a hyphen. Nearly
+ * every scenario deploys a cluster first. That alone does not count: `smoke` and `stacked` cover it.
+ */
+export const covered: Readonly<Record<string, readonly string[]>> = {
+  smoke: deployment,
+  stacked: deployment,
+  wizard: ['renderer', ...engine('api')],
+  'own-network': shared('components/network', 'components/bundled-manifest.ts'),
+  applications: [...applications, ...shared('components/add-on', 'planner/components.ts')],
+  'add-ons': [...applications, ...shared('components/add-on', 'planner/components.ts')],
+  'company-ca': engine('pki', 'cluster/bootstrap-tokens.ts', 'cluster/user-kubeconfig.ts'),
+  secrets: engine('vault', 'journal', 'material', 'operations/hand-over.ts'),
+  killed: commands,
+  'cut-off': [...commands, ...shared('planner/control-plane.ts')],
+  distribute: [...shared('distribution'), ...engine('distribution', 'node/helper/relay.sh', 'resources/delivery.ts')],
+  reconnect: engine('hosts', 'operations/carry-out.ts'),
+  'kubelet-fails': [...commands, ...shared('explain')],
+  hostile: engine('node', 'hosts/faulty-hosts.ts'),
+  hardening: shared('components/hardening', 'planner/hardening.ts', 'planner/reconfigure/encryption.ts', 'scan'),
+  refusals: shared('checks'),
+  'planted-faults': [...shared('checks', 'facts'), ...engine('node/helper/facts.sh')],
+  xray: [...shared('xray'), ...engine('survey')],
+  widen: [...shared('planner/scope.ts', 'cluster/changes.ts'), ...engine('node/lease.ts')],
+  firewall,
+  neighbours: [...cleaning, ...shared('components/runtime', 'planner/prepare.ts')],
+  leave: [...cleaning, ...shared('operations/leave'), ...engine('resources/drained.ts')],
+  reset: [...cleaning, ...shared('operations/reset')],
+  access: engine('transport'),
+  bastion: engine('transport'),
+  'on-site': ['build/executable.ts', 'build/programs.ts', ...engine('transport/local.ts')],
+  renew: renewal,
+  'auto-renewal': shared('templates/auto-renewal.ts', 'planner/auto-renewal.ts'),
+  'ten-years': shared('certificates'),
+  restore: backup,
+  'all-lost': backup,
+  'scheduled-backup': [...backup, ...shared('templates/scheduled-backup.ts', 'planner/scheduled-backup.ts')],
+  recover: engine('operations/recover'),
+  members: [...shared('planner/etcd.ts', 'operations/leave', 'proof/etcd-membership.ts'), ...engine('resources/etcd-member.ts')],
+  reconfigure: shared('planner/reconfigure', 'cluster/changeable.ts'),
+  'node-local': shared('components/endpoint/node-local'),
+  endpoints: endpoint,
+  old: knowing,
+  power: units,
+  shutdown: [...shared('operations/shut-down', 'operations/start'), ...engine('resources/no-containers.ts')],
+  states: knowing,
+  standing: knowing,
+  matrix: [...endpoint, ...firewall, ...shared('components/network')],
+  classic: shared('classic'),
+  registry: [...shared('components/registry'), ...engine('registry')],
+  bundle: [...shared('catalog'), ...engine('bundle')],
+};
+
+/** The paths that a scenario covers; undefined if nobody has named them. */
+export const coveredBy = (name: string): readonly string[] | undefined =>
+  covered[name] ?? Object.entries(covered).find(([whole]) => name.startsWith(`${whole}-`))?.[1];
+
+/** Paths for git that leave out tests, and what only tests use. */
+export const pathspecsOf = (paths: readonly string[]): string[] => [
+  ...paths.map((path) => `:(top${path.includes('*') ? ',glob' : ''})${path}`),
+  ...['*.test.ts', '*.test.tsx', '*.fixture.ts', '*/golden/*'].map((pattern) => `:(top,exclude)${pattern}`),
+];
+
+/** Why a scenario has to run again; undefined if it has passed, and no covered file of this checkout has changed since. */
+export function whyOutdated(name: string, last: Result | undefined, repository = import.meta.dirname): string | undefined {
+  if (last === undefined) return 'not recorded';
+  if (!last.passed) return 'failed';
+  if (last.commit.endsWith('+')) return 'recorded with changes that were not committed';
+  const args = ['diff', '--name-only', last.commit, '--', ...pathspecsOf(coveredBy(name) ?? ['*'])];
+  const { status, stdout } = spawnSync('git', args, { cwd: repository, encoding: 'utf8' });
+  if (status !== 0) return `this clone does not have ${last.commit}`;
+  const [first, ...more] = stdout.split('\n').filter((line) => line !== '');
+  return first === undefined ? undefined : `changed: ${first}${more.length > 0 ? ` and ${more.length} more` : ''}`;
+}
