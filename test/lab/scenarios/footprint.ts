@@ -30,7 +30,9 @@ export const livingPaths = [
 /** Every file with its type, mode, owner, size and the time of its last change. Reading a file changes none of these. */
 const list = (except: readonly string[], format = '%p %y %m %U:%G %s %C@ %l') => {
   const prune = [...volatile, ...except].map((path) => `-path '${path}'`).join(' -o ');
-  return `find / /var /data -xdev \\( ${prune} \\) -prune -o -printf '${format}\\n' | sort`;
+  // the checks measure a new master's disk with a file there that is deleted at once, which leaves only the directory's time
+  const measured = `-path /var/lib -printf '%p %y %m %U:%G\\n'`;
+  return `find / /var /data -xdev \\( ${prune} \\) -prune -o ${measured} -o -printf '${format}\\n' | sort`;
 };
 
 const questions = {
