@@ -16,7 +16,8 @@ if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== wanted) {
   // the warnings are about packages that build tools depend on
   const npm = spawnSync('npm', ['ci', '--no-progress', '--loglevel=error'], {
     cwd: root,
-    stdio: 'inherit',
+    // to stderr: the output of the command that follows may be redirected into a file
+    stdio: ['inherit', 2, 2],
     shell: process.platform === 'win32',
   });
   if (npm.status !== 0) process.exit(npm.status ?? 1);
