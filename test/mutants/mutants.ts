@@ -121,7 +121,7 @@ const init: readonly Mutant[] = [
   {
     name: 'standing-though-the-hand-over-failed',
     file: 'electron/engine/operations/carry-out.ts',
-    text: "if (problems.length > 0) result = { ...result, outcome: 'failed', problems };",
+    text: 'result = { ...result, ...ended };',
     instead: '',
     killers: ['electron/engine/operations/carry-out.test.ts'],
   },
