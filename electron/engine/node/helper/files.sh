@@ -91,19 +91,13 @@ verb_blob() {
   locate "$3"
   new=${blob%/*}/.$$
   [ -d "${blob%/*}" ] || { parent "${blob%/*}" && mkdir -p "${blob%/*}"; } || return
-  if [ "$2${4:+ stored}" = none ]; then
-    # read again from memory: that costs less than handing it from one process to the next
-    receive "$1" >"$new" && digest=$(sum "$1" <"$new") || { rm -f "$new" && return 1; }
-  else
-    # hashed on its way to the disk, beside decompressing; where the disk takes less, nothing is left of it
-    digest=$(
-      case $2${4:+ stored} in
-        gzip) receive "$1" | gzip -dc ;;
-        'gzip stored') gzip -dc <"$state/blobs/$4" ;;
-        'none stored') cat "$state/blobs/$4" ;;
-      esac | { tee "$new" || rm -f "$new"; } | sum "$1"
-    )
-  fi
+  # hashed afterwards, from memory: that costs less than handing it from one process to the next
+  case $2${4:+ stored} in
+    none) receive "$1" ;;
+    gzip) receive "$1" | gzip -dc ;;
+    'gzip stored') gzip -dc <"$state/blobs/$4" ;;
+    'none stored') cat "$state/blobs/$4" ;;
+  esac >"$new" && digest=$(sum "$1" <"$new") || { rm -f "$new" && return 1; }
   { [ "${digest%% *}" = "$hex" ] || { echo "has the digest ${digest%% *}" >&2 && false; }; } &&
     mv -f "$new" "$blob" && remember "$blob" "$hex" && return
   rm -f "$new"
