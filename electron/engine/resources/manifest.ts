@@ -79,7 +79,8 @@ async function bring(resource: ManifestResource, context: ResourceContext, { kno
   const { node, emit, signal } = context;
   const { path, content } = resource;
   await node.ask([put(path, mode, Buffer.from(annotated(content).text), ownershipOf(path))], signal);
-  const apply = kubectl('apply', '--server-side', '--force-conflicts', '--field-manager=barque', '-f', path);
+  // The server refuses unknown fields in any case. To validate, kubectl would have it build OpenAPI documents first, for seconds.
+  const apply = kubectl('apply', '--server-side', '--validate=false', '--force-conflicts', '--field-manager=barque', '-f', path);
   const deadline = performance.now() + PATIENCE * 1000;
   for (;;) {
     const [{ status, output, errors }] = await node.ask([run(50, apply)], signal);
