@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { layout } from '../../../shared/model/layout.ts';
 import { helperParts, helperText } from './helper-text.ts';
 
 it('consists of every file in its directory, and is started by the last one', () => {
@@ -11,4 +12,8 @@ it('consists of every file in its directory, and is started by the last one', ()
       .toString('utf8')
       .match(/^main "\$@"$/gm),
   ).toHaveLength(1);
+});
+
+it('may remove the directory that the layout names as the store of programs', () => {
+  expect(helperText().toString('utf8')).toContain(`| ${layout.programStore}) rm -rf "$1"`);
 });
