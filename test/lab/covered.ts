@@ -23,7 +23,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   smoke: deployment,
   stacked: deployment,
   wizard: ['renderer', ...engine('api')],
-  'own-network': shared('components/network', 'components/bundled-manifest.ts'),
+  'own-network': [...shared('components/network', 'components/bundled-manifest.ts'), ...engine('resources/manifest.ts')],
   applications: [...applications, ...shared('components/add-on', 'planner/components.ts')],
   'add-ons': [...applications, ...shared('components/add-on', 'planner/components.ts')],
   'company-ca': engine('pki', 'cluster/bootstrap-tokens.ts', 'cluster/user-kubeconfig.ts'),

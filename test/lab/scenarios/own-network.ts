@@ -4,6 +4,7 @@ import { findImage } from '../../../shared/bundle/find.ts';
 import type { BundleManifest } from '../../../shared/model/bundle.ts';
 import { type ClusterSpec, clusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { labSpec } from '../lab.ts';
+import { lastWords } from './barque.ts';
 import { changedBundle } from './changed-bundle.ts';
 import { applyAgain, changedSteps, prepare, succeeded } from './deploy.ts';
 import type { Operator, Spec } from './operator.ts';
@@ -15,7 +16,7 @@ const file = 'own-network.yaml';
 /** The pod network comes from a manifest in the bundle. It is Flannel's, because its programs can be built for the lab. */
 export const ownNetwork: Scenario = {
   name: 'own-network',
-  shows: "a pod network by the operator's own manifest: its images are found in it, and its pods are awaited",
+  shows: "a pod network by the operator's own manifest: its images are found, its pods awaited, a misspelt field refused",
   minutes: 20,
   run: async (stage) => {
     const cluster = await prepare(stage);
@@ -24,14 +25,33 @@ export const ownNetwork: Scenario = {
     assert.ok(changedSteps(ended).includes('network-manifest/m1'), changedSteps(ended).join(', '));
     await proveFromOutside(stage, { ...cluster, operator });
     await applyAgain(stage, operator);
+    await refusesMisspeltField(stage, cluster);
+    await stage.step('apply with the correct manifest again', () => succeeded(operator.run('apply')));
+    await applyAgain(stage, operator);
   },
 };
 
+/** Manifests are applied without kubectl's validation. This shows that the API server still refuses what it does not know. */
+async function refusesMisspeltField(stage: Stage, cluster: Cluster): Promise<void> {
+  await stage.step('a misspelt field in the manifest is refused, and named', async () => {
+    const misspelt = (text: string) => text.replace('hostNetwork:', 'hostNetwrok:');
+    const operator = await withOwnNetwork(stage, cluster, labSpec(cluster.nodes), misspelt);
+    const ended = await operator.run('apply');
+    const refusal = ended.problems.find(({ code }) => code === 'manifest.refused');
+    assert.match(refusal?.evidence?.join('\n') ?? '', /hostNetwrok/, lastWords(ended));
+  });
+}
+
 /** Writes the spec with such a pod network. The operator that is returned has a bundle with its manifest. */
-export async function withOwnNetwork(stage: Stage, { operator, version }: Cluster, spec: Spec): Promise<Operator> {
+export async function withOwnNetwork(
+  stage: Stage,
+  { operator, version }: Cluster,
+  spec: Spec,
+  edit = (text: string) => text,
+): Promise<Operator> {
   const { endpoint } = clusterSpec.parse(spec);
   const bundle = await changedBundle(stage, operator.bundle, async (parts, { store }) => {
-    const text = manifestFor({ schema: 'barque-bundle/v1', kubernetes: version, parts: [...parts] }, endpoint);
+    const text = edit(manifestFor({ schema: 'barque-bundle/v1', kubernetes: version, parts: [...parts] }, endpoint));
     return [...parts, { kind: 'file', name: file, arch: 'any', text, ...(await store(Buffer.from(text))) }];
   });
   const configuration = '10-flannel.conflist';
