@@ -49,7 +49,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   renew: renewal,
   'auto-renewal': shared('templates/auto-renewal.ts', 'planner/auto-renewal.ts'),
   'ten-years': shared('certificates'),
-  restore: backup,
+  restore: [...backup, ...engine('resources/restarted.ts')],
   'all-lost': backup,
   'scheduled-backup': [...backup, ...shared('templates/scheduled-backup.ts', 'planner/scheduled-backup.ts')],
   recover: engine('operations/recover'),

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import type { RestartedResource } from '../../../shared/resources/restarted.ts';
 import { bring } from './bring.ts';
-import type { ResourceContext } from './context.ts';
-import { MemoryNode } from './memory-node.fixture.ts';
+import { bringing } from './bringing.fixture.ts';
 
 const id = (digit: string) => digit.repeat(64);
 const since = '/var/lib/barque/restored';
@@ -13,7 +12,7 @@ const resource: RestartedResource = {
 };
 
 test('containers that are older than the file are ended once; younger and other containers keep running', async () => {
-  const node = new MemoryNode();
+  const { node, context } = bringing();
   // the files of the memory host were changed in second 1000 of the epoch
   node.put(since, 'new');
   const started = new Map([
@@ -37,12 +36,17 @@ test('containers that are older than the file are ended once; younger and other 
       output: last.includes('coredns') ? `${id('a')}\n` : last.includes('kube-flannel') ? `${id('b')}\n${id('c')}\n` : '',
     };
   };
-  const context: ResourceContext = {
-    ...{ node, resolve: () => Promise.resolve(''), blobs: { open: async function* () {}, size: () => 0 }, cluster: 'c' },
-    ...{ emit: () => undefined, prove: () => Promise.resolve(), signal: new AbortController().signal },
-  };
   expect(await bring([resource], context)).toBe('changed');
   expect(ended.sort()).toEqual([id('a'), id('b')]);
   expect(await bring([resource], context)).toBe('satisfied');
   expect(ended).toHaveLength(2);
+});
+
+test('containers that are younger than the file must end too if the same step changes the file, as a second restore does', async () => {
+  const { node, states } = bringing();
+  node.put(since, 'first restore', 0o600);
+  node.run = ([program]) => ({ status: 0, output: program === 'find' ? `1020.5 /run/containers/${id('a')}\n` : `${id('a')}\n` });
+  const file = (content: string) => ({ kind: 'file', path: since, mode: 0o600, content }) as const;
+  expect(await states([file('first restore'), resource])).toEqual(['satisfied', 'satisfied']);
+  expect(await states([file('second restore'), resource])).toEqual(['unsatisfied', 'unsatisfied']);
 });

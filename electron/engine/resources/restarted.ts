@@ -32,6 +32,7 @@ export const restarted: SlowKind<RestartedResource> = {
   wants: wantsOf,
   differences: (resource, known) =>
     olderOf(resource, known).length === 0 ? [] : [{ aspect: 'containers', found: 'older', wanted: 'newer' }],
+  watches: ({ watch }) => [watch],
   bring,
 };
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { onNode } from '../lab.ts';
 import { type BarqueOptions, type Ended, lastWords } from './barque.ts';
 import { applyAgain, changedSteps, deploy, succeeded } from './deploy.ts';
-import { getObjects, kubectlOutside } from './kubectl.ts';
+import { getObjects, type Kubectl, kubectlOutside } from './kubectl.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { whileWriting } from './while-writing.ts';
@@ -76,13 +76,32 @@ async function restoreOn(stage: Stage, etcd: 'external' | 'stacked'): Promise<vo
   await proveFromOutside(stage, cluster);
 
   await kubectl(['-n', namespace, 'delete', 'configmap', 'sentinel']);
+  const earlier = await watchingContainers(kubectl);
   const again = await step('a cluster that stands goes back too', () => succeeded(restoring().ended));
   say(`        ${again.seconds.toFixed(1)} s; ${durations(again)}`);
+  await check('DNS, kube-proxy and the pod network run in new containers', async () => {
+    const now = await watchingContainers(kubectl);
+    assert.equal(now.length, earlier.length);
+    assert.deepEqual(
+      now.filter((id) => earlier.includes(id)),
+      [],
+    );
+  });
   await check('what was deleted since is back', async () => {
     assert.equal((await configMaps()).get('sentinel'), before.get('sentinel'));
   });
   await proveFromOutside(stage, cluster);
   await applyAgain(stage, operator);
+}
+
+/** The ids of the containers that watch the API, and so remember what a restore takes back. */
+async function watchingContainers(kubectl: Kubectl): Promise<string[]> {
+  const ids = ['-o', 'jsonpath={.items[*].status.containerStatuses[*].containerID}'];
+  const found = await Promise.all([
+    kubectl(['get', 'pods', '-n', 'kube-system', '-l', 'k8s-app in (kube-dns, kube-proxy)', ...ids]),
+    kubectl(['get', 'pods', '-n', 'kube-flannel', ...ids]),
+  ]);
+  return found.flatMap((text) => text.trim().split(' '));
 }
 
 /**
