@@ -20,13 +20,11 @@ export const ownNetwork: Scenario = {
   minutes: 20,
   run: async (stage) => {
     const cluster = await prepare(stage);
+    await refusesMisspeltField(stage, cluster);
     const operator = await withOwnNetwork(stage, cluster, labSpec(cluster.nodes));
-    const ended = await stage.step('apply with the manifest', () => succeeded(operator.run('apply')));
+    const ended = await stage.step('apply with the corrected manifest', () => succeeded(operator.run('apply')));
     assert.ok(changedSteps(ended).includes('network-manifest/m1'), changedSteps(ended).join(', '));
     await proveFromOutside(stage, { ...cluster, operator });
-    await applyAgain(stage, operator);
-    await refusesMisspeltField(stage, cluster);
-    await stage.step('apply with the correct manifest again', () => succeeded(operator.run('apply')));
     await applyAgain(stage, operator);
   },
 };
