@@ -152,6 +152,46 @@ describe('a command', () => {
     }
   });
 
+  describe('that fails while a condition of `again` becomes true', () => {
+    const failing = { output: 'a Node with this name already exists\n', status: 1 };
+    const becomingReady = () => {
+      ready = true;
+      return failing;
+    };
+    const failedBefore = () =>
+      node.commands.set('kubeadm', { argv: [], state: 'finished', script: failing, cluster: 'cluster-1' });
+    const starts = () => node.trips.flat().filter((verb) => verb === 'start').length;
+
+    it('goes on with those arguments if it was a repetition', async () => {
+      failedBefore();
+      node.script = (argv) => (argv.includes('--rest') ? succeeding : becomingReady());
+      expect(await bring([command], context)).toBe('changed');
+      expect(starts()).toBe(2);
+    });
+
+    it('does so only once, even if the condition comes and goes', async () => {
+      failedBefore();
+      node.script = () => failing;
+      let asked = 0;
+      node.run = ([program]) => ({ status: program === 'is-ready' ? ++asked % 2 : 0 });
+      expect(await codeOf(bring([command], context))).toMatchObject({ code: 'command.failed' });
+      expect(starts()).toBe(2);
+    });
+
+    it('is not repeated if it was the first attempt: the Ready node is then another host', async () => {
+      node.script = becomingReady;
+      expect(await codeOf(bring([command], context))).toMatchObject({ code: 'command.failed' });
+      expect(starts()).toBe(1);
+    });
+
+    it('is not repeated if the condition stays false', async () => {
+      failedBefore();
+      node.script = () => failing;
+      expect(await codeOf(bring([command], context))).toMatchObject({ code: 'command.failed' });
+      expect(starts()).toBe(1);
+    });
+  });
+
   it('is run again after a failure that passes by itself, but not for ever, and after no other', async () => {
     const passing = { text: 'is forbidden', times: 2, pauseSeconds: 0 };
     const attempts = async (...outputs: string[]) => {

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { CommandResource } from '../../../shared/resources/command.ts';
+import type { Again, CommandResource } from '../../../shared/resources/command.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { look, start, stop, wait, type CommandState } from '../node/command-verbs.ts';
 import { put, remove, run } from '../node/verbs.ts';
@@ -54,11 +54,12 @@ export async function bringCommand(resource: CommandResource, context: ResourceC
   const before = known.seen.commands.get(resource.unit);
   if (before === undefined) throw new Error(`the command ${resource.unit} was not observed`);
   if (before.state === 'running' || !(showsDone(resource, known) || (await isDoneSoon(resource, before, context)))) {
+    let again: Again | undefined;
     if (before.state !== 'running') {
       if (hasSucceeded(before, context) && resource.undo === 'irreversible') throw notShown(resource, context);
-      await startCommand(resource, before, context);
+      again = await startCommand(resource, before, context);
     }
-    await untilItsSuccess(resource, context);
+    await untilItsSuccess(resource, again, context);
   }
   await context.node.ask(
     (resource.inputs ?? []).map((input) => remove(input.path, 'own')),
@@ -83,10 +84,16 @@ const nameOf = ({ argv }: CommandResource): string => argv.slice(0, 3).join(' ')
 const notShown = (resource: CommandResource, { node }: ResourceContext): ProblemError =>
   new ProblemError(problem('command.not-shown', { command: nameOf(resource), seconds: SHOWN_WITHIN }, { host: node.host }));
 
-async function startCommand(resource: CommandResource, before: CommandState, context: ResourceContext): Promise<void> {
+/** Starts the command. Returns the entry of `again` that was used, if any. */
+async function startCommand(
+  resource: CommandResource,
+  before: CommandState,
+  context: ResourceContext,
+): Promise<Again | undefined> {
   const { node, cluster, signal } = context;
   const leftTraces = before.state !== 'none' && before.cluster === cluster;
-  const argv = (leftTraces ? await fitting(resource, context) : undefined) ?? resource.argv;
+  const again = leftTraces ? await fitting(resource, context) : undefined;
+  const { argv } = again ?? resource;
   const inputs = await Promise.all(
     (resource.inputs ?? []).map(async (input) =>
       put(input.path, input.mode, await render(input.content, context), ownershipOf(input.path)),
@@ -97,7 +104,7 @@ async function startCommand(resource: CommandResource, before: CommandState, con
   const { guard } = resource;
   const asked = guard && leftTraces ? { absent: guard.absent } : guard;
   const [started] = await node.ask([start(resource.unit, cluster, argv, asked)], signal);
-  if (typeof started === 'string') return;
+  if (typeof started === 'string') return again;
   await node.ask(
     (resource.inputs ?? []).map((input) => remove(input.path, 'own')),
     signal,
@@ -107,33 +114,44 @@ async function startCommand(resource: CommandResource, before: CommandState, con
 }
 
 /** The first entry of `again` whose condition is true after an interrupted attempt. */
-async function fitting(
-  { again = [] }: CommandResource,
-  { node, signal }: ResourceContext,
-): Promise<readonly string[] | undefined> {
+async function fitting({ again = [] }: CommandResource, { node, signal }: ResourceContext): Promise<Again | undefined> {
   const answers = await node.ask(
     again.flatMap(({ when }) => (when ? [run(15, when)] : [])),
     signal,
   );
   const holds = answers.values();
-  return again.find(({ when }) => when === undefined || holds.next().value?.status === 0)?.argv;
+  return again.find(({ when }) => when === undefined || holds.next().value?.status === 0);
 }
 
-/** Waits for the command's end, and runs it again after a failure that passes by itself. */
-async function untilItsSuccess(resource: CommandResource, context: ResourceContext): Promise<void> {
+/** Waits for the command's end, and runs it again after a failure that passes by itself, or once with arguments that fit better. */
+async function untilItsSuccess(resource: CommandResource, first: Again | undefined, context: ResourceContext): Promise<void> {
   const { passing, unit } = resource;
-  for (let left = passing?.times ?? 0; ; left--) {
+  let left = passing?.times ?? 0;
+  let corrected = false;
+  for (let again = first; ;) {
     try {
       await untilItsEnd(resource, context);
       return;
     } catch (error) {
-      if (passing === undefined || left === 0 || !hasSaid(error, passing.text)) throw error;
-      await sleep(passing.pauseSeconds * 1000, undefined, { signal: context.signal });
+      if (passing !== undefined && left > 0 && hasSaid(error, passing.text)) {
+        left--;
+        await sleep(passing.pauseSeconds * 1000, undefined, { signal: context.signal });
+      } else if (!corrected && hasFailed(error) && (await fitsNoLonger(again, resource, context))) corrected = true;
+      else throw error;
       const [before] = await context.node.ask([look(unit)], context.signal);
-      await startCommand(resource, before, context);
+      again = await startCommand(resource, before, context);
     }
   }
 }
+
+/**
+ * Whether a condition of `again` has become true since the entry without one was chosen. The kubelet of a failed join goes on by itself,
+ * so its node may become Ready between our question and kubeadm's.
+ */
+const fitsNoLonger = async (again: Again | undefined, resource: CommandResource, context: ResourceContext): Promise<boolean> =>
+  again !== undefined && again.when === undefined && (await fitting(resource, context)) !== again;
+
+const hasFailed = (error: unknown): boolean => error instanceof ProblemError && error.problems[0].code === 'command.failed';
 
 /** Whether the command itself has said it, and not one of those that explain its failure. */
 const hasSaid = (error: unknown, text: string): boolean =>
