@@ -44,7 +44,10 @@ export interface Guard {
   readonly silent?: readonly string[];
 }
 
-/** How a command goes on after an attempt that was cut off: fits where the read-only `when` exits 0, or always without one. */
+/**
+ * How a command goes on after an attempt that was cut off: fits where the read-only `when` exits 0, or always without one. If the entry
+ * without a condition fails and another one fits by then, the command is run once more.
+ */
 export interface Again {
   readonly when?: readonly string[];
   readonly argv: readonly string[];
