@@ -1,6 +1,6 @@
 import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import { isChainWorth, isWorthMeasuring, type Load } from '../../../shared/distribution/worth.ts';
+import { isChainWorth, type Load } from '../../../shared/distribution/worth.ts';
 import type { SiteNode } from '../../../shared/site/site.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { content } from '../node/image-verbs.ts';
@@ -12,9 +12,6 @@ import { isPlainUser } from './hop-documents.ts';
 import { relays, stored } from './relay-verbs.ts';
 import { ChainSupply, type Supply } from './supply.ts';
 import type { Member } from './transfer.ts';
-
-/** The number of bytes that are sent to measure the speed of the line. */
-const SAMPLE = 4 * 1024 * 1024;
 
 /** A distribution of verified blobs to hosts of this run. */
 export interface Distribution {
@@ -77,13 +74,13 @@ function loadOf(wants: ReadonlyMap<string, readonly string[]>, blobs: Blobs): Lo
 
 async function isChain(wanted: ClusterSpec['distribution'], load: Load, node: Node, signal: AbortSignal): Promise<boolean> {
   if (wanted !== 'auto') return wanted === 'chain';
-  return isWorthMeasuring(load) && isChainWorth(load, await lineRate(node, signal).catch(() => Infinity));
+  return isChainWorth(load, (bytes) => timeToSend(bytes, node, signal)).catch(() => false);
 }
 
-/** The speed of the operator's line to a host, in bytes a second. */
-async function lineRate(node: Node, signal: AbortSignal): Promise<number> {
+/** The seconds that so many bytes need from the operator's machine to a host. */
+async function timeToSend(bytes: number, node: Node, signal: AbortSignal): Promise<number> {
   const path = `${layout.run}/line`;
   const from = performance.now();
-  await node.ask([put(path, 0o600, Buffer.alloc(SAMPLE), 'own'), remove(path, 'own')], signal);
-  return SAMPLE / ((performance.now() - from) / 1000);
+  await node.ask([put(path, 0o600, Buffer.alloc(bytes), 'own'), remove(path, 'own')], signal);
+  return (performance.now() - from) / 1000;
 }
