@@ -94,20 +94,27 @@ verb_blob() {
   # hashed afterwards, from memory: that costs less than handing it from one process to the next
   case $2${4:+ stored} in
     none) receive "$1" ;;
-    gzip) receive "$1" | gzip -dc ;;
-    'gzip stored') gzip -dc <"$state/blobs/$4" ;;
+    gzip) receive "$1" | decompress ;;
+    'gzip stored') decompress <"$state/blobs/$4" ;;
     'none stored') cat "$state/blobs/$4" ;;
-  esac >"$new" && digest=$(sum "$1" <"$new") || { rm -f "$new" && return 1; }
+  esac >"$new" && digest=$(sum <"$new") || { rm -f "$new" && return 1; }
   { [ "${digest%% *}" = "$hex" ] || { echo "has the digest ${digest%% *}" >&2 && false; }; } &&
     mv -f "$new" "$blob" && remember "$blob" "$hex" && return
   rm -f "$new"
   return 1
 }
 
-# SIZE: the digest of its input, a space and more; to be called in a subshell, whose end it is. openssl is five times as fast at it where
-# there is much of it, and slow to start.
+# Its input is in gzip's format. A zstd that was built with zlib reads that in little more than half of gzip's time.
+decompress() {
+  case $(zstd -vV </dev/null 2>&1) in
+    *supports:*gzip*) zstd -dc ;;
+    *) gzip -dc ;;
+  esac
+}
+
+# The digest of its input, a space and more; to be called in a subshell, whose end it is. For large files: openssl is five times as fast.
 sum() {
-  [ "$1" -le 4194304 ] || ! command -v openssl >/dev/null || exec openssl dgst -sha256 -r
+  ! command -v openssl >/dev/null || exec openssl dgst -sha256 -r
   exec sha256sum
 }
 

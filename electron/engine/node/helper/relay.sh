@@ -172,15 +172,15 @@ move() {
   esac || return 21
   [ "$5" = take ] || return 0
   [ "$(stat -c %s "$part")" = "$3" ] || return 22
-  settle "$1" "$3" &
+  settle "$1" &
   settling="$settling $!"
 }
 
 bytes_of() { if [ "$4" = store ]; then tail -c "+$(($2 + 1))" "$blobs/$1"; else receive $(($3 - $2)) <&6; fi; }
 
-# HEX SIZE: a part that is whole is the file, if its digest says so.
+# HEX: a part that is whole is the file, if its digest says so.
 settle() {
-  digest=$(sum "$2" <"$blobs/$1.part") && digest=${digest%% *}
+  digest=$(sum <"$blobs/$1.part") && digest=${digest%% *}
   if [ "$digest" = "$1" ]; then
     mv -f "$blobs/$1.part" "$blobs/$1"
   else
