@@ -247,5 +247,6 @@ verb_units() {
   TZ=UTC systemctl show -p Id -p LoadState -p ActiveState -p SubState -p UnitFileState -p ActiveEnterTimestamp -p ExecMainStartTimestamp -p Job -- "$@"
 }
 
-# SECONDS ARGV...: a short command; unless a resource is applied by it, a read-only one.
-verb_run() { timeout -k 5 "$@"; }
+# SECONDS ARGV...: a short command; unless a resource is applied by it, a read-only one. Most are written in Go, and kubectl spends a fifth of
+# its short life collecting garbage unless its heap may grow (https://go.dev/doc/gc-guide#GOGC).
+verb_run() { GOGC=400 timeout -k 5 "$@"; }
