@@ -9,7 +9,11 @@ const knowing = [...shared('cluster', 'planner/scope.ts'), ...engine('cluster', 
 const commands = engine('resources/command.ts', 'node/helper/commands.sh', 'node/lease.ts', 'operations/carry-out.ts');
 const endpoint = shared('components/endpoint');
 const firewall = shared('components/firewall', 'planner/firewall.ts', 'needs/flows.ts');
-const cleaning = [...shared('operations/cleaning.ts'), ...engine('node/helper/clean.sh', 'resources/cleared.ts')];
+// with binary.ts, which decides where programs are stored on a host
+const cleaning = [
+  ...shared('operations/cleaning.ts'),
+  ...engine('node/helper/clean.sh', 'resources/cleared.ts', 'resources/binary.ts'),
+];
 const renewal = [...shared('planner/renew', 'certificates'), ...engine('operations/renew')];
 const backup = [...shared('operations/back-up', 'operations/restore'), ...engine('backups')];
 const units = shared('templates/etcd.ts', 'templates/kubelet.ts', 'components/runtime', 'components/endpoint/keepalived');
