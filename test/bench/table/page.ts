@@ -71,6 +71,7 @@ ${lines(figures)}
 - [The playbook](../test/bench/ansible/deploy.yml) does the script's steps with Ansible's own modules: with pipelining, shared connections and
   20 forks, and without gathering facts. Python is put on the nodes before the time starts. It is not Kubespray, which does much more.
 - Barque also verifies the bundle, checks the hosts and their connections, and looks at every change again after making it.
+- The lab's nodes have zstd and openssl. Barque decompresses and hashes programs with them; a host without them needs longer.
 - For the sixty steps, the 400 MB and the connections, Barque's time starts when it is connected. The times of scp and Ansible include starting
   and connecting.
 - The frames of the window with 500 nodes are measured by \`npm run bench -- face\` ([rules for the interface](interface.md)).
