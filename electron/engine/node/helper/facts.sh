@@ -249,4 +249,11 @@ verb_units() {
 
 # SECONDS ARGV...: a short command; unless a resource is applied by it, a read-only one. Most are written in Go, and kubectl spends a fifth of
 # its short life collecting garbage unless its heap may grow (https://go.dev/doc/gc-guide#GOGC).
-verb_run() { GOGC=400 timeout -k 5 "$@"; }
+verb_run() {
+  # what kubectl would say after a tenth of a second; it is asked so on every node that has not joined yet
+  if [ "${2##*/} ${3-}" = 'kubectl --kubeconfig' ] && [ -x "$2" ] && [ ! -e "${4-}" ]; then
+    echo "error: stat $4: no such file or directory" >&2
+    return 1
+  fi
+  GOGC=400 timeout -k 5 "$@"
+}
