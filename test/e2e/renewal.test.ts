@@ -68,7 +68,7 @@ describe.skipIf(browser === undefined)(
           await button(page, 'Export').waitFor(patience);
           await page.locator('.header a.name').click();
           await page.getByText('latest run cancelled').waitFor(patience);
-          await page.getByRole('heading', { name: 'Nodes' }).waitFor(patience);
+          await page.getByRole('heading', { name: 'Nodes', exact: true }).waitFor(patience);
           await page.getByRole('button', { name: /^(Check now|Check again|Probe)/ }).click();
           await page.getByText('is not finished').waitFor(patience);
           await photograph(page, 'renewal-unfinished', '.banner.warn');
