@@ -5,6 +5,10 @@ import { defineConfig } from 'vitest/config';
 const timeouts = { testTimeout: 60_000, hookTimeout: 60_000 };
 /** Tests that replace modules by `vi.mock`. */
 const isolated = '**/*.isolated.test.ts';
+/** The folders whose tests work on hosts: simulated ones, SSH servers and real shells. */
+const onHosts = ['electron/engine/{api,operations,practice,support,transport}/**/*.test.ts', 'test/contract/**/*.test.ts'];
+const e2e = 'test/e2e/**/*.test.ts';
+const packages = 'test/packages/**/*.test.ts';
 const cores = availableParallelism();
 
 /** Puts temporary files into memory, if there is room for them: Barque syncs most files that it writes, which takes long on a disk. */
@@ -16,6 +20,9 @@ function inMemory(): Record<string, string> {
   return bavail * bsize > 4 * 2 ** 30 ? { TMPDIR: '/dev/shm' } : {};
 }
 
+/** Most tests are shorter than the time for loading their modules. Modules keep no state except caches, so files can share them. */
+const sharingModules = { ...timeouts, env: inMemory(), isolate: false };
+
 export default defineConfig({
   test: {
     reporters: ['default', './test/unit/closing-line.ts'],
@@ -24,26 +31,24 @@ export default defineConfig({
     projects: [
       {
         test: {
-          ...timeouts,
-          name: 'unit',
-          include: ['{shared,electron,renderer}/**/*.test.ts', 'test/{unit,contract,lab,bench,mutants}/**/*.test.ts'],
-          exclude: [isolated],
-          env: inMemory(),
-          // Most tests are shorter than the time for loading their modules. Modules keep no state except caches, so files can share them.
-          isolate: false,
+          ...sharingModules,
+          name: 'quick',
+          include: ['{build,shared,electron,renderer,test}/**/*.test.ts'],
+          exclude: [...onHosts, isolated, e2e, packages],
         },
       },
+      { test: { ...sharingModules, name: 'hosts', include: onHosts, exclude: [isolated] } },
       { test: { ...timeouts, name: 'isolated', include: [isolated], env: inMemory(), sequence: { groupOrder: 1 } } },
       {
         test: {
           ...timeouts,
           name: 'e2e',
-          include: ['test/e2e/**/*.test.ts'],
+          include: [e2e],
           maxWorkers: Math.max(1, cores - 1),
           sequence: { groupOrder: 2 },
         },
       },
-      { test: { ...timeouts, name: 'packages', include: ['test/packages/**/*.test.ts'], sequence: { groupOrder: 3 } } },
+      { test: { ...timeouts, name: 'packages', include: [packages], sequence: { groupOrder: 3 } } },
     ],
   },
 });
