@@ -18,12 +18,12 @@ export function cardsOf(sections: Sections): Card[] {
   // without iproute2 the kernel's own tables are used
   const addresses = fromIp.size > 0 ? fromIp : addressesByFib(sections, routes);
   return linesOf(sections, 'cards').flatMap((line): Card[] => {
-    const [name = '', flags = '', mtu = '', mac = '', state = ''] = line.split(' ').map(oneLine);
+    const [name = '', flags = '', mtu = '', mac = '', state = '', driver = '-'] = line.split(' ').map(oneLine);
     const own = (addresses.get(name) ?? []).filter((a) => !a.address.startsWith('127.'));
     if (name === '' || (name === 'lo' && own.length === 0)) return [];
     // IFF_UP is 1; a card without a cable is up, but its state is down
     const up = (parseInt(flags, 16) & 1) === 1 && !/down/.test(state);
-    return [{ name, mac: mac === '-' ? '' : mac, mtu: wholeNumber(mtu), up, addresses: own }];
+    return [{ name, mac: mac === '-' ? '' : mac, mtu: wholeNumber(mtu), up, ...(driver !== '-' && { driver }), addresses: own }];
   });
 }
 

@@ -110,6 +110,56 @@ describe('facts', () => {
     expect(facts({ mounts: 'cgroup2 /sys/fs/cgroup/unified cgroup2 rw 0 0\n' }).cgroup).toBe('hybrid');
   });
 
+  it('leave out what the host did not tell', () => {
+    const found = facts({
+      'cpu-flags': '',
+      cards: 'bond0 0x1003 1500 - up -\n',
+      space: 'Filesystem\n/dev/sda1 100 40 60 40% /\n',
+    });
+    for (const fact of ['cpuLevel', 'cgroupControllers', 'proxies']) expect(found).not.toHaveProperty(fact);
+    expect(found.cards[0]).not.toHaveProperty('driver');
+    expect(found.mounts[0]).not.toHaveProperty('options');
+  });
+
+  it('give the highest x86-64 level of which the processor has every flag', () => {
+    const levelOf = (flags: string) => facts({ 'cpu-flags': `flags\t\t: fpu ${flags}\n` }).cpuLevel;
+    const kvm64 = 'sse2 lm pni cx16 lahf_lm';
+    const v2 = `${kvm64} ssse3 sse4_1 sse4_2 popcnt`;
+    const v3 = `${v2} fma movbe xsave avx f16c abm bmi1 avx2 bmi2`;
+    const avx512 = 'avx512f avx512dq avx512cd avx512bw avx512vl';
+    expect([kvm64, v2, v3, `${v3} ${avx512}`, `${v2} avx ${avx512}`].map(levelOf)).toEqual([1, 2, 3, 4, 2]);
+  });
+
+  it('list the cgroup controllers of the hierarchy in use', () => {
+    const both = {
+      cgroups: '#subsys_name\thierarchy\tnum_cgroups\tenabled\ncpu\t2\t60\t1\nmemory\t3\t1\t0\npids\t0\t1\t1\n',
+      'cgroup-controllers': 'cpuset io\n',
+    };
+    expect(facts(both).cgroupControllers).toEqual(['cpu']);
+    expect(facts({ ...both, mounts: 'cgroup2 /sys/fs/cgroup cgroup2 rw 0 0\n' }).cgroupControllers).toEqual(['cpuset', 'io']);
+  });
+
+  it('give the options of the mount that is on top, without those that have a value', () => {
+    const mounts = '/dev/sda2 /opt ext4 rw 0 0\n//nas/a /opt cifs rw,noexec,username=li 0 0\n';
+    expect(facts({ mounts, space: 'Filesystem\n//nas/a 100 40 60 40% /opt\n' }).mounts[0]?.options).toEqual(['rw', 'noexec']);
+  });
+
+  it('name the driver of a NIC', () => {
+    expect(facts({ cards: 'ens192 0x1003 1500 00:50:56:00:00:01 up vmxnet3\n' }).cards[0]?.driver).toBe('vmxnet3');
+  });
+
+  it('name each proxy variable that has a value, and repeat only an address', () => {
+    const found = facts({
+      'systemd-proxies': "HTTPS_PROXY=proxy.example:3128/'\n",
+      'login-proxies': 'http_proxy=\nHTTP_PROXY=""\nall_proxy=[fd00::1]:1080\nhttps_proxy=li:secret\nall_proxy=[fd00::1]:1080\n',
+    });
+    expect(found.proxies).toEqual([
+      { source: 'systemd', variable: 'HTTPS_PROXY', address: 'proxy.example:3128' },
+      { source: 'login', variable: 'all_proxy', address: '[fd00::1]:1080' },
+      { source: 'login', variable: 'https_proxy', address: '' },
+    ]);
+  });
+
   it('name a firewall only if it is on', () => {
     const firewalls = 'Id=firewalld.service\nActiveState=inactive\n\nId=ufw.service\nActiveState=active\n';
     expect(facts({ firewalls, ufw: 'ENABLED=no\n' }).firewalls).toEqual([]);
@@ -196,7 +246,7 @@ describe('an address that should be unused', () => {
 
 it('any answer of a host gives valid facts', () => {
   const names =
-    'hostname machine-id product-uuid os-release kernel memory swaps mounts resolver no-file-types route fib tcp tcp6 udp udp6 selinux ufw cluster machine cpus space cards addresses firewalls programs present answered arp neighbours'.split(
+    'hostname machine-id product-uuid os-release kernel memory swaps mounts resolver no-file-types route fib tcp tcp6 udp udp6 selinux ufw cluster machine cpus space cards addresses firewalls programs present answered arp neighbours cpu-flags cgroups cgroup-controllers systemd-proxies login-proxies'.split(
       ' ',
     );
   const noise = fc.array(

@@ -30,6 +30,7 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
   const present = linesOf(sections, 'present');
   const defaultRoute = defaultRouteOf(sections);
   const machine = oneLine(sections.get('machine'));
+  const cgroup = cgroupOf(sections);
   const kubeletArguments = oneLine(assignments(sections, 'kubelet-arguments').get('KUBELET_EXTRA_ARGS'));
   return {
     hostname: oneLine(sections.get('hostname')),
@@ -44,11 +45,14 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
     kernel: oneLine(sections.get('kernel')),
     arch: architectures.get(machine) ?? machine,
     cpus: cpusOf(oneLine(sections.get('cpus'))),
+    ...cpuLevelOf(sections),
     memoryBytes: memory.get('MemTotal') ?? 0,
     swapBytes: linesOf(sections, 'swaps')
       .slice(1)
       .reduce((sum, line) => Math.min(sum + wholeNumber(line.trim().split(/\s+/)[2]) * 1024, Number.MAX_SAFE_INTEGER), 0),
-    cgroup: cgroupOf(sections),
+    cgroup,
+    ...controllersOf(sections, cgroup),
+    ...proxiesOf(sections),
     systemd: present.includes('/run/systemd/system'),
     selinux: selinuxOf(sections, present),
     firewalls: firewallsOf(sections),
@@ -133,6 +137,45 @@ function cpusOf(text: string): number {
   }, 0);
 }
 
+/** What x86-64 and each later level of the psABI add, by the names in /proc/cpuinfo (`pni` is SSE3, `abm` is LZCNT). */
+const cpuLevels = [
+  ['lm'],
+  ['cx16', 'lahf_lm', 'popcnt', 'pni', 'sse4_1', 'sse4_2', 'ssse3'],
+  ['abm', 'avx', 'avx2', 'bmi1', 'bmi2', 'f16c', 'fma', 'movbe', 'xsave'],
+  ['avx512bw', 'avx512cd', 'avx512dq', 'avx512f', 'avx512vl'],
+];
+
+function cpuLevelOf(sections: Sections): Pick<HostFacts, 'cpuLevel'> {
+  const flags = new Set(sections.get('cpu-flags')?.split(/\s+/));
+  const lacking = cpuLevels.findIndex((level) => !level.every((flag) => flags.has(flag)));
+  return lacking === 0 ? {} : { cpuLevel: lacking < 0 ? cpuLevels.length : lacking };
+}
+
+/** cgroup v2 lists its controllers. Under v1, /proc/cgroups has `NAME HIERARCHY COUNT ENABLED`; hierarchy 0 is not mounted. */
+function controllersOf(sections: Sections, cgroup: HostFacts['cgroup']): Pick<HostFacts, 'cgroupControllers'> {
+  if (cgroup === 'v2') {
+    const listed = sections.get('cgroup-controllers');
+    return listed === undefined ? {} : { cgroupControllers: oneLine(listed).match(/\w+/g) ?? [] };
+  }
+  const rows = linesOf(sections, 'cgroups');
+  const usable = rows.flatMap((row) => /^(\w{1,32})\s+[1-9]\d*\s+\d+\s+1$/.exec(row)?.[1] ?? []);
+  return rows.length === 0 ? {} : { cgroupControllers: usable };
+}
+
+/** Lines `NAME=HOST:PORT`, perhaps with the quotes of a shell. Any other value is left out, as it might hold a password. */
+function proxiesOf(sections: Sections): Pick<HostFacts, 'proxies'> {
+  const sources = (['systemd', 'login'] as const).filter((source) => sections.has(`${source}-proxies`));
+  const proxies = sources.flatMap((source) => {
+    const set = linesOf(sections, `${source}-proxies`).flatMap((line) => {
+      const [, variable, value = ''] = /^((?:https?|all)_proxy)=(.+)$/i.exec(oneLine(line).replace(/["']/g, '')) ?? [];
+      const address = /^((?:[\w.-]+|\[[\da-f:.]+\])(?::\d{1,5})?)\/?$/i.exec(value)?.[1] ?? '';
+      return variable === undefined ? [] : [{ source, variable, address }];
+    });
+    return [...new Map(set.map((one) => [one.variable, one])).values()];
+  });
+  return sources.length === 0 ? {} : { proxies };
+}
+
 /** The mount point of cgroup2 shows which hierarchy the host uses. */
 function cgroupOf(sections: Sections): HostFacts['cgroup'] {
   const where = linesOf(sections, 'mounts').flatMap((line) => {
@@ -168,8 +211,10 @@ function mountsOf(sections: Sections): HostFacts['mounts'] {
     text.replace(/\\([0-7]{3})/g, (_, octal: string) => String.fromCharCode(parseInt(octal, 8)));
   const mounted = new Map(
     linesOf(sections, 'mounts').map((line) => {
-      const [device = '', path = '', type = ''] = line.split(' ');
-      return [unescaped(path), { device, type }];
+      const [device = '', path = '', type = '', options] = line.split(' ');
+      // an option with a value may name a user, or be very long
+      const flags = options?.split(',').filter((option) => /^\w{1,32}$/.test(option));
+      return [unescaped(path), { device, type, options: flags?.slice(0, 32) }];
     }),
   );
   const withoutTypes = linesOf(sections, 'no-file-types');
@@ -179,11 +224,12 @@ function mountsOf(sections: Sections): HostFacts['mounts'] {
       const [, size, free, path] = /\s(\d+)\s+\d+\s+(\d+)\s+\d+%\s+(\/.*)$/.exec(line) ?? [];
       if (path === undefined) return [];
       const bytes = (kib: string | undefined) => Math.min(wholeNumber(kib) * 1024, Number.MAX_SAFE_INTEGER);
-      const { device = '', type } = mounted.get(path) ?? {};
+      const { device = '', type, options } = mounted.get(path) ?? {};
       return [
         {
           ...{ path: oneLine(path), type: oneLine(type), sizeBytes: bytes(size), freeBytes: bytes(free) },
           ...(withoutTypes.includes(device) && { fileTypes: false as const }),
+          ...(options && { options }),
         },
       ];
     })

@@ -10,6 +10,8 @@ export const card = z.strictObject({
   mac: text,
   mtu: count,
   up: z.boolean(),
+  /** The kernel driver, such as `vmxnet3`. A bond, a VLAN or a bridge has none: the NICs below it do. */
+  driver: text.optional(),
   addresses: z.array(z.strictObject({ address: z.ipv4(), prefix: z.int().min(0).max(32) })),
 });
 export type Card = z.infer<typeof card>;
@@ -45,10 +47,19 @@ export const hostFacts = z.strictObject({
   kernel: text,
   arch: z.union([arch, text]),
   cpus: count,
+  /** The x86-64 microarchitecture level: 2 is x86-64-v2. Absent on other architectures, and if it is unknown. */
+  cpuLevel: z.int().min(1).max(4).optional(),
   memoryBytes: count,
   swapBytes: count,
   cgroup: z.enum(['v1', 'v2', 'hybrid']),
+  /** The controllers that are available in that cgroup hierarchy; absent if they are unknown. */
+  cgroupControllers: z.array(text).optional(),
   systemd: z.boolean(),
+  /**
+   * The proxy variables in systemd's environment, which every unit inherits, and in that of a login. `address` is `host:port`
+   * without credentials, or empty if the value is no address.
+   */
+  proxies: z.array(z.strictObject({ source: z.enum(['systemd', 'login']), variable: text, address: text })).optional(),
   selinux: z.enum(['absent', 'disabled', 'permissive', 'enforcing']),
   /** The running firewall services, by their names in shared/components/firewalls.ts. */
   firewalls: z.array(text),
@@ -85,7 +96,15 @@ export const hostFacts = z.strictObject({
   /** File systems by mount point. */
   /** `fileTypes: false`: an XFS that was made with ftype=0, as by old installers. Overlays, and so images, do not work on it. */
   mounts: z.array(
-    z.strictObject({ path: text, type: text, sizeBytes: count, freeBytes: count, fileTypes: z.literal(false).optional() }),
+    z.strictObject({
+      path: text,
+      type: text,
+      sizeBytes: count,
+      freeBytes: count,
+      fileTypes: z.literal(false).optional(),
+      /** The mount options that have no value, such as `ro` and `noexec`; absent if they are unknown. */
+      options: z.array(text).optional(),
+    }),
   ),
   /** The requested programs that were found on the PATH. */
   programs: z.array(text),

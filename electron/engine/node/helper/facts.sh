@@ -20,6 +20,8 @@ verb_facts() {
   section memory /proc/meminfo
   section swaps /proc/swaps
   section mounts /proc/mounts
+  section cgroups /proc/cgroups
+  section cgroup-controllers /sys/fs/cgroup/cgroup.controllers
   section route /proc/net/route
   section fib /proc/net/fib_trie
   section tcp /proc/net/tcp
@@ -45,6 +47,8 @@ verb_facts() {
   done 2>/dev/null
   heading machine && uname -m
   heading cpus && { nproc 2>/dev/null || cat /sys/devices/system/cpu/online; }
+  heading cpu-flags && grep -m 1 '^flags' /proc/cpuinfo 2>/dev/null
+  proxies
   heading space && timeout 5 df -P -k 2>/dev/null
   # by their names: without them df leaves out what is mounted twice, and says nothing while a share of another machine does not answer
   timeout 5 df -P -k $(sed -n 's,^/dev/[^ ]* \(/[^ \\]*\) .*,\1,p' /proc/mounts) 2>/dev/null
@@ -136,14 +140,39 @@ no_file_types() {
   done </proc/mounts
 } 2>/dev/null
 
-# NAME FLAGS MTU MAC STATE of each network card.
+# The proxy variables that systemd gives to every unit, and those of a login: what the helper inherited, and what a shell's profile sets.
+proxies() {
+  ! manager=$(systemctl show-environment) || { heading systemd-proxies && printf '%s\n' "$manager" | without_credentials; }
+  heading login-proxies
+  set +f
+  { printf '%s' "$login_proxies" && grep -hi _proxy= /etc/environment /etc/profile /etc/profile.d/*.sh /root/.bashrc /root/.profile /root/.bash_profile; } |
+    without_credentials
+  set -f
+} 2>/dev/null
+
+# Prints NAME=HOST:PORT for each line that sets a proxy. What comes before an @ is a user and a password, and does not leave the host.
+without_credentials() {
+  while read -r name; do
+    value=${name#*=} name=${name%%=*}
+    name=${name#export }
+    case $name in http_proxy | https_proxy | all_proxy | HTTP_PROXY | HTTPS_PROXY | ALL_PROXY) ;; *) continue ;; esac
+    value=${value##*@}
+    value=${value%%[ ;]*}
+    printf '%s=%s\n' "$name" "${value#*://}"
+  done
+}
+
+# NAME FLAGS MTU MAC STATE DRIVER of each network card.
 cards() {
   set +f
   for card in /sys/class/net/*; do
     [ -e "$card/flags" ] || continue
-    mac= state=
+    mac= state= driver=
     read -r flags <"$card/flags" && read -r mtu <"$card/mtu" && read -r mac <"$card/address" && read -r state <"$card/operstate"
-    printf '%s %s %s %s %s\n' "${card##*/}" "$flags" "$mtu" "${mac:--}" "${state:--}"
+    [ ! -r "$card/device/uevent" ] || while read -r entry; do
+      case $entry in DRIVER=*) driver=${entry#*=} ;; esac
+    done <"$card/device/uevent"
+    printf '%s %s %s %s %s %s\n' "${card##*/}" "$flags" "$mtu" "${mac:--}" "${state:--}" "${driver:--}"
   done 2>/dev/null
   set -f
 }

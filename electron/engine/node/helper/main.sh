@@ -6,6 +6,13 @@ main() {
   umask 077
   LC_ALL=C
   export LC_ALL
+  # Nothing that Barque runs may use a proxy, and kubeadm would copy one into the control plane's pods. The probe still reports it.
+  login_proxies=
+  for name in http_proxy https_proxy all_proxy HTTP_PROXY HTTPS_PROXY ALL_PROXY; do
+    eval "login_proxies=\${login_proxies}$name=\${$name-}\$nl"
+    unset "$name"
+  done
+  unset no_proxy NO_PROXY
   case ${1-} in
     supervise | relay)
       "$@"
