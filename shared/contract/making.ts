@@ -45,7 +45,7 @@ export const packageOrder = z.strictObject({
   /** For all downloads, without a login; by default that of the environment. */
   proxy: z
     .string()
-    .regex(/^https?:\/\/[A-Za-z0-9.-]+(:\d{1,5})?$/)
+    .regex(/^(https?|socks5h?):\/\/[A-Za-z0-9.-]+(:\d{1,5})?$/)
     .optional(),
   out: path,
   /** The size of a part in bytes, for media that take no large files. */

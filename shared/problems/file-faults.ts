@@ -56,6 +56,13 @@ const reasons: Readonly<Record<string, string>> = {
   'not an Office document (.xlsx, .docx), or damaged': '不是 Office 文档（.xlsx、.docx），或已损坏',
   'The tag "*" is unclosed': '标记“*”没有闭合',
   // downloads and packages
+  'the proxy * answers *': '代理 * 返回 *',
+  'the proxy * does not answer': '代理 * 没有应答',
+  'the proxy * closes the connection': '代理 * 关闭了连接',
+  'the proxy * cannot be reached (*)': '无法连接代理 *（*）',
+  'the proxy * does not speak SOCKS5': '代理 * 不支持 SOCKS5',
+  'the proxy * refuses the login': '代理 * 拒绝登录',
+  'the proxy * cannot connect to it (SOCKS5 reply *)': '代理 * 无法连接该地址（SOCKS5 应答 *）',
   'no token in it': '其中没有令牌',
   'no SHA-256 of *': '其中没有 * 的 SHA-256',
   'no SHA-256 sums in it': '其中没有 SHA-256 校验值',

@@ -1,7 +1,11 @@
+import type { Readable } from 'node:stream';
 import { z } from 'zod';
 import type { Language } from '../../../shared/model/language.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { jsonIn } from '../../../shared/text/json.ts';
+import { post } from '../bundle/fetch/request.ts';
+import { ProxyError } from '../bundle/fetch/tunnel.ts';
+import { codeOf } from '../files/durable-file.ts';
 import { bodyFor, newsText, type News, serviceAt } from './message.ts';
 
 /** How long a service may take to answer, in ms. */
@@ -18,7 +22,7 @@ const verdict = z.object({
 });
 
 /**
- * Sends news to a webhook. The address is a secret, so problems name only its host, and redirects are refused.
+ * Sends news to a webhook, through the environment's proxy. The address is a secret, so problems name only its host, and redirects are refused.
  * @param language that of the text; by default the one that the service is used in
  * @throws {ProblemError} `notify.not-sent`, `notify.no-address`
  */
@@ -32,18 +36,12 @@ export async function sendNews(webhook: string, news: News, language: Language |
   const limit = AbortSignal.any([signal, AbortSignal.timeout(patience)]);
   let answer: string;
   try {
-    const response = await fetch(url, {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify(bodyFor(service, text, news)),
-      redirect: 'error',
-      signal: limit,
-    });
-    answer = await textOf(response);
-    if (!response.ok) throw refused(`HTTP ${response.status}`);
+    const { status, body } = await post(url, JSON.stringify(bodyFor(service, text, news)), limit);
+    answer = await textOf(body);
+    if (status < 200 || status > 299) throw refused(`HTTP ${status}`);
   } catch (error) {
     if (error instanceof ProblemError || signal.aborted) throw error;
-    throw refused(limit.aborted ? 'ETIMEDOUT' : codeOf(error));
+    throw refused(limit.aborted ? 'ETIMEDOUT' : reasonOf(error));
   }
   const said = verdict.safeParse(jsonIn(answer));
   if (service === 'json' || !said.success) return;
@@ -51,18 +49,14 @@ export async function sendNews(webhook: string, news: News, language: Language |
   if (code !== 0) throw refused(`${code} ${msg ?? ''}`.trim());
 }
 
-async function textOf({ body }: Response): Promise<string> {
+async function textOf(body: Readable): Promise<string> {
   let text = '';
-  if (body === null) return text;
-  for await (const bytes of body) {
-    text += Buffer.from(bytes as Uint8Array).toString('utf8');
+  for await (const chunk of body.setEncoding('utf8')) {
+    text += String(chunk);
     if (text.length > mostAnswer) break;
   }
   return text.slice(0, mostAnswer);
 }
 
 /** The system's code of a failed request; never its message, which can contain the address. */
-function codeOf(error: unknown): string {
-  const cause: unknown = error instanceof Error ? error.cause : undefined;
-  return cause instanceof Error && 'code' in cause && typeof cause.code === 'string' ? cause.code : 'ECONNREFUSED';
-}
+const reasonOf = (error: unknown): string => (error instanceof ProxyError ? error.message : (codeOf(error) ?? 'ECONNRESET'));

@@ -80,19 +80,22 @@ export function openCache(directory: string): Cache {
     throw new ProblemError(problem('build.corrupt', { url: shown(wanted.url), expected: digest }));
   }
 
-  /** If the connection breaks, the download continues at the end of the partial file. */
+  /**
+   * If the connection breaks, the download continues at the end of the partial file. An attempt that got no answer is not
+   * repeated: the client has already tried again.
+   */
   async function goOn(draft: string, wanted: Wanted, client: Client, onBytes: OnBytes): Promise<Kept | undefined> {
     for (let attempt = 1; ; attempt++) {
+      const heard = new Set<string>();
       try {
-        return await arrive(
-          draft,
-          wanted,
-          client,
-          attempt === 1 ? onBytes : (bytes, kind) => kind === 'fetched' && onBytes(bytes, kind),
-        );
+        return await arrive(draft, wanted, client, (bytes, kind) => {
+          heard.add(kind);
+          if (kind === 'fetched' || attempt === 1) onBytes(bytes, kind);
+        });
       } catch (error) {
         const broken = error instanceof ProblemError && error.problems[0].code === 'build.unreachable';
-        if (!broken || attempt === attempts) throw error;
+        const isWorthIt = heard.has('fetched') || (heard.has('expected') && attempt === 1);
+        if (!broken || !isWorthIt || attempt === attempts) throw error;
       }
     }
   }

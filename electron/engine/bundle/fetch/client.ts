@@ -5,6 +5,7 @@ import { jsonIn } from '../../../../shared/text/json.ts';
 import { codeOf } from '../../files/durable-file.ts';
 import type { Login } from './credentials.ts';
 import { type Answer, get } from './request.ts';
+import { ProxyError } from './tunnel.ts';
 
 /** An HTTP client that logs in where necessary. */
 export interface Client {
@@ -24,6 +25,8 @@ export interface Document {
 }
 
 const attempts = 4;
+/** Each of these takes a whole time limit, during which the user sees nothing happen. */
+const attemptsAfterTimeout = 2;
 const redirects = 5;
 /** The longest pause that a server may ask for, in seconds. */
 const longestWait = 120;
@@ -130,7 +133,8 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
         const problems = error instanceof ProblemError ? error.problems : undefined;
         const status = problems?.[0].code === 'build.refused' ? Number(problems[0].params['status']) : 0;
         const mayPass = problems === undefined || status === 429 || (status >= 500 && status !== 501);
-        if (!mayPass || attempt === attempts) throw problems ? error : unreachable(url, error);
+        const most = codeOf(error) === 'ETIMEDOUT' ? attemptsAfterTimeout : attempts;
+        if (!mayPass || attempt >= most) throw unreachable(url, error);
         await sleep(250 * 2 ** attempt, undefined, { signal });
       }
     }
@@ -171,7 +175,8 @@ export const shown = ({ protocol, host, pathname }: URL): string => `${protocol}
 /** Turns a connection error into a problem; problems stay unchanged. */
 export const unreachable = (url: URL, error: unknown): ProblemError => {
   if (error instanceof ProblemError) return error;
-  const reason = codeOf(error) ?? (error instanceof Error ? error.message : String(error));
+  const reason =
+    error instanceof ProxyError ? error.message : (codeOf(error) ?? (error instanceof Error ? error.message : String(error)));
   return new ProblemError(problem('build.unreachable', { url: shown(url), reason }));
 };
 

@@ -1,18 +1,13 @@
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
-import { createServer, type Server, type ServerResponse } from 'node:http';
+import type { ServerResponse } from 'node:http';
 import { chmod, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createServer as createTlsServer, type Server as TlsServer } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { digestOf, type Handler, startServer, type TestServer } from '../build/server.fixture.ts';
-import { createAuthority } from '../../pki/authority.ts';
-import { DAY, validFor } from '../../pki/certificate.ts';
 import { openCache } from './cache.ts';
-import { httpClient } from './client.ts';
+import { clientBy, httpClient, unreachable } from './client.ts';
 import { readCredentials } from './credentials.ts';
 import { placeOf, placeOfUrl, readMirror } from './mirrors.ts';
 import { proxyFor } from './proxy.ts';
@@ -30,12 +25,6 @@ afterEach(async () => {
 });
 
 const { signal } = new AbortController();
-const listening = async (one: Server | TlsServer): Promise<number> => {
-  one.listen(0, '127.0.0.1');
-  await once(one, 'listening');
-  const address = one.address();
-  return typeof address === 'object' && address !== null ? address.port : 0;
-};
 const client = (logins = {}) => httpClient(new Map(Object.entries(logins)), signal);
 const url = (path: string) => new URL(`http://${server.host}${path}`);
 const problemsOf = (work: Promise<unknown>) =>
@@ -104,6 +93,16 @@ describe('the download cache', () => {
         { code: 'build.corrupt', params: { expected: digest } },
       ]);
     expect([...(await readdir(join(dir, 'partial'))), ...(await readdir(join(dir, 'sha256')))]).toEqual([]);
+  });
+
+  it('does not repeat the attempts of the client if nothing arrives', async () => {
+    let asked = 0;
+    const blocked = clientBy((address) => {
+      asked++;
+      return Promise.reject(unreachable(address, new Error('blocked')));
+    }, signal);
+    await expect(openCache(dir).provide({ url: url('/a'), digest }, blocked)).rejects.toThrow('build.unreachable');
+    expect(asked).toBe(1);
   });
 
   it('keeps the partial file if the connection keeps breaking, so that the download can continue later', async () => {
@@ -265,37 +264,6 @@ describe('mirrors', () => {
 });
 
 describe('the proxy', () => {
-  it('gets every HTTPS connection, and its errors are reported', async () => {
-    const authority = await createAuthority({ commonName: 'proxy', validity: validFor(DAY, new Date()) });
-    const names: string[] = [];
-    const site = createTlsServer({
-      cert: authority.certificate,
-      key: authority.key,
-      SNICallback: (name, done) => {
-        names.push(name);
-        done(null);
-      },
-    });
-    const port = await listening(site);
-    const proxy = createServer().on('connect', (request, socket) => {
-      const line = connect(port, '127.0.0.1', () => socket.write('HTTP/1.1 200 OK\r\n\r\n'));
-      socket
-        .on('error', () => undefined)
-        .pipe(line)
-        .on('error', () => undefined)
-        .pipe(socket);
-    });
-    const env = { HTTPS_PROXY: `http://127.0.0.1:${await listening(proxy)}` };
-    try {
-      // nobody has signed the certificate, but it is the one behind the proxy
-      await expect(get(new URL('https://nowhere.invalid/a'), {}, signal, env)).rejects.toThrow(/certificate/);
-      expect(names).toEqual(['nowhere.invalid']);
-    } finally {
-      for (const one of [site, proxy]) one.close();
-      proxy.closeAllConnections();
-    }
-  });
-
   const env = {
     HTTPS_PROXY: 'http://proxy:3128',
     http_proxy: 'proxy:8080',
@@ -312,6 +280,16 @@ describe('the proxy', () => {
     ['http://127.0.0.1:8080/a', undefined],
   ])('for %s is %s', (address, proxy) => {
     expect(proxyFor(new URL(address), env)?.href).toBe(proxy);
+  });
+
+  it.each([
+    ['socks4://ops:secret@proxy:1080', 'socks4://proxy:1080'],
+    ['http://ops:se#cret@proxy:3128', 'http://proxy:3128'],
+    ['proxy:port', 'http://proxy:port'],
+  ])('%s is refused at once, and shown without its login', async (given, proxy) => {
+    expect(await problemsOf(httpClient(new Map(), signal, given).fetch(new URL('https://files.invalid/a')))).toEqual([
+      { code: 'build.proxy-invalid', params: { proxy } },
+    ]);
   });
 });
 

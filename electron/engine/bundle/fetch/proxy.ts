@@ -1,17 +1,24 @@
 import ipaddr from 'ipaddr.js';
-import { connect as connectTcp } from 'node:net';
-import { request as requestHttp } from 'node:http';
-import type { Duplex } from 'node:stream';
-import { connect as connectTls } from 'node:tls';
+import { unescape } from 'node:querystring';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 
-/** The proxy for a URL from HTTPS_PROXY, HTTP_PROXY, ALL_PROXY and NO_PROXY, in upper or lower case. */
+/**
+ * The proxy for a URL from HTTPS_PROXY, HTTP_PROXY, ALL_PROXY and NO_PROXY, in upper or lower case.
+ * @throws {ProblemError} `build.proxy-invalid`
+ */
 export function proxyFor(url: URL, env: NodeJS.ProcessEnv): URL | undefined {
   const variable = (name: string) => env[name.toLowerCase()] ?? env[name];
   const own = url.protocol === 'https:' ? variable('HTTPS_PROXY') : variable('HTTP_PROXY');
   const named = own ?? variable('ALL_PROXY');
   if (!named || isExempt(url, variable('NO_PROXY') ?? '')) return undefined;
-  return new URL(named.includes('://') ? named : `http://${named}`);
+  const address = named.includes('://') ? named : `http://${named}`;
+  const proxy = URL.canParse(address) ? new URL(address) : undefined;
+  if (proxy?.hostname && /^(https?|socks5h?):$/.test(proxy.protocol)) return proxy;
+  // the login is a secret
+  throw new ProblemError(problem('build.proxy-invalid', { proxy: address.replace(/\/\/.*@/s, '//').slice(0, 200) }));
 }
+
+export const isSocks = ({ protocol }: URL): boolean => protocol.startsWith('socks');
 
 /**
  * This machine is never asked through a proxy, whose loopback address is another. NO_PROXY has host names, which include their subdomains,
@@ -34,35 +41,4 @@ function isExempt({ hostname, port, protocol }: URL, list: string): boolean {
 export const proxyLogin = ({ username, password }: URL): Record<string, string> =>
   username === ''
     ? {}
-    : {
-        'proxy-authorization': `Basic ${Buffer.from(`${decodeURIComponent(username)}:${decodeURIComponent(password)}`).toString('base64')}`,
-      };
-
-/** Connects to a host through a proxy with CONNECT (RFC 9110), and starts TLS with the host. @throws if the proxy refuses */
-export async function tunnel(proxy: URL, { hostname, port }: URL, signal: AbortSignal): Promise<Duplex> {
-  const to = `${hostname}:${port || '443'}`;
-  const socket = await new Promise<Duplex>((resolve, reject) => {
-    const asked = requestHttp({
-      createConnection: () =>
-        proxy.protocol === 'https:'
-          ? connectTls({ host: proxy.hostname, port: Number(proxy.port || 443), servername: proxy.hostname })
-          : connectTcp(Number(proxy.port || 80), proxy.hostname),
-      method: 'CONNECT',
-      path: to,
-      headers: { host: to, ...proxyLogin(proxy) },
-      signal,
-    });
-    asked.once('connect', ({ statusCode = 0 }, line) => {
-      if (statusCode === 200) resolve(line);
-      else {
-        line.destroy();
-        reject(new Error(`the proxy ${proxy.host} answers ${statusCode}`));
-      }
-    });
-    asked.once('response', ({ statusCode = 0 }) => reject(new Error(`the proxy ${proxy.host} answers ${statusCode}`)));
-    asked.once('upgrade', ({ statusCode = 0 }) => reject(new Error(`the proxy ${proxy.host} answers ${statusCode}`)));
-    asked.once('close', () => reject(new Error(`the proxy ${proxy.host} closes the connection`)));
-    asked.once('error', reject).end();
-  });
-  return connectTls({ socket, servername: hostname });
-}
+    : { 'proxy-authorization': `Basic ${Buffer.from(unescape(`${username}:${password}`)).toString('base64')}` };

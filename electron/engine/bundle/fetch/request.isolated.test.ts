@@ -1,0 +1,169 @@
+import { once } from 'node:events';
+import { createServer as createHttpServer, type RequestListener } from 'node:http';
+import { createServer as createHttpsServer } from 'node:https';
+import { connect, createServer, type Server, Socket } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { createAuthority } from '../../pki/authority.ts';
+import { DAY, validFor } from '../../pki/certificate.ts';
+import { httpClient } from './client.ts';
+import { get, post } from './request.ts';
+
+const { signal } = new AbortController();
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllEnvs();
+  vi.restoreAllMocks();
+});
+
+/** Listens on loopback until the test ends. */
+async function portOf(server: Server): Promise<number> {
+  const sockets: Socket[] = [];
+  server.on('connection', (socket) => sockets.push(socket.on('error', () => undefined)));
+  onTestFinished(() => {
+    server.close();
+    for (const socket of sockets) socket.destroy();
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const address = server.address();
+  return typeof address === 'object' && address !== null ? address.port : 0;
+}
+
+const echo: RequestListener = ({ method = '', url = '', headers }, response) =>
+  response.end([method, url, headers.host, headers['proxy-authorization']].join(' ').trim());
+const { certificate: cert, key } = await createAuthority({ commonName: 'site', validity: validFor(DAY, new Date()) });
+const trustAnyCertificate = () => vi.stubEnv('NODE_TLS_REJECT_UNAUTHORIZED', '0');
+const join = (socket: Socket, port: number) =>
+  socket
+    .pipe(connect(port, '127.0.0.1'))
+    .on('error', () => undefined)
+    .pipe(socket);
+const through = async (proxy: string, url: string) =>
+  await text((await get(new URL(url), {}, signal, { ALL_PROXY: proxy })).body);
+
+describe.each([
+  ['http', () => createHttpServer(echo)],
+  ['https', () => createHttpsServer({ cert, key }, echo)],
+])('an %s proxy', (scheme, create) => {
+  async function start() {
+    const site = await portOf(createHttpsServer({ cert, key }, echo));
+    const asked: string[] = [];
+    const proxy: Server = create().on('connect', ({ url = '', headers }: { url?: string; headers: object }, socket: Socket) => {
+      asked.push(url);
+      if (!('proxy-authorization' in headers)) return void socket.end('HTTP/1.1 407 Login\r\n\r\n');
+      socket.write('HTTP/1.1 200 OK\r\n\r\n');
+      join(socket, site);
+    });
+    const host = `127.0.0.1:${await portOf(proxy)}`;
+    return { asked, host, address: `${scheme}://ops:100%@${host}` };
+  }
+
+  it('tunnels HTTPS: the site gets its own name as Host, and not the login of the proxy', async () => {
+    trustAnyCertificate();
+    const { address, asked } = await start();
+    expect(await through(address, 'https://files.invalid/a?b')).toBe('GET /a?b files.invalid');
+    expect(await through(address, 'https://files.invalid:8443/a')).toBe('GET /a files.invalid:8443');
+    expect(asked).toEqual(['files.invalid:443', 'files.invalid:8443']);
+  });
+
+  it('forwards HTTP', async () => {
+    trustAnyCertificate();
+    expect(await through((await start()).address, 'http://files.invalid/a')).toBe(
+      `GET http://files.invalid/a files.invalid Basic ${btoa('ops:100%')}`,
+    );
+  });
+
+  it('is used for webhooks too', async () => {
+    trustAnyCertificate();
+    vi.stubEnv('https_proxy', (await start()).address);
+    expect(await text((await post(new URL('https://chat.invalid/hook'), '{}', signal)).body)).toBe('POST /hook chat.invalid');
+  });
+
+  it('is named when it refuses', async () => {
+    trustAnyCertificate();
+    const { host } = await start();
+    await expect(through(`${scheme}://${host}`, 'https://files.invalid/')).rejects.toThrow(`the proxy ${host} answers 407`);
+  });
+
+  it('does not switch off the check of certificates', async () => {
+    await expect(through((await start()).address, 'https://files.invalid/')).rejects.toThrow(/certificate|CERT/);
+  });
+});
+
+describe('a SOCKS5 proxy', () => {
+  /** Gives these answers in turn, and then connects to the site. */
+  async function start(answers: readonly (readonly number[])[], site: Server = createHttpServer(echo)) {
+    const port = await portOf(site);
+    const heard: string[] = [];
+    const proxy = createServer((socket) =>
+      socket.on('data', function answer(message: Buffer) {
+        socket.write(Buffer.from(answers[heard.length] ?? []));
+        if (heard.push(message.toString('latin1')) === answers.length) join(socket.off('data', answer), port);
+      }),
+    );
+    return { heard, host: `127.0.0.1:${await portOf(proxy)}` };
+  }
+  const connected = [5, 0, 0, 1, 0, 0, 0, 0, 0, 0];
+
+  it('gets the login and the name of the site', async () => {
+    trustAnyCertificate();
+    const { host, heard } = await start([[5, 2], [1, 0], connected], createHttpsServer({ cert, key }, echo));
+    expect(await through(`socks5://ops:p%40ss@${host}`, 'https://files.invalid/a')).toBe('GET /a files.invalid');
+    expect(heard).toEqual(['\x05\x02\x00\x02', '\x01\x03ops\x04p@ss', '\x05\x01\x00\x03\x0dfiles.invalid\x01\xbb']);
+  });
+
+  it('carries plain HTTP', async () => {
+    const { host } = await start([[5, 0], connected]);
+    expect(await through(`socks5h://${host}`, 'http://files.invalid/a')).toBe('GET /a files.invalid');
+  });
+
+  it.each([
+    ['does not speak SOCKS5', [[...Buffer.from('HTTP/1.1 400')]]],
+    ['refuses the login', [[5, 255]]],
+    ['cannot connect to it (SOCKS5 reply 4)', [[5, 0], connected.with(1, 4)]],
+  ])('is named when it %s', async (what, answers) => {
+    const { host } = await start(answers);
+    await expect(through(`socks5://${host}`, 'http://files.invalid/')).rejects.toThrow(`the proxy ${host} ${what}`);
+  });
+});
+
+describe('time limits', () => {
+  /** Never answers; 20 seconds pass whenever it is spoken to. */
+  async function silent() {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const spoken = vi.fn(() => vi.advanceTimersByTime(20_000));
+    return { spoken, host: `127.0.0.1:${await portOf(createServer((socket) => socket.once('data', spoken)))}` };
+  }
+
+  it.each(['http', 'socks5'])('a silent %s proxy is given up after two attempts, and named', async (scheme) => {
+    const { host, spoken } = await silent();
+    await expect(
+      httpClient(new Map(), signal, `${scheme}://${host}`).fetch(new URL('https://files.invalid/')),
+    ).rejects.toMatchObject({
+      problems: [{ code: 'build.unreachable', params: { reason: `the proxy ${host} does not answer` } }],
+    });
+    expect(spoken).toHaveBeenCalledTimes(2);
+  });
+
+  it('a TLS handshake that is not answered is given up', async () => {
+    await expect(get(new URL(`https://${(await silent()).host}/`), {}, signal, {})).rejects.toMatchObject({ code: 'ETIMEDOUT' });
+  });
+
+  it('a server that has the request may take longer', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const slow = createHttpServer((_, response) => {
+      vi.advanceTimersByTime(40_000);
+      response.end();
+    });
+    expect((await get(new URL(`http://127.0.0.1:${await portOf(slow)}/`), {}, signal, {})).status).toBe(200);
+  });
+
+  it('each address of a server or a proxy gets seconds to connect', async () => {
+    const address = `http://127.0.0.1:${await portOf(createHttpServer(echo))}`;
+    const connects = vi.spyOn(Socket.prototype, 'connect');
+    await through('', address);
+    await through(address, 'http://files.invalid/');
+    const patient: unknown = expect.arrayContaining([expect.objectContaining({ autoSelectFamilyAttemptTimeout: 3000 })]);
+    expect(connects.mock.calls.map((call) => call.flat())).toEqual([patient, patient]);
+  });
+});

@@ -1,0 +1,113 @@
+import { request } from 'node:http';
+import { connect as connectTcp, isIP, type Socket } from 'node:net';
+import { unescape } from 'node:querystring';
+import { connect as connectTls } from 'node:tls';
+import { codeOf } from '../../files/durable-file.ts';
+import { onAbort } from '../../transport/abort.ts';
+import { isSocks, proxyLogin } from './proxy.ts';
+
+/** The time limit for a connection, with its TLS handshake or the proxy's answer. */
+export const connectMs = 20_000;
+/** Node gives each address of a name but the last 250 ms, which is less than the round trip to a distant server. */
+export const slowLines = { autoSelectFamilyAttemptTimeout: 3000 } as const;
+
+/** A failure of the proxy. The message names the proxy, and never the requested address or a login. */
+export class ProxyError extends Error {
+  constructor(
+    proxy: URL,
+    what: string,
+    readonly code?: string,
+  ) {
+    super(`the proxy ${proxy.host} ${what}`);
+  }
+}
+
+const ports: Readonly<Record<string, number>> = { 'http:': 80, 'https:': 443 };
+const portOf = ({ port, protocol }: URL): number => (port === '' ? (ports[protocol] ?? 1080) : Number(port));
+/** An IPv6 address is in brackets only in a URL. */
+const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[(.*)\]$/, '$1');
+/** SNI takes names only. */
+const peer = (host: string): { host: string; servername?: string } => (isIP(host) ? { host } : { host, servername: host });
+
+/**
+ * A connection for a request through a proxy: a tunnel to the host, with TLS for an HTTPS URL; or, for plain HTTP through an HTTP
+ * proxy, the connection to the proxy itself.
+ * @throws {ProxyError} or the signal's reason
+ */
+export async function connectThrough(proxy: URL, url: URL, signal: AbortSignal): Promise<Socket> {
+  const to = { ...peer(hostOf(proxy)), port: portOf(proxy), ...slowLines };
+  const isSecure = proxy.protocol === 'https:';
+  const socket = isSecure ? connectTls(to) : connectTcp(to);
+  let timer: NodeJS.Timeout | undefined;
+  let stop: (() => void) | undefined;
+  try {
+    await new Promise<void>((resolve, reject) => {
+      timer = setTimeout(() => reject(new ProxyError(proxy, 'does not answer', 'ETIMEDOUT')), connectMs);
+      stop = onAbort(signal, reject);
+      socket.on('error', (error) =>
+        reject(new ProxyError(proxy, `cannot be reached (${codeOf(error) ?? 'EPROTO'})`, codeOf(error))),
+      );
+      socket.once('close', () => reject(new ProxyError(proxy, 'closes the connection')));
+      socket.once(isSecure ? 'secureConnect' : 'connect', () => {
+        if (isSocks(proxy)) socks5(socket, proxy, url).then(resolve, reject);
+        else if (url.protocol === 'https:') httpConnect(socket, proxy, url).then(resolve, reject);
+        else resolve();
+      });
+    });
+  } catch (error) {
+    socket.destroy();
+    throw error;
+  } finally {
+    clearTimeout(timer);
+    stop?.();
+  }
+  return url.protocol === 'https:' ? connectTls({ socket, ...peer(hostOf(url)) }) : socket;
+}
+
+/** RFC 9110, 9.3.6. */
+function httpConnect(socket: Socket, proxy: URL, url: URL): Promise<void> {
+  const to = `${url.hostname}:${portOf(url)}`;
+  return new Promise((resolve, reject) => {
+    request({ createConnection: () => socket, method: 'CONNECT', path: to, headers: { host: to, ...proxyLogin(proxy) } })
+      .once('connect', ({ statusCode = 0 }) =>
+        statusCode >= 200 && statusCode < 300 ? resolve() : reject(new ProxyError(proxy, `answers ${statusCode}`)),
+      )
+      .on('error', () => reject(new ProxyError(proxy, 'closes the connection')))
+      .end();
+  });
+}
+
+/** RFC 1928, and RFC 1929 for the login. The proxy resolves the name: where one is needed, local DNS is often blocked too. */
+async function socks5(socket: Socket, proxy: URL, url: URL): Promise<void> {
+  const counted = (text: string): number[] => {
+    const bytes = Buffer.from(text).subarray(0, 255);
+    return [bytes.length, ...bytes];
+  };
+  const [version, method] = await exchange(socket, proxy.username === '' ? [5, 1, 0] : [5, 2, 0, 2], () => 2);
+  if (version !== 5) throw new ProxyError(proxy, 'does not speak SOCKS5');
+  if (method !== 0) {
+    const login = [1, ...counted(unescape(proxy.username)), ...counted(unescape(proxy.password))];
+    if (method !== 2 || (await exchange(socket, login, () => 2))[1] !== 0) throw new ProxyError(proxy, 'refuses the login');
+  }
+  const [host, port] = [hostOf(url), portOf(url)];
+  const address = isIP(host) === 4 ? [1, ...host.split('.').map(Number)] : [3, ...counted(host)];
+  // a success ends with the proxy's own address (IPv4, IPv6 or a name) and port
+  const [, reply = 0] = await exchange(socket, [5, 1, 0, ...address, port >> 8, port & 255], ([, failure, , type, length = 0]) =>
+    failure ? 2 : 6 + (type === 1 ? 4 : type === 4 ? 16 : 1 + length),
+  );
+  if (reply !== 0) throw new ProxyError(proxy, `cannot connect to it (SOCKS5 reply ${reply})`);
+}
+
+/** Sends a message and collects the answer. @param sizeOf the answer's size, as far as its beginning tells */
+function exchange(socket: Socket, message: readonly number[], sizeOf: (begun: Buffer) => number): Promise<Buffer> {
+  return new Promise((resolve) => {
+    let answer = Buffer.alloc(0);
+    const collect = (chunk: Buffer): void => {
+      answer = Buffer.concat([answer, chunk]);
+      if (answer.length < sizeOf(answer)) return;
+      socket.off('data', collect);
+      resolve(answer);
+    };
+    socket.on('data', collect).write(Buffer.from(message));
+  });
+}
