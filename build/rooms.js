@@ -117,19 +117,3 @@ export function misplaced(file, imported) {
   if (to === undefined || rooms.indexOf(to) <= rooms.indexOf(from)) return undefined;
   return `${from} lies below ${to} and must not import from it (build/rooms.js).`;
 }
-
-/** An ESLint rule: imports go down, from a room to one before it in the list, also those of types. */
-export const roomOrder = {
-  meta: { type: 'problem', schema: [] },
-  create(context) {
-    const top = new URL('../', import.meta.url).pathname;
-    const file = context.filename.slice(top.length);
-    const check = ({ source }) => {
-      if (typeof source?.value !== 'string' || !source.value.startsWith('.')) return;
-      const imported = new URL(source.value, `file://${context.filename}`).pathname.slice(top.length);
-      const message = misplaced(file, imported);
-      if (message) context.report({ node: source, message });
-    };
-    return { ImportDeclaration: check, ExportNamedDeclaration: check, ExportAllDeclaration: check, ImportExpression: check };
-  },
-};

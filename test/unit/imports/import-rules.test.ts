@@ -1,87 +1,118 @@
-import { ESLint } from 'eslint';
-import tseslint from 'typescript-eslint';
-import { describe, expect, test } from 'vitest';
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { z } from 'zod';
 
-// rules with type information are not needed, and these files do not exist
-const eslint = new ESLint({ overrideConfig: [{ files: ['**/*.ts', '**/*.tsx'], ...tseslint.configs.disableTypeChecked }] });
+const using = (from: string) => `import * as it from '${from}'; export const used = it;`;
+const value = (expression: string) => `export const it = ${expression};`;
 
-/** The errors of the directory rules (imports and their order, clocks, randomness) for a file with this text. */
-async function errorsOf(filePath: string, text: string): Promise<string[]> {
-  const [result] = await eslint.lintText(text, { filePath });
-  const messages = result?.messages ?? [];
-  expect(messages.filter((m) => m.fatal)).toEqual([]);
-  return messages.filter((m) => m.severity === 2 && /^(no-restricted-|rooms\/)/.test(m.ruleId ?? '')).map((m) => m.message);
-}
-const using = (from: string) => `import * as it from '${from}';\nexport const used = it;\n`;
+const faults: readonly (readonly [file: string, text: string, partOfMessage: string])[] = [
+  ['shared/model/x.ts', using('node:fs'), 'pure'],
+  ['shared/model/x.ts', using('fs'), 'pure'],
+  ['shared/planner/x.ts', using('../../electron/engine/hosts/fleet.ts'), 'one way'],
+  ['shared/planner/x.ts', using('../../renderer/app/shell.ts'), 'one way'],
+  ['shared/run/x.ts', using('electron'), 'electron'],
+  ['shared/checks/x.ts', using('../../test/fixtures/site.ts'), 'tests'],
+  ['electron/engine/api/x.ts', using('../../cli/main.ts'), 'hosts'],
+  ['electron/engine/node/x.ts', using('../../desktop/window.ts'), 'hosts'],
+  ['electron/engine/node/x.ts', using('../../web/server.ts'), 'hosts'],
+  ['electron/engine/api/x.ts', using('electron'), 'electron'],
+  ['electron/engine/api/x.ts', using('../../../renderer/app/shell.ts'), 'face'],
+  ['electron/engine/api/x.ts', using('../../../test/lab/lab.ts'), 'tests'],
+  ['electron/cli/x.ts', using('electron'), 'electron'],
+  ['electron/cli/x.ts', using('../../renderer/app/shell.ts'), 'face'],
+  ['renderer/app/x.ts', using('electron'), 'electron'],
+  ['renderer/app/x.tsx', using('electron/renderer'), 'electron'],
+  ['renderer/app/x.tsx', using('../../electron/engine/hosts/fleet.ts'), 'EngineApi'],
+  ['renderer/app/x.ts', using('node:path'), 'EngineApi'],
+  ['shared/run/x.ts', using('../planner/plan.ts'), 'shared/run lies below shared/planner'],
+  ['electron/engine/resources/x.ts', using('../distribution/supply.ts'), 'lies below'],
+  ['renderer/components/x.tsx', using('../features/nodes/nodes.tsx'), 'lies below'],
+  ['shared/x.ts', using('./steps/plan.ts'), 'is in no room'],
+  ['electron/engine/x.ts', using('./hosts/fleet.ts'), 'is in no room'],
+  ['shared/model/x.ts', using('node:fs/promises'), 'pure'],
+  ['shared/model/x.ts', using('fs/promises'), 'pure'],
+  ['renderer/app/x.ts', using('node:fs/promises'), 'EngineApi'],
+  ['renderer/app/x.ts', using('../../test/fixtures/site.ts'), 'tests'],
+  ['electron/engine/node/x.ts', using('../../preload/preload.ts'), 'hosts'],
+  ['electron/web/x.ts', using('../../test/lab/lab.ts'), 'tests'],
+  ['shared/run/x.ts', "import type { Plan } from '../planner/plan.ts'; export type Used = Plan;", 'lies below'],
+  ['shared/run/x.ts', value("import('../planner/plan.ts')"), 'lies below'],
+  ['shared/run/x.ts', "export * from '../planner/plan.ts';", 'lies below'],
+  ['shared/run/x.ts', "export { plan } from '../planner/plan.ts';", 'lies below'],
+  ['shared/model/x.ts', "export * from 'node:fs';", 'pure'],
+  ['shared/model/x.ts', "export { readFile } from 'node:fs';", 'pure'],
+  ['shared/run/x.ts', value('Date.now()'), 'no clock'],
+  ['shared/run/x.ts', value('new Date()'), 'no clock'],
+  ['shared/run/x.ts', value('Math.random()'), 'no randomness'],
+  ['renderer/app/x.ts', value("fetch('/')"), 'EngineApi'],
+  ['renderer/app/x.ts', "export { explain } from '../../shared/problems/problem.ts';", 'explainInWindow'],
+  ['electron/cli/x.test.ts', "vi.mock('node:fs');", 'isolated'],
+  ['test/e2e/x.test.ts', 'expect(await rows.count()).toBe(1);', 'does not wait'],
+  ['test/e2e/x.ts', 'expect(await row.isVisible()).toBe(true);', 'does not wait'],
+  ['test/lab/x.ts', 'export const it: any = 1;', 'any'],
+];
 
-describe('what each directory must not import', () => {
-  test.each([
-    ['shared/model/x.ts', 'node:fs', 'pure'],
-    ['shared/model/x.ts', 'fs', 'pure'],
-    ['shared/planner/x.ts', '../../electron/engine/hosts/fleet.ts', 'one way'],
-    ['shared/planner/x.ts', '../../renderer/app/shell.ts', 'one way'],
-    ['shared/run/x.ts', 'electron', 'electron'],
-    ['shared/checks/x.ts', '../../test/fixtures/site.ts', 'tests'],
-    ['electron/engine/api/x.ts', '../../cli/main.ts', 'hosts'],
-    ['electron/engine/node/x.ts', '../../desktop/window.ts', 'hosts'],
-    ['electron/engine/node/x.ts', '../../web/server.ts', 'hosts'],
-    ['electron/engine/api/x.ts', 'electron', 'electron'],
-    ['electron/engine/api/x.ts', '../../../renderer/app/shell.ts', 'face'],
-    ['electron/engine/api/x.ts', '../../../test/lab/lab.ts', 'tests'],
-    ['electron/cli/x.ts', 'electron', 'electron'],
-    ['electron/cli/x.ts', '../../renderer/app/shell.ts', 'face'],
-    ['renderer/app/x.ts', 'electron', 'electron'],
-    ['renderer/app/x.tsx', 'electron/renderer', 'electron'],
-    ['renderer/app/x.tsx', '../../electron/engine/hosts/fleet.ts', 'EngineApi'],
-    ['renderer/app/x.ts', 'node:path', 'EngineApi'],
-  ])('%s must not import %s', async (file, from, why) => {
-    expect(await errorsOf(file, using(from))).toContainEqual(expect.stringContaining(why));
-  });
+const allowed: readonly (readonly [file: string, text: string])[] = [
+  ['shared/planner/x.ts', using('../steps/plan.ts')],
+  ['shared/planner/x.ts', using('zod')],
+  ['shared/planner/x.test.ts', using('../../test/fixtures/site.ts')],
+  ['electron/engine/api/x.ts', using('node:fs')],
+  ['electron/engine/api/x.ts', using('../../../shared/steps/plan.ts')],
+  ['electron/cli/x.ts', using('../engine/hosts/fleet.ts')],
+  ['electron/desktop/x.ts', using('electron')],
+  ['electron/preload/x.ts', using('electron')],
+  ['renderer/app/x.tsx', using('../../shared/run/reduce.ts')],
+  ['renderer/app/x.tsx', using('react')],
+  ['shared/run/x.ts', value('(ms: number) => new Date(ms)')],
+  ['electron/engine/api/x.ts', value('[Date.now(), new Date()]')],
+  ['renderer/api/web-port.ts', value("fetch('/')")],
+  ['renderer/app/x.ts', "export { problem } from '../../shared/problems/problem.ts';"],
+  ['electron/cli/x.isolated.test.ts', "vi.mock('node:fs');"],
+  ['test/e2e/x.test.ts', 'await expect.poll(() => rows.count()).toBe(1);'],
+];
 
-  test.each([
-    ['shared/run/x.ts', '../planner/plan.ts', 'shared/run lies below shared/planner'],
-    ['electron/engine/resources/x.ts', '../distribution/supply.ts', 'lies below'],
-    ['renderer/components/x.tsx', '../features/nodes/nodes.tsx', 'lies below'],
-    ['shared/x.ts', './steps/plan.ts', 'is in no room'],
-    ['electron/engine/x.ts', './hosts/fleet.ts', 'is in no room'],
-  ])('%s must not import %s: imports go in one direction', async (file, from, why) => {
-    expect(await errorsOf(file, using(from))).toContainEqual(expect.stringContaining(why));
-  });
-
-  test('nor types only', async () => {
-    const text = "import type { Plan } from '../planner/plan.ts';\nexport type Used = Plan;\n";
-    expect(await errorsOf('shared/run/x.ts', text)).toHaveLength(1);
-  });
-
-  test('nor export anything from there', async () => {
-    expect(await errorsOf('shared/model/x.ts', "export * from 'node:fs';\n")).toHaveLength(1);
-    expect(await errorsOf('shared/model/x.ts', "export { readFile } from 'node:fs';\n")).toHaveLength(1);
-  });
-
-  test('shared/ has neither a clock nor randomness', async () => {
-    for (const text of ['Date.now()', 'new Date()', 'Math.random()'])
-      expect(await errorsOf('shared/run/x.ts', `export const it = ${text};\n`)).toHaveLength(1);
-    expect(await errorsOf('electron/engine/api/x.ts', 'export const now = Date.now();\n')).toEqual([]);
-  });
+const top = fileURLToPath(new URL('../../../', import.meta.url));
+const cases = [...faults, ...allowed];
+/** Numbers the files named `x`, so that each case has its own. */
+const pathOf = (file: string, text: string) =>
+  file.replace('/x.', `/x${cases.findIndex((other) => other[0] === file && other[1] === text)}.`);
+const report = z.object({
+  number_of_files: z.number(),
+  diagnostics: z.array(z.object({ filename: z.string(), message: z.string(), help: z.string().default('') })),
 });
 
-describe('what each directory may import', () => {
-  test.each([
-    ['shared/planner/x.ts', '../steps/plan.ts'],
-    ['shared/planner/x.ts', 'zod'],
-    ['shared/planner/x.test.ts', '../../test/fixtures/site.ts'],
-    ['electron/engine/api/x.ts', 'node:fs'],
-    ['electron/engine/api/x.ts', '../../../shared/steps/plan.ts'],
-    ['electron/cli/x.ts', '../engine/hosts/fleet.ts'],
-    ['electron/desktop/x.ts', 'electron'],
-    ['electron/preload/x.ts', 'electron'],
-    ['renderer/app/x.tsx', '../../shared/run/reduce.ts'],
-    ['renderer/app/x.tsx', 'react'],
-  ])('%s may import %s', async (file, from) => {
-    expect(await errorsOf(file, using(from))).toEqual([]);
-  });
+let project: string;
+let linted: z.infer<typeof report>;
 
-  test('a given time is not a clock', async () => {
-    expect(await errorsOf('shared/run/x.ts', 'export const at = (ms: number) => new Date(ms);\n')).toEqual([]);
-  });
+// one run of the linter, in a project that has our configuration and a file for each case
+beforeAll(() => {
+  project = realpathSync(mkdtempSync(join(tmpdir(), 'barque-lint-')));
+  for (const file of ['package.json', '.oxlintrc.json', 'build/lint-rules.js', 'build/rooms.js'])
+    cpSync(join(top, file), join(project, file));
+  for (const [file, text] of cases) {
+    const path = join(project, pathOf(file, text));
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, text);
+  }
+  const oxlint = [join(top, 'node_modules/oxlint/bin/oxlint'), '--format=json', '--threads=1', '--ignore-pattern=build'];
+  linted = report.parse(JSON.parse(spawnSync(process.execPath, oxlint, { cwd: project, encoding: 'utf8' }).stdout));
+  expect(linted.number_of_files).toBe(cases.length);
+});
+afterAll(() => rmSync(project, { recursive: true, force: true }));
+
+const errorsOf = (file: string, text: string): string[] =>
+  linted.diagnostics
+    .filter(({ filename }) => filename.replaceAll('\\', '/') === pathOf(file, text))
+    .map(({ message, help }) => `${message} ${help}`);
+
+test.each(faults)('the linter refuses in %s: %s', (file, text, message) => {
+  expect(errorsOf(file, text)).toEqual(expect.arrayContaining([expect.stringContaining(message)]));
+});
+
+test.each(allowed)('the linter allows in %s: %s', (file, text) => {
+  expect(errorsOf(file, text)).toEqual([]);
 });

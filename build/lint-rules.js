@@ -1,0 +1,33 @@
+// The project's own lint rules, as an oxlint plugin. `.oxlintrc.json` says where each applies.
+import { dirname, relative, resolve, sep } from 'node:path';
+import { misplaced } from './rooms.js';
+
+/** A rule that reports whatever matches an ESLint selector. */
+const forbid = (selector, message) => ({
+  create: (context) => ({ [selector]: (node) => context.report({ node, message }) }),
+});
+
+/** A folder imports only from those before it in build/rooms.js, types included. */
+const importOrder = {
+  create(context) {
+    const fromTop = (path) => relative(context.cwd, path).replaceAll(sep, '/');
+    const check = ({ source }) => {
+      if (typeof source?.value !== 'string' || !source.value.startsWith('.')) return;
+      const message = misplaced(fromTop(context.filename), fromTop(resolve(dirname(context.filename), source.value)));
+      if (message) context.report({ node: source, message });
+    };
+    return { ImportDeclaration: check, ExportNamedDeclaration: check, ExportAllDeclaration: check, ImportExpression: check };
+  },
+};
+
+export default {
+  meta: { name: 'barque' },
+  rules: {
+    'import-order': importOrder,
+    'no-current-date': forbid("NewExpression[callee.name='Date'][arguments.length=0]", 'shared/ has no clock.'),
+    'no-unwaited-page-query': forbid(
+      "CallExpression[callee.name='expect'] > AwaitExpression > CallExpression[callee.property.name=/^(all(InnerTexts|TextContents)|all|count|is(Visible|Hidden))$/]",
+      'This asks the page once and does not wait for what it shows: use a locator that waits, or expect.poll.',
+    ),
+  },
+};
