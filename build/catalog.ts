@@ -1,12 +1,12 @@
 // npm run catalog: updates shared/catalog/releases.json with the newest patch versions and the images that each kubeadm uses, and adds the
 // digests of their programs to digests.json, as their publishers state them now.
-// The versions of all other programs are chosen by hand; --check verifies their URLs and checksums.
+// The versions of all other programs are chosen by hand; it names newer patches of containerd and runc, and --check
+// verifies their URLs and checksums.
 import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { z } from 'zod';
 import { checksumIn } from '../electron/engine/bundle/build/program.ts';
-import { pinnedDigest } from '../shared/catalog/digests.ts';
+import { digestsData, pinnedDigest } from '../shared/catalog/digests.ts';
 import { components } from '../shared/catalog/downloads.ts';
 import { addOnChoices, networkChoices } from '../shared/components/chosen.ts';
 import { kubeadmImages } from '../shared/catalog/kubeadm-constants.ts';
@@ -77,6 +77,28 @@ async function newDigests(releases: readonly Release[]): Promise<[string, string
   );
 }
 
+/** The Go modules of the programs whose versions are chosen by hand. Their version lists need no login, unlike GitHub's. */
+const modules = { containerd: 'github.com/containerd/containerd/v2', runc: 'github.com/opencontainers/runc' } as const;
+
+/** Names the runtimes that have a newer patch than the catalogue: these often have security fixes. */
+async function newerPatches(releases: readonly Release[]): Promise<string[]> {
+  const lines = (['containerd', 'runc'] as const).map(async (name) => {
+    const published = (await text(`https://proxy.golang.org/${modules[name]}/@v/list`)).split('\n');
+    return [...new Set(releases.map(({ programs }) => programs[name]))].flatMap((held) => {
+      const newer = newerPatch(held, published);
+      return newer === undefined ? [] : [`${name} ${newer} is out; the catalogue has ${held}`];
+    });
+  });
+  return (await Promise.all(lines)).flat();
+}
+
+function newerPatch(held: string, published: readonly string[]): string | undefined {
+  const line = held.slice(0, held.lastIndexOf('.') + 1);
+  const patches = published.filter((one) => one.startsWith(`v${line}`)).map((one) => Number(one.slice(line.length + 1)));
+  const newest = Math.max(...patches.filter(Number.isInteger));
+  return newest > Number(held.slice(line.length)) ? `${line}${newest}` : undefined;
+}
+
 async function missing({ releases }: { readonly releases: readonly Release[] }): Promise<string[]> {
   const looked = [...new Set([...downloads(releases)].flat())].map(async (url) =>
     (await fetch(url, { method: 'HEAD' })).ok ? [] : [url],
@@ -87,12 +109,16 @@ async function missing({ releases }: { readonly releases: readonly Release[] }):
 const data = catalogData.parse(JSON.parse(await readFile(path, 'utf8')));
 const fresh = { ...data, releases: await Promise.all(data.releases.map(refreshed)) };
 await writeFile(path, `${JSON.stringify(fresh, null, 2)}\n`);
-const known: unknown = JSON.parse(await readFile(digestsPath, 'utf8'));
-const digests = Object.entries({
-  ...z.record(z.string(), z.string()).parse(known),
-  ...Object.fromEntries([...(await newDigests(fresh.releases)), ...(await manifestDigests())]),
-});
-await writeFile(digestsPath, `${JSON.stringify(Object.fromEntries(digests.sort(([a], [b]) => (a < b ? -1 : 1))), null, 2)}\n`);
+const known = digestsData.parse(JSON.parse(await readFile(digestsPath, 'utf8')));
+const joined = (held: Record<string, string>, more: [string, string][]): Record<string, string> =>
+  Object.fromEntries([...Object.entries(held), ...more].sort(([a], [b]) => (a < b ? -1 : 1)));
+const digests = {
+  ...known,
+  publisher: joined(known.publisher, await newDigests(fresh.releases)),
+  tag: joined(known.tag, await manifestDigests()),
+};
+await writeFile(digestsPath, `${JSON.stringify(digests, null, 2)}\n`);
+for (const line of await newerPatches(fresh.releases)) process.stdout.write(`${line}\n`);
 if (process.argv.includes('--check')) {
   const absent = await missing(fresh);
   for (const url of absent) process.stderr.write(`not there: ${url}\n`);

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
+import { defaultVersion } from '../../shared/catalog/releases.ts';
 import { exampleSpec, presets } from '../../shared/spec/example.ts';
 import { createWorkspace } from '../engine/workspace/workspace.ts';
 import { jsonLines } from './json-lines.ts';
@@ -135,7 +136,7 @@ describe('barque spec', () => {
 
   test('every problem of a spec is printed to stderr with its path, and the exit code is 2', async () => {
     const file = join(dir, 'cluster.yaml');
-    await writeFile(file, exampleSpec('three-in-one').replace('192.168.2.5', 'here').replace('1.34.4', 'v1.34'));
+    await writeFile(file, exampleSpec('three-in-one').replace('192.168.2.5', 'here').replace(defaultVersion, 'v1.34'));
     const { exit, out, err } = await barque('spec', 'check', file);
     expect({ exit, out }).toEqual({ exit: 2, out: '' });
     expect(err).toContain('endpoint.address');

@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises';
-import { releases } from '../../shared/catalog/releases.ts';
+import { defaultVersion } from '../../shared/catalog/releases.ts';
 import { type Draft, emptyDraft, type NodeDraft } from '../../shared/draft/draft.ts';
 import type { Place } from '../../shared/draft/place.ts';
 import { specOf } from '../../shared/draft/spec.ts';
@@ -10,6 +10,7 @@ import type { Problem } from '../../shared/problems/problem.ts';
 import { throwAll } from '../../shared/problems/problem.ts';
 import { tableOf } from './columns.ts';
 import type { Console } from './console.ts';
+import { warnOfEndOfLife } from './end-of-life.ts';
 import { readHostList } from './host-list.ts';
 
 const words = {
@@ -75,6 +76,7 @@ export async function askForSpec(console: Console, known: Known, signal: AbortSi
       isAnswered = next !== undefined && wrong.length === 0;
       if (next && isAnswered) draft = next;
     }
+  warnOfEndOfLife(console, draft.kubernetes);
   if (draft.access.auth === 'key') console.note(say.key);
   throwAll(problemsAt(draft, () => true));
   for (;;) {
@@ -89,7 +91,6 @@ export async function askForSpec(console: Console, known: Known, signal: AbortSi
 
 /** The questions that the hosts leave open. */
 function questionsFor({ endpoint }: Draft, { kubernetes }: Known, say: (typeof words)['en']): readonly Question[] {
-  const newest = releases.map(({ minor, newest: patch }) => `1.${minor}.${patch}`).at(-1) ?? '';
   return [
     { field: 'name', asks: say.name, usual: ({ name }) => name, put: (draft, name) => ({ ...draft, name }) },
     ...(kubernetes === undefined
@@ -97,7 +98,7 @@ function questionsFor({ endpoint }: Draft, { kubernetes }: Known, say: (typeof w
           {
             field: 'kubernetes',
             asks: say.version,
-            usual: (draft: Draft) => draft.kubernetes || newest,
+            usual: (draft: Draft) => draft.kubernetes || defaultVersion,
             put: (draft: Draft, version: string) => ({ ...draft, kubernetes: version }),
           },
         ]

@@ -5,7 +5,7 @@ import { imagesOf } from '../needs/images.ts';
 import { imagesOfChoice, networkChoices } from '../components/chosen.ts';
 import { keepalivedImage, packageUrls } from './keepalived-image.ts';
 import { publishedImages } from '../needs/published.ts';
-import { kubeadmTags, newestOf, releaseOf, releases } from './releases.ts';
+import { defaultVersion, kubeadmTags, newestOf, releaseOf, releases } from './releases.ts';
 import { wantedOf } from '../needs/wanted.ts';
 import { repositoryOf } from '../bundle/find.ts';
 import { imagePart } from '../model/bundle.ts';
@@ -122,6 +122,28 @@ describe('the catalogue', () => {
       return major * 1000 + minor + (cgroup === 'v2' ? 1_000_000 : 0);
     });
     expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
-    expect(releases.map(newestOf)).toContain('1.37.2');
+  });
+
+  it('has the default version', () => {
+    expect(releaseOf(defaultVersion)).toBeDefined();
+  });
+
+  // runc 1.4.3 starts no container on Ubuntu 20.04's kernel; containerd 2.3.4's AppArmor profile denies signals from kernel 6.17 on
+  it.each([
+    ['runc', '1.4.4'],
+    ['containerd', '2.3.9'],
+  ] as const)('has %s %s or later for every version', (name, least) => {
+    const older = releases.filter(({ programs }) => programs[name].localeCompare(least, 'en', { numeric: true }) < 0);
+    expect(older).toEqual([]);
+  });
+
+  it('has the digests of kubeadm, kubelet and kubectl for the last patch of every version up to 1.34', () => {
+    const urls = releases
+      .filter(({ minor }) => minor <= 34)
+      .flatMap((release) =>
+        components.filter(({ name }) => name.startsWith('kube')).map(({ url }) => url(newestOf(release), 'amd64')),
+      );
+    expect(urls).toHaveLength(15);
+    expect(urls.filter((url) => pinnedDigest(url) === undefined)).toEqual([]);
   });
 });

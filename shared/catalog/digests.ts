@@ -1,11 +1,25 @@
 import { z } from 'zod';
 import data from './digests.json' with { type: 'json' };
 
-const digests = z.record(z.url(), z.string().regex(/^[0-9a-f]{64}$/)).parse(data);
+const byUrl = z.record(z.url(), z.string().regex(/^[0-9a-f]{64}$/));
+
+/** SHA-256 digests by URL, grouped by where they were taken from. */
+export const digestsData = z.strictObject({
+  /** The checksum file beside the program, as `npm run catalog` read it. */
+  publisher: byUrl,
+  /** Kubespray's list of checksums (checksums.yml), where all its release branches from 2.26 on agree. */
+  kubespray: byUrl,
+  /** Computed from the file at the upstream project's tag: manifests are published without a checksum. */
+  tag: byUrl,
+});
+
+const digests = new Map(Object.values(digestsData.parse(data)).flatMap((group) => Object.entries(group)));
 
 /**
- * The digest of a published program by its address, if the catalogue has it (`build/catalog.ts`). A server that has been taken over can
- * change a program together with the checksum beside it, but not this one.
+ * The digest of a published file by its URL, if the catalogue has it. A compromised server can change a program together with the
+ * checksum beside it, but not this one.
  */
-export const pinnedDigest = (url: string): string | undefined =>
-  Object.hasOwn(digests, url) ? `sha256:${digests[url] ?? ''}` : undefined;
+export function pinnedDigest(url: string): string | undefined {
+  const hex = digests.get(url);
+  return hex && `sha256:${hex}`;
+}

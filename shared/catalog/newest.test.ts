@@ -5,8 +5,8 @@ const host = (name: string, kernel: string, cgroup: Runner['cgroup'] = 'v2'): Ru
 
 describe('the newest version that runs on all hosts', () => {
   it('is the newest of the catalogue if no host prevents it', () => {
-    expect(newestFor([host('m1', '6.1.0-28-amd64')])).toEqual({ version: '1.37.2', next: undefined });
-    expect(newestFor([])).toEqual({ version: '1.37.2', next: undefined });
+    expect(newestFor([host('m1', '6.1.0-28-amd64')])).toEqual({ version: '1.37.3', next: undefined });
+    expect(newestFor([])).toEqual({ version: '1.37.3', next: undefined });
   });
 
   it('is limited by the oldest kernel, which is named', () => {

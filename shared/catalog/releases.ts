@@ -8,6 +8,8 @@ export const release = z.strictObject({
   minor: z.int().min(30),
   /** The newest patch version in the catalogue. */
   newest: z.int().min(0),
+  /** The last day of upstream's support (https://kubernetes.io/releases/). */
+  endOfLife: z.iso.date(),
   /**
    * The minimum kernel of kubeadm's own check (k8s.io/system-validators), and what happens below it: up to 1.33 kubeadm refuses,
    * from 1.34 on it warns.
@@ -22,6 +24,8 @@ export const release = z.strictObject({
 export type Release = z.infer<typeof release>;
 
 export const catalogData = z.strictObject({
+  /** The newest version that the lab has deployed: `smoke` deploys this one, and a test compares it with the lab's results. */
+  default: version,
   releases: z.array(release),
   /** Tags of images that are the same for every version of Kubernetes. */
   images: z.strictObject({
@@ -40,7 +44,7 @@ export const catalogData = z.strictObject({
 });
 
 /** The catalogue; `build/catalog.ts` updates it. */
-export const { releases, images: tags } = catalogData.parse(data);
+export const { default: defaultVersion, releases, images: tags } = catalogData.parse(data);
 
 /** The release of a Kubernetes version such as 1.34.4; undefined if the catalogue does not have it. */
 export function releaseOf(kubernetes: string): (Release & { readonly patch: number }) | undefined {

@@ -110,6 +110,21 @@ export const specValueProblems = {
       remedies: ['选择其他版本（`kubernetes.version`）'],
     }),
   }),
+  'spec.end-of-life': kind<{ version: string; ended: string; supported?: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `Kubernetes ${p.version} is out of upstream support and gets no more security fixes`,
+      found: `end of life on ${p.ended}`,
+      expected: 'a supported version',
+      remedies: [p.supported ? `For a new cluster, choose ${p.supported}` : 'For a new cluster, use a newer release of Barque'],
+    }),
+    zh: (p) => ({
+      what: `Kubernetes ${p.version} 已停止上游维护，不再有安全修复`,
+      found: `维护已于 ${p.ended} 结束`,
+      expected: '仍在维护的版本',
+      remedies: [p.supported ? `新建集群请选择 ${p.supported}` : '新建集群请使用更新版本的 Barque'],
+    }),
+  }),
   'spec.merge-differs': kind<{ path: string; settings: readonly string[] }>({
     retry: false,
     en: (p) => ({

@@ -1,3 +1,5 @@
+import { defaultVersion } from '../catalog/releases.ts';
+
 /** Example specs. */
 export const presets = ['three-masters-one-worker', 'three-in-one'] as const;
 export type Preset = (typeof presets)[number];
@@ -21,7 +23,7 @@ apiVersion: barque/v1
 kind: Cluster
 
 kubernetes:
-  version: 1.34.4
+  version: ${defaultVersion}
 
 # The address of the Kubernetes API, which moves to another master when one is lost: a free address of the masters' network.
 endpoint:

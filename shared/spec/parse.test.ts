@@ -2,6 +2,7 @@ import { endpointIds } from '../components/chosen.ts';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { explain, type Problem } from '../problems/problem.ts';
+import { defaultVersion } from '../catalog/releases.ts';
 import { exampleSpec, presets } from './example.ts';
 import { parseSpec } from './parse.ts';
 
@@ -102,8 +103,8 @@ describe('shape', () => {
     expect(explain(found, 'zh')).toMatchObject({ expected: 'IPv4 地址，例如 10.0.0.11' });
   });
   test.each([
-    ['version: 1.34.4', 'version: 1.34', 'kubernetes.version', 'version'],
-    ['version: 1.34.4', 'version: v1.34.4', 'kubernetes.version', 'version'],
+    [`version: ${defaultVersion}`, 'version: 1.34', 'kubernetes.version', 'version'],
+    [`version: ${defaultVersion}`, 'version: v1.34.4', 'kubernetes.version', 'version'],
     ['podSubnet: 10.244.0.0/16', 'podSubnet: 10.244.0.1/16', 'network.podSubnet', 'cidr'],
     ['name: master02', 'name: Master02', 'nodes[1].name', 'hostname'],
     ['roles: [worker]', 'roles: []', 'nodes[3].roles', 'filledList'],
@@ -166,7 +167,7 @@ test('a key without a value, optional or required', () => {
     code: 'spec.empty',
     params: { path: 'network' },
   });
-  expect(only(edited('  version: 1.34.4', '  version:'))).toMatchObject({ code: 'spec.missing' });
+  expect(only(edited(`  version: ${defaultVersion}`, '  version:'))).toMatchObject({ code: 'spec.missing' });
 });
 
 test.each([
@@ -294,7 +295,7 @@ describe('contradictions between settings', () => {
   });
   test('key algorithms that this version of kubeadm does not support are refused', () => {
     const text = (version: string, algorithm: string) =>
-      `${base.replace('1.34.4', version)}\ncertificates: { algorithm: ${algorithm} }\n`;
+      `${base.replace(defaultVersion, version)}\ncertificates: { algorithm: ${algorithm} }\n`;
     expect(only(text('1.30.1', 'ecdsa-p256'))).toMatchObject({ code: 'spec.algorithm-version', params: { since: '1.31' } });
     expect(only(text('1.33.9', 'ecdsa-p384'))).toMatchObject({ code: 'spec.algorithm-version', params: { since: '1.34' } });
     for (const [version, algorithm] of Object.entries({ '1.30.1': 'rsa-2048', '1.31.0': 'rsa-4096', '1.34.4': 'ecdsa-p384' }))

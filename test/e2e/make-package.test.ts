@@ -48,7 +48,7 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await page.getByRole('link', { name: /Make a package/ }).click();
       await page.getByText('Enter the file to write.').waitFor();
       await page.getByRole('combobox', { name: 'Kubernetes version' }).fill('latest');
-      await page.getByText('A version such as 1.34').waitFor();
+      await page.getByText('A version such as 1.36').waitFor();
       await page.getByRole('textbox', { name: 'Mirrors' }).fill('somewhere');
       await page.getByText('“somewhere” is no rule').waitFor();
       await page.getByRole('combobox', { name: 'Kubernetes version' }).fill('1.34.4');

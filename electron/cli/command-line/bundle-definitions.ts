@@ -46,15 +46,14 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
       ...(['out', 'split', 'key'] as const),
     ],
     json: ['progress', 'built'],
-    oneOf: ['kubernetes', 'for'],
     required: ['out'],
     examples: [
-      'bundle build --kubernetes 1.34.4 --key ours.key -o site.barque',
+      'bundle build --key ours.key -o site.barque',
       'bundle build --for site.json --os debian12 --package conntrack -o site.barque',
     ],
     more: {
-      en: 'HTTPS_PROXY, HTTP_PROXY and NO_PROXY are used if they are set.',
-      zh: '支持环境变量 HTTPS_PROXY、HTTP_PROXY 和 NO_PROXY。',
+      en: 'HTTPS_PROXY, HTTP_PROXY and NO_PROXY are used if they are set. BARQUE_MIRRORS may list rules of --mirror, separated by commas.',
+      zh: '支持环境变量 HTTPS_PROXY、HTTP_PROXY 和 NO_PROXY。BARQUE_MIRRORS 可列出 --mirror 规则，以逗号分隔。',
     },
   }),
   define('inspect', {

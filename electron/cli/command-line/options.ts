@@ -1,3 +1,4 @@
+import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { leafGroups } from '../../../shared/certificates/leaf-groups.ts';
 import type { Words } from '../../../shared/model/language.ts';
 import { presets } from '../../../shared/spec/example.ts';
@@ -213,7 +214,10 @@ export const options = define({
   },
   kubernetes: {
     value: { en: 'VERSION', zh: '版本' },
-    about: { en: 'the version, such as 1.34.4; 1.34 means the newest known 1.34', zh: '例如 1.34.4；写 1.34 则取已知的最新版本' },
+    about: {
+      en: `the version (${defaultVersion}); 1.36 means the newest known 1.36`,
+      zh: `版本（默认 ${defaultVersion}）；写 1.36 则取已知的最新 1.36`,
+    },
   },
   network: {
     value: name,

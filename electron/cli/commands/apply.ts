@@ -8,6 +8,7 @@ import { deploy, type Undertaking } from '../../engine/operations/deploy.ts';
 import { latestOrder } from '../../engine/journal/run-order.ts';
 import { decideSkips, maySkip, withSkips } from '../../engine/journal/skips.ts';
 import { specIn } from '../../engine/workspace/spec-text.ts';
+import { warnOfEndOfLife } from '../end-of-life.ts';
 import { exit, type Exit } from '../exit.ts';
 import { missing, UsageError } from '../arguments.ts';
 import { summaryText } from '../plan-text.ts';
@@ -61,6 +62,8 @@ export const apply: Command = async (invocation) => {
   const asks = !isGiven && console.interactive && !given.yes && !given.json;
   const file = asks ? await askedSpec(invocation, bundle) : given.file;
   const session = await openSession({ ...given, file }, console, true, signal);
+  // a spec that was just asked for has had its warning
+  if (!asks && !session.workspace.cluster.practice) warnOfEndOfLife(console, session.spec.kubernetes.version);
   const end = await applyFor(invocation, session, bundle, until);
   if (end !== exit.success || minutes === undefined) return end;
   return verifyLater(minutes, console, signal, () =>

@@ -1,5 +1,6 @@
 import { addOnIds, networkChoices, networkIds } from '../../../shared/components/chosen.ts';
 import { ofRegistries } from '../../../shared/catalog/downloads.ts';
+import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { archesOf, systemsOf } from '../../../shared/doctor/inventory.ts';
 import { packagesFor } from '../../../shared/bundle/os-packages.ts';
 import { systems as known } from '../../../shared/systems/all.ts';
@@ -13,6 +14,7 @@ import { readMirror } from '../../engine/bundle/fetch/mirrors.ts';
 import type { PackageOrder } from '../../engine/bundle/packages/provide.ts';
 import { readPrivateKey } from '../../engine/bundle/signature/keys.ts';
 import type { Console } from '../console.ts';
+import { warnOfEndOfLife } from '../end-of-life.ts';
 import { exit, type Exit } from '../exit.ts';
 import { missing, wrongValue } from '../arguments.ts';
 import { type BundleArguments, sizeOf } from './bundle-arguments.ts';
@@ -45,9 +47,8 @@ const words = {
  */
 export async function build(given: BundleArguments, console: Console, signal: AbortSignal): Promise<Exit> {
   const say = words[console.language];
-  const { kubernetes, out, network: wanted, arch: machines = 'amd64', ...rest } = await completed(given);
-  if (kubernetes === undefined || out === undefined)
-    throw missing('--kubernetes VERSION or --for INVENTORY', '--kubernetes 版本 或 --for 主机清单');
+  const { kubernetes = defaultVersion, out, network: wanted, arch: machines = 'amd64', ...rest } = await completed(given);
+  if (out === undefined) throw missing('-o FILE', '-o 文件');
   const network = wanted === undefined ? networkChoices[0].id : networkIds.find((id) => id === wanted);
   if (network === undefined) throw wrongValue(`--network ${wanted ?? ''}`, networkIds.join(' | '));
   if (network === 'manifest' && given.file === undefined) throw missing('--file MANIFEST', '--file 清单');
@@ -55,6 +56,7 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
   const unknown = addOns.find((name) => !addOnIds.some((id) => id === name));
   if (unknown !== undefined) throw wrongValue(`--add-on ${unknown}`, addOnIds.join(' | '));
   const archs = listOf(machines).map(archOf);
+  if (!given.alone) warnOfEndOfLife(console, kubernetes);
   let shown = progressLine(say.fetch, given.json, console);
   try {
     const built = await buildBundle(
@@ -69,7 +71,7 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
         files: given.file ?? [],
         onDemand: given.registry ? ofRegistries : [],
         packages: packagesOf(rest, archs),
-        mirrors: (given.mirror ?? []).map(readMirror),
+        mirrors: [...(given.mirror ?? []), ...standingMirrors()].map(readMirror),
         logins: given.credentials === undefined ? new Map() : await readCredentials(given.credentials),
         cache: given.cache ?? downloadsFolder(process.env),
         parallel: parallelOf(given.parallel),
@@ -109,6 +111,9 @@ async function completed(given: BundleArguments): Promise<BundleArguments> {
   const site = { kubernetes, network, arch: archesOf(hosts).join(',') };
   return { ...site, ...(named !== undefined && { os: systems, package: named }), ...given };
 }
+
+/** The rules of `BARQUE_MIRRORS`, for a machine that always builds through mirrors. Of two equal rules the first one counts. */
+const standingMirrors = (): string[] => (process.env['BARQUE_MIRRORS'] ?? '').split(/[\s,]+/).filter((rule) => rule !== '');
 
 const listOf = (text: string | undefined): string[] => (text ?? '').split(',').filter((one) => one !== '');
 

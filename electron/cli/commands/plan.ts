@@ -6,6 +6,7 @@ import { prepareDeployment } from '../../engine/operations/deployment.ts';
 import { openFleet } from '../../engine/hosts/fleet.ts';
 import { plannedSteps } from '../../engine/operations/planned-steps.ts';
 import { missing } from '../arguments.ts';
+import { warnOfEndOfLife } from '../end-of-life.ts';
 import { exit } from '../exit.ts';
 import { planText } from '../plan-text.ts';
 import { openSession } from '../session.ts';
@@ -28,6 +29,7 @@ export const plan: Command = async ({ arguments: given, console, signal }) => {
     const deployment = await prepareDeployment(undertaking, signal);
     console.warnings(deployment.warnings);
     const practice = workspace.cluster.practice === true;
+    if (!practice) warnOfEndOfLife(console, spec.kubernetes.version);
     if (given.json) {
       const steps = await plannedSteps(deployment, signal);
       console.print(jsonLine({ type: 'plan', cluster: deployment.plan.cluster, steps }));

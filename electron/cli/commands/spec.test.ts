@@ -2,6 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { exampleSpec } from '../../../shared/spec/example.ts';
 import { main } from '../main.ts';
 
@@ -43,7 +44,13 @@ test('the file of another installer is recognised, and the user is told how to t
 });
 
 test.each(['1.19.16', '1.99.1'])('Kubernetes %s, for which no bundle can be built', async (version) => {
-  const { code, text } = await check(sound.replace('1.34.4', version));
+  const { code, text } = await check(sound.replace(defaultVersion, version));
   expect(code).toBe(2);
   expect(text).toContain('spec.version-unknown');
+});
+
+test('a version that is out of support is valid, with a warning', async () => {
+  const { code, text } = await check(sound.replace(defaultVersion, '1.34.4'));
+  expect(code).toBe(0);
+  expect(text).toContain('warning: Kubernetes 1.34.4 is out of upstream support');
 });

@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import type { recovery } from '../../../shared/contract/recovery.ts';
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
-import { newestOf, releases } from '../../../shared/catalog/releases.ts';
+import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { documentOf } from '../../../shared/draft/document.ts';
 import type { Draft } from '../../../shared/draft/draft.ts';
 import { draftOf } from '../../../shared/draft/draft-of.ts';
@@ -60,8 +60,7 @@ function specToReach(draft: Draft): ClusterSpec {
   const made = specOf(draft);
   if ('spec' in made) return made.spec;
   const { apiVersion, kind, name, access, nodes } = documentOf(draft).document;
-  const [newest] = releases.slice(-1).map(newestOf);
-  return specIn(JSON.stringify({ apiVersion, kind, name, access, nodes, kubernetes: { version: newest }, endpoint }));
+  return specIn(JSON.stringify({ apiVersion, kind, name, access, nodes, kubernetes: { version: defaultVersion }, endpoint }));
 }
 
 /** The cluster's own keys in the vault of the lost workspace, and whether it was encrypted. @throws {ProblemError} `vault.*` */

@@ -1,7 +1,7 @@
 import { networkChoices, networkIds } from '../../../shared/components/chosen.ts';
 import { archesOf, systemsOf } from '../../../shared/doctor/inventory.ts';
 import { mirrorRule } from '../../../shared/catalog/mirror-rule.ts';
-import { newestOf, releases } from '../../../shared/catalog/releases.ts';
+import { defaultVersion, newestOf, releases } from '../../../shared/catalog/releases.ts';
 import { readRepository } from '../../../shared/systems/repository.ts';
 import { packageOrder, type PackageOrder } from '../../../shared/contract/making.ts';
 import type { Inventory } from '../../../shared/model/inventory.ts';
@@ -46,7 +46,7 @@ export const splitSizes = { whole: undefined, fat32: 4000 * 1024 ** 2, cd: 600 *
 export const versions = (): string[] => releases.map(newestOf).reverse();
 
 export const emptyForm: OrderForm = {
-  kubernetes: versions()[0] ?? '',
+  kubernetes: defaultVersion,
   network: networkChoices[0].id,
   registry: false,
   addOns: [],

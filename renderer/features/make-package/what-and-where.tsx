@@ -3,6 +3,7 @@ import { useId, useState } from 'react';
 import { addOnChoices, addOnIds } from '../../../shared/components/chosen.ts';
 import { arch } from '../../../shared/model/scalars.ts';
 import { useAction } from '../../api/use-action.ts';
+import { EndOfLife } from '../../components/end-of-life.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';
@@ -70,6 +71,7 @@ export function What({ form, change }: PartOfForm) {
           ))}
         </div>
       </div>
+      <EndOfLife version={form.kubernetes} />
     </Panel>
   );
 }

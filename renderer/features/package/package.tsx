@@ -3,6 +3,8 @@ import { networkChoices } from '../../../shared/components/chosen.ts';
 import { Button, Progress, TextInput } from '@mantine/core';
 import { useState, type SubmitEvent } from 'react';
 import type { BundleManifest } from '../../../shared/model/bundle.ts';
+import { isPracticeBundle } from '../../../shared/practice/practice.ts';
+import { EndOfLife } from '../../components/end-of-life.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { BrowseButton } from '../../components/path-picker.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
@@ -131,6 +133,7 @@ function Contents({ manifest }: { readonly manifest: BundleManifest }) {
   ];
   return (
     <>
+      {!isPracticeBundle(manifest) && <EndOfLife version={manifest.kubernetes} />}
       <Panel title={words.packageBrings}>
         <dl className="facts">
           {facts.map(([name, value]) => (

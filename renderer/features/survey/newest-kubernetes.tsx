@@ -1,5 +1,6 @@
 import type { Newest } from '../../../shared/catalog/newest.ts';
 import { surveyWords } from '../../../shared/survey/words.ts';
+import { EndOfLife } from '../../components/end-of-life.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { surveyText } from '../../locales/survey.ts';
@@ -29,6 +30,7 @@ export function NewestKubernetes({ newest: { version, next } }: { readonly newes
             </ul>
           </div>
         )}
+        {version !== undefined && <EndOfLife version={version} />}
       </div>
     </Panel>
   );

@@ -83,7 +83,7 @@ describe('building a bundle', () => {
     for (const topology of ['external', 'stacked'] as const)
       expect(requirements(manifest, wantedOf(specOf({ topology })))).toEqual([]);
     const runc = manifest.parts.find(({ name }) => name === 'runc');
-    expect(runc).toMatchObject({ licence: 'Apache-2.0', installed: { digest: digestOf(Buffer.from('runc 1.4.3')) } });
+    expect(runc).toMatchObject({ licence: 'Apache-2.0', installed: { digest: digestOf(Buffer.from('runc 1.4.5')) } });
   });
 
   it('gives the same bytes each time, from another cache and with more downloads in parallel', async () => {
