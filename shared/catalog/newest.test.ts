@@ -10,15 +10,19 @@ describe('the newest version that runs on all hosts', () => {
   });
 
   it('is limited by the oldest kernel, which is named', () => {
-    const found = newestFor([host('m1', '6.1.0'), host('m2', '4.18.0-553.el8_10.x86_64'), host('m3', '5.14.0-427.el9.x86_64')]);
+    const found = newestFor([host('m1', '6.1.0'), host('m2', '3.10.0-1160.el7.x86_64'), host('m3', '5.14.0-427.el9.x86_64')]);
     expect(found).toEqual({
       version: '1.31.14',
-      next: { minor: '1.32', limits: [{ host: 'm2', of: 'kernel', found: '4.18.0-553.el8_10.x86_64', needs: '4.19' }] },
+      next: { minor: '1.32', limits: [{ host: 'm2', of: 'kernel', found: '3.10.0-1160.el7.x86_64', needs: '4.19' }] },
     });
   });
 
-  it('is also limited by kernels that kubeadm only warns about, because upstream does not support them', () => {
-    expect(newestFor([host('m1', '4.19.90-52.ky10.aarch64')]).version).toBe('1.33.13');
+  it.each(['4.18.0-553.el8_10.x86_64', '4.19.90-52.ky10.aarch64'])('is not limited by %s where kubeadm only warns', (kernel) => {
+    expect(newestFor([host('m1', kernel, 'v1')])).toMatchObject({
+      version: expect.stringMatching(/^1\.34\./),
+      next: { minor: '1.35', limits: [{ of: 'cgroup' }] },
+    });
+    expect(newestFor([host('m1', kernel, 'v2')]).next).toBeUndefined();
   });
 
   it.each(['v1', 'hybrid'] as const)('is limited by cgroup %s, which the kubelet refuses from 1.35 on', (cgroup) => {

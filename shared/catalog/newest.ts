@@ -26,12 +26,17 @@ export interface Newest {
 }
 
 /**
- * What prevents a host from running a release with default settings. Kernels that kubeadm only warns about count as too old:
- * upstream does not support them.
+ * Where kubeadm only warns about old kernels, this is the oldest that counts as usable: that of RHEL 8, which has much of later
+ * kernels. CentOS 7's 3.10 stays with the last release that accepted it.
  */
+const oldestTolerated = '4.18';
+
+/** What prevents a host from running a release with default settings. */
 export function limitsOf(release: Pick<Release, 'kernel' | 'cgroup'>, hosts: readonly Runner[]): Limit[] {
+  const { least, below } = release.kernel;
+  const oldest = below === 'refused' ? least : oldestTolerated;
   return hosts.flatMap(({ name: host, kernel, cgroup }): Limit[] => [
-    ...(older(kernel, release.kernel.least) ? [{ host, of: 'kernel' as const, found: kernel, needs: release.kernel.least }] : []),
+    ...(older(kernel, oldest) ? [{ host, of: 'kernel' as const, found: kernel, needs: least }] : []),
     // the kubelet treats a hybrid hierarchy as v1
     ...(release.cgroup === 'v2' && cgroup !== 'v2' ? [{ host, of: 'cgroup' as const, found: cgroup, needs: 'v2' }] : []),
   ]);

@@ -20,7 +20,7 @@ export interface Finding {
 
 /** A change to the draft that resolves a finding. */
 export interface DraftFix {
-  readonly what: 'hostname' | 'podSubnet' | 'serviceSubnet' | 'time' | 'firewall';
+  readonly what: 'hostname' | 'podSubnet' | 'serviceSubnet' | 'time' | 'firewall' | 'cgroupV1';
   /** The node that it is about, by its name in the spec. */
   readonly host?: string;
   /** The present value; empty if there is none. */

@@ -55,3 +55,13 @@ test('little space can be accepted, a full disk cannot', () => {
   const site = siteWith({ facts: { m1: { mounts: [mount('/', 4e9)] }, w1: { mounts: [mount('/', 9e7)] } } });
   expect(disks.run(site).map(({ acceptable }) => acceptable)).toEqual([true, false]);
 });
+
+test('noexec is a blocker for the programs only, and a read-only file system for the data too', () => {
+  const mount = (path: string, ...options: string[]) => ({ path, type: 'xfs', sizeBytes: 1e11, freeBytes: 9e10, options });
+  const on = (...mounts: ReturnType<typeof mount>[]) =>
+    params(disks, { facts: { w1: { mounts: [mount('/', 'rw'), ...mounts] } } });
+  expect(on(mount('/opt', 'noexec'))).toEqual([{ path: '/opt/barque/bin', mount: '/opt', option: 'noexec' }]);
+  expect(on(mount('/opt', 'noexec'), mount('/opt/barque', 'rw'))).toMatchObject([{ path: '/opt/cni/bin' }]);
+  expect(on(mount('/var', 'noexec'))).toEqual([]);
+  expect(on(mount('/var', 'ro'))).toMatchObject([{ mount: '/var', option: 'ro' }]);
+});

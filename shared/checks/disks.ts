@@ -1,4 +1,5 @@
 import { mountOf } from '../facts/mount-of.ts';
+import type { HostFacts } from '../model/facts.ts';
 import { layout } from '../model/layout.ts';
 import { problem } from '../problems/problem.ts';
 import { blocker, type HostCheck, refusal } from './check.ts';
@@ -43,6 +44,9 @@ export const disks: HostCheck = {
           return mount.freeBytes < bytes ? [{ mount, path, bytes }] : [];
         });
         return [
+          ...unusableMounts(mounts, Object.values(paths)).map((found) =>
+            (found.option === 'ro' ? blocker : refusal)(problem('check.mount-option', found, { host })),
+          ),
           ...full
             // parts on one file system are one finding, of the part that needs most
             .filter(({ mount }, at) => full.findIndex((one) => one.mount === mount) === at)
@@ -66,10 +70,31 @@ export const disks: HostCheck = {
             : []),
         ];
       }),
-  remedy: ({ code, params: { path } }) => {
+  remedy: ({ code, params: { path, mount, option } }) => {
+    if (code === 'check.mount-option' && option === 'noexec' && typeof mount === 'string' && plainPath.test(mount))
+      return [`mount -o remount,exec ${mount}`, 'grep -n noexec /etc/fstab'];
     if (code !== 'check.space') return [];
     return typeof path === 'string' && plainPath.test(path) ? ['df -h', `du -xh -d 1 ${path} | sort -h | tail`] : ['df -h'];
   },
 };
+
+/**
+ * The file systems whose options prevent a deployment, each once. Containers run from an overlay, so `noexec` matters only for the
+ * programs. A read-only one may be harmless: on an immutable system the path is a link to another.
+ */
+function unusableMounts(
+  mounts: HostFacts['mounts'],
+  data: readonly string[],
+): { path: string; mount: string; option: 'noexec' | 'ro' }[] {
+  const programs = [layout.bin, layout.cniBin];
+  const having = (option: 'noexec' | 'ro', paths: readonly string[]) =>
+    paths
+      .flatMap((path) => {
+        const mount = mountOf(path, mounts);
+        return mount?.options?.includes(option) ? [{ path, mount: mount.path, option }] : [];
+      })
+      .filter(({ mount }, at, all) => all.findIndex((one) => one.mount === mount) === at);
+  return [...having('noexec', programs), ...having('ro', [...programs, ...data])];
+}
 
 const plainPath = /^\/[A-Za-z0-9/._-]*$/;

@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { found, params } from '../../test/fixtures/findings.ts';
 import { specOf } from '../../test/fixtures/site.ts';
+import { documentOf } from '../draft/document.ts';
+import { emptyDraft } from '../draft/draft.ts';
+import { problem } from '../problems/problem.ts';
 import type { HostFacts } from '../model/facts.ts';
 import { system } from './system.ts';
 
@@ -32,4 +35,39 @@ describe('the host itself', () => {
       [],
     );
   });
+});
+
+describe('the fix for cgroup v1', () => {
+  const fixed = (more: string) => {
+    const draft = { ...emptyDraft('prod'), more };
+    const [fix] = system.fix?.([problem('check.cgroup-v1', { version: '1.35.4' })], draft, new Map()) ?? [];
+    return fix?.change(draft) ?? draft;
+  };
+
+  test.each(['', '# nothing yet', 'hardening: strict # by request', '{ hardening: strict }'])('allows it beside "%s"', (more) => {
+    expect(documentOf(fixed(more)).document).toEqual({
+      ...documentOf({ ...emptyDraft('prod'), more }).document,
+      merge: { kubeadm: { kubelet: { failCgroupV1: false } } },
+    });
+  });
+
+  test('keeps the other settings of the kubelet, and comment lines', () => {
+    const draft = fixed('merge:\n  kubeadm:\n    # by request\n    kubelet: { maxPods: 200, clusterDNS: null }\n');
+    expect(documentOf(draft).document['merge']).toEqual({
+      kubeadm: { kubelet: { maxPods: 200, clusterDNS: null, failCgroupV1: false } },
+    });
+    expect(draft.more).toContain('# by request');
+  });
+});
+
+test('missing cgroup controllers are a blocker, by the rules of the cgroup version; unknown ones are not', () => {
+  const four = ['cpu', 'cpuset', 'memory', 'pids'];
+  const facts = {
+    m1: { cgroupControllers: four },
+    m2: { cgroupControllers: ['cpuset', 'io', 'pids'] },
+    m3: { cgroup: 'hybrid' as const, cgroupControllers: [...four, 'cpuacct', 'devices'] },
+  };
+  const change = { facts, spec: { kubernetes: { version: '1.34.4' } } };
+  expect(found(system, change)).toEqual(['blocker m2 check.cgroup-controllers', 'blocker m3 check.cgroup-controllers']);
+  expect(params(system, change).map(({ missing }) => missing)).toEqual([['cpu', 'memory'], ['freezer']]);
 });

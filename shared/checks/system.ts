@@ -1,5 +1,9 @@
 import { problem } from '../problems/problem.ts';
-import { type HostCheck, refusal, warning } from './check.ts';
+import { withSettings } from '../draft/with-settings.ts';
+import type { HostFacts } from '../model/facts.ts';
+import { refusesCgroup } from '../spec/system-verification.ts';
+import { blocker, type HostCheck, refusal, warning } from './check.ts';
+import { isJoined, isUnverified, kubeletConf } from './joined.ts';
 import { arch } from '../model/scalars.ts';
 
 const mib = 1024 ** 2;
@@ -7,13 +11,15 @@ const mib = 1024 ** 2;
 const leastMaster = { cpus: 2, memoryBytes: 1700 * mib };
 
 /**
- * The host itself: systemd, a known architecture, CPUs, memory, and no SELinux that blocks the cluster.
+ * The host itself: systemd, a known architecture, CPUs, memory, cgroups, and no SELinux that blocks the cluster.
  */
 export const system: HostCheck = {
   id: 'system',
   name: { en: 'System and hardware', zh: '系统与硬件' },
-  run: ({ spec, nodes }) =>
-    nodes.flatMap((n) => {
+  needs: { paths: [kubeletConf] },
+  run: (site) => {
+    const { spec, cluster, nodes } = site;
+    return nodes.flatMap((n) => {
       const at = { host: n.name };
       const { facts } = n;
       const findings = [];
@@ -34,15 +40,27 @@ export const system: HostCheck = {
         );
       if (facts.selinux === 'enforcing' && spec.selinux === 'keep')
         findings.push(warning(problem('check.selinux', { mode: 'enforcing' }, at)));
-      if (
-        facts.cgroup !== 'v2' &&
-        refusesCgroupV1(spec.kubernetes.version) &&
-        spec.merge.kubeadm.kubelet['failCgroupV1'] !== false
-      )
+      if (refusesCgroup(spec, facts))
         findings.push(refusal(problem('check.cgroup-v1', { version: spec.kubernetes.version }, at)));
+      const missing = missingControllers(facts);
+      if (missing.length > 0 && !isJoined(facts, cluster)) {
+        const what = problem('check.cgroup-controllers', { missing, cgroup: facts.cgroup === 'v2' ? 'v2' : 'v1' }, at);
+        findings.push(isUnverified(site, n) ? blocker(what) : refusal(what));
+      }
       return findings;
-    }),
+    });
+  },
+  fix: (problems) =>
+    problems.some(({ code }) => code === 'check.cgroup-v1')
+      ? [{ what: 'cgroupV1', from: 'refused', to: 'allowed', change: (draft) => withSettings(draft, cgroupV1Allowed) }]
+      : [],
 };
 
-/** The kubelet refuses cgroup v1 by default from 1.35 on (KubeletConfiguration.failCgroupV1). */
-const refusesCgroupV1 = (version: string) => Number(version.split('.')[1]) >= 35;
+const cgroupV1Allowed = { merge: { kubeadm: { kubelet: { failCgroupV1: false } } } };
+
+/** The controllers that kubeadm requires. In cgroup v2, `devices` and `freezer` are not controllers and `cpuacct` is part of `cpu`. */
+const controllers = ['cpu', 'cpuset', 'memory', 'pids'];
+const controllersOfV1 = [...controllers, 'cpuacct', 'devices', 'freezer'];
+
+const missingControllers = ({ cgroup, cgroupControllers: found }: HostFacts): string[] =>
+  found === undefined ? [] : (cgroup === 'v2' ? controllers : controllersOfV1).filter((name) => !found.includes(name));

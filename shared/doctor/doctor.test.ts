@@ -87,8 +87,20 @@ describe('checking a bundle', () => {
   });
 
   it('names the hosts that cannot run this Kubernetes', () => {
-    const old = hosts.map((host) => (host.name === 'm2' ? { ...host, kernel: '4.18.0-553.el8' } : host));
+    const old = hosts.map((host) => (host.name === 'm2' ? { ...host, kernel: '3.10.0-1160.el7' } : host));
     expect(diagnose(whole, spec, old)).toMatchObject([{ code: 'doctor.host-limit', host: 'm2', params: { of: 'kernel' } }]);
+    const join = { nodeRegistration: { ignorePreflightErrors: ['SystemVerification'] } };
+    expect(diagnose(whole, { ...spec, merge: { ...spec.merge, kubeadm: { ...spec.merge.kubeadm, join } } }, old)).toEqual([]);
+  });
+
+  it('accepts the kernel of RHEL 8, about which kubeadm only warns', () => {
+    expect(
+      diagnose(
+        whole,
+        spec,
+        hosts.map((host) => ({ ...host, kernel: '4.18.0-553.el8' })),
+      ),
+    ).toEqual([]);
   });
 
   it('suggests the command that builds a complete bundle', () => {

@@ -14,6 +14,7 @@ import { problem, type Problem } from '../problems/problem.ts';
 import { findImage, requirements } from '../bundle/find.ts';
 import { archesOf, systemsOf } from './inventory.ts';
 import { lackingPackages, rootsOf } from '../bundle/os-packages.ts';
+import { ignoresVerification, runnersOf } from '../spec/system-verification.ts';
 import { systemOf } from '../systems/all.ts';
 
 /**
@@ -87,11 +88,11 @@ function otherSystems({ parts }: BundleManifest, hosts: readonly InventoryHost[]
 function tooOld(spec: ClusterSpec, hosts: readonly InventoryHost[]): Problem[] {
   const release = releaseOf(spec.kubernetes.version);
   if (!release) return [];
-  // images that the site's own settings name are the site's responsibility
-  const takesCgroup1 = spec.merge.kubeadm.kubelet['failCgroupV1'] === false;
-  const newest = newestFor(hosts).version ?? '-';
-  return limitsOf(release, hosts)
-    .filter(({ of }) => of !== 'cgroup' || !takesCgroup1)
+  const runners = runnersOf(spec, hosts);
+  const newest = newestFor(runners).version ?? '-';
+  const first = spec.nodes.find(({ roles }) => roles.includes('master'))?.name;
+  return limitsOf(release, runners)
+    .filter(({ of, host }) => of !== 'kernel' || !ignoresVerification(spec, host === first ? 'init' : 'join'))
     .map(({ host, of, found, needs }) =>
       problem('doctor.host-limit', { of, found, needs, kubernetes: spec.kubernetes.version, newest }, { host }),
     );

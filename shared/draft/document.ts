@@ -220,7 +220,7 @@ function timeOf({ source, servers }: Draft['time']): JsonObject {
 }
 
 /** The settings to merge over the fields; `undefined` if there are none or they are invalid. */
-function readMore(yaml: string, path: string): { value: Json | undefined; problems: Problem[] } {
+export function readMore(yaml: string, path: string): { value: Json | undefined; problems: Problem[] } {
   if (yaml.trim() === '') return { value: undefined, problems: [] };
   try {
     const read = json.safeParse(load(yaml, { maxAliases: 0, maxDepth: 50 }) ?? {});

@@ -9,6 +9,17 @@ const dd = (writes: number, end: string) => ({ 'synced-writes': `${writes}+0 rec
 
 test.each<[Record<string, string>, object]>([
   [{}, {}],
+  [{ 'kernel-options': '' }, {}],
+  [
+    {
+      'kernel-options':
+        'NAMESPACES NET_NS PID_NS IPC_NS UTS_NS CPUSETS FAIR_GROUP_SCHED INET EXT4_FS PROC_FS IP_NF_TARGET_REDIRECT'.replace(
+          /(\w+) ?/g,
+          'CONFIG_$1=y\n',
+        ),
+    },
+    { missingKernelOptions: ['CONFIG_MEMCG', 'CONFIG_NETFILTER_XT_MATCH_COMMENT'] },
+  ],
   [{ 'page-size': '65536\n' }, { pageBytes: 65_536 }],
   [
     { services: 'mdatp.service loaded active running x\nmy-aegis.service loaded active running x\n' },

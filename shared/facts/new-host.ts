@@ -18,7 +18,7 @@ const agents = {
   traps_pmd: 'Cortex XDR',
 };
 
-type NewHostFacts = Pick<HostFacts, 'pageBytes' | 'securityAgents' | 'iptables' | 'expiring' | 'syncMs'>;
+type NewHostFacts = Pick<HostFacts, 'pageBytes' | 'missingKernelOptions' | 'securityAgents' | 'iptables' | 'expiring' | 'syncMs'>;
 
 /** The facts that only a host without a cluster tells. @param now by the host's clock */
 export function newHostFacts(sections: Sections, { accounts = [] }: FactsQuery, now: number): NewHostFacts {
@@ -32,9 +32,22 @@ export function newHostFacts(sections: Sections, { accounts = [] }: FactsQuery, 
     ...(pageBytes > 0 && { pageBytes }),
     ...(securityAgents.length > 0 && { securityAgents }),
     ...(expiring.length > 0 && { expiring }),
+    ...kernelOptionsOf(sections),
     ...iptablesOf(sections),
     ...syncOf(linesOf(sections, 'synced-writes').map(oneLine).join('\n')),
   };
+}
+
+/** The kernel options that kubeadm's SystemVerification requires. */
+const kernelOptions = [
+  ...['NAMESPACES', 'NET_NS', 'PID_NS', 'IPC_NS', 'UTS_NS', 'CPUSETS', 'MEMCG', 'FAIR_GROUP_SCHED', 'INET', 'EXT4_FS', 'PROC_FS'],
+  ...['NETFILTER_XT_TARGET_REDIRECT', 'NETFILTER_XT_MATCH_COMMENT'],
+].map((name) => `CONFIG_${name}`);
+
+function kernelOptionsOf(sections: Sections): Pick<HostFacts, 'missingKernelOptions'> {
+  // IP_NF is the older name of the same target
+  const set = linesOf(sections, 'kernel-options').map((line) => line.replace(/=.*/s, '').replace('IP_NF_', 'NETFILTER_XT_'));
+  return set.length === 0 ? {} : { missingKernelOptions: kernelOptions.filter((option) => !set.includes(option)) };
 }
 
 /** From `chage -l`; infinite if nothing expires. */

@@ -118,8 +118,10 @@ export const hostFacts = z.strictObject({
   limits: z.strictObject({ inotifyInstances: count, inotifyWatches: count, files: count }).optional(),
   /** The kernel settings that the traffic of pods needs and that are off. */
   switchedOff: z.array(text).optional(),
-  /** The size of memory pages. This and the next four are asked only of hosts that belong to no cluster. */
+  /** The size of memory pages. This and the next five are asked only of hosts that belong to no cluster. */
   pageBytes: count.optional(),
+  /** The options that kubeadm requires and the kernel was built without; absent if its configuration is unreadable. */
+  missingKernelOptions: z.array(text).optional(),
   /** The security agents that run, by the names of their products. */
   securityAgents: z.array(text).optional(),
   /** `hiddenDrops`: the rules and policies that drop packets in the back end that this iptables does not show. */

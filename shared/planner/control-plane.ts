@@ -11,6 +11,7 @@ import type { Resource } from '../resources/resource.ts';
 import type { ClusterSpec } from '../schema/cluster-spec.ts';
 import { etcdctl } from '../proof/etcd.ts';
 import { isJoining, type Site, type SiteNode } from '../site/site.ts';
+import { ignoredForCgroup } from '../spec/system-verification.ts';
 import { kubeletKubeconfig } from '../templates/kubelet.ts';
 import { type Attempt, ignoredAtFirst, ignoredOnRetry, kubeadmInit, kubeadmJoin, minor } from '../templates/kubeadm.ts';
 import { memberName } from '../templates/etcd.ts';
@@ -86,7 +87,14 @@ function leavesFor(site: Site): (node: SiteNode) => Resource[] {
 
 function init(site: Site, leaves: readonly Resource[]): StepDraft {
   const { spec, first } = site;
-  const argv = [kubeadm, 'init', '--config', layout.kubeadmConfig, '--skip-token-print', ...ignoring(atFirst(site, first))];
+  const argv = [
+    kubeadm,
+    'init',
+    '--config',
+    layout.kubeadmConfig,
+    '--skip-token-print',
+    ...ignoring([...atFirst(site, first), ...ignoredForCgroup(spec, 'init', first.facts)]),
+  ];
   return {
     phase: 'control-plane',
     kind: core.init,
@@ -249,8 +257,11 @@ function kubeletCredential(site: Site, node: SiteNode): Resource[] {
 function joinCommand(site: Site, node: SiteNode, kind: Attempt): Omit<CommandResource, 'done'> {
   const argv = [
     ...[kubeadm, 'join', '--config', layout.kubeadmConfig],
-    // kubeletCredential has put it there
-    ...ignoring(kind === 'join-master' ? ['FileAvailable--etc-kubernetes-kubelet.conf', ...atFirst(site, node)] : []),
+    ...ignoring([
+      // kubeletCredential has put it there
+      ...(kind === 'join-master' ? ['FileAvailable--etc-kubernetes-kubelet.conf', ...atFirst(site, node)] : []),
+      ...ignoredForCgroup(site.spec, 'join', node.facts),
+    ]),
   ];
   const again = [...argv, `--ignore-preflight-errors=${leftoversOf(kind, site, node)}`];
   return {

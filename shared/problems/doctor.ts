@@ -128,7 +128,9 @@ export const doctorProblems = {
       expected: `${properties[p.of].en} ${p.needs} or later`,
       remedies: [
         `The newest Kubernetes that all hosts run: ${p.newest}`,
-        p.of === 'cgroup' ? 'Or boot the host with the unified cgroup hierarchy' : 'Or install a newer kernel on the host',
+        p.of === 'cgroup'
+          ? 'Or set merge.kubeadm.kubelet.failCgroupV1: false in the spec, or boot the host with cgroup v2'
+          : 'Or install a newer kernel on the host',
       ],
     }),
     zh: (p) => ({
@@ -137,7 +139,9 @@ export const doctorProblems = {
       expected: `${properties[p.of].zh} ${p.needs} 或更高`,
       remedies: [
         `所有主机均可运行的最新 Kubernetes 版本：${p.newest}`,
-        p.of === 'cgroup' ? '或者让主机以 cgroup v2 启动' : '或者在主机上安装更新的内核',
+        p.of === 'cgroup'
+          ? '或在配置中设置 merge.kubeadm.kubelet.failCgroupV1: false，或以 cgroup v2 启动主机'
+          : '或者在主机上安装更新的内核',
       ],
     }),
   }),

@@ -32,6 +32,16 @@ describe('a site survey', () => {
     expect(codes(draftOf('a', 'b'), {})).toEqual([]);
   });
 
+  test('proposes 1.34 for Kylin V10, and the newest version once cgroup v1 is allowed, both with a warning', () => {
+    const kylin = { a: { kernel: '4.19.90-52.ky10.x86_64', cgroup: 'v1' } } as const;
+    const plain = draftOf('a');
+    const allowed = { ...plain, more: 'merge: { kubeadm: { kubelet: { failCgroupV1: false } } }' };
+    const proposed = (draft: Draft) => surveyOf(draft, factsFor(draft, kylin), uid).inventory?.kubernetes;
+    expect(proposed(plain)).toMatch(/^1\.34\./);
+    expect(proposed(allowed)).toBe(newest);
+    for (const draft of [plain, allowed]) expect(codes(draft, kylin)).toEqual(['a check.kernel']);
+  });
+
   test('checks a host for its role', () => {
     const draft = draftOf('a');
     const small = { a: { cpus: 1 } };

@@ -11,6 +11,7 @@ import type { Inventory } from '../model/inventory.ts';
 import { arch, type Arch } from '../model/scalars.ts';
 import type { ClusterSpec } from '../schema/cluster-spec.ts';
 import { surveyedSite } from '../site/site.ts';
+import { runnersOf } from '../spec/system-verification.ts';
 
 /** What can be reported about hosts before there is a bundle, whatever else the draft contains. */
 export interface Survey {
@@ -26,8 +27,13 @@ export interface Survey {
 export function surveyOf(draft: Draft, facts: ReadonlyMap<string, HostFacts>, cluster: string): Survey {
   const listed = new Set(draft.nodes.map(({ name }) => name.trim()));
   const known = new Map([...facts].filter(([name]) => listed.has(name)));
-  const newest = newestFor([...known].map(([name, host]) => ({ ...host, name })));
-  const spec = specFor(draft, newest.version, prevailing([...known.values()]));
+  const machine = prevailing([...known.values()]);
+  const hosts = [...known].map(([name, host]) => ({ ...host, name }));
+  const settings = hosts.some(({ cgroup }) => cgroup !== 'v2')
+    ? specFor(draft, releases.map(newestOf).at(-1), machine)
+    : undefined;
+  const newest = newestFor(runnersOf(settings, hosts));
+  const spec = specFor(draft, newest.version, machine);
   if (spec === undefined || known.size === 0) return { newest, findings: [], inventory: undefined };
   const nodes = spec.nodes.filter(({ name }) => known.has(name));
   return {

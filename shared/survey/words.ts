@@ -55,7 +55,7 @@ export const surveyWords: Readonly<Record<Language, SurveyWords>> = {
     limit: ({ host, of, found, needs }) =>
       of === 'kernel'
         ? `${host} has kernel ${found}, it needs ${needs} or newer`
-        : `${host} has cgroup ${found}, it needs ${needs}`,
+        : `${host} has cgroup ${found}, it needs ${needs} or the setting merge.kubeadm.kubelet.failCgroupV1: false`,
     nothingChanged: 'Changed on the hosts',
     nothingChangedMeans: 'nothing',
     columns: [
@@ -105,7 +105,9 @@ export const surveyWords: Readonly<Record<Language, SurveyWords>> = {
     noVersion: '没有已知的版本',
     whyNot: (minor) => `不能使用 ${minor} 的原因`,
     limit: ({ host, of, found, needs }) =>
-      of === 'kernel' ? `${host} 的内核为 ${found}，要求 ${needs} 或更新` : `${host} 使用 cgroup ${found}，要求 ${needs}`,
+      of === 'kernel'
+        ? `${host} 的内核为 ${found}，要求 ${needs} 或更新`
+        : `${host} 使用 cgroup ${found}，要求 ${needs}，或设置 merge.kubeadm.kubelet.failCgroupV1: false`,
     nothingChanged: '对主机的更改',
     nothingChangedMeans: '无',
     columns: [

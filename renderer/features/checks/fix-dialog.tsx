@@ -134,6 +134,7 @@ function ByItself({ all }: { readonly all: readonly PutRight[] }) {
 
 /** A value of a setting that has a few, in words. */
 function valueOf(words: Words, what: DraftFix['what'] | PutRight['what'], value: string): string {
-  const named: Readonly<Record<string, string>> = what === 'time' ? words.time : what === 'firewall' ? words.firewall : {};
+  const named: Readonly<Record<string, string>> =
+    what === 'time' || what === 'firewall' || what === 'cgroupV1' ? words[what] : {};
   return named[value] ?? value;
 }

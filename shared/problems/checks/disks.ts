@@ -47,6 +47,29 @@ export const disks = {
       remedies: ['将数据放到本地磁盘（`storage.root`）'],
     }),
   }),
+  'check.mount-option': kind<{ path: string; mount: string; option: 'noexec' | 'ro' }>({
+    retry: true,
+    en: (p) => ({
+      what: p.option === 'noexec' ? 'Programs cannot run from this file system' : 'This file system is read-only',
+      found: `${p.path} is on ${p.mount}, which is mounted with ${p.option}`,
+      expected: `a mount without ${p.option}`,
+      remedies: [
+        `Remount ${p.mount} without ${p.option}, and remove the option from /etc/fstab`,
+        `Or mount another file system at ${p.path}`,
+        ...(p.option === 'ro' ? ['If nobody mounted it read-only, look for disk errors in `dmesg`'] : []),
+      ],
+    }),
+    zh: (p) => ({
+      what: p.option === 'noexec' ? '此文件系统不允许运行程序' : '此文件系统为只读',
+      found: `${p.path} 位于 ${p.mount}，挂载选项包含 ${p.option}`,
+      expected: `挂载选项不含 ${p.option}`,
+      remedies: [
+        `去掉 ${p.option} 重新挂载 ${p.mount}，并从 /etc/fstab 中删除该选项`,
+        `或在 ${p.path} 挂载其他文件系统`,
+        ...(p.option === 'ro' ? ['如果并非有意只读挂载，请用 `dmesg` 检查磁盘错误'] : []),
+      ],
+    }),
+  }),
   'check.file-types': kind<{ path: string; mount: string }>({
     retry: false,
     en: (p) => ({

@@ -98,23 +98,46 @@ export const system = {
   'check.cgroup-v1': kind<{ version: string }>({
     retry: false,
     en: (p) => ({
-      what: `The kubelet of Kubernetes ${p.version} refuses cgroup v1`,
-      found: 'cgroup v1',
-      expected: 'cgroup v2',
+      what: `Kubernetes ${p.version} refuses cgroup v1 by default`,
+      found: 'cgroup v1, the default of Kylin V10, openEuler, RHEL 8 and Ubuntu 20.04',
+      expected: 'cgroup v2, or a spec that allows cgroup v1',
       remedies: [
-        'Boot the host with systemd.unified_cgroup_hierarchy=1',
+        'Allow cgroup v1, which is deprecated but works: set merge.kubeadm.kubelet.failCgroupV1: false in the spec, or choose "Fix what can be fixed" in the window. The host needs no change',
+        'Or, with kernel 5.8 or later, add systemd.unified_cgroup_hierarchy=1 to the kernel command line and reboot',
         'Or use Kubernetes 1.34 or earlier',
-        'Or set merge.kubeadm.kubelet.failCgroupV1: false in the spec, knowing that upstream no longer tests it',
       ],
     }),
     zh: (p) => ({
-      what: `Kubernetes ${p.version} 的 kubelet 不接受 cgroup v1`,
-      found: 'cgroup v1',
-      expected: 'cgroup v2',
+      what: `Kubernetes ${p.version} 默认不接受 cgroup v1`,
+      found: 'cgroup v1（麒麟 V10、openEuler、RHEL 8 和 Ubuntu 20.04 的默认设置）',
+      expected: 'cgroup v2，或在配置中允许 cgroup v1',
       remedies: [
-        '以内核参数 systemd.unified_cgroup_hierarchy=1 启动主机',
+        '允许 cgroup v1（已弃用，但仍可使用）：在配置中设置 merge.kubeadm.kubelet.failCgroupV1: false，或在界面中选择“修正所有可修正项”。无需改动主机',
+        '或在内核为 5.8 及以上时，添加内核参数 systemd.unified_cgroup_hierarchy=1 并重启',
         '或使用 Kubernetes 1.34 及更早版本',
-        '或在配置中设置 merge.kubeadm.kubelet.failCgroupV1: false（上游已不再测试）',
+      ],
+    }),
+  }),
+  'check.cgroup-controllers': kind<{ missing: readonly string[]; cgroup: 'v1' | 'v2' }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The host lacks cgroup controllers that the kubelet needs',
+      found: `cgroup ${p.cgroup} without ${list(p.missing)}`,
+      expected: 'these controllers are enabled',
+      remedies: [
+        `Remove cgroup_disable= from the kernel command line (see /proc/cmdline)${p.missing.includes('memory') ? ', add cgroup_enable=memory' : ''} and reboot`,
+        "Or install the distribution's standard kernel, if this one was built without them",
+        'If the host is a container, delegate the controllers to it',
+      ],
+    }),
+    zh: (p) => ({
+      what: '主机缺少 kubelet 所需的 cgroup 控制器',
+      found: `cgroup ${p.cgroup}，缺少 ${list(p.missing, '、')}`,
+      expected: '启用这些控制器',
+      remedies: [
+        `从内核参数中删除 cgroup_disable=（见 /proc/cmdline）${p.missing.includes('memory') ? '，添加 cgroup_enable=memory' : ''}，然后重启`,
+        '如果当前内核编译时未包含它们，改用发行版的标准内核',
+        '如果主机是容器，将这些控制器委派给它',
       ],
     }),
   }),

@@ -93,6 +93,8 @@ section() { [ ! -r "$2" ] || { heading "$1" && head -c 262144 "$2"; }; } 2>/dev/
 # What is asked only of a host that belongs to no cluster yet, because it takes processes or time.
 new_host() {
   heading page-size && getconf PAGESIZE
+  heading kernel-options && { cat "/boot/config-$(uname -r)" || gzip -dc /proc/config.gz; } |
+    grep -E '^CONFIG_(NAMESPACES|(NET|PID|IPC|UTS)_NS|CPUSETS|MEMCG|INET|(EXT4|PROC)_FS|FAIR_GROUP_SCHED|.*_(TARGET_REDIRECT|MATCH_COMMENT))=[ym]'
   heading services && systemctl list-units --type=service --state=active --no-legend --plain --full
   iptables=$(iptables --version)
   heading iptables && printf '%s\n' "$iptables"

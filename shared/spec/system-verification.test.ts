@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { siteWith } from '../../test/fixtures/findings.ts';
+import { specOf } from '../../test/fixtures/site.ts';
+import type { JsonObject } from '../model/merge.ts';
+import { planSite } from '../planner/plan.ts';
+
+/** The hosts on which every attempt of kubeadm ignores SystemVerification by a flag. All but m3 have cgroup v1. */
+function ignoring(version: string, kubeadm: Readonly<Record<string, JsonObject>>): string[] {
+  const { merge } = specOf();
+  const site = siteWith({
+    spec: { kubernetes: { version }, merge: { ...merge, kubeadm: { ...merge.kubeadm, ...kubeadm } } },
+    facts: { m1: { cgroup: 'v1' }, m2: { cgroup: 'hybrid' }, w1: { cgroup: 'v1' } },
+  });
+  const ignores = ({ argv }: { readonly argv: readonly string[] }) =>
+    argv.some((word) => /^--ignore-preflight-errors=.*SystemVerification/.test(word));
+  return planSite(site)
+    .steps.filter(({ resources }) =>
+      resources.some((one) => one.kind === 'command' && [one, ...(one.again ?? [])].every(ignores)),
+    )
+    .map(({ host }) => host)
+    .sort();
+}
+
+const kubelet = { failCgroupV1: false };
+
+test('failCgroupV1: false is enough for init and every join on the hosts with cgroup v1', () => {
+  expect(ignoring('1.35.4', { kubelet })).toEqual(['m1', 'm2', 'w1']);
+});
+
+test('SystemVerification runs where it accepts cgroup v1', () => {
+  expect(ignoring('1.34.4', { kubelet })).toEqual([]);
+});
+
+test('it is not named beside `all`, which kubeadm would refuse', () => {
+  expect(ignoring('1.35.4', { kubelet, init: { nodeRegistration: { ignorePreflightErrors: ['all'] } } })).toEqual(['m2', 'w1']);
+});
