@@ -1,0 +1,18 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { z } from 'zod';
+import manifest from '../../package.json' with { type: 'json' };
+import config from '../../vitest.config.ts';
+
+const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+
+test('.ci/run runs every test project once, except that of the packages', () => {
+  const projects = z.array(z.object({ test: z.object({ name: z.string() }) })).parse(config.test?.projects);
+  const commands = read('.ci/run').replace(/^stage npm test$/m, manifest.scripts.test);
+  const run = [...commands.matchAll(/--project=(\S+)/g)].map(([, name]) => name);
+  expect([...run, 'packages'].sort()).toEqual(projects.map(({ test: { name } }) => name).sort());
+});
+
+test('the lock file has no download addresses, so that it works with any registry mirror', () => {
+  expect(read('package-lock.json')).not.toContain('"resolved":');
+});
