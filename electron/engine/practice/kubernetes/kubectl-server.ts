@@ -45,7 +45,7 @@ const user = z.object({
 function clientEnd(machine: Machine, text: string): number | undefined {
   const [first] = user.safeParse(yamlOf(text)).data?.users ?? [];
   const { 'client-certificate-data': data, 'client-certificate': path } = first?.user ?? {};
-  if (data !== undefined) return endOf(Buffer.from(data, 'base64'));
+  if (data !== undefined) return endOf(Buffer.from(data, 'base64').toString());
   return path === undefined ? undefined : validUntil(machine, path);
 }
 

@@ -1,25 +1,21 @@
 import { X509Certificate } from 'node:crypto';
 import type { Machine } from './machine.ts';
-
-const ends = new WeakMap<Buffer, number | undefined>();
+import { memoized } from './memoized.ts';
 
 /** Until when the certificate in a file is valid, in ms since the epoch; undefined if there is no readable one. */
 export function validUntil({ files }: Machine, path: string): number | undefined {
-  const content = files.read(path);
-  if (content === undefined) return undefined;
-  // contents are never modified, so each is parsed once
-  if (!ends.has(content)) ends.set(content, endOf(content));
-  return ends.get(content);
+  const text = files.text(path);
+  return text === undefined ? undefined : endOf(text);
 }
 
 /** Until when the first certificate in a text is valid, in ms since the epoch; undefined if there is no readable one. */
-export function endOf(pem: Buffer | string): number | undefined {
+export const endOf = memoized((pem): number | undefined => {
   try {
     return Date.parse(new X509Certificate(pem).validTo);
   } catch {
     return undefined;
   }
-}
+});
 
 /** Go's error text for a certificate that has expired by a host's clock. */
 export const expiredWords = (machine: Machine, until: number): string =>

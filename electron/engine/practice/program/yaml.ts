@@ -1,10 +1,13 @@
 import { load } from 'js-yaml';
+import { memoized } from '../machine/memoized.ts';
 
-/** Parses a YAML document; undefined if it is invalid. */
-export function yamlOf(text: string | undefined): unknown {
+const parsed = memoized((text): unknown => {
   try {
-    return load(text ?? '');
+    return load(text);
   } catch {
     return undefined;
   }
-}
+});
+
+/** Parses a YAML document; undefined if it is invalid. */
+export const yamlOf = (text: string | undefined): unknown => parsed(text ?? '');
