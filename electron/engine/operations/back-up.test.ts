@@ -9,7 +9,8 @@ import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { listBackups } from '../backups/backups.ts';
 import { statusOf } from '../cluster/status.ts';
 import { makeSentinel, shownOn } from '../practice/cluster-view.fixture.ts';
-import { type Practice, practise } from '../practice/practise.fixture.ts';
+import type { Practice } from '../practice/practise.fixture.ts';
+import { savedCluster } from '../practice/saved-cluster.fixture.ts';
 
 const name = '20260131-093005';
 const masters = ['master-1', 'master-2', 'master-3'];
@@ -18,9 +19,9 @@ let practice: Practice;
 afterEach(() => practice.close());
 
 async function deployed(topology: ClusterSpec['etcd']['topology'] = 'external'): Promise<ClusterSpec> {
-  practice = await practise(3, 1, 1000, 'memory');
-  const spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
-  expect((await practice.deploy({ spec })).result.problems).toEqual([]);
+  const saved = await savedCluster(3, 1, { topology });
+  practice = saved.practice;
+  const { spec } = saved;
   await makeSentinel(practice, 'master-1');
   return spec;
 }

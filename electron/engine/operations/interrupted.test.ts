@@ -5,7 +5,8 @@ import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { listBackups } from '../backups/backups.ts';
 import { kubectl, makeSentinel, runningOn, shownOn } from '../practice/cluster-view.fixture.ts';
 import { interrupted, type Interruption, stepsHit } from '../practice/interrupted.fixture.ts';
-import { type Practice, practise } from '../practice/practise.fixture.ts';
+import type { Practice } from '../practice/practise.fixture.ts';
+import { savedCluster } from '../practice/saved-cluster.fixture.ts';
 import { readRecord } from '../workspace/record.ts';
 
 let practice: Practice;
@@ -174,11 +175,11 @@ const rows = cases.flatMap((one) =>
 
 it.each(rows)('%s in spite of an interruption after every step: %s etcd', async (_, topology, one) => {
   const { hosts, joining = [], cleaned = [], lost = [] } = one;
-  practice = await practise(...hosts, 1000, 'memory');
+  const saved = await savedCluster(...hosts, { topology, spare: joining });
+  practice = saved.practice;
   const all = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
   const disks = () => cleaned.map((host) => [host, practice.harm(host).disks()]);
-  const untouched = disks();
-  expect((await practice.deploy({ spec: without(all, joining) })).result).toMatchObject({ outcome: 'success', problems: [] });
+  const untouched = cleaned.map((host) => [host, saved.before.get(host)]);
   await makeSentinel(practice, 'master-1');
   const { uid } = (await shownOn(practice, 'master-1')) ?? expect.unreachable();
 

@@ -6,6 +6,7 @@ import { wasFinished } from '../journal/was-finished.ts';
 import { latestOrder } from '../journal/run-order.ts';
 import { kubectl, shownOn } from '../practice/cluster-view.fixture.ts';
 import { practise, type Practice } from '../practice/practise.fixture.ts';
+import { savedCluster } from '../practice/saved-cluster.fixture.ts';
 import { readRecord } from '../workspace/record.ts';
 
 let practice: Practice;
@@ -20,12 +21,11 @@ const refusals = (attempt: Promise<unknown>): Promise<unknown> =>
     (error: unknown) => (error instanceof ProblemError ? error.problems.map(({ code, host = '' }) => `${code} ${host}`) : error),
   );
 
-/** Deploys a cluster, and returns it with the state of its hosts before the deployment. */
+/** Takes a deployed cluster, and returns the state of its hosts before the deployment. */
 async function cluster(masters = 1, workers = 2) {
-  practice = await practise(masters, workers, 1000, 'memory');
-  const before = new Map(practice.hosts.all.map(({ name }) => [name, practice.harm(name).disks()]));
-  expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
-  return before;
+  const saved = await savedCluster(masters, workers);
+  practice = saved.practice;
+  return saved.before;
 }
 
 const web = (node: string) => `
@@ -103,12 +103,11 @@ describe('a master that leaves', () => {
   it.each(['external', 'stacked'] as const)(
     'may be the founder, gives away what it holds, and may join again: %s etcd',
     async (topology) => {
-      practice = await practise(3, 1, 1000, 'memory');
-      const spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
-      const before = practice.harm('master-1').disks();
-      expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
+      const saved = await savedCluster(3, 1, { topology });
+      practice = saved.practice;
+      const { spec, before } = saved;
       expect(await practice.operate(leave('master-1'))).toMatchObject({ outcome: 'success', problems: [] });
-      expect(practice.harm('master-1').disks()).toEqual(before);
+      expect(practice.harm('master-1').disks()).toEqual(before.get('master-1'));
       expect((await shownOn(practice, 'master-2'))?.nodes.map(({ name }) => name)).toEqual(['master-2', 'master-3', 'worker-1']);
       expect(practice.harm('master-2').readFile('/etc/barque/keepalived/keepalived.conf')).not.toContain(
         practice.hosts.all[0]?.nodeAddress,
@@ -167,9 +166,9 @@ describe('a master that is replaced', () => {
   const addressOf = (host: string) => practice.hosts.all.find(({ name }) => name === host)?.nodeAddress;
 
   it.each(['external', 'stacked'] as const)('joins again with a new disk, its row as it was: %s etcd', async (topology) => {
-    practice = await practise(3, 1, 1000, 'memory');
-    const spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
-    await practice.deploy({ spec });
+    const saved = await savedCluster(3, 1, { topology });
+    practice = saved.practice;
+    const { spec } = saved;
     await practice.harm('master-1').reinstall();
     expect(await refusals(practice.deploy({ spec }))).toEqual(['cluster.emptied master-1']);
     expect(await practice.operate(replaced('master-1'), { spec })).toMatchObject({ outcome: 'success', problems: [] });
@@ -179,9 +178,8 @@ describe('a master that is replaced', () => {
   });
 
   it('gives its place to another host, and takes nothing from it when it comes back', async () => {
-    practice = await practise(4, 0, 1000, 'memory');
+    ({ practice } = await savedCluster(4, 0, { spare: ['master-4'] }));
     const except = (name: string) => ({ ...practice.spec, nodes: practice.spec.nodes.filter((row) => row.name !== name) });
-    await practice.deploy({ spec: except('master-4') });
     practice.harm('master-3').cutPower();
     const spec = except('master-3');
     await practice.operate(replaced('master-3'), { spec });

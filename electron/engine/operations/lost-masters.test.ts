@@ -2,7 +2,8 @@ import { readdir } from 'node:fs/promises';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { OperationOrder } from '../../../shared/operations/orders.ts';
 import { makeSentinel, shownOn } from '../practice/cluster-view.fixture.ts';
-import { type Practice, practise } from '../practice/practise.fixture.ts';
+import type { Practice } from '../practice/practise.fixture.ts';
+import { savedCluster } from '../practice/saved-cluster.fixture.ts';
 import { readRecord } from '../workspace/record.ts';
 
 let practice: Practice;
@@ -15,9 +16,9 @@ const success = { outcome: 'success', problems: [] };
 
 /** A cluster with a backup, and what it shows. */
 async function saved(topology: 'external' | 'stacked') {
-  practice = await practise(3, 1, 1000, 'memory');
-  const spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
-  expect((await practice.deploy({ spec })).result).toMatchObject(success);
+  const cluster = await savedCluster(3, 1, { topology });
+  practice = cluster.practice;
+  const { spec } = cluster;
   await makeSentinel(practice, 'master-1');
   expect(await practice.operate({ operation: 'back-up', name: backup }, { spec })).toMatchObject(success);
   return { spec, before: await shownOn(practice, 'master-1') };

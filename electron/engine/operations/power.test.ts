@@ -3,7 +3,8 @@ import type { RunEvent } from '../../../shared/run/event.ts';
 import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { listBackups } from '../backups/backups.ts';
 import { kubectl, makeSentinel, runningOn, shownOn } from '../practice/cluster-view.fixture.ts';
-import { practise, type Practice } from '../practice/practise.fixture.ts';
+import type { Practice } from '../practice/practise.fixture.ts';
+import { savedCluster } from '../practice/saved-cluster.fixture.ts';
 import type { Deployment } from './deployment.ts';
 
 let practice: Practice;
@@ -14,9 +15,9 @@ const start = { operation: 'start' } as const;
 
 /** Three masters and a worker, deployed, with something in the cluster. */
 async function cluster(topology: ClusterSpec['etcd']['topology'] = 'external'): Promise<ClusterSpec> {
-  practice = await practise(3, 1, 1000, 'memory');
-  const spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
-  expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
+  const saved = await savedCluster(3, 1, { topology });
+  practice = saved.practice;
+  const { spec } = saved;
   await makeSentinel(practice, 'master-1');
   return spec;
 }

@@ -1,7 +1,8 @@
 import { afterEach, expect, it } from 'vitest';
 import { unitPath } from '../../../shared/model/layout.ts';
 import { autoRenewal } from '../../../shared/templates/auto-renewal.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import type { Practice } from './practise.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
 
 let practice: Practice;
 afterEach(() => practice.close());
@@ -10,10 +11,9 @@ const hostsWith = (path: string) =>
   practice.hosts.all.map(({ name }) => name).filter((host) => practice.harm(host).readFile(path) !== undefined);
 
 it('an apply gives the masters their timers and the key of etcd’s CA, and another takes both away', async () => {
-  practice = await practise(3, 1, 1000, 'memory');
+  ({ practice } = await savedCluster(3, 1));
   const { spec } = practice;
   const masters = ['master-1', 'master-2', 'master-3'];
-  expect((await practice.deploy()).result.problems).toEqual([]);
   expect(hostsWith(autoRenewal.etcdAuthorityKey)).toEqual([]);
 
   const renewing = { ...spec, certificates: { ...spec.certificates, autoRenew: true } };

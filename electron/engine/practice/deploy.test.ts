@@ -16,16 +16,6 @@ let practice: Practice | undefined;
 afterEach(() => practice?.close());
 
 describe('deploying to practice hosts', () => {
-  it('gives a working cluster, and applying again changes nothing', async () => {
-    practice = await practise(3, 1);
-    const first = await practice.deploy();
-    expect(first.result).toMatchObject({ outcome: 'success', problems: [] });
-    expect(first.changes).toBeGreaterThan(20);
-    const again = await practice.deploy();
-    expect(again.result).toMatchObject({ outcome: 'success' });
-    expect(again.changes).toBe(0);
-  });
-
   it("installs certificates that the cluster's CAs signed", async () => {
     practice = await practise(3, 1);
     expect((await practice.deploy()).result.outcome).toBe('success');

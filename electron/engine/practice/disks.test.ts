@@ -4,7 +4,8 @@ import { ProblemError } from '../../../shared/problems/problem.ts';
 import { start, wait } from '../node/command-verbs.ts';
 import { openNode } from '../node/node.ts';
 import { kubectl, makeSentinel, shownOn } from './cluster-view.fixture.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import type { Practice } from './practise.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
 
 const { signal } = new AbortController();
 const masters = ['master-1', 'master-2', 'master-3'];
@@ -23,9 +24,7 @@ const etcdctl = (host: string, ...words: string[]) => {
   return practice.run(host, `${layout.bin}/etcdctl`, '--endpoints=https://127.0.0.1:2379', ...pki, ...words);
 };
 const deployed = async (topology: 'external' | 'stacked') => {
-  practice = await practise(3, 1, 1000, 'memory');
-  const spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
-  expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
+  ({ practice } = await savedCluster(3, 1, { topology }));
   await makeSentinel(practice, 'master-1');
 };
 afterEach(async () => {

@@ -5,6 +5,7 @@ import { encryptionKey } from '../../../shared/model/pki-names.ts';
 import type { RunEvent } from '../../../shared/run/event.ts';
 import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { type Practice, practise } from './practise.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
 
 let practice: Practice;
 afterEach(() => practice.close());
@@ -37,8 +38,7 @@ function watching() {
 const at = (hardening: ClusterSpec['hardening']): ClusterSpec => ({ ...practice.spec, hardening });
 
 it('every API server can read every Secret while hardening changes, wherever a run is cut off and turned back', async () => {
-  practice = await practise(3, 0, 1000, 'memory');
-  await practice.deploy();
+  ({ practice } = await savedCluster(3, 0));
   const { seen, observer } = watching();
   for (const [from, to, form] of [
     ['standard', 'strict', 'plain'],

@@ -4,7 +4,8 @@ import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../shared/run/event.ts';
 import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import type { Practice } from './practise.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
 
 const masters = ['master-1', 'master-2', 'master-3'];
 
@@ -22,9 +23,7 @@ describe.each(['external', 'stacked'] as const)(
   'a practice cluster of which all certificates have expired, with %s etcd,',
   (topology) => {
     beforeEach(async () => {
-      practice = await practise(3, 1, 1000, 'memory');
-      spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
-      expect((await practice.deploy({ spec })).result.problems).toEqual([]);
+      ({ practice, spec } = await savedCluster(3, 1, { topology }));
       await makeSentinel(practice, 'master-1');
     });
 

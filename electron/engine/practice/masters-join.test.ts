@@ -4,7 +4,8 @@ import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { readRecord } from '../workspace/record.ts';
 import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
 import { interrupted } from './interrupted.fixture.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import type { Practice } from './practise.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
 
 let practice: Practice;
 afterEach(() => practice.close());
@@ -64,9 +65,8 @@ describe.each(['external', 'stacked'] as const)('masters that join a practice cl
     [1, 3],
     [3, 5],
   ])('from %i to %i: members, nodes and peers are those of the spec, and another apply changes nothing', async (from, to) => {
-    practice = await practise(to, 1, 1000, 'memory');
-    const [before, after] = [withMasters(from, topology), withMasters(to, topology)];
-    expect((await practice.deploy({ spec: before })).result).toMatchObject({ outcome: 'success', problems: [] });
+    ({ practice } = await savedCluster(to, 1, { topology, spare: [`master-${from + 1}`, `master-${to}`] }));
+    const after = withMasters(to, topology);
     await makeSentinel(practice, 'master-1');
     const environment = practice.harm('master-1').readFile('/etc/etcd/etcd.env');
     expect((await practice.deploy({ spec: after })).result).toMatchObject({ outcome: 'success', problems: [] });
@@ -76,9 +76,8 @@ describe.each(['external', 'stacked'] as const)('masters that join a practice cl
   });
 
   it('is resumed after an interruption at any step that changed something', async () => {
-    practice = await practise(3, 1, 1000, 'memory');
-    const [before, after] = [withMasters(1, topology), withMasters(3, topology)];
-    expect((await practice.deploy({ spec: before })).result.problems).toEqual([]);
+    ({ practice } = await savedCluster(3, 1, { topology, spare: ['master-2', 'master-3'] }));
+    const after = withMasters(3, topology);
     await makeSentinel(practice, 'master-1');
     const cuts = await interrupted((options) => practice.deploy({ spec: after, ...options }));
     expect(cuts.length).toBeGreaterThan(10);

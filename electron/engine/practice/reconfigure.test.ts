@@ -6,7 +6,8 @@ import { type ClusterSpec, clusterSpec } from '../../../shared/schema/cluster-sp
 import { readRecord } from '../workspace/record.ts';
 import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
 import { interrupted, stepsHit } from './interrupted.fixture.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import type { Practice } from './practise.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
 
 const masters = ['master-1', 'master-2', 'master-3'];
 const all = [...masters, 'worker-1'];
@@ -74,9 +75,7 @@ async function expectChanged(wanted: ClusterSpec): Promise<void> {
 describe.each(['external', 'stacked'] as const)('settings of a practice cluster with %s etcd', (topology) => {
   let spec: ClusterSpec;
   beforeEach(async () => {
-    practice = await practise(3, 1, 1000, 'memory');
-    spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
-    expect((await practice.deploy({ spec })).result.problems).toEqual([]);
+    ({ practice, spec } = await savedCluster(3, 1, { topology }));
     await makeSentinel(practice, 'master-1');
   });
 
@@ -107,10 +106,9 @@ describe.each(['external', 'stacked'] as const)('settings of a practice cluster 
 it.each([3, 1])(
   'a setting that no API server runs with stops at the first of %i, and the former one puts it right',
   async (count) => {
-    practice = await practise(count, 1, 1000, 'memory');
+    ({ practice } = await savedCluster(count, 1));
     const { spec } = practice;
     const hosts = masters.slice(0, count);
-    expect((await practice.deploy()).result.problems).toEqual([]);
     const cluster = { apiServer: { extraArgs: [{ name: 'v', value: 'high' }] } };
     const wrong: ClusterSpec = { ...spec, merge: { ...spec.merge, kubeadm: { ...spec.merge.kubeadm, cluster } } };
     const abort = new AbortController();

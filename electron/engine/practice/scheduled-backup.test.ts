@@ -6,7 +6,8 @@ import type { RunEvent } from '../../../shared/run/event.ts';
 import { scheduledBackups } from '../../../shared/templates/scheduled-backup.ts';
 import { listBackups } from '../backups/backups.ts';
 import { statusOf } from '../cluster/status.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import type { Practice } from './practise.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
 
 const { signal } = new AbortController();
 let practice: Practice;
@@ -17,9 +18,8 @@ const timer = unitPath(scheduledBackups.timer);
 const timersOf = () => ['master-1', 'master-2', 'master-3'].filter((host) => practice.harm(host).readFile(timer) !== undefined);
 
 it('an existing cluster gets scheduled backups by an apply, the newest is fetched, and another apply ends them', async () => {
-  practice = await practise(3, 1, 1000, 'memory');
+  ({ practice } = await savedCluster(3, 1));
   const { spec, workspace } = practice;
-  expect((await practice.deploy()).result.problems).toEqual([]);
   const scheduled = { ...spec, backup: { interval: '6h', retention: 14 } } as const;
   const abort = new AbortController();
   const observer = (event: RunEvent) => {

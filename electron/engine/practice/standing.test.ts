@@ -7,6 +7,7 @@ import { ProblemError } from '../../../shared/problems/problem.ts';
 import { readRecord } from '../workspace/record.ts';
 import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
 import { type Practice, practise } from './practise.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
 
 const masters = ['master-1', 'master-2', 'master-3'];
 
@@ -40,10 +41,7 @@ async function cutAfter(step: string): Promise<void> {
 
 describe.each(['external', 'stacked'] as const)('an existing practice cluster with %s etcd', (topology) => {
   beforeEach(async () => {
-    practice = await practise(3, 2, 1000, 'memory');
-    const { nodes } = practice.spec;
-    spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology }, nodes: nodes.slice(0, 4) };
-    expect(await applied(spec)).toMatch(/^success/);
+    ({ practice, spec } = await savedCluster(3, 2, { topology, spare: ['worker-2'] }));
     await makeSentinel(practice, 'master-1');
   });
 

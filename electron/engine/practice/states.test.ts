@@ -6,6 +6,7 @@ import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { shownOn } from './cluster-view.fixture.ts';
 import { type Practice, practise } from './practise.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
 
 const masters = ['master-1', 'master-2', 'master-3'];
 
@@ -14,15 +15,19 @@ let spec: ClusterSpec;
 afterEach(() => practice.close());
 
 const harm = (host: string) => practice.harm(host);
-const deployed = async (wanted: ClusterSpec) => {
-  const { result } = await practice.deploy({ spec: wanted });
-  expect(result).toMatchObject({ outcome: 'success', problems: [] });
+const bare = async () => {
+  practice = await practise(3, 3, 1000, 'memory');
+  spec = { ...practice.spec, nodes: practice.spec.nodes.slice(0, 4) };
+};
+const deployed = async () => {
+  ({ practice, spec } = await savedCluster(3, 3, { spare: ['worker-2', 'worker-3'] }));
 };
 
 /** How to bring a practice cluster into each state. */
 const ways: Readonly<Record<StateKind, () => Promise<void>>> = {
-  absent: () => Promise.resolve(),
+  absent: bare,
   begun: async () => {
+    await bare();
     const abort = new AbortController();
     await practice.deploy({
       spec,
@@ -32,25 +37,25 @@ const ways: Readonly<Record<StateKind, () => Promise<void>>> = {
       },
     });
   },
-  standing: () => deployed(spec),
+  standing: deployed,
   degraded: async () => {
-    await deployed(spec);
+    await deployed();
     harm('worker-1').cutPower();
   },
   'locked-out': async () => {
-    await deployed(spec);
+    await deployed();
     for (const host of [...masters, 'worker-1']) harm(host).expireCertificates();
   },
   silent: async () => {
-    await deployed(spec);
+    await deployed();
     for (const host of masters) harm(host).emptyDirectory(layout.staticPods);
   },
   split: async () => {
-    await deployed(spec);
+    await deployed();
     harm('master-3').replaceEtcd();
   },
   foreign: async () => {
-    await deployed(spec);
+    await deployed();
     for (const host of masters) harm(host).writeFile(`${layout.state}/cluster`, 'ffffffff-0000-4000-8000-000000000000\n');
   },
 };
@@ -96,8 +101,6 @@ const expectedOf = (operation: ClusterOperation, permission: Permission): unknow
 
 describe.each(Object.entries(ways) as [StateKind, () => Promise<void>][])('a practice cluster that is %s', (kind, way) => {
   it('is recognised from its hosts, and allows exactly the operations in the table of states', async () => {
-    practice = await practise(3, 3, 1000, 'memory');
-    spec = { ...practice.spec, nodes: practice.spec.nodes.slice(0, 4) };
     await way();
     if (kind !== 'absent') expect((await practice.stateNow(spec)).kind).toBe(kind);
     const said: Record<string, unknown> = {};

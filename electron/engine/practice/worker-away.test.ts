@@ -4,14 +4,14 @@ import { layout } from '../../../shared/model/layout.ts';
 import { reportText } from '../../../shared/report/report.ts';
 import { gatherReport } from '../export/report.ts';
 import type { Harm } from './harm.ts';
-import { type Practice, practise } from './practise.fixture.ts';
+import type { Practice } from './practise.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
 
 let practice: Practice;
 afterEach(() => practice.close());
 
 it('a renewal skips an offline worker, also if it is continued after the worker is back', async () => {
-  practice = await practise(3, 1, 1000, 'memory');
-  expect((await practice.deploy()).result.problems).toEqual([]);
+  ({ practice } = await savedCluster(3, 1));
   practice.harm('worker-1').cutPower();
   const abort = new AbortController();
   const cut = await practice.renew({
@@ -36,8 +36,7 @@ it.each<[string, (host: Harm) => void]>([
     (host) => host.writeFile(`${layout.state}/cluster`, '0b6f3c52-7a59-4a5e-9f0c-3d1f6f0a9e11\n'),
   ],
 ])('a worker that %s gets no certificate, holds up nobody, and is named in the report', async (_, harm) => {
-  practice = await practise(1, 2, 1000, 'memory');
-  expect((await practice.deploy()).result.problems).toEqual([]);
+  ({ practice } = await savedCluster(1, 2));
   harm(practice.harm('worker-1'));
   expect(await practice.renew()).toMatchObject({ outcome: 'success', problems: [] });
   const isRenewed = (host: string) => practice.harm(host).readFile(`${kubeletPki}/kubelet-client-renewed.pem`) !== undefined;

@@ -1,0 +1,33 @@
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { expect, onTestFinished, test } from 'vitest';
+import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
+
+test('a saved cluster is the same each time, without what an earlier test did to it', async () => {
+  const { practice: first } = await savedCluster(1, 1);
+  const shown = await shownOn(first, 'master-1');
+  await makeSentinel(first, 'master-1');
+  await first.workspace.vault.set('left-over', 'by the first');
+  await first.close();
+
+  const { practice, spec } = await savedCluster(1, 1);
+  onTestFinished(() => practice.close());
+  expect((await shownOn(practice, 'master-1'))?.namespaces).toEqual(shown?.namespaces);
+  expect(await practice.workspace.vault.get('left-over')).toBeUndefined();
+  expect(await practice.deploy({ spec })).toMatchObject({ changes: 0, result: { outcome: 'success' } });
+});
+
+test('a cluster is deployed again if another program has taken a port of the saved one', async () => {
+  const { practice: first } = await savedCluster(1, 1);
+  await first.close();
+  const other = createServer().listen(first.hosts.all[0]?.port, '127.0.0.1');
+  onTestFinished(() => void other.close());
+  // if it cannot listen, the port is taken just the same
+  await once(other, 'listening').catch(() => undefined);
+
+  const { practice, spec } = await savedCluster(1, 1);
+  onTestFinished(() => practice.close());
+  expect(spec.nodes).toEqual(practice.spec.nodes);
+  expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
+});

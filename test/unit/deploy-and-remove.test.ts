@@ -1,0 +1,23 @@
+// The one run on simulated hosts in the quick tier; all others are in the project `hosts`.
+import { expect, onTestFinished, test } from 'vitest';
+import { shownOn } from '../../electron/engine/practice/cluster-view.fixture.ts';
+import { practise } from '../../electron/engine/practice/practise.fixture.ts';
+
+const success = { outcome: 'success', problems: [] };
+
+test('a cluster is deployed over SSH, a second apply changes nothing, and a removed worker is as it was before', async () => {
+  const practice = await practise(3, 1);
+  onTestFinished(() => practice.close());
+  const nodes = async () => (await shownOn(practice, 'master-1'))?.nodes.map(({ name }) => name).sort();
+  const before = practice.harm('worker-1').disks();
+
+  const first = await practice.deploy();
+  expect(first.result).toMatchObject(success);
+  expect(first.changes).toBeGreaterThan(20);
+  expect(await nodes()).toEqual(['master-1', 'master-2', 'master-3', 'worker-1']);
+  expect(await practice.deploy()).toMatchObject({ result: success, changes: 0 });
+
+  expect(await practice.operate({ operation: 'leave', nodes: ['worker-1'] })).toMatchObject(success);
+  expect(await nodes()).toEqual(['master-1', 'master-2', 'master-3']);
+  expect(practice.harm('worker-1').disks()).toEqual(before);
+});
