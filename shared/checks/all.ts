@@ -28,6 +28,7 @@ import { passwords } from './passwords.ts';
 import { podNetwork } from './pod-network.ts';
 import { podRoutes } from './pod-routes.ts';
 import { podSecurity } from './pod-security.ts';
+import { podSubnet } from './pod-subnet.ts';
 import { ports } from './ports.ts';
 import { practice } from './practice.ts';
 import { programs } from './programs.ts';
@@ -35,6 +36,7 @@ import { applicationPrograms } from './application-programs.ts';
 import { proven } from './proven.ts';
 import { quorum } from './quorum.ts';
 import { registry } from './registry.ts';
+import { requirements } from './requirements.ts';
 import { resolver } from './resolver.ts';
 import { securityAgents } from './security-agents.ts';
 import { serviceRoute } from './service-route.ts';
@@ -42,6 +44,7 @@ import { settings } from './settings.ts';
 import { swap } from './swap.ts';
 import { system } from './system.ts';
 import { time } from './time.ts';
+import { vxlan } from './vxlan.ts';
 
 /** The checks that need only facts about hosts. */
 export const hostChecks: readonly HostCheck[] = [
@@ -61,11 +64,13 @@ export const hostChecks: readonly HostCheck[] = [
   kubeletArguments,
   podNetwork,
   podRoutes,
+  vxlan,
   serviceRoute,
   system,
   proven,
   disks,
   kernel,
+  requirements,
   modules,
   fapolicyd,
   diskSpeed,
@@ -81,6 +86,7 @@ export const hostChecks: readonly HostCheck[] = [
 /** All of them, in the order in which they are told. */
 export const checks: readonly Check[] = [
   bundle,
+  podSubnet,
   ...hostChecks,
   connections,
   time,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { card, found } from '../../test/fixtures/findings.ts';
-import { clusterUid, factsOf, specOf } from '../../test/fixtures/site.ts';
+import { clusterUid, factsOf } from '../../test/fixtures/site.ts';
 import { problem } from '../problems/problem.ts';
 import { podNetwork } from './pod-network.ts';
 
@@ -20,11 +20,4 @@ test('a name from a host becomes part of a command only if it is a plain one', (
   const files = ['10-calico.conflist', '10-a;reboot.conf', '-rf.conf'];
   const found = problem('check.cni-configuration', { files, own: '10-flannel.conflist' }, { host: 'm1' });
   expect(podNetwork.remedy?.(found)).toEqual(['mv /etc/cni/net.d/10-calico.conflist /root/']);
-});
-
-test('a pod network that needs a newer kernel than the host has is refused', () => {
-  const old = { facts: { w1: { kernel: '3.10.0-1160.el7.x86_64' } } };
-  expect(found(podNetwork, old)).toEqual([]);
-  const network = { ...specOf().network, plugin: { kind: 'calico', vxlan: 'always' } } as const;
-  expect(found(podNetwork, { ...old, spec: { network } })).toEqual(['blocker w1 check.network-kernel']);
 });

@@ -1,20 +1,16 @@
-import { older } from '../catalog/newest.ts';
 import { networkOf } from '../components/chosen.ts';
 import type { ProblemParams } from '../problems/define.ts';
 import { problem } from '../problems/problem.ts';
-import { blocker, type HostCheck, refusal } from './check.ts';
+import { blocker, type HostCheck } from './check.ts';
 import { isJoined, kubeletConf } from './joined.ts';
 
-/**
- * Nothing of an earlier pod network gets in the way: neither a configuration that containerd would take first, nor a bridge. And the pod
- * network runs on the host's kernel.
- */
+/** Nothing of an earlier pod network gets in the way: neither a configuration that containerd would take first, nor a bridge. */
 export const podNetwork: HostCheck = {
   id: 'pod-network',
   name: { en: 'Earlier pod networks', zh: '以前的 Pod 网络' },
   needs: { paths: [kubeletConf] },
   run: ({ spec, cluster, nodes }) => {
-    const { configuration, kernel, traces } = networkOf(spec.network.plugin);
+    const { configuration, traces } = networkOf(spec.network.plugin);
     const bridges = traces.flatMap(({ what, of }) => (what === 'cards' ? of : []));
     return nodes
       .filter(({ facts }) => !isJoined(facts, cluster))
@@ -26,9 +22,6 @@ export const podNetwork: HostCheck = {
           facts.cluster === cluster ? [] : facts.cards.map(({ name }) => name).filter((name) => bridges.includes(name));
         return [
           ...(files.length > 0 ? [blocker(problem('check.cni-configuration', { files, own: configuration }, { host }))] : []),
-          ...(kernel !== undefined && older(facts.kernel, kernel)
-            ? [refusal(problem('check.network-kernel', { found: facts.kernel, needs: kernel }, { host }))]
-            : []),
           ...(cards.length > 0 ? [blocker(problem('check.old-cards', { cards }, { host }))] : []),
         ];
       });

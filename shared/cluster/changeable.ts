@@ -18,6 +18,7 @@ export const followed = [
   'taints',
   'network.nodePorts',
   'network.plugin.backend',
+  'network.plugin.port',
   'endpoint.balancer',
   'apiServer.extraSans',
   'etcd.extraSans',
@@ -45,6 +46,7 @@ const deployed: readonly Followed[] = [
   'selinux',
   'certificates.autoRenew',
   'network.plugin.backend',
+  'network.plugin.port',
   'runtime.classes',
   'merge.containerd',
 ];

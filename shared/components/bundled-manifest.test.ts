@@ -62,7 +62,7 @@ test("Canal's Flannel gets the pod network, and finds the card by the node's add
   const objects = objectsFor({ kind: 'canal' });
   expect(objects.find(({ metadata }) => metadata.name === 'canal-config')?.['data']).toEqual({
     veth_mtu: '1450',
-    'net-conf.json': '{"Network":"172.30.0.0/16","Backend":{"Type":"vxlan"}}',
+    'net-conf.json': '{"Network":"172.30.0.0/16","Backend":{"Type":"vxlan","Port":8472}}',
   });
   expect(objects.find(({ kind }) => kind === 'DaemonSet')?.['spec']).toHaveProperty('template.spec.containers.1', {
     ...{ name: 'kube-flannel', image: 'docker.io/flannel/flannel:v0.24.4', imagePullPolicy: 'IfNotPresent' },
@@ -71,8 +71,18 @@ test("Canal's Flannel gets the pod network, and finds the card by the node's add
       { name: 'NODE_IP', valueFrom: { fieldRef: { fieldPath: 'status.hostIP' } } },
       { name: 'KUBERNETES_SERVICE_HOST', value: '10.0.0.5' },
       { name: 'KUBERNETES_SERVICE_PORT', value: '6443' },
+      { name: 'BARQUE_VXLAN_PORT', value: '8472' },
     ],
   });
+});
+
+test.each(['calico', 'canal'])("the installer of %s leaves the bundle's CNI plugins in place", (kind) => {
+  expect(objectsFor({ kind }).find((one) => one.kind === 'DaemonSet')?.['spec']).toHaveProperty('template.spec.initContainers', [
+    expect.objectContaining({
+      name: 'install-cni',
+      env: [{ name: 'SKIP_CNI_BINARIES', value: 'bandwidth,host-local,loopback,portmap,tuning' }],
+    }),
+  ]);
 });
 
 test("the operator's own manifest stays as it is, but for images: nodes have them from the bundle, by their tags", () => {

@@ -103,10 +103,12 @@ interface Given {
   readonly args?: readonly string[];
 }
 
-/** Changes a container of a DaemonSet. */
+/** Changes a container or an init container of a DaemonSet. */
 export const withContainer = (daemonSet: string, name: string, { variables, args = [] }: Given): Change =>
   changed('DaemonSet', daemonSet, workload, ({ spec }) => {
-    const { containers, ...pod } = spec.template.spec;
+    const pod = spec.template.spec;
+    const list = pod.containers.some((found) => found.name === name) ? 'containers' : 'initContainers';
+    const containers = pod[list] ?? [];
     const one = containers.find((found) => found.name === name);
     if (one === undefined) throw new Unfit(`DaemonSet ${daemonSet}, container ${name}`);
     const set = Object.entries(variables).map(([variable, value]) =>
@@ -120,7 +122,7 @@ export const withContainer = (daemonSet: string, name: string, { variables, args
       env: [...(one.env ?? []).filter((variable) => !Object.hasOwn(variables, variable.name)), ...set],
     };
     const all = containers.map((found) => (found === one ? given : found));
-    return { spec: { ...spec, template: { ...spec.template, spec: { ...pod, containers: all } } } };
+    return { spec: { ...spec, template: { ...spec.template, spec: { ...pod, [list]: all } } } };
   });
 
 /** Manifests have thousands of lines, and are asked for once for every node. */
@@ -145,6 +147,9 @@ function contentOf({ parts }: BundleManifest, file: string): { readonly objects:
     throw unfit(file, 'apiVersion, kind, metadata.name');
   }
 }
+
+/** The objects of a manifest in the bundle, unchanged. @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit` */
+export const objectsOf = (bundle: BundleManifest, file: string): Objects => contentOf(bundle, file).objects;
 
 /** The manifest with its changes. @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit` */
 export function manifestFor<Where>(place: Where & Pick<Place, 'bundle'>, of: BundledManifest<Where>): string {

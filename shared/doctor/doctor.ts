@@ -5,6 +5,7 @@ import { kubeadmTags, releaseOf } from '../catalog/releases.ts';
 import { registryOf } from '../components/chosen.ts';
 import { podImages } from '../needs/images.ts';
 import { manifestProblems } from '../needs/manifests.ts';
+import { componentsOf, unmetRequirements } from '../needs/requirements.ts';
 import { wantedOf } from '../needs/wanted.ts';
 import type { BundleManifest } from '../model/bundle.ts';
 import type { Inventory, InventoryHost } from '../model/inventory.ts';
@@ -32,6 +33,7 @@ export function diagnose(manifest: BundleManifest, spec: ClusterSpec, hosts: rea
   if (version) return [version];
   return [
     ...faults,
+    ...unmetRequirements(componentsOf(spec), spec.kubernetes.version, hosts),
     ...lacking,
     ...arches.flatMap((one) => otherTags(manifest, spec, one)),
     ...arches.flatMap((one) => otherVersions(manifest, one)),

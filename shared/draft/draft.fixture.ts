@@ -248,7 +248,7 @@ export const anySpec: fc.Arbitrary<ClusterSpec> = fc
           plugin: fc.oneof(
             fc.record({ kind: fc.constant('flannel'), backend: fc.constantFrom('vxlan', 'host-gw') }),
             fc.record({ kind: fc.constant('calico'), vxlan: fc.constantFrom('always', 'between-networks') }),
-            fc.record({ kind: fc.constant('canal') }),
+            fc.record({ kind: fc.constant('canal'), port: fc.constant(4790) }, { requiredKeys: ['kind'] }),
             fc.record({
               kind: fc.constant('manifest'),
               file: fc.constant('own.yaml'),

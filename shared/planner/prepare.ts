@@ -12,6 +12,7 @@ import { modules, modulesFile } from '../templates/modules.ts';
 import { unmanagedCards } from '../templates/unmanaged-cards.ts';
 import { changedSettings, ofOldKernels, raisedLimits, sysctlFile, sysctls } from '../templates/sysctl.ts';
 import { stepId } from '../steps/step-draft.ts';
+import { vxlanPreparation } from './components.ts';
 import { openings } from './firewall.ts';
 import { othersAside } from './other-cni.ts';
 import { placeOf } from './place.ts';
@@ -95,6 +96,7 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   ...othersAside(site.spec, node),
   { kind: 'swap-off' },
   { kind: 'file', ...unmanagedCards(choiceOf(networkChoices, site.spec.network.plugin.kind).cards), mode: 0o644 },
+  ...vxlanPreparation(site, node),
   { kind: 'file', ...modulesFile, mode: 0o644 },
   ...modules.map((name) => ({ kind: 'module', name }) as const),
   ...kernelSettings(site, node),

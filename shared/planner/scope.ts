@@ -56,6 +56,7 @@ const carriedBy: Readonly<Partial<Record<Followed, readonly StepKind[]>>> = {
   'merge.containerd': [core.runtime],
   // another bundle may have other images of the pod network
   'network.plugin.backend': [core.firewall, core.images],
+  'network.plugin.port': [core.firewall, core.images],
 };
 
 /** The steps that a joining master has completed if its member of etcd is running; a member must not be started twice. */

@@ -54,6 +54,18 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['读取主机自带的 kubelet 参数', '没有额外参数'],
   },
   'pod-network': { en: ['Look for CNI configurations and bridges', 'None in the way'], zh: ['查找 CNI 配置和网桥', '没有冲突'] },
+  'pod-subnet': {
+    en: ['Read the pod subnet in the site’s own network manifest', 'The same as in the settings'],
+    zh: ['读取自备网络清单中的 Pod 网段', '与配置一致'],
+  },
+  requirements: {
+    en: ['Compare Kubernetes, kernels and processors with what the pod network and add-ons require', 'All are met'],
+    zh: ['将 Kubernetes 版本、内核和 CPU 与 Pod 网络及附加组件的要求比对', '全部满足'],
+  },
+  vxlan: {
+    en: ['Look for VMware NICs', 'None, or checksum offload can be turned off and the port is not that of NSX'],
+    zh: ['查找 VMware 网卡', '没有，或可关闭校验和卸载且未使用 NSX 的端口'],
+  },
   'pod-routes': {
     en: ['Compare the nodes’ networks, if pods use routes', 'One network, not filtered'],
     zh: ['Pod 使用路由时，比对节点网段', '同一网段，未被过滤'],

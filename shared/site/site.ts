@@ -29,6 +29,8 @@ export interface SurveyedSite {
   readonly away: readonly NamedNode[];
   /** Node addresses of masters that were removed while they were off. */
   readonly gone?: readonly string[] | undefined;
+  /** The spec that the cluster runs with; absent until a deployment has finished. */
+  readonly deployed?: ClusterSpec;
 }
 
 /** Everything that checks and planner use for their decisions. */
@@ -101,7 +103,14 @@ export function surveyedSite(
     if (!found) throw new Error(`no facts of ${node.name}`);
     return siteNode(spec, node, found, record);
   });
-  return { spec, cluster, nodes, masters: nodes.filter((n) => n.master), away: [] };
+  return {
+    spec,
+    cluster,
+    nodes,
+    masters: nodes.filter((n) => n.master),
+    away: [],
+    ...(record?.stage === 'standing' && { deployed: record.spec }),
+  };
 }
 
 /** The same with the bundle for the cluster. Nodes without facts must be in the record. */

@@ -20,6 +20,7 @@ export const rules = (spec: ClusterSpec): Problem[] =>
     pools,
     ports,
     listeners,
+    vxlanPort,
     labels,
     logs,
     directories,
@@ -177,6 +178,23 @@ function listeners(spec: ClusterSpec): Problem[] {
       others(port, own).map(({ component }) => problem('spec.port-taken', { path, port, component })),
     ),
     ...(among ? [problem('spec.port-taken', { path: 'network.nodePorts', port: among.port, component: among.component })] : []),
+  ];
+}
+
+/** The same for a VXLAN port that the spec sets. */
+function vxlanPort(spec: ClusterSpec): Problem[] {
+  const { plugin, nodePorts } = spec.network;
+  const port = 'port' in plugin ? plugin.port : undefined;
+  if (port === undefined) return [];
+  const [from = 0, to = 0] = nodePorts.split('-').map(Number);
+  const others = spec.applications
+    .flatMap((one) => applicationOf(one).ports ?? [])
+    .filter((one) => one.protocol === 'udp' && one.port === port);
+  return [
+    ...others.map(({ component }) => problem('spec.port-taken', { path: 'network.plugin.port', port, component })),
+    ...(port >= from && port <= to
+      ? [problem('spec.port-taken', { path: 'network.plugin.port', port, component: 'kube-proxy (NodePort)' })]
+      : []),
   ];
 }
 

@@ -5,9 +5,11 @@ import { archesOf, systemsOf } from '../../../shared/doctor/inventory.ts';
 import { packagesFor } from '../../../shared/bundle/os-packages.ts';
 import { systems as known } from '../../../shared/systems/all.ts';
 import { readRepository } from '../../../shared/systems/repository.ts';
+import type { Inventory } from '../../../shared/model/inventory.ts';
 import { type Arch, arch } from '../../../shared/model/scalars.ts';
 import { createdAt, downloadsAtOnce, downloadsFolder } from '../../engine/bundle/build/build-defaults.ts';
 import { buildBundle } from '../../engine/bundle/build/build.ts';
+import { validateOrder } from '../../engine/bundle/build/validate-order.ts';
 import { readCredentials } from '../../engine/bundle/fetch/credentials.ts';
 import { readInventory } from '../../engine/bundle/inventory-file.ts';
 import { readMirror } from '../../engine/bundle/fetch/mirrors.ts';
@@ -47,7 +49,8 @@ const words = {
  */
 export async function build(given: BundleArguments, console: Console, signal: AbortSignal): Promise<Exit> {
   const say = words[console.language];
-  const { kubernetes = defaultVersion, out, network: wanted, arch: machines = 'amd64', ...rest } = await completed(given);
+  const inventory = given.for === undefined ? undefined : await readInventory(given.for);
+  const { kubernetes = defaultVersion, out, network: wanted, arch: machines = 'amd64', ...rest } = completed(given, inventory);
   if (out === undefined) throw missing('-o FILE', '-o 文件');
   const network = wanted === undefined ? networkChoices[0].id : networkIds.find((id) => id === wanted);
   if (network === undefined) throw wrongValue(`--network ${wanted ?? ''}`, networkIds.join(' | '));
@@ -56,15 +59,14 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
   const unknown = addOns.find((name) => !addOnIds.some((id) => id === name));
   if (unknown !== undefined) throw wrongValue(`--add-on ${unknown}`, addOnIds.join(' | '));
   const archs = listOf(machines).map(archOf);
+  const chosen = { kubernetes: kubernetes.replace(/^v/, ''), network, addOns, alone: given.alone };
+  validateOrder(chosen, inventory?.hosts);
   if (!given.alone) warnOfEndOfLife(console, kubernetes);
   let shown = progressLine(say.fetch, given.json, console);
   try {
     const built = await buildBundle(
       {
-        kubernetes: kubernetes.replace(/^v/, ''),
-        network,
-        addOns,
-        alone: given.alone,
+        ...chosen,
         archs,
         images: given.image ?? [],
         charts: given.chart ?? [],
@@ -103,9 +105,9 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
 }
 
 /** Takes missing options from the site's inventory: version, architectures, and the systems for packages. */
-async function completed(given: BundleArguments): Promise<BundleArguments> {
-  if (given.for === undefined) return given;
-  const { kubernetes, network, packages, hosts } = await readInventory(given.for);
+function completed(given: BundleArguments, inventory: Inventory | undefined): BundleArguments {
+  if (inventory === undefined) return given;
+  const { kubernetes, network, packages, hosts } = inventory;
   const named = given.package ?? (packages.length > 0 ? packages.join(',') : undefined);
   const systems = systemsOf(hosts).join(',');
   const site = { kubernetes, network, arch: archesOf(hosts).join(',') };

@@ -6,15 +6,17 @@ import { readRepository } from '../../../shared/systems/repository.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { createdAt, downloadsAtOnce, downloadsFolder } from '../bundle/build/build-defaults.ts';
 import type { BuildOrder } from '../bundle/build/build.ts';
+import { validateOrder } from '../bundle/build/validate-order.ts';
 import type { Login } from '../bundle/fetch/credentials.ts';
 import { readMirror } from '../bundle/fetch/mirrors.ts';
 import { readPrivateKey } from '../bundle/signature/keys.ts';
 
 /**
  * Converts an order from the interface for the builder. @throws {ProblemError} `build.*`, `bundle.key-unusable`,
- * `secrets.file-mode`
+ * `secrets.file-mode`, an unmet requirement of a component
  */
 export async function buildOrderOf(order: PackageOrder, logins: ReadonlyMap<string, Login>): Promise<BuildOrder> {
+  validateOrder(order);
   const { archs, key, mirrors, split, systems, packages, registry, ...rest } = order;
   return {
     ...rest,

@@ -2,6 +2,7 @@ import { Button } from '@mantine/core';
 import { useState } from 'react';
 import { parseInventory, systemsOf } from '../../../shared/doctor/inventory.ts';
 import type { Inventory } from '../../../shared/model/inventory.ts';
+import { componentsNamed, unmetByHost } from '../../../shared/needs/requirements.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useChooseFile } from '../../components/choose-file.tsx';
@@ -14,7 +15,13 @@ import { forInventory, type OrderForm } from './order-form.ts';
 const largestFile = 8_000_000;
 
 /** Fills in the form from the inventory that a survey wrote at the site. */
-export function FromInventory({ change }: { readonly change: (change: Partial<OrderForm>) => void }) {
+export function FromInventory({
+  form,
+  change,
+}: {
+  readonly form: OrderForm;
+  readonly change: (change: Partial<OrderForm>) => void;
+}) {
   const words = useWords(makePackage);
   const [taken, setTaken] = useState<Inventory | undefined>(undefined);
   const take = useAction(async (_, signal, given: File) => {
@@ -27,6 +34,10 @@ export function FromInventory({ change }: { readonly change: (change: Partial<Or
     setTaken(inventory);
   });
   const { choose, input } = useChooseFile({ label: words.inventory, accept: '.json', take: take.run });
+  // the order has no hosts, so the engine cannot tell this
+  const unmet = componentsNamed(form.network, form.addOns).flatMap(
+    (one) => taken?.hosts.flatMap((host) => unmetByHost(one, host)) ?? [],
+  );
   return (
     <div className="from-inventory">
       <Button variant="default" onClick={choose} loading={take.busy}>
@@ -36,7 +47,7 @@ export function FromInventory({ change }: { readonly change: (change: Partial<Or
       <span className="quiet" role="status">
         {taken === undefined ? words.inventoryHint : words.inventoryTaken(taken.hosts.length, systemsOf(taken.hosts).join(', '))}
       </span>
-      <ProblemList problems={take.problems} />
+      <ProblemList problems={[...take.problems, ...unmet]} />
     </div>
   );
 }

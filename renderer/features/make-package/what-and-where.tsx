@@ -26,7 +26,7 @@ export function What({ form, change }: PartOfForm) {
   const archs = useId();
   return (
     <Panel title={words.what}>
-      <FromInventory change={change} />
+      <FromInventory form={form} change={change} />
       <div className="fields">
         <Autocomplete
           label={words.kubernetes}

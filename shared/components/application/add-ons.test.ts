@@ -45,10 +45,7 @@ test.each(['10.0.0.9', '10.0.0.9:data', ':/data', 'a b:/data', '10.0.0.9:/a:/b',
   },
 );
 
-test('a gateway is refused without the definitions of the Gateway API, and on Kubernetes 1.30', () => {
-  expect(partOf({ kind: 'gateway' }).faults({ ...usual, kubernetes: '1.30.14' })).toMatchObject([
-    { code: 'check.application-version' },
-  ]);
+test('a gateway is refused without the definitions of the Gateway API', () => {
   expect(partOf({ kind: 'gateway' }).faults(usual)).toContainEqual(expect.objectContaining({ code: 'bundle.manifest-lacking' }));
 });
 

@@ -3,6 +3,7 @@ import type { BundleManifest } from '../../model/bundle.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { Resource } from '../../resources/resource.ts';
 import type { Choice, Place, Port, PublishedFile } from '../component.ts';
+import type { Requirements } from '../requirements.ts';
 
 /** What the settings of an application mean for the cluster. */
 export interface ApplicationPart {
@@ -23,7 +24,7 @@ export interface ApplicationPart {
 /** Defines a way in which an application comes into a new cluster. */
 export const application = <const Id extends string, Schema extends z.ZodObject>(
   of: Choice<ApplicationPart, Id, Schema> & {
-    /** For an add-on, which `barque bundle build --add-on` knows by its name: upstream's manifests. The bundle also gets its `images`. */
-    readonly addOn?: { readonly manifests: readonly PublishedFile[] };
+    /** For an add-on, which `barque bundle build --add-on` knows by its name: upstream's manifests and requirements. The bundle also gets its `images`. */
+    readonly addOn?: { readonly manifests: readonly PublishedFile[]; readonly requires: Requirements };
   },
 ) => of;

@@ -4,7 +4,9 @@ import * as core from '../../steps/core.ts';
 import { type StepDraft, stepId } from '../../steps/step-draft.ts';
 import type { StepKind } from '../../steps/step-kind.ts';
 import { layout } from '../../model/layout.ts';
-import type { Choice, ComponentNode, Place, Planned, Port, PublishedFile } from '../component.ts';
+import { port as anyPort } from '../../model/scalars.ts';
+import type { Requirements } from '../requirements.ts';
+import type { Choice, ComponentNode, FieldWords, Place, Planned, Port, PublishedFile } from '../component.ts';
 import { type BundledManifest, manifestFor } from '../bundled-manifest.ts';
 
 /** What the settings of a pod network mean for the cluster. */
@@ -15,8 +17,8 @@ export interface NetworkPart {
   readonly ports: readonly Port[];
   /** Kernel modules that it cannot do without, of those that a probe asks for (`no-module` in facts.sh). */
   readonly modules: readonly string[];
-  /** The oldest kernel that it runs on, if that is newer than what Kubernetes needs: `4.18`. */
-  readonly kernel?: string;
+  /** The UDP port of its VXLAN, if these settings use it. */
+  readonly vxlanPort?: number;
   /**
    * Whether packets of pods travel between nodes as they are, by routes: always, so that all nodes must be in one network, or only to nodes in
    * the same network.
@@ -48,10 +50,28 @@ export const network = <const Id extends string, Schema extends z.ZodObject>(
   of: Choice<NetworkPart, Id, Schema> & {
     /** How the names of the cards begin that it makes on a host: a network on one of these is its own, and no neighbour's. */
     readonly cards: readonly string[];
+    /** The VXLAN devices that it makes on a host, with any settings. */
+    readonly vxlanDevices?: readonly string[];
+    readonly requires: Requirements;
     /** Upstream's manifest. */
     readonly published?: PublishedFile;
   },
 ) => of;
+
+/** The setting `port`. It has no default in the schema, so that the stored specs of existing clusters stay as they are. */
+export const portSetting = anyPort.optional();
+
+export const portField = (usual: number): FieldWords => ({
+  label: { en: 'VXLAN port (UDP)', zh: 'VXLAN 端口（UDP）' },
+  hint: {
+    en: `${usual} if empty. Choose another, such as 4790, where the hypervisor drops it (VMware NSX).`,
+    zh: `留空则为 ${usual}。如果虚拟化平台（VMware NSX）会丢弃该端口的数据包，请改用其他端口，例如 4790。`,
+  },
+  advanced: true,
+});
+
+/** Linux's own default, which Flannel keeps. */
+export const flannelPort = 8472;
 
 /** The port for traffic between pods of different nodes, in VXLAN's packets. */
 export const vxlanPort = (port: number, component: string): Port => ({

@@ -100,7 +100,9 @@ export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'follow' }
     ),
     ...(switchesEncryption(site) ? reencrypting() : []),
     ...inTurn(changesEndpoint ? changedEndpoint(site, masters.filter(isThere), done) : []),
-    ...inTurn(has('network.plugin.backend') ? network(site).map((draft) => ({ ...draft, needs: done })) : []),
+    ...inTurn(
+      has('network.plugin.backend', 'network.plugin.port') ? network(site).map((draft) => ({ ...draft, needs: done })) : [],
+    ),
   ];
 }
 

@@ -32,10 +32,12 @@ import { programs } from './programs.ts';
 import { proven } from './proven.ts';
 import { quorum } from './quorum.ts';
 import { registry } from './registry.ts';
+import { requirements } from './requirements.ts';
 import { securityAgents } from './security-agents.ts';
 import { settings } from './settings.ts';
 import { system } from './system.ts';
 import { time } from './time.ts';
+import { vxlan } from './vxlan.ts';
 
 /** The problems that checks report. Each file has the name of its check in shared/checks. */
 export const checkProblems = {
@@ -73,8 +75,10 @@ export const checkProblems = {
   ...proven,
   ...quorum,
   ...registry,
+  ...requirements,
   ...securityAgents,
   ...settings,
   ...system,
   ...time,
+  ...vxlan,
 };

@@ -32,19 +32,22 @@ export const podNetwork = {
       remedies: ['如果主机上不再使用，请删除，然后重新检查'],
     }),
   }),
-  'check.network-kernel': kind<{ found: string; needs: string }>({
+  'check.manifest-pod-subnet': kind<{ file: string; at: string; found: string; podSubnet: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The pod network does not run on this kernel',
-      found: p.found,
-      expected: `${p.needs} or newer`,
-      remedies: ['Choose Flannel, which runs on it', 'Or update the operating system'],
+      what: 'The manifest of the pod network has another pod subnet than the cluster',
+      found: `${p.found} in ${p.file} (${p.at})`,
+      expected: p.podSubnet,
+      remedies: [
+        `Set \`network.podSubnet\` to ${p.found}`,
+        `Or write ${p.podSubnet} into the manifest, and build the bundle again`,
+      ],
     }),
     zh: (p) => ({
-      what: '该 Pod 网络无法在此内核上运行',
-      found: p.found,
-      expected: `${p.needs} 或更高版本`,
-      remedies: ['改用 Flannel，它可以在此内核上运行', '或升级操作系统'],
+      what: 'Pod 网络清单中的 Pod 网段与集群的不一致',
+      found: `${p.file}（${p.at}）中为 ${p.found}`,
+      expected: p.podSubnet,
+      remedies: [`将 \`network.podSubnet\` 设为 ${p.found}`, `或将清单中的网段改为 ${p.podSubnet}，然后重新制作离线包`],
     }),
   }),
   'check.network-namespace': kind<{ file: string; found: readonly string[]; named: string }>({

@@ -23,21 +23,6 @@ export const programs = {
       ],
     }),
   }),
-  'check.application-version': kind<{ application: string; found: string; needs: string }>({
-    retry: false,
-    en: (p) => ({
-      what: `The add-on ${p.application} does not run on this version of Kubernetes`,
-      found: p.found,
-      expected: `${p.needs} or newer`,
-      remedies: ['Use a newer version of Kubernetes, or leave the add-on out'],
-    }),
-    zh: (p) => ({
-      what: `附加组件 ${p.application} 无法在此版本的 Kubernetes 上运行`,
-      found: p.found,
-      expected: `${p.needs} 或更高版本`,
-      remedies: ['改用更高版本的 Kubernetes，或不使用该组件'],
-    }),
-  }),
   'check.program': kind<{ program: string; packages: readonly string[]; kubernetes: string }>({
     retry: false,
     en: (p) => ({

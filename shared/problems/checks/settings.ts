@@ -33,6 +33,21 @@ export const settings = {
       remedies: ['之后请重启需要发送大数据包的 Pod：在重启之前，它们仍使用原方式的数据包大小'],
     }),
   }),
+  'check.vxlan-port-changes': kind<{ port: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Pods on different nodes cannot reach each other until all nodes have the new VXLAN port',
+      found: 'Flannel changes all nodes at once, in some seconds; Calico and Canal change one node after the other',
+      expected: 'a time when this does no harm',
+      remedies: [`First allow UDP ${p.port} between all nodes in firewalls and security groups that Barque does not manage`],
+    }),
+    zh: (p) => ({
+      what: '在所有节点改用新的 VXLAN 端口之前，不同节点上的 Pod 无法互相访问',
+      found: 'Flannel 同时切换所有节点，需要几秒钟；Calico 和 Canal 逐个节点切换',
+      expected: '在业务空闲时进行',
+      remedies: [`请先在不由 Barque 管理的防火墙和安全组中放行所有节点之间的 UDP ${p.port}`],
+    }),
+  }),
   'check.validity-later': kind<{ days: number }>({
     retry: false,
     en: (p) => ({

@@ -64,6 +64,10 @@ export const settingTexts: Readonly<Record<string, Words>> = {
     en: 'how pods on other nodes are reached: `vxlan` in any network, `host-gw` if all nodes are in one',
     zh: '不同节点上的 Pod 如何通信：`vxlan` 适用于任何网络，`host-gw` 要求所有节点在同一网段',
   },
+  'network.plugin.port (flannel, calico, canal)': {
+    en: 'the UDP port of VXLAN; by default 8472, with Calico 4789. VMware NSX may drop 8472',
+    zh: 'VXLAN 的 UDP 端口；默认为 8472，Calico 为 4789。VMware NSX 可能丢弃 8472 端口的数据包',
+  },
   'network.plugin.vxlan (calico)': {
     en: 'whether packets of pods are wrapped between all nodes, or only between nodes in different networks',
     zh: '所有节点之间都使用 VXLAN，或仅在跨网段的节点之间使用',

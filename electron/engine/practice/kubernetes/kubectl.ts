@@ -274,7 +274,16 @@ function othersReach(view: KubeView, name: string): boolean {
   const machines = view.nodes.flatMap((node) => view.machineOf(node) ?? []);
   const node = view.etcd.store.nodes.get(name);
   const own = node && view.machineOf(node);
-  return own === undefined || own.firewall === undefined || machines.every((other) => receives(own, other, 'udp', 8472));
+  if (own?.firewall === undefined) return true;
+  const port = vxlanPortOf(view);
+  return machines.every((other) => receives(own, other, 'udp', port));
+}
+
+/** The port in the applied settings of Flannel or Calico, or else their default. */
+function vxlanPortOf(view: KubeView): number {
+  const applied = JSON.stringify([...view.etcd.store.objects].map(({ object }) => [object.data, object.spec]));
+  const [, port] = /(?:\\"Port\\": ?|"FELIX_VXLANPORT","value":")(\d+)/.exec(applied) ?? [];
+  return Number(port ?? (applied.includes('CALICO_IPV4POOL_VXLAN') ? 4789 : 8472));
 }
 
 /** The last output line of each pod with a label: the test of the pod network prints there whether it has reached all others. */

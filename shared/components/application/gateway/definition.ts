@@ -1,7 +1,5 @@
 import { z } from 'zod';
-import { older } from '../../../catalog/newest.ts';
 import { tags } from '../../../catalog/releases.ts';
-import { problem } from '../../../problems/problem.ts';
 import { application } from '../application.ts';
 import { may, reading, running, service } from '../controller.ts';
 import { applied, fromManifest } from '../from-manifest.ts';
@@ -14,8 +12,6 @@ const group = 'gateway.networking.k8s.io';
 /** It does not run as root, so its own ports are high ones. Listeners of a Gateway name these. */
 const ports = { http: 8000, https: 8443, health: 8080 } as const;
 
-/** The definition of TLSRoute has a rule that older versions of Kubernetes cannot read. */
-const oldest = '1.31';
 const withStatus = ['gatewayclasses', 'gateways', 'httproutes', 'grpcroutes', 'tlsroutes', 'backendtlspolicies'];
 const kinds = [...withStatus, 'referencegrants'];
 const fileOf = (kind: string) => `${group}_${kind}.yaml`;
@@ -52,6 +48,8 @@ export const gateway = application({
   images: [{ repository, published: { tag: tags.traefik, licence: 'MIT' } }],
   steps: [],
   addOn: {
+    // the CRD of TLSRoute has a rule that older API servers reject
+    requires: { kubernetes: { min: '1.31', outside: 'fails' } },
     manifests: kinds.map((kind) => ({
       url: `https://raw.githubusercontent.com/kubernetes-sigs/gateway-api/${tags.gatewayApi}/config/crd/standard/${fileOf(kind)}`,
       licence: 'Apache-2.0',
@@ -59,10 +57,7 @@ export const gateway = application({
   },
   with: () => ({
     images: () => [repository],
-    faults: (bundle) =>
-      older(bundle.kubernetes, oldest)
-        ? [problem('check.application-version', { application: name, found: bundle.kubernetes, needs: oldest })]
-        : definitions.flatMap(({ faults }) => faults(bundle)),
+    faults: (bundle) => definitions.flatMap(({ faults }) => faults(bundle)),
     resources: ({ bundle }) => [
       ...definitions.flatMap(({ resources }) => resources({ bundle })),
       ...running(bundle, {

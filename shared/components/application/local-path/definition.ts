@@ -30,6 +30,7 @@ export const localPath = application({
   images: [],
   steps: [],
   addOn: {
+    requires: {},
     manifests: [
       {
         url: `https://raw.githubusercontent.com/rancher/local-path-provisioner/${tags.localPath}/deploy/${file}`,

@@ -35,6 +35,7 @@ export const metallb = application({
   images: [],
   steps: [],
   addOn: {
+    requires: {},
     manifests: [
       {
         url: `https://raw.githubusercontent.com/metallb/metallb/${tags.metallb}/config/manifests/${file}`,

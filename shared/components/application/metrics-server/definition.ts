@@ -42,7 +42,7 @@ export const metricsServer = application({
   fields: {},
   images: [{ repository, published: { tag: tags.metricsServer, licence: 'Apache-2.0' } }],
   steps: [],
-  addOn: { manifests: [] },
+  addOn: { manifests: [], requires: { kubernetes: { min: '1.31', outside: 'unsupported' } } },
   with: ({ verifyKubelets }) => ({
     images: () => [repository],
     faults: () => [],

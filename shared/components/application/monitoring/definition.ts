@@ -25,7 +25,7 @@ export const monitoring = application({
   fields: {},
   images: [{ repository, published: { tag: tags.prometheus, licence: 'Apache-2.0' } }],
   steps: [],
-  addOn: { manifests: [] },
+  addOn: { manifests: [], requires: {} },
   with: ({ storageClass, gigabytes, verifyKubelets }) => {
     const config = prometheusConfig(gigabytes, verifyKubelets);
     const storage = `${gigabytes}Gi`;

@@ -37,7 +37,7 @@ export const nfs = application({
   },
   images: [{ repository, published: { tag: tags.nfs, licence: 'Apache-2.0' } }],
   steps: [],
-  addOn: { manifests: [] },
+  addOn: { manifests: [], requires: {} },
   with: (settings) => {
     const { server, path } = partsOf(settings.export);
     const variables = { PROVISIONER_NAME: provisioner, NFS_SERVER: server, NFS_PATH: path, ENABLE_LEADER_ELECTION: 'false' };

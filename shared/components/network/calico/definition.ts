@@ -5,7 +5,8 @@ import type { ClearedResource } from '../../../resources/cleared.ts';
 import type { StepKind } from '../../../steps/step-kind.ts';
 import type { Place } from '../../component.ts';
 import { added, type Change, withContainer } from '../../bundled-manifest.ts';
-import { fromBundle, network, vxlanPort } from '../network.ts';
+import type { Requirements } from '../../requirements.ts';
+import { fromBundle, network, portField, portSetting, vxlanPort } from '../network.ts';
 
 // Facts: Calico's manifests/calico-vxlan.yaml; docs "Configuring calico/node", "IP autodetection" and "System requirements";
 // felix/config/config_params.go for the names of cards whose MTU counts.
@@ -15,11 +16,26 @@ const podNetwork: StepKind = {
   words: { en: 'pod network (Calico)', zh: 'Pod 网络（Calico）' },
 };
 const configuration = '10-calico.conflist';
+const usualPort = 4789;
+
+/** Also those of Canal, which has the same definitions and images. */
+export const calicoRequirements: Requirements = {
+  // a CRD has a rule with isCIDR(), which older API servers reject
+  kubernetes: { min: '1.31', outside: 'fails' },
+  // its pods mount /sys/fs/bpf. Upstream names 5.10, but also lists RHEL 8 as working
+  kernel: '4.18',
+  // built with GOAMD64=v2, on UBI 9
+  cpuLevel: 2,
+};
 
 /** Calico with VXLAN: network policies, and no BGP, which many networks do not let through. */
 export const calico = network({
   id: 'calico',
-  schema: z.strictObject({ kind: z.literal('calico'), vxlan: z.enum(['always', 'between-networks']).default('always') }),
+  schema: z.strictObject({
+    kind: z.literal('calico'),
+    vxlan: z.enum(['always', 'between-networks']).default('always'),
+    port: portSetting,
+  }),
   name: { en: 'Calico (network policies)', zh: 'Calico（支持网络策略）' },
   fields: {
     vxlan: {
@@ -34,21 +50,23 @@ export const calico = network({
       },
       advanced: true,
     },
+    port: portField(usualPort),
   },
   images: [],
   steps: [podNetwork],
   cards: ['cali', 'vxlan.calico', 'vxlan-v6.calico', 'tunl'],
+  vxlanDevices: ['vxlan.calico'],
+  requires: calicoRequirements,
   published: {
     url: `https://raw.githubusercontent.com/projectcalico/calico/${tags.calico}/manifests/calico-vxlan.yaml`,
     licence: 'Apache-2.0',
   },
-  with: ({ vxlan }) => ({
+  with: ({ vxlan, port = usualPort }) => ({
     programs: ['cni-loopback', 'cni-portmap', 'cni-bandwidth'],
-    ports: [vxlanPort(4789, 'calico'), { protocol: 'tcp', port: 9099, component: 'calico-node' }],
+    ports: [vxlanPort(port, 'calico'), { protocol: 'tcp', port: 9099, component: 'calico-node' }],
+    vxlanPort: port,
     modules: ['vxlan'],
     ...(vxlan === 'between-networks' && { routed: 'in-network', podCard: 'cali+' }),
-    // its pods mount /sys/fs/bpf, which older kernels do not have
-    kernel: '4.18',
     configuration,
     namespaces: [],
     watching: ['calico-node', 'calico-kube-controllers'],
@@ -61,6 +79,7 @@ export const calico = network({
       file: 'calico-vxlan.yaml',
       changes: (place) => [
         reachesApi(place),
+        keepsPlugins('calico-node'),
         withContainer('calico-node', 'calico-node', {
           variables: {
             CALICO_IPV4POOL_CIDR: place.podSubnet,
@@ -68,6 +87,7 @@ export const calico = network({
             // the address that the kubelet has, also on masters with the virtual address and on hosts with several cards
             IP_AUTODETECTION_METHOD: 'kubernetes-internal-ip',
             ...mtuCards(place),
+            ...(port !== usualPort && { FELIX_VXLANPORT: String(port) }),
           },
         }),
       ],
@@ -75,7 +95,11 @@ export const calico = network({
   }),
 });
 
-/** What Calico's agent leaves on a host. Its installer also replaces common CNI plugins by its own. */
+/** At each start, Calico's installer would replace these plugins of the bundle by its own builds. */
+export const keepsPlugins = (daemonSet: string): Change =>
+  withContainer(daemonSet, 'install-cni', { variables: { SKIP_CNI_BINARIES: 'bandwidth,host-local,loopback,portmap,tuning' } });
+
+/** What Calico's agent leaves on a host. In clusters of earlier releases, its installer has also replaced common CNI plugins. */
 export const calicoTraces: readonly ClearedResource[] = [
   // its own chains, and rules in others that it marks with a comment
   { kind: 'cleared', what: 'rules', of: ['cali[-:]', layout.containerdSocket] },

@@ -3,8 +3,8 @@ import { tags } from '../../../catalog/releases.ts';
 import { layout } from '../../../model/layout.ts';
 import type { StepKind } from '../../../steps/step-kind.ts';
 import { withContainer, withData } from '../../bundled-manifest.ts';
-import { calicoTraces, mtuCards, reachesApi } from '../calico/definition.ts';
-import { fromBundle, network, vxlanPort } from '../network.ts';
+import { calicoRequirements, calicoTraces, keepsPlugins, mtuCards, reachesApi } from '../calico/definition.ts';
+import { flannelPort, fromBundle, network, portField, portSetting, vxlanPort } from '../network.ts';
 
 // Facts: Calico's manifests/canal.yaml, and those of Flannel (see flannel/manifest.ts).
 
@@ -17,21 +17,23 @@ const configuration = '10-canal.conflist';
 /** Canal: Flannel's network with Calico's network policies. */
 export const canal = network({
   id: 'canal',
-  schema: z.strictObject({ kind: z.literal('canal') }),
+  schema: z.strictObject({ kind: z.literal('canal'), port: portSetting }),
   name: { en: 'Canal (network policies)', zh: 'Canal（支持网络策略）' },
-  fields: {},
+  fields: { port: portField(flannelPort) },
   images: [],
   steps: [podNetwork],
   cards: ['cali', 'flannel'],
+  vxlanDevices: ['flannel.1'],
+  requires: calicoRequirements,
   published: {
     url: `https://raw.githubusercontent.com/projectcalico/calico/${tags.calico}/manifests/canal.yaml`,
     licence: 'Apache-2.0',
   },
-  with: () => ({
+  with: ({ port = flannelPort }) => ({
     programs: ['cni-host-local', 'cni-loopback', 'cni-portmap'],
-    ports: [vxlanPort(8472, 'flannel'), { protocol: 'tcp', port: 9099, component: 'calico-node' }],
+    ports: [vxlanPort(port, 'flannel'), { protocol: 'tcp', port: 9099, component: 'calico-node' }],
+    vxlanPort: port,
     modules: ['vxlan'],
-    kernel: '4.18',
     configuration,
     namespaces: [],
     watching: ['calico-node', 'calico-kube-controllers', 'kube-flannel'],
@@ -46,10 +48,11 @@ export const canal = network({
       file: 'canal.yaml',
       changes: (place) => [
         reachesApi(place),
+        keepsPlugins('canal'),
         withData('canal-config', {
           // of itself Calico does not know that packets get longer by Flannel's header
           veth_mtu: String(Math.min(...place.nodes.map(({ card }) => card?.mtu ?? 1500)) - 50),
-          'net-conf.json': JSON.stringify({ Network: place.podSubnet, Backend: { Type: 'vxlan' } }),
+          'net-conf.json': JSON.stringify({ Network: place.podSubnet, Backend: { Type: 'vxlan', Port: port } }),
         }),
         withContainer('canal', 'calico-node', { variables: { CALICO_IPV4POOL_CIDR: place.podSubnet, ...mtuCards(place) } }),
         withContainer('canal', 'kube-flannel', {
@@ -57,6 +60,8 @@ export const canal = network({
             NODE_IP: { field: 'status.hostIP' },
             KUBERNETES_SERVICE_HOST: place.endpoint.address,
             KUBERNETES_SERVICE_PORT: String(place.endpoint.port),
+            // flanneld reads its settings only when it starts; a changed variable restarts it
+            BARQUE_VXLAN_PORT: String(port),
           },
           args: ['--iface=$(NODE_IP)'],
         }),

@@ -3,7 +3,7 @@ import { imageOf } from '../../../bundle/resources.ts';
 import { tags } from '../../../catalog/releases.ts';
 import { layout } from '../../../model/layout.ts';
 import type { StepKind } from '../../../steps/step-kind.ts';
-import { applied, network, vxlanPort } from '../network.ts';
+import { applied, flannelPort, network, portField, portSetting, vxlanPort } from '../network.ts';
 import { flannelManifest } from './manifest.ts';
 
 const images = {
@@ -22,7 +22,11 @@ const configuration = '10-flannel.conflist';
 /** Flannel: VXLAN, or routes where all nodes are in one network. */
 export const flannel = network({
   id: 'flannel',
-  schema: z.strictObject({ kind: z.literal('flannel'), backend: z.enum(['vxlan', 'host-gw']).default('vxlan') }),
+  schema: z.strictObject({
+    kind: z.literal('flannel'),
+    backend: z.enum(['vxlan', 'host-gw']).default('vxlan'),
+    port: portSetting,
+  }),
   usual: true,
   name: { en: 'Flannel', zh: 'Flannel' },
   fields: {
@@ -34,6 +38,7 @@ export const flannel = network({
       },
       advanced: true,
     },
+    port: portField(flannelPort),
   },
   images: [
     { repository: images.flannel, published: { tag: tags.flannel, licence: 'Apache-2.0' } },
@@ -41,10 +46,13 @@ export const flannel = network({
   ],
   steps: [podNetwork],
   cards: ['flannel', 'cni'],
-  with: ({ backend }) => ({
+  vxlanDevices: ['flannel.1'],
+  requires: {},
+  with: ({ backend, port = flannelPort }) => ({
     programs: ['cni-bridge', 'cni-host-local', 'cni-loopback', 'cni-portmap'],
     // with routes too: while the backend is changed, packets of both kinds arrive
-    ports: [vxlanPort(8472, 'flannel')],
+    ports: [vxlanPort(port, 'flannel')],
+    ...(backend === 'vxlan' && { vxlanPort: port }),
     modules: backend === 'vxlan' ? ['vxlan'] : [],
     ...(backend === 'host-gw' && { routed: 'always', podCard: 'cni0' }),
     configuration,
@@ -64,10 +72,15 @@ export const flannel = network({
       applied(
         podNetwork,
         place,
-        flannelManifest(place, backend, {
-          flannel: imageOf(place.bundle, place.arch, images.flannel).name,
-          plugin: imageOf(place.bundle, place.arch, images.plugin).name,
-        }),
+        flannelManifest(
+          place,
+          backend,
+          {
+            flannel: imageOf(place.bundle, place.arch, images.flannel).name,
+            plugin: imageOf(place.bundle, place.arch, images.plugin).name,
+          },
+          port,
+        ),
       ),
   }),
 });

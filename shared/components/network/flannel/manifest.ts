@@ -2,6 +2,7 @@ import { layout } from '../../../model/layout.ts';
 import type { Place } from '../../component.ts';
 import { revisionOf } from '../../../text/revision.ts';
 import { yaml } from '../../../text/yaml.ts';
+import { flannelPort } from '../network.ts';
 
 // Facts: Flannel's Documentation/kubernetes.md, configuration.md, backends.md and running.md, and its own kube-flannel.yml
 // (rights, mounts, capabilities); client-go's rest.InClusterConfig, which reads the API's address from two variables;
@@ -25,9 +26,15 @@ export function flannelManifest(
   { podSubnet, endpoint }: Pick<Place, 'podSubnet' | 'endpoint'>,
   backend: string,
   images: FlannelImages,
+  port: number = flannelPort,
 ): string {
   const account = { name: 'flannel', namespace };
-  const settings = json({ Network: podSubnet, EnableNFTables: false, Backend: { Type: backend } });
+  // also the default port: without one, flanneld would keep a device that has the former port
+  const settings = json({
+    Network: podSubnet,
+    EnableNFTables: false,
+    Backend: { Type: backend, ...(backend === 'vxlan' && { Port: port }) },
+  });
   const subject = { kind: 'ServiceAccount', ...account };
   return yaml(
     {

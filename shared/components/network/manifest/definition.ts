@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { namespace as namespaceName, partName } from '../../../model/scalars.ts';
 import type { StepKind } from '../../../steps/step-kind.ts';
 import type { Port } from '../../component.ts';
-import { fromBundle, network } from '../network.ts';
+import { flannelPort, fromBundle, network } from '../network.ts';
 
 const podNetwork: StepKind = {
   title: 'network-manifest',
@@ -53,9 +53,12 @@ export const manifest = network({
   images: [],
   steps: [podNetwork],
   cards: ['cali', 'cilium', 'cni', 'flannel', 'kube-', 'lxc', 'tunl', 'vxlan', 'weave'],
+  vxlanDevices: ['flannel.1', 'vxlan.calico', 'cilium_vxlan'],
+  requires: {},
   with: ({ file, configuration, namespace, ports: between }) => ({
     programs: ['cni-bridge', 'cni-host-local', 'cni-loopback', 'cni-portmap'],
     ports: portsIn(between),
+    ...vxlanIn(between),
     ipip: between.includes('ipip'),
     modules: [],
     namespaces: namespace === 'kube-system' ? [] : [namespace],
@@ -76,4 +79,10 @@ function portsIn(text: string): (Port & { readonly port: number })[] {
     if (protocol !== 'tcp' && protocol !== 'udp') return [];
     return [{ protocol, port: Number(port), component: 'pod network', clients: { who: ['nodes'], why: traffic } }];
   });
+}
+
+/** Only the usual ports show that a manifest uses VXLAN. */
+function vxlanIn(text: string): { readonly vxlanPort?: number } {
+  const found = portsIn(text).find(({ protocol, port }) => protocol === 'udp' && [flannelPort, 4789].includes(port));
+  return found ? { vxlanPort: found.port } : {};
 }

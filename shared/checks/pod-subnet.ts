@@ -1,0 +1,30 @@
+import { manifestFaults, objectsOf } from '../components/bundled-manifest.ts';
+import { podRangesIn } from '../components/network/manifest/pod-ranges.ts';
+import { broadcastOf, contains, networkAround, overlaps } from '../model/cidr.ts';
+import { problem } from '../problems/problem.ts';
+import { blocker, type Check, refusal, warning } from './check.ts';
+
+const covers = (outer: string, inner: string): boolean =>
+  contains(outer, networkAround(inner).replace(/\/\d+$/, '')) && contains(outer, broadcastOf(inner));
+
+/** The operator's own manifest is applied as it is, so it must name the spec's pod subnet itself. */
+export const podSubnet: Check = {
+  id: 'pod-subnet',
+  name: { en: 'Pod subnet in the manifest', zh: '清单中的 Pod 网段' },
+  run: ({ spec, bundle, deployed }) => {
+    const { plugin, podSubnet: subnet } = spec.network;
+    // an existing cluster does not get the manifest again
+    if (plugin.kind !== 'manifest' || deployed !== undefined) return [];
+    const { file } = plugin;
+    // the check of the bundle reports these
+    if (manifestFaults({ bundle }, { file, changes: () => [] }).length > 0) return [];
+    return podRangesIn(objectsOf(bundle, file)).flatMap(({ at, cidr, use }): ReturnType<Check['run']> => {
+      const found = problem('check.manifest-pod-subnet', { file, at, found: cidr, podSubnet: subnet });
+      if (use === 'pool') return covers(subnet, cidr) ? [] : [blocker(found)];
+      // flanneld exits on a node whose range is outside its network
+      if (!overlaps(cidr, subnet)) return [refusal(found)];
+      if (!covers(cidr, subnet)) return [blocker(found)];
+      return covers(subnet, cidr) ? [] : [warning(found)];
+    });
+  },
+};

@@ -1,0 +1,44 @@
+import { z } from 'zod';
+import { workload } from '../../../bundle/pods.ts';
+import type { KubernetesObject } from '../../../text/kubernetes-yaml.ts';
+
+/** A range of pod addresses that a manifest names. */
+export interface PodRange {
+  /** The object and the key that has it. */
+  readonly at: string;
+  readonly cidr: string;
+  /** `covers`: it must contain the ranges that Kubernetes gives to nodes. `pool`: the plugin takes addresses from it by itself. */
+  readonly use: 'covers' | 'pool';
+}
+
+const configMap = z.object({ kind: z.literal('ConfigMap'), data: z.record(z.string(), z.unknown()) });
+const flannelSettings = z.object({ Network: z.unknown() });
+/** Of Calico and of Weave. */
+const poolVariables = ['CALICO_IPV4POOL_CIDR', 'IPALLOC_RANGE'];
+
+/** The IPv4 ranges in the manifests of well-known pod networks. */
+export const podRangesIn = (objects: readonly KubernetesObject[]): PodRange[] =>
+  objects.flatMap((object) => {
+    const range = (key: string, value: unknown, use: PodRange['use']): PodRange[] => {
+      const cidr = z.cidrv4().safeParse(value).data;
+      return cidr === undefined ? [] : [{ at: `${object.kind} ${object.metadata.name}, ${key}`, cidr, use }];
+    };
+    const containers = workload.safeParse(object).data?.spec.template.spec.containers ?? [];
+    return [
+      ...range('net-conf.json', flannelNetwork(configMap.safeParse(object).data?.data['net-conf.json']), 'covers'),
+      ...containers
+        .flatMap(({ env }) => env ?? [])
+        .filter(({ name }) => poolVariables.includes(name))
+        .flatMap((variable) => range(variable.name, variable['value'], 'pool')),
+    ];
+  });
+
+function flannelNetwork(settings: unknown): unknown {
+  if (typeof settings !== 'string') return undefined;
+  try {
+    return flannelSettings.safeParse(JSON.parse(settings)).data?.Network;
+  } catch {
+    // it names no range that could be compared; flanneld says itself what is wrong with it
+    return undefined;
+  }
+}

@@ -1,0 +1,78 @@
+import { describe, expect, test } from 'vitest';
+import { observedOf, recordFor } from '../../../test/fixtures/cluster.ts';
+import { found, siteWith } from '../../../test/fixtures/findings.ts';
+import { followOf } from '../../../test/fixtures/scope.ts';
+import { planFor, specOf } from '../../../test/fixtures/site.ts';
+import { settings } from '../../checks/settings.ts';
+import { changesBetween } from '../../cluster/changes.ts';
+import { flowsTo } from '../../needs/flows.ts';
+import { planSite } from '../../planner/plan.ts';
+import { type ClusterSpec, clusterSpec } from '../../schema/cluster-spec.ts';
+import { rules } from '../../spec/rules.ts';
+import type { Plan } from '../../steps/plan.ts';
+
+const specWith = (plugin: object, more: object = {}): ClusterSpec =>
+  clusterSpec.parse({ ...specOf(), network: { plugin }, ...more });
+const manifestIn = ({ steps }: Plan): string =>
+  steps
+    .filter(({ phase }) => phase === 'network')
+    .flatMap(({ resources }) => resources.flatMap((one) => (one.kind === 'manifest' ? [one.content] : [])))
+    .join('');
+
+describe.each([
+  ['flannel', 8472, /"Port": 4790/],
+  ['canal', 8472, /"Port":4790/],
+  ['calico', 4789, /FELIX_VXLANPORT\n *value: ['"]4790/],
+])('the VXLAN port of %s', (kind, usual, inManifest) => {
+  const [before, spec] = [specWith({ kind }), specWith({ kind, port: 4790 })];
+
+  test('is in the manifest, and is the one that firewalls and the connectivity check use', () => {
+    const udp = (of: ClusterSpec) =>
+      flowsTo('worker', of, 22).flatMap(({ protocol, port }) => (protocol === 'udp' ? [port] : []));
+    expect([udp(before), udp(spec)]).toEqual([[usual], [4790]]);
+    expect(manifestIn(planFor(spec))).toMatch(inManifest);
+  });
+
+  test('is not added to a stored spec', () => {
+    expect(before.network.plugin).not.toHaveProperty('port');
+  });
+
+  test('can be changed on an existing cluster: firewalls first, then the pods are replaced', () => {
+    const record = recordFor(before);
+    const { scope, refused } = changesBetween({ spec, record, state: { kind: 'standing' }, observed: observedOf(spec) });
+    expect(refused).toEqual([]);
+    const plan = planSite(siteWith({ spec, known: { record, scope }, facts: { w1: { firewalls: ['firewalld'] } } }));
+    expect(plan.steps.find(({ id }) => id === `${kind}/m1`)?.needs).toContain('firewall/w1');
+    expect(plan.steps.map(({ id }) => id)).toContain('rolled-out/m1');
+    const podsOf = (text: string) => text.slice(text.indexOf('kind: DaemonSet'));
+    expect(podsOf(manifestIn(plan))).not.toEqual(podsOf(manifestIn(planFor(before))));
+  });
+
+  test('can be changed after a deployment has failed', () => {
+    const state = { kind: 'begun', founded: true } as const;
+    expect(changesBetween({ spec, record: recordFor(before, 'founding'), state, observed: observedOf(spec) }).refused).toEqual(
+      [],
+    );
+  });
+});
+
+test('Flannel is told the default port too, or it would keep a device with the former one', () => {
+  expect(manifestIn(planFor(specWith({ kind: 'flannel' })))).toContain('"Port": 8472');
+});
+
+test('a new port is refused where another program has it, but not where an earlier attempt has', () => {
+  const spec = specWith({ kind: 'flannel', port: 4790 });
+  const facts = { w1: { listeners: [{ protocol: 'udp' as const, address: '0.0.0.0', port: 4790 }] } };
+  const [record, scope] = [recordFor(specOf()), followOf({ settings: new Set(['network.plugin.port'] as const) })];
+  const told = 'warning - check.vxlan-port-changes';
+  expect(found(settings, { spec, facts, known: { record, scope } })).toEqual([told, 'blocker w1 check.port-taken']);
+  expect(found(settings, { spec, facts, known: { record: { ...record, attempted: [spec] }, scope } })).toEqual([told]);
+});
+
+test('a NodePort, or a port of an add-on, cannot be used', () => {
+  const applications = [{ kind: 'metallb', addresses: ['10.0.0.200-10.0.0.220'] }];
+  const refused = (port: number) => rules(specWith({ kind: 'flannel', port }, { applications }));
+  for (const port of [30_000, 7946])
+    expect(refused(port)).toMatchObject([{ code: 'spec.port-taken', params: { path: 'network.plugin.port', port } }]);
+  expect(refused(4790)).toEqual([]);
+});

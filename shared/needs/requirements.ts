@@ -1,0 +1,63 @@
+import { older } from '../catalog/newest.ts';
+import { addOnChoices, networkChoices } from '../components/chosen.ts';
+import type { Requirements } from '../components/requirements.ts';
+import type { HostFacts } from '../model/facts.ts';
+import { type Problem, problem } from '../problems/problem.ts';
+import type { ClusterSpec } from '../schema/cluster-spec.ts';
+
+/** A chosen pod network or add-on, with its requirements. */
+export interface Chosen {
+  readonly group: 'network' | 'add-on';
+  readonly id: string;
+  readonly requires: Requirements;
+}
+
+/** What is known of a host, from a probe or from an inventory. */
+export type KnownHost = Pick<HostFacts, 'kernel' | 'cpuLevel'> & { readonly name: string };
+
+/** The components with these names. Other names, such as those of a site's own applications, have no requirements. */
+export const componentsNamed = (network: string | undefined, addOns: readonly string[] = []): Chosen[] => [
+  ...networkChoices.filter(({ id }) => id === network).map(({ id, requires }): Chosen => ({ group: 'network', id, requires })),
+  ...addOnChoices.filter(({ id }) => addOns.includes(id)).map(({ id, requires }): Chosen => ({ group: 'add-on', id, requires })),
+];
+
+export const componentsOf = ({ network, applications }: Pick<ClusterSpec, 'network' | 'applications'>): Chosen[] =>
+  componentsNamed(
+    network.plugin.kind,
+    applications.map(({ kind }) => kind),
+  );
+
+/** Every requirement of the components that this version of Kubernetes (`1.34` or `1.34.4`) or one of the hosts does not meet. */
+export const unmetRequirements = (components: readonly Chosen[], kubernetes: string, hosts: readonly KnownHost[]): Problem[] =>
+  components.flatMap((one) => [...unmetByVersion(one, kubernetes), ...hosts.flatMap((host) => unmetByHost(one, host))]);
+
+export function unmetByVersion({ group, id, requires }: Chosen, found: string): Problem[] {
+  // what is no version at all is refused where it is read
+  if (requires.kubernetes === undefined || !/^\d+\.\d+/.test(found)) return [];
+  const { min: needs, max, outside } = requires.kubernetes;
+  if (!older(found, needs) && (max === undefined || !older(max, minorOf(found)))) return [];
+  const range = { found, needs, ...(max !== undefined && { max }) };
+  return [
+    group === 'network'
+      ? problem('check.network-version', { network: id, ...range })
+      : problem('check.application-version', { application: id, ...range, outside }),
+  ];
+}
+
+const minorOf = (version: string): string => version.split('.', 2).join('.');
+
+export function unmetByHost({ group, id, requires }: Chosen, { name: host, kernel, cpuLevel }: KnownHost): Problem[] {
+  const problems: Problem[] = [];
+  if (requires.kernel !== undefined && older(kernel, requires.kernel)) {
+    const versions = { found: kernel, needs: requires.kernel };
+    problems.push(
+      group === 'network'
+        ? problem('check.network-kernel', versions, { host })
+        : problem('check.application-kernel', { application: id, ...versions }, { host }),
+    );
+  }
+  // other architectures have no level
+  if (requires.cpuLevel !== undefined && cpuLevel !== undefined && cpuLevel < requires.cpuLevel)
+    problems.push(problem('check.component-cpu', { group, component: id, found: cpuLevel, needs: requires.cpuLevel }, { host }));
+  return problems;
+}
