@@ -53,20 +53,17 @@ frontend health
 export const haproxyServers = (addresses: readonly string[], port: number): string =>
   [...new Set(addresses)].map((one) => `    server ${one} ${one}:${port}\n`).join('');
 
-/** A part of a shell script that asks the health page and notes the revision that HAProxy runs with. */
-export function haproxyNotes(of: Balancer): string {
+/** A shell script that succeeds if HAProxy reaches an API server, and notes the revision that HAProxy runs with. */
+export function haproxyIsReady(of: Balancer): string {
   const { socket, revision } = haproxyFiles(of);
   return `balancer=$(curl --silent --max-time 2 --unix-socket ${socket} http://haproxy/)
 [ -z "$balancer" ] || {
   read -r noted <${revision}
   [ "$noted" = "\${balancer% *}" ] || echo "\${balancer% *}" >${revision}
 } 2>/dev/null
-`;
+case $balancer in *' up') exit 0 ;; esac
+exit 1`;
 }
-
-/** A part of a shell script, after `haproxyNotes`: it ends the script with success if HAProxy reaches an API server. */
-export const haproxyServes = `case $balancer in *' up') exit 0 ;; esac
-`;
 
 /** The manifest of a HAProxy as a static pod. Its master process reads the configuration again at SIGHUP. */
 export const haproxyPod = (of: Balancer, pod: BalancerPod): string =>

@@ -1,8 +1,9 @@
 import type { Resource } from '../../../resources/resource.ts';
 import type { Peer } from '../../component.ts';
 import { balancerPod, type BalancerPod } from '../balancer-pod.ts';
-import { haproxyFiles, haproxyNotes, haproxyPod, haproxyServes } from '../haproxy.ts';
+import { haproxyFiles, haproxyPod } from '../haproxy.ts';
 import { balancer as haproxy, balancerConfiguration } from './haproxy.ts';
+import type { HealthPage } from './health-check.ts';
 import type { Settings } from './keepalived.ts';
 import { nginx, nginxConfig, nginxFiles, nginxMasters, nginxScript } from './nginx.ts';
 
@@ -13,8 +14,8 @@ interface BesideKeepalived {
   readonly pod: (of: BalancerPod) => string;
   /** What it reads on a master, and that it runs with that. */
   readonly configured: (settings: Settings, masters: readonly Peer[], node: Peer) => Resource[];
-  /** Its lines in Keepalived's health check. */
-  readonly check?: { readonly notes: string; readonly serves: string };
+  /** What Keepalived's health check asks. */
+  readonly healthPage?: HealthPage;
 }
 
 const ofHaproxy = haproxyFiles(haproxy);
@@ -32,7 +33,7 @@ export const balancers: Readonly<Record<'haproxy' | 'nginx', BesideKeepalived>> 
         { kind: 'reload', container: haproxy.name, noted: ofHaproxy.revision, revision, timeoutSeconds },
       ];
     },
-    check: { notes: haproxyNotes(haproxy), serves: haproxyServes },
+    healthPage: ofHaproxy,
   },
   nginx: {
     paths: [nginxFiles.pod, nginxFiles.config, nginxFiles.script, nginxFiles.masters],

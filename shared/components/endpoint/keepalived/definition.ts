@@ -10,9 +10,9 @@ import type { StepKind } from '../../../steps/step-kind.ts';
 import type { ComponentNode, Peer, Place } from '../../component.ts';
 import { endpoint } from '../endpoint.ts';
 import { balancers } from './balancers.ts';
+import { keepalivedCheck } from './health-check.ts';
 import {
   asideSeconds,
-  keepalivedCheck,
   keepalivedConfig,
   keepalivedContainer,
   keepalivedPaths,
@@ -145,7 +145,7 @@ const files = (...[settings, peers, node]: Told): Resource[] => [
     kind: 'file',
     path: keepalivedPaths.check,
     mode: 0o755,
-    content: keepalivedCheck(settings, node, balancerOf(settings)?.check),
+    content: keepalivedCheck(settings, node, balancerOf(settings)?.healthPage),
   },
   { kind: 'file', path: keepalivedPaths.config, mode: 0o644, content: keepalivedConfig(settings, peers, node) },
 ];

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { sample } from '../../../templates/sample.ts';
-import { haproxyNotes, haproxyPod, haproxyServes } from '../haproxy.ts';
+import { haproxyFiles, haproxyPod } from '../haproxy.ts';
 import { balancer, balancerConfiguration } from './haproxy.ts';
-import { keepalivedCheck } from './keepalived.ts';
+import { keepalivedCheck } from './health-check.ts';
 
 const golden = (name: string) => `golden/${name}.golden`;
 const s = sample();
@@ -17,7 +17,7 @@ test('configuration, pod, and the health check of Keepalived', async () => {
     trustAnchor: '/etc/kubernetes/pki/ca.crt',
   });
   await expect(pod).toMatchFileSnapshot(golden('haproxy-pod.yaml'));
-  await expect(keepalivedCheck(settings, s.first, { notes: haproxyNotes(balancer), serves: haproxyServes })).toMatchFileSnapshot(
+  await expect(keepalivedCheck(settings, s.first, haproxyFiles(balancer))).toMatchFileSnapshot(
     golden('keepalived-check-haproxy'),
   );
 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { keepalivedCheck, keepalivedConfig, keepalivedPod, keepalivedRevision } from './keepalived.ts';
+import { keepalivedCheck } from './health-check.ts';
+import { keepalivedConfig, keepalivedPod, keepalivedRevision } from './keepalived.ts';
 import { sample } from '../../../templates/sample.ts';
 
 const golden = (name: string) => `golden/${name}.golden`;
@@ -25,6 +26,10 @@ test('all masters start with the same priority, so none takes the address from a
   expect(configOf(s.first)).not.toContain('nopreempt');
 });
 
+test('a single master keeps the address while its health check fails, because the check only has a weight', () => {
+  expect(keepalivedConfig({ ...settings, peersOnly: true }, [s.first], s.first)).toContain('weight 50\n');
+});
+
 test('a single master has no peers', () => {
   expect(keepalivedConfig(settings, [s.first], s.first)).not.toContain('unicast');
 });
@@ -35,7 +40,7 @@ test('the address, router id and port are those of the spec, the card and its pr
   expect(config).toContain('virtual_router_id 77\n');
   expect(config).toContain('interface bond0.20\n');
   expect(config).toContain('10.0.0.5/20 dev bond0.20\n');
-  expect(keepalivedCheck(other, s.first)).toContain('https://10.0.0.11:8443/readyz\n');
+  expect(keepalivedCheck(other, s.first)).toContain('https://10.0.0.11:8443/readyz ');
 });
 
 test('another peer changes the revision, which the check gets as its argument; the pod stays the same', () => {

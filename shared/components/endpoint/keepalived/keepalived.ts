@@ -49,8 +49,9 @@ export interface Settings {
  * - All masters start as BACKUP with the same priority, and a healthy API server adds 50. So the master with the address keeps it
  *   while it is healthy.
  * - No `nopreempt`: it would leave the address on a master without an API server.
+ * - A single master always has a weight, so it keeps the address however slow its API server is.
  * - `init_fail`: a master that starts counts as unhealthy until its API server has answered.
- * - The check tries twice, 0.6 s apart, before it fails. A killed API server is noticed after 0.6 to 1.6 s, and VRRP needs
+ * - The check fails after two failed requests, 0.6 s apart. A killed API server is noticed after 0.6 to 1.6 s, and VRRP needs
  *   another 0.7 s (3 adverts and the skew). This is faster than counting two failed checks. An election in etcd delays at most
  *   one answer, so it has no effect.
  * - Two backups may take the address at the same moment, until one of them yields. If that one was the last to announce its MAC
@@ -119,33 +120,7 @@ ${unicast}    virtual_ipaddress {
 /** The time limit for standing aside, in seconds. It is longer than the renewal of one master takes. */
 export const asideSeconds = 600;
 
-/**
- * The health check. It succeeds if the master does not stand aside, and if its own API server with its own etcd answers one of
- * two requests within 2 s. Its argument is the revision of the configuration.
- * @param balancer lines of a shell script for a load balancer: `notes` run first, `serves` may end the script with its result
- */
-export const keepalivedCheck = (
-  { port }: Settings,
-  node: ComponentNode,
-  { notes, serves } = { notes: '', serves: '' },
-): string => `#!/bin/sh
-${notes}{
-  read -r noted <${keepalivedPaths.revision}
-  [ "$noted" = "$1" ] || echo "$1" >${keepalivedPaths.revision}
-  # a clock that was set back makes nobody stand aside for long
-  if read -r until <${keepalivedPaths.aside}; then
-    now=$(date +%s)
-    [ "$until" -gt "$now" ] && [ "$until" -le $((now + ${2 * asideSeconds})) ] && exit 1
-  fi
-} 2>/dev/null
-${serves}answers() {
-  curl --silent --fail --output /dev/null --max-time 2 \\
-    --cacert ${layout.kubernetesPki}/ca.crt https://${node.nodeAddress}:${port}/readyz
-}
-answers || { sleep 0.6; answers; }
-`;
-
-/** Keepalived as a static pod, so the host needs no package for it. The image has keepalived, sh, date and curl. */
+/** Keepalived as a static pod, so the host needs no package for it. The image has keepalived, sh, date, sleep and curl. */
 export function keepalivedPod(image: string): string {
   return yaml({
     apiVersion: 'v1',

@@ -1,7 +1,7 @@
 import { layout } from '../../../model/layout.ts';
 import type { Peer } from '../../component.ts';
 import type { Balancer, Configuration } from '../balancer-pod.ts';
-import { haproxyConfiguration, haproxyNotes, haproxyServers, haproxyServes } from '../haproxy.ts';
+import { haproxyConfiguration, haproxyIsReady, haproxyServers } from '../haproxy.ts';
 
 /** HAProxy on a worker. */
 export const balancer: Balancer = {
@@ -11,7 +11,7 @@ export const balancer: Balancer = {
 };
 
 /** Its readiness probe, which also notes the revision that it runs with. */
-export const isReady = `${haproxyNotes(balancer)}${haproxyServes}exit 1`;
+export const isReady = haproxyIsReady(balancer);
 
 /**
  * haproxy.cfg: spreads a worker's connections over all masters.

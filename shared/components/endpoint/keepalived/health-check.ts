@@ -1,0 +1,112 @@
+import { layout } from '../../../model/layout.ts';
+import type { ComponentNode } from '../../component.ts';
+import { asideSeconds, keepalivedPaths, keepalivedRun, type Settings } from './keepalived.ts';
+
+// Facts: curl(1), proc_pid_stat(5), proc_uptime(5).
+
+/** The time between two requests, in seconds. */
+const period = 0.6;
+/** The age at which a success no longer counts, in hundredths of a second. An election in etcd delays an answer for less. */
+const maxAge = 450;
+/** A poller ends after an hour, and the next check starts another. So it checks the certificate again, and runs a changed script. */
+const requests = 6000;
+
+/**
+ * Shell functions that keep one curl with one connection for each server. Starting curl and a TLS handshake every second would
+ * take much of what an overloaded master has left, so a check itself starts no program: it reads the poller's latest result.
+ * - The fragment repeats the URL, and is not sent.
+ * - HTTP/1.1, because the API server closes HTTP/2 connections of anonymous clients after each request.
+ * - A slow request is not aborted, which would close the connection. The age of the last success counts instead.
+ * - curl before 7.84 has no `--rate`, and is started for each request, one at a time.
+ * - Keepalived 2.2.7 starts a check while an earlier one still runs. If two start a poller at once, the one that is not recorded ends.
+ * - Files are overwritten in place, so that they are never empty. A poller is known by its PID and its start time, since the
+ *   directory outlives the container.
+ */
+const pollers = `clock() {
+  read -r now _ </proc/uptime
+  now=\${now%.*}\${now#*.}
+}
+runs() {
+  read -r stat <"/proc/$1/stat" && set -- $stat && [ "$3" != Z ] && born=\${22}
+}
+polled() {
+  read -r pid since group <"$1.pid" && runs "$pid" && [ "$born" = "$since" ]
+}
+requests() {
+  url=$1
+  shift
+  set -- --silent --no-buffer --http1.1 --max-time 30 "$@"
+  if curl --rate 1/s --version >/dev/null; then
+    curl --rate ${60 / period}/m --write-out '%{stderr} %{http_code}\\n' "$@" "$url#[1-${requests}]" 2>&1
+  else
+    left=${requests}
+    while [ $((left -= 1)) -ge 0 ]; do
+      curl --write-out ' %{http_code}\\n' "$@" "$url"
+      sleep ${period}
+    done
+  fi
+}
+record() {
+  read -r last failures _ <"$1" || last=0 failures=2
+  while read -r answer; do
+    polled "$1" && [ "$group" != $$ ] && kill -TERM -$$
+    case $answer in
+      *200) clock; last=$now failures=0 ;;
+      *) failures=$((failures > 0 ? 2 : 1)) ;;
+    esac
+    echo "$last $failures $answer" 1<>"$1"
+  done
+}
+poll() {
+  file=${keepalivedRun}/$1
+  shift
+  polled "$file" && return
+  # a poller that cannot be recorded would be started again by every check
+  echo 1<>"$file.pid" || return
+  { requests "$@" | record "$file"; } >/dev/null &
+  runs $! && echo "$! $born $$" 1<>"$file.pid"
+}
+healthy() {
+  read -r last failures answer <"${keepalivedRun}/$1" && clock && [ "$failures" -lt 2 ] && [ $((now - last)) -le ${maxAge} ]
+}
+`;
+
+/** The files of a HAProxy beside Keepalived: the socket of its health page, and where the revision that it runs with is recorded. */
+export interface HealthPage {
+  readonly socket: string;
+  readonly revision: string;
+}
+
+/**
+ * The health check. It succeeds if the master does not stand aside, and its own API server with its own etcd has answered lately
+ * and has not failed twice in a row. With HAProxy, any API server that HAProxy reaches is enough. Its argument is the revision of
+ * the configuration.
+ */
+export const keepalivedCheck = ({ port }: Settings, node: ComponentNode, haproxy?: HealthPage): string => `#!/bin/sh
+exec 2>/dev/null
+${pollers}note() {
+  read -r noted <"$1"
+  [ "$noted" = "$2" ] || echo "$2" >"$1"
+}
+
+note ${keepalivedPaths.revision} "$1"
+poll api https://${node.nodeAddress}:${port}/readyz --output /dev/null --cacert ${layout.kubernetesPki}/ca.crt
+${haproxy ? haproxyAsked(haproxy) : ''}# a clock that was set back makes nobody stand aside for long
+if read -r until <${keepalivedPaths.aside}; then
+  now=$(date +%s)
+  [ "$until" -gt "$now" ] && [ "$until" -le $((now + ${2 * asideSeconds})) ] && exit 1
+fi
+${haproxy ? `[ "$backends" = up ] && exit 0\n` : ''}# after one failure the next answer decides; a line that was read while it was written is read again
+healthy api && [ "$failures" = 0 ] && exit 0
+[ "$failures" != 1 ] || sleep ${period}
+healthy api
+`;
+
+const haproxyAsked = ({ socket, revision }: HealthPage): string => `poll haproxy http://haproxy/ --unix-socket ${socket}
+backends=
+if healthy haproxy && [ "$failures" = 0 ]; then
+  set -- $answer
+  note ${revision} "$1"
+  backends=$2
+fi
+`;
