@@ -11,7 +11,7 @@ beforeEach(() => {
 
 /** The problem of a test that has no time to wait. */
 const failureOf = (proof: Proof): Promise<Problem> =>
-  prove({ kind: 'proof', proof, timeoutSeconds: 0.01 }, host.context, new Map([['w1', host.node]])).then(
+  prove({ kind: 'proof', proof, timeoutSeconds: 0 }, host.context, new Map([['w1', host.node]])).then(
     () => Promise.reject(new Error('it held')),
     (error: unknown) => {
       if (error instanceof ProblemError) return error.problems[0];
@@ -36,12 +36,39 @@ describe('a test that fails explains why', () => {
     host.node.run = (argv) => {
       const asked = argv.join(' ');
       if (asked.includes(' logs pod/dns-1 ')) return { status: 0, output: asked.includes('--previous') ? 'loop detected\n' : '' };
-      if (asked.includes(' events ')) return { status: 0, output: 'dns-1: Back-off\nother: x\n' };
+      if (asked.includes(' events ')) return { status: 0, output: 'dns-1: BackOff: Back-off\nother: x\n' };
       if (asked.includes('.waiting.')) return { status: 0, output: 'dns-1:  CrashLoopBackOff back-off 5m0s\nproxy-1: \n' };
       return { status: 0, output: 'dns-1 Running False m1\nproxy-1 Running True m1\n' };
     };
     const { evidence } = await failureOf({ name: 'system-pods-ready', namespaces: ['kube-system'] });
-    expect(evidence).toEqual(['loop detected', 'dns-1:  CrashLoopBackOff back-off 5m0s', 'dns-1: Back-off']);
+    expect(evidence).toEqual(['loop detected', 'dns-1:  CrashLoopBackOff back-off 5m0s', 'dns-1: BackOff: Back-off']);
+  });
+
+  test('but not by events from before a pod was scheduled and started', async () => {
+    const events = [
+      'dns-1: FailedScheduling: 0/1 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/not-ready: }.',
+      'dns-1: FailedCreatePodSandBox: open /run/flannel/subnet.env: no such file or directory',
+      'dns-1: Unhealthy: Readiness probe failed: HTTP probe failed with statuscode: 503',
+    ];
+    let state = 'dns-1:   ';
+    host.node.run = (argv) => {
+      const asked = argv.join(' ');
+      if (asked.includes(' logs ')) return { status: 0 };
+      if (asked.includes(' events ')) return { status: 0, output: events.join('\n') };
+      return { status: 0, output: asked.includes('.waiting.') ? state : 'dns-1 Running False m1\n' };
+    };
+    const proof = { name: 'system-pods-ready', namespaces: ['kube-system'] } as const;
+    expect((await failureOf(proof)).evidence).toEqual([events[2]]);
+    state = 'dns-1:  ContainerCreating';
+    expect((await failureOf(proof)).evidence).toEqual([state, events[1], events[2]]);
+  });
+
+  test('but not by what stopped a kubelet that has started since', async () => {
+    host.node.run = ([program, ...args]) => {
+      if (program === 'journalctl') return { status: 0, output: 'running with swap on is not supported\n] "Started kubelet"\n' };
+      return { status: 0, output: args.join().includes('.reason') ? 'w1: KubeletNotReady: no network\n' : 'w1 False\n' };
+    };
+    expect((await failureOf({ name: 'nodes-ready', nodes: ['w1'] })).evidence).toEqual(['w1: KubeletNotReady: no network']);
   });
 
   test('and still fails with its own problem if nobody answers', async () => {

@@ -1,7 +1,14 @@
 import { layout } from '../../../shared/model/layout.ts';
 import { causesIn } from '../../../shared/explain/recognise.ts';
 import { tellingLines } from '../../../shared/explain/telling-lines.ts';
-import { nodeReasonsQuery, podReasonsQuery, reasonsOf, warningsQuery } from '../../../shared/proof/reasons.ts';
+import {
+  currentWarnings,
+  nodeReasonsQuery,
+  podReasonsQuery,
+  reasonsOf,
+  sinceKubeletStart,
+  warningsQuery,
+} from '../../../shared/proof/reasons.ts';
 import type { Node } from '../node/node.ts';
 import { run } from '../node/verbs.ts';
 import { evidenceOf } from '../transport/evidence.ts';
@@ -22,6 +29,7 @@ export const whyNodes =
   (master: Node, nodes: Nodes): Why =>
   async (amiss, signal) => {
     const [said] = await master.ask([run(10, kubectl(...nodeReasonsQuery))], signal);
+    const conditions = reasonsOf(evidenceOf(said.output, LOOKED_AT), amiss);
     const journal = [
       'journalctl',
       '--unit',
@@ -41,12 +49,14 @@ export const whyNodes =
           .get(name)
           ?.ask([run(10, journal)], signal)
           .catch(() => undefined);
-        return causesIn(evidenceOf(answers?.[0].output ?? '', LOOKED_AT))
+        const log = evidenceOf(answers?.[0].output ?? '', LOOKED_AT);
+        const reports = conditions.some((line) => line.startsWith(`${name}: KubeletNotReady`));
+        return causesIn(reports ? sinceKubeletStart(log) : log)
           .slice(0, 2)
           .map(({ line }) => line);
       }),
     );
-    return [...logs.flat(), ...tellingLines(reasonsOf(evidenceOf(said.output, LOOKED_AT), amiss), SHOWN)];
+    return [...logs.flat(), ...tellingLines(conditions, SHOWN)];
   };
 
 /** Why pods are not Ready: what they wait for, the warnings of the cluster, and the last output of their containers. */
@@ -72,6 +82,10 @@ export const whyPods =
         ),
       signal,
     );
-    const reasons = said.flatMap(({ output }) => reasonsOf(evidenceOf(output, LOOKED_AT), names));
+    const linesOf = (at: number) => reasonsOf(evidenceOf(said[at]?.output ?? '', LOOKED_AT), names);
+    const reasons = namespaces.flatMap((_, i) => {
+      const states = linesOf(2 * i);
+      return [...states, ...currentWarnings(linesOf(2 * i + 1), states)];
+    });
     return [...printed.flatMap(({ output }) => evidenceOf(output, 5)), ...tellingLines(reasons, SHOWN)];
   };

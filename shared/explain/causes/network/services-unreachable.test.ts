@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { recognised } from '../../recognised.fixture.ts';
+import { servicesUnreachable } from './services-unreachable.ts';
 
 it('names the address; a registry that cannot be reached does not count', () => {
   const log =
@@ -11,4 +12,14 @@ it('names the address; a registry that cannot be reached does not count', () => 
   expect(recognised('Head "https://k8s.gcr.io/v2/pause/manifests/3.2": dial tcp 74.125.203.82:443: i/o timeout')).not.toContain(
     'services-unreachable',
   );
+});
+
+it.each([
+  '[INFO] plugin/ready: Still waiting on: "kubernetes"',
+  '[INFO] plugin/ready: Plugins not ready: "kubernetes"',
+  '[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API',
+  'plugin/kubernetes: Get "https://10.96.0.1:443/api/v1/namespaces?limit=500": dial tcp 10.96.0.1:443: connect: connection refused',
+])('a CoreDNS without the API leads to kube-proxy: %s', (log) => {
+  expect(recognised(log)[0]).toBe('services-unreachable');
+  expect(servicesUnreachable.words.en().todo[0]).toContain('kube-proxy');
 });
