@@ -22,6 +22,7 @@ const given = z.object({
   within: text,
   'verify-after': text,
   until: text,
+  'timeout-factor': text,
   only: text,
   node: several,
   skip: several,

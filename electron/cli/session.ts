@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeFile } from '../../shared/import/decode-file.ts';
+import { maxTimeoutFactor, timeoutFactor } from '../../shared/model/timeout-factor.ts';
 import type { ClusterSpec } from '../../shared/schema/cluster-spec.ts';
 import { problem, ProblemError } from '../../shared/problems/problem.ts';
 import { cutLine } from '../engine/transport/evidence.ts';
@@ -11,7 +12,7 @@ import { specIn } from '../engine/workspace/spec-text.ts';
 import { takeCopy } from '../engine/vault/take-copy.ts';
 import { readSecrets } from '../engine/vault/secrets-file.ts';
 import { createWorkspace, defaultWorkspace, openWorkspace, type Workspace } from '../engine/workspace/workspace.ts';
-import { type Arguments, missing } from './arguments.ts';
+import { type Arguments, missing, wrongValue } from './arguments.ts';
 import type { Console } from './console.ts';
 import { openVault } from './vault.ts';
 
@@ -54,6 +55,7 @@ export async function readSpec(file: string): Promise<{ spec: ClusterSpec; yaml:
 
 /** Opens the workspace, or creates it if `create` is set, and prepares connecting to its hosts. */
 export async function openSession(given: Arguments, console: Console, create: boolean, signal: AbortSignal): Promise<Session> {
+  const factor = timeoutFactorOf(given['timeout-factor']);
   const { workspace, spec, yaml } = await openSpecAndWorkspace(given, create);
   if (given.vault !== undefined) await takeCopy(given.vault, join(workspace.dir, 'vault.json'));
   await openVault(workspace, given, console, signal);
@@ -67,6 +69,7 @@ export async function openSession(given: Arguments, console: Console, create: bo
         : undefined,
       // never from a file: whoever wrote the workspace could have commands run as root on this machine
       local: given.local,
+      timeoutFactor: factor,
       onFirstContact: oneAtATime((host: string, print: string) => trust(given, console, signal, host, print)),
       ask: oneAtATime(async ({ host, instruction, prompts }, abort) => {
         if (!console.interactive)
@@ -84,6 +87,13 @@ export async function openSession(given: Arguments, console: Console, create: bo
     signal,
   );
   return { ...reaching, workspace, spec, yaml, deployed };
+}
+
+function timeoutFactorOf(text = '1'): number {
+  const { data } = timeoutFactor.safeParse(Number(text));
+  if (data !== undefined) return data;
+  const expected = { en: `a whole number from 1 to ${maxTimeoutFactor}`, zh: `1 到 ${maxTimeoutFactor} 的整数` };
+  throw wrongValue(`--timeout-factor ${text}`, expected);
 }
 
 /**

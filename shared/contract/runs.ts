@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { acceptance } from '../draft/draft.ts';
+import { timeoutFactor } from '../model/timeout-factor.ts';
 import { runEvent } from '../run/event-schema.ts';
 import { runOperation } from '../run/operations.ts';
 import { call, stream } from './define.ts';
@@ -8,6 +9,8 @@ import { instant, nothing, path, runOutcome } from './scalars.ts';
 
 const run = z.string().min(1).max(64);
 const which = z.strictObject({ dir: path, run });
+/** What the time limits of this run are multiplied by, for slow hosts. */
+const limits = { timeoutFactor: timeoutFactor.optional() };
 
 export const runSummary = z.strictObject({
   id: run,
@@ -43,18 +46,21 @@ export type Followed = z.infer<typeof followed>;
 /** Runs. They continue in the engine whether or not an interface is connected. */
 export const runs = {
   /** Starts a run and returns at once. A cluster has one run at a time. */
-  'runs.start': call(z.strictObject({ dir: path, spec: z.string(), accepted: z.array(acceptance) }), z.strictObject({ run })),
+  'runs.start': call(
+    z.strictObject({ dir: path, spec: z.string(), accepted: z.array(acceptance), ...limits }),
+    z.strictObject({ run }),
+  ),
   /**
    * Runs every test of a cluster that was deployed, including those that start pods. If something would have to be changed, the run
    * reports that and changes nothing. @throws `engine.nothing-to-resume`, `engine.no-package`
    */
-  'runs.verify': call(z.strictObject({ dir: path }), z.strictObject({ run })),
+  'runs.verify': call(z.strictObject({ dir: path, ...limits }), z.strictObject({ run })),
   /**
    * Starts a new run with the spec, bundle and acceptances of the latest one. Finished work is recognised on the hosts. The steps
    * in `skip` failed in the latest run and are skipped from now on, like those skipped before. @throws `run.cannot-skip`
    */
   'runs.resume': call(
-    z.strictObject({ dir: path, skip: z.array(z.string().max(600)).max(1000).optional() }),
+    z.strictObject({ dir: path, skip: z.array(z.string().max(600)).max(1000).optional(), ...limits }),
     z.strictObject({ run }),
   ),
   /**

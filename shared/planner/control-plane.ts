@@ -15,6 +15,7 @@ import { ignoredForCgroup } from '../spec/system-verification.ts';
 import { kubeletKubeconfig } from '../templates/kubelet.ts';
 import { type Attempt, ignoredAtFirst, ignoredOnRetry, kubeadmInit, kubeadmJoin, minor } from '../templates/kubeadm.ts';
 import { memberName } from '../templates/etcd.ts';
+import { withKubeadmTimeouts } from '../templates/kubeadm-timeouts.ts';
 import { startupProbePatches } from '../templates/startup-probes.ts';
 import { keepsLeaves } from './certificates.ts';
 import { etcdClientPkiOf } from './etcd.ts';
@@ -64,7 +65,7 @@ export function workers(site: Site): StepDraft[] {
     needs: [stepId(core.init, site.first), stepId(core.kubernetes, node), stepId(core.images, node)],
     risk: 'irreversible',
     resources: [
-      ...configuration(site, node, kubeadmJoin(site, node)),
+      ...configuration(site, node, kubeadmJoin),
       ...leaves(node),
       {
         ...joinCommand(site, node, 'join-worker'),
@@ -106,7 +107,7 @@ function init(site: Site, leaves: readonly Resource[]): StepDraft {
     ],
     risk: 'irreversible',
     resources: [
-      ...configuration(site, first, kubeadmInit(site, first)),
+      ...configuration(site, first, kubeadmInit),
       ...leaves,
       {
         kind: 'command',
@@ -168,7 +169,7 @@ function joinMaster(site: Site, node: SiteNode, before: SiteNode, leaves: readon
     ],
     risk: 'irreversible',
     resources: [
-      ...configuration(site, node, kubeadmJoin(site, node)),
+      ...configuration(site, node, kubeadmJoin),
       ...kubeletCredential(site, node),
       ...leaves,
       ...(isJoining(site, node) ? [beforeJoining(site, node)] : []),
@@ -200,13 +201,16 @@ const beforeJoining = ({ spec, first }: Site, node: SiteNode): Resource =>
       };
 
 /** kubeadm's documents, what the API server reads besides, and what this node's kubelet has of its own. */
-function configuration(site: Site, node: SiteNode, documents: string): Resource[] {
-  const { spec } = site;
+function configuration(site: Site, node: SiteNode, documentsOf: typeof kubeadmInit): Resource[] {
+  const { spec, timeoutFactor } = site;
+  const documents = documentsOf({ ...site, spec: withKubeadmTimeouts(spec, timeoutFactor) }, node);
   return [
     ...(node.master ? hardeningFiles(site) : []),
     ...(spec.hardening !== undefined && spec.certificates.validity.leaves === 365 ? kubeletServer(node) : []),
     { kind: 'file', path: layout.kubeadmConfig, mode: 0o600, content: documents },
-    ...(node.master ? startupProbePatches(spec).map((patch) => ({ kind: 'file', mode: 0o644, ...patch }) as const) : []),
+    ...(node.master
+      ? startupProbePatches(spec, timeoutFactor).map((patch) => ({ kind: 'file', mode: 0o644, ...patch }) as const)
+      : []),
     ...kubeletFiles(spec, node),
   ];
 }

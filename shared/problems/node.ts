@@ -1,4 +1,5 @@
 import { kind } from './define.ts';
+import { longerLimits } from './slow-hosts.ts';
 
 const lives = { alive: 'is connected now', busy: 'is gone, but its commands still run', gone: 'is gone' };
 const livesZh = { alive: '仍在连接中', busy: '已断开，但其命令仍在运行', gone: '已断开' };
@@ -31,13 +32,18 @@ export const nodeProblems = {
       remedies: [
         'Look at the host: a full or failing disk, no memory left, a service that hangs while it starts',
         'Then resume the run: finished work is not repeated',
+        longerLimits.en,
       ],
     }),
     zh: (p) => ({
       what: '主机未及时应答',
       found: `“${p.verb}”之后 ${p.seconds} 秒内无应答`,
       expected: '收到应答',
-      remedies: ['检查主机：磁盘已满或故障、内存耗尽、服务启动时挂起', '然后继续运行：已完成的工作会被识别，不会重复执行'],
+      remedies: [
+        '检查主机：磁盘已满或故障、内存耗尽、服务启动时挂起',
+        '然后继续运行：已完成的工作会被识别，不会重复执行',
+        longerLimits.zh,
+      ],
     }),
   }),
   'node.malformed': kind<{ verb: string }>({

@@ -1,5 +1,6 @@
 import { amissWords } from './amiss.ts';
 import { kind, list } from './define.ts';
+import { longerLimits } from './slow-hosts.ts';
 
 /** Problems found by the tests of a finished cluster. */
 export const proofProblems = {
@@ -15,6 +16,7 @@ export const proofProblems = {
           window: 'Check the hosts named above on the page “Cluster status”',
         },
         { cli: 'Then run barque verify again; the deployment itself is kept', window: 'Then try again; finished steps are kept' },
+        longerLimits.en,
       ],
     }),
     zh: (p) => ({
@@ -27,6 +29,7 @@ export const proofProblems = {
       remedies: [
         { cli: '查看所列主机的状态（barque status）', window: '在“集群状态”页面查看所列主机' },
         { cli: '然后再次运行 barque verify；没有任何内容被撤销', window: '然后重试；已完成的步骤会保留' },
+        longerLimits.zh,
       ],
     }),
   }),

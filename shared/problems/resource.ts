@@ -1,5 +1,6 @@
 import { kind, list } from './define.ts';
 import { aspectWords, resourceWords } from '../resources/words.ts';
+import { longerLimits } from './slow-hosts.ts';
 
 /** Problems while changing a host to match the plan. */
 export const resourceProblems = {
@@ -105,13 +106,18 @@ export const resourceProblems = {
       remedies: [
         `Correct the cause that its log names (all of it: \`journalctl -u ${p.unit}\` on the host)`,
         'Then resume the run: the service is started again',
+        longerLimits.en,
       ],
     }),
     zh: (p) => ({
       what: `服务在运行但未正常工作：${p.unit}`,
       found: `启动 ${p.seconds} 秒后仍无应答，询问结果和日志末尾见下`,
       expected: '服务能够应答',
-      remedies: [`根据日志排除故障（在主机上用 \`journalctl -u ${p.unit}\` 查看完整日志）`, '然后继续运行：该服务会再次启动'],
+      remedies: [
+        `根据日志排除故障（在主机上用 \`journalctl -u ${p.unit}\` 查看完整日志）`,
+        '然后继续运行：该服务会再次启动',
+        longerLimits.zh,
+      ],
     }),
   }),
   'service.waits': kind<{ unit: string; others: readonly string[]; seconds: number }>({
@@ -168,13 +174,13 @@ export const resourceProblems = {
       what: `A command took too long and was stopped: ${p.command}`,
       found: `still running after ${p.seconds} s; the end of its output is below`,
       expected: `an end within ${p.seconds} s`,
-      remedies: ['Find out from its output what it waited for, correct that, and resume the run'],
+      remedies: ['Find out from its output what it waited for, correct that, and resume the run', longerLimits.en],
     }),
     zh: (p) => ({
       what: `命令超时并已停止：${p.command}`,
       found: `${p.seconds} 秒后仍在运行，最后几行输出见下方`,
       expected: `${p.seconds} 秒内结束`,
-      remedies: ['查看输出中它在等待什么，排除后继续运行'],
+      remedies: ['查看输出中它在等待什么，排除后继续运行', longerLimits.zh],
     }),
   }),
   'command.guarded': kind<{ command: string; found: string }>({

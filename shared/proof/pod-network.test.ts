@@ -31,6 +31,7 @@ describe('the pods that test the network', () => {
     expect(Object.fromEntries(env.map((e) => [e.name, e.value]))).toEqual({
       PEERS: 'peers.barque-proof.svc.site.local',
       SERVICE: 'page.barque-proof.svc.site.local',
+      TIMEOUT_FACTOR: '1',
       WANTED: '2',
     });
   });

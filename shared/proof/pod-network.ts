@@ -12,7 +12,7 @@ export const provenNodes = 25;
  * DaemonSet's pods are ready, and a pod's log names the pods that it could not reach.
  */
 const script = `
-page=$(seq 4000)
+page=$(seq 4000) factor=\${TIMEOUT_FACTOR:-1}
 mkdir -p /tmp/www && echo "$page" > /tmp/www/index.html && httpd -p 8080 -h /tmp/www
 while :; do
   amiss=
@@ -20,13 +20,13 @@ while :; do
   n=0
   for ip in $peers; do
     n=$((n + 1))
-    [ "$(timeout 2 wget -q -O - "http://$ip:8080/" 2>/dev/null)" = "$page" ] || amiss="$amiss $ip"
+    [ "$(timeout $((2 * factor)) wget -q -O - "http://$ip:8080/" 2>/dev/null)" = "$page" ] || amiss="$amiss $ip"
   done
   [ "$n" = "$WANTED" ] || amiss="$amiss dns:$n/$WANTED"
-  [ "$(timeout 2 wget -q -O - "http://$SERVICE:8080/" 2>/dev/null)" = "$page" ] || amiss="$amiss service"
+  [ "$(timeout $((2 * factor)) wget -q -O - "http://$SERVICE:8080/" 2>/dev/null)" = "$page" ] || amiss="$amiss service"
   if [ -z "$amiss" ]; then touch /tmp/www/proven; echo proven; sleep 3600; fi
   echo "amiss:$amiss"
-  sleep 1
+  sleep $factor
 done
 `;
 
@@ -44,8 +44,11 @@ const addresses = `answers() {
 }
 `;
 
-/** The pods on the given nodes, and the two services through which they find each other. */
-export function proofManifest(nodes: readonly string[], image: string, dnsDomain: string): string {
+/**
+ * The pods on the given nodes, and the two services through which they find each other.
+ * @param factor what their time limits and pauses are multiplied by
+ */
+export function proofManifest(nodes: readonly string[], image: string, dnsDomain: string, factor = 1): string {
   const labels = { app: 'barque-proof' };
   const metadata = (name: string) => ({ name, namespace: proofNamespace });
   const service = (name: string, spec: object) => ({
@@ -90,9 +93,10 @@ export function proofManifest(nodes: readonly string[], image: string, dnsDomain
                   { name: 'PEERS', value: `peers.${domain}` },
                   { name: 'SERVICE', value: `page.${domain}` },
                   { name: 'WANTED', value: String(nodes.length) },
+                  { name: 'TIMEOUT_FACTOR', value: String(factor) },
                 ],
                 // a probe that runs a command would start runc on every node each second
-                readinessProbe: { httpGet: { port: 8080, path: '/proven' }, periodSeconds: 1 },
+                readinessProbe: { httpGet: { port: 8080, path: '/proven' }, periodSeconds: factor, timeoutSeconds: factor },
               },
             ],
           },

@@ -46,6 +46,8 @@ export interface Site extends SurveyedSite {
   readonly founder: Pick<NamedNode, 'name' | 'nodeAddress'>;
   /** The purpose of the plan. */
   readonly scope: Scope;
+  /** What the operator multiplies time limits by; the plan needs it for those of kubeadm. */
+  readonly timeoutFactor?: number | undefined;
   /** The images of an existing cluster's DaemonSets, if nodes join it. */
   readonly running?: readonly string[] | undefined;
   /** Where an existing cluster has pods that need privileges, if it is to get strict hardening. */

@@ -19,11 +19,15 @@ function hasOwnTimeouts({ init, join, cluster }: ClusterSpec['merge']['kubeadm']
  * Patches for the static pods that kubeadm makes on a master, which let them become Ready as soon as they work.
  * https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/control-plane-flags/#patches
  */
-export function startupProbePatches({ etcd, merge }: ClusterSpec): { readonly path: string; readonly content: string }[] {
+export function startupProbePatches(
+  { etcd, merge }: ClusterSpec,
+  timeoutFactor = 1,
+): { readonly path: string; readonly content: string }[] {
   if (hasOwnTimeouts(merge.kubeadm)) return [];
   const pods = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', ...(etcd.topology === 'stacked' ? ['etcd'] : [])];
+  const failureThreshold = startupProbe.failureThreshold * timeoutFactor;
   return pods.map((name) => ({
     path: `${patchDirectory}/${name}+strategic.yaml`,
-    content: yaml({ spec: { containers: [{ name, startupProbe }] } }),
+    content: yaml({ spec: { containers: [{ name, startupProbe: { ...startupProbe, failureThreshold } }] } }),
   }));
 }

@@ -6,7 +6,7 @@ import { type OptionDefinition, options } from './options.ts';
 /** Options for opening a workspace. The vault of a new one is encrypted with the passphrase. */
 export const workspace = ['file', 'workspace', 'passphrase'] as const;
 /** Options for connecting to hosts. */
-export const hosts = [...workspace, 'secrets', 'local', 'yes'] as const;
+export const hosts = [...workspace, 'secrets', 'local', 'timeout-factor', 'yes'] as const;
 
 export const toDirectory: OptionDefinition & { readonly name: string } = {
   ...options.to,

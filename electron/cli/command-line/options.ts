@@ -112,6 +112,13 @@ export const options = define({
       zh: '过了此本地时间后，在下一个不可撤销的步骤之前停止',
     },
   },
+  'timeout-factor': {
+    value: { en: 'N', zh: '倍数' },
+    about: {
+      en: "for slow hosts: multiply all time limits, also kubeadm's, by 1 to 20",
+      zh: '用于较慢的主机：将所有超时时间（包括 kubeadm 的）乘以 1 到 20 倍',
+    },
+  },
   within: {
     value: { en: 'DAYS', zh: '天数' },
     about: { en: 'mark certificates that expire within this many days (30)', zh: '标出在此天数内到期的证书（默认 30）' },

@@ -16,6 +16,7 @@ export async function beginRun(
   }: Pick<EngineState, 'practiceHosts' | 'previews' | 'runs' | 'questions' | 'file'>,
   workspace: Workspace,
   order: NewOrder,
+  timeoutFactor?: number,
 ): Promise<{ run: string }> {
   const spec = specIn(order.spec);
   // a run without its secrets would fail at once
@@ -26,6 +27,6 @@ export async function beginRun(
   await previews.get(workspace.dir);
   const run = await workspace.newRun();
   const lease = await takeLease(workspace.dir, run);
-  runs.begin({ workspace, run, lease, spec, order, inProcess, speed, language }, questions);
+  runs.begin({ workspace, run, lease, spec, order, inProcess, speed, language, timeoutFactor }, questions);
   return { run };
 }

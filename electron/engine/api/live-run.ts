@@ -30,6 +30,7 @@ export interface LiveOrder {
   readonly inProcess: Operator['inProcess'];
   /** Only in practice: how many times faster than real hosts it runs. */
   readonly speed?: number | undefined;
+  readonly timeoutFactor?: Operator['timeoutFactor'];
   /** In which its end is told elsewhere. */
   readonly language?: Language | undefined;
 }
@@ -133,7 +134,7 @@ export class LiveRun {
   }
 
   async #deploy(questions: Questions): Promise<void> {
-    const { workspace, spec, order, run, inProcess, speed } = this.#order;
+    const { workspace, spec, order, run, inProcess, speed, timeoutFactor } = this.#order;
     const { spec: yaml, skipped } = order;
     const { signal } = this.#cancel;
     const told = {
@@ -147,7 +148,7 @@ export class LiveRun {
       },
     };
     const operator = operatorOf(questions, signal, told, inProcess);
-    const reaching = await openReach(workspace, operator, signal);
+    const reaching = await openReach(workspace, { ...operator, timeoutFactor }, signal);
     const doing = (what: Doing) => {
       this.#doing = what;
       this.#changed();

@@ -43,12 +43,12 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
   };
 
   return {
-    'runs.start': async ({ dir, spec, accepted }) => {
+    'runs.start': async ({ dir, spec, accepted, timeoutFactor }) => {
       const workspace = await clusters.of(dir);
       const bundle = await bundleOf(workspace);
-      return beginRun(engine, workspace, { operation: 'deploy', spec, bundle, accepted, skipped: [] });
+      return beginRun(engine, workspace, { operation: 'deploy', spec, bundle, accepted, skipped: [] }, timeoutFactor);
     },
-    'runs.verify': async ({ dir }) => {
+    'runs.verify': async ({ dir, timeoutFactor }) => {
       const workspace = await clusters.of(dir);
       if (!(await isBegun(workspace.dir))) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
       const deployed = await latestDeployOrder(workspace);
@@ -56,14 +56,14 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
       const bundle = deployed !== undefined && existsSync(deployed.bundle) ? deployed.bundle : await bundleOf(workspace);
       const accepted = [...(deployed?.accepted ?? []), ...((await workspace.readDraft())?.accepted ?? [])];
       const spec = await presentSpec(workspace);
-      return beginRun(engine, workspace, { operation: 'verify', spec, bundle, accepted, skipped: [] });
+      return beginRun(engine, workspace, { operation: 'verify', spec, bundle, accepted, skipped: [] }, timeoutFactor);
     },
-    'runs.resume': async ({ dir, skip = [] }, signal) => {
+    'runs.resume': async ({ dir, skip = [], timeoutFactor }, signal) => {
       const workspace = await clusters.of(dir);
       const order = await latestOrder(workspace);
       if (order === undefined) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
       const decided = await decideSkips(workspace, skip, thisPerson(), Date.now(), signal);
-      return beginRun(engine, workspace, { ...order, skipped: withSkips(order.skipped, decided) });
+      return beginRun(engine, workspace, { ...order, skipped: withSkips(order.skipped, decided) }, timeoutFactor);
     },
     'runs.follow': async function* ({ dir, run }, signal) {
       const journal = await journalOf(dir, run);

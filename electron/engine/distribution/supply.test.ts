@@ -3,6 +3,7 @@ import type { Answer, Ask } from '../node/ask.ts';
 import type { Node } from '../node/node.ts';
 import { ChainSupply } from './supply.ts';
 import type { Member } from './transfer.ts';
+import { Pace } from '../node/pace.ts';
 
 const { signal } = new AbortController();
 const hex = (digit: string) => digit.repeat(64);
@@ -55,6 +56,7 @@ function harbour(names: readonly string[], ends: Readonly<Record<string, readonl
     };
     return {
       host,
+      pace: new Pace(),
       close: () => undefined,
       ask: async (asks) => {
         const results: unknown[] = [];

@@ -3,6 +3,7 @@ import { type Problem, ProblemError } from '../../../shared/problems/problem.ts'
 import { resolveNode } from '../../../shared/spec/resolve.ts';
 import { concurrently } from '../concurrency/concurrently.ts';
 import { type Node, openNode } from '../node/node.ts';
+import { Pace } from '../node/pace.ts';
 import { Bastions } from '../transport/bastion.ts';
 import { CredentialGate } from '../transport/credential-gate.ts';
 import type { HostKeys } from '../transport/host-keys.ts';
@@ -19,6 +20,8 @@ export interface Reach extends Pick<ConnectDeps, 'ask' | 'onFirstContact'> {
   readonly hostKeys: HostKeys;
   /** The node that this program runs on, by its name in the spec; it is reached without SSH. */
   readonly local: string | undefined;
+  /** What the operator multiplies the time limits of work on the hosts by. */
+  readonly timeoutFactor?: number | undefined;
   /** Hosts that are in this process, by their names in the spec: practice hosts, if there are too many for SSH handshakes. */
   readonly inProcess?: ((host: string) => Transport | undefined) | undefined;
 }
@@ -98,7 +101,7 @@ export function reaching(spec: Pick<ClusterSpec, 'access' | 'storage'>, reach: R
       const { name, address, port, access } = resolveNode(spec, of);
       const here = name === reach.local ? openLocal(name, access.become, deps) : reach.inProcess?.(name);
       const transport = here ?? (await reopening((abort) => connect({ name, address, port, access }, deps, abort), signal));
-      const node = openNode(transport);
+      const node = openNode(transport, undefined, new Pace(reach.timeoutFactor));
       const former = opened.get(name);
       opened.set(name, { node, transport });
       former?.node.close();

@@ -6,7 +6,7 @@ import { type Ask, Secrets } from '../vault/secrets.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /** What the operator's side provides for connecting to hosts. */
-export interface Operator extends Pick<Reach, 'ask' | 'onFirstContact' | 'local' | 'inProcess'> {
+export interface Operator extends Pick<Reach, 'ask' | 'onFirstContact' | 'local' | 'inProcess' | 'timeoutFactor'> {
   /** Secrets that were given in addition to those in the vault. */
   readonly given: ReadonlyMap<string, string>;
   /** Asks for a missing secret; absent if nobody can be asked. */
@@ -28,9 +28,17 @@ export const thisPerson = (): string => `${userInfo().username}@${hostname()}`;
 
 export async function openReach(workspace: Workspace, operator: Operator, signal: AbortSignal): Promise<Reaching> {
   const secrets = new Secrets(operator.given, workspace.vault, operator.askSecret, signal);
-  const { ask, onFirstContact, local, inProcess } = operator;
+  const { ask, onFirstContact, local, inProcess, timeoutFactor } = operator;
   return {
-    reach: { secrets: secrets.get, hostKeys: await openHostKeys(workspace.knownHosts), local, inProcess, onFirstContact, ask },
+    reach: {
+      secrets: secrets.get,
+      hostKeys: await openHostKeys(workspace.knownHosts),
+      local,
+      inProcess,
+      onFirstContact,
+      ask,
+      timeoutFactor,
+    },
     hide: maskGrowing(secrets.seen),
     conceal: secrets.conceal,
     who: thisPerson(),

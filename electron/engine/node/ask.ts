@@ -26,6 +26,8 @@ export interface Ask<T> {
   readonly payload?: Payload | undefined;
   /** The time limit on the host in seconds, without the time for sending the payload. */
   readonly seconds: number;
+  /** The position of the argument that is the helper's own time limit, if there is one. */
+  readonly limitAt?: number;
   /** Whether it waits or sends much data. Such requests leave one channel free for quick ones. */
   readonly long?: boolean;
   /** @throws {VerbFailed} if the answer does not have the expected form */

@@ -17,7 +17,8 @@ export interface ImageState {
 /** The images that containerd has; empty if it does not run. */
 export const images = (socket: string): Ask<ImageState[]> => ({
   verb: 'images',
-  args: [socket],
+  args: [socket, '30'],
+  limitAt: 1,
   seconds: 60,
   // REF TYPE DIGEST SIZE PLATFORMS LABELS
   read: (answer) =>
@@ -33,7 +34,8 @@ export const images = (socket: string): Ask<ImageState[]> => ({
 /** The digests in containerd's content store; empty if it does not run. */
 export const content = (socket: string): Ask<ReadonlySet<string>> => ({
   verb: 'content',
-  args: [socket],
+  args: [socket, '30'],
+  limitAt: 1,
   seconds: 60,
   read: (answer) => new Set(lines(answer).map((line) => z.string().max(200).parse(line.trim()))),
 });

@@ -3,6 +3,7 @@ import type { Dial, Transport } from '../transport/transport.ts';
 import { VerbFailed, type Answer, type Ask, type Results } from './ask.ts';
 import { productionDirectories, type HelperDirectories } from './channel.ts';
 import { ChannelPool } from './channel-pool.ts';
+import { Pace } from './pace.ts';
 
 /** A host with a running node helper. */
 export interface Node {
@@ -15,6 +16,8 @@ export interface Node {
    * @throws {ProblemError} `node.*`, `ssh.*`, `root.*`; the signal's reason if it was aborted
    */
   readonly ask: <const A extends readonly Ask<unknown>[]>(asks: A, signal: AbortSignal) => Promise<Results<A>>;
+  /** How fast the host is; every time limit of work on it follows that. */
+  readonly pace: Pace;
   /** Opens a TCP connection from the host; absent if that is impossible. */
   readonly dial?: Dial | undefined;
   /** Ends the helper's processes on the host. Supervised commands continue. */
@@ -22,14 +25,15 @@ export interface Node {
 }
 
 /** Creates a node; the helper is started with the first request. */
-export function openNode(transport: Transport, directories: HelperDirectories = productionDirectories): Node {
+export function openNode(transport: Transport, directories: HelperDirectories = productionDirectories, pace = new Pace()): Node {
   const pool = new ChannelPool(transport, directories);
   const { host } = transport;
   return {
     host,
+    pace,
     ask: async <const A extends readonly Ask<unknown>[]>(asks: A, signal: AbortSignal) => {
       if (asks.length === 0) return readAll(host, asks, []);
-      const answers = await pool.exchange(asks, signal);
+      const answers = await pace.exchange(asks, (scaled) => pool.exchange(scaled, signal));
       return readAll(host, asks, answers);
     },
     dial: transport.dial,

@@ -12,7 +12,7 @@ function ask<T>(
   verb: string,
   args: readonly (string | number)[],
   read: (answer: Answer) => T,
-  more: { seconds?: number; payload?: Payload; long?: boolean } = {},
+  more: Partial<Pick<Ask<T>, 'seconds' | 'limitAt' | 'payload' | 'long'>> = {},
 ): Ask<T> {
   return { verb, args: args.map(String), seconds: QUICK, ...more, read };
 }
@@ -166,11 +166,11 @@ export const run = (seconds: number, argv: readonly string[]): Ask<Ran> =>
     'run',
     [seconds, ...argv],
     ({ status, output, errors }) => ({ status, output: output.toString('utf8'), errors: errors.toString('utf8') }),
-    { seconds: seconds + 15 },
+    { seconds: seconds + 15, limitAt: 0 },
   );
 
 /** Runs a short command that changes the host and may be repeated. It must succeed. */
-export const change = (argv: readonly string[]): Ask<void> => ask('run', [QUICK - 15, ...argv], done);
+export const change = (argv: readonly string[]): Ask<void> => ask('run', [QUICK - 15, ...argv], done, { limitAt: 0 });
 
 // ---- Files ----
 

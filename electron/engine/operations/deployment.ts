@@ -147,7 +147,8 @@ export async function prepareDeployment(
   const record = scope.kind === 'create' && !scope.founded ? undefined : before;
   const known = { record, scope, first: firstAsked(found.observed, before) };
   const seen = siteOf(spec, uid, found.facts, bundle.manifest, known);
-  const site = { ...seen, trust: trust?.publicKeys, ...(await askWorkloads(seen, fleet, signal)) };
+  const timeoutFactor = fleet.nodes.get(seen.first.name)?.pace.chosen;
+  const site = { ...seen, timeoutFactor, trust: trust?.publicKeys, ...(await askWorkloads(seen, fleet, signal)) };
   const all = [...(await signatureFindings(bundle, workspace.cluster.practice === true)), ...runChecks(site)];
   // other findings on hosts of another cluster are irrelevant here
   const findings = state.kind === 'foreign' ? all.filter(({ check }) => check === 'leftovers') : all;

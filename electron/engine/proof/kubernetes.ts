@@ -20,7 +20,7 @@ export const kubectl = (...args: readonly string[]): readonly string[] => [
 
 /**
  * Waits a few seconds on the host until objects are Ready: one kubectl that watches costs a busy master less than many requests.
- * Its output is ignored, because the next check shows the result.
+ * Its output is ignored, because the next check shows the result. On a slow host, starting it costs more than it saves.
  */
 const watch = (...objects: readonly string[]) =>
   run(10, [
@@ -38,7 +38,7 @@ export function nodesReady(node: Node, { nodes }: Extract<Proof, { name: 'nodes-
   let waiting: readonly string[] = [];
   return async (signal, saw) => {
     const [first] = waiting;
-    if (first !== undefined) await node.ask([watch('node', first)], signal);
+    if (first !== undefined && !node.pace.isSlow) await node.ask([watch('node', first)], signal);
     const [answer] = await node.ask([run(10, kubectl(...nodesQuery))], signal);
     const listed = nodesOf(answer.output);
     saw?.(`${listed.filter(({ ready }) => ready).length}/${listed.length} Ready`);
@@ -59,7 +59,7 @@ export function systemPodsReady(node: Node, { namespaces, away, of }: Extract<Pr
   // one pod only: kubectl waits for several in turn, with requests for each, and at five requests a second
   let watching: ReturnType<typeof watchPod> = [];
   return async (signal, saw) => {
-    await node.ask(watching.slice(0, 1), signal);
+    if (!node.pace.isSlow) await node.ask(watching.slice(0, 1), signal);
     const ask = (namespace: string) => node.ask([run(10, kubectl(...podsQuery(namespace)))], signal);
     const answers = (await concurrently(namespaces, 2, ask)).flat();
     const found = answers.map(({ status, output }, at) => ({

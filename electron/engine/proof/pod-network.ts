@@ -7,7 +7,7 @@ import type { Node } from '../node/node.ts';
 import { put, run } from '../node/verbs.ts';
 import { evidenceOf } from '../transport/evidence.ts';
 import { kubectl, watchPod } from './kubernetes.ts';
-import type { Look } from './look.ts';
+import type { Look, Nodes } from './look.ts';
 
 const namespaceQuery = ['get', 'namespace', proofNamespace, '--ignore-not-found', '-o', 'jsonpath={.status.phase}'];
 
@@ -15,6 +15,7 @@ const namespaceQuery = ['get', 'namespace', proofNamespace, '--ignore-not-found'
 export function podNetwork(
   node: Node,
   { nodes, image, dnsDomain }: Extract<Proof, { name: 'pod-network' }>,
+  hosts: Nodes = new Map(),
 ): { look: Look; done: (signal: AbortSignal) => Promise<void> } {
   const proven = nodes.slice(0, provenNodes);
   const path = `${layout.manifests}/proof.yaml`;
@@ -26,12 +27,13 @@ export function podNetwork(
         // the namespace of an earlier test may still be deleted in the background, which would delete these pods too
         const [left] = await node.ask([run(10, kubectl(...namespaceQuery))], signal);
         if (left.output.trim() === 'Terminating') return [amiss('namespace-going', proofNamespace)];
-        const manifest = Buffer.from(proofManifest(proven, image, dnsDomain));
+        const factor = Math.max(node.pace.factor, ...[...hosts.values()].map(({ pace }) => pace.factor));
+        const manifest = Buffer.from(proofManifest(proven, image, dnsDomain, factor));
         const [, answer] = await node.ask([put(path, 0o600, manifest, 'own'), run(20, kubectl('apply', '-f', path))], signal);
         if (answer.status !== 0) return [evidenceOf(answer.errors, 1)[0] ?? 'kubectl apply failed'];
         applied = true;
       }
-      await node.ask(watching, signal);
+      if (!node.pace.isSlow) await node.ask(watching, signal);
       const [pods] = await node.ask([run(10, kubectl(...podsQuery(proofNamespace)))], signal);
       if (pods.status !== 0) return [amiss('api-silent')];
       saw?.(`${proofNamespace}: ${readyPods(pods.output)}`);

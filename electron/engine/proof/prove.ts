@@ -3,6 +3,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { proofNamespace } from '../../../shared/proof/pod-network.ts';
 import type { Proof, ProofResource } from '../../../shared/resources/proof.ts';
 import { waitingFor } from '../../../shared/run/waiting.ts';
+import { Deadline } from '../node/deadline.ts';
 import type { Node } from '../node/node.ts';
 import type { ResourceContext } from '../resources/context.ts';
 import { ended } from './ended.ts';
@@ -60,38 +61,39 @@ export function lookOf(proof: Proof, node: Node, nodes: Nodes): Proving {
     case 'certificate-validity':
       return { look: certificateValidity(nodes, proof) };
     case 'pod-network':
-      return { ...podNetwork(node, proof), why: whyPods(node, [proofNamespace]) };
+      return { ...podNetwork(node, proof, nodes), why: whyPods(node, [proofNamespace]) };
   }
 }
 
 /**
- * Repeats the check until the test passes. @throws {ProblemError} `proof.failed` with the remaining reasons after the time limit
+ * Repeats the check until the test passes, for as long as something advances.
+ * @throws {ProblemError} `proof.failed` with the remaining reasons after the time limit
  */
 export async function prove({ proof, timeoutSeconds }: ProofResource, context: ResourceContext, nodes: Nodes): Promise<void> {
-  const { look, why, done } = lookOf(proof, context.node, nodes);
-  const { signal, emit } = context;
-  const timeout = AbortSignal.timeout(timeoutSeconds * 1000);
-  const both = AbortSignal.any([signal, timeout]);
-  let amiss: readonly string[] = [];
+  const { node, signal, emit } = context;
+  const { look, why, done } = lookOf(proof, node, nodes);
+  const deadline = new Deadline(timeoutSeconds, node, ...nodes.values());
   try {
-    for (;;) {
+    for (let told = ''; ;) {
       const seen: string[] = [];
-      const found = await look(both, (line) => seen.push(line));
-      if (found.length === 0) {
+      const amiss = await look(signal, (line) => seen.push(line));
+      if (amiss.length === 0) {
         for (const line of seen) emit({ type: 'step-output', line });
         return;
       }
-      if (found.join() !== amiss.join()) emit({ type: 'step-waiting', what: waitingFor(found) });
-      amiss = found;
-      await sleep(pauseMs, undefined, { signal: both });
+      const what = waitingFor(amiss);
+      if (what !== told) emit({ type: 'step-waiting', what });
+      told = what;
+      deadline.reached([...amiss, ...seen].join());
+      if (deadline.passed) {
+        // a cluster that cannot tell why is no other failure
+        const evidence = await why?.(amiss, signal).catch(() => []);
+        signal.throwIfAborted();
+        const params = { proof: proof.name, amiss, seconds: deadline.seconds };
+        throw new ProblemError(problem('proof.failed', params, { host: node.host, evidence }));
+      }
+      await sleep(node.pace.pauseMs(pauseMs), undefined, { signal });
     }
-  } catch (error) {
-    if (signal.aborted || !timeout.aborted) throw error;
-    // a cluster that cannot tell why is no other failure
-    const evidence = await why?.(amiss, signal).catch(() => []);
-    signal.throwIfAborted();
-    const params = { proof: proof.name, amiss, seconds: timeoutSeconds };
-    throw new ProblemError(problem('proof.failed', params, { host: context.node.host, evidence }));
   } finally {
     // also after a failure; a cancelled run does not wait for it
     if (!signal.aborted) await done?.(signal);

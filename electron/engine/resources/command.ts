@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Again, CommandResource } from '../../../shared/resources/command.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { look, start, stop, wait, type CommandState } from '../node/command-verbs.ts';
+import { Deadline } from '../node/deadline.ts';
 import { put, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { ownershipOf, render } from './documents.ts';
@@ -82,7 +83,9 @@ const nameOf = ({ argv }: CommandResource): string => argv.slice(0, 3).join(' ')
 
 /** If the cluster does not answer for a while, the command must not run again. */
 const notShown = (resource: CommandResource, { node }: ResourceContext): ProblemError =>
-  new ProblemError(problem('command.not-shown', { command: nameOf(resource), seconds: SHOWN_WITHIN }, { host: node.host }));
+  new ProblemError(
+    problem('command.not-shown', { command: nameOf(resource), seconds: SHOWN_WITHIN * node.pace.factor }, { host: node.host }),
+  );
 
 /** Starts the command. Returns the entry of `again` that was used, if any. */
 async function startCommand(
@@ -165,16 +168,17 @@ async function untilItsEnd(resource: CommandResource, context: ResourceContext):
   const { unit, tells, timeoutSeconds } = resource;
   const { node, signal, emit } = context;
   const lines = new OutputLines((line) => emit({ type: 'step-output', line }));
-  const deadline = performance.now() + timeoutSeconds * 1000;
+  const deadline = new Deadline(timeoutSeconds, node);
   const command = nameOf(resource);
   const failure = async (of: Problem) =>
     new ProblemError({ ...of, host: node.host, evidence: [...lines.evidence, ...(await told(tells ?? [], context))] });
   for (let offset = 0; ;) {
-    const [now] = await node.ask([wait(unit, offset, LOOK_SECONDS)], signal);
+    const [now] = await node.ask([wait(unit, offset, LOOK_SECONDS * node.pace.factor)], signal);
     if (now.state === 'none') throw await failure(problem('command.lost', { command }));
     offset += now.output.length;
     lines.push(now.output);
-    const late = performance.now() > deadline;
+    deadline.reached(String(offset));
+    const late = deadline.passed;
     if (now.state !== 'running') {
       if (now.output.length > 0 && !late) continue; // there may be more of it
       lines.end();
@@ -184,7 +188,7 @@ async function untilItsEnd(resource: CommandResource, context: ResourceContext):
     }
     if (late) {
       await node.ask([stop(unit)], signal);
-      throw await failure(problem('command.timeout', { command, seconds: timeoutSeconds }));
+      throw await failure(problem('command.timeout', { command, seconds: deadline.seconds }));
     }
   }
 }
@@ -209,10 +213,10 @@ async function told(tells: readonly (readonly string[])[], { node, signal, emit 
 
 /** Observes the command until its result shows, or the time is up. */
 async function untilShown(resource: CommandResource, context: ResourceContext): Promise<Known> {
-  const deadline = performance.now() + SHOWN_WITHIN * 1000;
+  const deadline = new Deadline(SHOWN_WITHIN, context.node);
   for (;;) {
     const known = await observe([command.wants(resource)], new Map(), context);
-    if (showsDone(resource, known) || performance.now() > deadline) return known;
-    await sleep(1000, undefined, { signal: context.signal });
+    if (showsDone(resource, known) || deadline.passed) return known;
+    await sleep(context.node.pace.pauseMs(1000), undefined, { signal: context.signal });
   }
 }

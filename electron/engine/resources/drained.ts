@@ -41,7 +41,8 @@ export const drained: SlowKind<DrainedResource> = {
  * @throws {ProblemError} `leave.held-up`, with what prevents the eviction
  */
 async function bring(resource: DrainedResource, { node, signal, emit }: ResourceContext): Promise<undefined> {
-  const { timeoutSeconds, node: name } = resource;
+  const name = resource.node;
+  const timeoutSeconds = resource.timeoutSeconds * node.pace.factor;
   const deadline = performance.now() + timeoutSeconds * 1000;
   const rounds = timeoutSeconds / ROUND;
   const lines = new OutputLines((line) => emit({ type: 'step-output', line }));

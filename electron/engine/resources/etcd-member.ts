@@ -10,6 +10,7 @@ import { etcdAnsweredBy, etcdMembersOf, etcdMembersQuery } from '../../../shared
 import { learnt, type Membership, type NextChange, nextChange, stageIn } from '../../../shared/proof/etcd-membership.ts';
 import { waitingFor } from '../../../shared/run/waiting.ts';
 import type { Node } from '../node/node.ts';
+import { Deadline } from '../node/deadline.ts';
 import { type Ran, run } from '../node/verbs.ts';
 import { evidenceOf } from '../transport/evidence.ts';
 import type { ResourceContext } from './context.ts';
@@ -57,7 +58,7 @@ function membershipOf(list: Ran | undefined, states: Ran): Membership | undefine
 async function bring(resource: EtcdMemberResource, context: ResourceContext, { known }: Now): Promise<Known> {
   const { node, signal, emit } = context;
   const { member, wanted, pki, timeoutSeconds } = resource;
-  const deadline = performance.now() + timeoutSeconds * 1000;
+  const deadline = new Deadline(timeoutSeconds, node);
   let told = '';
   for (;;) {
     const [states] = await node.ask([askStates(pki)], signal);
@@ -71,14 +72,15 @@ async function bring(resource: EtcdMemberResource, context: ResourceContext, { k
     const evidence = evidenceOf(attempt?.errors ?? '', 3);
     const progress = membership && wanted === 'voter' ? learnt(resource, membership) : undefined;
     const inTheWay = next.kind === 'wait' ? next.amiss : [progress ?? evidence.at(-1) ?? amiss('etcd-silent')];
-    if (performance.now() > deadline) {
-      const params = { member: member.name, wanted, amiss: inTheWay, seconds: timeoutSeconds };
+    deadline.reached(progress ?? '');
+    if (deadline.passed) {
+      const params = { member: member.name, wanted, amiss: inTheWay, seconds: deadline.seconds };
       throw new ProblemError(problem('etcd.member-unchanged', params, { host: node.host, evidence }));
     }
     if (attempt?.status === 0) continue;
     const what = waitingFor(inTheWay);
     if (what !== told) emit({ type: 'step-waiting', what });
     told = what;
-    await sleep(pauseMs, undefined, { signal });
+    await sleep(node.pace.pauseMs(pauseMs), undefined, { signal });
   }
 }

@@ -4,6 +4,7 @@ import type { ManifestResource } from '../../../shared/resources/manifest.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { objectsIn } from '../../../shared/text/kubernetes-yaml.ts';
 import { yaml } from '../../../shared/text/yaml.ts';
+import { Deadline } from '../node/deadline.ts';
 import { put, run } from '../node/verbs.ts';
 import { evidenceOf } from '../transport/evidence.ts';
 import type { Difference, ResourceContext } from './context.ts';
@@ -69,7 +70,7 @@ export const manifest: SlowKind<ManifestResource> = {
 
 /** Messages of the API or its network during a start, an election, or right after a new kind was defined. */
 const passing =
-  /connection refused|connection reset|i\/o timeout|timed out|TLS handshake|EOF|no route to host|unable to handle|ServiceUnavailable|etcdserver|too many requests|InternalError|no matches for kind|not yet ready/i;
+  /connection refused|connection reset|i\/o timeout|timed out|TLS handshake|Client\.Timeout|deadline exceeded|EOF|no route to host|unable to handle|ServiceUnavailable|etcdserver|too many requests|InternalError|no matches for kind|not yet ready/i;
 
 /**
  * Applies the objects server-side, and waits for an API that does not answer yet.
@@ -81,24 +82,24 @@ async function bring(resource: ManifestResource, context: ResourceContext, { kno
   await node.ask([put(path, mode, Buffer.from(annotated(content).text), ownershipOf(path))], signal);
   // The server refuses unknown fields in any case. To validate, kubectl would have it build OpenAPI documents first, for seconds.
   const apply = kubectl('apply', '--server-side', '--validate=false', '--force-conflicts', '--field-manager=barque', '-f', path);
-  const deadline = performance.now() + PATIENCE * 1000;
+  const deadline = new Deadline(PATIENCE, context.node);
   for (;;) {
     const [{ status, output, errors }] = await node.ask([run(50, apply)], signal);
     if (status === 0) return await lookAgain(resource, known, context);
     const evidence = evidenceOf(`${output}\n${errors}`, 30);
-    if (!passing.test(errors) || performance.now() > deadline)
+    if (!passing.test(errors) || deadline.passed)
       throw new ProblemError(problem('manifest.refused', { path }, { host: node.host, evidence }));
     emit({ type: 'step-waiting', what: evidence.at(-1) ?? path });
-    await sleep(1000, undefined, { signal });
+    await sleep(context.node.pace.pauseMs(1000), undefined, { signal });
   }
 }
 
 /** Observes the objects. On a master that is busy, a request may get no answer right after another was accepted. */
 async function lookAgain(resource: ManifestResource, { contents }: Known, context: ResourceContext): Promise<Known> {
-  const deadline = performance.now() + PATIENCE * 1000;
+  const deadline = new Deadline(PATIENCE, context.node);
   for (;;) {
     const known = await look([manifest.wants(resource)], contents, context);
-    if (known.seen.runs.get(questionKey(question(resource).argv))?.status === 0 || performance.now() > deadline) return known;
-    await sleep(1000, undefined, { signal: context.signal });
+    if (known.seen.runs.get(questionKey(question(resource).argv))?.status === 0 || deadline.passed) return known;
+    await sleep(context.node.pace.pauseMs(1000), undefined, { signal: context.signal });
   }
 }

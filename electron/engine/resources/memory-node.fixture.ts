@@ -5,6 +5,7 @@ import type { Answer, Ask, Results } from '../node/ask.ts';
 import { VerbFailed } from '../node/ask.ts';
 import type { Node } from '../node/node.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { Pace } from '../node/pace.ts';
 
 type Entry = { type: 'file'; mode: number; content: Buffer } | { type: 'directory'; mode: number } | { type: 'link'; to: string };
 /** What a supervised command on the memory host will do. */
@@ -27,6 +28,7 @@ const typeBits = { file: 0o100000, directory: 0o040000, link: 0o120000 };
 /** A host in memory that answers the verbs of the node helper, for tests of what is sent to a host. */
 export class MemoryNode implements Node {
   readonly host = 'm1';
+  pace = new Pace();
   readonly files = new Map<string, Entry>();
   readonly sysctls = new Map<string, string>();
   readonly modules = new Set<string>();

@@ -3,6 +3,7 @@ import type { ReloadResource } from '../../../shared/resources/reload.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { amiss } from '../../../shared/problems/amiss.ts';
 import { waitingFor } from '../../../shared/run/waiting.ts';
+import { Deadline } from '../node/deadline.ts';
 import { read, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { differs, type SlowKind } from './kind.ts';
@@ -47,7 +48,7 @@ const pauseMs = 500;
  */
 async function bring(resource: ReloadResource, context: ResourceContext): Promise<undefined> {
   const { node, signal, emit } = context;
-  const deadline = performance.now() + resource.timeoutSeconds * 1000;
+  const deadline = new Deadline(resource.timeoutSeconds, node);
   const running = await runningNow(resource, context);
   if (running.length === 0) {
     await node.ask([remove(resource.noted, 'own')], signal);
@@ -61,9 +62,9 @@ async function bring(resource: ReloadResource, context: ResourceContext): Promis
     const [content] = await node.ask([read(resource.noted, largest)], signal);
     const [difference] = differencesOf(resource, notedIn(content));
     if (!difference) return;
-    if (performance.now() > deadline) throw notInPlace(resource, node.host, difference);
+    if (deadline.passed) throw notInPlace(resource, node.host, difference);
     emit({ type: 'step-waiting', what: waitingFor([amiss('older-files', resource.container)]) });
-    await sleep(pauseMs, undefined, { signal });
+    await sleep(node.pace.pauseMs(pauseMs), undefined, { signal });
   }
 }
 

@@ -4,6 +4,7 @@ import { type Problem, problem, ProblemError } from '../../../shared/problems/pr
 import { amiss } from '../../../shared/problems/amiss.ts';
 import { waitingFor } from '../../../shared/run/waiting.ts';
 import type { Ask } from '../node/ask.ts';
+import { Deadline } from '../node/deadline.ts';
 import { run, service as startService } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
 import type { Known, Now, SlowKind } from './kind.ts';
@@ -62,10 +63,10 @@ async function untilItServes(
   context: ResourceContext,
   { first, mayRestart }: { readonly first: Ask<void>; readonly mayRestart: boolean },
 ): Promise<End> {
-  const { signal, emit } = context;
+  const { node, signal, emit } = context;
   const { unit, serves } = resource;
   const seconds = serves?.timeoutSeconds ?? START_SECONDS;
-  const begun = performance.now();
+  const [deadline, settling] = [new Deadline(seconds, node), new Deadline(SETTLE_SECONDS, node)];
   let known = await look([wantsOf(resource)], contents, context, [first]);
   let standing = standingOf(resource, known);
   if (standing === 'stands') return { standing, known, silent: [] };
@@ -78,12 +79,12 @@ async function untilItServes(
     }
     if (standing === 'stands' || standing === 'to-start') return { standing, known, silent: [] };
     const silent = await silentOthers(resource, context);
-    const limit = mayRestart && standing === 'silent' ? Math.min(SETTLE_SECONDS, seconds) : seconds;
-    if (performance.now() - begun >= limit * 1000) return { standing, known, silent };
+    deadline.reached([standing, ...silent].join());
+    if (deadline.passed || (mayRestart && standing === 'silent' && settling.passed)) return { standing, known, silent };
     const what = silent.length > 0 ? silent : [amiss(standing === 'starting' ? 'starting' : 'no-answer', unit)];
     if (waitingFor(what) !== told) emit({ type: 'step-waiting', what: waitingFor(what) });
     told = waitingFor(what);
-    await sleep(PAUSE_MS, undefined, { signal });
+    await sleep(node.pace.pauseMs(PAUSE_MS), undefined, { signal });
     // without its files, which are large and have been observed already
     const unwatched = { ...resource, watch: [] };
     known = await look([wantsOf(unwatched)], contents, context);
@@ -106,12 +107,12 @@ async function failure(resource: ServiceResource, end: End, context: ResourceCon
   const { host } = context.node;
   const asked = serves && end.standing === 'silent' ? end.known.seen.runs.get(questionKey(serves.argv)) : undefined;
   const evidence = await logOf(unit, `${asked?.output ?? ''}\n${asked?.errors ?? ''}`, context);
-  return new ProblemError({ ...problemOf(resource, end), host, evidence });
+  return new ProblemError({ ...problemOf(resource, end, context.node.pace.factor), host, evidence });
 }
 
-function problemOf({ unit, serves }: ServiceResource, { standing, known, silent }: End): Problem {
+function problemOf({ unit, serves }: ServiceResource, { standing, known, silent }: End, factor: number): Problem {
   const state = known.seen.units.get(unit);
-  const seconds = serves?.timeoutSeconds ?? START_SECONDS;
+  const seconds = (serves?.timeoutSeconds ?? START_SECONDS) * factor;
   if (serves?.others !== undefined && standing !== 'to-start') return problem('service.waits', { unit, others: silent, seconds });
   if (standing === 'silent') return problem('service.silent', { unit, seconds });
   return problem('service.failed', { unit, state: `${state?.active ?? 'inactive'} (${state?.sub ?? ''})` });

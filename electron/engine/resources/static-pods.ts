@@ -3,6 +3,7 @@ import type { StaticPodsResource } from '../../../shared/resources/static-pods.t
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { amiss } from '../../../shared/problems/amiss.ts';
 import { waitingFor } from '../../../shared/run/waiting.ts';
+import { Deadline } from '../node/deadline.ts';
 import { run, type Ran } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import type { Known, Now, SlowKind } from './kind.ts';
@@ -97,7 +98,7 @@ async function bring(resource: StaticPodsResource, context: ResourceContext, { k
   const { node, signal, emit } = context;
   const { graceSeconds, kubeletSeconds = 0, timeoutSeconds } = resource;
   const questions = questionsOf(resource);
-  const deadline = performance.now() + timeoutSeconds * 1000;
+  const deadline = new Deadline(timeoutSeconds, node);
   /** When each container is told to end next, and how. */
   const due = new Map<string, { readonly at: number; readonly how: 'SIGTERM' | 'SIGKILL' | undefined }>();
   const next = (id: string): 'SIGTERM' | 'SIGKILL' | undefined => {
@@ -130,12 +131,13 @@ async function bring(resource: StaticPodsResource, context: ResourceContext, { k
       endings.map(({ id, how }) => end(id, how)),
       signal,
     );
-    if (performance.now() > deadline) {
+    deadline.reached(lags.map(({ component, lag }) => `${component} ${lag}`).join());
+    if (deadline.passed) {
       const params = { resource: nameOf(resource), ...first };
       throw new ProblemError(problem('resource.not-in-place', params, { host: node.host }));
     }
     const waits = new Set(lags.map(({ component, lag }) => amiss(lag === 'other-flags' ? 'older-files' : lag, component)));
     emit({ type: 'step-waiting', what: waitingFor([...waits]) });
-    if (endings.length === 0) await sleep(1000, undefined, { signal });
+    if (endings.length === 0) await sleep(node.pace.pauseMs(1000), undefined, { signal });
   }
 }

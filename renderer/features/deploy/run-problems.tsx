@@ -1,5 +1,7 @@
 import { Button } from '@mantine/core';
+import type { ReactNode } from 'react';
 import type { Problem } from '../../../shared/problems/problem.ts';
+import { mayBeSlowness } from '../../../shared/problems/slow-hosts.ts';
 import { failedLike, stepOfProblem } from '../../../shared/run/selectors.ts';
 import { HostRemedy } from '../../components/host-remedy.tsx';
 import { useLongList } from '../../components/long-list.tsx';
@@ -27,6 +29,7 @@ export function RunProblems({
   resume,
   resuming,
   review,
+  limits,
 }: {
   readonly store: RunStore;
   readonly problems: readonly Problem[];
@@ -35,6 +38,8 @@ export function RunProblems({
   readonly resuming: boolean;
   /** The page where changed settings are confirmed; undefined if they are still those of the run. */
   readonly review: Route | undefined;
+  /** The choice of time limits, shown where longer ones may help. */
+  readonly limits: ReactNode;
 }) {
   const words = useWords(deploy);
   // a full disk fails every step on its host, and one cause may fail a step on every host
@@ -64,6 +69,7 @@ export function RunProblems({
                       {words.review}
                     </Button>
                   ))}
+                {index === 0 && review === undefined && problems.some(mayBeSlowness) && limits}
                 <HostRemedy problem={problem} mended={() => (review === undefined ? resume([]) : goTo(review))} />
                 {index === 0 && <SupportButton />}
                 <QrButton problem={hosts.length > 1 ? { ...problem, host: hosts.slice(0, 5).join(' ') } : problem} />

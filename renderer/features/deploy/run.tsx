@@ -27,6 +27,7 @@ import { RunProblems } from './run-problems.tsx';
 import { RunSummary } from './run-summary.tsx';
 import { RunTimeline } from './run-timeline.tsx';
 import { RunningNow } from './running-now.tsx';
+import { TimeLimits } from './time-limits.tsx';
 import { useNow } from '../../components/use-now.ts';
 import { type RunStore, useRun } from './use-run.ts';
 import { useWakeLock } from './use-wake-lock.ts';
@@ -60,6 +61,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const skipped = useStore(live, (state) => state.counts.skipped);
   // null if it was closed; undefined if nothing was selected, so that a failed cell is shown
   const [chosen, choose] = useState<Selected | null | undefined>(undefined);
+  const [timeoutFactor, setTimeoutFactor] = useState(1);
   const [filter, setFilter] = useState('');
   const [view, setView] = useState<'matrix' | 'drawing' | 'timeline'>('matrix');
   const over = stream.state === 'ended';
@@ -87,8 +89,9 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const resume = useAction(async (engine, _signal, skip: readonly string[]) => {
     // the run must continue even if the operator opens another screen meanwhile
     const untilDone = new AbortController().signal;
-    if (operation === 'verify') await engine['runs.verify']({ dir }, untilDone);
-    else await engine['runs.resume']({ dir, ...(skip.length > 0 && { skip: [...skip] }) }, untilDone);
+    const limits = timeoutFactor > 1 && { timeoutFactor };
+    if (operation === 'verify') await engine['runs.verify']({ dir, ...limits }, untilDone);
+    else await engine['runs.resume']({ dir, ...limits, ...(skip.length > 0 && { skip: [...skip] }) }, untilDone);
     await store.getState().refresh();
   });
   const interrupted = over && unfinished;
@@ -120,6 +123,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
       resume={canResume ? resume.run : undefined}
       resuming={resume.busy}
       review={changed ? confirm : undefined}
+      limits={<TimeLimits factor={timeoutFactor} choose={setTimeoutFactor} />}
     />
   );
   const panel =

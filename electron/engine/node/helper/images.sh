@@ -1,8 +1,9 @@
 # Images, in containerd's namespace k8s.io.
 
-verb_images() { [ ! -S "$1" ] || timeout 30 ctr -a "$1" -n k8s.io images ls; }
+# SOCKET SECONDS
+verb_images() { [ ! -S "$1" ] || timeout "$2" ctr -a "$1" -n k8s.io images ls; }
 
-verb_content() { [ ! -S "$1" ] || timeout 30 ctr -a "$1" -n k8s.io content ls -q; }
+verb_content() { [ ! -S "$1" ] || timeout "$2" ctr -a "$1" -n k8s.io content ls -q; }
 
 # SIZE SOCKET PIECE... + payload: an OCI archive, imported unpacked and pinned. A piece is so many bytes of the payload, or /HEX: a
 # file of the store. Without --local it would go through containerd's transfer service, which takes half as much processor time again.

@@ -1,0 +1,29 @@
+import { Select } from '@mantine/core';
+import type { ReactNode } from 'react';
+import { maxTimeoutFactor } from '../../../shared/model/timeout-factor.ts';
+import { deploy } from '../../locales/deploy.ts';
+import { useWords } from '../../locales/language.tsx';
+
+const factors = [1, 3, 10, maxTimeoutFactor];
+
+/** Chooses what the time limits of the next attempt are multiplied by. */
+export function TimeLimits({
+  factor,
+  choose,
+}: {
+  readonly factor: number;
+  readonly choose: (factor: number) => void;
+}): ReactNode {
+  const words = useWords(deploy);
+  return (
+    <Select
+      size="xs"
+      w={170}
+      aria-label={words.timeLimits}
+      allowDeselect={false}
+      value={String(factor)}
+      onChange={(value) => choose(Number(value ?? 1))}
+      data={factors.map((one) => ({ value: String(one), label: `${words.timeLimits} ×${one}` }))}
+    />
+  );
+}

@@ -1,0 +1,33 @@
+import type { Language } from '../model/language.ts';
+import type { Sentence } from '../model/sentence.ts';
+
+/** The remedy of a problem that a slow host may have caused. */
+export const longerLimits: Readonly<Record<Language, Sentence>> = {
+  en: {
+    cli: 'If the hosts are only slow, raise the time limits: add --timeout-factor 3',
+    window: 'If the hosts are only slow, choose longer time limits before you resume',
+  },
+  zh: {
+    cli: '如果只是主机较慢，可延长超时时间：加上 --timeout-factor 3',
+    window: '如果只是主机较慢，请先选择更长的超时时间再继续运行',
+  },
+};
+
+const afterTimeLimit = [
+  'command.failed',
+  'command.not-shown',
+  'command.timeout',
+  'etcd.member-unchanged',
+  'leave.held-up',
+  'manifest.refused',
+  'node.no-answer',
+  'node.verb-failed',
+  'proof.failed',
+  'resource.not-in-place',
+  'service.failed',
+  'service.silent',
+  'service.waits',
+];
+
+/** Whether a problem may come from a time limit, of Barque or of a program that it runs. */
+export const mayBeSlowness = ({ code }: { readonly code: string }): boolean => afterTimeLimit.includes(code);

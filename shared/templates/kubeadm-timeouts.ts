@@ -1,0 +1,31 @@
+import { type JsonObject, merge } from '../model/merge.ts';
+import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import { minor } from './kubeadm.ts';
+
+/** kubeadm's defaults, in minutes. https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/#kubeadm-k8s-io-v1beta4-Timeouts */
+const defaults = {
+  controlPlaneComponentHealthCheck: 4,
+  kubeletHealthCheck: 4,
+  kubernetesAPICall: 1,
+  etcdAPICall: 2,
+  tlsBootstrap: 5,
+  discovery: 5,
+};
+
+/** The spec with kubeadm's own time limits multiplied. Those that the site has set stay as they are. */
+export function withKubeadmTimeouts(spec: ClusterSpec, factor = 1): ClusterSpec {
+  if (factor === 1) return spec;
+  const duration = (minutes: number): string => `${minutes * factor}m0s`;
+  const timeouts = Object.fromEntries(Object.entries(defaults).map(([name, minutes]) => [name, duration(minutes)]));
+  // v1beta3 has only these two
+  const older = {
+    cluster: { apiServer: { timeoutForControlPlane: duration(defaults.controlPlaneComponentHealthCheck) } },
+    join: { discovery: { timeout: duration(defaults.discovery) } },
+  };
+  const ours: Partial<Record<'init' | 'cluster' | 'join', JsonObject>> =
+    minor(spec) >= 31 ? { init: { timeouts }, join: { timeouts } } : older;
+  const site = spec.merge.kubeadm;
+  const of = (document: keyof typeof ours): JsonObject =>
+    ours[document] === undefined ? site[document] : merge(ours[document], site[document]);
+  return { ...spec, merge: { ...spec.merge, kubeadm: { ...site, init: of('init'), cluster: of('cluster'), join: of('join') } } };
+}
