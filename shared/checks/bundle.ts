@@ -1,12 +1,15 @@
 import { requirements } from '../bundle/find.ts';
-import { lackingPackages } from '../bundle/os-packages.ts';
+import { lackingPackages, requestedOf } from '../bundle/os-packages.ts';
 import { podImages } from '../needs/images.ts';
 import { manifestProblems } from '../needs/manifests.ts';
 import { wantedOf } from '../needs/wanted.ts';
 import type { SiteNode } from '../site/site.ts';
 import { type Check, refusal } from './check.ts';
+import { modulesFromPackage } from './modules.ts';
+import type { BundleManifest } from '../model/bundle.ts';
+import type { ClusterSpec } from '../schema/cluster-spec.ts';
 import { archOf } from '../bundle/resources.ts';
-import { problem } from '../problems/problem.ts';
+import { problem, type Problem } from '../problems/problem.ts';
 
 /** The bundle was made for this Kubernetes version and has everything that the spec needs, for the architecture of each host. */
 export const bundle: Check = {
@@ -32,6 +35,15 @@ export const bundle: Check = {
         spec.packages,
         nodes.map(({ facts }) => facts),
       ),
+      ...modulesOfOtherKernels(held, spec, nodes),
     ].map(refusal);
   },
 };
+
+/** Hosts that lack modules, where the bundle has the package only for another kernel. */
+const modulesOfOtherKernels = (held: BundleManifest, spec: ClusterSpec, nodes: readonly SiteNode[]): Problem[] =>
+  nodes.flatMap(({ name: host, facts }) => {
+    const needed = modulesFromPackage(spec, facts);
+    if (needed === undefined || requestedOf(held, spec.packages, facts).includes(needed)) return [];
+    return lackingPackages(held, [needed], [facts]).map((lacking) => ({ ...lacking, host }));
+  });

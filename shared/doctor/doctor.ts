@@ -14,7 +14,7 @@ import type { ClusterSpec } from '../schema/cluster-spec.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { findImage, requirements } from '../bundle/find.ts';
 import { archesOf, systemsOf } from './inventory.ts';
-import { lackingPackages, rootsOf } from '../bundle/os-packages.ts';
+import { forKernels, lackingPackages, rootsOf } from '../bundle/os-packages.ts';
 import { ignoresVerification, runnersOf } from '../spec/system-verification.ts';
 import { systemOf } from '../systems/all.ts';
 
@@ -107,7 +107,7 @@ export function remedyOf(
   { registry }: Pick<ClusterSpec, 'registry'>,
 ): readonly string[] {
   const systems = systemsOf(hosts);
-  const named = packages.length > 0 ? packages : rootsOf(manifest);
+  const named = forKernels(packages.length > 0 ? packages : rootsOf(manifest), hosts);
   const arches = archesOf(hosts);
   return [
     ...['barque', 'bundle', 'build', '--kubernetes', kubernetes, '--network', network],

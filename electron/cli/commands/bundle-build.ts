@@ -2,7 +2,7 @@ import { addOnIds, networkChoices, networkIds } from '../../../shared/components
 import { ofRegistries } from '../../../shared/catalog/downloads.ts';
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { archesOf, systemsOf } from '../../../shared/doctor/inventory.ts';
-import { packagesFor } from '../../../shared/bundle/os-packages.ts';
+import { forKernels, packagesFor } from '../../../shared/bundle/os-packages.ts';
 import { systems as known } from '../../../shared/systems/all.ts';
 import { readRepository } from '../../../shared/systems/repository.ts';
 import type { Inventory } from '../../../shared/model/inventory.ts';
@@ -108,10 +108,10 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
 function completed(given: BundleArguments, inventory: Inventory | undefined): BundleArguments {
   if (inventory === undefined) return given;
   const { kubernetes, network, packages, hosts } = inventory;
-  const named = given.package ?? (packages.length > 0 ? packages.join(',') : undefined);
+  const named = forKernels(given.package === undefined ? packages : listOf(given.package), hosts).join(',');
   const systems = systemsOf(hosts).join(',');
   const site = { kubernetes, network, arch: archesOf(hosts).join(',') };
-  return { ...site, ...(named !== undefined && { os: systems, package: named }), ...given };
+  return named === '' ? { ...site, ...given } : { ...site, os: systems, ...given, package: named };
 }
 
 /** The rules of `BARQUE_MIRRORS`, for a machine that always builds through mirrors. Of two equal rules the first one counts. */

@@ -38,7 +38,8 @@ const managers: Readonly<Record<PackagesResource['format'], Manager>> = {
     rehearse: (files) => ['dpkg', '--dry-run', '--install', ...files],
   },
   rpm: {
-    query: (names) => ['rpm', '-q', '--qf', '%{NAME} installed\\n', ...names],
+    // kernel modules are asked for by their full name
+    query: (names) => ['rpm', '-q', '--qf', '%{NAME} installed\\n%{NAME}-%{VERSION}-%{RELEASE}.%{ARCH} installed\\n', ...names],
     check: (names) => ['rpm', '-q', ...names],
     list: ['rpm', '-qa', '--qf', '%{NAME} %{EPOCHNUM}:%{VERSION}-%{RELEASE} %{ARCH}\\n'],
     // --upgrade would remove obsolete packages. Signatures were verified when the bundle was built, and the bundle is signed

@@ -4,6 +4,7 @@ import { mirrorRule } from '../../../shared/catalog/mirror-rule.ts';
 import { defaultVersion, newestOf, releases } from '../../../shared/catalog/releases.ts';
 import { readRepository } from '../../../shared/systems/repository.ts';
 import { packageOrder, type PackageOrder } from '../../../shared/contract/making.ts';
+import { forKernels } from '../../../shared/bundle/os-packages.ts';
 import type { Inventory } from '../../../shared/model/inventory.ts';
 import type { Arch } from '../../../shared/model/scalars.ts';
 
@@ -128,7 +129,7 @@ export const forInventory = ({ kubernetes, network, packages, hosts }: Inventory
   ...networkIds.filter((id) => id === network).map((known) => ({ network: known }))[0],
   archs: archesOf(hosts),
   ...(packages.length > 0 && {
-    packages: packages.join('\n'),
+    packages: forKernels(packages, hosts).join('\n'),
     systems: systemsOf(hosts).map(emptySystem),
   }),
 });

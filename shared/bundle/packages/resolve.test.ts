@@ -111,6 +111,14 @@ describe('packages of rpm', () => {
     expect(packages[0]).toMatchObject({ version: '1.0-1', arch: 'any', licence: 'MIT', size: 10 });
   });
 
+  it('with kernel modules are found for one kernel, by their full name', () => {
+    const ofKernel = (release: string) =>
+      rpm('kernel-modules-extra', '').replace('noarch', 'x86_64').replace('rel="1"', `rel="${release}"`);
+    const available = rpmPackages(metadata(ofKernel('55.el10'), ofKernel('124.el10')));
+    const { packages } = resolvePackages(['kernel-modules-extra-1.0-55.el10.x86_64'], available, compareRpm);
+    expect(packages.map(({ version }) => version)).toEqual(['1.0-55.el10']);
+  });
+
   it('are found through repomd.xml, whose path may not lead out of the repository', () => {
     const repomd = (href: string) =>
       `<repomd><data type="other"><checksum type="sha256">${hex}</checksum><location href="x"/></data>

@@ -88,6 +88,10 @@ export function rpmPackages(xml: string): RepositoryPackage[] {
     const of = digest.safeParse(`sha256:${read?.checksum['#text'] ?? ''}`).data;
     if (!read || arch === undefined || of === undefined || !isPlainPath(read.location['@href'])) return [];
     const files = (read.format.file ?? []).map((file) => (typeof file === 'string' ? file : file['#text']));
+    // the extra modules are requested for one kernel, by their full name
+    const fullName = read.name.endsWith('-modules-extra')
+      ? [`${read.name}-${read.version['@ver']}-${read.version['@rel']}.${read.arch}`]
+      : [];
     return [
       {
         name: read.name,
@@ -97,7 +101,10 @@ export function rpmPackages(xml: string): RepositoryPackage[] {
         digest: of,
         size: Number(read.size['@package']),
         licence: read.format['rpm:license'],
-        provides: [...(read.format['rpm:provides']?.['rpm:entry'] ?? []).map(capability), ...files.map((name) => ({ name }))],
+        provides: [
+          ...(read.format['rpm:provides']?.['rpm:entry'] ?? []).map(capability),
+          ...[...files, ...fullName].map((name) => ({ name })),
+        ],
         requires: (read.format['rpm:requires']?.['rpm:entry'] ?? [])
           // what rpm itself can do, and conditions, which depend on what is installed
           .filter(({ '@name': name }) => !name.startsWith('rpmlib(') && !name.startsWith('('))

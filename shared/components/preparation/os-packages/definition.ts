@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { chosenPackages, packagesFor } from '../../../bundle/os-packages.ts';
-import { systemOf } from '../../../systems/all.ts';
+import { chosenPackages, requestedOf } from '../../../bundle/os-packages.ts';
 import { as } from '../../../model/format.ts';
 import { packageChoice } from '../../../model/scalars.ts';
 import { preparation } from '../preparation.ts';
@@ -20,12 +19,15 @@ export const packages = preparation({
     const files = chosenPackages(bundle, choices, facts);
     const [first] = files;
     if (!first) return [];
+    const names = requestedOf(bundle, choices, facts);
+    // with the kernel in its name, the same package of another kernel does not count as installed
+    const asRequested = (name: string) => names.find((one) => one === `${name}-${facts.kernel}`) ?? name;
     return [
       {
         kind: 'packages',
         format: first.file.endsWith('.deb') ? 'deb' : 'rpm',
-        names: packagesFor(choices, systemOf(facts)),
-        files: files.map(({ name, digest, size }) => ({ name, digest, size })),
+        names,
+        files: files.map(({ name, digest, size }) => ({ name: asRequested(name), digest, size })),
       },
     ];
   },
