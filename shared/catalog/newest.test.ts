@@ -18,8 +18,9 @@ describe('the newest version that runs on all hosts', () => {
   });
 
   it.each(['4.18.0-553.el8_10.x86_64', '4.19.90-52.ky10.aarch64'])('is not limited by %s where kubeadm only warns', (kernel) => {
-    expect(newestFor([host('m1', kernel, 'v1')])).toMatchObject({
-      version: expect.stringMatching(/^1\.34\./),
+    const found = newestFor([host('m1', kernel, 'v1')]);
+    expect(found.version).toMatch(/^1\.34\./);
+    expect(found).toMatchObject({
       next: { minor: '1.35', limits: [{ of: 'cgroup' }] },
     });
     expect(newestFor([host('m1', kernel, 'v2')]).next).toBeUndefined();

@@ -34,6 +34,7 @@ import { practice } from './practice.ts';
 import { programs } from './programs.ts';
 import { applicationPrograms } from './application-programs.ts';
 import { proven } from './proven.ts';
+import { proxy } from './proxy.ts';
 import { quorum } from './quorum.ts';
 import { registry } from './registry.ts';
 import { requirements } from './requirements.ts';
@@ -66,6 +67,7 @@ export const hostChecks: readonly HostCheck[] = [
   podRoutes,
   vxlan,
   serviceRoute,
+  proxy,
   system,
   proven,
   disks,

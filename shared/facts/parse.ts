@@ -64,6 +64,12 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
     ...(sections.has('cni') && { cniConfigurations: linesOf(sections, 'cni').map(oneLine) }),
     ...(sections.has('no-module') && { missingModules: linesOf(sections, 'no-module').map(oneLine) }),
     ...(sections.has('switched-off') && { switchedOff: linesOf(sections, 'switched-off').slice(0, 8).map(oneLine) }),
+    ...(sections.has('sysctl-files') && {
+      sysctlFiles: linesOf(sections, 'sysctl-files')
+        .filter((name) => /^\w[\w.+-]{0,99}\.conf$/.test(name))
+        .slice(-64),
+    }),
+    ...(sections.has('chrony-without-sources') && { chronyWithoutSources: true as const }),
     listeners: listenersOf(sections),
     clockMs: clock.hostMs,
     skewMs: Math.round(clock.hostMs - (clock.sentMs + clock.receivedMs) / 2),

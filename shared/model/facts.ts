@@ -118,6 +118,10 @@ export const hostFacts = z.strictObject({
   limits: z.strictObject({ inotifyInstances: count, inotifyWatches: count, files: count }).optional(),
   /** The kernel settings that the traffic of pods needs and that are off. */
   switchedOff: z.array(text).optional(),
+  /** The names of the files in /etc/sysctl.d. */
+  sysctlFiles: z.array(text).optional(),
+  /** The host has Debian's /etc/chrony/chrony.conf, and that does not read /etc/chrony/sources.d. */
+  chronyWithoutSources: z.literal(true).optional(),
   /** The size of memory pages. This and the next five are asked only of hosts that belong to no cluster. */
   pageBytes: count.optional(),
   /** The options that kubeadm requires and the kernel was built without; absent if its configuration is unreadable. */

@@ -52,5 +52,5 @@ export const unitPath = (unit: string): string => `${layout.units}/${unit}`;
 /** The PATH of everything that Barque starts on a node; its own programs come first. */
 export const nodePath = `${layout.bin}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`;
 
-/** The prefix that turns swap lines in /etc/fstab into comments. */
-export const swapLineMark = '# off for Kubernetes (Barque): ';
+/** The prefix that turns lines of the host's files into comments: swap in /etc/fstab, and kernel settings. */
+export const disabledLineMark = '# off for Kubernetes (Barque): ';

@@ -1,7 +1,7 @@
 import { hostsTemplates } from '../templates/hosts.ts';
 import { networkOf, registryChoices, runtimeOf } from '../components/chosen.ts';
 import { firewallPaths, firewallUnit } from '../components/firewall/opened.ts';
-import { layout, swapLineMark } from '../model/layout.ts';
+import { layout, disabledLineMark } from '../model/layout.ts';
 import type { ClearedResource } from '../resources/cleared.ts';
 import type { Resource } from '../resources/resource.ts';
 import type { StepDraft } from '../planner/step.ts';
@@ -15,6 +15,7 @@ import { defaultStorage, type NodeStorage } from '../spec/resolve.ts';
 import * as leaving from '../steps/leaving.ts';
 import { autoRenewal } from '../templates/auto-renewal.ts';
 import { scheduledBackups } from '../templates/scheduled-backup.ts';
+import { laterSysctlFiles } from '../templates/sysctl.ts';
 import { stepId } from '../steps/step-draft.ts';
 
 const cleared = (what: ClearedResource['what'], ...of: string[]): ClearedResource => ({ kind: 'cleared', what, of });
@@ -104,7 +105,8 @@ const asBefore = (spec: ClusterSpec, node: SiteNode): Resource[] => [
   ...(spec.time.source === 'host' ? [] : ownTime(node.facts)),
   ...othersBack(spec, node),
   ...trust({ nodes: [node], trust: undefined }).flatMap(({ resources }) => resources),
-  cleared('swap', swapLineMark),
+  cleared('swap', disabledLineMark),
+  cleared('lines', disabledLineMark, ...laterSysctlFiles(node.facts)),
   cleared('files'),
   cleared('settings'),
 ];

@@ -1,4 +1,4 @@
-import { choiceOf, endpointChoices, networkChoices } from '../components/chosen.ts';
+import { choiceOf, endpointChoices, networkChoices, runtimeOf } from '../components/chosen.ts';
 import * as core from '../steps/core.ts';
 import { hardeningOf } from '../components/chosen.ts';
 import { layout } from '../model/layout.ts';
@@ -9,8 +9,9 @@ import type { Resource } from '../resources/resource.ts';
 import type { Site, SiteNode } from '../site/site.ts';
 import { hostLines, hostsTemplates } from '../templates/hosts.ts';
 import { modules, modulesFile } from '../templates/modules.ts';
+import { noProxyDropIn } from '../templates/no-proxy.ts';
 import { unmanagedCards } from '../templates/unmanaged-cards.ts';
-import { changedSettings, ofOldKernels, raisedLimits, sysctlFile, sysctls } from '../templates/sysctl.ts';
+import { changedSettings, laterSysctlFiles, ofOldKernels, raisedLimits, sysctlFile, sysctls } from '../templates/sysctl.ts';
 import { stepId } from '../steps/step-draft.ts';
 import { vxlanPreparation } from './components.ts';
 import { openings } from './firewall.ts';
@@ -18,6 +19,7 @@ import { othersAside } from './other-cni.ts';
 import { placeOf } from './place.ts';
 import type { StepDraft } from './step.ts';
 import { newMachineIds } from '../checks/clones.ts';
+import { modulesFromPackage } from '../checks/modules.ts';
 
 /**
  * Phase 3: the mark of this cluster, host names, swap, kernel modules and settings; then the host's firewall. OS packages and time
@@ -52,7 +54,13 @@ function more(site: Site, node: SiteNode): Part[] {
     { kind: core.selinux, resources: relaxes ? [{ kind: 'selinux' } as const] : [] },
     // who comes begins once all others let it in
     { kind: core.firewall, resources: rules, names: { whom: 'nodes', resources: rules, first: true } } as const,
-    { kind: packages.step, resources: packages.resources(site.spec.packages, place, node) },
+    {
+      kind: packages.step,
+      resources: [
+        ...packages.resources(site.spec.packages, place, node),
+        ...(waitsForModules(site, node) ? kernel(site, node) : []),
+      ],
+    },
     timing(site, node),
   ].filter(({ resources }) => resources.length > 0);
 }
@@ -97,19 +105,39 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   { kind: 'swap-off' },
   { kind: 'file', ...unmanagedCards(choiceOf(networkChoices, site.spec.network.plugin.kind).cards), mode: 0o644 },
   ...vxlanPreparation(site, node),
+  ...withoutProxy(site, node),
+  ...(waitsForModules(site, node) ? [] : kernel(site, node)),
+];
+
+/** Also where no proxy is set today: one that is added later would cut the node off at its next boot. */
+const withoutProxy = ({ spec }: Site, { master }: SiteNode): Resource[] =>
+  [
+    runtimeOf(spec.runtime).unit,
+    layout.kubeletUnit,
+    ...(master && spec.etcd.topology === 'external' ? [layout.etcdUnit] : []),
+  ].map((unit) => ({ kind: 'file', ...noProxyDropIn(unit), mode: 0o644 }));
+
+/** Whether modules come with an OS package, and so are loaded after it. */
+const waitsForModules = ({ spec }: Site, { facts }: SiteNode): boolean => modulesFromPackage(spec, facts) !== undefined;
+
+/** The modules first: the settings for bridges exist only with br_netfilter. */
+const kernel = (site: Site, node: SiteNode): Resource[] => [
   { kind: 'file', ...modulesFile, mode: 0o644 },
   ...modules.map((name) => ({ kind: 'module', name }) as const),
   ...kernelSettings(site, node),
 ];
 
 /** The kernel settings of a node, now and after its next start. */
-export const kernelSettings = (site: Site, node: SiteNode): Resource[] => [
-  { kind: 'file', ...sysctlFile(node.facts, hardeningOf(site.spec.hardening)?.sysctls), mode: 0o644 },
-  ...[...sysctls, ...ofOldKernels(node.facts), ...(hardeningOf(site.spec.hardening)?.sysctls ?? [])].map(
-    ({ key, value }) => ({ kind: 'sysctl', key, value }) as const,
-  ),
-  ...raisedLimits(node.facts).map(({ key, value }) => ({ kind: 'sysctl', key, value, atLeast: true }) as const),
-];
+export function kernelSettings(site: Site, { facts }: SiteNode): Resource[] {
+  const hardened = hardeningOf(site.spec.hardening)?.sysctls ?? [];
+  const settings = [...sysctls, ...ofOldKernels(facts), ...hardened];
+  return [
+    { kind: 'file', ...sysctlFile(facts, hardened), mode: 0o644 },
+    ...laterSysctlFiles(facts).map((path) => ({ kind: 'sysctl-conf', path, settings }) as const),
+    ...settings.map(({ key, value }) => ({ kind: 'sysctl', key, value }) as const),
+    ...raisedLimits(facts).map(({ key, value }) => ({ kind: 'sysctl', key, value, atLeast: true }) as const),
+  ];
+}
 
 /** The node's identity, for anybody who looks at the host without the workspace. */
 const identityText = ({ name, hostname, nodeAddress, master, storage }: SiteNode): string =>

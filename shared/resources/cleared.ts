@@ -3,7 +3,8 @@ import { commandLine, quoted } from '../text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** What a host gets rid of when it leaves a cluster. What each takes and does, node/helper/clean.sh says. */
-export type Remains = 'pods' | 'mounts' | 'tree' | 'cards' | 'routes' | 'rules' | 'firewall' | 'files' | 'settings' | 'swap';
+export type Remains =
+  'pods' | 'mounts' | 'tree' | 'cards' | 'routes' | 'rules' | 'firewall' | 'files' | 'settings' | 'swap' | 'lines';
 
 /** Something that a cluster has left on a host, and that must be removed. */
 export interface ClearedResource {
@@ -31,6 +32,8 @@ const byHand: Readonly<Record<Remains, (of: readonly string[]) => string>> = {
   files: () => `cp -a ${quoted(`${kept}/.`)} /`,
   settings: () => 'sysctl --system',
   swap: ([mark = '']) => `sed -i ${commandLine([`s/^${mark}//`])} /etc/fstab\nswapon -a`,
+  lines: ([mark = '', ...files]) =>
+    files.map((file) => `[ ! -f ${quoted(file)} ] || sed -i ${commandLine([`s/^${mark}//`, file])}`).join('\n'),
 };
 
 export const cleared: ResourceKind<ClearedResource> = {

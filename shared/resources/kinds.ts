@@ -30,3 +30,4 @@ export { staticPods as 'static-pods' } from './static-pods.ts';
 export { stopped } from './stopped.ts';
 export { swapOff as 'swap-off' } from './swap-off.ts';
 export { sysctl } from './sysctl.ts';
+export { sysctlConf as 'sysctl-conf' } from './sysctl-conf.ts';

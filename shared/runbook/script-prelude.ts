@@ -3,6 +3,7 @@ import { nodeTrustKeyFile } from '../model/key-files.ts';
 import { layout, nodePath } from '../model/layout.ts';
 import { type NamedCluster, practiceWords } from '../practice/words.ts';
 import type { Language } from '../model/language.ts';
+import { proxyVariables } from '../text/unit.ts';
 
 const words = {
   en: {
@@ -51,6 +52,7 @@ set -eu
 umask 077
 PATH=${nodePath}
 export PATH
+unset ${proxyVariables.join(' ')}
 BLOBS=\${BLOBS:-/root/barque/blobs/sha256}
 VALUES=\${VALUES:-/root/barque/values}
 NODE=\${1-}

@@ -7,7 +7,7 @@ import type { ClusterSpec } from '../schema/cluster-spec.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';
 import { apiPort, type NamedNode } from '../spec/resolve.ts';
 import { commandLine, quoted } from '../text/shell-words.ts';
-import { pathEnvironment } from '../text/unit.ts';
+import { noProxyEnvironment, pathEnvironment } from '../text/unit.ts';
 import { yaml } from '../text/yaml.ts';
 
 // Facts: `kubeadm certs renew` takes subject, names and purposes from the certificate that it replaces, and `--rootfs` makes it work
@@ -253,6 +253,7 @@ Description=Renewal of this master's certificates (Barque)
 [Service]
 Type=oneshot
 ${pathEnvironment}
+${noProxyEnvironment}
 ExecStart=/bin/sh ${autoRenewal.script}
 TimeoutStartSec=7200
 `;

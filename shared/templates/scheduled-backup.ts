@@ -4,7 +4,7 @@ import type { BackupSpec } from '../schema/cluster-spec.ts';
 import { etcdctlAccess } from '../proof/etcd.ts';
 import { hoursBetween } from '../spec/backup-interval.ts';
 import { commandLine } from '../text/shell-words.ts';
-import { pathEnvironment } from '../text/unit.ts';
+import { noProxyEnvironment, pathEnvironment } from '../text/unit.ts';
 
 // Facts: `etcdctl endpoint status -w fields` prints MemberID, DBSize, Leader and IsLearner of each member in this order (etcd 3.5 to 3.7,
 // etcdctl/ctlv3/command/printer_fields.go); OnCalendar= as in systemd.time(7).
@@ -59,6 +59,7 @@ Description=Snapshot of etcd (Barque)
 [Service]
 Type=oneshot
 ${pathEnvironment}
+${noProxyEnvironment}
 ExecStart=/bin/sh ${scheduledBackups.script}
 Nice=19
 IOSchedulingClass=idle

@@ -41,13 +41,24 @@ export const mayDetachMounts = '/proc/sys/fs/may_detach_mounts';
 export const ofOldKernels = ({ present = [] }: Partial<Pick<HostFacts, 'present'>>): readonly { key: string; value: string }[] =>
   present.includes(mayDetachMounts) ? [{ key: 'fs.may_detach_mounts', value: '1' }] : [];
 
+const ownFile = '99-zz-barque.conf';
+
+/**
+ * The host's files that override Barque's: those with a later name, and /etc/sysctl.conf, which `sysctl -p`, `sysctl --system` and tuned apply
+ * last. Kylin V10 turns forwarding off there.
+ */
+export const laterSysctlFiles = ({ sysctlFiles = [] }: Pick<HostFacts, 'sysctlFiles'>): string[] => [
+  ...sysctlFiles.filter((name) => name > ownFile).map((name) => `/etc/sysctl.d/${name}`),
+  '/etc/sysctl.conf',
+];
+
 /** The file that keeps them over a reboot. Its name comes after 99-sysctl.conf (/etc/sysctl.conf), where a hardened host forbids forwarding. */
 export const sysctlFile = (
   host: Pick<HostFacts, 'limits'> & Partial<Pick<HostFacts, 'present'>>,
   more: readonly { readonly key: string; readonly value: string }[] = [],
 ) =>
   ({
-    path: '/etc/sysctl.d/99-zz-barque.conf',
+    path: `/etc/sysctl.d/${ownFile}`,
     content: [...sysctls, ...ofOldKernels(host), ...raisedLimits(host), ...more]
       .map(({ key, value }) => `${key} = ${value}\n`)
       .join(''),

@@ -90,6 +90,15 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
       expect(await one(verbs.paths([at('shared/block')]))).toEqual([{ type: 'missing' }]);
     });
 
+    it('puts marked lines back into use, and keeps what was added since', async () => {
+      const of = ['# off (x): ', at('lines/absent.conf'), at('lines/sysctl.conf')];
+      await one(put('lines/sysctl.conf', '# off (x): a=0\nadded=1\n'));
+      expect(await one(left('lines', of))).toEqual([at('lines/sysctl.conf')]);
+      await one(clear('lines', of));
+      expect(await text('lines/sysctl.conf')).toBe('a=0\nadded=1\n');
+      expect(await one(left('lines', of))).toEqual([]);
+    });
+
     it('reports nothing if there was never anything', async () => {
       const found = await node.ask(
         [

@@ -247,9 +247,11 @@ describe('a reset', () => {
 
   it('undoes a deployment that was never completed', async () => {
     practice = await practise(1, 1, 1000, 'memory');
+    practice.harm('worker-1').writeFile('/etc/sysctl.conf', 'net.ipv4.ip_forward=0\n');
     const before = practice.hosts.all.map(({ name }) => practice.harm(name).disks());
     practice.hosts.inject('worker-1', 'join-fails');
     expect((await practice.deploy()).result.outcome).toBe('failed');
+    expect(practice.harm('worker-1').readFile('/etc/sysctl.conf')).toMatch(/^# .*ip_forward=0\n$/);
     expect(await practice.operate({ operation: 'reset', cluster: practice.spec.name })).toMatchObject({ outcome: 'success' });
     expect(practice.hosts.all.map(({ name }) => practice.harm(name).disks())).toEqual(before);
   });

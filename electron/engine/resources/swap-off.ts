@@ -1,5 +1,5 @@
 import type { SwapResource } from '../../../shared/resources/swap-off.ts';
-import { swapLineMark, unitPath } from '../../../shared/model/layout.ts';
+import { disabledLineMark, unitPath } from '../../../shared/model/layout.ts';
 import { link, put, swapoff } from '../node/verbs.ts';
 import { ownershipOf, sha256 } from './documents.ts';
 import { differs, type Known, type QuickKind } from './kind.ts';
@@ -60,7 +60,7 @@ function withoutSwapLines(known: Known) {
   const before = known.seen.files.get(fstab);
   const lines = (before?.toString('latin1') ?? '').split('\n');
   if (!before || !lines.some(isSwapLine)) return [];
-  const after = lines.map((line) => (isSwapLine(line) ? swapLineMark + line : line)).join('\n');
+  const after = lines.map((line) => (isSwapLine(line) ? disabledLineMark + line : line)).join('\n');
   const state = stateOf(known, fstab);
   const mode = state.type === 'file' ? state.mode : 0o644;
   return [put(fstab, mode, Buffer.from(after, 'latin1'), ownershipOf(fstab), sha256(before))];

@@ -30,6 +30,7 @@ import { ports } from './ports.ts';
 import { practice } from './practice.ts';
 import { programs } from './programs.ts';
 import { proven } from './proven.ts';
+import { proxy } from './proxy.ts';
 import { quorum } from './quorum.ts';
 import { registry } from './registry.ts';
 import { requirements } from './requirements.ts';
@@ -73,6 +74,7 @@ export const checkProblems = {
   ...practice,
   ...programs,
   ...proven,
+  ...proxy,
   ...quorum,
   ...registry,
   ...requirements,

@@ -10,6 +10,7 @@ export const drift = {
       expected: "forwarding and bridge filtering on, for the pods' traffic; swap off, for the kubelet's next start",
       remedies: [
         'Find what changed them, such as configuration management or a hardening script, and exempt this host',
+        'Remove lines that turn them off from /etc/sysctl.conf: tuned and `sysctl -p` apply it last',
         'Then restore them: `modprobe br_netfilter; sysctl -p /etc/sysctl.d/99-zz-barque.conf; swapoff -a`',
       ],
     }),
@@ -19,6 +20,7 @@ export const drift = {
       expected: '开启转发和网桥过滤（Pod 通信需要）；关闭 swap（kubelet 下次启动需要）',
       remedies: [
         '找出更改的来源（如配置管理工具或加固脚本），并将此主机排除',
+        '从 /etc/sysctl.conf 中删除关闭它们的行：tuned 和 `sysctl -p` 最后应用该文件',
         '然后恢复：`modprobe br_netfilter; sysctl -p /etc/sysctl.d/99-zz-barque.conf; swapoff -a`',
       ],
     }),

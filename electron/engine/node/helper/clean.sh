@@ -3,7 +3,7 @@
 #   left WHAT ARGUMENT...    a line for each thing that is still there; none where all of it is gone
 #   clear WHAT ARGUMENT...   ends it
 #
-# WHAT is one of the functions below: pods, mounts, tree, cards, routes, rules, firewall, files, settings, swap. Customers' data may be mounted below
+# WHAT is one of the functions below: pods, mounts, tree, cards, routes, rules, firewall, files, settings, swap, lines. Customers' data may be mounted below
 # what is to go, and a local volume is a directory of the same file system: nothing is ever removed that something is mounted on or below.
 
 verb_left() {
@@ -276,4 +276,16 @@ left_swap() { grep -F "$1" /etc/fstab || :; }
 clear_swap() {
   cp -p /etc/fstab /etc/fstab.barque && sed "s/^$1//" /etc/fstab >/etc/fstab.barque && mv -f /etc/fstab.barque /etc/fstab &&
     systemctl daemon-reload && swapon -a
+}
+
+# MARK FILE...: lines of other files that were put out of use with it.
+left_lines() {
+  mark=$1
+  shift
+  grep -ls "^$mark" "$@" || :
+}
+clear_lines() {
+  for file in $(left_lines "$@"); do
+    cp -p "$file" "$file.barque" && sed "s/^$1//" "$file" >"$file.barque" && mv -f "$file.barque" "$file" && label "$file" || return
+  done
 }

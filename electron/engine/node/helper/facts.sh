@@ -64,6 +64,8 @@ verb_facts() {
   heading kubelet-arguments && cat /etc/sysconfig/kubelet /etc/default/kubelet 2>/dev/null
   heading no-file-types && no_file_types
   heading cni && ls /etc/cni/net.d 2>/dev/null
+  heading sysctl-files && ls /etc/sysctl.d 2>/dev/null
+  [ ! -f /etc/chrony/chrony.conf ] || grep -qE '^sourcedir.*/etc/chrony/sources\.d' /etc/chrony/chrony.conf || heading chrony-without-sources
   heading no-module
   for module in overlay br_netfilter nf_conntrack vxlan ipip; do ! lacks "$module" || echo "$module"; done
   heading programs

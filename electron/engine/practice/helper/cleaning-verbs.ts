@@ -42,7 +42,19 @@ const cleanings: Readonly<Record<Remains, Cleaning>> = {
       machine.swapKib = swapSize;
     },
   },
+  lines: {
+    left: markedFiles,
+    clear: (helper, [mark = '', ...paths]) => {
+      const { files } = helper.machine;
+      for (const path of markedFiles(helper, [mark, ...paths]))
+        files.write(path, 0o644, (files.text(path) ?? '').replaceAll(mark, ''));
+    },
+  },
 };
+
+function markedFiles({ machine }: Helper, [mark = '', ...paths]: readonly string[]): string[] {
+  return paths.filter((path) => machine.files.text(path)?.includes(mark));
+}
 
 const isRemains = (what: string): what is Remains => Object.hasOwn(cleanings, what);
 

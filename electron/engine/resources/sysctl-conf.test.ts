@@ -1,0 +1,53 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { planSite } from '../../../shared/planner/plan.ts';
+import { sysctlConf, type SysctlConfResource } from '../../../shared/resources/sysctl-conf.ts';
+import { sysctls } from '../../../shared/templates/sysctl.ts';
+import { siteWith } from '../../../test/fixtures/findings.ts';
+import { read } from '../node/verbs.ts';
+import { bring } from './bring.ts';
+import { bringing } from './bringing.fixture.ts';
+
+const resource: SysctlConfResource = { kind: 'sysctl-conf', path: '/etc/sysctl.conf', settings: sysctls };
+const conflicting = ['net.ipv4.ip_forward=0', '  -net/bridge/bridge-nf-call-iptables =\t0\r', 'net.ipv4.conf.all.forwarding = 0'];
+const harmless = [
+  '# 加固',
+  '#net.ipv4.ip_forward=0',
+  'net.ipv4.ip_forward = 1 \r',
+  'net.ipv4.ip_forward_use_pmtu=0',
+  'kernel.sysrq=0',
+  '',
+];
+const before = [...conflicting, ...harmless].join('\n');
+const after = [...conflicting.map((line) => `# off for Kubernetes (Barque): ${line}`), ...harmless].join('\n');
+
+test('only lines that give a setting another value become comments, once', async () => {
+  const { node, context } = bringing();
+  expect(await bring([resource], context)).toBe('satisfied');
+  node.put(resource.path, before);
+  expect(await bring([resource], context)).toBe('changed');
+  const [content] = await context.node.ask([read(resource.path, 4096)], context.signal);
+  expect(content?.toString('utf8')).toBe(after);
+  expect(await bring([resource], context)).toBe('satisfied');
+});
+
+test.skipIf(process.platform !== 'linux')("the runbook's script changes the same lines", () => {
+  const directory = mkdtempSync(join(tmpdir(), 'barque-sysctl-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const path = join(directory, 'sysctl.conf');
+  writeFileSync(path, before);
+  expect(spawnSync('sh', ['-c', `put() { cat; }\n${sysctlConf.shell({ ...resource, path })}`], { encoding: 'utf8' }).stdout).toBe(
+    after,
+  );
+});
+
+test("a deployment corrects the files that are applied after Barque's own", () => {
+  const sysctlFiles = ['10-network.conf', '99-sysctl.conf', '99-zz-barque.conf', 'hardening.conf'];
+  const paths = planSite(siteWith({ facts: { w1: { sysctlFiles } } }))
+    .steps.filter(({ host }) => host === 'w1')
+    .flatMap(({ resources }) => resources.flatMap((one) => (one.kind === 'sysctl-conf' ? [one.path] : [])));
+  expect(paths).toEqual(['/etc/sysctl.d/hardening.conf', '/etc/sysctl.conf']);
+});

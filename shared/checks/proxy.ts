@@ -1,0 +1,38 @@
+import { layout } from '../model/layout.ts';
+import { problem } from '../problems/problem.ts';
+import { noProxyDropIn } from '../templates/no-proxy.ts';
+import { type HostCheck, warning } from './check.ts';
+import { isJoined, kubeletConf } from './joined.ts';
+
+const dropIn = noProxyDropIn(layout.kubeletUnit).path;
+
+/** A proxy on a host. A new node does not use it; one that an earlier release deployed inherits that of systemd. */
+export const proxy: HostCheck = {
+  id: 'proxy',
+  name: { en: 'HTTP proxy', zh: 'HTTP 代理' },
+  needs: { paths: [kubeletConf, dropIn] },
+  run: ({ spec: { endpoint, network }, cluster, nodes }) =>
+    nodes.flatMap(({ name: host, nodeAddress, prefix, facts }) => {
+      const setIn = (source: 'systemd' | 'login') =>
+        (facts.proxies ?? [])
+          .filter((one) => one.source === source)
+          .map(({ variable, address }) => (address === '' ? variable : `${variable}=${address}`));
+      const [systemd, login] = [setIn('systemd'), setIn('login')];
+      const direct = [
+        'localhost',
+        '127.0.0.1',
+        endpoint.address,
+        `${nodeAddress}/${prefix}`,
+        network.podSubnet,
+        network.serviceSubnet,
+      ];
+      const noProxy = [...new Set(direct)].join(',');
+      if (!isJoined(facts, cluster))
+        return systemd.length + login.length === 0
+          ? []
+          : [warning(problem('check.proxy', { systemd, login, noProxy }, { host }))];
+      return systemd.length === 0 || facts.present.includes(dropIn)
+        ? []
+        : [warning(problem('check.proxy-inherited', { systemd, noProxy }, { host }))];
+    }),
+};
