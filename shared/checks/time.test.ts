@@ -38,3 +38,9 @@ test('with the first master as time source it needs a server, the others a clien
   expect(found(time, { spec, facts: { ...all([timesyncd]), m1: { present: [chronyd] } } })).toEqual([]);
   expect(params(time, { spec, facts: all([timesyncd]) })).toEqual([{ program: chronyd, source: 'first-master' }]);
 });
+
+test("Ubuntu's chrony is a client, but not the configuration that a removed one left", () => {
+  const config = '/etc/chrony/chrony.conf';
+  const facts = { ...all([chronyd, config]), w1: { present: [config] } };
+  expect(found(time, { spec: { time: { source: 'first-master' } }, facts })).toEqual(['blocker w1 check.time-program']);
+});

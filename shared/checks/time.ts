@@ -1,6 +1,6 @@
 import { problem } from '../problems/problem.ts';
 import { chosenPackages } from '../bundle/os-packages.ts';
-import { chronyConfig, chronyd, timesyncd } from '../components/preparation/time/definition.ts';
+import { chronyd, chronyOf, timePaths, timesyncd } from '../components/preparation/time/definition.ts';
 import { type Check, refusal } from './check.ts';
 
 /** The packages that contain the programs, by their names on Debian and Red Hat. */
@@ -10,7 +10,7 @@ const packageOf: Readonly<Record<string, string>> = { [timesyncd]: 'systemd-time
 export const time: Check = {
   id: 'time',
   name: { en: 'Time service', zh: '时间服务' },
-  needs: { paths: [timesyncd, chronyd, chronyConfig] },
+  needs: { paths: timePaths },
   run: ({ spec, bundle, nodes, founder }) => {
     if (spec.time.source === 'host') return [];
     const { source } = spec.time;
@@ -20,7 +20,7 @@ export const time: Check = {
         .filter(({ n, program }) => !n.facts.present.includes(program))
         // chronyd asks for the time there
         .filter(
-          ({ n, program }) => program !== timesyncd || ![chronyd, chronyConfig].every((path) => n.facts.present.includes(path)),
+          ({ n, program }) => program !== timesyncd || !n.facts.present.includes(chronyd) || chronyOf(n.facts) === undefined,
         )
         .filter(({ n, program }) => {
           const brought = chosenPackages(bundle, spec.packages, n.facts);

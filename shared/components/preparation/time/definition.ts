@@ -29,41 +29,67 @@ export const time = preparation({
       case 'host':
         return [];
       case 'servers':
-        return asks(wanted.servers, facts.present);
+        return asks(wanted.servers, facts);
       case 'first-master':
-        return name === first.name ? serves() : asks([first.nodeAddress], facts.present);
+        return name === first.name ? serves() : asks([first.nodeAddress], facts);
     }
   },
 });
 
+type TimeFacts = Pick<ComponentNode['facts'], 'present'> & Pick<HostFacts, 'chronyWithoutSources'>;
 type Wanted = z.output<typeof time.schema>;
 
 /** On a node that was to get its time so, and is on its own again. */
 export function noTime(
   { source }: Wanted,
   first: Pick<ComponentNode, 'name'>,
-  { name, facts }: { readonly name: string; readonly facts: Pick<HostFacts, 'present'> },
+  { name, facts }: { readonly name: string; readonly facts: TimeFacts },
 ): Resource[] {
   if (source === 'first-master' && name === first.name) return [{ kind: 'no-service', unit: `${server}.service` }];
   // the host may have another time service by now
-  return facts.present.includes(timesyncd) ? asksWith('') : ownTime(facts);
+  return facts.present?.includes(timesyncd) ? asksWith('') : ownTime(facts);
 }
 
 /** The host's own chronyd without the servers of the cluster. */
-export const ownTime = ({ present }: Pick<HostFacts, 'present'>): Resource[] =>
-  !present.includes(timesyncd) && present.includes(chronyConfig) ? byChrony([]) : [];
+export function ownTime(facts: TimeFacts): Resource[] {
+  const chrony = chronyOf(facts);
+  const isUntouched = chrony?.path === chronySources && !facts.present?.includes(chronySources);
+  return chrony === undefined || isUntouched ? [] : byChrony(chrony, []);
+}
 
 /** By systemd-timesyncd, or by the host's own chronyd where a system has that instead. The empty NTP= removes earlier servers. */
-const asks = (servers: readonly string[], present: readonly string[] = []): Resource[] =>
-  present.includes(timesyncd) || !present.includes(chronyConfig)
-    ? asksWith(`NTP=\nNTP=${servers.join(' ')}\n`)
-    : byChrony(servers.map((server) => `server ${server} iburst`));
+function asks(servers: readonly string[], facts: TimeFacts): Resource[] {
+  const chrony = chronyOf(facts);
+  return chrony === undefined ? asksWith(`NTP=\nNTP=${servers.join(' ')}\n`) : byChrony(chrony, servers);
+}
 
-/** Lines for the host's own chronyd, beside the servers that it has. */
-const byChrony = (lines: readonly string[]): Resource[] => [
-  { kind: 'block', path: chronyConfig, block: 'barque', lines },
-  { kind: 'service', unit: 'chronyd.service', started: true, watch: [chronyConfig] },
-];
+/** Where a host's chronyd takes more servers, and with which options. */
+interface Chrony {
+  readonly path: string;
+  readonly unit: string;
+  readonly options: string;
+}
+
+/** The host's chronyd, if that is its time service. */
+export function chronyOf({ present = [], chronyWithoutSources }: TimeFacts): Chrony | undefined {
+  if (present.includes(timesyncd)) return undefined;
+  if (present.includes(chronyConfig)) return { path: chronyConfig, unit: 'chronyd.service', options: 'iburst' };
+  // a package that was removed leaves its configuration
+  if (!present.includes(debianChronyConfig) || !present.includes(chronyd)) return undefined;
+  // Ubuntu's default servers use NTS. Without internet chronyd would wait for them, unless another server is required too (`authselectmode`).
+  return { path: chronyWithoutSources ? debianChronyConfig : chronySources, unit: 'chrony.service', options: 'iburst require' };
+}
+
+/** Servers for the host's own chronyd, beside those that it has. */
+function byChrony({ path, unit, options }: Chrony, servers: readonly string[]): Resource[] {
+  const lines = servers.map((server) => `server ${server} ${options}`);
+  return [
+    path === chronySources
+      ? { kind: 'file', path, mode: 0o644, content: lines.map((line) => `${line}\n`).join('') }
+      : { kind: 'block', path, block: 'barque', lines },
+    { kind: 'service', unit, started: true, watch: [path] },
+  ];
+}
 
 /** A drop-in for systemd-timesyncd (timesyncd.conf(5)). */
 function asksWith(settings: string): Resource[] {
@@ -79,7 +105,11 @@ const server = 'barque-time';
 export const chronyd = '/usr/sbin/chronyd';
 export const timesyncd = '/usr/lib/systemd/systemd-timesyncd';
 /** Where chronyd has its settings on Red Hat-like systems, which have no systemd-timesyncd. */
-export const chronyConfig = '/etc/chrony.conf';
+const chronyConfig = '/etc/chrony.conf';
+const debianChronyConfig = '/etc/chrony/chrony.conf';
+const chronySources = '/etc/chrony/sources.d/barque.sources';
+/** What a probe must look for to tell the time service of a host. */
+export const timePaths = [timesyncd, chronyd, chronyConfig, debianChronyConfig, chronySources] as const;
 
 /**
  * Paths that AppArmor's profile of chronyd lets it read and write, on Debian and Ubuntu (/etc/apparmor.d/usr.sbin.chronyd).

@@ -1,8 +1,12 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { siteWith } from '../../../../test/fixtures/findings.ts';
 import { bundleOf } from '../../../../test/fixtures/site.ts';
 import type { JsonObject } from '../../../model/merge.ts';
+import type { HostFacts } from '../../../model/facts.ts';
+import { planSite } from '../../../planner/plan.ts';
+import { stepId } from '../../../steps/step-draft.ts';
 import { sample } from '../../../templates/sample.ts';
-import { noTime, time } from './definition.ts';
+import { noTime, ownTime, time } from './definition.ts';
 
 const of = (wanted: JsonObject, name: string) => {
   const s = sample({ time: wanted });
@@ -45,4 +49,32 @@ test('the first master serves the time, and the others use it', async () => {
   expect(service).toMatchObject({ unit: 'barque-time.service', started: true });
   await expect(settings?.kind === 'file' && settings.content).toMatchFileSnapshot('golden/time.conf.golden');
   await expect(unit?.kind === 'file' && unit.content).toMatchFileSnapshot('golden/time.service.golden');
+});
+
+describe("Debian's and Ubuntu's chrony", () => {
+  const present = ['/usr/sbin/chronyd', '/etc/chrony/chrony.conf'];
+  const path = '/etc/chrony/sources.d/barque.sources';
+  const asking = (facts: Partial<HostFacts>) =>
+    planSite(siteWith({ spec: { time: { source: 'servers', servers: ['10.0.0.1'] } }, facts: { w1: facts } })).steps.find(
+      ({ id }) => id === stepId(time.step, { name: 'w1' }),
+    )?.resources;
+
+  test('gets the servers in a file of its own', () => {
+    expect(asking({ present })).toMatchObject([
+      { kind: 'file', path, content: 'server 10.0.0.1 iburst require\n' },
+      { kind: 'service', unit: 'chrony.service', watch: [path] },
+    ]);
+  });
+
+  test('gets them in its configuration if that reads no such file', () => {
+    expect(asking({ present, chronyWithoutSources: true })).toMatchObject([
+      { kind: 'block', path: present[1] },
+      { unit: 'chrony.service' },
+    ]);
+  });
+
+  test('loses them again, and is left alone if it never had any', () => {
+    expect(ownTime({ present: [...present, path] })).toMatchObject([{ path, content: '' }, { unit: 'chrony.service' }]);
+    expect(ownTime({ present })).toEqual([]);
+  });
 });
