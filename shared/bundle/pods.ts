@@ -6,7 +6,7 @@ import { readReference, referenceName } from './reference.ts';
 const container = z.looseObject({
   name: z.string(),
   image: z.string(),
-  args: z.array(z.string()).nullish(),
+  args: z.array(z.string().nullable()).nullish(),
   env: z.array(z.looseObject({ name: z.string() })).nullish(),
 });
 const podSpec = z.looseObject({ initContainers: z.array(container).nullish(), containers: z.array(container) });
@@ -19,6 +19,23 @@ const cronJob = z
   .object({ spec: z.object({ jobTemplate: z.object({ spec: z.object({ template }) }) }) })
   .transform(({ spec }) => spec.jobTemplate.spec.template.spec);
 const anyPod = z.union([workload.transform(({ spec }) => spec.template.spec), cronJob, pod]);
+
+/** The form of each kind of Kubernetes' own that makes pods. */
+const forms = new Map<string, z.ZodType>([
+  ['v1 Pod', pod],
+  ['v1 ReplicationController', workload],
+  ['batch/v1 Job', workload],
+  ['batch/v1 CronJob', cronJob],
+  ...['Deployment', 'DaemonSet', 'StatefulSet', 'ReplicaSet'].map((kind) => [`apps/v1 ${kind}`, workload] as const),
+]);
+/** The form that an object must have for its pods to be found; undefined if its kind makes none, or is not Kubernetes' own. */
+export const formOf = ({ apiVersion, kind }: KubernetesObject): z.ZodType | undefined => forms.get(`${apiVersion} ${kind}`);
+
+/** The containers of an object that makes pods. */
+export function containersOf(object: KubernetesObject): readonly z.infer<typeof container>[] {
+  const { data } = anyPod.safeParse(object);
+  return data ? [...(data.initContainers ?? []), ...data.containers] : [];
+}
 
 /** What the pods of a manifest need: their images, and the namespaces that they are in. */
 export interface Pods {

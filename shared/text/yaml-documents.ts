@@ -1,0 +1,177 @@
+import {
+  boolYaml11Tag,
+  CORE_SCHEMA,
+  defineScalarTag,
+  EVENT_ID,
+  getScalarValue,
+  loadAll,
+  mergeTag,
+  NOT_RESOLVED,
+  parseEvents,
+  YAMLException,
+} from 'js-yaml';
+
+// Facts: kubectl and Helm cut a file at its `---` lines and read each part with sigs.k8s.io/yaml, which follows YAML 1.1. In its resolve.go,
+// plain scalars go through Go's ParseInt with base 0.
+
+const integer = defineScalarTag<number>('tag:yaml.org,2002:int', {
+  implicit: true,
+  // only for reading
+  identify: () => false,
+  resolve: (source) => {
+    const [, sign = '', digits = ''] =
+      /^([-+]?)(0x[\da-f]+|0b[01]+|0o?[0-7]+|0|[1-9]\d*)$/i.exec(source.replaceAll('_', '')) ?? [];
+    if (digits === '') return NOT_RESOLVED;
+    const value = Number(digits.replace(/^0o?(?=[0-7])/i, '0o'));
+    return sign === '-' ? -value : value;
+  },
+});
+const asText = (tag: string, matchByTagPrefix = false) =>
+  defineScalarTag<string>(tag, { matchByTagPrefix, identify: () => false, resolve: (source) => source });
+const schema = CORE_SCHEMA.withTags(
+  boolYaml11Tag,
+  integer,
+  mergeTag,
+  asText('!', true),
+  asText('tag:yaml.org,2002:timestamp'),
+  // Python writes `=` with this tag
+  asText('tag:yaml.org,2002:value'),
+);
+
+/** A manifest cannot be read. The reason is in English; `because` translates it. */
+export class ManifestError extends Error {
+  override readonly name = 'ManifestError';
+  /** The first line is 1. */
+  readonly line: number;
+  readonly reason: string;
+
+  constructor(line: number, reason: string) {
+    super(`line ${line}: ${reason}`);
+    this.line = line;
+    this.reason = reason;
+  }
+}
+
+export type Path = readonly PropertyKey[];
+
+export interface YamlDocument {
+  readonly value: unknown;
+  /** The line of a field in the whole text, or of the nearest one above it. */
+  readonly lineOf: (path: Path) => number;
+}
+
+/** What reading one text may still cost, in characters: a small text must neither fill the memory nor take minutes. */
+interface Budget {
+  expanded: number;
+  reread: number;
+}
+const nodeCost = 8;
+const deepest = 200;
+
+/**
+ * The documents of a YAML text, or the objects of a JSON stream, as kubectl reads them: `0755` is an octal number, `yes` is true, and the last of
+ * two equal keys counts. Empty documents are left out.
+ * @throws {ManifestError}
+ */
+export function documentsIn(whole: string): YamlDocument[] {
+  const budget = { expanded: nodeCost * whole.length + 2 ** 22, reread: 4 * whole.length + 2 ** 25 };
+  // files that were joined have a byte-order mark each
+  const text = whole
+    .replace(/\r\n?/g, '\n')
+    .replace(/(^|\n)\uFEFF/g, '$1')
+    .replace(/(^|\n)---#/g, '$1--- #');
+  const parts = text.split(/^\s*\{\s*"/.test(text) ? /\n(?=---(?:\s|$))|(?<=\})\n(?=\{)/ : /\n(?=---(?:\s|$))/);
+  let first = 1;
+  return parts.flatMap((part, i) => {
+    const start = first;
+    first += linesIn(part);
+    // directives belong to the next document, and say nothing that kubectl uses
+    const { values, source } = load(
+      `${part.replace(/(^|\n)%YAML .*/g, '$1')}${i === parts.length - 1 ? '' : '\n'}`,
+      start,
+      budget,
+    );
+    return values.flatMap((value, index) => {
+      const lineOf = (path: Path) => start - 1 + linesIn(source.slice(0, offsetOf(source, index, path)));
+      if (!fits(value, budget, 0)) throw new ManifestError(lineOf([]), 'its aliases expand to too much data');
+      return value === null || value === undefined ? [] : [{ value, lineOf }];
+    });
+  });
+}
+
+const linesIn = (text: string): number => text.split('\n').length;
+
+/**
+ * kubectl accepts any indentation between brackets and quotes, such as a closing `]` below its key; js-yaml does not. Spaces mean nothing
+ * there, so such lines are indented until the document can be read.
+ */
+function load(text: string, start: number, budget: Budget): { readonly values: unknown[]; readonly source: string } {
+  let source = text;
+  let opened: number | undefined;
+  for (;;) {
+    try {
+      return { values: loadAll(source, { schema, json: true }), source };
+    } catch (error) {
+      if (!(error instanceof YAMLException)) throw error;
+      const { reason, mark } = error;
+      const lines = source.split('\n');
+      // js-yaml has no position for a mapping as a key, which is what a template's {{ … }} is
+      const braces = reason.includes('complex keys') ? lines.findIndex((line) => /^[ -]*([\w./-]+: +)?\{\{/.test(line)) : -1;
+      const at = braces >= 0 ? braces : Math.min(mark?.line ?? 0, lines.length - 1);
+      const isShallow = reason === 'deficient indentation';
+      if (isShallow) opened ??= Math.max(at - 1, 0);
+      budget.reread -= source.length;
+      if (isShallow ? (lines[at] ?? '').trim() === '' : reason.startsWith('unexpected end of the'))
+        throw new ManifestError(start + (opened ?? at), 'a quote or a bracket is not closed');
+      if (!isShallow || budget.reread < 0) throw new ManifestError(start + at, reason);
+      const depth = lines.slice(0, at).reduce((most, line) => Math.max(most, line.search(/[^ -]/)), 0);
+      const own = (lines[at] ?? '').trimStart();
+      source = lines.with(at, `${' '.repeat(depth + 1)}${own}`).join('\n');
+    }
+  }
+}
+
+function fits(value: unknown, budget: Budget, depth: number): boolean {
+  budget.expanded -= typeof value === 'string' ? value.length + 1 : nodeCost;
+  if (budget.expanded < 0 || depth > deepest) return false;
+  if (typeof value !== 'object' || value === null) return true;
+  if (!Array.isArray(value)) budget.expanded -= Object.keys(value).join('').length;
+  return Object.values(value).every((inner) => fits(inner, budget, depth + 1));
+}
+
+/** Where a path leads in one document of a text. Only faults need it, so the text is parsed again. */
+function offsetOf(source: string, document: number, path: Path): number {
+  const events = parseEvents(source, {});
+  /** The event after the node that begins with this one. */
+  const after = (begin: number): number => {
+    let at = begin;
+    for (let open = 0; at === begin || open > 0; at++) {
+      const type = events[at]?.type ?? EVENT_ID.POP;
+      if (type === EVENT_ID.POP) open--;
+      else if (type !== EVENT_ID.SCALAR && type !== EVENT_ID.ALIAS) open++;
+    }
+    return at;
+  };
+  const startOf = (at: number): number => {
+    const event = events[at];
+    return event && 'start' in event ? event.start : event && 'valueStart' in event ? event.valueStart : -1;
+  };
+  let node = 0;
+  for (let i = 0; i < document; i++) node = after(node);
+  let offset = Math.max(startOf(++node), 0);
+  for (const step of path) {
+    const { type } = events[node] ?? {};
+    if (type !== EVENT_ID.MAPPING && type !== EVENT_ID.SEQUENCE) break;
+    const children: number[] = [];
+    for (let at = node + 1; (events[at]?.type ?? EVENT_ID.POP) !== EVENT_ID.POP; at = after(at)) children.push(at);
+    const found = children.findLast((at, i) => {
+      const event = events[at];
+      if (type === EVENT_ID.SEQUENCE) return i === step;
+      return i % 2 === 0 && event?.type === EVENT_ID.SCALAR && getScalarValue(source, event) === step;
+    });
+    if (found === undefined) break;
+    offset = Math.max(offset, startOf(found));
+    node = type === EVENT_ID.MAPPING ? after(found) : found;
+  }
+  return offset;
+}
