@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { buildSummary } from '../../shared/bundle/build-summary.ts';
 import { clusterStatus } from '../../shared/cluster/status.ts';
 import { foundCertificate } from '../../shared/contract/certificates.ts';
 import { finding, plannedStep } from '../../shared/contract/plans.ts';
@@ -152,6 +153,7 @@ export const jsonLines = {
         z.strictObject({ chart: z.string().describe('its name'), reason: z.string().describe('what Helm or the system said') }),
       )
       .describe('charts whose images could not be found'),
+    ...buildSummary.shape,
   }),
   pushed: z.strictObject({
     type: z.literal('pushed'),

@@ -1,8 +1,10 @@
 import { z } from 'zod';
+import { fullName, mentionsIn } from '../bundle/image-mentions.ts';
 import { type Pods, podsOf, withoutDigest, workload } from '../bundle/pods.ts';
 import type { BundleManifest, FilePart } from '../model/bundle.ts';
 import { type Problem, problem, ProblemError } from '../problems/problem.ts';
 import { type KubernetesObject, objectsIn } from '../text/kubernetes-yaml.ts';
+import { ManifestError } from '../text/yaml-documents.ts';
 import { yaml } from '../text/yaml.ts';
 import type { Place } from './component.ts';
 
@@ -126,7 +128,7 @@ export const withContainer = (daemonSet: string, name: string, { variables, args
   });
 
 /** Manifests have thousands of lines, and are asked for once for every node. */
-const read = new WeakMap<FilePart, { readonly objects: Objects; readonly pods: Pods }>();
+const read = new WeakMap<FilePart, { readonly parts: BundleManifest['parts']; readonly objects: Objects; readonly pods: Pods }>();
 
 const unfit = (file: string, lacks: string) => new ProblemError(problem('bundle.manifest-unfit', { file, lacks }));
 
@@ -137,14 +139,18 @@ function contentOf({ parts }: BundleManifest, file: string): { readonly objects:
   if (part?.text === undefined)
     throw new ProblemError(problem('bundle.manifest-lacking', { file, held: held.map(({ name }) => name) }));
   const known = read.get(part);
-  if (known) return known;
+  if (known?.parts === parts) return known;
   try {
     const objects = objectsIn(part.text);
-    const content = { objects, pods: podsOf(objects) };
-    read.set(part, content);
+    const pods = podsOf(objects);
+    // the operator's own manifest also needs what it names elsewhere, as far as the bundle has it
+    const mentioned = part.source === undefined ? mentionsIn(objects, pods.images).map(({ image }) => fullName(image)) : [];
+    const bundled = mentioned.filter((image) => parts.some(({ kind, name }) => kind === 'image' && name === image));
+    const content = { objects, pods: { ...pods, images: [...new Set([...pods.images, ...bundled])] } };
+    read.set(part, { ...content, parts });
     return content;
-  } catch {
-    throw unfit(file, 'apiVersion, kind, metadata.name');
+  } catch (error) {
+    throw error instanceof ManifestError ? unfit(file, 'apiVersion, kind, metadata.name') : error;
   }
 }
 

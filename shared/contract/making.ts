@@ -1,3 +1,4 @@
+import { buildSummary } from '../bundle/build-summary.ts';
 import { addOnIds, networkIds } from '../components/chosen.ts';
 import { z } from 'zod';
 import { packageChoice, arch } from '../model/scalars.ts';
@@ -42,6 +43,8 @@ export const packageOrder = z.strictObject({
   packages: z.array(packageChoice).max(500),
   /** `registry.k8s.io=mirror.example.com/k8s`. */
   mirrors: z.array(line).max(200),
+  /** SHA-256 checksums of programs that the catalogue does not pin, or files that list them. */
+  programSums: z.array(line).max(200).optional(),
   /** For all downloads, without a login; by default that of the environment. */
   proxy: z
     .string()
@@ -80,6 +83,8 @@ export const making = z.strictObject({
       present: z.number(),
       /** The charts whose images could not be found. */
       unread: z.array(z.strictObject({ chart: z.string(), reason: z.string() })).optional(),
+      /** Absent in what an earlier Barque stored. */
+      ...buildSummary.partial().shape,
       /** The key that signed it. */
       signer: z.string().optional(),
     })

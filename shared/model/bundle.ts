@@ -63,7 +63,7 @@ export const chartPart = z.strictObject({
 });
 
 /** The largest manifest that a plan can use, in characters. */
-export const largestText = 4 * 1024 * 1024;
+export const largestText = 16 * 1024 * 1024;
 
 /** Whatever else the site is to have, such as upstream's own manifests. */
 export const filePart = z.strictObject({

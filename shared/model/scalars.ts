@@ -60,7 +60,7 @@ export const packageChoice = z
 /** The name of a file or a chart in a bundle. */
 export const partName = z.string(as('partName')).regex(/^[A-Za-z0-9][A-Za-z0-9._+~:-]{0,254}$/, as('partName'));
 /** Whether a file is a manifest of Kubernetes objects, by its name. */
-export const isManifestName = (name: string): boolean => /\.(ya?ml|json)$/.test(name);
+export const isManifestName = (name: string): boolean => /\.(ya?ml|json)$/i.test(name);
 /** The name of a namespace: a label (RFC 1123). */
 export const namespace = z.string(as('namespace')).regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, as('namespace'));
 /** The name of a release of Helm. */

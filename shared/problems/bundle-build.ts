@@ -1,3 +1,4 @@
+import { bundleApplicationProblems } from './bundle-applications.ts';
 import { kind } from './define.ts';
 import { because } from './file-faults.ts';
 import { repositoryProblems } from './package-repositories.ts';
@@ -60,19 +61,59 @@ export const bundleBuildProblems = {
       remedies: ['更正 HTTPS_PROXY、HTTP_PROXY 或 ALL_PROXY；密码中的 #、/ 等字符请写成 %23、%2F'],
     }),
   }),
-  'build.mirror-unproven': kind<{ url: string; program: string; version: string }>({
+  'build.mirror-unproven': kind<{ url: string; program: string; version: string; checksum?: string }>({
     retry: false,
     en: (p) => ({
       what: 'A program would come from a mirror without encryption, and nothing proves that it is genuine',
       found: `${p.program} ${p.version} from ${p.url}`,
-      expected: 'a mirror with HTTPS, or a version whose digest this Barque knows',
-      remedies: ['Use the mirror over HTTPS', 'Or choose a version that this Barque knows, or a newer Barque'],
+      expected: 'a mirror with HTTPS, or a checksum from another source',
+      remedies: [
+        'Use the mirror over HTTPS',
+        {
+          cli: `Or get ${p.checksum ?? 'its published checksum'} on a machine that reaches it, and give the sum or the file with --program-sha256`,
+          window: `Or get ${p.checksum ?? 'its published checksum'} on a machine that reaches it, and enter the sum or the file under “Checksums of programs”`,
+        },
+      ],
     }),
     zh: (p) => ({
       what: '程序将从未加密的镜像站下载，无法证明其真实性',
       found: `${p.url} 上的 ${p.program} ${p.version}`,
-      expected: '使用 HTTPS 的镜像站，或本版 Barque 已知摘要的版本',
-      remedies: ['通过 HTTPS 使用该镜像站', '或选择本版 Barque 已知的版本，或使用更新的 Barque'],
+      expected: '使用 HTTPS 的镜像站，或来自其他渠道的校验值',
+      remedies: [
+        '通过 HTTPS 使用该镜像站',
+        {
+          cli: `或在能访问外网的机器上获取 ${p.checksum ?? '官方校验值'}，用 --program-sha256 指定校验值或该文件`,
+          window: `或在能访问外网的机器上获取 ${p.checksum ?? '官方校验值'}，把校验值或该文件填入“程序校验值”`,
+        },
+      ],
+    }),
+  }),
+  'build.unpinned': kind<{ programs: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: "Some programs were checked only against their server's own checksum",
+      found: p.programs.join(', '),
+      expected: "a digest in Barque's catalogue",
+      remedies: [
+        'Nothing is to be done if you trust these servers',
+        {
+          cli: 'Otherwise give the checksums that the makers publish with --program-sha256: a program that matches is no longer listed',
+          window:
+            'Otherwise enter the checksums that the makers publish under “Checksums of programs”: a program that matches is no longer listed',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '部分程序仅用下载服务器自己提供的校验值验证过',
+      found: p.programs.join('、'),
+      expected: 'Barque 版本目录中的摘要',
+      remedies: [
+        '如果信任这些服务器，无需处理',
+        {
+          cli: '否则请用 --program-sha256 指定官方公布的校验值：相符的程序不再列出',
+          window: '否则请把官方公布的校验值填入“程序校验值”：相符的程序不再列出',
+        },
+      ],
     }),
   }),
   'build.image-name': kind<{ image: string }>({
@@ -278,4 +319,5 @@ export const bundleBuildProblems = {
     }),
   }),
   ...repositoryProblems,
+  ...bundleApplicationProblems,
 };

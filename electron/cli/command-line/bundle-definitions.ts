@@ -39,6 +39,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
         'repository-keys',
         'iso-sha256',
         'mirror',
+        'program-sha256',
         'credentials',
         'cache',
         'parallel',

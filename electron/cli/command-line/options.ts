@@ -298,6 +298,15 @@ export const options = define({
     repeated: true,
     about: { en: 'the OpenPGP keys that sign the repository', zh: '为软件仓库签名的 OpenPGP 密钥' },
   },
+  'program-sha256': {
+    value: { en: 'SUM|FILE', zh: '摘要|文件' },
+    completes: 'file',
+    repeated: true,
+    about: {
+      en: "the SHA-256 of a program's download, or a file of sums; needed over plain HTTP if the catalogue has none",
+      zh: '程序下载文件的 SHA-256，或校验清单；使用明文 HTTP 且版本目录中没有其摘要时需要',
+    },
+  },
   'iso-sha256': {
     value: { en: 'SUM|FILE', zh: '摘要|文件' },
     completes: 'file',

@@ -28,6 +28,7 @@ export const bundleArguments = z.object({
   repository: several,
   'repository-keys': several,
   'iso-sha256': several,
+  'program-sha256': several,
   credentials: text,
   cache: text,
   parallel: text,

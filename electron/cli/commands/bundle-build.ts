@@ -1,3 +1,4 @@
+import { warning } from '../../../shared/checks/check.ts';
 import { addOnIds, networkChoices, networkIds } from '../../../shared/components/chosen.ts';
 import { ofRegistries } from '../../../shared/catalog/downloads.ts';
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
@@ -30,16 +31,16 @@ const words = {
     write: 'writing',
     built: (parts: number, fetched: string, present: string) =>
       `${parts} parts; ${fetched} MB downloaded, ${present} MB were in the cache.`,
-    unread: (chart: string, reason: string) =>
-      `The images of the chart ${chart} were not found (${reason}). Finding them needs Helm on this machine; or name them with --image and in the spec.`,
+    kinds: { manifest: 'Manifest', chart: 'Chart', file: 'File' },
+    images: (count: number) => (count === 1 ? ', 1 image' : `, ${count} images`),
   },
   zh: {
     resolve: '正在查找镜像……',
     fetch: '正在下载',
     write: '正在写入',
     built: (parts: number, fetched: string, present: string) => `${parts} 个部件；下载 ${fetched} MB，已有 ${present} MB。`,
-    unread: (chart: string, reason: string) =>
-      `未能识别 chart ${chart} 的镜像（${reason}）。识别需要本机装有 Helm；也可以用 --image 指定，并写在配置中。`,
+    kinds: { manifest: '清单', chart: 'Chart', file: '文件' },
+    images: (count: number) => `，${count} 个镜像`,
   },
 };
 
@@ -74,6 +75,7 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
         onDemand: given.registry ? ofRegistries : [],
         packages: packagesOf(rest, archs),
         mirrors: [...(given.mirror ?? []), ...standingMirrors()].map(readMirror),
+        programSums: given['program-sha256'],
         logins: given.credentials === undefined ? new Map() : await readCredentials(given.credentials),
         cache: given.cache ?? downloadsFolder(process.env),
         parallel: parallelOf(given.parallel),
@@ -94,10 +96,17 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
     );
     shown.end();
     const megabytes = (bytes: number) => (bytes / 1e6).toFixed(1);
-    if (given.json) console.print(jsonLine({ type: 'built', ...built }));
-    else
-      console.print(`${say.built(built.parts, megabytes(built.fetched), megabytes(built.present))}\n${built.files.join('\n')}\n`);
-    if (!given.json) for (const { chart, reason } of built.unread) console.note(say.unread(chart, reason));
+    if (given.json) {
+      console.print(jsonLine({ type: 'built', ...built }));
+      return exit.success;
+    }
+    const contents = built.contents.flatMap(({ kind, name, images }) => [
+      `${say.kinds[kind]} ${name}${kind === 'file' ? '' : say.images(images.length)}`,
+      ...images.map((image) => `  ${image}`),
+    ]);
+    const total = say.built(built.parts, megabytes(built.fetched), megabytes(built.present));
+    console.print(`${[...contents, total, ...built.files].join('\n')}\n`);
+    console.warnings(built.doubts.map(warning));
     return exit.success;
   } finally {
     shown.end();

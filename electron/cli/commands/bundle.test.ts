@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -83,6 +83,29 @@ it('needs no keys for packages from an ISO image with a known checksum, but for 
   const iso = await barque(...order, 'debian12=/media/debian 12.ISO', '--credentials', credentials);
   // the options are accepted: the error is about the file of logins, which is read later
   expect(iso.says(credentials)).toBe(true);
+});
+
+it('ends a build with what it took and what it doubts, and stops at a manifest that cannot be read', async () => {
+  const file = join(dir, 'shop.yaml');
+  const order = ['build', '--alone', '--file', file, '--cache', join(dir, 'cache'), '-o', join(dir, 'site.barque')];
+  const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: shop }\ndata: { backup: "shop/backup:v2" }\n';
+  await writeFile(file, manifest);
+  const { code, says } = await barque(...order);
+  expect([code, says('Manifest shop.yaml, 0 images'), says('docker.io/shop/backup:v2 (ConfigMap shop)')]).toEqual([
+    0,
+    true,
+    true,
+  ]);
+  expect(JSON.parse((await barque(...order, '--json')).text.trim().split('\n').at(-1) ?? '')).toMatchObject({
+    type: 'built',
+    contents: [{ kind: 'manifest', name: 'shop.yaml', images: [] }],
+    candidates: [{ image: 'docker.io/shop/backup:v2', source: 'shop.yaml', object: 'ConfigMap shop' }],
+    unpinned: [],
+    doubts: [{ code: 'build.image-candidates' }],
+  });
+  await writeFile(file, `${manifest}---\nkind: Secret\n`);
+  const refused = await barque(...order);
+  expect([refused.code > 0, refused.says(`${file}, line 6: it lacks apiVersion`)]).toEqual([true, true]);
 });
 
 it('refuses to build a bundle without a pod network: no spec could use it', async () => {

@@ -35,6 +35,15 @@ export function Line({ form, change }: PartOfForm) {
           </Button>
           <small className="quiet">{words.chinaHint}</small>
         </div>
+        <Textarea
+          label={words.programSums}
+          description={words.programSumsHint}
+          value={form.programSums}
+          onChange={(event) => change({ programSums: event.currentTarget.value })}
+          autosize
+          spellCheck={false}
+          className="typed"
+        />
         <TextInput
           label={words.proxy}
           description={words.proxyHint}

@@ -32,6 +32,7 @@ export interface OrderForm {
   readonly split: keyof typeof splitSizes;
   readonly key: string;
   readonly mirrors: string;
+  readonly programSums: string;
   readonly proxy: string;
   readonly images: string;
   readonly charts: string;
@@ -56,6 +57,7 @@ export const emptyForm: OrderForm = {
   split: 'whole',
   key: '',
   mirrors: '',
+  programSums: '',
   proxy: '',
   images: '',
   charts: '',
@@ -115,6 +117,7 @@ export function orderOf(form: OrderForm): { readonly order: PackageOrder } | { r
       ...(isoSums.trim() !== '' && { isoSums: lines(isoSums) }),
     })),
     mirrors: lines(mirrors),
+    ...(form.programSums.trim() !== '' && { programSums: lines(form.programSums) }),
     ...(proxy.trim() !== '' && { proxy: proxy.trim() }),
     out: out.trim(),
     ...(size !== undefined && { split: size }),
@@ -146,6 +149,7 @@ export function formOf({ split, key, systems, proxy = '', ...order }: PackageOrd
     files: text(files),
     packages: text(packages),
     mirrors: text(mirrors),
+    programSums: text(order.programSums ?? []),
     proxy,
     split: split === undefined ? 'whole' : split === splitSizes.cd ? 'cd' : 'fat32',
     key: key ?? '',

@@ -1,7 +1,9 @@
 import { Progress } from '@mantine/core';
 import type { Making } from '../../../shared/contract/making.ts';
+import { problem } from '../../../shared/problems/problem.ts';
 import { Commands } from '../../components/copy-button.tsx';
 import { Panel } from '../../components/panel.tsx';
+import { ProblemCard } from '../../components/problem-card.tsx';
 import { bytes, number, span } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { makePackage } from '../../locales/make-package.ts';
@@ -28,10 +30,12 @@ export function GoingOn({ making }: { readonly making: Making }) {
   );
 }
 
-/** The finished bundle and its path. */
+/** The finished bundle: its path, what it took, and what the build doubts. */
 export function Finished({ built }: { readonly built: NonNullable<Making['built']> }) {
   const words = useWords(makePackage);
   const language = useLanguage();
+  // an earlier Barque stored only the unread charts
+  const { contents = [], doubts = (built.unread ?? []).map(({ chart }) => problem('build.helm-missing', { chart })) } = built;
   const facts: readonly (readonly [string, string])[] = [
     [words.parts, number(built.parts, language)],
     [words.fetched, bytes(built.fetched, language)],
@@ -45,14 +49,8 @@ export function Finished({ built }: { readonly built: NonNullable<Making['built'
           <p>{words.carry}</p>
         </div>
       </div>
-      {built.unread?.map(({ chart, reason }) => (
-        <div key={chart} className="banner warn">
-          <div>
-            <strong>{words.unread(chart)}</strong>
-            <p>{words.unreadTodo}</p>
-            <p className="quiet">{reason}</p>
-          </div>
-        </div>
+      {doubts.map((doubt) => (
+        <ProblemCard key={JSON.stringify(doubt)} problem={doubt} severity="warning" />
       ))}
       <Panel title={words.madeFiles}>
         <div className="stack">
@@ -67,6 +65,18 @@ export function Finished({ built }: { readonly built: NonNullable<Making['built'
           </dl>
         </div>
       </Panel>
+      {contents.length > 0 && (
+        <Panel title={words.contents}>
+          <div className="stack">
+            {contents.map(({ kind, name, images }) => (
+              <div key={`${kind} ${name}`} className="stack">
+                <strong>{kind === 'file' ? words.plainFile(name) : words.withImages(name, images.length)}</strong>
+                {images.length > 0 && <Commands lines={images} />}
+              </div>
+            ))}
+          </div>
+        </Panel>
+      )}
       <Panel title={words.signedBy}>
         {built.signer === undefined ? (
           <p className="quiet">{words.unsigned}</p>

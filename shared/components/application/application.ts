@@ -1,4 +1,6 @@
 import type { z } from 'zod';
+import { findImage } from '../../bundle/find.ts';
+import { fullName } from '../../bundle/image-mentions.ts';
 import type { BundleManifest } from '../../model/bundle.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { Resource } from '../../resources/resource.ts';
@@ -20,6 +22,14 @@ export interface ApplicationPart {
   /** Ranges of addresses in the nodes' network that it gives out. */
   readonly addresses?: readonly string[];
 }
+
+/** The images that a spec adds to an application, by their names in the bundle. A name without a tag may be a repository. */
+export const addedImages = (bundle: BundleManifest, images: readonly string[]): string[] =>
+  images.map((image) => {
+    const name = fullName(image);
+    const hasTag = /:[^/]*$/.test(image);
+    return findImage(bundle, image) ? image : hasTag || findImage(bundle, name) ? name : name.replace(/:latest$/, '');
+  });
 
 /** Defines a way in which an application comes into a new cluster. */
 export const application = <const Id extends string, Schema extends z.ZodObject>(

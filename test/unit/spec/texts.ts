@@ -250,7 +250,7 @@ export const settingTexts: Readonly<Record<string, Words>> = {
   },
   'applications[].namespace (chart)': { en: 'its namespace', zh: '命名空间' },
   'applications[].values (chart)': { en: 'its values', zh: 'values 的内容' },
-  'applications[].images (chart)': {
+  'applications[].images (manifest, chart)': {
     en: 'images that its pods run, beside those that were found in it',
     zh: '除自动识别的镜像外，其 Pod 还需要的镜像',
   },

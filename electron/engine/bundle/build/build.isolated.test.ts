@@ -158,6 +158,7 @@ describe('building a bundle', () => {
   });
 
   it('includes additional files and charts', async () => {
+    vi.stubEnv('PATH', dir);
     await writeFile(join(dir, 'site.yaml'), 'a: 1\n');
     await writeFile(join(dir, 'c.tgz'), gzipSync(await tarOf({ 'c/Chart.yaml': Buffer.from('name: ours\nversion: 0.1.0\n') })));
     await build({ files: [join(dir, 'site.yaml')], charts: [join(dir, 'c.tgz')] });
@@ -168,41 +169,12 @@ describe('building a bundle', () => {
     ]);
   });
 
-  describe.skipIf(process.platform === 'win32')('the images of a chart', () => {
-    const withHelm = async (does: string | undefined) => {
-      vi.stubEnv('PATH', dir);
-      if (does !== undefined) await writeFile(join(dir, 'helm'), `#!/bin/sh\n${does}\n`, { mode: 0o755 });
-      await writeFile(join(dir, 'c.tgz'), gzipSync(await tarOf({ 'c/Chart.yaml': Buffer.from('name: ours\nversion: 0.1.0\n') })));
-      const { unread } = await build({ charts: [join(dir, 'c.tgz')], alone: true });
-      return { unread, parts: (await partsOf()).parts };
-    };
-
-    it('are those that Helm renders with the values beside it; alone, the bundle has nothing else', async () => {
-      await writeFile(join(dir, 'c.values.yaml'), 'own/app:1\n');
-      serveImage(server, 'own/app', '1', [Buffer.from('app')]);
-      const pod = '{ apiVersion: v1, kind: Pod, metadata: { name: p }, spec: { containers: [{ name: c, image: $image }] } }';
-      expect(await withHelm(`for last; do :; done; read -r image <"$last"; echo "${pod}"`)).toMatchObject({
-        unread: [],
-        parts: [
-          { kind: 'chart', images: ['docker.io/own/app:1'] },
-          { kind: 'image', name: 'docker.io/own/app:1' },
-        ],
-      });
-    });
-
-    it.each([
-      ['without Helm', undefined, 'spawn helm ENOENT'],
-      [
-        'if one has a digest',
-        'printf "apiVersion: v1\\nkind: X\\nmetadata: { name: x }\\nimage: a:1@sha256:00\\n"',
-        'no plain tag: image: a:1@sha256:00',
-      ],
-      ['if Helm fails', 'echo "Error: a password is required" >&2; exit 1', 'Error: a password is required'],
-    ])('are reported as unknown %s', async (_, does, reason) => {
-      const { unread, parts } = await withHelm(does);
-      expect(unread).toEqual([{ chart: 'ours', reason }]);
-      expect(parts).toEqual([expect.not.objectContaining({ images: [] })]);
-    });
+  it('lists the programs that only their server vouches for', async () => {
+    const { unpinned, doubts } = await build({ programSums: [digestOf(Buffer.from(`kubelet ${kubernetes}`)).slice(7)] });
+    const url = `http://${server.host}/release/v${kubernetes}/bin/linux/amd64/kubeadm`;
+    expect(unpinned).toContainEqual({ program: 'kubeadm', version: kubernetes, arch: 'amd64', url });
+    expect(unpinned.map(({ program }) => program)).not.toContain('kubelet');
+    expect(doubts).toMatchObject([{ code: 'build.unpinned' }]);
   });
 
   it('includes the image of an add-on whose objects Barque makes', async () => {

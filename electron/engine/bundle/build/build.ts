@@ -1,5 +1,6 @@
 import type { KeyObject } from 'node:crypto';
 import { blobsOf } from '../../../../shared/bundle/blobs.ts';
+import type { BuildSummary } from '../../../../shared/bundle/build-summary.ts';
 import { readReference, referenceName } from '../../../../shared/bundle/reference.ts';
 import { components } from '../../../../shared/catalog/downloads.ts';
 import { addOnChoices, choiceOf, networkChoices, type NetworkId } from '../../../../shared/components/chosen.ts';
@@ -9,20 +10,22 @@ import { bundleManifest, type BundlePart } from '../../../../shared/model/bundle
 import type { Arch } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { concurrently } from '../../concurrency/concurrently.ts';
+import { readChecksums } from '../packages/iso/checksums.ts';
 import { openIsoShelf } from '../packages/iso/repositories.ts';
 import { type PackageOrder, providePackages } from '../packages/provide.ts';
 import { withSignature } from '../signature/signature.ts';
+import { largestDocument } from '../store/store.ts';
 import { documentsFor } from '../write/documents.ts';
 import { writeBundle } from '../write/write-bundle.ts';
 import { type OnBytes, openCache } from '../fetch/cache.ts';
 import { httpClient } from '../fetch/client.ts';
 import type { Login } from '../fetch/credentials.ts';
 import type { Mirror } from '../fetch/mirrors.ts';
-import { chartImages } from './chart-images.ts';
+import { distinct, partOf, resolveMentioned, summaryOf } from './application-images.ts';
 import { type ImageOrder, provideImage, resolveImage } from './image.ts';
 import { provideKeepalived } from './keepalived-image.ts';
-import { chartOf, fileOf, imagesNamedIn, publishedFile } from './local-file.ts';
-import { providePrograms } from './program.ts';
+import { chartOf, fileOf, publishedFile } from './local-file.ts';
+import { type ProgramOrder, providePrograms } from './program.ts';
 
 /** The content of a bundle and where to get it. */
 export interface BuildOrder {
@@ -43,6 +46,8 @@ export interface BuildOrder {
   readonly onDemand?: readonly string[];
   readonly packages: readonly PackageOrder[];
   readonly mirrors: readonly Mirror[];
+  /** SHA-256 checksums of programs that the catalogue does not pin, or files that list them. */
+  readonly programSums?: readonly string[] | undefined;
   /** The proxy for all downloads; by default that of the environment. */
   readonly proxy?: string | undefined;
   readonly logins: ReadonlyMap<string, Login>;
@@ -65,14 +70,14 @@ export interface BuildOnlooker {
   readonly progress: (progress: { readonly done: number; readonly total: number }) => void;
 }
 
-export interface Built {
+export interface Built extends BuildSummary {
   /** The file, or its parts. */
   readonly files: readonly string[];
   readonly parts: number;
   /** The bytes that were downloaded in this build, and those that were in the cache. */
   readonly fetched: number;
   readonly present: number;
-  /** The charts whose images could not be found, each with what Helm or the system said. */
+  /** The charts whose images could not be found, because this machine has no Helm. */
   readonly unread: { readonly chart: string; readonly reason: string }[];
 }
 
@@ -96,29 +101,30 @@ export async function buildBundle(order: BuildOrder, onlooker: BuildOnlooker, si
   const addOns = addOnChoices.filter(({ id }) => order.addOns?.includes(id));
   const ofNetwork = alone ? undefined : choiceOf(networkChoices, order.network).published;
   const ofOthers = [...(ofNetwork ? [ofNetwork] : []), ...addOns.flatMap(({ manifests }) => manifests)];
-  const manifests = await concurrently(
-    [
-      ...ofOthers.map((file) => () => publishedFile(file, { cache, client, mirrors })),
-      ...order.files.map((path) => () => fileOf(path, cache)),
-    ],
-    parallel,
-    (begin) => begin(),
-  );
-  const charts = await concurrently(order.charts, parallel, async (path) => {
-    const part = await chartOf(path, cache);
-    const found = await chartImages(path, kubernetes, signal);
-    return 'images' in found
-      ? { part: { ...part, images: [...found.images] } }
-      : { part, unread: { chart: part.name, ...found } };
-  });
-  const own = [...order.images, ...imagesNamedIn(manifests), ...charts.flatMap(({ part }) => part.images ?? [])];
+  const vouched = await readChecksums(order.programSums ?? []);
+  const readers = [
+    ...ofOthers.map((file) => () => publishedFile(file, { cache, client, mirrors })),
+    ...order.files.map((path) => () => fileOf(path, cache)),
+    ...order.charts.map((path) => () => chartOf(path, kubernetes, cache, signal)),
+  ];
+  const sources = distinct(await concurrently(readers, parallel, (begin) => begin()));
+  refuseUnopenable(sources.map(({ part }) => part));
+  const own = [...order.images, ...sources.flatMap((source) => source.images)];
   const published = [
     ...(alone ? [] : publishedImages(release, order.network)),
     ...publishedOf(addOns.flatMap(({ images }) => images)),
   ];
-  const images = await concurrently(imageOrders(own, published, order.archs), parallel, (image) =>
-    resolveImage(image, client, mirrors),
+  const resolve = (orders: readonly ImageOrder[], atOnce: number) =>
+    concurrently(orders, atOnce, (image) => resolveImage(image, client, mirrors));
+  const needed = await resolve(imageOrders(own, published, order.archs), parallel);
+  const mentioned = await resolveMentioned(
+    sources,
+    needed.map(({ part }) => part.name),
+    parallel,
+    (image) => resolve(imageOrders([image], [], order.archs), 1),
   );
+  const images = [...needed, ...mentioned.images];
+  const bundled = new Set(images.map(({ part }) => part.name));
   const sizes = new Map(images.flatMap(({ blobs }) => blobs.map(({ digest, size }) => [digest, size] as const)));
   counted.total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
 
@@ -144,9 +150,14 @@ export async function buildBundle(order: BuildOrder, onlooker: BuildOnlooker, si
   const programs = ofKubernetes.flatMap((arch) =>
     chosen.map((component) => ({ component, version: component.version(release), arch })),
   );
+  const unproven = new Map<ProgramOrder, string>();
   const work: (() => Promise<readonly BundlePart[]>)[] = [
     // the largest downloads first
-    ...programs.map((program) => () => providePrograms(program, { cache, client, mirrors, onBytes: counting(false) })),
+    ...programs.map((program) => async () => {
+      const { parts, unpinnedAt } = await providePrograms(program, { cache, client, mirrors, vouched, onBytes: counting(false) });
+      if (unpinnedAt !== undefined) unproven.set(program, unpinnedAt);
+      return parts;
+    }),
     ...images.map((image) => async () => {
       await provideImage(image, cache, client, counting(true));
       return [image.part];
@@ -159,7 +170,7 @@ export async function buildBundle(order: BuildOrder, onlooker: BuildOnlooker, si
     ),
   ];
   const provided = await concurrently(work, parallel, (begin) => begin()).finally(isos.close);
-  const parts = [...manifests, ...provided.flat(), ...charts.map(({ part }) => part)];
+  const parts = [...sources.map((source) => partOf(source, bundled)), ...provided.flat()];
 
   onlooker.stage('write');
   const documents = new Map(documentsFor(kubernetes, parts, order.created));
@@ -172,8 +183,23 @@ export async function buildBundle(order: BuildOrder, onlooker: BuildOnlooker, si
     { documents, blobs: listed.blobs, open: cache.read },
     { signal, split: order.split, onProgress: onlooker.progress },
   );
-  const unread = charts.flatMap((one) => one.unread ?? []);
-  return { files, parts: parts.length, fetched: counted.fetched, present: counted.present, unread };
+  const unread = sources.flatMap(({ part, unread: reason }) => (reason === undefined ? [] : [{ chart: part.name, reason }]));
+  const unpinned = programs.flatMap((program) => {
+    const url = unproven.get(program);
+    return url === undefined ? [] : [{ program: program.component.name, version: program.version, arch: program.arch, url }];
+  });
+  const summary = summaryOf(sources, bundled, mentioned.refused);
+  const named = [...new Set(unpinned.map(({ program, version, url }) => `${program} ${version} (${new URL(url).host})`))];
+  const doubts = [...summary.doubts, ...(named.length > 0 ? [problem('build.unpinned', { programs: named })] : [])];
+  return { files, parts: parts.length, fetched: counted.fetched, present: counted.present, unread, ...summary, unpinned, doubts };
+}
+
+/** Manifests are kept in `barque.json`, which is opened only up to a size; some of that is left for the other parts. */
+function refuseUnopenable(parts: readonly BundlePart[]): void {
+  const size = Buffer.byteLength(JSON.stringify(parts));
+  const most = largestDocument - 4 * 1024 ** 2;
+  const path = parts.flatMap((part) => ('text' in part ? [part.name] : [])).join(' + ');
+  if (size > most) throw new ProblemError(problem('build.manifest-too-large', { path, size, most }));
 }
 
 /** A minor version means its newest patch version. */

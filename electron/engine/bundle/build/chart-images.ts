@@ -3,47 +3,116 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { z } from 'zod';
-import { podsOf } from '../../../../shared/bundle/pods.ts';
-import { objectsIn } from '../../../../shared/text/kubernetes-yaml.ts';
+import { type Mention, mentionsIn } from '../../../../shared/bundle/image-mentions.ts';
+import { containersOf, podsOf } from '../../../../shared/bundle/pods.ts';
+import { readRendered } from '../../../../shared/bundle/read-manifest.ts';
+import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
+import { isMapping, type KubernetesObject } from '../../../../shared/text/kubernetes-yaml.ts';
+import { documentsIn, ManifestError } from '../../../../shared/text/yaml-documents.ts';
 import { evidenceOf } from '../../transport/evidence.ts';
 
-// Facts: https://helm.sh/docs/helm/helm_template/
+// Facts: https://helm.sh/docs/helm/helm_template/, https://kubernetes.io/docs/concepts/containers/images/#imagepullpolicy-defaulting
 
-const failure = z.object({ message: z.string(), stderr: z.string().default('') });
+interface Chart {
+  readonly path: string;
+  readonly name: string;
+  /** The text of its own values.yaml. */
+  readonly defaults: string;
+}
+
+interface ChartImages {
+  readonly images: readonly string[];
+  readonly mentions: readonly Mention[];
+  readonly doubts: readonly Problem[];
+  /** Set if this machine has no Helm. */
+  readonly unread?: string;
+}
+
+const failure = z.object({ message: z.string(), stderr: z.string().default(''), code: z.unknown().optional() });
 
 /**
- * The images that a chart's pods run, or why they are not known. Only Helm can tell, so that of this machine renders the chart: with
- * the values in NAME.values.yaml beside NAME.tgz, if there is such a file. It contacts no cluster.
+ * The images of a chart. Only Helm can tell, so that of this machine renders the chart: with the values in NAME.values.yaml beside NAME.tgz,
+ * if there is such a file. It contacts no cluster.
+ * @throws {ProblemError} `build.chart-invalid`, `build.image-name`
  */
 export async function chartImages(
-  chart: string,
+  { path, name, defaults }: Chart,
   kubernetes: string,
   signal: AbortSignal,
-): Promise<{ readonly images: readonly string[] } | { readonly reason: string }> {
-  const path = resolve(chart);
-  const values = `${path.replace(/\.(tgz|tar\.gz)$/, '')}.values.yaml`;
-  const args = [
-    'template',
-    path,
-    '--kube-version',
-    kubernetes,
-    '--skip-tests',
-    ...(existsSync(values) ? ['--values', values] : []),
+): Promise<ChartImages> {
+  const rendered = await render(path, kubernetes, signal);
+  if ('unread' in rendered)
+    return { images: [], mentions: [], doubts: [problem('build.helm-missing', { chart: name })], unread: rendered.unread };
+  const objects = objectsOf(rendered.text, path);
+  const { images, unknown } = podsOf(objects);
+  const hasDigest = (image: string) => image.includes('@sha256:');
+  throwAll(
+    unknown.filter((image) => !hasDigest(image)).map((image) => problem('build.image-name', { image }, { evidence: [path] })),
+  );
+  const mentions = mentionsIn(objects, images);
+  const containers = objects.flatMap(containersOf);
+  // Nodes know the images of a bundle by their tags and have no registry, and nobody changes what Helm applies.
+  const pinned = [...containers.map(({ image }) => image).filter(hasDigest), ...mentions.flatMap((one) => one.withDigest ?? [])];
+  const pulled = containers
+    .filter(({ image, imagePullPolicy: policy }) => (policy ? policy === 'Always' : /(^|\/)[^:/@]+(:latest)?$/.test(image)))
+    .map(({ image }) => image);
+  const doubts = [
+    ...(pinned.length > 0
+      ? [problem('build.chart-digests', { chart: name, images: [...new Set(pinned)], values: keysOf(pinned, defaults) })]
+      : []),
+    ...(pulled.length > 0 ? [problem('build.chart-pulls', { chart: name, images: [...new Set(pulled)] })] : []),
   ];
+  return { images, mentions, doubts };
+}
+
+async function render(chart: string, kubernetes: string, signal: AbortSignal): Promise<{ text: string } | { unread: string }> {
+  const path = resolve(chart);
+  const values = ['yaml', 'yml'].map((ending) => `${path.replace(/\.(tgz|tar\.gz)$/, '')}.values.${ending}`).find(existsSync);
+  const args = ['template', path, '--kube-version', kubernetes, '--skip-tests', '--include-crds'];
   try {
-    const { stdout } = await promisify(execFile)('helm', args, {
+    const { stdout } = await promisify(execFile)('helm', [...args, ...(values === undefined ? [] : ['--values', values])], {
       signal,
       timeout: 120_000,
       maxBuffer: 2 ** 26,
       windowsHide: true,
     });
-    const { images, unknown } = podsOf(objectsIn(stdout));
-    // nodes know the images of a bundle by their tags, and nobody takes the digest out of what Helm applies
-    const unusable = [...unknown, ...(/^[ -]*image: .*@sha256:.*/m.exec(stdout) ?? [])];
-    return unusable.length === 0 ? { images } : { reason: `no plain tag: ${evidenceOf(unusable.join(', '), 1).join()}` };
+    return { text: stdout };
   } catch (error) {
     signal.throwIfAborted();
-    const { message, stderr } = failure.parse(error);
-    return { reason: evidenceOf(stderr || message, 100)[0] ?? '' };
+    const { message, stderr, code } = failure.parse(error);
+    if (code === 'ENOENT') return { unread: message };
+    const evidence = evidenceOf(stderr || message, 30);
+    // warnings come first
+    const reason = evidence.find((line) => line.startsWith('Error:')) ?? evidence[0] ?? '';
+    throw new ProblemError(problem('build.chart-invalid', { path: chart, where: 'helm template', reason }, { evidence }));
+  }
+}
+
+function objectsOf(text: string, path: string): KubernetesObject[] {
+  try {
+    return readRendered(text);
+  } catch (error) {
+    if (!(error instanceof ManifestError)) throw error;
+    // Helm writes the name of the template above each object
+    const lines = text.split('\n', error.line);
+    const at = lines.findLastIndex((line) => line.startsWith('# Source: '));
+    const where = `${lines[at]?.slice('# Source: '.length) ?? 'helm template'}:${error.line - at - 1}`;
+    throw new ProblemError(problem('build.chart-invalid', { path, where, reason: error.reason }));
+  }
+}
+
+/** The keys of a chart's values that hold the digests of these images, such as `controller.image.digest`. */
+function keysOf(images: readonly string[], defaults: string): string[] {
+  const digests = images.map((image) => image.slice(image.lastIndexOf(':') + 1));
+  const search = (value: unknown, path: readonly string[]): string[] => {
+    if (isMapping(value)) return Object.entries(value).flatMap(([key, inner]) => search(inner, [...path, key]));
+    return typeof value === 'string' && digests.some((digest) => value.includes(digest)) ? [path.join('.')] : [];
+  };
+  try {
+    return documentsIn(defaults).flatMap(({ value }) => search(value, []));
+  } catch (error) {
+    // Helm has read them, and the warning is given without the keys too
+    if (error instanceof ManifestError) return [];
+    throw error;
   }
 }

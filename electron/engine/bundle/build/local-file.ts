@@ -2,22 +2,39 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { FAILSAFE_SCHEMA, load } from 'js-yaml';
+import { FAILSAFE_SCHEMA, load, YAMLException } from 'js-yaml';
 import { z } from 'zod';
+import { type Mention, mentionsIn } from '../../../../shared/bundle/image-mentions.ts';
 import { podsOf } from '../../../../shared/bundle/pods.ts';
+import { readManifest } from '../../../../shared/bundle/read-manifest.ts';
 import { pinnedDigest } from '../../../../shared/catalog/digests.ts';
 import type { PublishedFile } from '../../../../shared/components/component.ts';
+import { decodeFile } from '../../../../shared/import/decode-file.ts';
 import { chartPart, type FilePart, filePart, largestText } from '../../../../shared/model/bundle.ts';
 import { isManifestName } from '../../../../shared/model/scalars.ts';
-import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
-import { objectsIn } from '../../../../shared/text/kubernetes-yaml.ts';
+import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
+import type { KubernetesObject } from '../../../../shared/text/kubernetes-yaml.ts';
+import { ManifestError } from '../../../../shared/text/yaml-documents.ts';
 import { reasonOf } from '../../files/durable-file.ts';
 import type { Cache, Kept } from '../fetch/cache.ts';
-import type { Client } from '../fetch/client.ts';
+import { type Client, shown } from '../fetch/client.ts';
 import { type Mirror, placeOfUrl } from '../fetch/mirrors.ts';
+import { chartImages } from './chart-images.ts';
 import { gunzipped } from './gzip.ts';
 import { isHere } from './program.ts';
 import { untar } from './untar.ts';
+
+/** A file or a chart for the bundle, and what was found in it. */
+export interface Source {
+  readonly part: FilePart | z.infer<typeof chartPart>;
+  /** The images of its pods. */
+  readonly images: readonly string[];
+  /** The images that it names elsewhere. */
+  readonly mentions: readonly Mention[];
+  readonly doubts: readonly Problem[];
+  /** Why the images of a chart are not known. */
+  readonly unread?: string;
+}
 
 interface Means {
   readonly cache: Cache;
@@ -26,21 +43,25 @@ interface Means {
 }
 
 const chartFile = z.object({ name: z.string(), version: z.string() });
-const largestChartFile = 1024 * 1024;
+const largestChartFile = 4 * 1024 * 1024;
 
-/** Adds a file of this machine to the bundle. @throws {ProblemError} `build.file-unreadable` */
-export async function fileOf(path: string, cache: Cache): Promise<FilePart> {
-  const read = await withText({ kind: 'file', name: basename(path), arch: 'any', ...(await kept(path, cache)) }, cache);
-  const valid = filePart.safeParse(read);
-  if (valid.success) return valid.data;
-  throw unreadable(path, 'its name has characters that a part cannot have');
+/** Adds a file of this machine to the bundle. @throws {ProblemError} `build.*` */
+export async function fileOf(path: string, cache: Cache): Promise<Source> {
+  const { data: part } = filePart.safeParse({ kind: 'file', name: basename(path), arch: 'any', ...(await kept(path, cache)) });
+  if (!part) throw unreadable(path, 'its name has characters that a part cannot have');
+  if (isManifestName(part.name)) return await withText(part, path, cache);
+  const head = part.size > largestText ? '' : (await buffer(cache.read(part.digest))).toString('latin1', 0, 65_536);
+  const isMisnamed = !head.includes('\0') && /^apiVersion: /m.test(head) && /^metadata:/m.test(head);
+  return plain(part, isMisnamed ? [problem('build.plain-file', { file: part.name, why: 'name' })] : []);
 }
+
+const plain = (part: FilePart, doubts: readonly Problem[]): Source => ({ part, images: [], mentions: [], doubts });
 
 /**
  * Adds a manifest that a component is published with. It must have the catalogue's digest, but a mirror on this machine may have one of its own.
  * @throws {ProblemError} `build.*`
  */
-export async function publishedFile({ url, licence }: PublishedFile, { cache, client, mirrors }: Means): Promise<FilePart> {
+export async function publishedFile({ url, licence }: PublishedFile, { cache, client, mirrors }: Means): Promise<Source> {
   const digest = pinnedDigest(url);
   if (digest === undefined) throw new Error(`the catalogue has no digest of ${url}`);
   const place = placeOfUrl(url, mirrors);
@@ -49,55 +70,83 @@ export async function publishedFile({ url, licence }: PublishedFile, { cache, cl
   };
   const blob = isHere(place) ? await cache.keep(download()) : await cache.provide({ url: place, digest }, client);
   const name = url.slice(url.lastIndexOf('/') + 1);
-  return withText({ kind: 'file', name, arch: 'any', ...blob, licence, source: url }, cache);
+  const source = await withText({ kind: 'file', name, arch: 'any', ...blob, licence, source: url }, shown(place), cache);
+  if (!('text' in source.part))
+    throw new ProblemError(problem('build.malformed', { url: shown(place), reason: 'it has no Kubernetes objects' }));
+  // the component knows what else it needs
+  return { ...source, mentions: [] };
 }
 
-/** Adds the text of a manifest of Kubernetes objects to its part. Other files have none. */
-async function withText(part: FilePart, cache: Cache): Promise<FilePart> {
-  if (!isManifestName(part.name) || part.size > largestText) return part;
-  const text = (await buffer(cache.read(part.digest))).toString('utf8');
+/** Adds the text of a manifest to its part. YAML or JSON of another sort has none. @throws {ProblemError} `build.*` */
+async function withText(part: FilePart, path: string, cache: Cache): Promise<Source> {
+  if (part.size > largestText)
+    throw new ProblemError(problem('build.manifest-too-large', { path, size: part.size, most: largestText }));
+  const decoded = decodeFile(await buffer(cache.read(part.digest)));
+  if (!('text' in decoded))
+    throw new ProblemError(problem('build.manifest-invalid', { path, line: 1, reason: 'it is not text' }));
+  const { text, encoding } = decoded;
+  const objects = objectsOf(text, path);
+  if (objects.length === 0) return plain(part, [problem('build.plain-file', { file: part.name, why: 'content' })]);
+  const { images, unknown } = podsOf(objects);
+  const lineOf = (image: string) => text.split('\n').findIndex((line) => /image/.test(line) && line.includes(image)) + 1;
+  throwAll(unknown.map((image) => problem('build.image-name', { image }, { evidence: [`${path}:${lineOf(image) || 1}`] })));
+  const mentions = mentionsIn(objects, images);
+  const pinned = mentions.flatMap(({ withDigest }) => withDigest ?? []);
+  const doubts = [
+    ...(encoding === 'GB18030' || text.includes('\uFFFD')
+      ? [problem('build.manifest-encoding', { file: part.name, encoding })]
+      : []),
+    ...(pinned.length > 0 ? [problem('build.manifest-digests', { file: part.name, images: pinned })] : []),
+  ];
+  return { part: { ...part, text }, images, mentions, doubts };
+}
+
+function objectsOf(text: string, path: string): KubernetesObject[] {
   try {
-    return objectsIn(text).length > 0 ? { ...part, text } : part;
-  } catch {
-    return part;
+    return readManifest(text);
+  } catch (error) {
+    if (!(error instanceof ManifestError)) throw error;
+    throw new ProblemError(problem('build.manifest-invalid', { path, line: error.line, reason: error.reason }));
   }
 }
 
-/** The images that the pods of these manifests run. @throws {ProblemError} `build.image-name` */
-export function imagesNamedIn(files: readonly FilePart[]): string[] {
-  const { images, unknown } = podsOf(files.flatMap(({ text }) => (text === undefined ? [] : objectsIn(text))));
-  throwAll(unknown.map((image) => problem('build.image-name', { image })));
-  return [...images];
-}
-
-/**
- * Adds a Helm chart of this machine, with the name and version in its Chart.yaml. @throws {ProblemError} also `build.malformed`
- */
-export async function chartOf(path: string, cache: Cache): Promise<z.infer<typeof chartPart>> {
-  const blob = await kept(path, cache);
+/** Adds a Helm chart of this machine, with the name and version in its Chart.yaml. @throws {ProblemError} `build.*` */
+export async function chartOf(path: string, kubernetes: string, cache: Cache, signal: AbortSignal): Promise<Source> {
+  const blob = await kept(path, cache, 'it is a folder; pack a chart with helm package');
+  const texts = new Map<string, string>();
   for await (const { name, size, content } of untar(gunzipped(cache.read(blob.digest), path), path)) {
-    if (!/^[^/]+\/Chart\.yaml$/.test(name) || size > largestChartFile) continue;
-    const text = (await buffer(content)).toString('utf8');
-    let value: unknown;
-    try {
-      value = load(text, { schema: FAILSAFE_SCHEMA });
-    } catch {
-      break;
-    }
-    const says = chartFile.safeParse(value);
-    const part = chartPart.safeParse({ kind: 'chart', ...says.data, arch: 'any', ...blob });
-    if (part.success) return part.data;
+    const [, file] = /^[^/]+\/(Chart|values)\.yaml$/.exec(name) ?? [];
+    if (file === undefined || size > largestChartFile) continue;
+    texts.set(file, (await buffer(content)).toString('utf8'));
   }
-  throw new ProblemError(problem('build.malformed', { url: path, reason: 'no Chart.yaml with a name and a version' }));
+  const described = chartFile.safeParse(describedIn(texts.get('Chart') ?? '{}', path)).data;
+  const { data: part } = chartPart.safeParse({ kind: 'chart', ...described, arch: 'any', ...blob });
+  if (!part) throw new ProblemError(problem('build.malformed', { url: path, reason: 'no Chart.yaml with a name and a version' }));
+  const defaults = texts.get('values') ?? '';
+  return { part, ...(await chartImages({ path, name: part.name, defaults }, kubernetes, signal)) };
 }
 
-async function kept(path: string, cache: Cache): Promise<Kept> {
+function describedIn(text: string, path: string): unknown {
+  try {
+    return load(text, { schema: FAILSAFE_SCHEMA, json: true });
+  } catch (error) {
+    if (!(error instanceof YAMLException)) throw error;
+    const { reason, mark } = error;
+    throw new ProblemError(problem('build.chart-invalid', { path, where: `Chart.yaml:${(mark?.line ?? 0) + 1}`, reason }));
+  }
+}
+
+async function kept(path: string, cache: Cache, ifFolder = 'not a file'): Promise<Kept> {
   const stats = await stat(path).catch((error: unknown) => {
     throw unreadable(path, reasonOf(error));
   });
-  if (!stats.isFile()) throw unreadable(path, 'not a file');
+  if (!stats.isFile()) throw unreadable(path, stats.isDirectory() ? ifFolder : 'not a file');
   async function* content() {
-    for await (const chunk of createReadStream(path)) if (Buffer.isBuffer(chunk)) yield chunk;
+    try {
+      for await (const chunk of createReadStream(path)) if (Buffer.isBuffer(chunk)) yield chunk;
+    } catch (error) {
+      throw unreadable(path, reasonOf(error));
+    }
   }
   return await cache.keep(content());
 }

@@ -25,14 +25,22 @@ interface Means {
   readonly cache: Cache;
   readonly client: Client;
   readonly mirrors: readonly Mirror[];
+  /** The digests that the operator vouches for. */
+  readonly vouched?: ReadonlySet<string>;
   readonly onBytes: OnBytes;
+}
+
+interface Provided {
+  readonly parts: readonly BinaryPart[];
+  /** Where it came from, if only the server's own checksum vouches for it. */
+  readonly unpinnedAt?: string;
 }
 
 /**
  * Downloads a component, verifies its digest, and extracts its programs.
  * @throws {ProblemError} `build.*`
  */
-export async function providePrograms(order: ProgramOrder, means: Means): Promise<BinaryPart[]> {
+export async function providePrograms(order: ProgramOrder, means: Means): Promise<Provided> {
   const { component, version, arch } = order;
   const { cache, client, mirrors, onBytes } = means;
   const source = component.url(version, arch);
@@ -42,7 +50,7 @@ export async function providePrograms(order: ProgramOrder, means: Means): Promis
   const programs = await (component.programs === 'itself'
     ? packed(cache, [[component.name, download]])
     : extracted(cache, download, component.programs, shown(url)));
-  return programs.map(({ name, raw, blob }) => ({
+  const parts = programs.map(({ name, raw, blob }): BinaryPart => ({
     kind: 'binary',
     name,
     version,
@@ -53,26 +61,32 @@ export async function providePrograms(order: ProgramOrder, means: Means): Promis
     licence: component.licence,
     source,
   }));
+  const isPinned = expected === pinnedDigest(source) || means.vouched?.has(expected);
+  return { parts, ...(!isPinned && { unpinnedAt: shown(url) }) };
 }
 
 /**
- * The digest that a download must have: the catalogue's, or else that of the document beside it, which proves nothing where anybody on the
- * way can change both. A mirror on this machine is the operator's own and may have programs of its own.
+ * The digest that a download must have: the catalogue's, or else that of the document beside it. Over plain HTTP anybody on the way can change
+ * both, so there it counts only if the operator has given it too. A mirror on this machine is the operator's own and may have programs of its own.
  */
-async function expectedDigest({ component, version, arch }: ProgramOrder, { client, mirrors }: Means): Promise<string> {
+async function expectedDigest({ component, version, arch }: ProgramOrder, { client, mirrors, vouched }: Means): Promise<string> {
   const source = component.url(version, arch);
   const url = placeOfUrl(source, mirrors);
-  const checksums = placeOfUrl(component.checksum(version, arch), mirrors);
-  if (!isHere(url)) {
-    const pinned = pinnedDigest(source);
-    if (pinned !== undefined) return pinned;
-    if ([url, checksums].some(({ protocol }) => protocol === 'http:'))
-      throw new ProblemError(problem('build.mirror-unproven', { url: shown(url), program: component.name, version }));
-  }
+  const checksum = component.checksum(version, arch);
+  const checksums = placeOfUrl(checksum, mirrors);
+  const pinned = isHere(url) ? undefined : pinnedDigest(source);
+  if (pinned !== undefined) return pinned;
+  const isExposed = checksums.protocol === 'http:' && !isHere(checksums);
+  const unproven = new ProblemError(
+    problem('build.mirror-unproven', { url: shown(url), program: component.name, version, checksum }),
+  );
+  if (isExposed && !vouched?.size) throw unproven;
   const fileName = source.slice(source.lastIndexOf('/') + 1);
   const published = checksumIn((await client.document(checksums, {}, 1024 * 1024)).bytes.toString('utf8'), fileName);
-  if (published !== undefined) return published;
-  throw new ProblemError(problem('build.malformed', { url: shown(checksums), reason: `no SHA-256 of ${fileName}` }));
+  if (published === undefined)
+    throw new ProblemError(problem('build.malformed', { url: shown(checksums), reason: `no SHA-256 of ${fileName}` }));
+  if (isExposed && !vouched?.has(published)) throw unproven;
+  return published;
 }
 
 /** Whether a mirror is on this machine. */

@@ -6,7 +6,7 @@ import { json, namespace as namespaceName, partName, releaseName } from '../../.
 import { problem, ProblemError, type Problem } from '../../../problems/problem.ts';
 import { revisionOf } from '../../../text/revision.ts';
 import { yaml } from '../../../text/yaml.ts';
-import { application } from '../application.ts';
+import { addedImages, application } from '../application.ts';
 
 // Facts: https://helm.sh/docs/helm/helm_upgrade/, https://helm.sh/docs/helm/helm_list/
 
@@ -40,7 +40,7 @@ export const chart = application({
   images: [],
   steps: [],
   with: ({ chart: name, release = name, namespace, values, images, pull }) => ({
-    images: (bundle) => (pull === true ? [] : [...(chartIn(bundle, name)?.images ?? []), ...images]),
+    images: (bundle) => (pull === true ? [] : [...(chartIn(bundle, name)?.images ?? []), ...addedImages(bundle, images)]),
     faults: (bundle) => (chartIn(bundle, name) ? [] : [lacking(bundle, name)]),
     resources: ({ bundle }) => {
       const part = chartIn(bundle, name);

@@ -125,7 +125,8 @@ async function stick(stage: Stage, { operator, version }: Cluster): Promise<stri
     const chart = await packChart(stage, yaml(...page(image)));
     await writeFile(join(directory, 'page.tgz'), chart);
     process.env['PATH'] = `${dirname((await kit(lab, version, say, signal)).get('helm') ?? '')}:${process.env['PATH'] ?? ''}`;
-    assert.deepEqual(await chartImages(join(directory, 'page.tgz'), version, signal), { images: [image] });
+    const found = await chartImages({ path: join(directory, 'page.tgz'), name: 'page', defaults: '' }, version, signal);
+    assert.deepEqual(found.images, [image]);
     const own = { name: 'page', version: '1.0.0', images: [image], ...(await blobs.store(chart)) };
     return [...parts, ...(await addOnParts(stage, blobs)), { kind: 'chart', arch: 'any', ...own }];
   });

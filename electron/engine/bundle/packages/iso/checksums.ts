@@ -5,7 +5,7 @@ import { reasonOf } from '../../../files/durable-file.ts';
 const largest = 1024 * 1024;
 
 /**
- * The SHA-256 checksums that an operator gives for ISO images: each is a checksum, or a file that lists them as distributions
+ * The SHA-256 checksums that an operator gives for ISO images or programs: each is a checksum, or a file that lists them as distributions
  * publish it (`SHA256SUMS`, `CHECKSUM`: in the format of coreutils or BSD). File names in it are ignored, since files are
  * renamed.
  * @throws {ProblemError} `build.file-unreadable`
@@ -24,7 +24,7 @@ const isSum = (text: string): boolean => /^[0-9a-f]{64}$/i.test(text);
 
 export const checksumsIn = (text: string): string[] =>
   text.split('\n').flatMap((line) => {
-    const [, first, last] = /^(?:([0-9a-f]{64})[ \t]+\S.*|SHA256 ?\(.*\) ?= ?([0-9a-f]{64})\s*)$/i.exec(line.trim()) ?? [];
+    const [, first, last] = /^(?:([0-9a-f]{64})(?:[ \t]+\S.*)?|SHA256 ?\(.*\) ?= ?([0-9a-f]{64})\s*)$/i.exec(line.trim()) ?? [];
     return first ?? last ?? [];
   });
 

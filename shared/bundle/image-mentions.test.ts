@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { mentionsIn } from './image-mentions.ts';
+
+const found = (fields: object, kind = 'Thing', known: readonly string[] = []) =>
+  mentionsIn([{ apiVersion: 'example.com/v1', kind, metadata: { name: 'main' }, ...fields }], known);
+const engine = 'docker.io/disks/engine:edge';
+
+test.each<[string, object, readonly string[]]>([
+  ['the argument after a flag', { command: ['run', '--engine-image', 'disks/engine:edge'] }, [engine]],
+  ['the value of a flag', { args: ['--reloader=quay.io/disks/reloader:2'] }, ['quay.io/disks/reloader:2']],
+  ['a command line', { args: ['exec run --helper-image "busybox:1.37" --listen a:80'] }, ['docker.io/library/busybox:1.37']],
+  ['a variable', { env: [{ name: 'RELATED_IMAGE_ENGINE', value: 'disks/engine:edge' }] }, [engine]],
+  [
+    'a table in a variable',
+    { env: [{ name: 'DB_IMAGES', value: '1=a/db:1\n2=a/db:2' }] },
+    ['docker.io/a/db:1', 'docker.io/a/db:2'],
+  ],
+  ['a custom resource', { spec: { imageName: '10.0.0.9:5000/db:17' } }, ['10.0.0.9:5000/db:17']],
+  ['YAML in a ConfigMap', { data: { 'pod.yaml': '# image: old/one:1\n- image: disks/engine:edge\n' } }, [engine]],
+  ['JSON in a ConfigMap', { data: { config: '{"port":"a:1","engineImage":"disks/engine:edge"}' } }, [engine]],
+  ['a map of images', { images: { engine: 'disks/engine:edge' } }, [engine]],
+  ['repository, image and version', { driver: { repository: 'disks', image: 'engine', version: 'edge' } }, [engine]],
+  ['repository and tag', { image: { registry: 'docker.io', repository: 'disks/engine', tag: 'edge' } }, [engine]],
+  [
+    'the default of a schema',
+    { properties: { image: { default: 'disks/engine:edge', description: 'quay.io/a/b:1' } } },
+    [engine],
+  ],
+])('an image is likely in %s', (_, fields, images) => {
+  expect(found(fields)).toEqual(images.map((image) => ({ image, object: 'Thing main', isLikely: true })));
+});
+
+test.each([
+  [{ data: { backup: 'shop/backup:v2' } }, 'docker.io/shop/backup:v2'],
+  [{ spec: { baseImage: 'quay.io/shop/db' } }, 'quay.io/shop/db'],
+  [{ spec: { image: 'busybox' } }, 'busybox'],
+])('%j has only a candidate', (fields, image) => {
+  expect(found(fields)).toMatchObject([{ image, isLikely: false }]);
+});
+
+test.each([
+  'https://quay.io/a/b:1',
+  '--listen=0.0.0.0:8080',
+  'redis:6379',
+  'db.shop.svc:5432/orders',
+  'system:serviceaccount:a:b',
+  'node-role.kubernetes.io/master:NoSchedule',
+  'registry.example.com/role:NoSchedule',
+  'unix:///csi/csi.sock',
+  'node:cpu:rate5m',
+  '--image-pull-policy=Always',
+  '--image-registry=quay.io/shop',
+])('%s is no image', (text) => {
+  expect(found({ args: [text] })).toEqual([]);
+});
+
+test('the images of pods and the content of Secrets are left out, and a digest is noted', () => {
+  expect(found({ image: 'disks/engine:edge' }, 'Thing', [engine])).toEqual([]);
+  expect(found({ stringData: { image: 'disks/engine:edge' } }, 'Secret')).toEqual([]);
+  const withDigest = `disks/engine:edge@sha256:${'a'.repeat(64)}`;
+  expect(found({ args: [withDigest] })).toMatchObject([{ image: engine, isLikely: true, withDigest }]);
+});
