@@ -15,6 +15,10 @@ const unreachable = {
     en: 'the connection is closed before anyone could log in (too many connections, or an address filter?)',
     zh: '连接在登录之前被关闭（连接数过多或有地址过滤？）',
   },
+  'turned-away': {
+    en: 'sshd turns this machine away for now: after failed logins (PerSourcePenalties), or while too many are in progress (MaxStartups)',
+    zh: 'sshd 暂时拒绝本机的连接：此前登录失败过（PerSourcePenalties），或同时进行的登录过多（MaxStartups）',
+  },
   'only-root': {
     en: 'it is starting or shutting down, and lets only root log in for now',
     zh: '主机正在启动或关机，暂时只允许 root 登录',
@@ -55,16 +59,28 @@ export const sshProblems = {
       what: 'The host cannot be reached by SSH',
       found: `${p.address}:${p.port}: ${unreachable[p.reason].en}`,
       expected: 'an SSH server that answers there',
-      remedies: [
-        'Check the address and the port in the spec',
-        'Check that the host is on, that sshd runs and that no firewall blocks the connection',
-      ],
+      remedies:
+        p.reason === 'turned-away'
+          ? [
+              'Wait, and try again: a penalty usually ends within ten minutes, and holds even for the right password',
+              'Or add the address of this machine, or of the bastion, to PerSourcePenaltyExemptList in the host’s sshd_config',
+            ]
+          : [
+              'Check the address and the port in the spec',
+              'Check that the host is on, that sshd runs and that no firewall blocks the connection',
+            ],
     }),
     zh: (p) => ({
       what: '无法通过 SSH 连接主机',
       found: `${p.address}:${p.port}：${unreachable[p.reason].zh}`,
       expected: '该地址上有 SSH 服务应答',
-      remedies: ['检查配置中的地址和端口', '检查主机已开机、sshd 在运行，且中间没有防火墙阻断'],
+      remedies:
+        p.reason === 'turned-away'
+          ? [
+              '请稍后重试：惩罚通常在十分钟内结束，期间即使密码正确也会被拒绝',
+              '或在主机的 sshd_config 中，将本机或堡垒机的地址加入 PerSourcePenaltyExemptList',
+            ]
+          : ['检查配置中的地址和端口', '检查主机已开机、sshd 在运行，且中间没有防火墙阻断'],
     }),
   }),
   'ssh.connection-lost': kind<{

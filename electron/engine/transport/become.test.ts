@@ -29,6 +29,8 @@ case ${mode} in
 nopasswd) exec "$@";;
 requiretty) [ -t 0 ] || { echo "sudo: sorry, you must have a tty to run sudo" >&2; exit 1; };;
 expired) echo "sudo: Account or password is expired, reset your password and try again" >&2; printf "Current password: " >&2; read -r line; exit 1;;
+rs-password) [ $ask = yes ] || { echo "sudo-rs: interactive authentication is required" >&2; exit 1; };;
+rs-sudoers) echo "sudo-rs: I'm sorry ops. I'm afraid I can't do that" >&2; exit 1;;
 esac
 [ $ask = yes ] || { echo "sudo: a password is required" >&2; exit 1; }
 for try in 1 2 3; do
@@ -208,6 +210,8 @@ describe('becoming root with sudo', () => {
     ['sudoers', sudoWithSecret, 'root.not-allowed'],
     ['expired', sudoWithSecret, 'ssh.password-expired'],
     ['password', { kind: 'sudo' }, 'root.password-needed'],
+    ['rs-password', { kind: 'sudo' }, 'root.password-needed'],
+    ['rs-sudoers', sudoWithSecret, 'root.not-allowed'],
   ] as const)('reports %s', async (mode, become, code) => {
     const { login } = await host({ become, mode });
     expect((await problemOf((await login()).startRoot(oneLine, never))).code).toBe(code);

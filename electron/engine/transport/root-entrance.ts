@@ -44,21 +44,22 @@ export function beginRoot(process: HostProcess, entrance: Entrance, timeoutMs: n
   return new Promise((resolve, reject) => new Conversation(process, entrance, resolve, reject).begin(timeoutMs, signal));
 }
 
+// The messages are those of sudo, sudo-rs (Ubuntu 26.04), and the su of util-linux and shadow.
 const EXPIRED = /password (has |is )?expired|(required to|must) change your password|token is no longer valid|密码.*过期/i;
 const REFUSED = {
   none: /(?!)/,
-  sudo: /sorry, try again|incorrect password attempt|authentication failure/i,
+  sudo: /sorry, try again|incorrect (password|authentication) attempt|authentication fail(ure|ed)/i,
   su: /authentication failure|incorrect password|su: sorry/i,
 };
 const NOT_ALLOWED = {
   none: /(?!)/,
-  sudo: /is not in the sudoers file|is not allowed to (run|execute)|may not run sudo/i,
+  sudo: /is not in the sudoers file|is not allowed to (run|execute)|may not run sudo|I'm afraid I can't do that/i,
   su: /su: permission denied|not allowed to su/i,
 };
 /** The end of what was said, with the ends of its lines: a host could have an expression search for minutes in a long one. */
 const latest = (said: string): string => said.slice(-8192).replace(/[^\n]{500,}/g, (line) => line.slice(-500));
 const WANTS_TERMINAL = /must have a tty|no tty present|terminal is required|must be run from a terminal/i;
-const WANTS_PASSWORD = /password is required/i;
+const WANTS_PASSWORD = /password is required|interactive authentication is required/i;
 const PASSWORD_PROMPT = /(password|密码|口令|密碼)[^\n]*[:：]\s*$/i;
 
 class Conversation {

@@ -335,6 +335,16 @@ describe('a host that cannot be reached', () => {
     expect(reasons).toEqual(['refused', 'not-ssh', 'silent', 'closed']);
   });
 
+  it.each([
+    ['Not allowed at this time', { params: { reason: 'turned-away' }, evidence: ['Not allowed at this time'] }],
+    ['Exceeded MaxStartups', { params: { reason: 'turned-away' }, evidence: ['Exceeded MaxStartups'] }],
+    ['SSH-2.0-OpenSSH_10.0', { params: { reason: 'closed' } }],
+  ])('after only the line %j is still an SSH server', async (line, expected) => {
+    const { deps: d } = await deps();
+    const port = await listening(createServer((socket) => socket.resume().end(`${line}\r\n`)));
+    expect(await problemOf(connect(target('m1', port), d, never))).toMatchObject(expected);
+  });
+
   it('stops at once when it is aborted, at any point', async () => {
     const stuck = await server({ login: (context) => (context.method === 'none' ? context.reject(['password']) : undefined) });
     const mute = createServer((socket) => socket.resume());

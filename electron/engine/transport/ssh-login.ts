@@ -64,6 +64,9 @@ export async function logIn(
   }
 }
 
+/** How many of a host's first bytes are kept. */
+const HEARD = 256;
+
 class LoginAttempt {
   readonly #client = new ssh2.Client();
   readonly #authentication: Authentication;
@@ -74,7 +77,8 @@ class LoginAttempt {
   #greeted = false;
   #gone = false;
   #comparing = false;
-  #heard = false;
+  /** The first bytes that the host sent. */
+  #heard = '';
   /** Whether the host said that it lets nobody but root in for now. */
   #closedToUsers = false;
   #acceptedKey: Buffer | undefined;
@@ -133,7 +137,9 @@ class LoginAttempt {
     } catch (error) {
       this.#fail(error);
     }
-    this.socket.on('data', () => (this.#heard = true));
+    this.socket.on('data', (chunk: Buffer) => {
+      if (this.#heard.length < HEARD) this.#heard += chunk.toString('latin1', 0, HEARD);
+    });
   }
 
   get #hostId(): string {
@@ -210,8 +216,14 @@ class LoginAttempt {
     return this.#authentication.waiting || this.#comparing;
   }
 
+  /** OpenSSH sends one such line instead of its version, and closes: PerSourcePenalties and MaxStartups in sshd_config(5). */
+  get #isTurnedAway(): boolean {
+    return /^(Not allowed at this time|Exceeded MaxStartups)\r?\n$/.test(this.#heard);
+  }
+
   #onError(error: Error & { level?: string }): void {
     if (this.#isWaiting) this.#gone = true;
+    else if (this.#isTurnedAway) this.#onClose();
     else this.#fail(this.#causeOf(error), evidenceOf(error.message));
   }
 
@@ -223,14 +235,16 @@ class LoginAttempt {
     if (this.#authentication.sent) return this.#cutOff();
     if (/no matching/i.test(message)) return unreachable(this.to, 'no-common-algorithm');
     if (/identification string|greeting|header|expected newline/i.test(message)) return unreachable(this.to, 'not-ssh');
-    if (/connection lost before handshake/i.test(message)) return unreachable(this.to, this.#heard ? 'not-ssh' : 'closed');
+    if (/connection lost before handshake/i.test(message))
+      return unreachable(this.to, this.#heard === '' || /^SSH-/m.test(this.#heard) ? 'closed' : 'not-ssh');
     return unreachable(this.to, error);
   }
 
   #onClose(): void {
     this.#gone = true;
     if (this.#isWaiting) return;
-    this.#fail(this.#authentication.sent ? this.#cutOff() : unreachable(this.to, 'closed'));
+    if (this.#isTurnedAway) this.#fail(unreachable(this.to, 'turned-away', evidenceOf(this.#heard, 1)));
+    else this.#fail(this.#authentication.sent ? this.#cutOff() : unreachable(this.to, 'closed'));
   }
 
   /** The connection ended after the credential was sent. */
