@@ -10,6 +10,7 @@ const kubeconfigs = [
 ];
 
 /** Root's SSH key for the other nodes, if the spec enables mutual trust. */
+// The name is that on existing nodes; ssh tells the type of a key by its content.
 export const nodeTrustKeyFile = '/root/.ssh/barque_ed25519';
 
 /**

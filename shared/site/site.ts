@@ -38,7 +38,7 @@ export interface Site extends SurveyedSite {
   readonly bundle: BundleManifest;
   /** The nodes that are only workers. */
   readonly workers: readonly SiteNode[];
-  /** The public SSH key of each node by its name, if the nodes should trust each other: `ssh-ed25519 AAAA…`. */
+  /** The public SSH key of each node by its name, if the nodes should trust each other: `ecdsa-sha2-nistp256 AAAA…`. */
   readonly trust?: ReadonlyMap<string, string> | undefined;
   /** The master on which the cluster is created; on an existing cluster, a master that answers. */
   readonly first: SiteNode;

@@ -89,7 +89,7 @@ export function openMemoryHost(): Promise<ContractHost> {
 
 /** The same host behind an SSH server on loopback, with sudo. */
 export async function openPracticeHost(): Promise<ContractHost> {
-  const [hostKey, login] = [newKeyPair(), newKeyPair()];
+  const [hostKey, login] = [newKeyPair('ed25519'), newKeyPair('ed25519')];
   const account = () => ({ user: 'ops', password: 'practice', publicKey: login.public });
   const port = await openSshPort({ host: newHost(), account, hostKey: () => hostKey, port: 0 });
   const { signal } = new AbortController();

@@ -24,8 +24,8 @@ export const sshConfig = ({ user, address, port }: Hop, directory: string): stri
     ...[`IdentityFile ${directory}/key`, 'IdentitiesOnly yes', 'PreferredAuthentications publickey', 'BatchMode yes'],
     ...[`UserKnownHostsFile ${directory}/known_hosts`, 'GlobalKnownHostsFile /dev/null', 'StrictHostKeyChecking yes'],
     ...['ControlPath none', 'ClearAllForwardings yes', 'ForwardAgent no', 'RequestTTY no', 'Compression no', 'LogLevel ERROR'],
-    // the fastest ciphers first, if processors support them in hardware
-    'Ciphers aes128-gcm@openssh.com,aes256-gcm@openssh.com,chacha20-poly1305@openssh.com,aes128-ctr,aes256-ctr',
+    // the fastest ciphers first, if processors support them in hardware; only those that FIPS mode knows
+    'Ciphers aes128-gcm@openssh.com,aes256-gcm@openssh.com,aes128-ctr,aes256-ctr',
     // a host without power is noticed after nine seconds
     ...['ConnectTimeout 10', 'ServerAliveInterval 3', 'ServerAliveCountMax 3'],
   ]

@@ -21,7 +21,7 @@ export interface RelayEnd {
   readonly said: string;
 }
 
-/** Who may send to a relay: the key (`ssh-ed25519 AAAA…`), the source addresses, and the user on the host. */
+/** Who may send to a relay: the key (`ecdsa-sha2-nistp256 AAAA…`), the source addresses, and the user on the host. */
 export interface Feeder {
   readonly user: string;
   readonly from: readonly string[];

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { specOf } from '../../../test/fixtures/site.ts';
 import { nodeTrust } from './node-trust.ts';
 import { FileVault } from '../vault/file-vault.ts';
+import { newKeyPair } from '../transport/ssh-key-pair.ts';
 
 test('SSH keys for nodes are made once, kept only in the vault, and only if the spec wants them', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'barque-trust-'));
@@ -18,8 +19,12 @@ test('SSH keys for nodes are made once, kept only in the vault, and only if the 
     const all = await nodeTrust({ vault }, wanted);
     expect([...(all?.publicKeys ?? [])].slice(0, 3)).toEqual([...(first?.publicKeys ?? [])]);
     expect(new Set(all?.publicKeys.values()).size).toBe(4);
-    for (const key of all?.publicKeys.values() ?? []) expect(key).toMatch(/^ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI[\w+/]+$/);
+    for (const key of all?.publicKeys.values() ?? []) expect(key).toMatch(/^ecdsa-sha2-nistp256 [\w+/]+=*$/);
     expect(await vault.names()).toEqual(wanted.nodes.map(({ name }) => `pki.ssh.${name}.key`).sort());
+    // the key that an earlier version made stays
+    const earlier = newKeyPair('ed25519');
+    await vault.setAll({ 'pki.ssh.m1.key': earlier.private });
+    expect((await nodeTrust({ vault }, wanted))?.publicKeys.get('m1')).toBe(earlier.public.trim());
   } finally {
     await rm(dir, { recursive: true });
   }

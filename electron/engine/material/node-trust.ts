@@ -6,7 +6,7 @@ import type { Workspace } from '../workspace/workspace.ts';
 
 /** The SSH keys with which nodes log in to each other. */
 export interface NodeTrust {
-  /** Public keys by the nodes' names in the spec: `ssh-ed25519 AAAA…`. */
+  /** Public keys by the nodes' names in the spec: `ecdsa-sha2-nistp256 AAAA…`. */
   readonly publicKeys: ReadonlyMap<string, string>;
   /** Private keys in OpenSSH's format, by their names in the vault. */
   readonly secrets: Readonly<Record<string, string>>;

@@ -105,7 +105,7 @@ interface Running {
  */
 export async function startPracticeHosts({ dir, ...size }: PracticeOptions, signal: AbortSignal): Promise<PracticeHosts> {
   const password = randomBytes(9).toString('base64url');
-  const practice: SavedPractice = { schema: practiceSchema, ...size, now: 0, password, login: newKeyPair(), etcds: [] };
+  const practice: SavedPractice = { schema: practiceSchema, ...size, now: 0, password, login: newKeyPair('ed25519'), etcds: [] };
   return open(resolve(dir), { practice, hosts: new Map() }, signal);
 }
 
@@ -210,7 +210,7 @@ async function startHost(
   kept: SavedHost | undefined,
 ): Promise<Running> {
   if (kept) restoreState(machine, kept.state);
-  const { hostKey, otherKey } = kept ?? { hostKey: newKeyPair(), otherKey: newKeyPair() };
+  const { hostKey, otherKey } = kept ?? { hostKey: newKeyPair('ed25519'), otherKey: newKeyPair('ed25519') };
   machine.files.write('/etc/ssh/ssh_host_ed25519_key.pub', 0o644, `${hostKey.public.trim()}\n`);
   const account = () => ({
     user,

@@ -27,7 +27,8 @@ describe('searching for a marked password', () => {
 });
 
 describe.each([
-  ['plain', newKeyPair],
+  ['plain', () => newKeyPair('ed25519')],
+  ['ECDSA', () => newKeyPair()],
   ['encrypted', () => ssh2.utils.generateKeyPairSync('ed25519', { passphrase: 'hunter22', cipher: 'aes256-ctr', rounds: 1 })],
 ] as const)("searching for a %s key in OpenSSH's format", (_, generate) => {
   const pair = generate();
