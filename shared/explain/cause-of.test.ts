@@ -17,3 +17,12 @@ test('a problem that explains itself gets no further explanation', () => {
   const evidence = ['No space left on device'];
   expect(idsOf(problem('resource.disk-full', { resource: 'file /x' }, { evidence }))).toEqual([]);
 });
+
+test('the missing pod network is no cause while kubeadm runs', () => {
+  const evidence = [
+    '[api-check] The API server is not healthy after 4m0s',
+    'Network plugin returns error: cni plugin not initialized',
+  ];
+  const failed = problem('command.failed', { command: '/opt/barque/bin/kubeadm init --config', status: 1 }, { evidence });
+  expect(causesOf(failed).map(({ cause }) => cause.id)).toEqual(['control-plane-silent']);
+});

@@ -15,6 +15,9 @@ const unexplained: readonly ProblemCode[] = [
   'service.waits',
 ];
 
+/** What every kubelet logs while kubeadm runs, because the pod network comes later. */
+const usualWhileJoining = ['pod-network-missing', 'flannel-not-running'];
+
 /**
  * The known causes in a problem's evidence, the most likely first. They are searched when a problem is shown, so failures of
  * earlier runs are explained with the knowledge of this version.
@@ -22,5 +25,7 @@ const unexplained: readonly ProblemCode[] = [
 export function causesOf({ code, params, evidence = [] }: Problem): Recognised[] {
   if (!unexplained.includes(code)) return [];
   const status = params['status'];
-  return causesIn([...(typeof status === 'number' ? [`exit status ${status}`] : []), ...evidence]);
+  const found = causesIn([...(typeof status === 'number' ? [`exit status ${status}`] : []), ...evidence]);
+  const isKubeadm = /\bkubeadm (?:init|join)\b/.test(String(params['command']));
+  return found.filter(({ cause }) => !(isKubeadm && usualWhileJoining.includes(cause.id)));
 }

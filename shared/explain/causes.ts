@@ -36,6 +36,7 @@ import { releasePending } from './causes/helm/release-pending.ts';
 import { addressNotHere } from './causes/host/address-not-here.ts';
 import { bridgeFilterOff } from './causes/host/bridge-filter-off.ts';
 import { certificateExpired } from './causes/host/certificate-expired.ts';
+import { cgroupControllerMissing } from './causes/host/cgroup-controller-missing.ts';
 import { clockBehind } from './causes/host/clock-behind.ts';
 import { connectionsFull } from './causes/host/connections-full.ts';
 import { containerMemory } from './causes/host/container-memory.ts';
@@ -47,13 +48,16 @@ import { kernelUpdated } from './causes/host/kernel-updated.ts';
 import { killed } from './causes/host/killed.ts';
 import { noDefaultRoute } from './causes/host/no-default-route.ts';
 import { notAllowedToRun } from './causes/host/not-allowed-to-run.ts';
+import { oldProcessor } from './causes/host/old-processor.ts';
 import { otherArchitecture } from './causes/host/other-architecture.ts';
 import { outOfMemory } from './causes/host/out-of-memory.ts';
 import { portInUse } from './causes/host/port-in-use.ts';
 import { programMissing } from './causes/host/program-missing.ts';
+import { proxyInTheWay } from './causes/host/proxy-in-the-way.ts';
 import { readOnly } from './causes/host/read-only.ts';
 import { clusterLeftovers } from './causes/kubeadm/cluster-leftovers.ts';
 import { controlPlaneSilent } from './causes/kubeadm/control-plane-silent.ts';
+import { etcdLearnerStuck } from './causes/kubeadm/etcd-learner-stuck.ts';
 import { etcdMemberDead } from './causes/kubeadm/etcd-member-dead.ts';
 import { kubeletUnhealthy } from './causes/kubeadm/kubelet-unhealthy.ts';
 import { nameTaken } from './causes/kubeadm/name-taken.ts';
@@ -61,10 +65,12 @@ import { tokenExpired } from './causes/kubeadm/token-expired.ts';
 import { tooSmall } from './causes/kubeadm/too-small.ts';
 import { cgroupDriver } from './causes/kubelet/cgroup-driver.ts';
 import { cgroupV1 } from './causes/kubelet/cgroup-v1.ts';
+import { checkpointDamaged } from './causes/kubelet/checkpoint-damaged.ts';
 import { configMissing } from './causes/kubelet/config-missing.ts';
 import { diskPressure } from './causes/kubelet/disk-pressure.ts';
 import { hostRenamed } from './causes/kubelet/host-renamed.ts';
 import { memoryPressure } from './causes/kubelet/memory-pressure.ts';
+import { mountTableUnreadable } from './causes/kubelet/mount-table-unreadable.ts';
 import { nodeSilent } from './causes/kubelet/node-silent.ts';
 import { runtimeHangs } from './causes/kubelet/runtime-hangs.ts';
 import { swapOn } from './causes/kubelet/swap-on.ts';
@@ -72,6 +78,7 @@ import { bridgeAddress } from './causes/network/bridge-address.ts';
 import { cniProgramMissing } from './causes/network/cni-program-missing.ts';
 import { dnsLoop } from './causes/network/dns-loop.ts';
 import { flannelNotRunning } from './causes/network/flannel-not-running.ts';
+import { flannelOtherNetwork } from './causes/network/flannel-other-network.ts';
 import { noNameserver } from './causes/network/no-nameserver.ts';
 import { nodeWithoutPodNetwork } from './causes/network/node-without-pod-network.ts';
 import { podAddressesUsedUp } from './causes/network/pod-addresses-used-up.ts';
@@ -95,11 +102,14 @@ export const knownCauses: readonly KnownCause[] = [
   notAllowedToRun,
   programMissing,
   otherArchitecture,
+  oldProcessor,
+  cgroupControllerMissing,
   kernelUpdated,
   iptablesMissing,
   bridgeFilterOff,
   connectionsFull,
   // wrong settings, and files of earlier clusters
+  proxyInTheWay,
   clockBehind,
   certificateExpired,
   portInUse,
@@ -113,6 +123,7 @@ export const knownCauses: readonly KnownCause[] = [
   swapOn,
   cgroupDriver,
   cgroupV1,
+  mountTableUnreadable,
   hostRenamed,
   criOff,
   diskWithoutTypes,
@@ -120,6 +131,7 @@ export const knownCauses: readonly KnownCause[] = [
   seccompOld,
   // data and identities
   containerdDataDamaged,
+  checkpointDamaged,
   etcdFull,
   etcdDataDamaged,
   etcdDataGone,
@@ -143,6 +155,7 @@ export const knownCauses: readonly KnownCause[] = [
   bridgeAddress,
   cniProgramMissing,
   podNetworksUsedUp,
+  flannelOtherNetwork,
   nodeWithoutPodNetwork,
   vxlanMissing,
   podAddressesUsedUp,
@@ -159,6 +172,7 @@ export const knownCauses: readonly KnownCause[] = [
   runtimeHangs,
   runtimeSilent,
   etcdSlowDisk,
+  etcdLearnerStuck,
   etcdMemberDead,
   etcdNoQuorum,
   containerMemory,

@@ -1,3 +1,4 @@
+import { diskFull } from '../../../shared/explain/causes/host/disk-full.ts';
 import type { Resource } from '../../../shared/resources/resource.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { nameOf } from '../../../shared/resources/name.ts';
@@ -79,7 +80,7 @@ async function changing(resources: readonly Resource[], context: ResourceContext
 function onFullDisk(error: unknown, resources: readonly Resource[]): unknown {
   if (!(error instanceof ProblemError)) return error;
   const [{ params, host, evidence = [] }] = error.problems;
-  if (!evidence.some((line) => /no space left on device/i.test(line))) return error;
+  if (!evidence.some((line) => diskFull.line.test(line))) return error;
   const named = typeof params['resource'] === 'string' ? params['resource'] : resources.map(nameOf).join(', ').slice(0, 200);
   return new ProblemError(problem('resource.disk-full', { resource: named }, { host, evidence }));
 }

@@ -4,7 +4,8 @@ import type { KnownCause } from '../../known-cause.ts';
 export const hostSilent: KnownCause = {
   id: 'host-silent',
   of: 'TCP',
-  line: /dial tcp ([\d.]{7,15}):(\d{1,5}): i\/o timeout/,
+  // not a proxy's address
+  line: /^(?!.*(?:proxyconnect|socks connect)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): i\/o timeout)/,
   words: {
     en: (address = '', port = '') => ({
       what: `${address} does not answer on port ${port}: a firewall drops it, or it is off`,

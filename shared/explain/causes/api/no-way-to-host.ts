@@ -4,7 +4,8 @@ import type { KnownCause } from '../../known-cause.ts';
 export const noWayToHost: KnownCause = {
   id: 'no-way-to-host',
   of: 'TCP',
-  line: /dial tcp ([\d.]{7,15}):(\d{1,5}): connect: no route to host/,
+  // not a proxy's address
+  line: /^(?!.*(?:proxyconnect|socks connect)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): connect: no route to host)/,
   words: {
     en: (address = '', port = '') => ({
       what: `${address} is not reached on port ${port}: it is off, or a firewall rejects it`,

@@ -4,7 +4,8 @@ import type { KnownCause } from '../../known-cause.ts';
 export const nothingListens: KnownCause = {
   id: 'nothing-listens',
   of: 'TCP',
-  line: /dial tcp ([\d.]{7,15}):(\d{1,5}): connect: connection refused/,
+  // neither a proxy's address nor kubeadm's own check of a component
+  line: /^(?!.*(?:proxyconnect|socks connect|check failed at)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): connect: connection refused)/,
   words: {
     en: (address = '', port = '') => ({
       what: `Nothing runs at ${address}, port ${port}`,

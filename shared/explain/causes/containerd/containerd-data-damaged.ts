@@ -1,10 +1,10 @@
 import type { KnownCause } from '../../known-cause.ts';
 
-/** containerd's database is damaged, for example by a power cut. containerd/containerd#9929 and #3347. */
+/** containerd's database is damaged, for example by a power cut. containerd/containerd#9929, #3347 and #7247. */
 export const containerdDataDamaged: KnownCause = {
   id: 'containerd-data-damaged',
   of: 'containerd',
-  line: /panic: (?:invalid page type|invalid freelist page|freepages: failed to get all reachable pages|assertion failed: Page expected to be)/,
+  line: /panic: (?:invalid page type|invalid freelist page|freepages: failed to get all reachable pages|assertion failed: Page expected to be)|failed to recover state: failed to (?:reserve|get metadata|load|add)/,
   words: {
     en: () => ({
       what: 'A database was damaged, most likely by a loss of power',

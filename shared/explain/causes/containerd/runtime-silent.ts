@@ -4,7 +4,8 @@ import type { KnownCause } from '../../known-cause.ts';
 export const runtimeSilent: KnownCause = {
   id: 'runtime-silent',
   of: 'containerd',
-  line: /dial unix (\/[\w.\/-]{1,200}containerd\.sock): connect: (?:no such file or directory|connection refused)/,
+  // every kubelet's cAdvisor tries the sockets of all runtimes
+  line: /^(?!.*(?:container factory)).*?(?:dial unix (\/[\w.\/-]{1,200}containerd\.sock): connect: (?:no such file or directory|connection refused))/,
   words: {
     en: (socket = '') => ({
       what: `containerd does not answer at ${socket}`,

@@ -5,7 +5,7 @@ export const etcdCertificateRefused: KnownCause = {
   id: 'etcd-certificate-refused',
   of: 'etcd',
   // any web server says it of clients that it does not trust, and of any port scanner
-  line: /^(?!.*http: TLS handshake error).*(?:rejected connection.{1,300}|remote error: )tls: (?:bad certificate|unknown certificate authority)/,
+  line: /^(?!.*http: TLS handshake error).*(?:rejected connection.{1,300}|(?:etcd|:23(?:79|80)|authentication handshake failed).{0,600}remote error: )tls: (?:bad certificate|unknown certificate authority)/,
   words: {
     en: () => ({
       what: 'Members of etcd refuse each other’s certificates',

@@ -4,7 +4,7 @@ import type { KnownCause } from '../../known-cause.ts';
 export const etcdDataDamaged: KnownCause = {
   id: 'etcd-data-damaged',
   of: 'etcd',
-  line: /wal(?:pb)?: crc mismatch|failed to (?:read|repair) WAL|read wal error .{0,200}cannot be repaired|wal: max entry size limit exceeded|failed to recover v3 backend from snapshot|(?:tocommit\(|state\.commit )\d{1,20}\)? is out of range/,
+  line: /wal(?:pb)?: crc mismatch|wal: file not found|recovering backend from snapshot error|failed to (?:read|repair) WAL|read wal error .{0,200}cannot be repaired|wal: max entry size limit exceeded|failed to recover v3 backend from snapshot|(?:tocommit\(|state\.commit )\d{1,20}\)? is out of range/,
   words: {
     en: () => ({
       what: 'The data of this etcd member is damaged',

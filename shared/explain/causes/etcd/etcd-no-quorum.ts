@@ -4,7 +4,7 @@ import type { KnownCause } from '../../known-cause.ts';
 export const etcdNoQuorum: KnownCause = {
   id: 'etcd-no-quorum',
   of: 'etcd',
-  line: /etcdserver: (?:no leader|unhealthy cluster|leader changed|re-configuration failed due to not enough started members)|raft: no leader/,
+  line: /etcdserver: (?:no leader|unhealthy cluster|re-configuration failed due to not enough started members)|raft: no leader/,
   words: {
     en: () => ({
       what: 'etcd has no majority of its members',

@@ -4,7 +4,8 @@ import type { KnownCause } from '../../known-cause.ts';
 export const diskFails: KnownCause = {
   id: 'disk-fails',
   of: 'Linux',
-  line: /: input\/output error|blk_update_request: I\/O error|Buffer I\/O error on dev/i,
+  // not a terminal or a file of the kernel
+  line: /^(?!.*(?: \/(?:proc|sys)\/|\/dev\/(?:ptmx|pts|tty))).*?(?:: input\/output error|blk_update_request: I\/O error|Buffer I\/O error on dev)/i,
   words: {
     en: () => ({
       what: 'A disk of the host fails',

@@ -4,7 +4,7 @@ import type { KnownCause } from '../../known-cause.ts';
 export const diskFull: KnownCause = {
   id: 'disk-full',
   of: 'Linux',
-  line: /^(?!.*inotify).*no space left on device/i,
+  line: /^(?!.*(?:inotify|\/sys\/fs\/cgroup)).*no space left on device/i,
   words: {
     en: () => ({
       what: 'A disk of the host is full',

@@ -4,7 +4,8 @@ import type { KnownCause } from '../../known-cause.ts';
 export const kernelUpdated: KnownCause = {
   id: 'kernel-updated',
   of: 'Linux',
-  line: /modprobe: FATAL: Module ([\w-]{1,64}) not found in directory \/lib\/modules\/([\w.+-]{1,100})/,
+  // kubeadm and kube-proxy try these two on every host
+  line: /modprobe: FATAL: Module (?!configs |nf_conntrack_ipv4 )([\w-]{1,64}) not found in directory \/lib\/modules\/([\w.+-]{1,100})/,
   words: {
     en: (name = '', kernel = '') => ({
       what: `The running kernel has no module ${name}`,

@@ -7,7 +7,8 @@ import type { KnownCause } from '../../known-cause.ts';
 export const killed: KnownCause = {
   id: 'killed',
   of: 'Linux',
-  line: /exit(?:ed with)? status 137\b|signal: killed|status=9\/KILL/,
+  // not a program that was stopped at a time limit
+  line: /^(?!.*(?:context (?:deadline|canceled)|timed out)).*?(?:exit(?:ed with)? status 137\b|signal: killed|status=9\/KILL)/,
   words: {
     en: () => ({
       what: 'The program was killed, most likely for want of memory',

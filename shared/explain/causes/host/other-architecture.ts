@@ -4,7 +4,8 @@ import type { KnownCause } from '../../known-cause.ts';
 export const otherArchitecture: KnownCause = {
   id: 'other-architecture',
   of: 'Linux',
-  line: /exec format error|no match for platform in manifest/i,
+  // not a module of another kernel
+  line: /^(?!.*(?:could not insert)).*?(?:exec format error|no match for platform in manifest)/i,
   words: {
     en: () => ({
       what: 'A program or image is for another processor architecture',

@@ -4,7 +4,8 @@ import type { KnownCause } from '../../known-cause.ts';
 export const readOnly: KnownCause = {
   id: 'read-only',
   of: 'Linux',
-  line: /Remounting filesystem read-only|: read-only file system/i,
+  // not what is read-only inside a container
+  line: /^(?!.*(?: \/(?:proc|sys|tmp)\/|rootfs)).*?(?:Remounting filesystem read-only|: read-only file system)/i,
   words: {
     en: () => ({
       what: 'A file system of the host is read-only',

@@ -7,7 +7,7 @@ import type { KnownCause } from '../../known-cause.ts';
 export const controlPlaneSilent: KnownCause = {
   id: 'control-plane-silent',
   of: 'kubeadm',
-  line: /^\s{0,8}timed out waiting for the condition|error execution phase .{1,200}timed out waiting for the condition|\[api-check\] The API server is not healthy after|\[control-plane-check\] (kube-[a-z-]{1,30}) is not healthy after/,
+  line: /^\s{0,8}timed out waiting for the condition|error execution phase wait-control-plane.{1,200}timed out waiting for the condition|failed while waiting for the control plane to start(?::.{0,1500}?(kube-apiserver) check failed|: \[?(kube-[a-z-]{1,30}) check failed)?|\[api-check\] The API server is not healthy after|\[control-plane-check\] (kube-[a-z-]{1,30}) is not healthy after/,
   words: {
     en: (component = '') => ({
       what: `${component || 'A component of the control plane'} does not come up`,

@@ -4,7 +4,7 @@ import type { KnownCause } from '../../known-cause.ts';
 export const kubeletUnhealthy: KnownCause = {
   id: 'kubelet-unhealthy',
   of: 'kubeadm',
-  line: /\[kubelet-check\] The kubelet is not healthy after|The HTTP call equal to 'curl -sSL http:\/\/\S{1,60}\/healthz' returned error/,
+  line: /\[kubelet-check\] The kubelet is not healthy after|failed while waiting for the kubelet to start|The HTTP call equal to 'curl -sSL http:\/\/\S{1,60}\/healthz' returned error/,
   words: {
     en: () => ({ what: 'The kubelet does not start', todo: ['Look in its log for the reason'] }),
     zh: () => ({ what: 'kubelet 未能启动', todo: ['在其日志中查找原因'] }),

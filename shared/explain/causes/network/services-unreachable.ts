@@ -1,13 +1,13 @@
 import type { KnownCause } from '../../known-cause.ts';
 
 /**
- * Pods cannot reach the API at the address of its service, which kube-proxy sets up on each node. CoreDNS often only says that it waits.
- * coredns/coredns#5072 and #4714.
+ * Pods cannot reach the API at the address of its service, the first of its network, which kube-proxy sets up on each node.
+ * CoreDNS often only says that it waits. coredns/coredns#5072 and #4714.
  */
 export const servicesUnreachable: KnownCause = {
   id: 'services-unreachable',
   of: 'CoreDNS',
-  line: /https:\/\/[\d.]{7,15}:443\/(?:api|version).{1,400}dial tcp ([\d.]{7,15}):443: (?:i\/o timeout|connect: (?:no route to host|connection refused))|plugin\/ready: (?:Still waiting on|Plugins not ready): "kubernetes"|plugin\/kubernetes: (?:waiting for Kubernetes API|starting server with unsynced Kubernetes API)/,
+  line: /https:\/\/[\d.]{7,15}:443\/(?:api|version).{1,400}(?<!proxyconnect tcp: )dial tcp ([\d.]{5,13}\.1):443: (?:i\/o timeout|connect: (?:no route to host|connection refused))|plugin\/ready: (?:Still waiting on|Plugins not ready): "kubernetes"|plugin\/kubernetes: (?:waiting for Kubernetes API|starting server with unsynced Kubernetes API)/,
   words: {
     en: (address = '') => ({
       what: `Pods of this node do not reach the API at its service address${address && ` (${address})`}`,
