@@ -47,6 +47,7 @@ function balancerTests({ spec, masters, away, scope }: Site, needs: readonly str
 export function verify(site: Site): StepDraft[] {
   const { spec, nodes, masters, first } = site;
   const { virtualAddress } = endpointOf(spec.endpoint);
+  const { vxlanPort } = networkOf(spec.network.plugin);
   const joined = nodes.map((node) => stepId(core.kubelet, node));
   const prove = (kind: StepKind, proof: Proof, needs: readonly string[], timeoutSeconds = 240): StepDraft => ({
     phase: 'verify',
@@ -87,6 +88,7 @@ export function verify(site: Site): StepDraft[] {
             nodes: nodes.map((n) => n.hostname),
             image: imageOf(site.bundle, archOf(site.first), repositories.busybox).name,
             dnsDomain: spec.network.dnsDomain,
+            ...(vxlanPort !== undefined && nodes.length > 1 && { vxlanPort }),
           },
           timeoutSeconds: 120,
         },

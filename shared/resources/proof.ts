@@ -69,7 +69,14 @@ export type Proof =
   | { readonly name: 'certificate-validity'; readonly places: readonly CertificatePlace[] }
   /** A server identifies itself with exactly this certificate, the only one that the read-only `query` trusts. */
   | { readonly name: 'serves'; readonly certificate: string; readonly query: readonly string[] }
-  | { readonly name: 'pod-network'; readonly nodes: readonly string[]; readonly image: string; readonly dnsDomain: string };
+  | {
+      readonly name: 'pod-network';
+      readonly nodes: readonly string[];
+      readonly image: string;
+      readonly dnsDomain: string;
+      /** The UDP port, if pods of different nodes reach each other by VXLAN. */
+      readonly vxlanPort?: number;
+    };
 
 /** A file with a certificate on a host (by its name in the spec). */
 export interface CertificatePlace {

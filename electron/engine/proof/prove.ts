@@ -89,7 +89,7 @@ export async function prove({ proof, timeoutSeconds }: ProofResource, context: R
         // a cluster that cannot tell why is no other failure
         const evidence = await why?.(amiss, signal).catch(() => []);
         signal.throwIfAborted();
-        const params = { proof: proof.name, amiss, seconds: deadline.seconds };
+        const params = { proof: proof.name, amiss, seconds: deadline.seconds, ...suspectedVxlan(proof, amiss) };
         throw new ProblemError(problem('proof.failed', params, { host: node.host, evidence }));
       }
       await sleep(node.pace.pauseMs(pauseMs), undefined, { signal });
@@ -99,3 +99,9 @@ export async function prove({ proof, timeoutSeconds }: ProofResource, context: R
     if (!signal.aborted) await done?.(signal);
   }
 }
+
+/** VXLAN is suspected only if the pods run, and do not reach each other. */
+const suspectedVxlan = (proof: Proof, amiss: readonly string[]): { vxlanPort?: number } =>
+  proof.name === 'pod-network' && proof.vxlanPort !== undefined && amiss.some((one) => one.startsWith('unreached: '))
+    ? { vxlanPort: proof.vxlanPort }
+    : {};

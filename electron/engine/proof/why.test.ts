@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Proof } from '../../../shared/resources/proof.ts';
-import { type Problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { explain, type Problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { bringing, type Bringing } from '../resources/bringing.fixture.ts';
 import { prove } from './prove.ts';
 
@@ -69,6 +69,18 @@ describe('a test that fails explains why', () => {
       return { status: 0, output: args.join().includes('.reason') ? 'w1: KubeletNotReady: no network\n' : 'w1 False\n' };
     };
     expect((await failureOf({ name: 'nodes-ready', nodes: ['w1'] })).evidence).toEqual(['w1: KubeletNotReady: no network']);
+  });
+
+  test('for pods that do not reach each other by VXLAN: the usual reasons, and the ways out', async () => {
+    let log = '[pod/proof-1/proof] amiss: 10.244.1.2\n';
+    host.node.run = (argv) => ({ status: 0, output: argv.includes('logs') ? log : 'proof-1 Running False m1\n' });
+    const routed = { name: 'pod-network', nodes: ['m1', 'w1'], image: 'busybox', dnsDomain: 'cluster.local' } as const;
+    const remedies = async (proof: Proof) => explain(await failureOf(proof), 'en').remedies.join('\n');
+    expect(await remedies({ ...routed, vxlanPort: 8472 })).toMatch(/UDP 8472.*NSX.*network\.plugin\.port.*vmxnet3.*host-gw/s);
+    expect(await remedies(routed)).not.toContain('VXLAN');
+    // the pods have not even started
+    log = '';
+    expect(await remedies({ ...routed, vxlanPort: 8472 })).not.toContain('VXLAN');
   });
 
   test('and still fails with its own problem if nobody answers', async () => {
