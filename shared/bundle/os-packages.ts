@@ -2,7 +2,7 @@ import type { BundleManifest, OsPackagePart } from '../model/bundle.ts';
 import type { InventoryHost } from '../model/inventory.ts';
 import { packageChoice } from '../model/scalars.ts';
 import { problem, type Problem } from '../problems/problem.ts';
-import { systemOf, systems } from '../systems/all.ts';
+import { moreModulesOf, systemOf } from '../systems/all.ts';
 
 /** The package names that are requested for one system: `NAME` is for every system, `SYSTEM/NAME` for that one. */
 export const packagesFor = (choices: readonly string[], system: string): string[] => [
@@ -19,14 +19,14 @@ type Machine = Pick<InventoryHost, 'arch' | 'os'> & Partial<Pick<InventoryHost, 
 
 /** The package with the extra modules for a host's kernel, as apt and dnf name it: `kernel-modules-extra-6.12.0-55.el10.x86_64`. */
 export function modulesPackageOf(host: Omit<Machine, 'arch'>): string | undefined {
-  const name = systems[systemOf(host)]?.moreModules;
+  const name = moreModulesOf(host);
   return name === undefined || host.kernel === undefined ? undefined : `${name}-${host.kernel}`;
 }
 
 /** The package names for one host. The extra modules are those of its own kernel, or none if only other kernels are named. */
 export function packagesOfHost(choices: readonly string[], host: Omit<Machine, 'arch'>): string[] {
   const system = systemOf(host);
-  const plain = systems[system]?.moreModules;
+  const plain = moreModulesOf(host);
   const own = modulesPackageOf(host);
   const names = packagesFor(choices, system);
   if (plain === undefined || own === undefined) return names;
@@ -39,7 +39,7 @@ export const forKernels = (choices: readonly string[], hosts: readonly Machine[]
   ...new Set(
     choices.flatMap((choice) => {
       const pinned = hosts
-        .filter((host) => packagesFor([choice], systemOf(host)).some((name) => name === systems[systemOf(host)]?.moreModules))
+        .filter((host) => packagesFor([choice], systemOf(host)).some((name) => name === moreModulesOf(host)))
         .flatMap((host) => packageChoice.safeParse(`${systemOf(host)}/${modulesPackageOf(host) ?? ''}`).data ?? []);
       return pinned.length > 0 ? pinned : [choice];
     }),
@@ -68,7 +68,7 @@ function partsFor({ parts }: BundleManifest, host: Machine): Map<string, OsPacka
  * the package already needs none.
  */
 export function requestedOf(manifest: BundleManifest, choices: readonly string[], host: Machine): string[] {
-  const plain = packagesFor(choices, systemOf(host)).find((name) => name === systems[systemOf(host)]?.moreModules);
+  const plain = packagesFor(choices, systemOf(host)).find((name) => name === moreModulesOf(host));
   const names = packagesOfHost(choices, host);
   const own = modulesPackageOf(host);
   if (plain === undefined || own === undefined) return names;

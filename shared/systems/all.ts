@@ -1,9 +1,9 @@
 import { anolis } from './anolis.ts';
-import { centos } from './centos.ts';
+import { centos, centosStream } from './centos.ts';
 import { debian } from './debian.ts';
 import { kylin } from './kylin.ts';
 import { openeuler } from './openeuler.ts';
-import { almalinux, rhel, rocky } from './red-hat.ts';
+import { almalinux, oracle, rhel, rocky } from './red-hat.ts';
 import type { System } from './system.ts';
 import { ubuntu } from './ubuntu.ts';
 import { uos } from './uos.ts';
@@ -15,7 +15,9 @@ export const systems: Readonly<Record<string, System>> = {
   ...rhel,
   ...rocky,
   ...almalinux,
+  ...oracle,
   ...centos,
+  ...centosStream,
   ...openeuler,
   ...kylin,
   ...anolis,
@@ -26,4 +28,12 @@ export const systems: Readonly<Record<string, System>> = {
 export function systemOf({ os }: { readonly os: { readonly id: string; readonly version: string } }): string {
   const whole = ['ubuntu', 'openeuler'].includes(os.id.toLowerCase());
   return `${os.id.toLowerCase()}${whole ? os.version : (os.version.split('.')[0] ?? '')}`;
+}
+
+/** The name of the package with the extra modules for a host's kind of kernel, without the version. */
+export function moreModulesOf(
+  host: Parameters<typeof systemOf>[0] & { readonly kernel?: string | undefined },
+): string | undefined {
+  const { moreModules, otherKernel } = systems[systemOf(host)] ?? {};
+  return otherKernel && host.kernel?.includes(otherKernel.mark) === true ? otherKernel.moreModules : moreModules;
 }

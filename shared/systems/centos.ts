@@ -1,3 +1,4 @@
+import { relative } from './red-hat.ts';
 import { rpm } from './repository.ts';
 import { versions } from './system.ts';
 
@@ -9,3 +10,8 @@ export const centos = versions('centos', [7], () => ({
   name: 'CentOS 7',
   repositories: ['os', 'updates'].map((part) => rpm(`https://vault.centos.org/7.9.2009/${part}/{arch}`)),
 }));
+
+/** CentOS Stream has the same ID in os-release. */
+export const centosStream = versions('centos', [9, 10], (version) =>
+  relative('CentOS Stream', version, (part) => `https://mirror.stream.centos.org/${version}-stream/${part}/{arch}/os`),
+);

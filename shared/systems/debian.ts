@@ -3,12 +3,25 @@ import { versions } from './system.ts';
 
 const suites = { 11: 'bullseye', 12: 'bookworm', 13: 'trixie' } as const;
 
+/** When the support of a release ended. Its packages then move to Debian's archive, and its last Release file expires for good. */
+const ended: Readonly<Record<string, string>> = { bullseye: '2026-08-31' };
+
+/** The end of support of a suite such as `bullseye-security`, in ms since the epoch; undefined while it gets updates. */
+export function endOfSupport(suite: string): number | undefined {
+  const [release = ''] = suite.split('-');
+  return Object.hasOwn(ended, release) ? Date.parse(ended[release] ?? '') : undefined;
+}
+
 /** 13 no longer boots with cgroup v1, and reads no /etc/sysctl.conf. */
-export const debian = versions('debian', [12, 13, 11] as const, (version) => ({
-  name: `Debian ${version}`,
-  ...(version === 12 && ({ proven: true } as const)),
-  repositories: [
-    deb('https://deb.debian.org/debian', suites[version], 'main'),
-    deb('https://security.debian.org/debian-security', `${suites[version]}-security`, 'main'),
-  ],
-}));
+export const debian = versions('debian', [12, 13, 11] as const, (version) => {
+  const suite = suites[version];
+  const [main, security] = suite in ended ? ['archive', 'archive'] : ['deb', 'security'];
+  return {
+    name: `Debian ${version}`,
+    ...(version === 12 && ({ proven: true } as const)),
+    repositories: [
+      deb(`https://${main}.debian.org/debian`, suite, 'main'),
+      deb(`https://${security}.debian.org/debian-security`, `${suite}-security`, 'main'),
+    ],
+  };
+});

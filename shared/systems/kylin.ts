@@ -1,7 +1,13 @@
-import { versions } from './system.ts';
+import type { System } from './system.ts';
 
-/**
- * Kylin V10: the kernel 4.19 and cgroup v1. Containers do not start there where systemd makes their cgroups ("applying cgroup configuration: no such
- * device or address", sealos#4836 and #3721). Its packages come from its ISO image.
- */
-export const kylin = versions('kylin', ['V10'], () => ({ name: 'Kylin V10', repositories: [], cgroupDriver: 'cgroupfs' }));
+/** Packages come from the ISO image. */
+export const kylin: Readonly<Record<string, System>> = {
+  /**
+   * The kernel 4.19 and cgroup v1. The reports of containers that fail there with the systemd driver (sealos#4836) are probably about
+   * Kylin's own old runc (runc#1557), which Barque does not use; neither driver was tried on a real host. Changing the driver would
+   * restart every pod of existing clusters.
+   */
+  kylinV10: { name: 'Kylin V10', repositories: [], cgroupDriver: 'cgroupfs' },
+  /** The kernel 6.6 and systemd 255. */
+  kylinV11: { name: 'Kylin V11', repositories: [] },
+};

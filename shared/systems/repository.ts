@@ -1,3 +1,5 @@
+import type { Arch } from '../model/scalars.ts';
+
 /**
  * A package repository: a Debian repository with a suite and components, an rpm repository, or the ISO image of a distribution
  * with either of them. `{arch}` stands for the system's name of the architecture.
@@ -15,6 +17,17 @@ export const deb = (url: string, suite: string, ...components: string[]): Reposi
   components,
 });
 export const rpm = (url: string): RepositorySource => ({ kind: 'rpm', url });
+
+/** A repository's address for an architecture, without a trailing slash. Ubuntu and CentOS 7 keep arm64 in another place. */
+export function repositoryUrl(url: string, arch: Arch): string {
+  const moved =
+    arch === 'arm64'
+      ? url
+          .replace('//archive.ubuntu.com/ubuntu', '//ports.ubuntu.com/ubuntu-ports')
+          .replace('//vault.centos.org/7', '//vault.centos.org/altarch/7')
+      : url;
+  return moved.replaceAll('{arch}', { amd64: 'x86_64', arm64: 'aarch64' }[arch]).replace(/\/$/, '');
+}
 
 /** Reads `deb URL SUITE COMPONENT...`, `rpm URL` or the path of an ISO image (`*.iso`); undefined for anything else. */
 export function readRepository(text: string): RepositorySource | undefined {

@@ -10,6 +10,8 @@ export interface System {
   readonly repositories: readonly RepositorySource[];
   /** The package with the kernel modules that a usual installation lacks; the kernel's own version follows its name. */
   readonly moreModules?: string;
+  /** The same for a second kind of kernel, whose version contains `mark`. */
+  readonly otherKernel?: { readonly mark: string; readonly moreModules: string };
   /** How containers are put into cgroups, if not by systemd. */
   readonly cgroupDriver?: 'cgroupfs';
 }

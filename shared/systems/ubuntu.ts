@@ -1,14 +1,15 @@
 import { deb } from './repository.ts';
 import { versions } from './system.ts';
 
-const suites = { '20.04': 'focal', '22.04': 'jammy', '24.04': 'noble' } as const;
+const suites = { '20.04': 'focal', '22.04': 'jammy', '24.04': 'noble', '26.04': 'resolute' } as const;
 
 /** 20.04 has cgroup v1. Kernels of its cloud and minimal images lack vxlan. */
-export const ubuntu = versions('ubuntu', ['20.04', '22.04', '24.04'] as const, (version) => ({
+export const ubuntu = versions('ubuntu', ['20.04', '22.04', '24.04', '26.04'] as const, (version) => ({
   name: `Ubuntu ${version}`,
   // the first suite never changes after its release
   repositories: ['', '-updates', '-security'].map((pocket) =>
     deb('https://archive.ubuntu.com/ubuntu', `${suites[version]}${pocket}`, 'main', 'universe'),
   ),
-  moreModules: 'linux-modules-extra',
+  // 26.04 has all modules in one package
+  moreModules: version === '26.04' ? 'linux-modules' : 'linux-modules-extra',
 }));
