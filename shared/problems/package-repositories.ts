@@ -9,27 +9,35 @@ export const repositoryProblems = {
       what: 'A package repository cannot be trusted',
       found: `${p.url}: ${because(p.reason, 'en')}`,
       expected: {
-        cli: 'metadata signed by a key in --repository-keys, and files with the digests listed there',
-        window: 'metadata signed by one of its keys, and files with the digests listed there',
+        cli: 'current metadata (or rpm packages) signed by a key in --repository-keys, and files with the digests listed there',
+        window: 'current metadata (or rpm packages) signed by one of its keys, and files with the digests listed there',
       },
       remedies: [
         {
           cli: "Give the repository's public keys: --repository-keys SYSTEM=FILE",
           window: "Choose the file with the repository's public keys, under its system",
         },
-        'Check that the mirror is complete and up to date',
+        'Check that the mirror is complete and up to date, and the date of this machine',
+        {
+          cli: 'Or take the packages from the installation DVD: --repository SYSTEM=FILE.iso --iso-sha256 SUM',
+          window: 'Or enter the ISO image of the installation DVD as the repository, with its checksum',
+        },
       ],
     }),
     zh: (p) => ({
       what: '软件仓库不可信',
       found: `${p.url}：${because(p.reason, 'zh')}`,
       expected: {
-        cli: '元数据由 --repository-keys 中的密钥签名，内容与其摘要一致',
-        window: '元数据由其密钥签名，内容与其摘要一致',
+        cli: '元数据未过期，且元数据或 rpm 软件包由 --repository-keys 中的密钥签名，内容与其摘要一致',
+        window: '元数据未过期，且元数据或 rpm 软件包由其密钥签名，内容与其摘要一致',
       },
       remedies: [
         { cli: '提供仓库的公钥：--repository-keys 系统=文件', window: '在相应系统下选择仓库的公钥文件' },
-        '确认镜像站完整且为最新',
+        '确认镜像站完整且为最新，并检查本机日期',
+        {
+          cli: '或从安装 DVD 获取软件包：--repository 系统=文件.iso --iso-sha256 校验值',
+          window: '或将安装 DVD 的 ISO 映像填为软件仓库，并提供其校验值',
+        },
       ],
     }),
   }),

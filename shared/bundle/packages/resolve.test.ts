@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { debianPackages, isPlainPath, releaseFiles } from './debian.ts';
 import { resolvePackages } from './resolve.ts';
-import { primaryOf, rpmPackages } from './rpm.ts';
+import { primaryOf, rpmPackageReader } from './rpm.ts';
 import { compareDebian, compareRpm } from './versions.ts';
 
 const hex = 'a'.repeat(64);
@@ -92,7 +92,30 @@ const metadata = (...packages: string[]) =>
 const requires = (...entries: string[]) =>
   `<rpm:requires>${entries.map((entry) => `<rpm:entry ${entry}/>`).join('')}</rpm:requires>`;
 
+const rpmPackages = (xml: string) => rpmPackageReader()(xml);
+
 describe('packages of rpm', () => {
+  it('are the same in whatever pieces the list arrives, and each is given as soon as it ends', () => {
+    const xml = metadata(rpm('a', '<packager>&lt;/package&gt;</packager>'), rpm('b', requires('name="a"')));
+    const whole = rpmPackages(xml);
+    expect(whole.map(({ name }) => name)).toEqual(['a', 'b']);
+    for (let size = 1; size < 40; size++) {
+      const pieces = xml.match(new RegExp(`[^]{1,${size}}`, 'g')) ?? [];
+      expect(pieces.flatMap(rpmPackageReader())).toEqual(whole);
+    }
+    expect(rpmPackages(xml.slice(0, xml.indexOf('<name>b')))).toEqual([whole[0]]);
+  });
+
+  it('are refused if one never ends', () => {
+    const [read, piece] = [rpmPackageReader(), 'x'.repeat(1024 ** 2)];
+    expect(() => Array.from({ length: 65 }, () => read(piece))).toThrow('without an end');
+  });
+
+  it('do not need a kernel from the repository for its symbols', () => {
+    const [kmod] = rpmPackages(metadata(rpm('kmod-a', requires('name="kernel(printk)" flags="EQ" ver="0x1"', 'name="kmod"'))));
+    expect(kmod?.requires).toEqual([[{ name: 'kmod' }]]);
+  });
+
   it('include the providers of what they require: names, versions and files', () => {
     const available = rpmPackages(
       metadata(

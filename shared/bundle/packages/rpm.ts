@@ -66,7 +66,7 @@ const rpmPackage = z.object({
     file: z.array(z.union([z.string(), z.object({ '#text': z.string() })])).optional(),
   }),
 });
-const primary = z.object({ metadata: z.object({ package: z.array(z.unknown()).default([]) }) });
+const element = z.object({ package: rpmPackage });
 
 const archs: Readonly<Record<string, RepositoryPackage['arch']>> = { x86_64: 'amd64', aarch64: 'arm64', noarch: 'any' };
 const relations: Readonly<Record<string, Relation>> = { LT: '<', LE: '<=', EQ: '=', GE: '>=', GT: '>' };
@@ -79,40 +79,65 @@ const always: ReadonlySet<string> = new Set([
   ...['basesystem', 'bash', 'coreutils', 'filesystem', 'glibc', 'glibc-common', 'rpm', 'setup', 'systemd'],
 ]);
 
-/** The packages of a primary.xml, without those of other architectures or without a SHA-256. */
-export function rpmPackages(xml: string): RepositoryPackage[] {
-  const { data } = primary.safeParse(parser(['package', 'rpm:entry', 'file']).parse(xml));
-  return (data?.metadata.package ?? []).flatMap((one) => {
-    const read = rpmPackage.safeParse(one).data;
-    const arch = read && archs[read.arch];
-    const of = digest.safeParse(`sha256:${read?.checksum['#text'] ?? ''}`).data;
-    if (!read || arch === undefined || of === undefined || !isPlainPath(read.location['@href'])) return [];
-    const files = (read.format.file ?? []).map((file) => (typeof file === 'string' ? file : file['#text']));
-    // the extra modules are requested for one kernel, by their full name
-    const fullName = read.name.endsWith('-modules-extra')
-      ? [`${read.name}-${read.version['@ver']}-${read.version['@rel']}.${read.arch}`]
-      : [];
-    return [
-      {
-        name: read.name,
-        version: evr(read.version) ?? '',
-        arch,
-        path: read.location['@href'],
-        digest: of,
-        size: Number(read.size['@package']),
-        licence: read.format['rpm:license'],
-        provides: [
-          ...(read.format['rpm:provides']?.['rpm:entry'] ?? []).map(capability),
-          ...[...files, ...fullName].map((name) => ({ name })),
-        ],
-        requires: (read.format['rpm:requires']?.['rpm:entry'] ?? [])
-          // what rpm itself can do, and conditions, which depend on what is installed
-          .filter(({ '@name': name }) => !name.startsWith('rpmlib(') && !name.startsWith('('))
-          .map((required) => [capability(required)]),
-        essential: always.has(read.name),
-      },
-    ];
-  });
+const endTag = '</package>';
+/** The most characters that describe one package. */
+const largestElement = 64 * 1024 ** 2;
+/** A kernel lists tens of thousands of symbols, for modules. Those need the kernel that the host runs, not one from a bundle. */
+const kernelSymbol = /<rpm:entry name="(?:kernel|ksym)\([^<>]*\/>\s*/g;
+
+/**
+ * Reads a primary.xml from consecutive pieces of its text, holding only one package at a time. Each call returns the packages that end in
+ * its piece, without those of other architectures or without a SHA-256. @throws if it is not XML
+ */
+export function rpmPackageReader(): (piece: string) => RepositoryPackage[] {
+  const xml = parser(['rpm:entry', 'file']);
+  let held = '';
+  /** May be the beginning of an end tag. */
+  let tail = '';
+  return (piece) => {
+    const ended = `${tail}${piece}`.split(endTag);
+    const rest = ended.pop() ?? '';
+    const packages = ended.flatMap((end) => {
+      const text = `${held}${end}${endTag}`;
+      held = '';
+      const start = text.search(/<package[\s>]/);
+      const { data } = element.safeParse(start < 0 ? undefined : xml.parse(text.slice(start).replace(kernelSymbol, '')));
+      return (data && packageOf(data.package)) ?? [];
+    });
+    held += rest.slice(0, -endTag.length);
+    tail = rest.slice(-endTag.length);
+    if (held.length > largestElement) throw new SyntaxError('a package without an end');
+    return packages;
+  };
+}
+
+function packageOf(read: z.infer<typeof rpmPackage>): RepositoryPackage | undefined {
+  const arch = archs[read.arch];
+  const of = digest.safeParse(`sha256:${read.checksum['#text']}`).data;
+  if (typeof arch !== 'string' || of === undefined || !isPlainPath(read.location['@href'])) return undefined;
+  const files = (read.format.file ?? []).map((file) => (typeof file === 'string' ? file : file['#text']));
+  // the extra modules are requested for one kernel, by their full name
+  const fullName = read.name.endsWith('-modules-extra')
+    ? [`${read.name}-${read.version['@ver']}-${read.version['@rel']}.${read.arch}`]
+    : [];
+  return {
+    name: read.name,
+    version: evr(read.version) ?? '',
+    arch,
+    path: read.location['@href'],
+    digest: of,
+    size: Number(read.size['@package']),
+    licence: read.format['rpm:license'],
+    provides: [
+      ...(read.format['rpm:provides']?.['rpm:entry'] ?? []).map(capability),
+      ...[...files, ...fullName].map((name) => ({ name })),
+    ],
+    requires: (read.format['rpm:requires']?.['rpm:entry'] ?? [])
+      // what rpm itself can do, and conditions, which depend on what is installed
+      .filter(({ '@name': name }) => !name.startsWith('rpmlib(') && !name.startsWith('('))
+      .map((required) => [capability(required)]),
+    essential: always.has(read.name),
+  };
 }
 
 const capability = (one: z.infer<typeof entry>): Capability => ({

@@ -1,4 +1,7 @@
 import { Decompress } from 'fzstd';
+import { buffer } from 'node:stream/consumers';
+import { StringDecoder } from 'node:string_decoder';
+import { setImmediate } from 'node:timers/promises';
 import type { PublicKey } from 'openpgp';
 import {
   debianPackages,
@@ -8,16 +11,17 @@ import {
   releaseTimes,
 } from '../../../../shared/bundle/packages/debian.ts';
 import type { RepositoryPackage } from '../../../../shared/bundle/packages/resolve.ts';
-import { primaryOf, rpmPackages } from '../../../../shared/bundle/packages/rpm.ts';
+import { primaryOf, rpmPackageReader } from '../../../../shared/bundle/packages/rpm.ts';
 import { unxz } from '../../../../shared/bundle/packages/xz.ts';
 import type { Arch } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { endOfSupport } from '../../../../shared/systems/debian.ts';
 import { gunzipped } from '../build/gzip.ts';
 import type { Cache, OnBytes } from '../fetch/cache.ts';
 import { shown } from '../fetch/client.ts';
 import type { Origin } from './origin.ts';
-import { refuseOutdated } from './outdated.ts';
-import { clearText, proveDetached, untrusted } from './signature.ts';
+import { refuseOutdated, wasSigned } from './outdated.ts';
+import { clearText, isWeak, proveDetached, untrusted } from './signature.ts';
 
 /** What is needed to read a repository's metadata. */
 export interface Reading {
@@ -26,8 +30,11 @@ export interface Reading {
   readonly onBytes: OnBytes;
 }
 
-/** The largest decompressed size of metadata in bytes; anything larger is treated as a decompression bomb. */
-const largest = 1024 ** 3;
+/** The largest decompressed size in bytes of metadata that is read whole; a string holds hardly more. */
+const largest = 500 * 1024 ** 2;
+/** The same for primary.xml, which is read package by package. Oracle's lists every build of every kernel. */
+const largestStream = 4 * 1024 ** 3;
+const mostPackages = 500_000;
 
 /**
  * The packages of a suite, from the lists in its signed Release file.
@@ -46,7 +53,10 @@ export async function debianRepository(
   // an image has what there was when it was made
   if (!origin.isLocal) {
     if (!isOfSuite(release, suite)) throw untrusted(where, 'it is of another suite');
-    await refuseOutdated(cache.directory, `${origin.base} ${suite}`, releaseTimes(release), where);
+    const { made, until } = releaseTimes(release);
+    // no newer one follows the one that was valid when support ended
+    const isLast = until !== undefined && until >= (endOfSupport(suite) ?? Infinity);
+    await refuseOutdated(cache.directory, `${origin.base} ${suite}`, { made, until: isLast ? undefined : until }, where);
   }
   const files = releaseFiles(release);
   const all: RepositoryPackage[] = [];
@@ -59,7 +69,8 @@ export async function debianRepository(
     if (!file) throw untrusted(where, `it does not name ${plain}.gz`);
     const url = origin.url(below(path));
     await cache.provide({ url, ...file }, origin.client, onBytes);
-    all.push(...debianPackages(await textOf(path, cache.read(file.digest), shown(url))));
+    const list = await buffer(decompressed(path, cache.read(file.digest), shown(url), largest));
+    for (const one of debianPackages(list.toString('utf8'))) all.push(one);
   }
   return all;
 }
@@ -79,25 +90,55 @@ async function provenRelease(origin: Origin, below: (path: string) => string, ke
   return release.toString('utf8');
 }
 
+/** A package of a repository. */
+export interface Listed extends RepositoryPackage {
+  /** Nothing proves the metadata that lists it, so its own signature has to be verified. */
+  readonly needsSignature?: true;
+}
+
 /**
- * The packages of an rpm repository, from the list in its signed repomd.xml.
+ * The packages of an rpm repository, from the list in its repomd.xml. Many repositories sign only their packages.
  * @throws {ProblemError} `build.repository-untrusted`, `build.iso-unproven`, `build.malformed`, and those of downloads
  */
-export async function rpmRepository(origin: Origin, { cache, keys, onBytes }: Reading): Promise<RepositoryPackage[]> {
-  const [index, signature] = ['repodata/repomd.xml', 'repodata/repomd.xml.asc'];
+export async function rpmRepository(origin: Origin, { cache, keys, onBytes }: Reading): Promise<Listed[]> {
+  const [index, asc] = ['repodata/repomd.xml', 'repodata/repomd.xml.asc'];
   const read = async (path: string) => (await origin.client.document(origin.url(path))).bytes;
   const of = shown(origin.url(index));
-  if (!origin.isProven && !(await origin.has(signature))) throw origin.unproven(signature);
   const bytes = await read(index);
-  if (!origin.isProven) await proveDetached(bytes, await read(signature), keys, of);
+  const signature = !origin.isProven && (await origin.has(asc)) ? await read(asc) : undefined;
+  const isSigned = signature !== undefined && !isWeak(signature);
+  if (isSigned) await proveDetached(bytes, signature, keys, of);
+  else if (!origin.isProven) {
+    if (origin.isLocal || keys.length === 0) throw origin.unproven(asc);
+    // a mirror must not get rid of the signature by hiding it
+    if (await wasSigned(cache.directory, origin.base))
+      throw untrusted(of, 'it has no signature, but had one in an earlier build');
+  }
   const primary = parsed(() => primaryOf(bytes.toString('utf8')), of);
   if (!primary) throw untrusted(of, 'it names no primary.xml with a SHA-256');
-  const times = { made: primary.made, until: undefined };
-  if (!origin.isLocal) await refuseOutdated(cache.directory, origin.base, times, of);
+  if (isSigned && !origin.isLocal)
+    await refuseOutdated(cache.directory, origin.base, { made: primary.made, until: undefined }, of);
   const url = origin.url(primary.path);
   await cache.provide({ url, ...primary }, origin.client, onBytes);
-  const xml = await textOf(primary.path, cache.read(primary.digest), shown(url));
-  return parsed(() => rpmPackages(xml), shown(url));
+  const content = decompressed(primary.path, cache.read(primary.digest), shown(url), largestStream);
+  const packages = await rpmPackagesIn(content, shown(url), origin.client.signal);
+  return isSigned || origin.isProven ? packages : packages.map((one) => ({ ...one, needsSignature: true }));
+}
+
+/** Reads primary.xml in slices, between which progress is shown and the build can be cancelled. */
+async function rpmPackagesIn(content: AsyncIterable<Buffer>, where: string, signal: AbortSignal): Promise<RepositoryPackage[]> {
+  const [read, decoder, slice] = [rpmPackageReader(), new StringDecoder(), 256 * 1024];
+  const packages: RepositoryPackage[] = [];
+  for await (const chunk of content)
+    for (let at = 0; at < chunk.length; at += slice) {
+      const found = parsed(() => read(decoder.write(chunk.subarray(at, at + slice))), where);
+      // copied: a substring keeps the whole text in memory
+      packages.push(...structuredClone(found));
+      if (packages.length > mostPackages) throw malformed(where, `more than ${mostPackages} packages`);
+      await setImmediate();
+      signal.throwIfAborted();
+    }
+  return packages;
 }
 
 /** @throws {ProblemError} `build.malformed` if it is not XML */
@@ -109,18 +150,19 @@ function parsed<T>(parse: () => T, where: string): T {
   }
 }
 
-/** The text of a document, decompressed according to its file name. @throws {ProblemError} `build.malformed` */
-async function textOf(path: string, content: AsyncIterable<Buffer>, where: string): Promise<string> {
+/** A document, decompressed according to its file name. @throws {ProblemError} `build.malformed` */
+async function* decompressed(path: string, content: AsyncIterable<Buffer>, where: string, limit: number): AsyncIterable<Buffer> {
+  if (path.endsWith('.xz')) {
+    yield unxzed(await buffer(decompressed('', content, where, largest)), where);
+    return;
+  }
   const source = path.endsWith('.gz') ? gunzipped(content, where) : path.endsWith('.zst') ? unzstd(content, where) : content;
-  const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of source) {
     size += chunk.length;
-    if (size > largest) throw malformed(where, `more than ${largest} bytes, decompressed`);
-    chunks.push(chunk);
+    if (size > limit) throw malformed(where, `more than ${limit} bytes`);
+    yield chunk;
   }
-  const whole = Buffer.concat(chunks);
-  return (path.endsWith('.xz') ? unxzed(whole, where) : whole).toString('utf8');
 }
 
 function unxzed(content: Buffer, where: string): Buffer {

@@ -2,7 +2,16 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { createCleartextMessage, createMessage, generateKey, type PrivateKey, readPrivateKey, sign } from 'openpgp';
+import {
+  createCleartextMessage,
+  createMessage,
+  generateKey,
+  type PrivateKey,
+  readKeys,
+  readPrivateKey,
+  reformatKey,
+  sign,
+} from 'openpgp';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { digestOf, startServer, type TestServer } from '../build/server.fixture.ts';
@@ -10,6 +19,8 @@ import { openCache } from '../fetch/cache.ts';
 import { httpClient } from '../fetch/client.ts';
 import { openIsoShelf } from './iso/repositories.ts';
 import { type PackageOrder, providePackages } from './provide.ts';
+import { proveRpm } from './rpm-signature.ts';
+import { oldSigner, rpmOf } from './signed.fixture.ts';
 
 let dir: string;
 let server: TestServer;
@@ -85,8 +96,7 @@ async function publishByXz(): Promise<void> {
   server.files.set('/debian/dists/stable/InRelease', Buffer.from(signed));
 }
 
-async function publishRpms(change = (xml: string) => xml, times = ''): Promise<void> {
-  const app = Buffer.from('app.rpm');
+async function publishRpms(change = (xml: string) => xml, times = '', app: Buffer = Buffer.from('app.rpm')): Promise<void> {
   server.files.set('/x86_64/app.rpm', app);
   const primary = gzipSync(
     `<metadata><package type="rpm"><name>app</name><arch>x86_64</arch><version epoch="0" ver="1" rel="1"/>
@@ -173,6 +183,18 @@ describe('packages', () => {
     expect(await codesOf(provide(rpms()))).toEqual(['build.repository-untrusted']);
   });
 
+  it.each([
+    ['2026-09-07', []],
+    ['2025-01-07', ['build.repository-untrusted']],
+  ])('of a release whose support has ended, with a list that expired on %s: %j', async (until, codes) => {
+    await publishDebs(undefined, `Codename: bullseye-security\nValid-Until: ${new Date(until).toUTCString()}\n`);
+    for (const [path, file] of server.files) server.files.set(path.replace('stable', 'bullseye-security'), file);
+    const url = `http://${server.host}/debian`;
+    expect(await codesOf(provide(order([{ kind: 'deb', url, suite: 'bullseye-security', components: ['main'] }])))).toEqual(
+      codes,
+    );
+  });
+
   it('that serve the signed list of another suite are refused', async () => {
     await publishDebs(undefined, 'Codename: bookworm\n');
     server.files.set(
@@ -196,5 +218,103 @@ describe('packages', () => {
     server.files.set('/debian/dists/stable/main/binary-amd64/Packages.gz', gzipSync('Package: app\n'));
     await rm(join(dir, 'cache'), { recursive: true });
     expect(await codesOf(provide(debs()))).toEqual(['build.corrupt']);
+  });
+});
+
+const old = await oldSigner();
+const asc = '/x86_64/repodata/repomd.xml.asc';
+const reasonOf = (work: Promise<unknown>) =>
+  work.then(
+    () => 'accepted',
+    (error: unknown) => (error instanceof ProblemError ? error.problems[0].params['reason'] : error),
+  );
+const flipped = (bytes: Buffer, at: number) => Buffer.from(bytes).fill((bytes.at(at) ?? 0) ^ 1, at, at + 1);
+const invalid = 'no valid signature of a key that is given';
+
+describe('metadata with a signature of version 3, as CentOS 7 has', () => {
+  async function publish(signatureOf: (index: Buffer) => Buffer, app?: Buffer): Promise<void> {
+    await publishRpms(undefined, '', app);
+    const text = signatureOf(server.files.get('/x86_64/repodata/repomd.xml') ?? expect.unreachable()).toString('base64');
+    const armor = `-----BEGIN PGP SIGNATURE-----\nVersion: GnuPG v1\n\n${text}\n=AAAA\n-----END PGP SIGNATURE-----\n`;
+    server.files.set(asc, Buffer.from(armor));
+  }
+  const trustOld = () => writeFile(join(dir, 'keys.asc'), old.publicKey);
+
+  it('is accepted only with its key, and unchanged', async () => {
+    await publish(old.sign);
+    expect(await reasonOf(provide(rpms()))).toBe(invalid);
+    await trustOld();
+    expect(await reasonOf(provide(rpms()))).toBe('accepted');
+    await publish((index) => old.sign(flipped(index, 20)));
+    expect(await reasonOf(provide(rpms()))).toBe(invalid);
+  });
+
+  it('counts as unsigned if the signature uses SHA-1', async () => {
+    await trustOld();
+    await publish((index) => old.sign(index, 'sha1'), await rpmOf('app', {}));
+    expect(await reasonOf(provide(rpms()))).toBe('no signature');
+    await publish((index) => old.sign(index, 'sha1'), await rpmOf('app', { all: old.sign }));
+    expect(await reasonOf(provide(rpms()))).toBe('accepted');
+  });
+});
+
+describe('an rpm repository without signed metadata', () => {
+  const modern = async (bytes: Buffer, by = { signingKeys: key, date: new Date() }): Promise<Buffer> => {
+    const message = await createMessage({ binary: new Uint8Array(bytes) });
+    const made: unknown = await sign({ message, ...by, detached: true, format: 'binary' });
+    return made instanceof Uint8Array ? Buffer.from(made) : expect.unreachable();
+  };
+  const changed = async (rpm: Promise<Buffer>, text: string) => flipped(await rpm, (await rpm).lastIndexOf(text));
+  async function verdictOn(rpm: Buffer, keys = `${old.publicKey}\n${key.toPublic().armor()}`) {
+    await publishRpms(undefined, '', rpm);
+    server.files.delete(asc);
+    await writeFile(join(dir, 'keys.asc'), keys);
+    return await reasonOf(provide(rpms()));
+  }
+
+  it.each([
+    ['a signed header', () => rpmOf('app', { header: modern }), 'accepted'],
+    ['a header with a signature of version 3', () => rpmOf('app', { header: old.sign }), 'accepted'],
+    ['a signature of everything, and no digest', () => rpmOf('app', { header: old.sign, all: old.sign }, false), 'accepted'],
+    [
+      'a signed header without a digest',
+      () => rpmOf('app', { header: modern }, false),
+      'its signature does not cover its content',
+    ],
+    ['a changed payload', () => changed(rpmOf('app', { header: modern }), 'payload'), 'its signature does not cover its content'],
+    ['a changed payload and both signatures', () => changed(rpmOf('app', { header: modern, all: modern }), 'payload'), invalid],
+    ['a changed header', () => changed(rpmOf('aqp', { header: modern }), 'qp\0'), invalid],
+    ['SHA-1', () => rpmOf('app', { header: (bytes) => old.sign(bytes, 'sha1') }), 'its signature uses SHA-1 or MD5'],
+    ['another name', () => rpmOf('telnet-server', { header: modern }), 'it is not the package app'],
+    ['no signature', () => rpmOf('app', {}), 'no signature'],
+  ])('and a package with %s', async (_, rpm, verdict) => {
+    expect(await verdictOn(await rpm())).toBe(verdict);
+  });
+
+  it('is accepted if the key was renewed after it signed the package', async () => {
+    const [userIDs, date] = [[{ name: 'lab' }], new Date('2020-01-01')];
+    const { privateKey } = await generateKey({ userIDs, date, format: 'object' });
+    const signed = async (bytes: Buffer) => await modern(bytes, { signingKeys: privateKey, date });
+    const renewed = await reformatKey({ privateKey, userIDs, date: new Date('2023-01-01'), format: 'armored' });
+    expect(await verdictOn(await rpmOf('app', { header: signed }), renewed.publicKey)).toBe('accepted');
+  });
+
+  it('is refused if somebody else signed the package', async () => {
+    expect(await verdictOn(await rpmOf('app', { header: modern }), old.publicKey)).toBe(invalid);
+  });
+
+  it('is refused if an earlier build has seen it signed', async () => {
+    await publishRpms(undefined, '<timestamp>1700000000</timestamp>');
+    await provide(rpms());
+    expect(await verdictOn(await rpmOf('app', { header: modern }))).toBe('it has no signature, but had one in an earlier build');
+  });
+
+  it('gets a problem, not a crash, for a package that is cut short or has a wrong byte after its signatures', async () => {
+    const rpm = await rpmOf('app', { header: old.sign });
+    const keys = await readKeys({ armoredKeys: old.publicKey });
+    const header = rpm.lastIndexOf(Buffer.from('8eade801', 'hex'));
+    for (let at = 0; at < rpm.length; at++)
+      for (const broken of at < header ? [rpm.subarray(0, at)] : [rpm.subarray(0, at), flipped(rpm, at)])
+        await expect(proveRpm(broken, 'app', keys, 'app.rpm')).rejects.toThrow('build.repository-untrusted');
   });
 });

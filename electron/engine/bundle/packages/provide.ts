@@ -1,6 +1,7 @@
-import { type RepositoryPackage, resolvePackages } from '../../../../shared/bundle/packages/resolve.ts';
+import { buffer } from 'node:stream/consumers';
+import { resolvePackages } from '../../../../shared/bundle/packages/resolve.ts';
 import { compareDebian, compareRpm } from '../../../../shared/bundle/packages/versions.ts';
-import type { RepositorySource } from '../../../../shared/systems/repository.ts';
+import { type RepositorySource, repositoryUrl } from '../../../../shared/systems/repository.ts';
 import { type OsPackagePart, osPackagePart } from '../../../../shared/model/bundle.ts';
 import type { Arch } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
@@ -9,8 +10,9 @@ import type { Client } from '../fetch/client.ts';
 import type { Mirror } from '../fetch/mirrors.ts';
 import { readChecksums } from './iso/checksums.ts';
 import type { IsoRepository, IsoShelf } from './iso/repositories.ts';
-import { debianRepository, type Reading, rpmRepository } from './metadata.ts';
+import { debianRepository, type Listed, type Reading, rpmRepository } from './metadata.ts';
 import { type Origin, webOrigin } from './origin.ts';
+import { proveRpm } from './rpm-signature.ts';
 import { readRepositoryKeys, untrusted } from './signature.ts';
 
 /** Packages for an operating system, with all dependencies. */
@@ -33,8 +35,11 @@ interface Means {
   readonly onBytes: OnBytes;
 }
 
+/** The largest package in bytes whose own signature is verified, which happens in memory. */
+const largestSigned = 1024 ** 3;
+
 /** A package with the source that it comes from. */
-type Placed = RepositoryPackage & { readonly origin: Origin };
+type Placed = Listed & { readonly origin: Origin };
 /** A repository on the network or in an ISO image; of an image all components are used. */
 type Repository = IsoRepository & { readonly components?: readonly string[] };
 
@@ -66,6 +71,10 @@ export async function providePackages(order: PackageOrder, means: Means): Promis
     const { origin, path, digest, size, name, version, arch: its, licence } = one;
     const source = `${origin.base}/${path}`;
     await cache.provide({ url: origin.url(path), digest, size }, origin.client, countedFor(origin, onBytes));
+    if (one.needsSignature) {
+      if (size > largestSigned) throw untrusted(source, `more than ${largestSigned} bytes`);
+      await proveRpm(await buffer(cache.read(digest)), name, keys, source);
+    }
     const file = path.slice(path.lastIndexOf('/') + 1).replaceAll('%', '_');
     const part = osPackagePart.safeParse({
       kind: 'os-package',
@@ -104,11 +113,7 @@ async function repositoriesOf({ repositories, arch, isoSums }: PackageOrder, mea
       all.push(...(await means.isos.repositories(source.path, sums)));
       continue;
     }
-    // Ubuntu has other architectures on another server
-    const url =
-      arch === 'arm64' ? source.url.replace('//archive.ubuntu.com/ubuntu', '//ports.ubuntu.com/ubuntu-ports') : source.url;
-    const base = url.replaceAll('{arch}', { amd64: 'x86_64', arm64: 'aarch64' }[arch]).replace(/\/$/, '');
-    all.push({ ...source, origin: webOrigin(base, means.client, means.mirrors) });
+    all.push({ ...source, origin: webOrigin(repositoryUrl(source.url, arch), means.client, means.mirrors) });
   }
   return all;
 }

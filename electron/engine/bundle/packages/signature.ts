@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { createMessage, type PublicKey, readCleartextMessage, readKeys, readSignature, verify } from 'openpgp';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { reasonOf } from '../../files/durable-file.ts';
+import { packetBody, verifiesV3 } from './v3-signature.ts';
 
 const largest = 8 * 1024 * 1024;
 
@@ -38,16 +39,38 @@ export async function clearText(document: Buffer, keys: PublicKey[], where: stri
 
 /** Verifies the separate signature of a document. @throws {ProblemError} `build.repository-untrusted` */
 export async function proveDetached(document: Buffer, signature: Buffer, keys: PublicKey[], where: string): Promise<void> {
-  try {
-    const text = signature.toString('latin1');
-    const read = await (text.includes('-----BEGIN PGP')
-      ? readSignature({ armoredSignature: text })
-      : readSignature({ binarySignature: signature }));
-    const message = await createMessage({ binary: new Uint8Array(document) });
-    await verify({ message, signature: read, verificationKeys: keys, expectSigned: true });
-  } catch {
-    throw untrusted(where, 'no valid signature of a key that is given');
-  }
+  if (await verifies(document, unarmored(signature), keys).catch(() => false)) return;
+  throw untrusted(where, isWeak(signature) ? 'its signature uses SHA-1 or MD5' : 'no valid signature of a key that is given');
+}
+
+async function verifies(document: Buffer, binarySignature: Buffer, keys: PublicKey[]): Promise<boolean> {
+  const body = packetBody(binarySignature);
+  if (body[0] === 3) return await verifiesV3(document, body, keys);
+  const message = await createMessage({ binary: new Uint8Array(document) });
+  // as gpg does: a key whose validity was extended has a self-signature that is newer than the packages that it signed
+  const config = { allowInsecureVerificationWithReformattedKeys: true };
+  await verify({
+    message,
+    signature: await readSignature({ binarySignature }),
+    verificationKeys: keys,
+    expectSigned: true,
+    config,
+  });
+  return true;
+}
+
+/** Whether a signature uses MD5 or SHA-1, which prove nothing any more. */
+export function isWeak(signature: Buffer): boolean {
+  const body = packetBody(unarmored(signature));
+  return body[0] === 3 ? [1, 2].includes(body[16] ?? 0) : body[0] === 4 && [1, 2].includes(body[3] ?? 0);
+}
+
+/** The packets of the first armored block (RFC 4880, 6.2), without its headers and checksum; binary packets stay as they are. */
+function unarmored(signature: Buffer): Buffer {
+  const [, block] = signature.toString('latin1').split(/-----(?:BEGIN|END) PGP [A-Z ]+-----/, 2);
+  if (block === undefined) return signature;
+  const lines = block.split('\n').filter((line) => !line.includes(':') && !line.startsWith('='));
+  return Buffer.from(lines.join(''), 'base64');
 }
 
 export const untrusted = (url: string, reason: string): ProblemError =>

@@ -1,0 +1,57 @@
+import { createHash } from 'node:crypto';
+import type { PublicKey } from 'openpgp';
+import { proveDetached, untrusted } from './signature.ts';
+
+// Facts: https://rpm-software-management.github.io/rpm/manual/format_v4.html and signatures_digests.html
+
+const leadBytes = 96;
+const signatureTags = { rsa: 268, dsa: 267, rsaWithPayload: 1002, dsaWithPayload: 1005 } as const;
+const tags = { name: 1000, payloadSha256: 5092 } as const;
+
+interface Header {
+  /** Where it ends in the file. */
+  readonly end: number;
+  readonly bytes: (tag: number) => Buffer | undefined;
+  readonly text: (tag: number) => string | undefined;
+}
+
+/** A header is a list of entries (tag, type, offset, count), followed by their values. */
+function headerAt(rpm: Buffer, start: number): Header | undefined {
+  if (rpm.length < start + 16 || rpm.readUInt32BE(start) !== 0x8eade801) return undefined;
+  const first = start + 16 + 16 * rpm.readUInt32BE(start + 8);
+  const end = first + rpm.readUInt32BE(start + 12);
+  if (end > rpm.length) return undefined;
+  const entry = (tag: number): { value: Buffer; count: number } | undefined => {
+    for (let at = start + 16; at < first; at += 16)
+      if (rpm.readUInt32BE(at) === tag)
+        return { value: rpm.subarray(first + rpm.readUInt32BE(at + 8), end), count: rpm.readUInt32BE(at + 12) };
+    return undefined;
+  };
+  return {
+    end,
+    bytes: (tag) => {
+      const found = entry(tag);
+      return found?.value.subarray(0, found.count);
+    },
+    text: (tag) => entry(tag)?.value.toString('utf8', 0, 1024).split('\0')[0],
+  };
+}
+
+/**
+ * Verifies a package by its own signature, as `gpgcheck=1` does, and that it is the package that the unsigned metadata named.
+ * @throws {ProblemError} `build.repository-untrusted`
+ */
+export async function proveRpm(rpm: Buffer, name: string, keys: PublicKey[], where: string): Promise<void> {
+  const signatures = headerAt(rpm, leadBytes);
+  const start = Math.ceil((signatures?.end ?? 0) / 8) * 8;
+  const header = signatures && headerAt(rpm, start);
+  if (!header) throw untrusted(where, 'not an rpm package');
+  const ofHeader = signatures.bytes(signatureTags.rsa) ?? signatures.bytes(signatureTags.dsa);
+  const ofAll = signatures.bytes(signatureTags.rsaWithPayload) ?? signatures.bytes(signatureTags.dsaWithPayload);
+  // since rpm 4.14 the header has the payload's digest, so its signature covers everything
+  const isCovered = header.text(tags.payloadSha256) === createHash('sha256').update(rpm.subarray(header.end)).digest('hex');
+  if (ofHeader && isCovered) await proveDetached(rpm.subarray(start, header.end), ofHeader, keys, where);
+  else if (ofAll) await proveDetached(rpm.subarray(start), ofAll, keys, where);
+  else throw untrusted(where, ofHeader ? 'its signature does not cover its content' : 'no signature');
+  if (header.text(tags.name) !== name) throw untrusted(where, `it is not the package ${name}`);
+}
