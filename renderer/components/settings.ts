@@ -88,6 +88,7 @@ export function settingsIn(language: Language): Readonly<Record<string, Setting>
     at('registry.project', registry.registry, registry.project),
     ['registry.ca', { step: 'network', label: [registry.registry, registry.trust], field: 'registry.trust' }],
     ['registry.plainHttp', { step: 'network', label: [registry.registry, registry.trust], field: 'registry.trust' }],
+    at('registry.tokenHost', registry.registry, registry.tokenHost),
     at('registry.user', registry.registry, registry.user),
     ['registry.login.secret', { step: 'network', label: [registry.registry, nodes.password], field: 'registry.secret' }],
   ];

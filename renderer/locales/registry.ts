@@ -23,6 +23,8 @@ export const registryWords = dictionary({
     },
     ca: 'Certificate of its CA (PEM)',
     caFile: 'Certificate from a file…',
+    tokenHost: 'Token service',
+    tokenHostHint: 'Only if another host issues its tokens, as with GitLab. That host gets the login.',
     plainHttp:
       'Anybody on the network can read the password, and read or replace the images. Choose this only if the registry has no TLS.',
     user: 'Robot account',
@@ -45,6 +47,8 @@ export const registryWords = dictionary({
     trusts: { hosts: 'HTTPS，主机已信任其 CA', ca: 'HTTPS，另行提供 CA 证书', none: 'HTTP，不加密' },
     ca: 'CA 证书（PEM）',
     caFile: '从文件读取证书…',
+    tokenHost: '令牌服务',
+    tokenHostHint: '仅当令牌由另一台主机签发时填写，如 GitLab。登录信息会发送给该主机。',
     plainHttp: '传输不加密：网络路径上的任何人都能获取密码和镜像内容，并能篡改镜像。仅当镜像仓库不支持 TLS 时使用。',
     user: '机器人账号',
     userHint: '例如 robot$barque；允许匿名访问时可留空。需要拉取权限，检查时还需要推送权限',

@@ -211,6 +211,7 @@ function registryOf({ registry }: Draft): JsonObject {
     ...(registry.trust === 'ca' ? { ca: ca === '' ? '' : `${ca}\n` } : {}),
     ...(plainHttp ? { plainHttp } : {}),
     ...(password ? { login: { ...userOf(registry.user), secret: password.name } } : {}),
+    ...text('tokenHost', registry.tokenHost ?? ''),
   };
 }
 

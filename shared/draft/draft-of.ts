@@ -131,7 +131,7 @@ function registryDraft(registry: RegistrySettings): RegistryDraft {
     const typed = Object.entries(asTyped(chosen, registry)).map(([key, text]) => [apart(chosen, key), text] as const);
     return { ...noRegistry, ...Object.fromEntries(typed), kind: registry.kind };
   }
-  const { kind, address, port, project, ca, plainHttp, login } = registry;
+  const { kind, address, port, project, ca, plainHttp, login, tokenHost } = registry;
   const trust = plainHttp ? 'none' : ca === undefined ? 'hosts' : 'ca';
   return {
     ...noRegistry,
@@ -142,6 +142,7 @@ function registryDraft(registry: RegistrySettings): RegistryDraft {
     trust,
     ca: ca ?? '',
     ...(login && { user: login.user, secret: login.secret }),
+    ...(tokenHost !== undefined && { tokenHost }),
   };
 }
 

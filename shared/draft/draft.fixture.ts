@@ -290,6 +290,7 @@ export const anySpec: fc.Arbitrary<ClusterSpec> = fc
             project: fc.constantFrom('k8s', 'library/mirror'),
             ca: fc.constantFrom(pem, `${pem}\n`),
             plainHttp: fc.boolean(),
+            tokenHost: fc.constant('gitlab.corp'),
             login: fc.record({ user: fc.constant('robot$k8s'), secret: secretName }),
           },
           { requiredKeys: ['kind', 'address', 'project'] },

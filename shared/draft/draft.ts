@@ -83,6 +83,8 @@ export const registryDraft = z
     trust: z.enum(['hosts', 'ca', 'none']),
     /** PEM. */
     ca: z.string().max(65_536),
+    /** The host of its token service, if that is another one. */
+    tokenHost: typed.optional(),
     /** The robot account; empty if the registry needs no login. Its password is in the vault. */
     user: typed,
     /** The name of the password in the vault, if it is not the usual one. */

@@ -31,6 +31,8 @@ interface Behaviour {
   readonly instead?: (request: IncomingMessage) => number | undefined;
   /** The accepted login: a password, or a token that was issued for it. */
   readonly login?: 'basic' | 'token';
+  /** The address of the token service. */
+  readonly realm?: string;
   readonly corrupt?: boolean;
 }
 
@@ -61,7 +63,7 @@ function answers(behaviour: Behaviour, content: Map<string, Buffer>) {
         return;
       }
       if (behaviour.login === 'token' && authorization !== 'Bearer given') {
-        say(401, { 'www-authenticate': 'Bearer realm="/token",service="s",scope="all"' });
+        say(401, { 'www-authenticate': `Bearer realm="${behaviour.realm ?? '/token'}",service="s",scope="all"` });
         return;
       }
       if (!url.pathname.startsWith('/v2/k8s/barque-probe/')) {
@@ -120,6 +122,17 @@ describe('testing a registry', () => {
     expect(await ask('secret')).toMatchObject({ outcome: 'served' });
     expect(await ask('wrong')).toMatchObject({ outcome: 'login' });
     expect(await ask(undefined)).toMatchObject({ outcome: 'login' });
+  });
+
+  test('gets a token from another host only if the spec names that host', async () => {
+    const { port } = await serving({ login: 'token', realm: `http://gitlab.corp:${(await serving()).port}/token` });
+    const ask = (tokenHost?: string) => probeRegistry(spec({ port, login, tokenHost }), dial, 'secret', signal);
+    expect(await ask('gitlab.corp')).toMatchObject({ outcome: 'served' });
+    for (const other of [undefined, 'sso.corp'])
+      expect(await ask(other)).toEqual({
+        outcome: 'login',
+        detail: 'it sends to gitlab.corp for a token, which is not registry.tokenHost',
+      });
   });
 
   test('reports a missing project, and missing permission to push', async () => {

@@ -1,7 +1,7 @@
 import { Agent, type IncomingHttpHeaders, request } from 'node:http';
 import { type Duplex, Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { connect as connectTls } from 'node:tls';
+import { connect as connectTls, rootCertificates } from 'node:tls';
 import { z } from 'zod';
 import type { RegistryAnswer } from '../../../shared/model/facts.ts';
 import type { RegistrySettings } from '../../../shared/components/chosen.ts';
@@ -106,9 +106,11 @@ export function talk(line: Line): Talk {
   }
 
   async function tokenFrom(realm: URL, challenge: string): Promise<string | undefined> {
-    // the login is only sent to the registry's own host, and not over HTTP if the registry uses HTTPS
-    if (realm.hostname !== here.hostname || (here.protocol === 'https:' && realm.protocol !== 'https:'))
-      throw new Verdict('login', `it sends to ${realm.host} for a token`);
+    // the login is only sent to hosts that the spec names, and not over HTTP if the registry uses HTTPS
+    if (realm.hostname !== here.hostname && realm.hostname !== registry.tokenHost)
+      throw new Verdict('login', `it sends to ${realm.hostname} for a token, which is not registry.tokenHost`);
+    if (here.protocol === 'https:' && realm.protocol !== 'https:')
+      throw new Verdict('login', `it sends to ${realm.host} for a token, without TLS`);
     for (const name of ['service', 'scope']) {
       const value = parameter(challenge, name);
       if (value !== undefined) realm.searchParams.set(name, value);
@@ -136,7 +138,10 @@ async function exchange({ registry, dial, signal }: Line, url: URL, asked: Asked
   try {
     plain = await dial({ address: url.hostname, port }, over);
     plain.on('error', () => undefined);
-    const stream = url.protocol === 'https:' ? await secured(plain, url.hostname, registry.ca, over) : plain;
+    // a token service on another host may have a public certificate
+    const ca =
+      registry.ca === undefined ? undefined : [registry.ca, ...(url.hostname === registry.address ? [] : rootCertificates)];
+    const stream = url.protocol === 'https:' ? await secured(plain, url.hostname, ca, over) : plain;
     return await ask(stream, url, asked, authorization, over, () => void watch.refresh());
   } finally {
     clearTimeout(watch);
@@ -144,7 +149,7 @@ async function exchange({ registry, dial, signal }: Line, url: URL, asked: Asked
   }
 }
 
-function secured(plain: Duplex, servername: string, ca: string | undefined, signal: AbortSignal): Promise<Duplex> {
+function secured(plain: Duplex, servername: string, ca: string[] | undefined, signal: AbortSignal): Promise<Duplex> {
   return new Promise((resolve, reject) => {
     const isName = !/^[\d.]+$/.test(servername);
     const tls = connectTls({

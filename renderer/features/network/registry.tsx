@@ -172,6 +172,14 @@ function Robot({ draft, registry, put, wrong }: RegistryEditing) {
             onKept={onKept}
           />
         ))}
+        <DraftText
+          label={words.tokenHost}
+          hint={words.tokenHostHint}
+          value={registry.tokenHost ?? ''}
+          wrong={wrong}
+          at="registry.tokenHost"
+          change={(tokenHost) => put({ tokenHost })}
+        />
       </div>
       {secrets.some(({ name }) => kept?.has(name) === false) && (
         <p role="status">

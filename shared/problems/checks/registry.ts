@@ -26,7 +26,10 @@ const registryRemedies = {
   en: {
     unreachable: ['Check its address and port (`registry.address`), and that no firewall blocks the connection'],
     untrusted: ['Give the certificate of its CA (`registry.ca`), or choose plain HTTP if it has no TLS (`registry.plainHttp`)'],
-    login: ['Check the account (`registry.login`) and its password (`registry.login.secret`)'],
+    login: [
+      'Check the account (`registry.login`) and its password (`registry.login.secret`)',
+      'If another host issues its tokens, name that host (`registry.tokenHost`)',
+    ],
     project: ['Create the project in the registry, or choose another one (`registry.project`)'],
     denied: ['Allow the account to push, or accept this finding if the images are there already'],
     corrupt: ['Look at the disk and the logs of the registry'],
@@ -36,7 +39,10 @@ const registryRemedies = {
   zh: {
     unreachable: ['检查地址和端口（`registry.address`），并确认中间没有防火墙阻挡'],
     untrusted: ['提供签发其证书的 CA 证书（`registry.ca`）；没有 TLS 时改用 HTTP（`registry.plainHttp`）'],
-    login: ['检查账号（`registry.login`）及其密码（`registry.login.secret`）'],
+    login: [
+      '检查账号（`registry.login`）及其密码（`registry.login.secret`）',
+      '如果令牌由另一台主机签发，请填写该主机（`registry.tokenHost`）',
+    ],
     project: ['在镜像仓库中创建该项目，或改用其他项目（`registry.project`）'],
     denied: ['为该账号授予推送权限；若镜像已在仓库中，可自行确认后继续'],
     corrupt: ['检查镜像仓库的磁盘和日志'],

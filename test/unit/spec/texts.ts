@@ -176,6 +176,10 @@ export const settingTexts: Readonly<Record<string, Words>> = {
     zh: '镜像仓库的 CA 证书，仅当主机尚未信任时填写',
   },
   'registry.plainHttp (external)': { en: 'whether it is reached without TLS', zh: '是否不使用 TLS 访问' },
+  'registry.tokenHost (external)': {
+    en: 'the host that issues its tokens and gets the login, if that is another one (GitLab)',
+    zh: '签发令牌并接收登录信息的主机，仅当不是镜像仓库本身时填写（如 GitLab）',
+  },
   'registry.login (external)': { en: 'the login, if it wants one', zh: '登录信息，仅当需要登录时填写' },
   'registry.login.user (external)': { en: 'the user', zh: '用户名' },
   'registry.login.secret (external)': { en: 'the password', zh: '密码' },

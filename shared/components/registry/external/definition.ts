@@ -13,6 +13,8 @@ const schema = z.strictObject({
   ca: certificatePem.optional(),
   plainHttp: z.boolean().default(false),
   login: z.strictObject({ user, secret: secretName }).optional(),
+  /** The host that issues its tokens, if that is another one, as with GitLab. It gets the login. */
+  tokenHost: addressOrName.optional(),
 });
 
 /** The name of the late value with `user:password` in base64, for HTTP basic authentication. */
