@@ -155,6 +155,7 @@ export const bundleBuildProblems = {
       remedies: [
         'Start again: the download continues where it stopped',
         { cli: 'Set HTTPS_PROXY if you use a proxy', window: 'If you use a proxy, enter it under “Downloads”' },
+        { cli: 'In mainland China: --mirror china', window: 'In mainland China, choose “Add mirrors for mainland China”' },
         where.en,
       ],
     }),
@@ -165,6 +166,7 @@ export const bundleBuildProblems = {
       remedies: [
         '再次执行即可：已下载的部分会保留，从中断处继续',
         { cli: '如有代理，请设置 HTTPS_PROXY', window: '如有代理，请在“获取方式”中填写' },
+        { cli: '在中国大陆可使用：--mirror china', window: '在中国大陆可点击“添加国内镜像站”' },
         where.zh,
       ],
     }),
@@ -183,6 +185,35 @@ export const bundleBuildProblems = {
       found: `${p.url} 返回 ${p.status}`,
       expected: '返回内容',
       remedies: p.status === 404 ? ['检查名称和版本', where.zh] : ['确认该账号有权下载', where.zh],
+    }),
+  }),
+  'build.package-replaced': kind<{ url: string; status: number; snapshot: string; reason: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Debian has replaced a package of the Keepalived image, and the download from its snapshot archive failed',
+      found: `${p.url} answers ${p.status}; ${p.snapshot}: ${because(p.reason, 'en')}`,
+      expected: 'the pinned version of the package at one of these addresses',
+      remedies: [
+        'Try again later: snapshot.debian.org limits downloads, and what has arrived is kept',
+        {
+          cli: 'Allow snapshot.debian.org in the proxy or firewall, or add a rule: --mirror snapshot.debian.org=MIRROR/PATH',
+          window: 'Allow snapshot.debian.org in the proxy or firewall, or add or correct its rule under “Mirrors”',
+        },
+        'Or use a newer Barque, which pins newer packages',
+      ],
+    }),
+    zh: (p) => ({
+      what: 'Debian 已更新 Keepalived 镜像所需的软件包，从其快照归档下载也失败了',
+      found: `${p.url} 返回 ${p.status}；${p.snapshot}：${because(p.reason, 'zh')}`,
+      expected: '其中一个地址提供固定版本的软件包',
+      remedies: [
+        '稍后重试：snapshot.debian.org 会限流，已下载的内容会保留',
+        {
+          cli: '在代理或防火墙中放行 snapshot.debian.org，或添加规则：--mirror snapshot.debian.org=镜像站/路径',
+          window: '在代理或防火墙中放行 snapshot.debian.org，或在“镜像站规则”中添加或更正它的规则',
+        },
+        '或使用新版 Barque，它使用较新的软件包',
+      ],
     }),
   }),
   'build.going-on': kind<{ path: string }>({

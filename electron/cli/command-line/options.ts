@@ -320,8 +320,8 @@ export const options = define({
     value: { en: 'FROM=TO', zh: '原址=镜像站' },
     repeated: true,
     about: {
-      en: 'download from a mirror: registry.k8s.io=mirror.example.com/k8s; http:// before it for plain HTTP',
-      zh: '从镜像站下载：registry.k8s.io=mirror.example.com/k8s；加 http:// 则使用不加密的 HTTP',
+      en: 'download from a mirror: registry.k8s.io=mirror.example.com/k8s; http:// before it for plain HTTP; "china" for the public mirrors in mainland China',
+      zh: '从镜像站下载：registry.k8s.io=mirror.example.com/k8s；加 http:// 则使用不加密的 HTTP；填 china 则使用国内公共镜像站',
     },
   },
   credentials: {

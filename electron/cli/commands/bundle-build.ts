@@ -13,7 +13,7 @@ import { buildBundle } from '../../engine/bundle/build/build.ts';
 import { validateOrder } from '../../engine/bundle/build/validate-order.ts';
 import { readCredentials } from '../../engine/bundle/fetch/credentials.ts';
 import { readInventory } from '../../engine/bundle/inventory-file.ts';
-import { readMirror } from '../../engine/bundle/fetch/mirrors.ts';
+import { readMirrors } from '../../engine/bundle/fetch/mirrors.ts';
 import type { PackageOrder } from '../../engine/bundle/packages/provide.ts';
 import { readPrivateKey } from '../../engine/bundle/signature/keys.ts';
 import type { Console } from '../console.ts';
@@ -74,7 +74,7 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
         files: given.file ?? [],
         onDemand: given.registry ? ofRegistries : [],
         packages: packagesOf(rest, archs),
-        mirrors: [...(given.mirror ?? []), ...standingMirrors()].map(readMirror),
+        mirrors: readMirrors([...(given.mirror ?? []), ...standingMirrors()]),
         programSums: given['program-sha256'],
         logins: given.credentials === undefined ? new Map() : await readCredentials(given.credentials),
         cache: given.cache ?? downloadsFolder(process.env),

@@ -8,7 +8,7 @@ import { createdAt, downloadsAtOnce, downloadsFolder } from '../bundle/build/bui
 import type { BuildOrder } from '../bundle/build/build.ts';
 import { validateOrder } from '../bundle/build/validate-order.ts';
 import type { Login } from '../bundle/fetch/credentials.ts';
-import { readMirror } from '../bundle/fetch/mirrors.ts';
+import { readMirrors } from '../bundle/fetch/mirrors.ts';
 import { readPrivateKey } from '../bundle/signature/keys.ts';
 
 /**
@@ -29,7 +29,7 @@ export async function buildOrderOf(order: PackageOrder, logins: ReadonlyMap<stri
       if (sources.length === 0) throw new ProblemError(problem('build.no-repository', { system: os }));
       return archs.map((arch) => ({ os, arch, names, repositories: sources, keys, isoSums }));
     }),
-    mirrors: mirrors.map(readMirror),
+    mirrors: readMirrors(mirrors),
     logins: new Map(logins),
     cache: downloadsFolder(process.env),
     parallel: downloadsAtOnce,

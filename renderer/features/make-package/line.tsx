@@ -1,5 +1,6 @@
 import { Button, CloseButton, PasswordInput, Textarea, TextInput } from '@mantine/core';
 import { useState, type SubmitEvent } from 'react';
+import { withChinaMirrors } from '../../../shared/catalog/china-mirrors.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useCall } from '../../api/use-call.ts';
 import { Panel } from '../../components/panel.tsx';
@@ -7,8 +8,7 @@ import { ProblemList } from '../../components/problem-card.tsx';
 import { Answer } from '../../components/states.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { makePackage } from '../../locales/make-package.ts';
-import { withChinaMirrors } from './china-mirrors.ts';
-import { faultsIn } from './order-form.ts';
+import { faultsIn, lines } from './order-form.ts';
 import type { PartOfForm } from './what-and-where.tsx';
 
 /** Mirrors, the proxy, and logins, which are only kept in the engine's memory. */
@@ -30,7 +30,11 @@ export function Line({ form, change }: PartOfForm) {
           className="typed"
         />
         <div className="buttons">
-          <Button size="xs" variant="default" onClick={() => change({ mirrors: withChinaMirrors(form.mirrors) })}>
+          <Button
+            size="xs"
+            variant="default"
+            onClick={() => change({ mirrors: withChinaMirrors(lines(form.mirrors)).join('\n') })}
+          >
             {words.china}
           </Button>
           <small className="quiet">{words.chinaHint}</small>

@@ -86,11 +86,28 @@ describe('the Keepalived image', () => {
     expect(server.asked).toHaveLength(length);
   });
 
-  it("uses packages from Debian's archive if Debian has newer ones", async () => {
-    const deb = server.files.get(first) ?? Buffer.alloc(0);
-    server.files.delete(first);
-    server.files.set(`/archive/debian/${small.image.snapshot}${first.replace('/debian', '')}`, deb);
+  const inSnapshot = `/archive/debian/${small.image.snapshot}${first.replace('/debian', '')}`;
+  const refuse = (statuses: Readonly<Record<string, number>>) => {
+    server.handler = ({ url = '' }, response) => {
+      const status = statuses[url];
+      if (status !== undefined) response.writeHead(status).end();
+      return status !== undefined;
+    };
+  };
+
+  it.each([403, 404, 410])("uses a package from Debian's snapshots if Debian answers %i", async (status) => {
+    server.files.set(inSnapshot, server.files.get(first) ?? Buffer.alloc(0));
+    refuse({ [first]: status });
     expect((await make()).arch).toBe('amd64');
+  });
+
+  it('names both addresses if the snapshots fail too', async () => {
+    refuse({ [first]: 404, [inSnapshot]: 501 });
+    const at = `http://${server.host}`;
+    expect(await problemOf(make())).toEqual({
+      code: 'build.package-replaced',
+      params: { url: `${at}${first}`, status: 404, snapshot: `${at}${inSnapshot}`, reason: 'HTTP 501' },
+    });
   });
 
   it('is not made from a package with another digest', async () => {

@@ -7,7 +7,7 @@ import { repository } from '../../../../shared/components/endpoint/keepalived/re
 import { type ImagePackage, keepalivedImage, packageUrls } from '../../../../shared/catalog/keepalived-image.ts';
 import type { ImagePart } from '../../../../shared/model/bundle.ts';
 import { type Arch, digest } from '../../../../shared/model/scalars.ts';
-import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { type Problem, problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { jsonIn } from '../../../../shared/text/json.ts';
 import { writeDurably } from '../../files/durable-file.ts';
 import type { Cache, Kept, OnBytes } from '../fetch/cache.ts';
@@ -103,16 +103,27 @@ async function fetched(one: ImagePackage, { cache, client, mirrors, onBytes }: M
   const [current, archived] = packageUrls(one, keepalivedImage.snapshot).map((url) => placeOfUrl(url, mirrors));
   if (!current || !archived) throw new Error('a package has two addresses');
   const { digest: of, size } = one;
-  const isGone = (error: unknown) => error instanceof ProblemError && error.problems[0].params['status'] === 404;
   await cache.provide({ url: current, digest: of, size }, client, onBytes).catch(async (error: unknown) => {
-    if (!isGone(error)) throw error;
+    const status = Number(failureOf(error)?.['status']);
+    // mirrors in object storage answer 403 for what they do not have
+    if (![403, 404, 410].includes(status)) throw error;
     return await cache.provide({ url: archived, digest: of, size }, client, onBytes).catch((second: unknown) => {
-      // if the archive fails too, report the first address: that is the one for which a mirror can be set
-      throw isGone(second) || client.signal.aborted ? second : error;
+      const failure = failureOf(second);
+      if (!failure) throw second;
+      const reason = String(failure['reason'] ?? `HTTP ${String(failure['status'])}`);
+      throw new ProblemError(
+        problem('build.package-replaced', { url: shown(current), status, snapshot: shown(archived), reason }),
+      );
     });
   });
   return { url: shown(current), content: await buffer(cache.read(of)) };
 }
+
+/** The details of a download that was refused or got no answer; undefined for any other error. */
+const failureOf = (error: unknown): Problem['params'] | undefined =>
+  error instanceof ProblemError && ['build.refused', 'build.unreachable'].includes(error.problems[0].code)
+    ? error.problems[0].params
+    : undefined;
 
 /** The files that the image takes from a package. @throws {ProblemError} `build.malformed` if one is missing */
 async function filesOf({ files }: Pick<ImagePackage, 'files'>, deb: Buffer, url: string): Promise<Map<string, Buffer>> {

@@ -1,3 +1,4 @@
+import { withChinaMirrors } from '../../../../shared/catalog/china-mirrors.ts';
 import { mirrorRule } from '../../../../shared/catalog/mirror-rule.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 
@@ -23,6 +24,12 @@ export function readMirror(rule: string): Mirror {
   const [, from, http, to] = mirrorRule.exec(rule) ?? [];
   if (from === undefined || to === undefined) throw new ProblemError(problem('build.mirror-invalid', { rule }));
   return { from, scheme: http === 'http' ? 'http' : 'https', to };
+}
+
+/** Reads rules, among which `china` stands for the public mirrors in mainland China. @throws {ProblemError} `build.mirror-invalid` */
+export function readMirrors(rules: readonly string[]): Mirror[] {
+  const own = rules.filter((rule) => rule !== 'china');
+  return (own.length < rules.length ? withChinaMirrors(own) : own).map(readMirror);
 }
 
 /** Where to download a path of a host: from the mirror with the most specific rule, or from the host itself. */

@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { placeOfUrl, readMirrors } from '../../electron/engine/bundle/fetch/mirrors.ts';
+import { withChinaMirrors } from '../../shared/catalog/china-mirrors.ts';
+import { components } from '../../shared/catalog/downloads.ts';
+import { keepalivedImage, packageUrls } from '../../shared/catalog/keepalived-image.ts';
+import { releases } from '../../shared/catalog/releases.ts';
+import { addOnChoices, networkChoices } from '../../shared/components/chosen.ts';
+import { arch } from '../../shared/model/scalars.ts';
+import { publishedImages, publishedOf } from '../../shared/needs/published.ts';
+import { systems } from '../../shared/systems/all.ts';
+import { repositoryUrl } from '../../shared/systems/repository.ts';
+
+const china = readMirrors(['china']);
+
+test('everything that a build downloads comes from a mirror in China', () => {
+  const repositories = Object.values(systems).flatMap((system) => system.repositories);
+  const images = [
+    ...releases.flatMap((release) =>
+      networkChoices.flatMap(({ id }) => publishedImages({ ...release, patch: release.newest }, id)),
+    ),
+    ...publishedOf(addOnChoices.flatMap((addOn) => addOn.images)),
+  ];
+  const sources = [
+    ...arch.options.flatMap((one) => [
+      ...components.flatMap(({ url, checksum }) => [url('1.0.0', one), checksum('1.0.0', one)]),
+      ...keepalivedImage.contents[one].packages.flatMap((deb) => packageUrls(deb, keepalivedImage.snapshot)),
+      ...repositories.flatMap((source) => (source.kind === 'iso' ? [] : repositoryUrl(source.url, one))),
+    ]),
+    ...networkChoices.flatMap(({ published }) => published?.url ?? []),
+    ...addOnChoices.flatMap(({ manifests }) => manifests.map(({ url }) => url)),
+    ...images.map(({ name }) => `https://${name}`),
+    // named only inside the manifests of Calico, MetalLB and local-path
+    'https://quay.io/calico/node',
+    'https://docker.io/rancher/local-path-provisioner',
+  ];
+  expect(sources.filter((url) => !/\.(daocloud\.io|aliyun\.com)$/.test(placeOfUrl(url, china).host))).toEqual([]);
+});
+
+test.each([
+  ['https://raw.githubusercontent.com/a/b.yaml', 'https://files.m.daocloud.io/raw.githubusercontent.com/a/b.yaml'],
+  ['https://download.rockylinux.org/pub/rocky/9/BaseOS', 'https://mirrors.aliyun.com/rockylinux/9/BaseOS'],
+  [
+    repositoryUrl('https://vault.centos.org/7.9.2009/os/{arch}', 'arm64'),
+    'https://mirrors.aliyun.com/centos-vault/altarch/7.9.2009/os/aarch64',
+  ],
+])('%s is at %s', (url, mirrored) => {
+  expect(placeOfUrl(url, china).href).toBe(mirrored);
+});
+
+test('the rules of the user come first, and nothing is added twice', () => {
+  const own = ['docker.io=hub.example.com', 'download.rockylinux.org=rocky.example.com'];
+  const mirrors = readMirrors(['china', ...own]);
+  expect(placeOfUrl('https://docker.io/a', mirrors).host).toBe('hub.example.com');
+  expect(placeOfUrl('https://download.rockylinux.org/pub/rocky/9', mirrors).host).toBe('rocky.example.com');
+  expect(withChinaMirrors(withChinaMirrors(own))).toEqual(withChinaMirrors(own));
+});
