@@ -4,6 +4,7 @@ import { decodeFile } from '../../shared/import/decode-file.ts';
 import { maxTimeoutFactor, timeoutFactor } from '../../shared/model/timeout-factor.ts';
 import type { ClusterSpec } from '../../shared/schema/cluster-spec.ts';
 import { problem, ProblemError } from '../../shared/problems/problem.ts';
+import { specYaml } from '../../shared/spec/parse.ts';
 import { cutLine } from '../engine/transport/evidence.ts';
 import { openReach, type Reaching } from '../engine/hosts/reach.ts';
 import type { DeployOrder } from '../engine/journal/order-schema.ts';
@@ -50,7 +51,7 @@ export async function readSpec(file: string): Promise<{ spec: ClusterSpec; yaml:
   // PowerShell writes UTF-16 where output is redirected into a file
   const decoded = decodeFile(content);
   const yaml = 'text' in decoded ? decoded.text : content.toString('utf8');
-  return { spec: specIn(yaml), yaml };
+  return { spec: specIn(yaml), yaml: specYaml(yaml) };
 }
 
 /** Opens the workspace, or creates it if `create` is set, and prepares connecting to its hosts. */

@@ -4,6 +4,7 @@ import { load, YAMLException } from 'js-yaml';
 import { json, type Json } from '../model/scalars.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { isObject, merge, type JsonObject } from '../model/merge.ts';
+import { repairedYaml } from '../text/pasted.ts';
 import { applicationsOf } from './applications.ts';
 import { usualRegistryPort, type AccessDraft, type BastionDraft, type Draft, type HopDraft, type NodeDraft } from './draft.ts';
 import { entries, plain, plainNetwork, plainPath, plainRange, readLabels, readTaints, wholeNumber } from './lists.ts';
@@ -224,7 +225,7 @@ function timeOf({ source, servers }: Draft['time']): JsonObject {
 export function readMore(yaml: string, path: string): { value: Json | undefined; problems: Problem[] } {
   if (yaml.trim() === '') return { value: undefined, problems: [] };
   try {
-    const read = json.safeParse(load(yaml, { maxAliases: 0, maxDepth: 50 }) ?? {});
+    const read = json.safeParse(load(repairedYaml(yaml), { maxAliases: 0, maxDepth: 50 }) ?? {});
     if (read.success && isObject(read.data)) return { value: read.data, problems: [] };
     const found = JSON.stringify(read.success ? read.data : '?').slice(0, 80);
     return { value: undefined, problems: [problem('spec.value', { path, found, format: 'map' })] };

@@ -65,7 +65,7 @@ nodes:
   test('merges `more` last, over the spec and over a row', () => {
     const spec = specFrom({
       ...withRow({ name: 'w2', address: '10.0.0.22', more: 'storage: { etcd: /fast }' }),
-      more: 'name: other\narch: arm64\nmerge: { containerd: { debug: null } }',
+      more: 'name: other\narch:\u00a0arm64\nmerge: { containerd: { debug: null } }',
     });
     expect(spec).toMatchObject({ name: 'other', arch: 'arm64', merge: { containerd: { debug: null } } });
     expect(spec.nodes[2]?.storage).toEqual({ etcd: '/fast' });

@@ -21,8 +21,9 @@ export function decodeFile(bytes: Uint8Array): Decoded {
   const wide = wideOrder(bytes);
   if (wide !== undefined) return { text: new TextDecoder(wide).decode(bytes), encoding: 'UTF-16' };
   if (bytes.includes(0)) return { refused: 'binary' };
-  // GB18030 includes GBK and GB2312
-  for (const encoding of ['UTF-8', 'GB18030'] as const) {
+  // GB18030 includes GBK and GB2312. It would also read a Western `ä` and the letter after it as one Chinese character.
+  const mayBeChinese = bytes.some((byte, i) => byte > 0x80 && (bytes[i + 1] ?? 0) > 0x7f);
+  for (const encoding of mayBeChinese ? (['UTF-8', 'GB18030'] as const) : []) {
     try {
       return { text: new TextDecoder(encoding, { fatal: true }).decode(bytes), encoding };
     } catch {

@@ -1,3 +1,5 @@
+import type { ArtifactKind } from '../text/pasted.ts';
+import { artifactNames } from './artifacts.ts';
 import type { Format } from '../model/format.ts';
 import { kind } from './define.ts';
 import { because } from './file-faults.ts';
@@ -51,6 +53,25 @@ export const specProblems = {
       found: `第 ${p.line} 行第 ${p.column} 列：${because(p.reason, 'zh')}`,
       expected: '一个 YAML 文档，不使用锚点和别名',
       remedies: ['检查该行及上一行的缩进、冒号和引号'],
+    }),
+  }),
+  'spec.character': kind<{ line: number; kind: ArtifactKind; character: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The spec has characters that come from pasting or from an input method',
+      found: `line ${p.line}: ${artifactNames(p.character)[p.kind].en}`,
+      expected: 'YAML only, with ASCII spaces, quotes and punctuation',
+      remedies: [
+        p.kind === 'fence'
+          ? 'Remove the fence and the text around it'
+          : 'Type the line again with the input method off, and save the file as UTF-8',
+      ],
+    }),
+    zh: (p) => ({
+      what: '配置中含有粘贴或输入法带入的字符',
+      found: `第 ${p.line} 行：${artifactNames(p.character)[p.kind].zh}`,
+      expected: '只含 YAML，空格、引号和标点均为半角',
+      remedies: [p.kind === 'fence' ? '删除代码块标记及其外的文字' : '切换到英文输入法重新输入该行，并以 UTF-8 保存'],
     }),
   }),
   'spec.unknown-key': kind<{ path: string; key: string; nearest: string; allowed: readonly string[] }>({

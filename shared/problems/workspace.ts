@@ -1,3 +1,5 @@
+import type { ArtifactKind } from '../text/pasted.ts';
+import { artifactNames } from './artifacts.ts';
 import type { Words } from '../model/language.ts';
 import { kind } from './define.ts';
 import { because } from './file-faults.ts';
@@ -199,6 +201,29 @@ export const workspaceProblems = {
       found: `${p.path} 属于用户 id ${p.owner}`,
       expected: `用户 id ${p.user}（运行 Barque 的用户）`,
       remedies: ['制作一份属于自己、权限为 0600 的拷贝', `chown ${p.user} '${p.path}'`],
+    }),
+  }),
+  'secrets.character': kind<{ source: string; line: number; kind: ArtifactKind; character: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The secrets have characters that come from pasting or from an input method',
+      found: `${p.source}, line ${p.line}: ${artifactNames(p.character)[p.kind].en}`,
+      expected: 'a name, a colon, a space and the value on each line; Barque never alters a value',
+      remedies: [
+        'Type the line again with the input method off, and save the file as UTF-8',
+        ...(p.kind === 'fence' || p.kind === 'encoding'
+          ? []
+          : ["If the character is part of the password, put the password in straight quotes: '...'"]),
+      ],
+    }),
+    zh: (p) => ({
+      what: '凭据文件中含有粘贴或输入法带入的字符',
+      found: `${p.source} 第 ${p.line} 行：${artifactNames(p.character)[p.kind].zh}`,
+      expected: '每行依次为名称、半角冒号、空格和值；Barque 不会改动任何值',
+      remedies: [
+        '切换到英文输入法重新输入该行，并以 UTF-8 保存',
+        ...(p.kind === 'fence' || p.kind === 'encoding' ? [] : ["如果该字符确实是密码的一部分，请给密码加上半角引号：'...'"]),
+      ],
     }),
   }),
   'secrets.invalid': kind<{ source: string; reason: string }>({

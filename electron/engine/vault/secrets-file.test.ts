@@ -76,6 +76,11 @@ describe('readSecrets', () => {
     expect(found).toEqual({ code: 'secrets.invalid', params: { source: path, reason } });
   });
 
+  it('refuses a password in a Western encoding instead of reading it as Chinese', async () => {
+    await writeFile(path, Buffer.from('a: x\nb: hunäter22\n', 'latin1'), { mode: 0o600 });
+    expect(await problemOf(readSecrets(path, signal))).toMatchObject({ params: { line: 2, kind: 'encoding' } });
+  });
+
   it('reports a missing file, or a directory', async () => {
     expect(await problemOf(readSecrets(path, signal))).toMatchObject({ params: { reason: 'ENOENT' } });
     await mkdir(path, { mode: 0o700 });

@@ -1,10 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { FAILSAFE_SCHEMA, load, YAMLException } from 'js-yaml';
-import { z } from 'zod';
 import { decodeFile } from '../../../shared/import/decode-file.ts';
-import { secretName } from '../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { parseSecrets } from '../../../shared/spec/secrets.ts';
 import { reasonOf } from '../files/durable-file.ts';
 import { refuseUnlessOwnerOnly } from './owner-only.ts';
 
@@ -14,10 +12,10 @@ const largest = 1024 * 1024;
 /**
  * Reads the file of `--secrets`, which only its owner may read, or an open file descriptor (`fd:3`). It contains a map from names
  * to values in YAML or JSON. Every value is read as text, so that 0123 stays 0123.
- * @throws {ProblemError} `secrets.invalid`, `secrets.file-mode`, `secrets.file-owner`
+ * @throws {ProblemError} `secrets.invalid`, `secrets.character`, `secrets.file-mode`, `secrets.file-owner`
  */
 export async function readSecrets(from: string, signal: AbortSignal): Promise<ReadonlyMap<string, string>> {
-  return parsed(from, await secretText(from, signal));
+  return parseSecrets(from, await secretText(from, signal));
 }
 
 /**
@@ -38,31 +36,6 @@ async function secretText(from: string, signal: AbortSignal): Promise<string> {
     signal.throwIfAborted();
     throw error instanceof ProblemError ? error : invalid(from, reasonOf(error));
   }
-}
-
-const secrets = z.record(z.string(), z.string());
-
-function parsed(source: string, text: string): ReadonlyMap<string, string> {
-  let value: unknown;
-  try {
-    value = load(text, { schema: FAILSAFE_SCHEMA });
-  } catch (error) {
-    // Never show the parser's message: it contains parts of the file.
-    const line = error instanceof YAMLException ? error.mark?.line : undefined;
-    throw invalid(source, line === undefined ? 'not YAML or JSON' : `line ${line + 1} is not YAML or JSON`);
-  }
-  const read = secrets.safeParse(value);
-  if (!read.success) {
-    const at = read.error.issues[0]?.path.join('.') ?? '';
-    throw invalid(source, at === '' ? 'not a map from names to texts' : `the value of ${at} is not a text`);
-  }
-  for (const [name, secret] of Object.entries(read.data)) {
-    // An invalid name may be a secret that was written in the wrong place.
-    if (!secretName.safeParse(name).success)
-      throw invalid(source, 'a name may have a-z, 0-9, "." and "-" only, up to 63 of them');
-    if (secret === '') throw invalid(source, `the value of ${name} is empty`);
-  }
-  return new Map(Object.entries(read.data));
 }
 
 async function fileText(path: string, signal: AbortSignal): Promise<string> {
