@@ -1,9 +1,14 @@
 import { readFile } from 'node:fs/promises';
+import { assumptions } from '../../shared/import/assumed.ts';
 import { decodeFile } from '../../shared/import/decode-file.ts';
+import { clusterFields } from '../../shared/import/found.ts';
+import { reasons, subjects } from '../../shared/import/left.ts';
 import { importText, importWorkbook, refused } from '../../shared/import/nodes.ts';
 import type { Imported } from '../../shared/import/rows.ts';
+import type { Language } from '../../shared/model/language.ts';
 import { problem, ProblemError } from '../../shared/problems/problem.ts';
 import { readWorkbook } from '../engine/documents/read-workbook.ts';
+import { tableOf } from './columns.ts';
 
 /** Reads a file with hosts, in any format that the window imports. @throws {ProblemError} `import.*` */
 export async function readHostList(path: string, signal: AbortSignal): Promise<Imported> {
@@ -15,4 +20,35 @@ export async function readHostList(path: string, signal: AbortSignal): Promise<I
   const decoded = decodeFile(content);
   if ('isWorkbook' in decoded) return importWorkbook(await readWorkbook(content, signal));
   return 'refused' in decoded ? refused(decoded.refused) : importText(decoded.text);
+}
+
+const words = {
+  en: { nodes: 'Nodes:', settings: 'Settings from the list:', assumed: 'Assumed, check these:', left: 'Not taken:', colon: ': ' },
+  zh: { nodes: '节点：', settings: '采用清单中的设置：', assumed: '以下为推断结果，请核对：', left: '未采用：', colon: '：' },
+};
+
+/** What an import took, assumed and left out, as the window's preview shows it. Contains no secret. */
+export function importSummary({ nodes, settings, assumed, left }: Imported, language: Language): string[] {
+  const say = words[language];
+  const table = (rows: readonly (readonly string[])[]): string[] => tableOf(rows).split('\n').filter(Boolean);
+  const section = (title: string, lines: readonly string[]): string[] =>
+    lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
+  const leftOut = [...new Set(left.map(({ why }) => why))].map((why) => {
+    const names = left.flatMap((one) => (one.why === why ? [`${subjects[one.what][language]} ${one.name}`] : []));
+    return `${reasons[why][language]}${say.colon}${names.join(', ')}`;
+  });
+  const lines = [
+    ...section(
+      say.nodes,
+      table(nodes.map(({ name, address, roles }) => [name, address, roles === 'both' ? 'master, worker' : roles])),
+    ),
+    ...section(say.settings, table(settings.map(({ field, value }) => [clusterFields[field][language], value]))),
+    ...section(
+      say.assumed,
+      assumed.map(({ why, nodes: names }) => `${assumptions[why][language]}${say.colon}${names.join(', ')}`),
+    ),
+    ...section(say.left, leftOut),
+  ];
+  // a file from elsewhere must not control the terminal
+  return lines.map((line) => line.replace(/\p{Cc}/gu, ' '));
 }

@@ -73,6 +73,22 @@ it('asks again for a wrong answer, and for another file if one exists', async ()
   expect(await readFile(taken, 'utf8')).toBe('mine');
 });
 
+it('writes the CNI of a list into the spec, and shows what it took, assumed and left out', async () => {
+  const [list, file] = [join(dir, 'hosts.ini'), join(dir, 'prod.yaml')];
+  const variables = 'kube_version=v1.34.4\nkube_network_plugin=calico\nvip=192.0.2.5\nansible_password=hunter2\ncolour=red';
+  await writeFile(list, `[masters]\n192.0.2.11\n[all:vars]\n${variables}\n`);
+  const { console, seen } = person('', '', '', '', '', file);
+  await askForSpec(console, { list }, signal);
+  expect(specIn(await readFile(file, 'utf8'))).toMatchObject({
+    network: { plugin: { kind: 'calico' } },
+    endpoint: { address: '192.0.2.5' },
+  });
+  expect(seen.map((line) => line.trim().replace(/ +/g, ' '))).toEqual(
+    expect.arrayContaining(['CNI calico', 'no name in the list: named by Barque: master01', 'not read: variable colour']),
+  );
+  expect(seen.join()).not.toContain('hunter2');
+});
+
 it('takes the hosts and settings of another installer', async () => {
   const [list, file] = [join(dir, 'hosts.yaml'), join(dir, 'prod.yaml')];
   await writeFile(

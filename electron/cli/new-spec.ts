@@ -5,13 +5,13 @@ import type { Place } from '../../shared/draft/place.ts';
 import { specOf } from '../../shared/draft/spec.ts';
 import { importText } from '../../shared/import/nodes.ts';
 import type { Imported } from '../../shared/import/rows.ts';
-import { withSettings } from '../../shared/import/settings.ts';
+import { withSettings } from '../../shared/import/with-settings.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 import { throwAll } from '../../shared/problems/problem.ts';
 import { tableOf } from './columns.ts';
 import type { Console } from './console.ts';
 import { warnOfEndOfLife } from './end-of-life.ts';
-import { readHostList } from './host-list.ts';
+import { importSummary, readHostList } from './host-list.ts';
 
 const words = {
   en: {
@@ -154,8 +154,10 @@ async function listedHosts(path: string, console: Console, signal: AbortSignal):
 }
 
 /** A draft with what a list says. Without a master in it, the first hosts are masters: three, or one. */
-function draftOf({ nodes, access, bastion, settings, secrets }: Imported, console: Console): Draft {
+function draftOf(imported: Imported, console: Console): Draft {
+  const { nodes, access, bastion, settings, secrets } = imported;
   const say = words[console.language];
+  for (const line of importSummary(imported, console.language)) console.note(line);
   if (secrets.length > 0) console.note(say.secrets);
   const masters = nodes.some(({ roles }) => roles !== 'worker') ? 0 : nodes.length < 3 ? 1 : 3;
   const chosen = nodes.map((node, i): NodeDraft => (i < masters ? { ...node, roles: 'master' } : node));

@@ -1,4 +1,3 @@
-import type { ClusterField } from '../../shared/import/found.ts';
 import { dictionary } from './dictionary.ts';
 
 const en = {
@@ -64,24 +63,11 @@ const en = {
   importEncoding: 'Read as GB18030: see whether the names are right.',
   importKind: (what: string) => `This is ${what}.`,
   importBastion: (address: string) => `The nodes are reached through the bastion ${address}.`,
+  importAssumed: 'Assumed: check these',
   importLeft: 'Not taken, and why',
   importDo: (n: number) => (n === 0 ? 'Take the settings' : n === 1 ? 'Add 1 node' : `Add ${n} nodes`),
   importSecrets: (n: number) => (n === 1 ? '1 secret goes into the vault' : `${n} secrets go into the vault`),
   importCluster: 'Also use the cluster settings in the list',
-  clusterFields: {
-    name: 'Name',
-    kubernetes: 'Kubernetes',
-    endpointAddress: 'Endpoint',
-    endpointName: 'Name of the endpoint',
-    endpointPort: 'Port of the endpoint',
-    nodeLocalBalancer: 'Load balancer on every node',
-    podSubnet: 'Network of pods',
-    serviceSubnet: 'Network of services',
-    nodePorts: 'NodePorts',
-    dnsDomain: 'DNS domain',
-    extraSans: 'Names in certificates',
-    timeServers: 'NTP servers',
-  } satisfies Record<ClusterField, string>,
   quorum: (masters: number, survives: number) =>
     masters === 0
       ? 'No master yet: choose 1, 3 or 5 nodes'
@@ -183,24 +169,11 @@ export const nodesWords = dictionary({
     importEncoding: '已按 GB18030 读取：请检查名称是否正确。',
     importKind: (what: string) => `已识别：${what}。`,
     importBastion: (address: string) => `通过堡垒机 ${address} 连接节点。`,
+    importAssumed: '以下为推断结果，请核对',
     importLeft: '未采用的内容及原因',
     importDo: (n: number) => (n === 0 ? '采用集群设置' : `添加 ${n} 个节点`),
     importSecrets: (n: number) => `${n} 个密码或私钥将存入凭据库`,
     importCluster: '同时采用清单中的集群设置',
-    clusterFields: {
-      name: '名称',
-      kubernetes: 'Kubernetes',
-      endpointAddress: '端点地址',
-      endpointName: '端点名称',
-      endpointPort: '端点端口',
-      nodeLocalBalancer: '各节点本地负载均衡',
-      podSubnet: 'Pod 网段',
-      serviceSubnet: 'Service 网段',
-      nodePorts: 'NodePort 范围',
-      dnsDomain: 'DNS 域',
-      extraSans: '证书附加名称',
-      timeServers: 'NTP 服务器',
-    },
     quorum: (masters: number, survives: number) =>
       masters === 0
         ? '还没有 master：请选择 1、3 或 5 个节点'

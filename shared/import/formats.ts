@@ -3,7 +3,8 @@ import { ansibleList } from './ansible/list.ts';
 import { ansibleVariables, ansibleYaml } from './ansible/yaml.ts';
 import type { DocumentFormat, TextFormat } from './format.ts';
 import { hostsFile } from './hosts-file.ts';
-import { k0sctl } from './installers/k0sctl.ts';
+import { k0s, k0sctl } from './installers/k0sctl.ts';
+import { k3s } from './installers/k3s.ts';
 import { kubeadm } from './installers/kubeadm.ts';
 import { kubekeyConfig, kubekeyInventory } from './installers/kubekey-inventory.ts';
 import { kubekey } from './installers/kubekey.ts';
@@ -20,6 +21,7 @@ export const documentFormats: readonly DocumentFormat[] = [
   kubekeyInventory,
   kubekeyConfig,
   k0sctl,
+  k0s,
   sealos,
   kubeadm,
   kubeconfig,
@@ -27,6 +29,7 @@ export const documentFormats: readonly DocumentFormat[] = [
   rke,
   ansibleList,
   ansibleYaml,
+  k3s,
   ansibleVariables,
   playbook,
   otherDocument,

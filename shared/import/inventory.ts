@@ -1,6 +1,7 @@
+import type { Assumption } from './assumed.ts';
 import { mostNodes, type Roles } from './found.ts';
 import { left, type Left, type Reason } from './left.ts';
-import { dutiesOf, isMasterByName, isVague, rolesIn, type Duty } from './roles.ts';
+import { dutiesOf, isControlNode, isMasterByName, isVague, rolesIn, saysMaster, type Duty } from './roles.ts';
 
 /** A group of hosts and of other groups. */
 export interface Group {
@@ -77,12 +78,16 @@ export class Inventory {
   }
 
   /** Sorts the hosts into nodes and bastions, and lists why the others are neither. */
-  sorted(): Sorted {
+  sorted(): Sorted & { readonly assumed: ReadonlyMap<string, Assumption> } {
     const duties = new Map<string, Set<Duty>>([...this.hosts.keys()].map((name) => [name, new Set()]));
     const unknown: string[] = [];
     const named = new Map([...this.groups.keys()].map((name) => [name, this.dutiesOfGroup(name)] as const));
     const areMastersNamed = [...named].some(([name, own]) => own.has('master') && !isVague(name));
     const areHostsNamed = !areMastersNamed && [...this.hosts.keys()].some(isMasterByName);
+    const assumed = new Map<string, Assumption>();
+    const masters = new Set(
+      [...named].flatMap(([name, own]) => (own.has('master') && saysMaster(name) ? [...this.membersOf(name)] : [])),
+    );
     for (const [name, said] of named) {
       const own = this.isEveryNode(name, named) ? new Set<Duty>() : said;
       // if there are only `nodes`, their own names tell which of them are masters
@@ -90,6 +95,8 @@ export class Inventory {
       const members = this.membersOf(name);
       for (const host of members) {
         const meant = isByName ? new Set<Duty>([isMasterByName(host) ? 'master' : 'worker']) : own;
+        if (isByName) assumed.set(host, 'role-from-name');
+        else if (masters.size > 0 && !masters.has(host) && isControlNode(name)) assumed.set(host, 'control-node');
         meant.forEach((duty) => duties.get(host)?.add(duty));
       }
       if (own.size === 0 && members.size > 0 && !general.has(name)) unknown.push(name);
@@ -98,6 +105,7 @@ export class Inventory {
     const missing = [...this.groups.values()].flatMap(({ hosts }) => [...hosts]).filter((host) => !this.hosts.has(host));
     return {
       ...sorted,
+      assumed,
       left: [
         ...sorted.left,
         ...(sorted.areRolesKnown ? [] : unknown.map((name) => left('group', name, 'no-roles'))),
@@ -115,7 +123,7 @@ export interface Sorted {
   readonly left: readonly Left[];
 }
 
-const others = ['etcd', 'registry', 'balancer', 'storage'] as const satisfies readonly (Duty & Reason)[];
+const others = ['etcd', 'registry', 'vip', 'balancer', 'storage', 'deployer'] as const satisfies readonly (Duty & Reason)[];
 
 /** Sorts hosts by their duties. If no host is a master or a worker, all hosts without another duty are nodes. */
 export function sortedBy(duties: ReadonlyMap<string, ReadonlySet<Duty>>): Sorted {

@@ -2,7 +2,21 @@ import type { Words } from '../model/language.ts';
 
 /** The reasons why something in a list was not imported, or not unchanged. */
 export const reasons = {
-  unused: { en: 'Barque has no place for it', zh: 'Barque 没有对应的设置' },
+  unused: { en: 'not read', zh: '未读取' },
+  unsupported: { en: 'Barque does not support this value: its default is used', zh: 'Barque 不支持该取值：使用默认值' },
+  inactive: { en: 'belongs to something that is not chosen', zh: '所属功能未被选用' },
+  'other-cni': {
+    en: 'this CNI is not built in: Flannel is used unless you choose Calico, Canal or your own manifest; it cannot be changed later',
+    zh: '未内置该网络插件：除非改选 Calico、Canal 或自备清单，否则使用 Flannel；部署后无法更改',
+  },
+  'no-project': {
+    en: 'Barque needs a project in the registry too: enter both yourself',
+    zh: 'Barque 还需要镜像仓库中的项目名：请手动填写仓库和项目',
+  },
+  'pasted-secret': {
+    en: 'has a special space, an invisible character or typographic quotes, which pasting may have added: type it in',
+    zh: '含有特殊空格、不可见字符或弯引号，可能由粘贴带入：请手动输入',
+  },
   encrypted: { en: 'encrypted by Ansible: type it in', zh: '已由 Ansible 加密：请手动输入' },
   computed: { en: 'filled in by a template or a variable: type it in', zh: '由模板或变量填充：请手动输入' },
   'key-file': {
@@ -22,6 +36,9 @@ export const reasons = {
   etcd: { en: 'has an etcd of its own: Barque runs etcd on the masters', zh: '单独运行 etcd：Barque 在 master 上运行 etcd' },
   registry: { en: 'an image registry, not a node', zh: '镜像仓库，不是节点' },
   balancer: { en: 'a load balancer, not a node', zh: '负载均衡器，不是节点' },
+  vip: { en: 'a virtual IP, not a node: enter it as the endpoint', zh: '虚拟 IP，不是节点：请填为端点地址' },
+  deployer: { en: 'the deployment machine, not a node', zh: '部署机，不是节点' },
+  'jump-host': { en: 'named like a bastion, so not a node', zh: '名称表明是堡垒机，不是节点' },
   storage: { en: 'a storage server, not a node', zh: '存储服务器，不是节点' },
   bastion: { en: 'another bastion was taken', zh: '已采用另一台堡垒机' },
   direct: {

@@ -1,10 +1,11 @@
 import type { NodeDraft } from '../draft/draft.ts';
 import type { FileKind } from '../problems/file-kinds.ts';
 import { problem, type Problem } from '../problems/problem.ts';
+import { withPlainSpaces } from '../text/pasted.ts';
 import type { Read } from './format.ts';
 import { documentFormats, textFormats } from './formats.ts';
 import { left } from './left.ts';
-import { importedFrom, type Imported } from './rows.ts';
+import { importedFrom, type FoundSecret, type Imported } from './rows.ts';
 import type { Row } from './table/row.ts';
 import { hostsOfTable } from './table/table.ts';
 import { isNested, isStructured, isTemplate } from './unusable.ts';
@@ -28,7 +29,22 @@ export function importText(text: string, taken: readonly NodeDraft[] = []): Impo
   const imported = importedFrom(read.kind ?? kind, read, taken);
   // characters that were replaced while decoding cannot be recovered
   const lost = plain.includes('\uFFFD') ? [problem('import.encoding', {})] : [];
-  return { ...imported, problems: [...lost, ...imported.problems] };
+  return { ...withoutPastedSecrets(imported, text), problems: [...lost, ...imported.problems] };
+}
+
+/** Leaves out the passwords that pasting may have changed, or that `asPasted` has: a wrong one may lock the account. */
+function withoutPastedSecrets(imported: Imported, text: string): Imported {
+  const isChanged = ({ value }: FoundSecret): boolean =>
+    !value.includes('-----BEGIN ') &&
+    (withPlainSpaces(value) !== value ||
+      /^[“‘„].*[”’“]$|\ufffd/.test(value) ||
+      (!text.includes(value) && withPlainSpaces(text).includes(value)));
+  const changed = imported.secrets.filter(isChanged);
+  return {
+    ...imported,
+    secrets: imported.secrets.filter((one) => !changed.includes(one)),
+    left: [...imported.left, ...changed.map(({ name }) => left('setting', name, 'pasted-secret'))],
+  };
 }
 
 /** A sheet of a workbook: rows of cells, starting with the first row. */
@@ -56,7 +72,7 @@ export function refused(
   kind: FileKind | undefined,
   why: Problem = problem('import.refused', { kind: kind ?? 'document' }),
 ): Imported {
-  return { kind, nodes: [], secrets: [], settings: [], left: [], problems: [why] };
+  return { kind, nodes: [], secrets: [], settings: [], assumed: [], left: [], problems: [why] };
 }
 
 /** The kind of a text that is not a spec of Barque; undefined if unknown. */
@@ -70,15 +86,14 @@ export function foreignKind(text: string): FileKind | undefined {
 }
 
 /**
- * Removes what chats, web pages and Excel add to a text: byte-order mark, code fences, non-breaking spaces, `sep=;`. Line numbers
+ * Removes what chats, web pages and Excel add to a text: byte-order mark, code fences, odd spaces, invisible characters, a terminal's colours, `sep=;`. Line numbers
  * stay the same.
  */
 const asPasted = (text: string): string =>
-  text
-    .replace(/^\uFEFF/, '')
-    .replace(/[\u00a0\u2007\u202f]/g, ' ')
+  withPlainSpaces(text)
+    .replace(/\p{Cc}\[[\d;]{0,20}m/gu, (code) => (code.startsWith('\u001b') ? '' : code))
     .replace(/^sep=.$/im, '')
-    .replace(/^[ \t]*```[\w-]*[ \t]*$/gm, '');
+    .replace(/^[ \t]*(```|~~~)[\w-]*[ \t]*$/gm, '');
 
 /** The YAML or JSON documents of a text; none if it is neither. */
 function documentsIn(text: string): { readonly all: readonly unknown[] } | { readonly problem: Problem } {

@@ -10,13 +10,13 @@ const toNumber = (address: string): number | undefined => {
 };
 
 /**
- * Expands a range: `10.0.0.11-13`, `10.0.0.11-10.0.1.4`, `node[01-20]`, `r[1-2]n[1:3]`, or several of them separated by commas.
+ * Expands a range: `10.0.0.11-13`, `10.0.0.11-10.0.1.4`, `node[01-20]`, `node01~20`, `r[1-2]n[1:3]`, or several of them separated by commas.
  * Text without a range stays as it is. Leading zeros are kept. `limit` is the largest number of results.
  */
 export function expand(typed: string, limit: number): Expanded {
   const all: string[] = [];
   for (const piece of plain(typed).split(/[,;]/)) {
-    const text = piece.trim();
+    const text = piece.trim().replace(/(?<=^[a-z][\w.-]{0,62}?)(\d{1,4}) ?~ ?(\d{1,4})$/i, '[$1-$2]');
     if (text === '') continue;
     const expanded = expandAddresses(text, limit) ?? expandBrackets(text, limit);
     if ('wrong' in expanded) return expanded;

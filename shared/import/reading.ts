@@ -71,11 +71,23 @@ export class Reading {
 
   /** The settings at these positions. */
   settings(places: readonly (readonly [ClusterField, ...string[]])[]): FoundSetting[] {
-    return places.flatMap(([field, ...keys]) => {
-      const place = this.at(...keys);
-      const texts = place.texts();
-      return texts.length === 0 ? [] : [{ field, value: texts.join(', '), from: place.path }];
+    return places.flatMap(([field, ...keys]) => this.at(...keys).setting(field));
+  }
+
+  /** The setting at this position, if there is one. @param unit what the tool leaves unsaid after a number */
+  setting(field: ClusterField, unit = ''): FoundSetting[] {
+    const texts = this.texts();
+    return texts.length === 0 ? [] : [{ field, value: `${texts.join(', ')}${unit}`, from: this.path }];
+  }
+
+  /** The setting in a program's flags: a map, a list of `name=value`, or a list of maps with `name` and `value`. */
+  flag(field: ClusterField, name: string): FoundSetting[] {
+    const listed = this.items().flatMap((item) => {
+      if (item.at('name').value !== name) return item.after(`${name}=`) ?? item.after(`--${name}=`) ?? [];
+      item.pass();
+      return item.at('value').text() ?? [];
     });
+    return [...this.at(name).setting(field), ...listed.map((value) => ({ field, value, from: `${this.path}.${name}` }))];
   }
 
   /** Everything at this position, whatever it is. */

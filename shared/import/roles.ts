@@ -2,7 +2,7 @@ import { plain } from '../draft/lists.ts';
 import type { Roles } from './found.ts';
 
 /** The duties that a host in a list may have. Only masters and workers become nodes. */
-const duties = ['master', 'worker', 'etcd', 'bastion', 'registry', 'balancer', 'storage'] as const;
+const duties = ['master', 'worker', 'etcd', 'bastion', 'registry', 'balancer', 'vip', 'deployer', 'storage'] as const;
 export type Duty = (typeof duties)[number];
 
 /** The words for each duty in cells and in names of groups, in lower case; several words are written as one. */
@@ -27,7 +27,9 @@ const words: Readonly<Record<Duty, readonly string[]>> = {
   etcd: ['etcd'],
   bastion: ['bastion', 'jump', 'jumphost', 'jumpserver', 'jumpbox', '堡垒', '跳板'],
   registry: ['registry', 'harbor', '镜像', '镜像仓库', '仓库'],
-  balancer: ['loadbalancer', 'lb', 'vip', 'haproxy', 'keepalived', 'nginx', '负载均衡', '负载'],
+  balancer: ['loadbalancer', 'lb', 'slb', 'haproxy', 'keepalived', 'nginx', '负载均衡', '负载均衡器', '负载'],
+  vip: ['vip'],
+  deployer: ['deployer', '部署'],
   storage: ['nfs', 'storage', 'ceph', 'gluster', 'glusterfs', '存储'],
 };
 const dutyOf = new Map(duties.flatMap((duty) => words[duty].map((word) => [word, duty] as const)));
@@ -47,15 +49,26 @@ const silent = new Set(
 );
 const both = new Set(['both', 'all', 'single', 'mixed', '混合', '两者']);
 
+/** The machine that runs an installer. Not `ansible_nodes` or `deploy-node1`, which are its targets. */
+const deployer =
+  /^\s*(?:k8s[_-])?(?:ansible|deploy(?:ment)?|运维机|操作机|中控机)(?:[\s_-]?(?:control(?:ler)?|server|host|machine|node|主控|控制|管理|节点|主机|机|端)){0,3}\s*$/;
+
 const isKnown = (word: string): boolean => dutyOf.has(word) || weak.has(word) || silent.has(word);
 const wordsOf = (phrase: string): string[] =>
   phrase
     // `kmaster`, `k8smaster01`
     .replace(/(?<![a-z\d])(?:k8s|k3s|kube|k)(?=(?:master|worker|node)s?(?![a-z]))/g, '')
     .replace(/(?<=(?:k8s|k3s|kube)[\s_-])works?(?![a-z])/g, 'worker')
-    .replace(/virtual[\s_-]*ip|(?:虚拟|浮动)\s*ip/g, 'vip')
+    .replace(/(?:vip|(?:virtual|floating)[\s_-]*ip|(?:虚拟|浮动)\s*ip)(?:\s*(?:地址|address))?/g, 'vip')
     .replace(/control[\s_-]*planes?/g, 'controlplane')
-    .replace(/load[\s_-]*balancers?/g, 'loadbalancer')
+    .replace(/load[\s_-]*balanc(?:ers?|e|ing)/g, 'loadbalancer')
+    // `k8s-master-lb` stands before the masters, and `lb-master` is the active one of two load balancers
+    .replace(/(?:masters?|controlplane|api(?:-?server)?)(?:[_-]?(lb)|[\s_-]?(vip))(?![a-z])/g, '$1$2')
+    .replace(
+      /(?<![a-z])(lb|haproxy|nginx|keepalived)[_-](?:master|backup|slave)|(loadbalancer)[\s_-]{1,3}(?:master|backup|slave)/g,
+      '$1$2',
+    )
+    .replace(deployer, 'deployer')
     .replace(/(\p{Script=Han})(?=[a-z])|([a-z])(?=\p{Script=Han})/gu, '$1$2 ')
     .split(/[\s_.-]+/)
     .map((word) => (isKnown(word) ? word : word.replace(/\d+$/, '')))
@@ -68,7 +81,10 @@ const wordsOf = (phrase: string): string[] =>
  * it contains an unknown word.
  */
 export function dutiesOf(typed: string): ReadonlySet<Duty> | undefined {
-  const text = plain(typed).toLowerCase();
+  // `master节点 * 3` stands beside a range
+  const text = plain(typed)
+    .toLowerCase()
+    .replace(/ ?[*×] ?\d+$/, '');
   const bare = text.replace(/\([^()]*\)/g, '');
   // `Control Plane (Primary)`, `Worker (optional)`: a remark counts if it is understood
   return dutiesIn(text.replace(/[()]/g, ' ')) ?? (bare === text ? undefined : dutiesIn(bare));
@@ -115,3 +131,19 @@ export const isMasterByName = (name: string): boolean => {
     .replace(/^(?:(?!master|control).)*?(?=k8s|k3s|kube)/, '');
   return /master|control-?plane|(^|[-_])cp[-_]?\d/.test(first) && (dutiesOf(first)?.has('master') ?? false);
 };
+
+/** Whether a role only says "control node", as guides call both a master and the machine that runs Ansible. */
+export const isControlNode = (role: string): boolean =>
+  /^(?:(?:control(?:ler)?|manager)(?:[\s_-]?(?:node|host|machine))?|(?:控制|主控|管理)(?:节点|机|主机)?)$/i.test(plain(role));
+
+/** Whether a role says "master" in so many words. */
+export const saysMaster = (role: string): boolean => /master|control[\s_-]*plane|主节点/i.test(role);
+
+/** What a host is for if its own name says that it is no node: `harbor`, `k8s-vip`. */
+export function dutyByName(name: string): Exclude<Duty, 'master' | 'worker'> | undefined {
+  // `apiserver.cluster.local`, `k8s-api`: what the masters are reached by, which may be one of them
+  const first = (name.split('.')[0] ?? '').replace(/^(?:(?:k8s|kube)-?api(?:-?server)?|api-?server)$/i, 'lb');
+  const own = dutiesOf(first);
+  if (own === undefined || rolesIn(own) !== undefined) return undefined;
+  return (['vip', 'balancer', 'registry', 'storage', 'etcd', 'deployer', 'bastion'] as const).find((duty) => own.has(duty));
+}

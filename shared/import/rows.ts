@@ -3,8 +3,11 @@ import { emptyNode } from '../draft/draft.ts';
 import { scopes } from '../draft/secret-names.ts';
 import type { FileKind } from '../problems/file-kinds.ts';
 import { problem, type Problem } from '../problems/problem.ts';
+import type { Assumed, Assumption } from './assumed.ts';
+import { isIpv6 } from './table/address.ts';
 import { wrongCell } from './table/cell.ts';
 import {
+  endpointOf,
   mostNodes,
   type Found,
   type FoundBastion,
@@ -13,8 +16,8 @@ import {
   type FoundLogin,
   type FoundSetting,
 } from './found.ts';
-import { eachOnce, left, type Left } from './left.ts';
-import { dutiesOf, isMasterByName, rolesIn } from './roles.ts';
+import { eachOnce, left, type Left, type Reason } from './left.ts';
+import { dutyByName, isMasterByName } from './roles.ts';
 import { settled } from './settings.ts';
 
 /** A secret from a list. It goes into the vault under this name, which the draft refers to. */
@@ -35,6 +38,8 @@ export interface Imported {
   readonly secrets: readonly FoundSecret[];
   /** The cluster's settings in the list. */
   readonly settings: readonly FoundSetting[];
+  /** The roles and names that the list does not state. */
+  readonly assumed: readonly Assumed[];
   /** What was not imported, with the reasons. */
   readonly left: readonly Left[];
   /** What is wrong with the list or should be reviewed. The nodes can be used anyway. */
@@ -52,7 +57,9 @@ export const isEmpty = ({ nodes, settings, bastion }: Imported): boolean =>
 export function importedFrom(kind: FileKind | undefined, found: Found, taken: readonly NodeDraft[]): Imported {
   const others = found.hosts.filter((host) => otherDuty(host) !== undefined);
   const inside = others.length < found.hosts.length ? found.hosts.filter((host) => !others.includes(host)) : found.hosts;
-  const hosts = withRoles(inside.slice(0, mostNodes));
+  const outside = inside === found.hosts ? [] : others;
+  const vips = outside.filter((host) => otherDuty(host) === 'vip' && host.address);
+  const hosts = withRoles(inside.slice(0, mostNodes)).map(withoutIpv6);
   const keys = freeKeys(taken, hosts.length);
   const common = mostShared(hosts);
   const rows = hosts.map((host, i) => ({ host, key: keys[i] ?? `n${i}` }));
@@ -62,12 +69,13 @@ export function importedFrom(kind: FileKind | undefined, found: Found, taken: re
     const access = apart.get(key);
     return { ...emptyNode(key), ...given(host), ...(access && { access: accessOf(access) }) };
   });
-  const { settings, left: unsettled } = settled(found.settings ?? [], hosts);
+  const { settings, left: unsettled } = settled([...(found.settings ?? []), ...vips.map(endpointOf)], hosts);
+  const table = named(nodes, taken);
   const [bastion, ...otherBastions] = found.bastions ?? [];
   const logins = [...(bastion?.login ? [bastion.login] : []), ...hosts.flatMap(({ login }) => login ?? [])];
   const imported = {
     kind,
-    nodes: named(nodes, taken),
+    nodes: table,
     ...(common && { access: accessOf(common.login) }),
     ...(bastion && { bastion: bastionOf(bastion, common?.login) }),
     secrets: [
@@ -76,9 +84,15 @@ export function importedFrom(kind: FileKind | undefined, found: Found, taken: re
       ...[...apart].flatMap(([key, login]) => secretsOf(login, scopes.node(key))),
     ],
     settings,
+    assumed: assumedOf(hosts, table, found.left),
     left: eachOnce([
       ...found.left,
-      ...(inside === found.hosts ? [] : others.map((host) => left('host', host.name ?? '', otherDuty(host) ?? 'no-role'))),
+      ...outside
+        .filter((host) => !vips.includes(host))
+        .map((host) => left('host', host.name ?? '', otherDuty(host) ?? 'no-role')),
+      ...inside
+        .slice(0, mostNodes)
+        .flatMap((host, i) => ipv6Of(host).map((address) => left('host', `${table[i]?.name ?? ''} (${address})`, 'ipv6'))),
       ...unsettled,
       ...otherBastions.map(({ address }) => left('host', address, 'bastion')),
       ...logins.flatMap(unusable),
@@ -101,19 +115,44 @@ export function importedFrom(kind: FileKind | undefined, found: Found, taken: re
 }
 
 /** Why a host without roles is no node, if its own name says so: `harbor`, `k8s-vip`. */
-const otherDuty = ({ roles, name = '' }: FoundHost) => {
-  // `apiserver.cluster.local`, `k8s-api`: the address that the masters share
-  const first = (name.split('.')[0] ?? '').replace(/^(?:(?:k8s|kube)-?api(?:-?server)?|api-?server)$/i, 'vip');
-  const duties = roles === undefined ? dutiesOf(first) : undefined;
-  const isOther = duties !== undefined && rolesIn(duties) === undefined;
-  return isOther ? (['balancer', 'registry', 'storage', 'etcd'] as const).find((duty) => duties.has(duty)) : undefined;
-};
+function otherDuty({ roles, name = '' }: FoundHost): Reason | undefined {
+  const duty = roles === undefined ? dutyByName(name) : undefined;
+  return duty === 'bastion' ? 'jump-host' : duty;
+}
+
+const ipv6Of = ({ name = '', address = '', nodeAddress = '' }: FoundHost): string[] => [
+  ...new Set([name, address, nodeAddress].filter(isIpv6)),
+];
+
+/** A host with its IPv4 address if it has one, and otherwise without any: its name and its role are kept. */
+function withoutIpv6(host: FoundHost): FoundHost {
+  if (ipv6Of(host).length === 0) return host;
+  const [name = '', address = '', nodeAddress = ''] = [host.name, host.address, host.nodeAddress].map((text = '') =>
+    isIpv6(text) ? '' : text,
+  );
+  return { ...host, name: name || (host.hostname ?? ''), address: address || nodeAddress, nodeAddress };
+}
+
+/** What was decided about each node, grouped. A missing role that is listed as left out is not told twice. */
+function assumedOf(hosts: readonly FoundHost[], table: readonly NodeDraft[], told: readonly Left[]): Assumed[] {
+  const roleless = new Set(told.flatMap(({ name, why }) => (why === 'role-empty' ? [name] : [])));
+  const all = new Map<Assumption, string[]>();
+  hosts.forEach(({ name = '', address = '', roles, assumed, isNumbered }, i) => {
+    const final = table[i]?.name ?? '';
+    const aboutRole = assumed ?? (roles === undefined && !roleless.has(name || address) ? 'worker' : undefined);
+    const aboutName = nameLike(name) === '' ? 'name' : isNumbered ? 'numbered' : final === name.trim() ? undefined : 'renamed';
+    for (const why of [aboutRole, aboutName] as const) if (why !== undefined) all.set(why, [...(all.get(why) ?? []), final]);
+  });
+  return [...all].map(([why, nodes]) => ({ why, nodes }));
+}
 
 /** If a list has no roles at all, hosts with a name like `master-1` become masters. */
 const withRoles = (hosts: readonly FoundHost[]): readonly FoundHost[] =>
   hosts.some(({ roles }) => roles !== undefined)
     ? hosts
-    : hosts.map((host) => (isMasterByName(host.name ?? host.hostname ?? '') ? { ...host, roles: 'master' } : host));
+    : hosts.map((host) =>
+        isMasterByName(host.name ?? host.hostname ?? '') ? { ...host, roles: 'master', assumed: 'role-from-name' } : host,
+      );
 
 const wrongAddress = (address: string, at: string): Problem[] => (address === '' ? [] : wrongCell('address', address, at));
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { emptyDraft } from '../draft/draft.ts';
 import { importText } from './nodes.ts';
-import { withSettings } from './settings.ts';
+import { withSettings } from './with-settings.ts';
 
 const kubekey = (endpoint: string) => `apiVersion: kubekey.kubesphere.io/v1alpha2
 kind: Cluster

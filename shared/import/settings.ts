@@ -1,4 +1,4 @@
-import type { Draft } from '../draft/draft.ts';
+import { backup, keyAlgorithm } from '../schema/cluster-spec.ts';
 import type { ClusterField, FoundHost, FoundSetting } from './found.ts';
 import { left, type Left, type Reason } from './left.ts';
 
@@ -9,7 +9,10 @@ export interface Settled {
 }
 
 /** Settings that may occur several times; all values are used. */
-const lists: ReadonlySet<ClusterField> = new Set(['extraSans', 'timeServers']);
+const lists: ReadonlySet<ClusterField> = new Set(['extraSans', 'etcdSans', 'timeServers', 'addressPool']);
+
+/** The CNIs that are built in. */
+export const cnis = ['flannel', 'calico', 'canal'] as const;
 
 export function settled(found: readonly FoundSetting[], hosts: readonly FoundHost[]): Settled {
   const nodes = new Set(hosts.flatMap(({ address, nodeAddress }) => [address, nodeAddress]));
@@ -17,7 +20,9 @@ export function settled(found: readonly FoundSetting[], hosts: readonly FoundHos
   const untaken: Left[] = [];
   for (const setting of found) {
     const { settings, why } = read(setting, nodes);
-    untaken.push(...why.map((reason) => left('setting', setting.from, reason)));
+    // the name of a CNI is no secret, and says more than that of its setting
+    const isNamed = why.includes('other-cni') && /^[a-z-]{2,20}$/i.test(setting.value);
+    untaken.push(...why.map((reason) => left('setting', isNamed ? `${setting.from} (${setting.value})` : setting.from, reason)));
     for (const one of settings) {
       const held = taken.get(one.field);
       if (held === undefined) taken.set(one.field, one);
@@ -25,8 +30,45 @@ export function settled(found: readonly FoundSetting[], hosts: readonly FoundHos
       else if (held.value !== one.value) untaken.push(left('setting', one.from, 'other-value'));
     }
   }
-  return { settings: [...taken.values()], left: untaken };
+  const cni = taken.get('cni')?.value ?? (untaken.some(({ why }) => why === 'other-cni') ? 'other' : undefined);
+  const settings = [...taken.values()].filter(({ field, from }) => {
+    const why = lacking(field, taken, cni);
+    if (why !== undefined) untaken.push(left('setting', from, why));
+    return why === undefined;
+  });
+  return { settings, left: untaken };
 }
+
+/** Why a setting means nothing without another one. */
+function lacking(field: ClusterField, taken: ReadonlyMap<ClusterField, unknown>, cni: string | undefined): Reason | undefined {
+  const unless = (isThere: boolean, why: Reason = 'inactive'): Reason | undefined => (isThere ? undefined : why);
+  switch (field) {
+    case 'flannelBackend':
+      return unless((cni ?? 'flannel') === 'flannel');
+    case 'calicoVxlan':
+      return unless((cni ?? 'calico') === 'calico');
+    case 'registry':
+      return unless(taken.has('registryProject'), 'no-project');
+    case 'registryProject':
+      return unless(taken.has('registry'));
+    case 'nfsServer':
+    case 'nfsPath':
+      return unless(taken.has('nfsServer') && taken.has('nfsPath'), 'unused');
+    case 'backupRetention':
+      return unless(taken.has('backupInterval'), 'unused');
+    default:
+      return undefined;
+  }
+}
+
+/** A duration in hours, from one as Go writes it: `876000h`, `8760h0m0s`, `90m`. NaN for anything else. */
+function hoursOf(duration: string): number {
+  const [whole, hours = '0', minutes = '0'] = /^(?:(\d+)h)?(?:(\d+)m)?(?:0s)?$/.exec(duration) ?? [];
+  return whole ? Number(hours) + Number(minutes) / 60 : NaN;
+}
+
+/** Whether a switch is off, as YAML and Ansible write it. */
+export const isOff = (value: string): boolean => /^(false|no|off|0)$/i.test(value);
 
 const joined = (...texts: readonly string[]): string => [...new Set(texts.flatMap((text) => text.split(', ')))].join(', ');
 
@@ -45,7 +87,49 @@ function read(setting: FoundSetting, nodes: ReadonlySet<string | undefined>): Re
     why: [],
   });
   const not = (why: Reason): Read => ({ settings: [], why: [why] });
+  const word = value.toLowerCase();
+  const asOneOf = (choices: readonly string[], choice: string | undefined = word): Read =>
+    choices.includes(choice) ? as([setting.field, choice]) : not('unsupported');
   switch (setting.field) {
+    case 'cni': {
+      // RKE2 lists Multus before the CNI
+      const cni = cnis.find((one) => word.split(/[\s,]+/).includes(one));
+      return cni === undefined ? not('other-cni') : as(['cni', cni]);
+    }
+    case 'flannelBackend':
+      // K3s turns Flannel off in this way
+      return word === 'none' ? not('other-cni') : asOneOf(['vxlan', 'host-gw']);
+    case 'calicoVxlan':
+      return asOneOf(['always', 'between-networks'], word.replace(/^cross-?subnet$/, 'between-networks'));
+    case 'etcdTopology':
+      // KubeKey before v4 calls an etcd that exists already external
+      if (setting.from === 'spec.etcd.type' && word === 'external') return not('unsupported');
+      return asOneOf(
+        ['external', 'stacked'],
+        word.replace(/^(kubekey|host|docker)$/, 'external').replace(/^(kubeadm|internal)$/, 'stacked'),
+      );
+    case 'etcdDir':
+    case 'containerdDir':
+    case 'kubeletDir':
+    case 'localPath':
+    case 'nfsPath':
+      return value.startsWith('/') ? as([setting.field, value]) : not('unsupported');
+    case 'keyAlgorithm':
+      return asOneOf(keyAlgorithm.options);
+    case 'caDays':
+    case 'certificateDays': {
+      const days = Math.floor(hoursOf(value) / 24);
+      return days >= 1 && days <= 36_500 ? as([setting.field, String(days)]) : not('unsupported');
+    }
+    case 'backupInterval':
+      return asOneOf(backup.shape.interval.unwrap().options, `${hoursOf(value)}h`);
+    case 'autoRenew':
+    case 'metricsServer':
+      return isOff(word) || word === 'none' ? as() : as([setting.field, 'true']);
+    case 'registry': {
+      const [, host, project] = /^((?:https?:\/\/)?[\w.-]+(?::\d+)?)(?:\/([\w./-]*?))?\/?$/.exec(value) ?? [];
+      return host === undefined ? not('unsupported') : as(['registry', host], ['registryProject', project]);
+    }
     case 'kubernetes': {
       // other distributions append their own version: v1.34.4+k3s1, v1.24.4-rancher1-1
       const [, version] = /^v?(1\.\d{2}\.\d{1,3})(?![\d.])/.exec(value) ?? [];
@@ -58,13 +142,15 @@ function read(setting: FoundSetting, nodes: ReadonlySet<string | undefined>): Re
       return { ...as([setting.field, first]), why: all.some((cidr) => cidr.includes(':')) ? ['ipv6'] : [] };
     }
     case 'endpointAddress': {
-      const [, host = '', port] = /^(?:https?:\/\/)?([^/:[\]]+)(?::(\d+))?\/?$/.exec(value) ?? [];
-      if (host === '') return not('ipv6');
+      const [, host = '', port] = /^(?:https?:\/\/)?([^/:[\]]+)(?::(\d+))?(?:\/\d{0,2})?$/.exec(value) ?? [];
+      if (host === '') return not(/:.*:/.test(value) ? 'ipv6' : 'unsupported');
+      if (/^127\./.test(host)) return not('loopback');
+      if (isOff(host) || /^(true|yes)$/i.test(host)) return not('unused');
       if (nodes.has(host)) return { ...as(['endpointPort', port]), why: ['node-address'] };
       return as([/^[\d.]+$/.test(host) ? 'endpointAddress' : 'endpointName', host], ['endpointPort', port]);
     }
     case 'nodeLocalBalancer':
-      if (/^(false|no)?$/i.test(value)) return as();
+      if (value === '' || isOff(value)) return as();
       return /^(haproxy|nginx|true|yes)$/i.test(value) ? as([setting.field, value]) : not('unused');
     case 'dnsDomain':
       // kubespray's `cluster_name` is the domain too, but in other inventories, and for most people, just a name
@@ -84,39 +170,4 @@ function serversIn(line: string): string {
     .split(/\s+/);
   // an option has no dot; but a server may have none either
   return words.filter((word, i) => i === 0 || /[.:]/.test(word)).join(', ');
-}
-
-/**
- * Puts the settings of a list into a draft. Fields that the list does not mention stay; the version is that of the selected
- * package.
- */
-export function withSettings(draft: Draft, settings: readonly FoundSetting[]): Draft {
-  const said = new Map(settings.map(({ field, value }) => [field, value]));
-  const of = (field: ClusterField, held: string): string => said.get(field) ?? held;
-  const { network, time } = draft;
-  const name = said.get('endpointName');
-  // the tools have such a balancer where there is no address that the masters share
-  const isNodeLocal = said.has('nodeLocalBalancer') && !said.has('endpointAddress');
-  const endpoint = isNodeLocal ? { ...draft.endpoint, kind: 'node-local' as const, address: name ?? '' } : draft.endpoint;
-  const servers = said.get('timeServers');
-  return {
-    ...draft,
-    name: of('name', draft.name),
-    kubernetes: draft.bundle === '' ? of('kubernetes', draft.kubernetes) : draft.kubernetes,
-    endpoint: {
-      ...endpoint,
-      address: of('endpointAddress', endpoint.address),
-      ...(name !== undefined && !isNodeLocal && { name }),
-      port: of('endpointPort', endpoint.port),
-    },
-    network: {
-      ...network,
-      podSubnet: of('podSubnet', network.podSubnet),
-      serviceSubnet: of('serviceSubnet', network.serviceSubnet),
-      nodePorts: of('nodePorts', network.nodePorts),
-      dnsDomain: of('dnsDomain', network.dnsDomain),
-    },
-    extraSans: of('extraSans', draft.extraSans),
-    time: servers === undefined ? time : { source: 'servers', servers },
-  };
 }

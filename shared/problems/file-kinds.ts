@@ -16,6 +16,8 @@ const kinds = {
   kubekey: { name: { en: 'a KubeKey configuration', zh: 'KubeKey 配置' } },
   'kubekey-inventory': { name: { en: 'a KubeKey inventory', zh: 'KubeKey 节点清单' } },
   k0sctl: { name: { en: 'a k0sctl configuration', zh: 'k0sctl 配置' } },
+  k0s: { name: { en: 'a k0s configuration', zh: 'k0s 配置' } },
+  k3s: { name: { en: 'a K3s or RKE2 configuration', zh: 'K3s 或 RKE2 配置' } },
   rke: { name: { en: 'an RKE configuration', zh: 'RKE 配置' } },
   sealos: { name: { en: 'a sealos Clusterfile', zh: 'sealos Clusterfile' } },
   kubeadm: { name: { en: 'a kubeadm configuration', zh: 'kubeadm 配置' } },

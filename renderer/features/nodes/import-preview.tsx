@@ -1,7 +1,8 @@
 import { Checkbox } from '@mantine/core';
 import { Fragment } from 'react';
 import type { NodeDraft } from '../../../shared/draft/draft.ts';
-import type { FoundSetting } from '../../../shared/import/found.ts';
+import { assumptions, type Assumed } from '../../../shared/import/assumed.ts';
+import { clusterFields, type FoundSetting } from '../../../shared/import/found.ts';
 import { reasons, subjects, type Left } from '../../../shared/import/left.ts';
 import type { Imported } from '../../../shared/import/rows.ts';
 import type { ProblemText } from '../../../shared/problems/define.ts';
@@ -30,7 +31,7 @@ export function ImportPreview({
 }) {
   const words = useWords(nodesWords);
   const language = useLanguage();
-  const { kind, nodes, bastion, settings, left, problems } = imported;
+  const { kind, nodes, bastion, settings, assumed, left, problems } = imported;
   const isTaken = nodes.length + settings.length > 0 || bastion !== undefined;
   return (
     <>
@@ -40,6 +41,7 @@ export function ImportPreview({
           <div className="stack">
             {kind !== undefined && isTaken && <p>{words.importKind(fileKinds[kind].name[language])}</p>}
             {nodes.length > 0 && <Nodes nodes={nodes} />}
+            {assumed.length > 0 && <Assumptions assumed={assumed} />}
             {bastion && <p>{words.importBastion(bastion.address)}</p>}
             {settings.length > 0 && <Settings settings={settings} taken={withSettings} take={takeSettings} />}
           </div>
@@ -131,14 +133,34 @@ function Settings({
   readonly take: (taken: boolean) => void;
 }) {
   const words = useWords(nodesWords);
+  const language = useLanguage();
   return (
     <section className="stack">
       <Checkbox label={words.importCluster} checked={taken} onChange={(event) => take(event.currentTarget.checked)} />
       <dl className="found-settings">
         {settings.map(({ field, value, from }) => (
           <Fragment key={field}>
-            <dt title={from}>{words.clusterFields[field]}</dt>
+            <dt title={from}>{clusterFields[field][language]}</dt>
             <dd className="mono">{value}</dd>
+          </Fragment>
+        ))}
+      </dl>
+    </section>
+  );
+}
+
+/** The roles and names that the list does not state. */
+function Assumptions({ assumed }: { readonly assumed: readonly Assumed[] }) {
+  const words = useWords(nodesWords);
+  const language = useLanguage();
+  return (
+    <section className="not-taken" tabIndex={0} aria-label={words.importAssumed}>
+      <h3>{words.importAssumed}</h3>
+      <dl>
+        {assumed.map(({ why, nodes }) => (
+          <Fragment key={why}>
+            <dt>{assumptions[why][language]}</dt>
+            <dd className="mono">{nodes.join(', ')}</dd>
           </Fragment>
         ))}
       </dl>

@@ -2,7 +2,7 @@ import { Button, Checkbox, CloseButton } from '@mantine/core';
 import { useState } from 'react';
 import { quorumOf } from '../../../shared/draft/spec.ts';
 import type { Imported } from '../../../shared/import/rows.ts';
-import { withSettings } from '../../../shared/import/settings.ts';
+import { withSettings } from '../../../shared/import/with-settings.ts';
 import { Panel } from '../../components/panel.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { nodesWords } from '../../locales/nodes.ts';

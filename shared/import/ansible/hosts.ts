@@ -3,20 +3,22 @@ import type { Read } from '../format.ts';
 import type { FoundBastion, FoundHost, FoundSetting } from '../found.ts';
 import type { Inventory } from '../inventory.ts';
 import { left, type Left } from '../left.ts';
+import { isOff } from '../settings.ts';
 import { textOf } from '../yaml.ts';
 import { connectionOf, nodeNames } from './connection.ts';
 import { k3sAnsible } from './k3s-ansible.ts';
 import { kubeasz } from './kubeasz.ts';
 import { kubespray } from './kubespray.ts';
+import { playbooks } from './playbooks.ts';
 import type { AnsibleTool } from './tools.ts';
 import { Variables } from './variables.ts';
 
 /** Installers based on Ansible, one line each. */
-const tools: readonly AnsibleTool[] = [kubeasz, k3sAnsible, kubespray];
+const tools: readonly AnsibleTool[] = [kubeasz, k3sAnsible, kubespray, playbooks];
 
 /** Reads the nodes of an inventory: the groups decide the roles, the variables how to connect. */
 export function hostsOfInventory(inventory: Inventory): Read {
-  const { nodes, bastions, left: untaken } = inventory.sorted();
+  const { nodes, assumed, bastions, left: untaken } = inventory.sorted();
   const notes: Left[] = [...untaken];
   const levels = groupsByDepth(inventory);
   const variablesOf = (host: string): Variables => {
@@ -46,6 +48,7 @@ export function hostsOfInventory(inventory: Inventory): Read {
   const hosts = [...nodes].map(([name, roles]): FoundHost => ({
     ...reach(name),
     roles,
+    assumed: assumed.get(name),
     at: inventory.hosts.get(name)?.at ?? name,
   }));
   const named = bastions.map((name): FoundBastion => {
@@ -53,7 +56,10 @@ export function hostsOfInventory(inventory: Inventory): Read {
     return { address: address === '' ? name : address, port, login };
   });
   const all = allVariables(inventory);
-  const settings = settingsOf(all, notes, asked);
+  // the `vip` of a database in the same inventory is not that of the cluster
+  const isOurs = (group: string): boolean =>
+    inventory.isOfCluster(group) || [...inventory.membersOf(group)].some((host) => nodes.has(host));
+  const settings = settingsOf(allVariables(inventory, isOurs), notes, asked);
   for (const name of all.keys()) if (!asked.has(name)) notes.push(left('variable', name, 'unused'));
   const direct = jumpers.size > 0 ? [...nodes.keys()].filter((name) => !jumpers.has(name)) : [];
   return {
@@ -81,7 +87,10 @@ export const isToolVariable = (name: string): boolean =>
   tools.some(({ variables, settings }) => variables.test(name) || settings.some(([, path]) => path.split('.')[0] === name));
 
 /** Every variable of the inventory that has a value, with its values. */
-function allVariables(inventory: Inventory): ReadonlyMap<string, readonly unknown[]> {
+function allVariables(
+  inventory: Inventory,
+  isMeant: (group: string) => boolean = () => true,
+): ReadonlyMap<string, readonly unknown[]> {
   const all = new Map<string, unknown[]>();
   const add = (name: string, value: unknown) => {
     if (value === '' || value === null || value === undefined) return;
@@ -89,17 +98,19 @@ function allVariables(inventory: Inventory): ReadonlyMap<string, readonly unknow
     all.set(name, values);
     values.push(value);
   };
-  for (const { variables } of inventory.groups.values()) variables.forEach((value, name) => add(name, value));
-  for (const { given } of inventory.hosts.values()) given.forEach(({ name, value }) => add(name, value));
+  const meant = new Map([...inventory.groups].filter(([group]) => isMeant(group)));
+  for (const { variables } of meant.values()) variables.forEach((value, name) => add(name, value));
+  for (const { given } of inventory.hosts.values())
+    for (const { group, name, value } of given) if (meant.has(group) || !inventory.groups.has(group)) add(name, value);
   return all;
 }
 
 function settingsOf(all: ReadonlyMap<string, readonly unknown[]>, notes: Left[], asked: Set<string>): FoundSetting[] {
-  return tools.flatMap(({ settings }) =>
+  const plain = tools.flatMap(({ settings }) =>
     settings.flatMap(([field, path, isOn = '']) => {
       const [name = '', ...inside] = path.split('.');
       if (all.has(isOn)) asked.add(isOn);
-      if (all.get(isOn)?.every((value) => /^(false|no|off)$/i.test(textOf(value) ?? ''))) return [];
+      if (all.get(isOn)?.every((value) => isOff(textOf(value) ?? ''))) return [];
       const texts = [...new Set(all.get(name) ?? [])].flatMap((value) =>
         new Variables(new Map([[name, value]]), '', notes).texts(name, ...inside).join(', '),
       );
@@ -107,6 +118,17 @@ function settingsOf(all: ReadonlyMap<string, readonly unknown[]>, notes: Left[],
       return texts.filter((value) => value !== '').map((value) => ({ field, value, from: path }));
     }),
   );
+  const readers = tools.flatMap(({ embedded = {} }) => Object.entries(embedded));
+  const inner = readers.flatMap(([name, read]) =>
+    [...new Set(all.get(name))].flatMap((value) => {
+      const found = read(textOf(value) ?? '');
+      if (found === undefined || found.left.length + (found.settings?.length ?? 0) === 0) return [];
+      asked.add(name);
+      notes.push(...found.left.map((one) => left('variable', `${name}: ${one.name}`, one.why)));
+      return (found.settings ?? []).map((one) => ({ ...one, from: `${name}: ${one.from}` }));
+    }),
+  );
+  return [...plain, ...inner];
 }
 
 function kindOf(inventory: Inventory, all: ReadonlyMap<string, unknown>): FileKind {

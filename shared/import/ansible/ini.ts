@@ -5,6 +5,7 @@ import { Inventory } from '../inventory.ts';
 import { left, type Left } from '../left.ts';
 import { expand } from '../ranges.ts';
 import { rolesOf } from '../roles.ts';
+import { isIpv6 } from '../table/address.ts';
 import { hostsOfInventory } from './hosts.ts';
 
 const header = /^\[([^\]:\s]+)\s*(:\s*(\w+))?\s*\]\s*([#;].*)?$/;
@@ -61,8 +62,9 @@ function addHosts(inventory: Inventory, group: string, line: string, at: string,
     notes.push(left('line', at, 'not-understood'));
     return;
   }
-  const [, host = pattern, port] = /^(.*?[^:[\d]|.*\]|[\d.]+):(\d+)$/.exec(pattern) ?? [];
-  const expanded = expand(host, mostNodes);
+  const [, host = pattern, port] =
+    (isIpv6(pattern) ? /^\[(.*)\]:(\d+)$/ : /^(.*?[^:[\d]|.*\]|[\d.]+):(\d+)$/).exec(pattern) ?? [];
+  const expanded = isIpv6(host) ? { all: [host] } : expand(host, mostNodes);
   if ('wrong' in expanded) {
     problems.push(problem('import.range', { at, found: host.slice(0, 80), why: expanded.wrong, limit: mostNodes }));
     return;

@@ -1,3 +1,5 @@
+import { k3sFlags, readK3s } from '../installers/k3s.ts';
+import { isMap, readDocuments } from '../yaml.ts';
 import type { AnsibleTool } from './tools.ts';
 
 /** k3s-ansible: groups `server` and `agent`; in earlier versions `master` and `node`. */
@@ -10,5 +12,13 @@ export const k3sAnsible: AnsibleTool = {
     ['endpointAddress', 'api_endpoint'],
     ['endpointAddress', 'apiserver_endpoint'],
     ['endpointPort', 'api_port'],
+    ['addressPool', 'metal_lb_ip_range'],
   ],
+  embedded: {
+    extra_server_args: (text) => readK3s(k3sFlags(text)),
+    server_config_yaml: (text) => {
+      const read = readDocuments(text);
+      return 'documents' in read && isMap(read.documents[0]) ? readK3s(read.documents[0]) : undefined;
+    },
+  },
 };

@@ -19,7 +19,7 @@ const settings = [
   'serviceSubnet: 10.233.0.0/18',
   'dnsDomain: prod.local',
 ];
-const left = ['left variable kube_network_plugin: unused', 'left setting kube_vip_address: other-value'];
+const left = ['cni: calico', 'left setting kube_vip_address: other-value'];
 
 test("reads the cluster's settings from the variables of an inventory", () => {
   const text = `all:\n  vars:\n${variables.replace(/^/gm, '    ').trimEnd()}

@@ -1,5 +1,5 @@
 import type { FileKind } from '../../problems/file-kinds.ts';
-import type { ClusterField } from '../found.ts';
+import type { ClusterField, Found } from '../found.ts';
 
 /** An installer based on Ansible: how its inventories are recognised, and which variables contain the cluster's settings. */
 export interface AnsibleTool {
@@ -13,4 +13,6 @@ export interface AnsibleTool {
    * variable that may switch it off.
    */
   readonly settings: readonly (readonly [field: ClusterField, variable: string, isOn?: string])[];
+  /** Variables whose text holds further settings, with their readers. */
+  readonly embedded?: Readonly<Record<string, (text: string) => Found | undefined>>;
 }

@@ -1,6 +1,6 @@
 import { problem, type Problem } from '../../problems/problem.ts';
 import type { DocumentFormat } from '../format.ts';
-import { loginOf, mostNodes, type FoundBastion, type FoundHost } from '../found.ts';
+import { loginOf, mostNodes, type FoundBastion, type FoundHost, type FoundSetting } from '../found.ts';
 import { Reading } from '../reading.ts';
 import { rolesOf } from '../roles.ts';
 import { textOf, under } from '../yaml.ts';
@@ -23,16 +23,46 @@ export const k0sctl: DocumentFormat = {
     const settings = root.settings([
       ['name', 'metadata', 'name'],
       ['kubernetes', 'spec', 'k0s', 'version'],
-      ['endpointAddress', 'spec', 'k0s', 'config', 'spec', 'api', 'externalAddress'],
-      ['endpointPort', 'spec', 'k0s', 'config', 'spec', 'api', 'port'],
-      ['extraSans', 'spec', 'k0s', 'config', 'spec', 'api', 'sans'],
-      ['podSubnet', 'spec', 'k0s', 'config', 'spec', 'network', 'podCIDR'],
-      ['serviceSubnet', 'spec', 'k0s', 'config', 'spec', 'network', 'serviceCIDR'],
-      ['dnsDomain', 'spec', 'k0s', 'config', 'spec', 'network', 'clusterDomain'],
     ]);
+    settings.push(...settingsOf(root.at('spec', 'k0s', 'config', 'spec')));
     return { hosts, bastions: eachOnce(bastions), settings, left: root.rest(), problems };
   },
 };
+
+/** A k0s.yaml, alone or as a further document of a k0sctl.yaml. */
+export const k0s: DocumentFormat = {
+  kind: 'k0s',
+  recognises: (document) => (textOf(under(document, 'apiVersion')) ?? '').startsWith('k0s.k0sproject.io/'),
+  read: (document) => {
+    const root = Reading.of(document);
+    for (const key of ['apiVersion', 'kind', 'metadata']) root.at(key).pass();
+    return { hosts: [], settings: settingsOf(root.at('spec')), left: root.rest(), problems: [] };
+  },
+};
+
+/** The settings in the `spec` of a ClusterConfig. */
+function settingsOf(spec: Reading): FoundSetting[] {
+  const balancing = spec.at('network', 'controlPlaneLoadBalancing');
+  const [vrrp] = balancing.at('enabled').text() === 'true' ? balancing.at('keepalived', 'vrrpInstances').items() : [];
+  return [
+    ...(vrrp?.at('virtualIPs').items()[0]?.setting('endpointAddress') ?? []),
+    ...(vrrp?.at('virtualRouterID').setting('virtualRouterId') ?? []),
+    ...spec.settings([
+      ['endpointAddress', 'api', 'externalAddress'],
+      ['endpointPort', 'api', 'port'],
+      ['extraSans', 'api', 'sans'],
+      ['podSubnet', 'network', 'podCIDR'],
+      ['serviceSubnet', 'network', 'serviceCIDR'],
+      ['dnsDomain', 'network', 'clusterDomain'],
+      ['cni', 'network', 'provider'],
+      ['calicoVxlan', 'network', 'calico', 'overlay'],
+      ['nodeLocalBalancer', 'network', 'nodeLocalLoadBalancing', 'enabled'],
+      ['caDays', 'api', 'ca', 'expiresAfter'],
+      ['certificateDays', 'api', 'ca', 'certificatesExpireAfter'],
+    ]),
+    ...spec.at('api', 'extraArgs').flag('nodePorts', 'service-node-port-range'),
+  ];
+}
 
 const eachOnce = (bastions: readonly FoundBastion[]): FoundBastion[] => [
   ...new Map(bastions.map((one) => [`${one.address}:${one.port ?? ''}`, one])).values(),

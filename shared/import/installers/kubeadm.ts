@@ -22,6 +22,11 @@ export const kubeadm: DocumentFormat = {
       ['serviceSubnet', 'networking', 'serviceSubnet'],
       ['dnsDomain', 'networking', 'dnsDomain'],
       ['extraSans', 'apiServer', 'certSANs'],
+      ['etcdDir', 'etcd', 'local', 'dataDir'],
+      ['etcdSans', 'etcd', 'local', 'serverCertSANs'],
+      ['keyAlgorithm', 'encryptionAlgorithm'],
+      ['caDays', 'caCertificateValidityPeriod'],
+      ['certificateDays', 'certificateValidityPeriod'],
       // the same as sealos keeps it in ~/.sealos
       ['kubernetes', 'KubernetesVersion'],
       ['endpointAddress', 'ControlPlaneEndpoint'],
@@ -30,6 +35,12 @@ export const kubeadm: DocumentFormat = {
       ['dnsDomain', 'Networking', 'DNSDomain'],
       ['extraSans', 'APIServer', 'CertSANs'],
     ]);
+    if (under(document, 'etcd', 'local') !== undefined)
+      settings.push({ field: 'etcdTopology', value: 'stacked', from: 'etcd.local' });
+    settings.push(
+      ...root.at('apiServer', 'extraArgs').flag('nodePorts', 'service-node-port-range'),
+      ...root.at('nodeRegistration', 'kubeletExtraArgs').flag('kubeletDir', 'root-dir'),
+    );
     return { hosts: nodeOf(root), settings, left: root.rest(), problems: [] };
   },
 };

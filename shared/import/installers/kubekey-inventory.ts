@@ -31,7 +31,7 @@ export const kubekeyInventory: DocumentFormat = {
         .texts()
         .forEach((child) => known.children.add(child));
     }
-    const { nodes, left } = inventory.sorted();
+    const { nodes, assumed, left } = inventory.sorted();
     const hosts = rows.map(([name, row]) => {
       const connector = row.at('connector');
       connector.at('type').pass();
@@ -46,6 +46,7 @@ export const kubekeyInventory: DocumentFormat = {
         port: connector.at('port').text() ?? '',
         nodeAddress: inside ?? '',
         roles: nodes.get(name),
+        assumed: assumed.get(name),
         at: `spec.hosts.${name}`,
         ...loginOf({
           user,
@@ -79,6 +80,11 @@ export const kubekeyConfig: DocumentFormat = {
       ['serviceSubnet', 'spec', 'cni', 'service_cidr'],
       ['extraSans', 'spec', 'kubernetes', 'apiserver', 'certSANs'],
       ['timeServers', 'spec', 'native', 'ntp', 'servers'],
+      ['cni', 'spec', 'cni', 'type'],
+      ['etcdTopology', 'spec', 'etcd', 'deployment_type'],
+      ['etcdDir', 'spec', 'etcd', 'env', 'data_dir'],
+      ['containerdDir', 'spec', 'cri', 'containerd', 'data_root'],
+      ['autoRenew', 'spec', 'kubernetes', 'certs', 'renew'],
     ]);
     return { hosts: [], settings, left: root.rest(), problems: [] };
   },

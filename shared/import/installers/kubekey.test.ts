@@ -30,8 +30,8 @@ test('hosts, roles, labels, the endpoint, networks and the version', () => {
     'podSubnet: 10.233.64.0/18',
     'serviceSubnet: 10.233.0.0/18',
     'dnsDomain: cluster.local',
+    'cni: calico',
     'left setting spec.hosts[].arch: unused',
-    'left setting spec.network.plugin: unused',
     'left setting ~/.ssh/id_rsa: key-file',
   ]);
 });

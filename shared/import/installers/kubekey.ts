@@ -26,12 +26,12 @@ export const kubekey: DocumentFormat = {
     names.forEach((name) => inventory.host(name, ''));
     for (const [group, members] of spec.at('roleGroups').entries())
       for (const name of members.texts().flatMap(namesOf)) inventory.group(group).hosts.add(name);
-    const { nodes, left: untaken } = inventory.sorted();
+    const { nodes, assumed, left: untaken } = inventory.sorted();
     const addresses: Left[] = [];
     const hosts = rows.flatMap((row, i) => {
       const name = names[i] ?? '';
       const host = hostOf(row, name, nodes.get(name), addresses);
-      return nodes.has(name) ? [{ ...host, at: `spec.hosts[${i}]` }] : [];
+      return nodes.has(name) ? [{ ...host, assumed: assumed.get(name), at: `spec.hosts[${i}]` }] : [];
     });
     const settings = root.settings([
       ['name', 'metadata', 'name'],
@@ -45,7 +45,22 @@ export const kubekey: DocumentFormat = {
       ...domainKeys(under(document, 'spec', 'kubernetes')).map((key) => ['dnsDomain', 'spec', 'kubernetes', key] as const),
       ['extraSans', 'spec', 'kubernetes', 'apiserverCertExtraSans'],
       ['timeServers', 'spec', 'system', 'ntpServers'],
+      ['cni', 'spec', 'network', 'plugin'],
+      ['flannelBackend', 'spec', 'network', 'flannel', 'backendMode'],
+      ['calicoVxlan', 'spec', 'network', 'calico', 'vxlanMode'],
+      ['etcdTopology', 'spec', 'etcd', 'type'],
+      ['etcdDir', 'spec', 'etcd', 'dataDir'],
+      ['backupRetention', 'spec', 'etcd', 'keepBackupNumber'],
+      ['containerdDir', 'spec', 'registry', 'containerdDataDir'],
+      ['autoRenew', 'spec', 'kubernetes', 'autoRenewCerts'],
+      ['registry', 'spec', 'registry', 'privateRegistry'],
+      ['registryProject', 'spec', 'registry', 'namespaceOverride'],
     ]);
+    settings.push(
+      ...spec.at('etcd', 'backupPeriod').setting('backupInterval', 'm'),
+      ...spec.at('kubernetes', 'apiserverArgs').flag('nodePorts', 'service-node-port-range'),
+      ...spec.at('kubernetes', 'kubeletArgs').flag('kubeletDir', 'root-dir'),
+    );
     return { hosts, settings, left: [...untaken, ...addresses, ...root.rest()], problems: [] };
   },
 };

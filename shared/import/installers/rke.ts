@@ -4,6 +4,7 @@ import { sortedBy } from '../inventory.ts';
 import { labelsIn, taintsIn } from '../labels.ts';
 import { Reading } from '../reading.ts';
 import { dutiesOf } from '../roles.ts';
+import { isOff } from '../settings.ts';
 import { isMap, listOf, under } from '../yaml.ts';
 
 /** Rancher's RKE 1, `cluster.yml`: nodes with lists of roles. */
@@ -52,7 +53,22 @@ export const rke: DocumentFormat = {
       ['nodePorts', 'services', 'kube-api', 'service_node_port_range'],
       ['dnsDomain', 'services', 'kubelet', 'cluster_domain'],
       ['extraSans', 'authentication', 'sans'],
+      ['cni', 'network', 'plugin'],
+      ['flannelBackend', 'network', 'options', 'flannel_backend_type'],
+      ['kubeletDir', 'services', 'kubelet', 'extra_args', 'root-dir'],
+      ['metricsServer', 'monitoring', 'provider'],
     ]);
+    const backup = root.at('services', 'etcd', 'backup_config');
+    if (!isOff(backup.at('enabled').text() ?? ''))
+      settings.push(
+        ...backup.at('interval_hours').setting('backupInterval', 'h'),
+        ...backup.at('retention').setting('backupRetention'),
+      );
+    const registry = root
+      .at('private_registries')
+      .items()
+      .find((one) => one.at('is_default').text() === 'true');
+    settings.push(...(registry?.at('url').setting('registry') ?? []));
     return {
       hosts: hosts.filter(({ name }) => nodes.has(name)),
       bastions: address === undefined ? [] : [{ address, port: bastion.at('port').text(), ...loginOf(loginAt(bastion)) }],

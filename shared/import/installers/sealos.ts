@@ -1,5 +1,5 @@
 import type { DocumentFormat } from '../format.ts';
-import { loginOf, mostNodes, type FoundHost, type FoundLogin } from '../found.ts';
+import { loginOf, mostNodes, type FoundHost, type FoundLogin, type FoundSetting } from '../found.ts';
 import { sortedBy } from '../inventory.ts';
 import { left as untaken } from '../left.ts';
 import { Reading } from '../reading.ts';
@@ -37,7 +37,7 @@ export const sealos: DocumentFormat = {
         const ownLogin = loginOf(loginAt(own)).login;
         const ownPort = own.at('port').text();
         return ips.texts().map((ip) => {
-          const [address = '', typed] = ip.split(':');
+          const [, address = ip, typed] = /^([^:]+|\[.+\]):(\d+)$/.exec(ip) ?? [];
           const host = {
             address,
             port: typed ?? ownPort ?? port,
@@ -52,16 +52,21 @@ export const sealos: DocumentFormat = {
     const hosts = rows.flatMap(({ host }): FoundHost[] =>
       nodes.has(host.address) ? [{ ...host, roles: nodes.get(host.address) }] : [],
     );
-    const images = root.at('spec', 'image').texts();
-    const versions = images.flatMap((image) => /\/kubernetes(?:-\w+)?:(v.+)$/.exec(image)?.[1] ?? []);
-    const settings = [
-      ...root.settings([['name', 'metadata', 'name']]),
-      ...versions.map((value) => ({ field: 'kubernetes', value, from: 'spec.image' }) as const),
-    ];
-    const others = images.length > versions.length ? [untaken('setting', 'spec.image', 'unused')] : [];
+    const images = root.at('spec', 'image').texts().map(settingOfImage);
+    const settings = [...root.settings([['name', 'metadata', 'name']]), ...images.flatMap((one) => one ?? [])];
+    const others = images.includes(undefined) ? [untaken('setting', 'spec.image', 'unused')] : [];
     return { hosts, settings, left: [...left, ...others, ...root.rest()], problems: [] };
   },
 };
+
+/** sealos installs Kubernetes, the CNI and add-ons from an image each. */
+function settingOfImage(image: string): FoundSetting | undefined {
+  const [, name = '', tag = ''] = /([\w-]+)(?::([^/]+))?$/.exec(image) ?? [];
+  const from = 'spec.image';
+  if (/^kubernetes(-\w+)?$/.test(name) && tag.startsWith('v')) return { field: 'kubernetes', value: tag, from };
+  if (/^(calico|flannel|canal|cilium|kube-ovn)$/.test(name)) return { field: 'cni', value: name, from };
+  return name === 'metrics-server' ? { field: 'metricsServer', value: 'true', from } : undefined;
+}
 
 function loginAt(place: Reading): FoundLogin {
   const login = {

@@ -20,3 +20,7 @@ export function severalIn(cell: string): { readonly ipv4: readonly string[]; rea
   const ipv6 = all.filter((one) => /^(?=.*:.*:)[\da-f:]+(%\w+)?$/i.test(one));
   return all.length > 1 && ipv4.length + ipv6.length === all.length ? { ipv4, ipv6 } : { ipv4: [], ipv6: [] };
 }
+
+/** Whether a text is an IPv6 address, maybe in brackets or with a prefix length. A MAC address is not. */
+export const isIpv6 = (text: string): boolean =>
+  /^\[?(?=[\da-f:]*::|(?:[\da-f]{1,4}:){7})[\da-f:.]{3,45}(?:%\w+)?(?:\](?::\d+)?|\/\d+)?$/i.test(text);

@@ -24,3 +24,11 @@ export function wrongCell(column: Column, value: string, at: string): Problem[] 
   const typed = column === 'port' ? wholeNumber(value) : plain(value);
   return schema.safeParse(typed).success ? [] : [wrong(value, format)];
 }
+
+/** A whole number without a spreadsheet's format: `22.0`, `2,222`, `2.2E+01`, `'22`, `="22"`. */
+export const unformatted = (text: string): string =>
+  plain(text)
+    .replace(/^'|^="(.*)"$/, '$1')
+    .replace(/^\d(\.\d+)?e\+0?[1-4]$/i, (number) => String(Number(number)))
+    .replace(/(?<=\d)[.,]0{1,2}$/, '')
+    .replace(/^(\d{1,2})(?:[, '’]|\.(?!000))(\d{3})$/, '$1$2');

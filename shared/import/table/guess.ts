@@ -1,7 +1,7 @@
 import { plain } from '../../draft/lists.ts';
 import { mostNodes, type Roles } from '../found.ts';
 import { rolesOf } from '../roles.ts';
-import { looksLikeAddress } from './address.ts';
+import { isIpv6, looksLikeAddress } from './address.ts';
 import type { Column } from './columns.ts';
 import { isRowNumber, type Cell, type Row, type SortedRow } from './row.ts';
 
@@ -18,12 +18,15 @@ interface Word extends Cell {
 /** `master`; but `master1` and `k8s-master` may be names. */
 const isOnlyRole = ({ text, role }: Word): boolean => role !== undefined && !/\d/.test(text);
 /** Smaller numbers are processors or memory. */
-const isPort = ({ text }: Cell): boolean => /^(22|\d{3,5})$/.test(plain(text));
+const isPort = ({ text }: Cell): boolean => /^(22|\d{3,5})(\.0+)?$/.test(plain(text));
 const isUsualUser = (text: string): boolean =>
   /^(root|admin|administrator|ubuntu|centos|debian|rocky|ops|deploy|kylin|uos|ec2-user)$/.test(text);
 /** A word with small and capital letters is more likely a password. */
 const looksLikeName = ({ text }: Cell): boolean =>
   /^[a-z][\w.:[\]-]*$/i.test(text) && (text === text.toLowerCase() || text === text.toUpperCase());
+
+/** Other words may be users, such as `ansible`. */
+const isRemark = (text: string): boolean => /\p{Script=Han}|^\W?vip\W?$/iu.test(text);
 
 /** Whether two words are a user and a password. `hunter2` is no user, because numbers are usual in passwords. */
 function areLogin({ text: user }: Cell, { text: password }: Cell, isNamed: boolean): boolean {
@@ -51,7 +54,8 @@ function partsOf({ cells, at }: Row): Parts | undefined {
     .slice(0, comment === -1 ? cells.length : comment)
     .map((text, i) => ({ text: text.replace(/\s#\s.*$/, ''), at: at(i) }))
     .filter(({ text }) => text !== '');
-  const isAddress = all.map(({ text }) => looksLikeAddress(text));
+  const form = all.some(({ text }) => looksLikeAddress(text)) ? looksLikeAddress : isIpv6;
+  const isAddress = all.map(({ text }) => form(text));
   const first = isAddress.indexOf(true);
   if (first === -1) return undefined;
   const words = all.map((cell): Word => ({ ...cell, role: rolesOf(cell.text) }));
@@ -148,7 +152,7 @@ function guessed({ addresses, before, after }: Parts, habits: Habits): SortedRow
       'password',
       toUser.find((word) => !isPort(word)),
     );
-  return { cells, unknown: [...open].map((word) => word.at) };
+  return { cells, unknown: [...open].map((word) => word.at), remarks: [...open].map(({ text }) => text).filter(isRemark) };
 }
 
 /** The name among the cells before the address, of which one may be the role. */

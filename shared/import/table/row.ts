@@ -16,6 +16,8 @@ export interface Cell {
 export interface SortedRow {
   readonly cells: ReadonlyMap<Column, Cell>;
   readonly unknown: readonly string[];
+  /** The texts that were not read. They may say what the host is for. */
+  readonly remarks: readonly string[];
 }
 
 /** Whether a cell is the number of its row: `1`, `2.` or `3)`. */

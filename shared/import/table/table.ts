@@ -1,13 +1,14 @@
 import { problem, type Problem } from '../../problems/problem.ts';
-import { loginOf, mostNodes, type Found, type FoundHost } from '../found.ts';
+import { endpointOf, loginOf, mostNodes, type Found, type FoundHost } from '../found.ts';
 import { sortedBy } from '../inventory.ts';
 import { left, type Left, type Reason } from '../left.ts';
 import { expand } from '../ranges.ts';
-import { dutiesOf, isMasterByName, rolesOf, type Duty } from '../roles.ts';
-import { looksLikeAddress, partsOfAddress, severalIn } from './address.ts';
-import { wrongCell } from './cell.ts';
+import { dutiesOf, isControlNode, isMasterByName, rolesIn, rolesOf, saysMaster, type Duty } from '../roles.ts';
+import { isIpv6, looksLikeAddress, partsOfAddress, severalIn } from './address.ts';
+import { unformatted, wrongCell } from './cell.ts';
 import type { Column } from './columns.ts';
 import { guesserFor } from './guess.ts';
+import { otherUse, settingOfRow, vipsBelow } from './planning.ts';
 import type { Cell, Row, SortedRow } from './row.ts';
 import { columnsOf, sortedByTitles, titlesAt, unknownTitles, withoutComments } from './titles.ts';
 
@@ -16,7 +17,8 @@ const mostColumns = 64;
 
 /** Reads the hosts of a table. The titles name the columns; without titles, the columns are guessed from their cells. */
 export function hostsOfTable(rows: readonly Row[]): Found {
-  const filled = withRepeated(withoutComments(rows.filter(({ cells }) => cells.some(Boolean)))).flatMap(eachAddress);
+  const all = withRepeated(withoutComments(rows.filter(({ cells }) => cells.some(Boolean))));
+  const filled = all.filter((row) => settingOfRow(row) === undefined).flatMap(eachAddress);
   const wide = Math.max(0, ...filled.slice(0, mostNodes).map(({ cells }) => cells.length));
   if (wide > mostColumns)
     return { hosts: [], left: [], problems: [problem('import.too-large', { size: wide, limit: mostColumns, what: 'columns' })] };
@@ -24,13 +26,15 @@ export function hostsOfTable(rows: readonly Row[]): Found {
   const head = at === undefined ? undefined : filled[at];
   const body = at === undefined ? filled : filled.slice(at + 1);
   const titles = head && columnsOf(head, body);
+  const vips = head ? vipsBelow(head, body) : [];
   const notes: Left[] = [
     ...filled.slice(0, at ?? 0).map((row) => leftAt(row.at(0), 'heading')),
-    ...(head && titles ? unknownTitles(head, titles, body) : []),
+    ...(head && titles ? unknownTitles(head, titles, body) : []).filter(({ name }) => !vips.some(({ from }) => from === name)),
   ];
-  const sort = titles ? (row: Row) => sortedByTitles(row, titles) : guesserFor(body);
+  const sort = head && titles ? (row: Row) => sortedByTitles(row, titles, head) : guesserFor(body);
   const problems: Problem[] = [];
   const found: FoundRow[] = [];
+  const isEverywhere = repeatedIn(body);
   let heading: Cell | undefined;
   for (const row of body) {
     if (found.length > mostNodes) break;
@@ -40,11 +44,28 @@ export function hostsOfTable(rows: readonly Row[]): Found {
     if (said && (heading !== undefined || rolesOf(said.text) !== 'worker')) heading = said;
     else if (sorted) {
       const cells = heading ? new Map<Column, Cell>([['roles', heading], ...sorted.cells]) : sorted.cells;
-      found.push(...hostsOfRow({ ...sorted, cells }, notes, problems));
+      found.push(
+        ...hostsOfRow({ ...sorted, cells, remarks: sorted.remarks.filter((text) => !isEverywhere(text)) }, notes, problems),
+      );
     } else notes.push(leftAt(row.at(0), 'not-understood'));
   }
-  const { left: untaken, ...sorted } = sortedRows(found);
-  return { ...sorted, left: [...notes, ...untaken], problems };
+  const isVip = ({ host, duties }: FoundRow): boolean =>
+    duties?.has('vip') === true && rolesIn(duties) === undefined && host.address !== undefined;
+  const { left: untaken, ...sorted } = sortedRows(found.filter((row) => !isVip(row)));
+  const settings = [
+    ...found.filter(isVip).map(({ host }) => endpointOf(host)),
+    ...vips,
+    ...all.flatMap((row) => settingOfRow(row) ?? []),
+  ];
+  return { ...sorted, settings, left: [...notes, ...untaken], problems };
+}
+
+/** Whether most rows have a text, so that it says nothing about one of them. */
+function repeatedIn(rows: readonly Row[]): (text: string) => boolean {
+  const counts = new Map<string, number>();
+  for (const { cells } of rows.slice(0, mostNodes))
+    for (const text of new Set(cells)) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return (text) => (counts.get(text) ?? 0) > Math.max(1, rows.length / 2);
 }
 
 /** Fills in the cells that say `同上`: the same as above. */
@@ -77,22 +98,32 @@ interface FoundRow {
   readonly host: FoundHost;
   /** Undefined if the row has no role, or an unknown one. */
   readonly duties: ReadonlySet<Duty> | undefined;
-  readonly saysRole: boolean;
+  /** What its cell for the role says. */
+  readonly role: string | undefined;
 }
 
 /** Sorts the rows into nodes, bastions and others. A row without a role is a node, and a master if it is named so. */
 function sortedRows(rows: readonly FoundRow[]): Pick<Found, 'hosts' | 'bastions' | 'left'> {
   const nameOf = ({ name, address }: FoundHost): string => name ?? address ?? '';
-  const known = rows.map(({ host, duties, saysRole }) =>
-    !saysRole && isMasterByName(nameOf(host)) ? new Set<Duty>(['master']) : duties,
-  );
+  const known = rows.map(({ host, duties, role }) => duties ?? (role === undefined ? dutiesByName(nameOf(host)) : undefined));
+  const hasMasters = rows.some(({ role = '' }) => saysMaster(role));
+  const assumedOf = ({ host, role }: FoundRow): FoundHost['assumed'] => {
+    if (role === undefined) return 'role-from-name';
+    return hasMasters && isControlNode(role) && !isMasterByName(nameOf(host)) ? 'control-node' : undefined;
+  };
   const byIndex = new Map(known.flatMap((duties, i) => (duties === undefined ? [] : [[String(i), duties] as const])));
   const { nodes, bastions, left: untaken } = sortedBy(byIndex);
   const at = (index: string): FoundHost => rows[Number(index)]?.host ?? {};
-  const silent = rows.some(({ duties }) => duties) ? rows.filter(({ saysRole }, i) => !saysRole && !known[i]) : [];
+  const silent = rows.some(({ duties, role }) => duties && role)
+    ? rows.filter(({ role }, i) => role === undefined && !known[i])
+    : [];
   return {
-    hosts: rows.flatMap(({ host }, i) =>
-      known[i] === undefined ? [host] : nodes.has(String(i)) ? [{ ...host, roles: nodes.get(String(i)) }] : [],
+    hosts: rows.flatMap((row, i) =>
+      known[i] === undefined
+        ? [row.host]
+        : nodes.has(String(i))
+          ? [{ ...row.host, roles: nodes.get(String(i)), assumed: assumedOf(row) }]
+          : [],
     ),
     bastions: bastions.map(at).map(({ address = '', port, login }) => ({ address, port, login })),
     left: [
@@ -102,14 +133,24 @@ function sortedRows(rows: readonly FoundRow[]): Pick<Found, 'hosts' | 'bastions'
   };
 }
 
-function hostsOfRow({ cells, unknown }: SortedRow, notes: Left[], problems: Problem[]): FoundRow[] {
+/** The roles that a host's name stands for: `k8s-master01`, `cp1`, `k8s-node01`. */
+function dutiesByName(name: string): ReadonlySet<Duty> | undefined {
+  if (isMasterByName(name)) return new Set(['master']);
+  return /(?<![a-z])(worker|agent)|k8s[_-]?node/i.test(name) && rolesOf(name) === 'worker' ? new Set(['worker']) : undefined;
+}
+
+function hostsOfRow({ cells, unknown, remarks }: SortedRow, notes: Left[], problems: Problem[]): FoundRow[] {
   notes.push(...unknown.map((at) => leftAt(at, 'not-understood')));
   const found = new Map(cells);
   for (const column of ['address', 'nodeAddress'] as const) keepOneAddress(found, column, notes);
+  const [, addition = ''] = /[(（]([^()（）]*)[)）]$/.exec(found.get('address')?.text ?? '') ?? [];
   takeApart(found);
+  const port = found.get('port');
+  if (port) found.set('port', { ...port, text: unformatted(port.text) });
   const text = (column: Column): string | undefined => found.get(column)?.text;
   const role = found.get('roles');
-  const duties = role && dutiesOfCell(role.text);
+  const use = otherUse({ name: text('name') ?? text('hostname') ?? '', role: role?.text ?? '', remarks: [...remarks, addition] });
+  const duties = use === undefined ? role && dutiesOfCell(role.text) : new Set([use]);
   if (role && !duties?.size) problems.push(problem('import.role', { at: role.at, found: role.text.slice(0, 80) }));
   for (const column of ['port', 'interface', 'labels', 'taints', 'storageRoot'] as const) {
     const typed = found.get(column);
@@ -123,7 +164,7 @@ function hostsOfRow({ cells, unknown }: SortedRow, notes: Left[], problems: Prob
     ...loginOf({ user: text('user'), password, becomePassword }),
   };
   const known = duties?.size === 0 ? undefined : duties;
-  return spread(found, problems).map((host) => ({ host: { ...common, ...host }, duties: known, saysRole: role !== undefined }));
+  return spread(found, problems).map((host) => ({ host: { ...common, ...host }, duties: known, role: role?.text }));
 }
 
 /** The duties in a role's cell; first letters are abbreviations of roles. */
@@ -173,6 +214,10 @@ function spread(found: ReadonlyMap<Column, Cell>, problems: Problem[]): FoundHos
   for (const column of ['name', 'address', 'nodeAddress', 'hostname'] as const) {
     const typed = found.get(column);
     if (!typed) continue;
+    if (isIpv6(typed.text)) {
+      lists.push({ column, all: [typed.text], at: typed.at });
+      continue;
+    }
     const expanded = expand(typed.text, mostNodes);
     if ('wrong' in expanded) {
       problems.push(
@@ -196,9 +241,11 @@ function spread(found: ReadonlyMap<Column, Cell>, problems: Problem[]): FoundHos
     // one name for many addresses gets numbers; one address for many names is used only once
     return column === 'name' || column === 'hostname' ? `${only}-${i + 1}` : i === 0 ? only : undefined;
   };
-  return Array.from({ length: count }, (_, i) =>
-    Object.fromEntries(
+  const isNumbered = count > 1 && lists.some(({ column, all }) => column === 'name' && all.length === 1);
+  return Array.from({ length: count }, (_, i) => ({
+    isNumbered,
+    ...Object.fromEntries(
       lists.flatMap(({ column, all }) => (of(all, column, i) === undefined ? [] : [[column, of(all, column, i)]])),
     ),
-  );
+  }));
 }

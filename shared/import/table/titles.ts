@@ -1,3 +1,4 @@
+import { plain } from '../../draft/lists.ts';
 import { left, type Left } from '../left.ts';
 import { isVague, rolesOf } from '../roles.ts';
 import { looksLikeAddress } from './address.ts';
@@ -46,11 +47,18 @@ export function columnsOf({ cells: titles }: Row, body: readonly Row[]): Titles 
   const isFound = named.some((column, i) => hasAddresses[i] && (column === 'address' || column === 'nodeAddress'));
   const found = isFound ? -1 : hasAddresses.indexOf(true);
   const has = (...columns: readonly Column[]) => columns.some((column) => named.includes(column));
-  const roles = has('roles') ? -1 : named.findIndex((column, i) => column === undefined && areRoles(body.slice(0, sample), i));
+  // guides write the hosts' names below `角色`
+  const names = has('name', 'hostname')
+    ? -1
+    : named.findIndex((column, i) => column === 'roles' && areNames(body.slice(0, sample), i));
+  const roles = named.some((column, i) => column === 'roles' && i !== names)
+    ? -1
+    : named.findIndex((column, i) => column === undefined && areRoles(body.slice(0, sample), i));
   const isOnlyPublic = named.every((column, i) => column !== 'address' || isPublic(titles[i] ?? ''));
   return named.map((column, i) => {
     if (i === found) return 'address';
     if (i === roles) return 'roles';
+    if (i === names) return 'name';
     // `数据盘` may also stand above sizes
     if (column === 'storageRoot' && !body.some(({ cells }) => cells[i]?.startsWith('/'))) return undefined;
     if (column === 'address' && !hasAddresses[i] && hasAddresses.includes(true))
@@ -76,6 +84,15 @@ function areRoles(rows: readonly Row[], column: number): boolean {
   return filled.some((cell) => !isVague(cell)) && filled.filter((cell) => rolesOf(cell)).length * 2 > filled.length;
 }
 
+/** Whether most cells of a column are host names rather than roles: `k8s-master`, `node1`. Roles are repeated. */
+function areNames(rows: readonly Row[], column: number): boolean {
+  const filled = rows.flatMap(({ cells }) => (isBlank(cells[column] ?? '') ? [] : [cells[column] ?? '']));
+  const numbered = filled.filter((cell) => /^[a-z][\w.-]*\d$/i.test(cell));
+  const prefixed = filled.filter((cell) => /^(k8s|k3s|kube)[\w.-]*[a-z]$/i.test(cell));
+  const others = filled.filter((cell) => !numbered.includes(cell));
+  return (numbered.length + prefixed.length) * 2 >= Math.max(1, filled.length) && new Set(others).size === others.length;
+}
+
 /** An empty cell, also if a dash says so. */
 const isBlank = (text: string): boolean => /^(?:[-–—/]*|无|n\/a)$/i.test(text);
 
@@ -87,8 +104,8 @@ export const unknownTitles = ({ cells }: Row, titles: Titles, body: readonly Row
       : [left('column', title === '' ? String(i + 1) : title, 'unused')],
   );
 
-/** Sorts the cells of a row by the titles above them. */
-export function sortedByTitles({ cells, at }: Row, titles: Titles): SortedRow {
+/** Sorts the cells of a row by the titles above them. The result is undefined for a row that is no host. */
+export function sortedByTitles({ cells, at }: Row, titles: Titles, head: Row): SortedRow | undefined {
   const sorted = new Map<Column, Cell>();
   const unknown: string[] = [];
   cells.forEach((text, i) => {
@@ -104,5 +121,14 @@ export function sortedByTitles({ cells, at }: Row, titles: Titles): SortedRow {
     sorted.set('address', inside);
     sorted.delete('nodeAddress');
   }
-  return { cells: sorted, unknown };
+  const name = sorted.get('name');
+  // a note, a total, another table, or the titles again
+  const label = (name ?? sorted.get('address'))?.text ?? '';
+  const isHost = /^(?!total$)[\w.:~[\]-]+$/i.test(label) || rolesOf(sorted.get('roles')?.text ?? '') !== undefined;
+  const hasAddress = cells.some((text) => /\d\.\d+\.\d/.test(plain(text)));
+  if ((!isHost && !hasAddress) || cells.join() === head.cells.join()) return undefined;
+  // names below `角色` say the roles too
+  if (name && !sorted.has('roles') && columnOf(head.cells[titles.indexOf('name')] ?? '') === 'roles' && rolesOf(name.text))
+    sorted.set('roles', name);
+  return { cells: sorted, unknown, remarks: cells.filter((text, i) => titles[i] === undefined && !isBlank(text)) };
 }

@@ -1,0 +1,38 @@
+import type { DocumentFormat, Read } from '../format.ts';
+import { Reading } from '../reading.ts';
+import { entriesOf } from '../yaml.ts';
+
+/** The config.yaml of K3s or RKE2. Its keys are the flags of the server. */
+export const k3s: DocumentFormat = {
+  kind: 'k3s',
+  recognises: (document) =>
+    entriesOf(document).some(([key]) =>
+      /^(tls-san|cluster-cidr|service-cidr|flannel-backend|cluster-init|write-kubeconfig-mode)$/.test(key),
+    ),
+  read: readK3s,
+};
+
+export function readK3s(document: unknown): Read {
+  const root = Reading.of(document);
+  const settings = root.settings([
+    ['cni', 'cni'],
+    ['flannelBackend', 'flannel-backend'],
+    ['podSubnet', 'cluster-cidr'],
+    ['serviceSubnet', 'service-cidr'],
+    ['nodePorts', 'service-node-port-range'],
+    ['dnsDomain', 'cluster-domain'],
+    ['extraSans', 'tls-san'],
+    ['localPath', 'default-local-storage-path'],
+    ['backupRetention', 'etcd-snapshot-retention'],
+  ]);
+  return { hosts: [], settings, left: root.rest(), problems: [] };
+}
+
+/** The flags of a command line as the keys of config.yaml: `--tls-san a --tls-san=b`. */
+export function k3sFlags(line: string): Record<string, string[]> {
+  const flags = new Map<string, string[]>();
+  const form = /(?:^|\s)--([a-z][\w-]*)(?:(?:=|\s+)(?!--)["']?(\{\{[^{}]*\}\}|[^\s"']+))?/g;
+  for (const [, name = '', value = 'true'] of line.slice(0, 8192).matchAll(form))
+    flags.set(name, [...(flags.get(name) ?? []), value]);
+  return Object.fromEntries(flags);
+}
