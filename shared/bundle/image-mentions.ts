@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import { isMapping, type KubernetesObject } from '../text/kubernetes-yaml.ts';
 import { withoutDigest } from './pods.ts';
 import { readReference, referenceName } from './reference.ts';
@@ -107,6 +108,21 @@ export function mentionsIn(objects: readonly KubernetesObject[], known: readonly
     }
   return [...all.values()].filter(({ image }) => !known.includes(fullName(image)));
 }
+
+const properties = z.object({ properties: z.record(z.string(), z.unknown()) });
+const version = z.object({ schema: z.object({ openAPIV3Schema: z.object({ properties: z.object({ spec: properties }) }) }) });
+const definition = z.object({
+  kind: z.literal('CustomResourceDefinition'),
+  spec: z.object({ names: z.object({ kind: z.string() }), versions: z.array(version) }),
+});
+
+/** The kinds that these objects define with a field for an image. Their operator may have the default in its program alone. */
+export const kindsWithImages = (objects: readonly KubernetesObject[]): string[] =>
+  objects.flatMap((object) => {
+    const { spec } = definition.safeParse(object).data ?? {};
+    const fields = spec?.versions.flatMap(({ schema }) => Object.keys(schema.openAPIV3Schema.properties.spec.properties));
+    return spec && fields?.some((field) => /^image(Name)?$/.test(field)) ? [spec.names.kind] : [];
+  });
 
 /** An image's name as a bundle has it: `nginx:1.29` is `docker.io/library/nginx:1.29`. What is no name stays as it is. */
 export function fullName(image: string): string {

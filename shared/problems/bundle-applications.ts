@@ -107,6 +107,21 @@ export const bundleApplicationProblems = {
       remedies: ['与厂商的镜像列表核对', ...addImages.zh],
     }),
   }),
+  'build.operator-images': kind<{ source: string; kinds: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An operator may start images that its manifest or chart does not name',
+      found: `${p.source} defines ${list(p.kinds)} with a field for an image, but names no image for it`,
+      expected: 'every image that the application starts at the site',
+      remedies: ["Look up the default images in the vendor's documentation", ...addImages.en],
+    }),
+    zh: (p) => ({
+      what: 'Operator 可能启动其清单或 chart 中没有写出的镜像',
+      found: `${p.source} 定义的 ${list(p.kinds, '、')} 带有镜像字段，但没有给出镜像`,
+      expected: '应用在现场会启动的全部镜像',
+      remedies: ['在厂商文档中查找默认镜像', ...addImages.zh],
+    }),
+  }),
   'build.helm-missing': kind<{ chart: string }>({
     retry: false,
     en: (p) => ({

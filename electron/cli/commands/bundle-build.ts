@@ -106,7 +106,7 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
     ]);
     const total = say.built(built.parts, megabytes(built.fetched), megabytes(built.present));
     console.print(`${[...contents, total, ...built.files].join('\n')}\n`);
-    console.warnings(built.doubts.map(warning));
+    console.warnings(built.doubts.map((doubt) => ({ check: 'bundle', ...warning(doubt) })));
     return exit.success;
   } finally {
     shown.end();

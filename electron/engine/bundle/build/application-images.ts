@@ -73,6 +73,8 @@ export function summaryOf(
 ): Omit<BuildSummary, 'unpinned'> {
   const missing = ({ mentions }: Source) => mentions.filter(({ image }) => !bundled.has(fullName(image)));
   const doubtsOf = (one: Source): Problem[] => {
+    const { part, kinds = [], mentions } = one;
+    if (kinds.length > 0 && mentions.length === 0) return [problem('build.operator-images', { source: part.name, kinds })];
     const all = missing(one);
     if (all.length === 0) return [];
     const evidence = all.flatMap(({ image }) => {
@@ -81,7 +83,7 @@ export function summaryOf(
       return code === undefined ? [] : [`${image}: ${code}${detail === undefined ? '' : ` (${String(detail)})`}`];
     });
     const images = all.map(({ image, object }) => `${image} (${object})`);
-    return [problem('build.image-candidates', { source: one.part.name, images }, evidence.length > 0 ? { evidence } : {})];
+    return [problem('build.image-candidates', { source: part.name, images }, evidence.length > 0 ? { evidence } : {})];
   };
   return {
     contents: sources.map((one) => ({ kind: kindOf(one), name: one.part.name, images: imagesOf(one, bundled) })),

@@ -186,6 +186,14 @@ describe('the images that an operator starts', () => {
     expect(onWorker({ ...named, pull: true })).toEqual([]);
   });
 
+  it('are doubted if a custom resource has a field for one, and none is named', async () => {
+    const schema = { openAPIV3Schema: { properties: { spec: { properties: { imageName: { type: 'string' } } } } } };
+    const spec = JSON.stringify({ names: { kind: 'Database' }, versions: [{ schema }] });
+    const definition = `apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: { name: d }\nspec: ${spec}\n`;
+    const { doubts } = await build({ files: [await saved('shop.yaml', `${definition}---\n${deployment()}`)] });
+    expect(doubts).toMatchObject([{ code: 'build.operator-images', params: { kinds: ['Database'] } }]);
+  });
+
   it('are doubted if they have a digest', async () => {
     const pinned = `${image('engine')}@${digest}`;
     const { doubts } = await build({ files: [await saved('shop.yaml', deployment(`args: ['${pinned}']`))] });

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { z } from 'zod';
-import { type Mention, mentionsIn } from '../../../../shared/bundle/image-mentions.ts';
+import { kindsWithImages, type Mention, mentionsIn } from '../../../../shared/bundle/image-mentions.ts';
 import { containersOf, podsOf } from '../../../../shared/bundle/pods.ts';
 import { readRendered } from '../../../../shared/bundle/read-manifest.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
@@ -23,6 +23,7 @@ interface Chart {
 interface ChartImages {
   readonly images: readonly string[];
   readonly mentions: readonly Mention[];
+  readonly kinds?: readonly string[];
   readonly doubts: readonly Problem[];
   /** Set if this machine has no Helm. */
   readonly unread?: string;
@@ -62,7 +63,7 @@ export async function chartImages(
       : []),
     ...(pulled.length > 0 ? [problem('build.chart-pulls', { chart: name, images: [...new Set(pulled)] })] : []),
   ];
-  return { images, mentions, doubts };
+  return { images, mentions, kinds: kindsWithImages(objects), doubts };
 }
 
 async function render(chart: string, kubernetes: string, signal: AbortSignal): Promise<{ text: string } | { unread: string }> {

@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { FAILSAFE_SCHEMA, load, YAMLException } from 'js-yaml';
 import { z } from 'zod';
-import { type Mention, mentionsIn } from '../../../../shared/bundle/image-mentions.ts';
+import { kindsWithImages, type Mention, mentionsIn } from '../../../../shared/bundle/image-mentions.ts';
 import { podsOf } from '../../../../shared/bundle/pods.ts';
 import { readManifest } from '../../../../shared/bundle/read-manifest.ts';
 import { pinnedDigest } from '../../../../shared/catalog/digests.ts';
@@ -31,6 +31,8 @@ export interface Source {
   readonly images: readonly string[];
   /** The images that it names elsewhere. */
   readonly mentions: readonly Mention[];
+  /** The custom resources that it defines with a field for an image. */
+  readonly kinds?: readonly string[];
   readonly doubts: readonly Problem[];
   /** Why the images of a chart are not known. */
   readonly unread?: string;
@@ -74,7 +76,7 @@ export async function publishedFile({ url, licence }: PublishedFile, { cache, cl
   if (!('text' in source.part))
     throw new ProblemError(problem('build.malformed', { url: shown(place), reason: 'it has no Kubernetes objects' }));
   // the component knows what else it needs
-  return { ...source, mentions: [] };
+  return { ...source, mentions: [], kinds: [] };
 }
 
 /** Adds the text of a manifest to its part. YAML or JSON of another sort has none. @throws {ProblemError} `build.*` */
@@ -98,7 +100,7 @@ async function withText(part: FilePart, path: string, cache: Cache): Promise<Sou
       : []),
     ...(pinned.length > 0 ? [problem('build.manifest-digests', { file: part.name, images: pinned })] : []),
   ];
-  return { part: { ...part, text }, images, mentions, doubts };
+  return { part: { ...part, text }, images, mentions, kinds: kindsWithImages(objects), doubts };
 }
 
 function objectsOf(text: string, path: string): KubernetesObject[] {
