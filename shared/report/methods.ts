@@ -74,6 +74,10 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     en: ['Read the routes', 'One leads to the service network'],
     zh: ['读取路由表', '有通往 Service 网段的路由'],
   },
+  proxy: {
+    en: ['Read the proxy variables of systemd and of the login', 'None is set, or the cluster does not use them'],
+    zh: ['读取 systemd 和登录环境的代理变量', '未设置，或集群不使用它们'],
+  },
   system: {
     en: ['Read architecture, CPUs, memory, systemd, cgroups and SELinux', 'As Kubernetes requires'],
     zh: ['读取架构、CPU、内存、systemd、cgroup 和 SELinux', '满足 Kubernetes 的要求'],
