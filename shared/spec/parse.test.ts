@@ -277,7 +277,7 @@ describe('contradictions between settings', () => {
       'roles: [worker], labels: { node-role.kubernetes.io/worker: "" }',
       'spec.label-reserved',
     ],
-    ['logs elsewhere on an old version', /1\.34\.4/, '1.29.1\nstorage: { root: /data }', 'spec.logs-version'],
+    ['logs elsewhere on an old version', defaultVersion, '1.29.1\nstorage: { root: /data }', 'spec.logs-version'],
     [
       'a password among the site settings',
       /# time:/,

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { join } from 'node:path';
+import { defaultVersion } from '../../shared/catalog/releases.ts';
 import { bundle, down, inLab, type Lab, labSpec, type LabNode, up, virtualAddress } from '../lab/lab.ts';
 import { files } from '../lab/settings.ts';
 import type { RunEvent } from '../../shared/run/event.ts';
@@ -11,7 +12,7 @@ import { median, row, seconds, table } from './figures.ts';
 import { pack } from '../lab/offline-files.ts';
 import { chainOf, type Span, spansOf } from './spans.ts';
 
-export const version = '1.34.4';
+export const version = defaultVersion;
 export const size = { masters: 3, workers: 1 };
 
 /** The times of one deployment on new nodes, in seconds from the start of the process. */

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { z } from 'zod';
+import { defaultVersion } from '../../shared/catalog/releases.ts';
 import { inLab, labSpec, onNode, up } from '../lab/lab.ts';
 import { succeeded } from '../lab/scenarios/deploy.ts';
 import { newOperator } from '../lab/scenarios/operator.ts';
@@ -15,7 +16,7 @@ export async function strict(stage: Stage): Promise<void> {
     const endpoint = { kind: 'keepalived', address: `10.77.0.${5 + i}`, virtualRouterId: 51 + i } as const;
     const spec = labSpec([node]);
     const rows = spec.nodes.map((one) => ({ ...one, roles: [...one.roles, 'worker' as const] }));
-    const operator = await newOperator(stage, '1.34.4', { ...spec, nodes: rows, endpoint, hardening });
+    const operator = await newOperator(stage, defaultVersion, { ...spec, nodes: rows, endpoint, hardening });
     return { operator, ...(await step(`apply: ${hardening}`, () => succeeded(operator.run('apply')))) };
   });
   const clusters = await Promise.all(deployments);

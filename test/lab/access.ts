@@ -21,7 +21,8 @@ export async function ensureKey(lab: Lab): Promise<string> {
 export const sshArgv = (lab: Lab, node: LabNode): string[] => [
   'ssh',
   ...['-i', files.key(lab), '-o', 'IdentitiesOnly=yes', '-o', `UserKnownHostsFile=${files.knownHosts(lab)}`],
-  ...['-o', 'StrictHostKeyChecking=yes', '-o', 'LogLevel=ERROR', '-o', 'ConnectTimeout=5', '-o', 'ServerAliveInterval=5'],
+  ...['-o', 'StrictHostKeyChecking=yes', '-o', 'LogLevel=ERROR', '-o', `ConnectTimeout=${node.vm ? 120 : 5}`],
+  ...['-o', `ServerAliveInterval=${node.vm ? 60 : 5}`],
   `root@${node.addresses[0] ?? ''}`,
 ];
 
@@ -38,7 +39,7 @@ export async function secretsFile(lab: Lab): Promise<string> {
 }
 
 /** The time limit for an answer, in seconds. */
-const patience = 90;
+const patience = { container: 90, vm: 600 } as const;
 
 /**
  * Waits until a node accepts logins over SSH. It does not wait for the end of the boot: a unit may be waiting for other nodes, as
@@ -49,7 +50,7 @@ export async function answers(lab: Lab, node: LabNode, { signal, tell }: Pick<Wa
     'until { exec 3<>"/dev/tcp/$1/22"; } 2>/dev/null && read -r -t 5 line <&3 && [[ $line == SSH-* ]]; do sleep 0.1; done';
   // until then pam_nologin refuses ops
   const open = 'until ! test -e /run/nologin; do sleep 0.1; done';
-  const wait = { seconds: patience, signal, tell, hint: `see ${files.node(lab, node.name)}/log` };
+  const wait = { seconds: patience[node.vm ? 'vm' : 'container'], signal, tell, hint: `see ${files.node(lab, node.name)}/log` };
   await within({ ...wait, what: `${node.name} to answer on SSH` }, async (deadline) =>
     // its input is a socket, so without --norc bash would read the operator's start-up files
     inLab(lab, ['bash', '--norc', '-c', banner, 'wait', node.addresses[0] ?? ''], { signal: deadline }),

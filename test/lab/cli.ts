@@ -1,11 +1,11 @@
 import { setMaxListeners } from 'node:events';
 import { parseArgs } from 'node:util';
+import { defaultVersion, releaseOf } from '../../shared/catalog/releases.ts';
 import { install, missing, provide } from './needs.ts';
 import { secretsFile, sshArgv } from './access.ts';
 import { inLabHere } from './network.ts';
 import { bundle } from './bundle/bundle.ts';
 import { kit } from './kit/kit.ts';
-import { kubernetesVersions, type KubernetesVersion } from './kit/recipes.ts';
 import { cut, down, list, mend, off, on, shape, up } from './nodes.ts';
 import { labFromEnvironment, type Lab } from './settings.ts';
 import { labSpecYaml } from './spec.ts';
@@ -13,7 +13,7 @@ import { nodeNamed, readState } from './state.ts';
 
 const usage = `npm run lab -- <verb>
   needs                                                what this machine lacks; installs what Debian has
-  up [--masters 3] [--workers 1] [--cards 1|2] [--bare]  starts nodes m1.., w1..
+  up [--masters 3] [--workers 1] [--cards 1|2] [--bare] [--vm m1] [--selinux]   starts nodes m1.., w1..
   down                                                 removes them
   list                                                 the nodes and whether they run
   ssh NODE [CMD...]                                    a shell, or a command, as root
@@ -21,9 +21,9 @@ const usage = `npm run lab -- <verb>
   off NODE | on NODE                                   power
   cut NODE | mend NODE                                 cables
   shape [--rate 200mbit] [--delay 20ms] | --off        a slow line to every node
-  spec [--as ops|root] [--kubernetes 1.34.4] [--etcd external|stacked] [--card 1|2]   a cluster.yaml for these nodes
-  kit [--kubernetes 1.34.4]                            builds the programs that a cluster runs
-  bundle [--kubernetes 1.34.4]                         makes a bundle of them and prints its path
+  spec [--as ops|root] [--kubernetes ${defaultVersion}] [--etcd external|stacked] [--card 1|2]   a cluster.yaml for these nodes
+  kit [--kubernetes ${defaultVersion}]                            builds the programs that a cluster runs
+  bundle [--kubernetes ${defaultVersion}]                         makes a bundle of them and prints its path
   outdated                                             the scenarios that have not passed since the code that they cover changed
   secrets                                              the path of the secrets file that the spec names`;
 
@@ -53,7 +53,10 @@ const options = (args: string[], ...names: string[]) => {
   const strings = Object.fromEntries(names.map((name) => [name, { type: 'string' as const }]));
   return parseArgs({ args, options: strings }).values;
 };
-const version = (value: string | undefined): KubernetesVersion => oneOf('kubernetes', value, kubernetesVersions);
+function version(value = defaultVersion): string {
+  if (!releaseOf(value)) throw new UsageError(`--kubernetes: the catalogue does not have '${value}'`);
+  return value;
+}
 const complain = (line: string): void => void process.stderr.write(`${line}\n`);
 const card = (value: string | undefined): 1 | 2 => (oneOf('card', value, ['1', '2']) === '1' ? 1 : 2);
 
@@ -83,7 +86,14 @@ const verbsOf = (lab: Lab): Record<string, (args: string[]) => Promise<number>> 
   up: async (args) => {
     const { values } = parseArgs({
       args,
-      options: { masters: { type: 'string' }, workers: { type: 'string' }, cards: { type: 'string' }, bare: { type: 'boolean' } },
+      options: {
+        masters: { type: 'string' },
+        workers: { type: 'string' },
+        cards: { type: 'string' },
+        bare: { type: 'boolean' },
+        vm: { type: 'string', multiple: true },
+        selinux: { type: 'boolean' },
+      },
     });
     await provide(['nodes'], signal);
     const nodes = await up(lab, {
@@ -91,6 +101,8 @@ const verbsOf = (lab: Lab): Record<string, (args: string[]) => Promise<number>> 
       workers: count('workers', values.workers, 1),
       cards: card(values.cards),
       bare: values.bare ?? false,
+      vms: values.vm ?? [],
+      selinux: values.selinux ?? false,
       signal,
       tell: complain,
     });

@@ -1,5 +1,6 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { cable, networks, type LabNode } from './topology.ts';
+import { cable, hardwareAddress, networks, type LabNode } from './topology.ts';
 
 export interface ContainerPlaces {
   /** The read-only file system that all nodes share. */
@@ -16,15 +17,11 @@ export interface ContainerPlaces {
  */
 export const disks = ['var', 'data'] as const;
 
-/**
- * The hardware address of a card, which stays the same after a power cut. (udev would change a random one during boot, after
- * other nodes have learned it.)
- */
-const hardwareAddress = (address: string): string =>
-  ['02', '00', ...address.split('.').map((byte) => Number(byte).toString(16).padStart(2, '0'))].join(':');
+/** The version of cgroups on this machine, and so in its containers; a hybrid one counts as 1. */
+export const cgroupVersion = (): 1 | 2 => (existsSync('/sys/fs/cgroup/cgroup.controllers') ? 2 : 1);
 
 /** The configuration of a privileged LXC system container that can run Kubernetes. */
-export function containerConfig(node: LabNode, { tree, directory, cgroup, cgroupVersion }: ContainerPlaces): string {
+export function containerConfig(node: LabNode, { tree, directory, cgroup, cgroupVersion: version }: ContainerPlaces): string {
   const cards = node.addresses.flatMap((address, card) => [
     `lxc.net.${card}.type = veth`,
     `lxc.net.${card}.link = br${card}`,
@@ -44,7 +41,7 @@ export function containerConfig(node: LabNode, { tree, directory, cgroup, cgroup
     'lxc.cap.drop =',
     `lxc.cgroup.dir = ${cgroup}`,
     'lxc.mount.auto = proc:rw sys:rw cgroup:rw:force',
-    `lxc.${cgroupVersion === 2 ? 'cgroup2' : 'cgroup'}.devices.allow = a`,
+    `lxc.${version === 2 ? 'cgroup2' : 'cgroup'}.devices.allow = a`,
     'lxc.autodev = 1',
     'lxc.tty.max = 1',
     'lxc.pty.max = 1024',

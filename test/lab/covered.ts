@@ -24,8 +24,14 @@ const applications = shared('components/application');
  * every scenario deploys a cluster first. That alone does not count: `smoke` and `stacked` cover it.
  */
 export const covered: Readonly<Record<string, readonly string[]>> = {
-  smoke: deployment,
+  smoke: [...deployment, ...shared('catalog'), ...engine('bundle/fetch')],
   stacked: deployment,
+  version: [...shared('catalog', 'templates')],
+  readme: [...deployment, ...units, ...shared('catalog')],
+  selinux: [...shared('planner/prepare.ts'), ...units],
+  conformance: [
+    ...shared('catalog/releases.json', 'templates', 'components/network/flannel', 'components/runtime', 'components/hardening'),
+  ],
   wizard: ['renderer', ...engine('api')],
   'own-network': [...shared('components/network', 'components/bundled-manifest.ts'), ...engine('resources/manifest.ts')],
   applications: [...applications, ...shared('components/add-on', 'planner/components.ts')],

@@ -4,13 +4,13 @@ import { run, succeeds } from './command.ts';
 /** Something that the lab needs on this machine. `package` is its Debian package, if there is one. */
 export interface Need {
   readonly what: string;
-  /** Whether it is needed for running nodes, or for building programs (`kit`). */
-  readonly for: 'nodes' | 'kit';
+  /** Whether it is needed for running nodes, for building programs (`kit`), or only for virtual machines. */
+  readonly for: 'nodes' | 'kit' | 'vm';
   readonly package?: string;
   readonly met: () => Promise<boolean>;
 }
 
-const command = async (name: string): Promise<boolean> => succeeds('sh', ['-c', 'command -v "$0" >/dev/null', name]);
+export const hasCommand = async (name: string): Promise<boolean> => succeeds('sh', ['-c', 'command -v "$0" >/dev/null', name]);
 
 /** Kubernetes' own modules require it. */
 const oldestGo = { major: 1, minor: 26 } as const;
@@ -23,13 +23,16 @@ async function goIsNew(): Promise<boolean> {
 const needs: readonly Need[] = [
   { what: 'Linux', for: 'nodes', met: async () => Promise.resolve(process.platform === 'linux') },
   { what: 'root', for: 'nodes', met: async () => Promise.resolve(process.getuid?.() === 0) },
-  { what: 'LXC', for: 'nodes', package: 'lxc', met: async () => command('lxc-start') },
-  { what: 'iproute2', for: 'nodes', package: 'iproute2', met: async () => (await command('ip')) && command('tc') },
-  { what: 'mmdebstrap', for: 'nodes', package: 'mmdebstrap', met: async () => command('mmdebstrap') },
-  { what: "OpenSSH's client", for: 'nodes', package: 'openssh-client', met: async () => command('ssh-keygen') },
+  { what: 'LXC', for: 'nodes', package: 'lxc', met: async () => hasCommand('lxc-start') },
+  { what: 'iproute2', for: 'nodes', package: 'iproute2', met: async () => (await hasCommand('ip')) && hasCommand('tc') },
+  { what: 'mmdebstrap', for: 'nodes', package: 'mmdebstrap', met: async () => hasCommand('mmdebstrap') },
+  { what: "OpenSSH's client", for: 'nodes', package: 'openssh-client', met: async () => hasCommand('ssh-keygen') },
+  { what: 'QEMU', for: 'vm', package: 'qemu-system-x86', met: async () => hasCommand('qemu-system-x86_64') },
+  { what: 'mke2fs', for: 'vm', package: 'e2fsprogs', met: async () => hasCommand('mke2fs') },
+  { what: 'setfiles', for: 'vm', package: 'policycoreutils', met: async () => hasCommand('setfiles') },
   { what: `Go ${oldestGo.major}.${oldestGo.minor} or later`, for: 'kit', met: goIsNew },
-  { what: 'a C compiler', for: 'kit', package: 'build-essential', met: async () => command('cc') },
-  { what: 'pkg-config', for: 'kit', package: 'pkg-config', met: async () => command('pkg-config') },
+  { what: 'a C compiler', for: 'kit', package: 'build-essential', met: async () => hasCommand('cc') },
+  { what: 'pkg-config', for: 'kit', package: 'pkg-config', met: async () => hasCommand('pkg-config') },
   {
     what: "libseccomp's headers",
     for: 'kit',
@@ -38,15 +41,18 @@ const needs: readonly Need[] = [
   },
 ];
 
-/** What is missing on this machine. */
-export async function missing(): Promise<Need[]> {
-  const met = await Promise.all(needs.map((need) => need.met()));
-  return needs.filter((_, i) => !met[i]);
+export async function unmet(among: readonly Need[]): Promise<Need[]> {
+  const met = await Promise.all(among.map((need) => need.met()));
+  return among.filter((_, i) => !met[i]);
 }
+
+/** What is missing on this machine. */
+export const missing = (wanted: readonly Need['for'][] = ['nodes', 'kit']): Promise<Need[]> =>
+  unmet(needs.filter((need) => wanted.includes(need.for)));
 
 /** Installs Debian packages if this process is allowed to; waits for other installations. @throws CommandError of apt */
 export async function installPackages(packages: readonly string[], signal?: AbortSignal): Promise<void> {
-  if (process.getuid?.() !== 0 || !(await command('apt-get'))) return;
+  if (process.getuid?.() !== 0 || !(await hasCommand('apt-get'))) return;
   const settings = { env: { DEBIAN_FRONTEND: 'noninteractive' }, signal };
   const options = ['-qq', '-y', '-o', 'DPkg::Lock::Timeout=600', '--no-install-recommends', 'install', ...packages];
   if (await succeeds('apt-get', options, settings)) return;
@@ -59,12 +65,11 @@ export async function install(lacking: readonly Need[], signal?: AbortSignal): P
   const packages = lacking.flatMap((need) => need.package ?? []);
   if (!packages.length) return [...lacking];
   await installPackages(packages, signal);
-  return await missing();
+  return await unmet(lacking);
 }
 
 /** Installs everything for nodes or for the kit. @throws naming what cannot be installed */
 export async function provide(wanted: readonly Need['for'][], signal?: AbortSignal): Promise<void> {
-  const lacking = (await missing()).filter((need) => wanted.includes(need.for));
-  const still = (await install(lacking, signal)).filter((need) => wanted.includes(need.for));
+  const still = await install(await missing(wanted), signal);
   if (still.length) throw new Error(`this machine lacks ${still.map((need) => need.what).join(', ')}`);
 }

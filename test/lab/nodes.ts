@@ -4,18 +4,23 @@ import { answers, ensureKey } from './access.ts';
 import { run } from './command.ts';
 import { allowInotify } from './inotify.ts';
 import { endProcesses } from './leftovers.ts';
-import { hostKeyLines, isRunning, kill, makeMachine, start } from './machine.ts';
+import { hostKeyLines, writeIdentity } from './identity.ts';
+import * as container from './machine.ts';
 import { hasNetwork, makeNetwork, plug, removeNetwork, shapePorts, type Shape } from './network.ts';
+import { provide } from './needs.ts';
 import { competeAs } from './processor-time.ts';
-import { nodeTree } from './rootfs.ts';
+import { type NodeImage, nodeTree } from './rootfs.ts';
 import { files, type Lab } from './settings.ts';
 import { nodeNamed, readState, writeState } from './state.ts';
 import { cables, nodesFor, type LabNode, type Size } from './topology.ts';
+import * as vm from './vm.ts';
 import { within } from './within.ts';
 
 export interface UpOptions extends Partial<Size> {
   /** Nodes with systemd, sshd and sudo, and few other packages. */
   readonly bare?: boolean;
+  /** The virtual machines enforce Debian's SELinux policy, instead of running AppArmor. */
+  readonly selinux?: boolean;
   readonly signal?: AbortSignal;
   /** Called with what is being waited for, if it takes a while. */
   readonly tell?: (line: string) => void;
@@ -27,17 +32,36 @@ export interface UpOptions extends Partial<Size> {
  */
 const limits = { tree: 1800, node: 120, network: 60 } as const;
 
+/** What runs a node. It is told by the node's files, because a crashed lab may have no state. */
+const machineOf = (lab: Lab, name: string): Pick<typeof container, 'start' | 'kill' | 'isRunning'> =>
+  vm.exists(lab, name) ? vm : container;
+const isRunning = (lab: Lab, name: string): Promise<boolean> => machineOf(lab, name).isRunning(lab, name);
+
 /** Starts a lab and waits until every node answers. @throws if one is running already; whatever was started is removed then. */
 export async function up(
   lab: Lab,
-  { masters = 3, workers = 1, cards = 1, bare = false, signal, tell = () => undefined }: UpOptions = {},
+  {
+    masters = 3,
+    workers = 1,
+    cards = 1,
+    vms = [],
+    bare = false,
+    selinux = false,
+    signal,
+    tell = () => undefined,
+  }: UpOptions = {},
 ): Promise<LabNode[]> {
-  const nodes = nodesFor({ masters, workers, cards });
+  const nodes = nodesFor({ masters, workers, cards, vms });
   const image = bare ? 'node-bare' : 'node';
   const wait = { signal, tell };
-  const tree = await within({ ...wait, what: `the file system of ${image}`, seconds: limits.tree }, async (limit) =>
-    nodeTree(lab, image, limit),
-  );
+  if (vms.length > 0) await provide(['vm'], signal);
+  const imageOf = (node: LabNode): NodeImage => (node.vm ? (selinux ? 'vm-selinux' : 'vm') : image);
+  const trees = new Map<NodeImage, string>();
+  for (const name of new Set(nodes.map(imageOf)))
+    trees.set(
+      name,
+      await within({ ...wait, what: `the file system of ${name}`, seconds: limits.tree }, (limit) => nodeTree(lab, name, limit)),
+    );
   await allowInotify(nodes.length, tell);
   await mkdir(lab.root, { recursive: true });
   if (existsSync(files.nodes(lab)) || (await hasNetwork(lab)))
@@ -50,12 +74,14 @@ export async function up(
     await Promise.all(
       nodes.map(async (node) => {
         await within({ ...wait, what: `${node.name} to start`, seconds: limits.node }, async (limit) => {
-          await makeMachine(lab, node, tree, publicKey);
-          await start(lab, node.name, limit);
+          await writeIdentity(lab, node, publicKey);
+          await (node.vm ? vm : container).make(lab, node, trees.get(imageOf(node)) ?? '');
+          await machineOf(lab, node.name).start(lab, node.name, limit);
         });
       }),
     );
-    await competeAs(lab, nodes.length);
+    const containers = nodes.length - vms.length;
+    if (containers > 0) await competeAs(lab, containers);
     await writeFile(files.knownHosts(lab), (await Promise.all(nodes.map((node) => hostKeyLines(lab, node)))).join(''));
     await Promise.all(nodes.map((node) => answers(lab, node, wait)));
     return nodes;
@@ -76,7 +102,7 @@ export async function down(lab: Lab, tell: (line: string) => void = () => undefi
 }
 
 const killed = async (lab: Lab, name: string, tell?: (line: string) => void): Promise<void> =>
-  within({ what: `${name} to end`, seconds: limits.node, tell }, async (limit) => kill(lab, name, limit));
+  within({ what: `${name} to end`, seconds: limits.node, tell }, async (limit) => machineOf(lab, name).kill(lab, name, limit));
 
 /** Cuts a node's power: first its cables, so that no connection is closed properly, then the machine. */
 export async function off(lab: Lab, name: string): Promise<void> {
@@ -92,7 +118,9 @@ export async function on(
 ): Promise<void> {
   const node = await nodeNamed(lab, name);
   if (await isRunning(lab, name)) throw new Error(`${name} is on already`);
-  await within({ ...options, what: `${name} to start`, seconds: limits.node }, async (limit) => start(lab, name, limit));
+  await within({ ...options, what: `${name} to start`, seconds: limits.node }, async (limit) =>
+    machineOf(lab, name).start(lab, name, limit),
+  );
   await shapePorts(lab, cables(node), (await readState(lab)).shape);
   if (options.wait ?? true) await answers(lab, node, options);
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { bundleManifest, type ImagePart } from '../../shared/model/bundle.ts';
 import { flannelManifest } from '../../shared/components/network/flannel/manifest.ts';
 import { clusterSpec } from '../../shared/schema/cluster-spec.ts';
-import { kit, type KubernetesVersion } from './lab.ts';
+import { kit } from './lab.ts';
 import { run } from './command.ts';
 import type { Spec } from './scenarios/operator.ts';
 import type { Stage } from './scenarios/stage.ts';
@@ -12,7 +12,7 @@ import type { Stage } from './scenarios/stage.ts';
  * A directory with everything that is needed without Barque (for `straight-line`, or a worker that is prepared by hand): the same
  * programs, images and Flannel manifest. The Keepalived image is left out, because the host's own package is used.
  */
-export async function pack(stage: Stage, version: KubernetesVersion, bundle: string, spec: Spec): Promise<string> {
+export async function pack(stage: Stage, version: string, bundle: string, spec: Spec): Promise<string> {
   const directory = await stage.directory();
   for (const [name, path] of await kit(stage.lab, version, stage.say, stage.signal)) await symlink(path, join(directory, name));
   const { parts } = bundleManifest.parse(JSON.parse(await readFile(join(bundle, 'barque.json'), 'utf8')));
@@ -29,7 +29,7 @@ export async function pack(stage: Stage, version: KubernetesVersion, bundle: str
 }
 
 /** An archive with all images in the OCI layout, for `ctr images import`. */
-async function archive(directory: string, bundle: string, images: readonly ImagePart[]): Promise<void> {
+export async function archive(directory: string, bundle: string, images: readonly ImagePart[]): Promise<void> {
   const manifests = images.map(({ name, digest, size }) => ({
     mediaType: 'application/vnd.oci.image.manifest.v1+json',
     digest,

@@ -4,16 +4,16 @@ import { madeOnce, recipeKey } from './cache.ts';
 import { run } from './command.ts';
 import type { Lab } from './settings.ts';
 
-export type NodeImage = 'node' | 'node-bare';
-export type LayerName = 'netbase';
+export type NodeImage = 'node' | 'node-bare' | 'vm' | 'vm-selinux';
+export type LayerName = 'netbase' | 'tools';
 
-const recipe = (name: 'node' | 'layer'): string => join(import.meta.dirname, 'rootfs', name);
+const recipe = (name: 'node' | 'vm' | 'layer' | 'tools'): string => join(import.meta.dirname, 'rootfs', name);
 const made = async (lab: Lab, name: string, script: string): Promise<string> =>
   join(lab.cache, 'rootfs', `${name}-${recipeKey(await readFile(script))}`);
 
 /** The read-only file system that all nodes share. Creating it takes about half a minute, once. */
 export async function nodeTree(lab: Lab, name: NodeImage, signal?: AbortSignal): Promise<string> {
-  const script = recipe('node');
+  const script = recipe(name.startsWith('vm') ? 'vm' : 'node');
   const path = await madeOnce(
     await made(lab, name, script),
     async (work) => {
@@ -30,7 +30,7 @@ export async function nodeTree(lab: Lab, name: NodeImage, signal?: AbortSignal):
 
 /** The uncompressed tar archive of an image's layer. */
 export async function layerTar(lab: Lab, name: LayerName, signal?: AbortSignal): Promise<string> {
-  const script = recipe('layer');
+  const script = recipe(name === 'tools' ? name : 'layer');
   const path = await madeOnce(
     await made(lab, name, script),
     async (work) => {

@@ -1,6 +1,8 @@
 import { dump } from 'js-yaml';
 import type { z } from 'zod';
+import { defaultVersion, releaseOf } from '../../shared/catalog/releases.ts';
 import { clusterSpec } from '../../shared/schema/cluster-spec.ts';
+import { cgroupVersion } from './container.ts';
 import { virtualAddress, type LabNode } from './topology.ts';
 
 export interface SpecOptions {
@@ -8,28 +10,31 @@ export interface SpecOptions {
   readonly as?: 'ops' | 'root';
   readonly kubernetes?: string;
   readonly etcd?: 'external' | 'stacked' | 'classic';
+  /** The containers' version of cgroups; by default that of this machine. */
+  readonly cgroups?: 1 | 2;
   /** The network card for the cluster; SSH always uses the first. */
   readonly card?: 1 | 2;
   /** By default a virtual address on that card. */
   readonly endpoint?: z.input<typeof clusterSpec>['endpoint'];
 }
 
-/** Settings for what a system container does not support; README.md explains each. */
-const containerSettings = {
-  containerd: { plugins: { 'io.containerd.cri.v1.runtime': { restrict_oom_score_adj: true } } },
-  kubeadm: {
-    init: { nodeRegistration: { ignorePreflightErrors: ['SystemVerification'] } },
-    join: { nodeRegistration: { ignorePreflightErrors: ['SystemVerification'] } },
-    kubelet: { failCgroupV1: false },
-    kubeProxy: { conntrack: { maxPerCore: 0 } },
-  },
-};
+type Spec = z.input<typeof clusterSpec>;
+
+/** The settings that system containers force; README.md explains each. None of them switches a preflight check off. */
+function containerSettings(kubernetes: string, cgroups: 1 | 2): NonNullable<Spec['merge']> {
+  // what Barque advises every user whose hosts have cgroup v1
+  const kubelet = cgroups === 1 && releaseOf(kubernetes)?.cgroup === 'v2' && { kubelet: { failCgroupV1: false } };
+  return {
+    containerd: { plugins: { 'io.containerd.cri.v1.runtime': { restrict_oom_score_adj: true } } },
+    kubeadm: { ...kubelet, kubeProxy: { conntrack: { maxPerCore: 0 } } },
+  };
+}
 
 /** A spec for the given nodes. @throws if it is invalid. */
-export function labSpec(nodes: readonly LabNode[], options: SpecOptions = {}): z.input<typeof clusterSpec> {
-  const { as = 'ops', kubernetes = '1.34.4', etcd = 'external', card = 1 } = options;
+export function labSpec(nodes: readonly LabNode[], options: SpecOptions = {}): Spec {
+  const { as = 'ops', kubernetes = defaultVersion, cgroups = cgroupVersion(), etcd = 'external', card = 1 } = options;
   const { endpoint = { kind: 'keepalived', address: virtualAddress(card) } } = options;
-  const spec: z.input<typeof clusterSpec> = {
+  const spec: Spec = {
     apiVersion: 'barque/v1',
     kind: 'Cluster',
     name: 'lab',
@@ -45,7 +50,7 @@ export function labSpec(nodes: readonly LabNode[], options: SpecOptions = {}): z
       if (card === 2 && !second) throw new Error(`${name} has one network card: npm run lab -- up --cards 2`);
       return { name, address, ...(card === 2 && { nodeAddress: second }), roles: [role] };
     }),
-    merge: containerSettings,
+    ...(nodes.some(({ vm }) => !vm) && { merge: containerSettings(kubernetes, cgroups) }),
   };
   clusterSpec.parse(spec);
   return spec;

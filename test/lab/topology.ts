@@ -5,6 +5,8 @@ export const labNode = z.strictObject({
   name: z.string().regex(/^[mw]\d+$/),
   role: z.enum(['master', 'worker']),
   addresses: z.array(z.ipv4()).min(1).max(2),
+  /** A virtual machine with its own kernel, instead of a container. */
+  vm: z.literal(true).optional(),
 });
 export type LabNode = z.infer<typeof labNode>;
 
@@ -13,6 +15,8 @@ export interface Size {
   readonly workers: number;
   /** The network cards of each node; the second is on a separate network. */
   readonly cards: 1 | 2;
+  /** The names of the nodes that are virtual machines. */
+  readonly vms?: readonly string[];
 }
 
 /** The networks of the first and the second cards; the operator's machine is host 1 on both. */
@@ -23,8 +27,15 @@ export const virtualAddress = (card: 1 | 2): string => `${networks[card === 1 ? 
 export const cable = (node: string, card: number): string => `${node}e${card}`;
 export const cables = (node: LabNode): string[] => node.addresses.map((_, card) => cable(node.name, card));
 
+/**
+ * The hardware address of a card, which stays the same after a power cut. (udev would change a random one during boot, after
+ * other nodes have learned it.)
+ */
+export const hardwareAddress = (address: string): string =>
+  ['02', '00', ...address.split('.').map((byte) => Number(byte).toString(16).padStart(2, '0'))].join(':');
+
 /** m1 and so on from host 11, w1 and so on from host 21. */
-export function nodesFor({ masters, workers, cards }: Size): LabNode[] {
+export function nodesFor({ masters, workers, cards, vms = [] }: Size): LabNode[] {
   if (!(masters >= 1 && masters <= 9 && workers >= 0 && workers <= 200))
     throw new Error('a lab has 1 to 9 masters and 0 to 200 workers');
   const node = (role: LabNode['role'], host: number, index: number): LabNode => ({
@@ -32,8 +43,11 @@ export function nodesFor({ masters, workers, cards }: Size): LabNode[] {
     role,
     addresses: networks.slice(0, cards).map((network) => `${network}.${host + index}`),
   });
-  return [
+  const nodes = [
     ...Array.from({ length: masters }, (_, i) => node('master', 11, i)),
     ...Array.from({ length: workers }, (_, i) => node('worker', 21, i)),
   ];
+  const unknown = vms.find((name) => !nodes.some((one) => one.name === name));
+  if (unknown !== undefined) throw new Error(`no node '${unknown}' that could be a virtual machine`);
+  return nodes.map((one) => (vms.includes(one.name) ? { ...one, vm: true } : one));
 }

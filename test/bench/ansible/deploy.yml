@@ -10,9 +10,7 @@
       copy: { src: '{{ offline }}/{{ item }}', dest: '/usr/local/bin/{{ item }}', mode: '0755' }
       loop: [containerd, containerd-shim-runc-v2, ctr, runc]
     - name: Kubernetes
-      copy: { src: '{{ offline }}/kube', dest: /usr/bin/kube, mode: '0755' }
-    - name: Its names
-      file: { src: kube, dest: '/usr/bin/{{ item }}', state: link }
+      copy: { src: '{{ offline }}/{{ item }}', dest: '/usr/bin/{{ item }}', mode: '0755' }
       loop: [kubeadm, kubelet, kubectl]
     - name: Network plugins
       copy: { src: '{{ item }}', dest: '/opt/cni/bin/{{ item | basename | replace("cni-", "") }}', mode: '0755' }

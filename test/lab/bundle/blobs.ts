@@ -46,7 +46,7 @@ export class Blobs {
   async pack(source: AsyncIterable<Buffer>, signal?: AbortSignal): Promise<Packed> {
     const temporary = join(this.layout, randomUUID());
     const [raw, blob] = [meter(), meter()];
-    await pipeline(source, raw.stream, createGzip({ level: 6 }), blob.stream, createWriteStream(temporary), { signal });
+    await pipeline(source, raw.stream, createGzip({ level: 3 }), blob.stream, createWriteStream(temporary), { signal });
     const packed = { raw: raw.read(), blob: blob.read() };
     await rename(temporary, this.path(packed.blob.digest));
     return packed;

@@ -1,10 +1,9 @@
 import { createReadStream } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { join, relative } from 'node:path';
 import { bundleManifest, type BinaryPart, type ImagePart } from '../../../shared/model/bundle.ts';
 import { madeOnce, recipeKey } from '../cache.ts';
 import { kit, type Kit } from '../kit/kit.ts';
-import type { KubernetesVersion } from '../kit/recipes.ts';
 import { layerTar, type LayerName } from '../rootfs.ts';
 import type { Lab } from '../settings.ts';
 import { readPrivateKey } from '../../../electron/engine/bundle/signature/keys.ts';
@@ -52,6 +51,7 @@ class Packer {
       if ('rootfs' in layer) return bytesOf(from(this.ingredients.layers, layer.rootfs));
       const files = Object.entries(layer.files).map(([path, program]) => ({
         path,
+        setuid: layer.setuid ?? false,
         file: from(this.ingredients.programs, program),
       }));
       const links = Object.entries(layer.links ?? {}).map(([path, link]) => ({ path, link }));
@@ -66,12 +66,16 @@ class Packer {
   }
 }
 
-async function imagePart(blobs: Blobs, packer: Packer, { name, layers, entrypoint }: ImageContents): Promise<ImagePart> {
+async function imagePart(blobs: Blobs, packer: Packer, { name, layers, entrypoint, cmd }: ImageContents): Promise<ImagePart> {
   const packed = await Promise.all(layers.map((layer) => packer.layer(layer)));
   const config = await blobs.json({
     architecture: arch,
     os: 'linux',
-    config: { Env: ['PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'], ...(entrypoint && { Entrypoint: entrypoint }) },
+    config: {
+      Env: ['PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'],
+      ...(entrypoint && { Entrypoint: entrypoint }),
+      ...(cmd && { Cmd: cmd }),
+    },
     rootfs: { type: 'layers', diff_ids: packed.map((layer) => layer.raw.digest) },
     history: packed.map(() => ({ created_by: 'lab' })),
   });
@@ -91,14 +95,15 @@ export function imageParts(
   programs: Kit,
   images: readonly ImageContents[],
   signal: AbortSignal,
+  layers: Ingredients['layers'] = new Map(),
 ): Promise<ImagePart[]> {
   const blobs = new Blobs(directory);
-  const packer = new Packer(blobs, { programs, layers: new Map() }, signal);
+  const packer = new Packer(blobs, { programs, layers }, signal);
   return Promise.all(images.map((image) => imagePart(blobs, packer, image)));
 }
 
-async function binaryPart(packer: Packer, { name, version, program }: BinaryContents): Promise<BinaryPart> {
-  const { raw, blob } = await packer.program(program);
+async function binaryPart(packer: Packer, { name, version }: BinaryContents): Promise<BinaryPart> {
+  const { raw, blob } = await packer.program(name);
   return { kind: 'binary', name, version, arch, ...blob, compression: 'gzip', installed: raw };
 }
 
@@ -116,7 +121,7 @@ const index = (images: readonly (Descriptor & { name: string })[]): unknown => (
 
 async function write(
   directory: string,
-  version: KubernetesVersion,
+  version: string,
   ingredients: Ingredients,
   key: string,
   signal?: AbortSignal,
@@ -145,19 +150,15 @@ async function sources(): Promise<Buffer[]> {
 }
 
 /** Creates a bundle for a version, unless it exists, and returns its directory. Builds missing programs. */
-export async function bundle(
-  lab: Lab,
-  version: KubernetesVersion,
-  say?: (line: string) => void,
-  signal?: AbortSignal,
-): Promise<string> {
+export async function bundle(lab: Lab, version: string, say?: (line: string) => void, signal?: AbortSignal): Promise<string> {
   const programs = await kit(lab, version, say, signal);
   const layers = new Map<LayerName, string>();
   for (const name of ['netbase'] as const) layers.set(name, await layerTar(lab, name, signal));
   const keepalived = await keepalivedImage(lab, arch, signal);
-  const parts = [...programs.values(), ...layers.values()].map((path) => basename(dirname(path)));
+  const parts = [...programs.values(), ...layers.values()].map((path) => relative(lab.cache, path));
+  const names = imagesFor(version).map(({ name }) => name);
   const keys = await signingKeys(lab, signal);
-  const key = recipeKey(...parts, keepalived.part.digest, ...(await sources()), await readFile(keys.trusted));
+  const key = recipeKey(...parts, ...names, keepalived.part.digest, ...(await sources()), await readFile(keys.trusted));
   return await madeOnce(
     join(lab.cache, 'bundle', `${version}-${key}`),
     async (work) => write(work, version, { programs, layers, keepalived }, keys.private, signal),

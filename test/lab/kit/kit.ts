@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { madeOnce, recipeKey } from '../cache.ts';
 import { run } from '../command.ts';
+import { hasCommand } from '../needs.ts';
 import type { Lab } from '../settings.ts';
-import { goBuild, goMod, recipesFor, type KubernetesVersion, type Recipe } from './recipes.ts';
+import { fromCondaForge, goBuild, goMod, kubernetes, kubernetesPrograms, recipesFor, type Recipe } from './recipes.ts';
 
 /** Called with what is being built. */
 type Say = (line: string) => void;
@@ -31,28 +32,65 @@ async function build(recipe: Recipe, work: string, signal: AbortSignal | undefin
   const source = join(work, 'source');
   const main = mainOf(recipe);
   const go = async (...args: string[]): Promise<string> =>
-    run('go', args, { cwd: source, env: { GOFLAGS: '-mod=mod', CGO_ENABLED: recipe.cgo ? '1' : '0' }, signal });
+    run('go', args, {
+      cwd: source,
+      env: { GOFLAGS: `${process.env['GOFLAGS'] ?? ''} -mod=mod`, GOGC: '400', CGO_ENABLED: recipe.cgo ? '1' : '0' },
+      signal,
+    });
   await mkdir(source);
   await writeFile(join(source, 'go.mod'), goMod(recipe));
   if (main) await cp(main, join(source, 'main.go'));
   // With replaced modules the requirements have to be computed; otherwise the module's own are used.
   if (recipe.replace) await go('mod', 'tidy');
-  else if (recipe.module) await go('get', `${recipe.module}@v${recipe.version}`);
-  for (const [name, path] of Object.entries(recipe.programs)) await go(...goBuild(recipe, path, join(work, name)));
+  for (const name of Object.keys(recipe.programs)) await go(...goBuild(recipe, name, join(work, name)));
   await rm(source, { recursive: true });
 }
 
 /** The paths of all programs of a kit, by name. */
 export type Kit = ReadonlyMap<string, string>;
 
-/** Builds all programs for a cluster of a version. The first time takes about twelve minutes on two cores. */
-export async function kit(lab: Lab, version: KubernetesVersion, say?: Say, signal?: AbortSignal): Promise<Kit> {
+/** Builds the programs of these recipes, one after the other. */
+export async function programsOf(
+  lab: Lab,
+  recipes: readonly Recipe[],
+  say?: Say,
+  signal?: AbortSignal,
+): Promise<Map<string, string>> {
   const programs = new Map<string, string>();
-  for (const recipe of recipesFor(version)) {
+  for (const recipe of recipes) {
     const directory = await component(lab, recipe, say, signal);
     for (const name of Object.keys(recipe.programs)) programs.set(name, join(directory, name));
   }
   return programs;
+}
+
+/** Installs packages of conda-forge, given as `name=version`, without their dependencies. Returns the directory with their programs. */
+export async function condaPrograms(lab: Lab, packages: readonly string[], signal?: AbortSignal): Promise<string> {
+  const install = async (work: string): Promise<void> => {
+    await run('micromamba', ['create', '--yes', '--no-deps', '-c', 'conda-forge', '-p', join(work, 'conda'), ...packages], {
+      signal,
+    });
+  };
+  return join(await madeOnce(join(lab.cache, 'kit', `conda-${recipeKey(...packages)}`), install, signal), 'conda/bin');
+}
+
+/** What the kit lacks on this machine for programs from conda-forge. */
+export const lacksConda = async (): Promise<string | undefined> => ((await hasCommand('micromamba')) ? undefined : 'micromamba');
+
+/** All programs for a cluster of a version, in the versions of the catalogue. */
+export async function kit(lab: Lab, version: string, say?: Say, signal?: AbortSignal): Promise<Kit> {
+  if (!fromCondaForge.includes(version)) return await programsOf(lab, [kubernetes(version), ...recipesFor(version)], say, signal);
+  const packages = ['server', 'node', 'client'].map((name) => `kubernetes-${name}=${version}`);
+  const directory = await condaPrograms(lab, packages, signal);
+  const own = Object.values(kubernetesPrograms).flatMap((names) => names.map((name) => [name, join(directory, name)] as const));
+  return new Map([...own, ...(await programsOf(lab, recipesFor(version), say, signal))]);
+}
+
+/** The path of a program. @throws if the kit does not have it */
+export function programIn(programs: Kit, name: string): string {
+  const path = programs.get(name);
+  if (path === undefined) throw new Error(`the kit has no ${name}`);
+  return path;
 }
 
 /** The directory with the sources of a Go module, given as `path@version`. */

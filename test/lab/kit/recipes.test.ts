@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { goBuild, goMod, kubernetes, recipes } from './recipes.ts';
+import { components } from '../../../shared/catalog/downloads.ts';
+import { defaultVersion } from '../../../shared/catalog/releases.ts';
+import { catalogued, goBuild, goMod, kubernetes, recipesFor } from './recipes.ts';
 
 describe('a recipe', () => {
   it("uses the release of Kubernetes' own modules with the same number", () => {
@@ -9,14 +11,28 @@ describe('a recipe', () => {
   });
 
   it('sets the version of the program', () => {
-    expect(goBuild(kubernetes('1.34.4'), '.', '/out/kube').join(' ')).toContain(
+    expect(goBuild(kubernetes('1.34.4'), 'kubelet', '/out/kubelet').join(' ')).toContain(
       '-X k8s.io/component-base/version.gitVersion=v1.34.4',
     );
   });
 
   it('links C code statically, since a node may have a different libc or none', () => {
-    const args = goBuild(recipes.runc, 'github.com/opencontainers/runc', '/out/runc');
+    const runc = recipesFor(defaultVersion).find(({ name }) => name === 'runc');
+    const args = goBuild(runc, 'runc', '/out/runc');
     expect(args.join(' ')).toContain('-linkmode external -extldflags "-static"');
     expect(args.join(' ')).toContain('-tags seccomp,netgo,osusergo -o /out/runc github.com/opencontainers/runc');
   });
+});
+
+it("builds every program of the default bundle, in the catalogue's version", () => {
+  const recipes = [kubernetes(defaultVersion), ...recipesFor(defaultVersion)];
+  const built = Object.fromEntries(
+    recipes.flatMap(({ programs, version }) => Object.keys(programs).map((name) => [name, version])),
+  );
+  const shipped = components
+    .filter(({ onDemand }) => !onDemand)
+    .flatMap(({ name, programs, version }) =>
+      (programs === 'itself' ? [name] : Object.keys(programs)).map((program) => [program, version(catalogued(defaultVersion))]),
+    );
+  expect(built).toMatchObject(Object.fromEntries(shipped));
 });

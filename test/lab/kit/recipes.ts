@@ -1,3 +1,5 @@
+import { kubeadmTags, type Release, releaseOf, tags } from '../../../shared/catalog/releases.ts';
+
 /** How to build a component from a Go module. Versions are fixed, so the same recipe gives the same program. */
 export interface Recipe {
   readonly name: string;
@@ -9,6 +11,8 @@ export interface Recipe {
   /** The programs by name, each with its package; `.` is `main`. */
   readonly programs: Readonly<Record<string, string>>;
   readonly tags?: readonly string[];
+  /** Those of the programs that are test suites, built with `go test -c`. */
+  readonly suites?: readonly string[];
   /** Linked statically with the C library. */
   readonly cgo?: boolean;
   /** Variables that the linker sets. */
@@ -17,30 +21,37 @@ export interface Recipe {
   readonly replace?: Readonly<Record<string, string>>;
 }
 
-export const kubernetesVersions = ['1.34.4', '1.35.4', '1.32.13'] as const;
-export type KubernetesVersion = (typeof kubernetesVersions)[number];
-
 /** The modules below staging/ in Kubernetes' repository, whose go.mod does not name their versions. */
 const staging = `api apiextensions-apiserver apimachinery apiserver cli-runtime client-go cloud-provider cluster-bootstrap
-  code-generator component-base component-helpers controller-manager cri-api cri-client csi-translation-lib
+  code-generator component-base component-helpers controller-manager cri-api cri-client cri-streaming csi-translation-lib
   dynamic-resource-allocation endpointslice externaljwt kms kube-aggregator kube-controller-manager kube-proxy kube-scheduler
-  kubectl kubelet metrics mount-utils pod-security-admission sample-apiserver`.split(/\s+/);
+  kubectl kubelet metrics mount-utils pod-security-admission sample-apiserver streaming`.split(/\s+/);
 
 /** Modules of which not every proxy has the version that belongs to a release; this one is close to it. */
-const instead: Readonly<Partial<Record<KubernetesVersion, Readonly<Record<string, string>>>>> = {
+const instead: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   '1.32.13': { 'k8s.io/endpointslice': 'v0.32.0' },
 };
 
-/** All components of Kubernetes in one program, which behaves according to the name it is called with. */
-export function kubernetes(version: KubernetesVersion): Recipe {
+/** The programs of Kubernetes that run on a host, and those that run in its images. */
+export const kubernetesPrograms = {
+  host: ['kubeadm', 'kubelet', 'kubectl'],
+  image: ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'],
+} as const;
+
+/** Versions that the kit takes from conda-forge instead of building them: these programs are somebody else's work. */
+export const fromCondaForge: readonly string[] = ['1.30.3'];
+
+/** Kubernetes' programs, from upstream's own main packages. */
+export function kubernetes(version: string): Recipe {
   const [major = '', minor = '', patch = ''] = version.split('.');
   const base = 'k8s.io/component-base/version';
   return {
-    name: 'kube',
+    name: 'kubernetes',
     version,
     module: 'k8s.io/kubernetes',
-    main: 'kube.go',
-    programs: { kube: '.' },
+    programs: Object.fromEntries(
+      Object.values(kubernetesPrograms).flatMap((names) => names.map((name) => [name, `k8s.io/kubernetes/cmd/${name}`])),
+    ),
     replace: {
       ...Object.fromEntries(staging.map((name) => [`k8s.io/${name}`, `v0.${minor}.${patch}`])),
       ...instead[version],
@@ -58,80 +69,139 @@ export function kubernetes(version: KubernetesVersion): Recipe {
 
 const containerd = 'github.com/containerd/containerd/v2';
 const plugins = 'github.com/containernetworking/plugins';
-const cni = ['main/bridge', 'main/loopback', 'main/ptp', 'ipam/host-local', 'meta/portmap', 'meta/firewall', 'meta/tuning'];
-const etcd = { version: '3.6.16' };
+const cni = [
+  ...['main/bridge', 'main/loopback', 'main/ptp', 'ipam/host-local'],
+  ...['meta/bandwidth', 'meta/portmap', 'meta/firewall', 'meta/tuning'],
+];
 const command = (module: string, name: string): Pick<Recipe, 'module' | 'programs'> => ({ module, programs: { [name]: module } });
+/** The version in an image's tag: v1.14.6, 3.7.0-0. */
+const versionIn = (tag: string): string => tag.replace(/^v|-\d+$/g, '');
 
-/** Components that are the same for every version of Kubernetes. */
-export const recipes = {
-  pause: { name: 'pause', version: '3.10.1', main: 'pause.go', programs: { pause: '.' } },
-  etcd: { name: 'etcd', ...etcd, module: 'go.etcd.io/etcd/server/v3', main: 'etcd.go', programs: { etcd: '.' } },
-  etcdctl: { name: 'etcdctl', ...etcd, ...command('go.etcd.io/etcd/etcdctl/v3', 'etcdctl') },
-  etcdutl: { name: 'etcdutl', ...etcd, ...command('go.etcd.io/etcd/etcdutl/v3', 'etcdutl') },
-  coredns: {
-    name: 'coredns',
-    version: '1.12.4',
-    module: 'github.com/coredns/coredns',
-    main: 'coredns.go',
-    programs: { coredns: '.' },
-  },
-  cni: {
-    name: 'cni',
-    version: '1.9.1',
-    module: plugins,
-    programs: Object.fromEntries(cni.map((path) => [`cni-${path.split('/')[1] ?? ''}`, `${plugins}/plugins/${path}`])),
-  },
-  /** The last version that contained it. */
-  cniFlannel: {
-    name: 'cni-flannel',
-    version: '0.9.1',
-    module: plugins,
-    programs: { 'cni-flannel': `${plugins}/plugins/meta/flannel` },
-  },
-  helm: { name: 'helm', version: '4.3.1', module: 'helm.sh/helm/v4', programs: { helm: 'helm.sh/helm/v4/cmd/helm' } },
-  containerd: {
-    name: 'containerd',
-    version: '2.4.2',
-    module: containerd,
-    programs: Object.fromEntries(
-      ['containerd', 'containerd-shim-runc-v2', 'ctr'].map((name) => [name, `${containerd}/cmd/${name}`]),
-    ),
-    tags: ['no_btrfs', 'no_devmapper', 'no_zfs'],
-  },
-  /** With seccomp, because kubeadm's static pods request the runtime's default profile. */
-  runc: {
-    name: 'runc',
-    version: '1.5.2',
-    ...command('github.com/opencontainers/runc', 'runc'),
-    tags: ['seccomp', 'netgo', 'osusergo'],
-    cgo: true,
-  },
-  /** Its udp backend needs C. */
-  flannel: {
-    name: 'flannel',
-    version: '0.26.7',
-    ...command('github.com/flannel-io/flannel', 'flanneld'),
-    tags: ['netgo', 'osusergo'],
-    cgo: true,
-    variables: { 'github.com/flannel-io/flannel/pkg/version.Version': 'v0.26.7' },
-  },
-} as const satisfies Record<string, Recipe>;
+/** The catalogue's entry for a version. @throws if it has none */
+export function catalogued(version: string): Release & { readonly patch: number } {
+  const release = releaseOf(version);
+  if (!release) throw new Error(`the catalogue does not have Kubernetes ${version}`);
+  return release;
+}
 
-/** The recipes of all programs for a cluster of a version. */
-export const recipesFor = (version: KubernetesVersion): Recipe[] => [...Object.values(recipes), kubernetes(version)];
+/** Modules that the Go proxy does not serve in the catalogue's version, with the nearest version that it serves. */
+export const unserved: Readonly<Record<string, string>> = {};
+
+const served = (recipe: Recipe): Recipe => ({
+  ...recipe,
+  version: unserved[`${recipe.name} ${recipe.version}`] ?? recipe.version,
+});
+
+/** Its udp backend needs C. */
+export const flannel: Recipe = {
+  name: 'flannel',
+  version: versionIn(tags.flannel),
+  ...command('github.com/flannel-io/flannel', 'flanneld'),
+  tags: ['netgo', 'osusergo'],
+  cgo: true,
+  variables: { 'github.com/flannel-io/flannel/pkg/version.Version': tags.flannel },
+};
+
+/** The recipes of all programs beside Kubernetes' own, in the versions that the catalogue has for a version of Kubernetes. */
+export function recipesFor(kubernetesVersion: string): Recipe[] {
+  const release = catalogued(kubernetesVersion);
+  const { programs } = release;
+  const images = kubeadmTags(release);
+  const etcd = versionIn(images.etcd);
+  const helm = `helm.sh/helm/v${programs.helm.split('.')[0] ?? ''}`;
+  const recipes: Recipe[] = [
+    { name: 'pause', version: '1', main: 'pause.go', programs: { pause: '.' } },
+    { name: 'etcd', version: etcd, module: 'go.etcd.io/etcd/server/v3', main: 'etcd.go', programs: { etcd: '.' } },
+    { name: 'etcdctl', version: etcd, ...command('go.etcd.io/etcd/etcdctl/v3', 'etcdctl') },
+    { name: 'etcdutl', version: etcd, ...command('go.etcd.io/etcd/etcdutl/v3', 'etcdutl') },
+    {
+      name: 'coredns',
+      version: versionIn(images.coredns),
+      module: 'github.com/coredns/coredns',
+      main: 'coredns.go',
+      programs: { coredns: '.' },
+    },
+    {
+      name: 'cni',
+      version: programs.cni,
+      module: plugins,
+      programs: Object.fromEntries(cni.map((path) => [`cni-${path.split('/')[1] ?? ''}`, `${plugins}/plugins/${path}`])),
+    },
+    // The module of Flannel's own plugin is not served. This is the last version of the CNI plugins that contained it.
+    { name: 'cni-flannel', version: '0.9.1', module: plugins, programs: { 'cni-flannel': `${plugins}/plugins/meta/flannel` } },
+    { name: 'helm', version: programs.helm, module: helm, programs: { helm: `${helm}/cmd/helm` } },
+    {
+      name: 'crictl',
+      version: programs.crictl,
+      module: 'sigs.k8s.io/cri-tools',
+      programs: { crictl: 'sigs.k8s.io/cri-tools/cmd/crictl' },
+    },
+    {
+      name: 'containerd',
+      version: programs.containerd,
+      module: containerd,
+      programs: Object.fromEntries(
+        ['containerd', 'containerd-shim-runc-v2', 'ctr'].map((name) => [name, `${containerd}/cmd/${name}`]),
+      ),
+      tags: ['no_btrfs', 'no_devmapper', 'no_zfs'],
+    },
+    // with seccomp, because kubeadm's static pods request the runtime's default profile
+    {
+      name: 'runc',
+      version: programs.runc,
+      ...command('github.com/opencontainers/runc', 'runc'),
+      tags: ['seccomp', 'netgo', 'osusergo'],
+      cgo: true,
+    },
+    flannel,
+  ];
+  return recipes.map(served);
+}
 
 /** The go.mod of a temporary module for building the component. */
-export function goMod({ name, version, module, replace = {} }: Recipe): string {
+export function goMod({ name, version, module, programs, replace }: Recipe): string {
   const lines = [`module lab/${name}`, 'go 1.26', ...(module ? [`require ${module} v${version}`] : [])];
-  return [...lines, ...Object.entries(replace).map(([from, to]) => `replace ${from} => ${from} ${to}`), ''].join('\n');
+  // `go mod tidy` keeps the requirements of tools
+  const tools = replace ? Object.values(programs).map((path) => `tool ${path}`) : [];
+  return [...lines, ...tools, ...Object.entries(replace ?? {}).map(([from, to]) => `replace ${from} => ${from} ${to}`), ''].join(
+    '\n',
+  );
 }
 
 /** The arguments of `go build` for one program. */
-export function goBuild({ tags = [], cgo = false, variables = {} }: Recipe, packagePath: string, out: string): string[] {
+export function goBuild(
+  { programs, suites = [], tags = [], cgo = false, variables = {} }: Recipe,
+  program: string,
+  out: string,
+): string[] {
   const set = Object.entries(variables).map(([name, value]) => `-X ${name}=${value}`);
   const linker = ['-s', '-w', ...(cgo ? ['-linkmode external', '-extldflags "-static"'] : []), ...set].join(' ');
-  return ['build', '-trimpath', '-ldflags', linker, ...(tags.length ? ['-tags', tags.join(',')] : []), '-o', out, packagePath];
+  const verb = suites.includes(program) ? ['test', '-c', '-vet=off'] : ['build'];
+  return [
+    ...verb,
+    '-trimpath',
+    '-ldflags',
+    linker,
+    ...(tags.length ? ['-tags', tags.join(',')] : []),
+    '-o',
+    out,
+    programs[program] ?? '',
+  ];
 }
+
+/** Kubernetes' e2e suite, its runner, and the programs of its test images; with the modules and flags of the release itself. */
+export const e2eRecipe = (version: string): Recipe => ({
+  ...kubernetes(version),
+  name: 'e2e',
+  suites: ['e2e.test'],
+  programs: {
+    'e2e.test': 'k8s.io/kubernetes/test/e2e',
+    ginkgo: 'github.com/onsi/ginkgo/v2/ginkgo',
+    agnhost: 'k8s.io/kubernetes/test/images/agnhost',
+    nnp: 'k8s.io/kubernetes/test/images/nonewprivs',
+    'sample-apiserver': 'k8s.io/sample-apiserver',
+  },
+});
 
 /** Programs of add-ons. Only the scenario that needs them builds them. */
 export const addOnRecipes = {

@@ -7,6 +7,7 @@ import { bastion, bastionLogins } from './bastion.ts';
 import { bundle } from './bundle/bundle.ts';
 import { classic } from './classic/classic.ts';
 import { companyCa } from './company-ca.ts';
+import { conformance } from './conformance/conformance.ts';
 import { cutOff } from './cut-off.ts';
 import { distribute } from './distribute.ts';
 import { endpoints } from './endpoints/endpoints.ts';
@@ -42,6 +43,8 @@ import { states } from './states.ts';
 import { tenYears } from './ten-years.ts';
 import { standing } from './standing.ts';
 import { stacked } from './stacked.ts';
+import { versions } from './versions.ts';
+import { readme, selinux } from './vm/vm.ts';
 import { widen } from './widen.ts';
 import { wizard } from './wizard/wizard.ts';
 import { xray } from './xray.ts';
@@ -50,6 +53,10 @@ import { xray } from './xray.ts';
 export const scenarios: readonly Scenario[] = [
   smoke,
   stacked,
+  ...versions,
+  readme,
+  selinux,
+  conformance,
   wizard,
   ownNetwork,
   applications,

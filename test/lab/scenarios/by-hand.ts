@@ -14,8 +14,7 @@ import { until } from './until.ts';
 const prepared = `set -e
 mkdir -p /opt/cni/bin /etc/containerd
 install -m 755 containerd containerd-shim-runc-v2 ctr runc /usr/local/bin/
-install -m 755 kube /usr/bin/kube
-for program in kubeadm kubelet kubectl; do ln -sf kube "/usr/bin/$program"; done
+install -m 755 kubeadm kubelet kubectl /usr/bin/
 for plugin in cni-*; do install -m 755 "$plugin" "/opt/cni/bin/\${plugin#cni-}"; done
 cat > /etc/containerd/config.toml <<'X'
 version = 3

@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
-import { type LabNode, labSpec, type KubernetesVersion, type SpecOptions, up, type UpOptions } from '../lab.ts';
+import { defaultVersion } from '../../../shared/catalog/releases.ts';
+import { type LabNode, labSpec, type SpecOptions, up, type UpOptions } from '../lab.ts';
 import { type Ended, lastWords } from './barque.ts';
 import { newOperator, type Operator } from './operator.ts';
 import type { Cluster } from './proofs.ts';
 import type { Stage } from './stage.ts';
 
 export interface DeployOptions extends Omit<UpOptions, 'signal'>, Omit<SpecOptions, 'kubernetes'> {
-  readonly version?: KubernetesVersion;
+  readonly version?: string;
+  /** By default the lab's own bundle of the version. */
+  readonly bundle?: string;
   /** The nodes of the lab that are in the spec; by default all. */
   readonly choose?: (nodes: readonly LabNode[]) => readonly LabNode[];
 }
@@ -14,12 +17,19 @@ export interface DeployOptions extends Omit<UpOptions, 'signal'>, Omit<SpecOptio
 /** Starts a lab, with an operator who has a spec for it. */
 export async function prepare(stage: Stage, options: DeployOptions = {}): Promise<Cluster> {
   const { lab, step, signal } = stage;
-  const { version = '1.34.4', etcd = 'external', card = 1, choose, ...rest } = options;
+  const { version = defaultVersion, etcd = 'external', card = 1, choose, bundle, ...rest } = options;
   const all = await step('lab up', () => up(lab, { ...rest, cards: rest.cards ?? card, signal }));
   const nodes = choose?.(all) ?? all;
   const spec = labSpec(nodes, { ...rest, etcd, card, kubernetes: version });
   const operator = await step(`bundle of ${version}`, () => newOperator(stage, version, spec));
-  return { operator, nodes, version, topology: etcd, card, holders: spec.endpoint.kind === 'keepalived' ? 1 : 0 };
+  return {
+    operator: bundle === undefined ? operator : operator.with({ bundle }),
+    nodes,
+    version,
+    topology: etcd,
+    card,
+    holders: spec.endpoint.kind === 'keepalived' ? 1 : 0,
+  };
 }
 
 /** Deploys a new cluster. */

@@ -1,7 +1,5 @@
-import { symlink } from 'node:fs/promises';
-import { join } from 'node:path';
 import { z } from 'zod';
-import { inLab, kit, type KubernetesVersion } from '../lab.ts';
+import { inLab, kit, programIn } from '../lab.ts';
 import type { RunOptions } from '../command.ts';
 import type { Operator } from './operator.ts';
 import type { Stage } from './stage.ts';
@@ -12,15 +10,10 @@ export type Kubectl = (args: readonly string[], options?: RunOptions) => Promise
 /** The kit's own kubectl, independent of Barque and the nodes. */
 export async function kubectlOutside(
   { lab, say, signal }: Stage,
-  { directory, adminConf }: Operator,
-  version: KubernetesVersion,
+  { adminConf }: Pick<Operator, 'adminConf'>,
+  version: string,
 ): Promise<Kubectl> {
-  const program = join(directory, 'kubectl');
-  const kube = (await kit(lab, version, say, signal)).get('kube');
-  if (kube === undefined) throw new Error('the kit has no kube');
-  await symlink(kube, program).catch((error: unknown) => {
-    if (!(error instanceof Error && 'code' in error && error.code === 'EEXIST')) throw error;
-  });
+  const program = programIn(await kit(lab, version, say, signal), 'kubectl');
   return (args, options) =>
     inLab(lab, [program, '--kubeconfig', adminConf, '--request-timeout=10s', ...args], { signal, ...options });
 }

@@ -15,6 +15,8 @@ import { whileWriting } from './while-writing.ts';
 
 /** The last commit without a record of the nodes' identities. */
 const commit = 'd10c1bf';
+/** A version that it knew. */
+const version = '1.34.4';
 const repository = join(import.meta.dirname, '../../..');
 
 /** Workspaces and hosts of an earlier version continue to work without any change. */
@@ -37,7 +39,7 @@ export const old: Scenario = {
 
 async function showTakenOver(stage: Stage, etcd: 'external' | 'stacked', earlier: string): Promise<void> {
   const { lab, step, check, signal } = stage;
-  const cluster = await prepare(stage, { etcd });
+  const cluster = await prepare(stage, { etcd, version });
   const { operator } = cluster;
   await step(`${etcd} etcd, deployed by ${commit}`, () => succeeded(operator.run('apply', { program: earlier })));
   const kubectl = await kubectlOutside(stage, operator, cluster.version);
@@ -61,7 +63,7 @@ async function showTakenOver(stage: Stage, etcd: 'external' | 'stacked', earlier
       await lives();
     });
   await scanned(stage, cluster);
-  await operator.writeSpec({ ...labSpec(cluster.nodes, { etcd }), hardening: 'standard' });
+  await operator.writeSpec({ ...labSpec(cluster.nodes, { etcd, kubernetes: version }), hardening: 'standard' });
   await whileWriting(stage, cluster, `${etcd} etcd gets standard hardening`, () => succeeded(operator.run('apply')));
   await check('no listener accepts old ciphers', async () => {
     await scannedAsModern(stage, cluster);

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
-import { bundle, type KubernetesVersion, type labSpec, secretsFile } from '../lab.ts';
+import { bundle, type labSpec, secretsFile } from '../lab.ts';
 import { type Barque, type BarqueOptions, type Ended, startBarque } from './barque.ts';
 import type { Stage } from './stage.ts';
 
@@ -28,7 +28,7 @@ export interface Operator {
 }
 
 /** A new operator with a new workspace, for a spec and the lab's bundle of a version. */
-export async function newOperator(stage: Stage, version: KubernetesVersion, spec: Spec): Promise<Operator> {
+export async function newOperator(stage: Stage, version: string, spec: Spec): Promise<Operator> {
   const { lab, signal } = stage;
   const directory = await stage.directory();
   const path = await bundle(lab, version, stage.say, signal);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type KubernetesVersion, type LabNode, onNode, virtualAddress } from '../lab.ts';
+import { type LabNode, onNode, virtualAddress } from '../lab.ts';
 import { etcdSays, type Topology } from './etcd.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from './kubectl.ts';
 import type { Operator } from './operator.ts';
@@ -10,7 +10,7 @@ import type { Stage } from './stage.ts';
 export interface Cluster {
   readonly operator: Operator;
   readonly nodes: readonly LabNode[];
-  readonly version: KubernetesVersion;
+  readonly version: string;
   readonly topology: Topology;
   /** The network card for the cluster. */
   readonly card: 1 | 2;

@@ -1,15 +1,39 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { defaultVersion } from '../../../shared/catalog/releases.ts';
+import { signingKeys } from '../lab.ts';
+import { build, figures, startBuild } from './bundle/build.ts';
+import { behindProxy } from './bundle/proxy.ts';
 import { applyAgain, deploy } from './deploy.ts';
 import { proveFromOutside } from './proofs.ts';
-import type { Scenario } from './stage.ts';
+import type { Scenario, Stage } from './stage.ts';
 
-/** The shortest complete deployment. */
+/** The shortest complete deployment, from a bundle that is built as a user builds it. */
 export const smoke: Scenario = {
   name: 'smoke',
-  shows: 'three masters and a worker, external etcd, 1.34.4, bare nodes, a user with sudo and a password',
-  minutes: 20,
+  shows: `the default bundle (${defaultVersion}), built through a proxy; three masters and a worker, external etcd, bare nodes, a user with sudo and a password`,
+  minutes: 45,
   run: async (stage) => {
-    const cluster = await deploy(stage, { bare: true });
+    const cluster = await deploy(stage, { bare: true, bundle: await defaultBundle(stage) });
+    stage.say(`        deployed ${cluster.version} in ${cluster.ended.seconds.toFixed(0)} s`);
     await proveFromOutside(stage, cluster);
     await applyAgain(stage, cluster.operator);
   },
 };
+
+async function defaultBundle(stage: Stage): Promise<string> {
+  const { lab, step, check, say, signal } = stage;
+  const directory = await stage.directory();
+  const out = join(directory, 'site.barque');
+  const args = ['--key', (await signingKeys(lab, signal)).private, '--cache', join(directory, 'cache'), '-o', out];
+  await behindProxy(stage, async ({ env, mirrors, asked }) => {
+    await check('a program that differs from its pinned digest is refused, although its checksum file agrees', async () => {
+      const { status, stdout } = await startBuild(args, env).ended;
+      assert.notEqual(status, 0);
+      assert.match(stdout, /"code":"build\.corrupt"/);
+    });
+    const built = await step('barque bundle build, through the proxy', () => build(stage, args, { ...env, ...mirrors }));
+    say(`        ${figures(built)}; from ${[...asked].sort().join(', ')}`);
+  });
+  return out;
+}

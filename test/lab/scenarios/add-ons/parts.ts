@@ -7,9 +7,7 @@ import { addOnChoices } from '../../../../shared/components/chosen.ts';
 import type { BundlePart } from '../../../../shared/model/bundle.ts';
 import { publishedOf } from '../../../../shared/needs/published.ts';
 import { imageParts } from '../../bundle/bundle.ts';
-import { madeOnce } from '../../cache.ts';
-import { run } from '../../command.ts';
-import { component, sourcesOf } from '../../kit/kit.ts';
+import { condaPrograms, programsOf, sourcesOf } from '../../kit/kit.ts';
 import { addOnRecipes } from '../../kit/recipes.ts';
 import type { BundleBlobs } from '../changed-bundle.ts';
 import type { Stage } from '../stage.ts';
@@ -56,20 +54,7 @@ export async function addOnParts(stage: Stage, blobs: BundleBlobs): Promise<Bund
 }
 
 async function programs({ lab, say, signal }: Stage): Promise<Map<string, string>> {
-  const all = new Map([['loader', await realpath(loader)]]);
-  for (const recipe of Object.values(addOnRecipes)) {
-    const built = await component(lab, recipe, say, signal);
-    for (const name of Object.keys(recipe.programs)) all.set(name, join(built, name));
-  }
-  const install = async (work: string) => {
-    await run(
-      'micromamba',
-      ['create', '--yes', '--no-deps', '-c', 'conda-forge', '-p', join(work, 'conda'), `traefik=${traefik}`],
-      { signal },
-    );
-  };
-  return all.set(
-    'traefik',
-    join(await madeOnce(join(lab.cache, 'kit', `traefik-${traefik}`), install, signal), 'conda/bin/traefik'),
-  );
+  const built = await programsOf(lab, Object.values(addOnRecipes), say, signal);
+  const conda = await condaPrograms(lab, [`traefik=${traefik}`], signal);
+  return built.set('loader', await realpath(loader)).set('traefik', join(conda, 'traefik'));
 }

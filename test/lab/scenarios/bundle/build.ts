@@ -52,8 +52,11 @@ const built = z.object({ type: z.literal('built'), parts: z.number(), fetched: z
 type Built = z.infer<typeof built> & { readonly seconds: number };
 
 /** Starts `barque bundle build`. */
-export function startBuild(args: readonly string[]) {
-  const child = spawn(process.execPath, [program, 'bundle', 'build', ...args, '--json'], { stdio: ['ignore', 'pipe', 'pipe'] });
+export function startBuild(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
+  const child = spawn(process.execPath, [program, 'bundle', 'build', ...args, '--json'], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+    env: { ...process.env, ...env },
+  });
   let [stdout, stderr] = ['', ''];
   child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text));
   child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
@@ -63,9 +66,13 @@ export function startBuild(args: readonly string[]) {
   return { kill: () => void child.kill('SIGKILL'), ended };
 }
 
-export async function build({ signal }: Stage, args: readonly string[]): Promise<Built> {
+export async function build(
+  { signal }: Stage,
+  args: readonly string[],
+  env: Readonly<Record<string, string>> = {},
+): Promise<Built> {
   const from = performance.now();
-  const { kill, ended } = startBuild(args);
+  const { kill, ended } = startBuild(args, env);
   signal.addEventListener('abort', kill, { once: true });
   const { status, stdout, stderr } = await ended;
   assert.equal(status, 0, stderr);
@@ -74,7 +81,7 @@ export async function build({ signal }: Stage, args: readonly string[]): Promise
 }
 
 const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(1);
-const figures = ({ parts, fetched, present, seconds }: Built): string =>
+export const figures = ({ parts, fetched, present, seconds }: Built): string =>
   `${parts} parts, ${megabytes(fetched)} MB over the line, ${megabytes(present)} MB here already, ${seconds.toFixed(1)} s`;
 
 /** The largest download of a program. */

@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { appendFile, cp, mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { createServer, type ServerResponse } from 'node:http';
 import { dirname, join, normalize } from 'node:path';
 import { components } from '../../../../shared/catalog/downloads.ts';
-import { kubeadmTags, releaseOf } from '../../../../shared/catalog/releases.ts';
 import { run } from '../../command.ts';
-import type { Kit } from '../../kit/kit.ts';
+import { type Kit, programIn } from '../../kit/kit.ts';
+import { catalogued } from '../../kit/recipes.ts';
 
 /** A web server on loopback for a directory. It supports ranges and counts the bytes it sends. */
 export interface WebServer {
@@ -64,21 +64,17 @@ const drained = (response: ServerResponse): Promise<void> =>
 
 /** Writes the kit's programs and checksums to the paths of the catalogue's URLs, below a directory for each host. */
 export async function publishPrograms(root: string, kubernetes: string, kit: Kit, signal: AbortSignal): Promise<void> {
-  const release = releaseOf(kubernetes);
-  if (!release || kubeadmTags(release).etcd === '') throw new Error(`the catalogue lacks ${kubernetes}`);
+  const release = catalogued(kubernetes);
   for (const { name, programs, url, checksum, version } of components.filter(({ onDemand }) => !onDemand)) {
     const its = version(release);
     const address = new URL(url(its, 'amd64'));
     const target = join(root, address.host, address.pathname);
     await mkdir(dirname(target), { recursive: true });
-    if (programs === 'itself') {
-      await cp(pathOf(kit, name), target);
-      // in the kit kubeadm, kubelet and kubectl are one program; published are three
-      await appendFile(target, name);
-    } else {
+    if (programs === 'itself') await cp(programIn(kit, name), target);
+    else {
       const content = join(root, '..', `content-${name}`);
       await mkdir(content, { recursive: true });
-      for (const [program, file] of Object.entries(programs)) await cp(pathOf(kit, program), join(content, file));
+      for (const [program, file] of Object.entries(programs)) await cp(programIn(kit, program), join(content, file));
       await run('tar', ['-C', content, '-I', 'gzip -1', '-cf', target, ...(await readdir(content))], { signal });
     }
     const digest = createHash('sha256')
@@ -87,14 +83,4 @@ export async function publishPrograms(root: string, kubernetes: string, kit: Kit
     const proof = new URL(checksum(its, 'amd64'));
     await writeFile(join(root, proof.host, proof.pathname), `${digest}  ${target.slice(target.lastIndexOf('/') + 1)}\n`);
   }
-}
-
-/**
- * The file for a published program. For those that the kit does not build (crictl, and an unused CNI plugin) it is any small
- * program.
- */
-function pathOf(kit: Kit, program: string): string {
-  const path = kit.get(program) ?? kit.get(program.startsWith('kube') ? 'kube' : 'pause');
-  if (path === undefined) throw new Error(`the kit has no ${program}`);
-  return path;
 }

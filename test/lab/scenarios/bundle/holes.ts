@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import { documentsFor } from '../../../../electron/engine/bundle/write/documents.ts';
 import { readPrivateKey } from '../../../../electron/engine/bundle/signature/keys.ts';
 import { withSignature } from '../../../../electron/engine/bundle/signature/signature.ts';
@@ -60,7 +61,7 @@ const holes: readonly Hole[] = [
     names: 'debian12',
     part: (part) => (part.kind === 'os-package' && part.os === 'debian12' ? undefined : part),
   },
-  { of: 'the version', code: 'bundle.version-missing', names: '1.34.4', kubernetes: '1.33.1' },
+  { of: 'the version', code: 'bundle.version-missing', names: defaultVersion, kubernetes: '1.33.1' },
 ];
 
 /**

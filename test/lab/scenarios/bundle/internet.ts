@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import { openCache } from '../../../../electron/engine/bundle/fetch/cache.ts';
 import { httpClient } from '../../../../electron/engine/bundle/fetch/client.ts';
-import { repositoryOf } from '../../../../shared/bundle/find.ts';
 import { keepalivedImage, packageUrls } from '../../../../shared/catalog/keepalived-image.ts';
-import { publishedImages } from '../../../../shared/needs/published.ts';
-import { releaseOf } from '../../../../shared/catalog/releases.ts';
 import { bundleManifest, type ImagePart } from '../../../../shared/model/bundle.ts';
+import { imagesFor } from '../../bundle/contents.ts';
 import { bundle as labBundle, kit, signingKeys } from '../../lab.ts';
 import type { Stage } from '../stage.ts';
 import { publishPrograms, serveDirectory, type WebServer } from './downloads.ts';
@@ -15,61 +14,65 @@ import { login, type Registry, startRegistry } from './registry.ts';
 import { makeAptRepository, makeRpmRepository, makeSigningKey } from './repositories.ts';
 
 /** The Kubernetes version of the bundle. */
-export const kubernetes = '1.34.4';
+export const kubernetes = defaultVersion;
 /** The systems with packages: that of the nodes and another one. */
 export const systems = ['debian12', 'rocky9'] as const;
 const ports = { registry: 15_000, web: 15_080 };
 
-/** Real servers on loopback that simulate the internet. */
-export interface Internet {
+/** Real servers on loopback with the kit's programs and images, laid out as upstream publishes them, below a directory for each host. */
+export interface Upstream {
   readonly registry: Registry;
   readonly web: WebServer;
-  /** The options with which `barque bundle build` uses them: mirrors, a file with logins, keys; and the name of a cache. */
-  readonly means: (cache: string) => string[];
   readonly close: () => Promise<void>;
 }
 
-/** Serves the kit's programs and images like the original publishers, and packages for two systems. */
-export async function openInternet(stage: Stage, directory: string): Promise<Internet> {
+/** The same with packages for two systems. */
+export interface Internet extends Upstream {
+  /** The options with which `barque bundle build` uses them: mirrors, a file with logins, keys; and the name of a cache. */
+  readonly means: (cache: string) => string[];
+}
+
+export async function openUpstream(stage: Stage, directory: string): Promise<Upstream> {
   const { lab, step, say, signal } = stage;
   const from = await labBundle(lab, kubernetes, say, signal);
   const root = join(directory, 'web');
   await mkdir(join(directory, 'registry'), { recursive: true });
-  await mkdir(root);
+  await mkdir(root, { recursive: true });
   await step('programs laid out as they are published', async () =>
     publishPrograms(root, kubernetes, await kit(lab, kubernetes), signal),
   );
   await step("Debian's packages that Keepalived's image is made of", async () => layOutDebian(root, lab, signal));
+  const web = await serveDirectory(root, ports.web);
+  const registry = await startRegistry(join(directory, 'registry'), ports.registry, signal);
+  const close = async (): Promise<void> => {
+    await web.stop();
+    await registry.stop();
+  };
+  await step("the registry filled with the kit's images under their published names", async () => {
+    const { parts } = bundleManifest.parse(JSON.parse(await readFile(join(from, 'barque.json'), 'utf8')));
+    for (const { name } of imagesFor(kubernetes)) {
+      const image = parts.find((one): one is ImagePart => one.kind === 'image' && one.name === name);
+      assert.ok(image, `the lab's bundle has no ${name}`);
+      await registry.push(from, image, `mirror/${name}`);
+    }
+  }).catch(async (error: unknown) => {
+    await close();
+    throw error;
+  });
+  return { registry, web, close };
+}
+
+export async function openInternet(stage: Stage, directory: string): Promise<Internet> {
+  const { step, signal } = stage;
+  const root = join(directory, 'web');
+  await mkdir(root, { recursive: true });
   const key = await makeSigningKey(directory, signal);
   await step('an apt and an rpm repository, signed', async () => {
     await makeAptRepository(root, key, signal);
     await makeRpmRepository(root, key, signal);
   });
-  const web = await serveDirectory(root, ports.web);
-  const registry = await startRegistry(join(directory, 'registry'), ports.registry, signal);
-  await step("the registry filled with the kit's images under their published names", async () => {
-    const { parts } = bundleManifest.parse(JSON.parse(await readFile(join(from, 'barque.json'), 'utf8')));
-    const images = parts.filter((part): part is ImagePart => part.kind === 'image');
-    for (const { name } of imagesOfKubernetes()) {
-      const image = images.find((one) => repositoryOf(one.name) === repositoryOf(name));
-      assert.ok(image, `the lab's bundle has no ${name}`);
-      await registry.push(from, image, `mirror/${name}`);
-    }
-  }).catch(async (error: unknown) => {
-    await web.stop();
-    await registry.stop();
-    throw error;
-  });
-  const means = await meansOf(stage, directory, { registry, web, keys: key.publicKeys });
-  return {
-    registry,
-    web,
-    means,
-    close: async () => {
-      await web.stop();
-      await registry.stop();
-    },
-  };
+  const upstream = await openUpstream(stage, directory);
+  return { ...upstream, means: await meansOf(stage, directory, { ...upstream, keys: key.publicKeys }) };
 }
 
 /** The packages in the layout of Debian's server, from the lab's own downloads. */
@@ -83,12 +86,6 @@ async function layOutDebian(root: string, lab: Stage['lab'], signal: AbortSignal
     await mkdir(dirname(path), { recursive: true });
     await writeFile(path, cache.read(one.digest));
   }
-}
-
-function imagesOfKubernetes() {
-  const release = releaseOf(kubernetes);
-  assert.ok(release);
-  return publishedImages(release, 'flannel');
 }
 
 async function meansOf(

@@ -1,10 +1,9 @@
-import { succeeds } from '../../command.ts';
-import { install, type Need } from '../../needs.ts';
+import { hasCommand, install, type Need, unmet } from '../../needs.ts';
 
 /**
  * The programs for simulating the internet: a registry, a client for it, and tools for package repositories; with their packages.
  */
-const tools: readonly Need[] = Object.entries({
+const packages = {
   'docker-registry': 'docker-registry',
   skopeo: 'skopeo',
   createrepo_c: 'createrepo-c',
@@ -13,20 +12,14 @@ const tools: readonly Need[] = Object.entries({
   'dpkg-scanpackages': 'dpkg-dev',
   gpg: 'gnupg',
   xorrisofs: 'xorriso',
-}).map(([what, name]) => ({
-  what,
-  for: 'kit',
-  package: name,
-  met: () => succeeds('sh', ['-c', 'command -v "$0" >/dev/null', what]),
-}));
+  openssl: 'openssl',
+} as const;
 
-/** Installs them if necessary. @throws naming what cannot be installed */
-export async function provideTools(signal: AbortSignal): Promise<void> {
-  const lacking = async () => {
-    const met = await Promise.all(tools.map((tool) => tool.met()));
-    return tools.filter((_, i) => !met[i]);
-  };
-  await install(await lacking(), signal);
-  const still = await lacking();
+/** Installs some of them, or all, if necessary. @throws naming what cannot be installed */
+export async function provideTools(signal: AbortSignal, only?: readonly (keyof typeof packages)[]): Promise<void> {
+  const tools = Object.entries(packages)
+    .filter(([what]) => only?.some((one) => one === what) ?? true)
+    .map(([what, name]): Need => ({ what, for: 'kit', package: name, met: () => hasCommand(what) }));
+  const still = await install(await unmet(tools), signal);
   if (still.length > 0) throw new Error(`this machine lacks ${still.map(({ what }) => what).join(', ')}`);
 }

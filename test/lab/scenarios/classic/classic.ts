@@ -21,7 +21,7 @@ export const classic: Scenario = {
   minutes: 30,
   run: async (stage) => {
     const { lab, step, signal } = stage;
-    const cluster = await prepare(stage, { as: 'root' });
+    const cluster = await prepare(stage, { as: 'root', version: '1.34.4' });
     const { operator, nodes, version } = cluster;
     const [first, second] = nodes;
     assert.ok(first && second);
@@ -56,7 +56,7 @@ export const classic: Scenario = {
       );
       assert.ok((await onNode(lab, 'w1', 'cat /etc/kubernetes/kubelet.conf')).includes(server));
     });
-    await provePods(stage, kubectl, { nodes: nodes.map(({ name }) => name), image: 'docker.io/library/busybox:1.37' });
+    await provePods(stage, kubectl, { nodes: nodes.map(({ name }) => name), image: 'docker.io/library/busybox:1.37.0' });
     await step('the master with the address loses its power: the API answers, and the worker reports', async () => {
       await off(lab, await holderOf(stage, cluster));
       const cutAt = Date.now();

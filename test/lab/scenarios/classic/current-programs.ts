@@ -7,7 +7,7 @@ import { versions } from '../../../../shared/classic/site.ts';
 import { yaml } from '../../../../shared/text/yaml.ts';
 import { run } from '../../command.ts';
 import { sourcesOf } from '../../kit/kit.ts';
-import { recipes } from '../../kit/recipes.ts';
+import { flannel, kubernetesPrograms } from '../../kit/recipes.ts';
 import { type LabNode, labSpec, onNode } from '../../lab.ts';
 import { pack } from '../../offline-files.ts';
 import { installPackages } from '../debian-packages.ts';
@@ -81,7 +81,7 @@ WantedBy=multi-user.target
 `;
 
 const installed = `set -e; cd /root/packages
-install kube /usr/bin/; for name in kubeadm kubelet kubectl; do ln -s kube /usr/bin/$name; done
+install kubeadm kubelet kubectl /usr/bin/
 for file in cni-*; do install -D $file /opt/cni/bin/\${file#cni-}; done
 cp containerd.toml /etc/containerd/config.toml; cp kubelet.service /etc/systemd/system/
 systemctl daemon-reload; systemctl enable --quiet docker kubelet; systemctl restart containerd docker
@@ -93,13 +93,13 @@ export async function installCurrent(stage: Stage, { operator, nodes, version }:
   const all = await pack(stage, version, operator.bundle, labSpec(nodes));
   const packages = await stage.directory();
   const cni = ['bridge', 'host-local', 'loopback', 'portmap'].map((name) => `cni-${name}`);
-  for (const name of ['kube', 'images.tar', ...cni]) await symlink(join(all, name), join(packages, name));
+  for (const name of [...kubernetesPrograms.host, 'images.tar', ...cni]) await symlink(join(all, name), join(packages, name));
   await mkdir(join(all, 'release'));
   for (const name of ['etcd', 'etcdctl']) await symlink(join(all, name), join(all, 'release', name));
   const archive = join(packages, `etcd-v${versions.etcd}-linux-amd64.tar.gz`);
   await run('tar', ['--dereference', '-I', 'gzip -1', '-cf', archive, '-C', all, 'release']);
-  const flannel = await sourcesOf(`${recipes.flannel.module ?? ''}@v${recipes.flannel.version}`, signal);
-  await copyFile(join(flannel, 'Documentation/kube-flannel.yml'), join(packages, 'kube-flannel.yml'));
+  const sources = await sourcesOf(`${flannel.module ?? ''}@v${flannel.version}`, signal);
+  await copyFile(join(sources, 'Documentation/kube-flannel.yml'), join(packages, 'kube-flannel.yml'));
   await writeFile(join(packages, 'containerd.toml'), containerd);
   await writeFile(join(packages, 'kubelet.service'), kubelet);
   const install = async (node: LabNode) => {

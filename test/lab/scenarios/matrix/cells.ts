@@ -1,3 +1,4 @@
+import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import type { Endpoint } from '../endpoints/kinds.ts';
 import type { Firewall } from '../firewall/raise.ts';
 
@@ -7,7 +8,7 @@ export interface Cell {
   readonly firewall: Firewall;
   readonly network: 'vxlan' | 'host-gw' | 'manifest';
   readonly etcd: 'external' | 'stacked';
-  readonly version: '1.34.4' | '1.35.4';
+  readonly version: string;
   /** The network card of the cluster. */
   readonly card: 1 | 2;
 }
@@ -33,7 +34,7 @@ export const cells: readonly Cell[] = Array.from({ length: 16 }, (_, n) => {
     firewall: at(firewalls, b),
     network: at(networks, c),
     etcd: d & 1 ? 'stacked' : 'external',
-    version: d & 2 ? '1.35.4' : '1.34.4',
+    version: d & 2 ? defaultVersion : '1.35.12',
     card: e & 1 ? 2 : 1,
   };
 });

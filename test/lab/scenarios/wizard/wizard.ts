@@ -3,6 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import PizZip from 'pizzip';
+import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { provideBrowser } from '../../../e2e/needs.ts';
 import { labSpec, onNode, up, type LabNode } from '../../lab.ts';
@@ -27,7 +28,7 @@ import {
 
 /** The directory for pictures of the screens. */
 const pictures = join('coverage', 'lab-wizard');
-const version = '1.34.4';
+const version = defaultVersion;
 const name = 'prod';
 
 const authority = `${layout.kubernetesPki}/ca.crt`;

@@ -1,0 +1,85 @@
+import assert from 'node:assert/strict';
+import { mkdir, readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { load } from 'js-yaml';
+import { z } from 'zod';
+import { defaultVersion } from '../../../../shared/catalog/releases.ts';
+import { type Kit, programsOf, sourcesOf } from '../../kit/kit.ts';
+import { e2eRecipe } from '../../kit/recipes.ts';
+import { inLab, kit, type LabNode, programIn, sshArgv } from '../../lab.ts';
+import { deploy } from '../deploy.ts';
+import type { Scenario, Stage } from '../stage.ts';
+import { testImages } from './images.ts';
+
+/** Where the suite's log and report stay. */
+const reports = join(import.meta.dirname, '../../../../coverage/lab-conformance');
+/** The tests mostly wait, so more of them run at once than there are processors. Serial ones run alone, at the end. */
+const processes = 12;
+
+/** Kubernetes' own conformance tests. Their images are stand-ins, so this is evidence and no certification. */
+export const conformance: Scenario = {
+  name: 'conformance',
+  shows: `Kubernetes' conformance tests, Serial and Slow ones included, with stand-in images; ${defaultVersion}, three masters and two workers, stacked etcd`,
+  minutes: 120,
+  run: async (stage) => {
+    const { lab, step, say, signal } = stage;
+    const version = defaultVersion;
+    const programs = new Map([
+      ...(await kit(lab, version, say, signal)),
+      ...(await programsOf(lab, [e2eRecipe(version)], say, signal)),
+    ]);
+    const sources = await sourcesOf(`k8s.io/kubernetes@v${version}`, signal);
+    const images = await step('stand-ins for the test images', () => testImages(stage, programs, sources));
+    const { operator, nodes } = await deploy(stage, { version, workers: 2, etcd: 'stacked' });
+    await step('imported on every node', () => Promise.all(nodes.map((node) => imported(stage, node, images))));
+    const focus = process.env['BARQUE_LAB_CASES'];
+    const tests = await step(`the suite ran; its log is in ${reports}`, () => ran(stage, programs, operator.adminConf, focus));
+    const passed = tests.filter(({ State }) => State === 'passed');
+    const labelled = (label: string) => passed.filter((test) => nameOf(test).includes(`[${label}]`)).length;
+    const listed = z
+      .array(z.unknown())
+      .parse(load(await readFile(join(sources, 'test/conformance/testdata/conformance.yaml'), 'utf8')));
+    say(
+      `        ${passed.length} of ${listed.length} conformance tests passed: ${labelled('Serial')} Serial, ${labelled('Slow')} Slow, ${labelled('Disruptive')} Disruptive`,
+    );
+    for (const test of tests) if (test.State !== 'passed') say(`        ${test.State}: ${nameOf(test)}`);
+    await step("every test of upstream's list passed", () => {
+      assert.equal(passed.length, focus === undefined ? listed.length : tests.length);
+      assert.ok(passed.length > 0);
+      return Promise.resolve();
+    });
+  },
+};
+
+async function imported({ lab, signal }: Stage, node: LabNode, images: string): Promise<void> {
+  const command = '/opt/barque/bin/ctr -a /run/barque/containerd/containerd.sock -n k8s.io images import --local -';
+  await inLab(lab, ['sh', '-c', 'exec "$@" <"$0"', images, ...sshArgv(lab, node), command], { signal });
+}
+
+const spec = z.object({
+  ContainerHierarchyTexts: z.array(z.string()).nullable(),
+  LeafNodeType: z.string(),
+  LeafNodeText: z.string(),
+  State: z.string(),
+});
+type Test = z.infer<typeof spec>;
+const nameOf = (test: Test): string => [...(test.ContainerHierarchyTexts ?? []), test.LeafNodeText].join(' ');
+
+/** Runs the suite, and returns the tests that were not skipped. */
+async function ran({ lab, signal }: Stage, programs: Kit, kubeconfig: string, focus: string | undefined): Promise<Test[]> {
+  await mkdir(reports, { recursive: true });
+  const [log, report] = [join(reports, 'e2e.log'), join(reports, 'report.json')];
+  await rm(report, { force: true });
+  const ginkgo = [
+    ...[programIn(programs, 'ginkgo'), `--procs=${processes}`, '--no-color', '--silence-skips', '--timeout=100m'],
+    ...['--label-filter=Conformance', ...(focus === undefined ? [] : [`--focus=${focus}`])],
+    ...[`--output-dir=${reports}`, '--json-report=report.json', programIn(programs, 'e2e.test'), '--'],
+    ...[`--kubeconfig=${kubeconfig}`, `--kubectl-path=${programIn(programs, 'kubectl')}`, '--provider=skeleton'],
+  ];
+  // the report says which tests failed; without one, reading it fails
+  await inLab(lab, ['sh', '-c', 'exec "$@" >"$0" 2>&1', log, ...ginkgo], { signal }).catch(() => signal.throwIfAborted());
+  const suites = z.array(z.object({ SpecReports: z.array(spec) })).parse(JSON.parse(await readFile(report, 'utf8')));
+  return suites
+    .flatMap(({ SpecReports }) => SpecReports)
+    .filter(({ LeafNodeType, State }) => LeafNodeType === 'It' && State !== 'skipped');
+}

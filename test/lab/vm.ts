@@ -1,0 +1,79 @@
+// Nodes that are virtual machines: QEMU, emulated, because the machines that run the lab often cannot nest KVM.
+import { existsSync } from 'node:fs';
+import { mkdir, readFile, realpath, rm, symlink, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { run } from './command.ts';
+import { inLab } from './network.ts';
+import { files, type Lab } from './settings.ts';
+import { nodeNamed } from './state.ts';
+import { cable, hardwareAddress, networks, type LabNode } from './topology.ts';
+
+const fileOf = (lab: Lab, name: string, file: string): string => join(files.node(lab, name), file);
+
+/** Whether a node was made as a virtual machine. */
+export const exists = (lab: Lab, name: string): boolean => existsSync(fileOf(lab, name, 'disk.img'));
+
+const networkUnit = (address: string, card: number): string =>
+  [
+    ...['[Match]', `MACAddress=${hardwareAddress(address)}`, '[Network]', `Address=${address}/24`],
+    ...(card === 0 ? [`Gateway=${networks[0]}.1`, `DNS=${networks[0]}.1`] : []),
+    '',
+  ].join('\n');
+
+/** Writes a machine's disk: the shared file system, with the node's own files and its addresses. */
+export async function make(lab: Lab, node: LabNode, tree: string): Promise<void> {
+  const file = (name: string): string => fileOf(lab, node.name, name);
+  const root = file('root');
+  await run('cp', ['-a', tree, root]);
+  await run('cp', ['-a', '--remove-destination', `${file('upper')}/.`, root]);
+  await rm(join(root, 'etc/resolv.conf'));
+  await symlink('../run/systemd/resolve/stub-resolv.conf', join(root, 'etc/resolv.conf'));
+  await mkdir(join(root, 'etc/systemd/network'), { recursive: true });
+  for (const [card, address] of node.addresses.entries())
+    await writeFile(join(root, `etc/systemd/network/10-nic${card}.network`), networkUnit(address, card));
+  const contexts = join(root, 'etc/selinux/default/contexts/files/file_contexts');
+  const isSelinux = existsSync(contexts);
+  // here, because a relabelling at the first boot would take minutes
+  if (isSelinux) await run('setfiles', ['-r', root, contexts, root]);
+  await writeFile(file('cmdline'), `root=/dev/vda rw console=ttyS0 mitigations=off${isSelinux ? ' security=selinux' : ''}`);
+  for (const name of ['vmlinuz', 'initrd.img']) await symlink(await realpath(join(tree, name)), file(name));
+  await run('mke2fs', ['-q', '-t', 'ext4', '-E', 'assume_storage_prezeroed=1', '-d', root, file('disk.img'), '60G']);
+  await rm(root, { recursive: true });
+}
+
+/** Turns a machine on; its console goes to the file `log`. A reboot from inside keeps the process. */
+export async function start(lab: Lab, name: string, signal?: AbortSignal): Promise<void> {
+  const file = (one: string): string => fileOf(lab, name, one);
+  const { addresses } = await nodeNamed(lab, name);
+  const nics = addresses.flatMap((address, card) => [
+    ...['-netdev', `tap,id=nic${card},ifname=${cable(name, card)},script=no,downscript=no`],
+    ...['-device', `virtio-net-pci,netdev=nic${card},mac=${hardwareAddress(address)},romfile=`],
+  ]);
+  const qemu = [
+    ...['qemu-system-x86_64', '-nodefaults', '-display', 'none', '-daemonize', '-pidfile', file('pid')],
+    // x86-64-v2 and no more: emulated vector and crypto instructions are slower than the plain code that programs fall back to
+    ...['-accel', 'tcg,thread=multi,tb-size=2048', '-cpu', 'qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt', '-smp', '2', '-m', '6144'],
+    ...['-kernel', file('vmlinuz'), '-initrd', file('initrd.img'), '-append', await readFile(file('cmdline'), 'utf8')],
+    ...['-drive', `file=${file('disk.img')},format=raw,if=virtio,cache=unsafe`, '-device', 'virtio-rng-pci'],
+    ...['-serial', `file:${file('log')}`, ...nics],
+  ];
+  await inLab(lab, qemu, { signal });
+  for (const card of addresses.keys()) await inLab(lab, ['ip', 'link', 'set', cable(name, card), 'master', `br${card}`, 'up']);
+}
+
+/** The id of a machine's process. After a crash, the id in the file may belong to another one. */
+async function processOf(lab: Lab, name: string): Promise<number | undefined> {
+  const pid = Number(await readFile(fileOf(lab, name, 'pid'), 'utf8').catch(() => ''));
+  const command = await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '');
+  return command.includes(fileOf(lab, name, 'disk.img')) ? pid : undefined;
+}
+
+export const isRunning = async (lab: Lab, name: string): Promise<boolean> => (await processOf(lab, name)) !== undefined;
+
+/** Kills a machine like a power cut. */
+export async function kill(lab: Lab, name: string, signal?: AbortSignal): Promise<void> {
+  const pid = await processOf(lab, name);
+  if (pid !== undefined) process.kill(pid, 'SIGKILL');
+  while (await isRunning(lab, name)) await sleep(50, undefined, signal && { signal });
+}
