@@ -32,6 +32,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   conformance: [
     ...shared('catalog/releases.json', 'templates', 'components/network/flannel', 'components/runtime', 'components/hardening'),
   ],
+  manifests: shared('catalog/releases.json', 'components', 'proof/pod-network.ts', 'templates/cluster-settings.ts'),
   wizard: ['renderer', ...engine('api')],
   'own-network': [...shared('components/network', 'components/bundled-manifest.ts'), ...engine('resources/manifest.ts')],
   applications: [...applications, ...shared('components/add-on', 'planner/components.ts')],

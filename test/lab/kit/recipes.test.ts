@@ -17,7 +17,7 @@ describe('a recipe', () => {
   });
 
   it('links C code statically, since a node may have a different libc or none', () => {
-    const runc = recipesFor(defaultVersion).find(({ name }) => name === 'runc');
+    const runc = recipesFor(defaultVersion).find(({ name }) => name === 'runc') ?? expect.unreachable();
     const args = goBuild(runc, 'runc', '/out/runc');
     expect(args.join(' ')).toContain('-linkmode external -extldflags "-static"');
     expect(args.join(' ')).toContain('-tags seccomp,netgo,osusergo -o /out/runc github.com/opencontainers/runc');

@@ -16,6 +16,7 @@ import { hostile } from './hostile.ts';
 import { firewall, firewallStacked } from './firewall.ts';
 import { killed } from './killed.ts';
 import { leave } from './leave.ts';
+import { manifests } from './manifests/manifests.ts';
 import { matrix } from './matrix/matrix.ts';
 import { members, membersStacked } from './members/members.ts';
 import { onSite } from './on-site.ts';
@@ -57,6 +58,7 @@ export const scenarios: readonly Scenario[] = [
   readme,
   selinux,
   conformance,
+  manifests,
   wizard,
   ownNetwork,
   applications,

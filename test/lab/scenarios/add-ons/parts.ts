@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import { readFile, realpath } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { pinnedDigest } from '../../../../shared/catalog/digests.ts';
 import { tags } from '../../../../shared/catalog/releases.ts';
 import { addOnChoices } from '../../../../shared/components/chosen.ts';
-import type { BundlePart } from '../../../../shared/model/bundle.ts';
+import type { BundlePart, FilePart } from '../../../../shared/model/bundle.ts';
 import { publishedOf } from '../../../../shared/needs/published.ts';
 import { imageParts } from '../../bundle/bundle.ts';
 import { condaPrograms, programsOf, sourcesOf } from '../../kit/kit.ts';
@@ -27,16 +28,27 @@ const modules = {
 
 const addOn = (id: string) => addOnChoices.find((one) => one.id === id) ?? assert.fail(`no add-on ${id}`);
 
-/** The manifests of the add-ons as the Go modules have them, which must be those that the catalogue knows, and their images. */
-export async function addOnParts(stage: Stage, blobs: BundleBlobs): Promise<BundlePart[]> {
-  const parts: BundlePart[] = [];
+/** A file as the part of a bundle that `bundle build` downloads from `source`. @throws if the catalogue pins other bytes */
+export async function pinnedFile(source: string, path: string): Promise<FilePart> {
+  const bytes = await readFile(path);
+  const digest = `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
+  assert.equal(digest, pinnedDigest(source), path);
+  return { kind: 'file', name: basename(source), arch: 'any', source, text: bytes.toString(), digest, size: bytes.length };
+}
+
+/** The manifests of the add-ons, from their Go modules. */
+export async function addOnManifests({ signal }: Stage): Promise<FilePart[]> {
+  const parts: FilePart[] = [];
   for (const [id, module] of Object.entries(modules))
-    for (const { url: source } of addOn(id).manifests) {
-      const bytes = await readFile(join(await sourcesOf(module, stage.signal), source.split(/\/v[\d.]+\//)[1] ?? ''));
-      const stored = await blobs.store(bytes);
-      assert.equal(stored.digest, pinnedDigest(source));
-      parts.push({ kind: 'file', name: basename(source), arch: 'any', source, text: bytes.toString(), ...stored });
-    }
+    for (const { url } of addOn(id).manifests)
+      parts.push(await pinnedFile(url, join(await sourcesOf(module, signal), url.split(/\/v[\d.]+\//)[1] ?? '')));
+  return parts;
+}
+
+/** The manifests of the add-ons and their images. */
+export async function addOnParts(stage: Stage, blobs: BundleBlobs): Promise<BundlePart[]> {
+  const parts = await addOnManifests(stage);
+  for (const { text = '' } of parts) await blobs.store(Buffer.from(text));
   const named = (id: string) => publishedOf(addOn(id).images)[0]?.name ?? '';
   const images = Object.entries({
     'local-path-provisioner': `docker.io/rancher/local-path-provisioner:${tags.localPath}`,

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readmeCommands } from './readme-commands.ts';
 
-const read = (name) => readFileSync(new URL(`../../../../${name}`, import.meta.url), 'utf8');
+const read = (name: string) => readFileSync(new URL(`../../../../${name}`, import.meta.url), 'utf8');
 const commands = Object.values(readmeCommands(read('README.md')))
   .flat()
   .map((line) => line.replace(/\s+#.*/, ''));
