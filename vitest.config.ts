@@ -9,7 +9,6 @@ const isolated = '**/*.isolated.test.ts';
 const onHosts = ['electron/engine/{api,operations,practice,support,transport}/**/*.test.ts', 'test/contract/**/*.test.ts'];
 const e2e = 'test/e2e/**/*.test.ts';
 const packages = 'test/packages/**/*.test.ts';
-const cores = availableParallelism();
 
 /** Puts temporary files into memory, if there is room for them: Barque syncs most files that it writes, which takes long on a disk. */
 function inMemory(): Record<string, string> {
@@ -26,8 +25,8 @@ const sharingModules = { ...timeouts, env: inMemory(), isolate: false };
 export default defineConfig({
   test: {
     reporters: ['default', './test/unit/closing-line.ts'],
-    // many tests wait for practice hosts
-    maxWorkers: cores,
+    // Many tests wait for hosts. The projects share the workers in the order of their names, so the long browser tests start first.
+    maxWorkers: availableParallelism(),
     projects: [
       {
         test: {
@@ -38,17 +37,19 @@ export default defineConfig({
         },
       },
       { test: { ...sharingModules, name: 'hosts', include: onHosts, exclude: [isolated] } },
-      { test: { ...timeouts, name: 'isolated', include: [isolated], env: inMemory(), sequence: { groupOrder: 1 } } },
+      { test: { ...timeouts, name: 'isolated', include: [isolated], env: inMemory() } },
       {
         test: {
           ...timeouts,
           name: 'e2e',
           include: [e2e],
-          maxWorkers: Math.max(1, cores - 1),
-          sequence: { groupOrder: 2 },
+          isolate: false,
+          globalSetup: './test/e2e/needs.ts',
+          // the default of one second is too short beside other tests
+          expect: { poll: { timeout: 30_000 } },
         },
       },
-      { test: { ...timeouts, name: 'packages', include: [packages], sequence: { groupOrder: 3 } } },
+      { test: { ...timeouts, name: 'packages', include: [packages], sequence: { groupOrder: 1 } } },
     ],
   },
 });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
-import { chromium, type Browser, type Page } from 'playwright';
+import { chromium, type Browser, type Locator, type Page } from 'playwright';
 import { expect } from 'vitest';
 import { buildFace } from '../../build/face.ts';
 import { type Engine, openEngine } from '../../electron/engine/api/engine.ts';
@@ -17,7 +17,7 @@ const pictures = join('coverage', 'screens');
 const small = { width: 1280, height: 720 };
 const large = { width: 3840, height: 2160 };
 const middle = { width: 1920, height: 1080 };
-/** With `BARQUE_PICTURES=all` every language and theme is taken in every size: twelve pictures of a screen instead of five. */
+/** With `BARQUE_PICTURES=all` every language and theme is checked and taken in every size: twelve pictures of a screen instead of two. */
 const allPictures = process.env['BARQUE_PICTURES'] === 'all';
 
 export interface OpenFace {
@@ -31,8 +31,14 @@ export interface OpenFace {
   readonly close: () => Promise<void>;
 }
 
+const browserFlags = [
+  ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+  // an emulated GPU only costs processor time; benchmarks draw as a user's browser does
+  ...(process.env['VITEST'] === undefined ? [] : ['--disable-gpu', '--disable-software-rasterizer']),
+];
+
 export const launch = (executablePath: string, args: readonly string[] = []): Promise<Browser> =>
-  chromium.launch({ executablePath, args: [...args, ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])] });
+  chromium.launch({ executablePath, args: [...args, ...browserFlags] });
 
 /** A page of the smallest size, in English. */
 export async function newPage(browser: Browser): Promise<Page> {
@@ -58,11 +64,23 @@ export async function savedBy(page: Page, click: () => Promise<void>): Promise<{
   return { name: download.suggestedFilename(), content: await readFile(await download.path()) };
 }
 
+/** The files of the interface, built once for all tests of a worker. */
+let builtFace: Promise<ReadonlyMap<string, Buffer>> | undefined;
+
+async function faceFiles(): Promise<ReadonlyMap<string, Buffer>> {
+  const root = await mkdtemp(join(tmpdir(), 'barque-face-'));
+  try {
+    await buildFace(join(root, 'face'));
+    return programFolder('face', pathToFileURL(join(root, 'program')).href);
+  } finally {
+    await rm(root, { recursive: true, force: true });
+  }
+}
+
 /** The whole product in a browser: the built interface, the web server, and an engine with its own directories. */
 export async function openFace(executablePath: string): Promise<OpenFace> {
+  const face = await (builtFace ??= faceFiles());
   const root = await mkdtemp(join(tmpdir(), 'barque-e2e-'));
-  await buildFace(join(root, 'face'));
-  const face = programFolder('face', pathToFileURL(join(root, 'program')).href);
   const engine = openEngine({ home: join(root, 'home'), config: join(root, 'config'), host: 'web', version: '0.0.0' });
   const web = await serveWeb(engine.api, { face, port: 0 });
   const browser = await launch(executablePath);
@@ -91,8 +109,12 @@ interface Violation {
 
 /** Serious accessibility problems that axe finds on the page, one line each. */
 export async function seriousFaults(page: Page): Promise<string[]> {
-  await page.evaluate(await readFile('node_modules/axe-core/axe.min.js', 'utf8'));
-  const violations = await page.evaluate<Violation[]>('axe.run().then((result) => result.violations)');
+  if (!(await page.evaluate<boolean>("'axe' in window")))
+    await page.evaluate(await readFile('node_modules/axe-core/axe.min.js', 'utf8'));
+  // every rule runs, but the elements that pass are not described
+  const violations = await page.evaluate<Violation[]>(
+    "axe.run({ resultTypes: ['violations'] }).then((result) => result.violations)",
+  );
   return violations
     .filter(({ impact }) => impact === 'serious' || impact === 'critical')
     .map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 120)).join(' | ')}`);
@@ -112,35 +134,54 @@ async function bundled(path: string, globalName: string): Promise<string> {
   return outputFiles[0]?.text ?? '';
 }
 
+/** In an order that needs one switch from each to the next, and ends as tests begin. */
+const variants = [
+  ['zh', 'light'],
+  ['zh', 'dark'],
+  ['en', 'dark'],
+  ['en', 'light'],
+] as const;
+const languageNames = { zh: '中文', en: 'English' } as const;
+
+/** Brings a page to rest as a screenshot does: fonts are loaded, the last change is drawn, and transitions are at their end. */
+const atRest = `(async () => {
+  await document.fonts.ready;
+  for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+  for (const animation of document.getAnimations())
+    if (Number.isFinite(animation.effect?.getComputedTiming().endTime)) animation.finish();
+})()`;
+
 /**
- * Takes pictures of the present screen in both languages and both themes, and one in 4K; `settled` exists when the screen is
- * complete. Also checks the layout of each.
+ * Checks the layout of the present screen in both languages and both themes, and once in 4K; `settled` exists when the screen is
+ * complete. Takes a picture in each language.
  * @param folder the subdirectory for the pictures
  */
 export async function photograph(page: Page, name: string, settled: string, folder = '.'): Promise<void> {
   await mkdir(join(pictures, folder), { recursive: true });
   await page.setViewportSize(small);
   const misplaced: string[] = [];
-  const take = async (picture: string) => {
+  const switchTo = async (wanted: string, control: Locator) => {
+    if ((await page.locator(wanted).count()) > 0) return;
+    await control.dispatchEvent('click');
+    await page.locator(wanted).waitFor();
+  };
+  const take = async (picture: string, isKept: boolean) => {
     await page.locator(settled).first().waitFor();
-    await page.screenshot({ path: join(pictures, folder, `${picture}.png`), animations: 'disabled' });
+    if (isKept) await page.screenshot({ path: join(pictures, folder, `${picture}.png`), animations: 'disabled' });
+    else await page.evaluate(atRest);
     misplaced.push(...(await misfits(page)).map((fault) => `${picture}: ${fault}`));
   };
-  for (const language of ['中文', 'English'])
-    for (const theme of ['dark', 'light']) {
-      // as an event, because an open dialog blocks the pointer
-      await page.locator('.header label', { hasText: language }).dispatchEvent('click');
-      await page.locator(`html[lang^=${language === 'English' ? 'en' : 'zh'}]`).waitFor();
-      const themed = page.locator(`html[data-mantine-color-scheme=${theme}]`);
-      if ((await themed.count()) === 0) await page.locator('.header .end button').dispatchEvent('click');
-      await themed.waitFor();
-      const variant = `${language === 'English' ? 'en' : 'zh'}-${theme}`;
-      await take(`${name}-${variant}`);
-      for (const size of allPictures ? [middle, large] : variant === 'en-light' ? [large] : []) {
-        await page.setViewportSize(size);
-        await take(`${name}-${variant}-${size.width}`);
-      }
-      await page.setViewportSize(small);
+  for (const [language, theme] of variants) {
+    // as events, because an open dialog blocks the pointer
+    await switchTo(`html[lang^=${language}]`, page.locator('.header label', { hasText: languageNames[language] }));
+    await switchTo(`html[data-mantine-color-scheme=${theme}]`, page.locator('.header .end button'));
+    const variant = `${language}-${theme}`;
+    await take(`${name}-${variant}`, allPictures || theme === 'light');
+    for (const size of allPictures ? [middle, large] : variant === 'en-light' ? [large] : []) {
+      await page.setViewportSize(size);
+      await take(`${name}-${variant}-${size.width}`, allPictures);
     }
+    await page.setViewportSize(small);
+  }
   expect(misplaced).toEqual([]);
 }

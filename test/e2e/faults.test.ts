@@ -10,7 +10,9 @@ const minute = 60_000;
 const patience = { timeout: minute / 2 };
 
 const hosts = ['master-1', 'master-2', 'master-3'];
-const practice = { masters: '3', workers: '0', speed: 'Ten times as fast' } as const;
+const practice = { masters: '3', workers: '0', speed: 'Fifty times as fast' } as const;
+/** Slow enough to pause a run before its hosts receive files. */
+const slowly = { ...practice, speed: 'Ten times as fast' } as const;
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
@@ -187,7 +189,7 @@ describe.skipIf(browser === undefined)('a simulated fault, with the interface in
     'a disk that becomes full during a run is reported with the file that did not fit, and the run can be continued',
     async () => {
       const { page } = face;
-      await practise(page, practice);
+      await practise(page, slowly);
       await check(page);
       await breaksInRun(page, 'The disk is full', 'master-3');
       const card = page.getByRole('alert').getByRole('article').first();
@@ -210,7 +212,7 @@ describe.skipIf(browser === undefined)('a simulated fault, with the interface in
     'a failure of kubeadm is explained by what the kubelet said: the card begins with the cause, and the output opens at its line',
     async () => {
       const { page } = face;
-      await practise(page, { ...practice, speed: 'Fifty times as fast' });
+      await practise(page, practice);
       await breaks(page, 'kubeadm fails during the join', 'master-2');
       await check(page);
       await confirm(page);
@@ -241,7 +243,7 @@ describe.skipIf(browser === undefined)('a simulated fault, with the interface in
     'a step that the cluster does not need can be skipped on its card, which explains the consequences; the matrix, the summary and the report show it',
     async () => {
       const { page } = face;
-      await practise(page, { ...practice, speed: 'Fifty times as fast' });
+      await practise(page, practice);
       await breaks(page, 'Security software deletes Helm', 'master-2', 'master-3');
       await check(page);
       await confirm(page);
@@ -293,7 +295,7 @@ describe.skipIf(browser === undefined)('a simulated fault, with the interface in
     async () => {
       const { page } = face;
       await page.evaluate(countLocks);
-      await practise(page, practice);
+      await practise(page, slowly);
       await check(page);
       expect(await locks(page)).toBe(0);
       await breaksInRun(page, 'The connection is lost', 'master-3');
@@ -311,7 +313,7 @@ describe.skipIf(browser === undefined)('a simulated fault, with the interface in
     'a connection that does not come back is reported; after it is repaired the run can be continued',
     async () => {
       const { page } = face;
-      await practise(page, practice);
+      await practise(page, slowly);
       await check(page);
       await breaksInRun(page, 'The connection is lost', 'master-3');
       const card = page.getByRole('alert').getByRole('article').first();

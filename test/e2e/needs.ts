@@ -22,6 +22,11 @@ export async function provideBrowser(): Promise<string | undefined> {
   return browserHere();
 }
 
+/** Vitest's global setup: installs the browser before several workers would try it at the same time. */
+export async function setup(): Promise<void> {
+  await provideBrowser();
+}
+
 /** Whether a desktop's secret service is available (GNOME's keyring and a session bus). Installed like the browser. */
 export async function provideSecretService(): Promise<boolean> {
   if (!secretServiceHere()) await tryPackages(['dbus', 'gnome-keyring']);

@@ -2,9 +2,10 @@ import type { Page } from 'playwright';
 import { describe, expect, test } from 'vitest';
 import type { OperationId } from '../../shared/operations/orders.ts';
 import { operationTitles } from '../../shared/run/operations.ts';
+import { deployed, openStep } from './deployed.ts';
 import { openFace, photograph, seriousFaults } from './face.ts';
 import { provideBrowser } from './needs.ts';
-import { check, confirm, finish, lookAtStatus, practise } from './walk.ts';
+import { lookAtStatus } from './walk.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -30,14 +31,11 @@ describe.skipIf(browser === undefined)('operations on a practice cluster, in a b
   test(
     'it is backed up, restored, shut down, started and deleted; what cannot be undone needs its name',
     async () => {
-      const { page, complaints, close } = await openFace(browser ?? '');
+      const { page, api, complaints, close } = await openFace(browser ?? '');
       const state = page.locator('.seen-state .said');
       try {
-        await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
-        await check(page);
-        await confirm(page);
-        await finish(page);
-        await lookAtStatus(page);
+        await openStep(page, await deployed(api, 3, 0), 'status');
+        await state.waitFor(patience);
 
         await click(page, 'Back up…');
         await carryOut(page, 'back-up');

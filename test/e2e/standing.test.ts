@@ -1,9 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { hashOf, type StepName } from '../../renderer/router/route.ts';
 import { clusterRecord } from '../../shared/cluster/record.ts';
-import { followed, specIn } from '../contract/engine-contract.ts';
+import { deployed, openStep } from './deployed.ts';
 import { openFace, photograph, seriousFaults } from './face.ts';
 import { provideBrowser } from './needs.ts';
 
@@ -14,9 +13,7 @@ describe.skipIf(browser === undefined)('changing a cluster that stands (needs ch
   test('what only the engine finds is shown on Confirm, and accepted there; Checks knows the nodes of the cluster', async () => {
     const { page, api, complaints, close } = await openFace(browser ?? '');
     try {
-      const { dir } = await api['practice.start']({ masters: 1, workers: 1, speed: 1000 }, signal);
-      const { run } = await api['runs.start']({ dir, spec: await specIn(api, dir), accepted: [] }, signal);
-      expect((await followed(api, dir, run)).state).toMatchObject({ status: 'success' });
+      const dir = await deployed(api, 1, 1);
       // the worker is another machine than the one that was recorded
       const file = join(dir, 'cluster-record.json');
       const record = clusterRecord.parse(JSON.parse(await readFile(file, 'utf8')));
@@ -24,10 +21,9 @@ describe.skipIf(browser === undefined)('changing a cluster that stands (needs ch
       await writeFile(file, JSON.stringify({ ...record, nodes }));
       const draft = await api['clusters.draft']({ dir }, signal);
       await api['clusters.saveDraft']({ dir, draft: { ...draft, extraSans: 'api.example.com' } }, signal);
-      const open = (step: StepName) => page.evaluate(`location.hash = ${JSON.stringify(hashOf({ page: 'cluster', dir, step }))}`);
       const card = (code: string) => page.getByRole('article').filter({ hasText: code });
 
-      await open('confirm');
+      await openStep(page, dir, 'confirm');
       await card('cluster.host-replaced').getByRole('button', { name: 'Accept it…' }).click();
       await page.locator('.rail a[href$="/confirm"][data-state=attention]').waitFor();
       const dialog = page.getByRole('dialog');
@@ -38,7 +34,7 @@ describe.skipIf(browser === undefined)('changing a cluster that stands (needs ch
       await photograph(page, 'confirm-change', '.planned');
       expect(await seriousFaults(page)).toEqual([]);
 
-      await open('checks');
+      await openStep(page, dir, 'checks');
       await page.getByRole('button', { name: 'Check the hosts' }).click();
       await card('cluster.host-replaced').getByText('Li Lei').waitFor();
       expect(complaints).toEqual([]);
