@@ -18,7 +18,7 @@ jobs:
   others:
     strategy:
       fail-fast: false
-      matrix: { os: [windows-2022, macos-14] }
+      matrix: { os: [windows-2022, macos-15] }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
