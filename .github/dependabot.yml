@@ -8,8 +8,7 @@ updates:
     cooldown: { default-days: 7 }
     versioning-strategy: increase
     groups:
-      shipped: { dependency-type: production, update-types: [minor, patch] }
-      tools: { dependency-type: development, update-types: [minor, patch] }
+      small: { update-types: [minor, patch] }
     ignore:
       # follows the oldest Node.js in `engines`
       - { dependency-name: '@types/node', update-types: ['version-update:semver-major'] }

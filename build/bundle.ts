@@ -1,7 +1,11 @@
 // Builds everything that runs: `tsx build/bundle.ts`, or only a part with `tsx build/bundle.ts face` (or `programs`, `desktop`).
 import { buildFace } from './face.ts';
 import { buildDesktop, buildPrograms } from './programs.ts';
+import { writePapers } from './third-party.ts';
 
 const parts = { programs: buildPrograms, desktop: buildDesktop, face: buildFace };
 const [asked] = process.argv.slice(2);
-await Promise.all(Object.entries(parts).flatMap(([name, build]) => (asked === undefined || asked === name ? [build()] : [])));
+const sources = await Promise.all(
+  Object.entries(parts).flatMap(([name, build]) => (asked === undefined || asked === name ? [build()] : [])),
+);
+if (asked === undefined) await writePapers('dist', sources.flat(), []);

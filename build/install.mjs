@@ -14,7 +14,10 @@ const wanted = createHash('sha256')
 if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== wanted) {
   console.error('Installing the dependencies, once. This takes about a minute …');
   // the warnings are about packages that build tools depend on
-  const npm = spawnSync('npm', ['ci', '--no-progress', '--loglevel=error'], {
+  const quiet = ['--no-progress', '--loglevel=error'];
+  // an npm that runs this script passes on its own settings
+  const here = ['--global=false', '--location=project', '--dry-run=false', '--include=dev', '--include=optional'];
+  const npm = spawnSync('npm', ['ci', '--ignore-scripts', ...here, ...quiet], {
     cwd: root,
     // to stderr: the output of the command that follows may be redirected into a file
     stdio: ['inherit', 2, 2],

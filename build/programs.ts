@@ -26,8 +26,8 @@ const commonJs =
 
 const chunkNames = 'part-[hash]';
 
-/** Builds the command line: a small file, and parts that a command loads when it is called. */
-export async function buildPrograms(outdir = 'dist'): Promise<void> {
+/** Builds `barque` (a small file, and parts that a command loads when it is called) and `barque-desktop`. Returns the paths of its sources. */
+export async function buildPrograms(outdir = 'dist'): Promise<readonly string[]> {
   const { metafile } = await build({
     ...forNode,
     entryPoints: { barque: 'electron/cli/barque.ts' },
@@ -42,7 +42,15 @@ export async function buildPrograms(outdir = 'dist'): Promise<void> {
   const built = new Set(Object.keys(metafile.outputs).map((path) => basename(path)));
   const former = (await readdir(outdir)).filter((name) => name.startsWith('part-') && !built.has(name));
   await Promise.all(former.map((name) => rm(join(outdir, name), { force: true })));
+  await build({
+    ...forNode,
+    entryPoints: ['electron/desktop/launcher.ts'],
+    outfile: join(outdir, 'barque-desktop.mjs'),
+    format: 'esm',
+    banner: { js: '#!/usr/bin/env node' },
+  });
   await copyBeside(outdir);
+  return Object.keys(metafile.inputs);
 }
 
 /** The files that a program reads: those of the node helper, and the thread for hashing. */
