@@ -6,12 +6,10 @@ import {
   endpointChoices,
   endpointOf,
   hardeningOf,
-  networkChoices,
   networkOf,
   registryOf,
   runtimeOf,
 } from '../components/chosen.ts';
-import { offloadOff, usesVmxnet3 } from '../components/network/vmware.ts';
 import type { Needs } from '../facts/query.ts';
 import { layout } from '../model/layout.ts';
 import type { Resource } from '../resources/resource.ts';
@@ -74,12 +72,6 @@ export const changedEndpoint = (site: Site, masters: readonly SiteNode[], needs:
         resources: inUse(site, node, resources),
       };
     });
-
-/** What a host needs before the pod network makes its VXLAN device. Also with routes: the backend can be changed later. */
-export function vxlanPreparation({ spec }: Site, node: SiteNode): Resource[] {
-  const { vxlanDevices } = choiceOf(networkChoices, spec.network.plugin.kind);
-  return vxlanDevices !== undefined && usesVmxnet3(node) ? offloadOff(vxlanDevices) : [];
-}
 
 /** Phase 11: the pod network. */
 export const network = (site: Site): StepDraft[] => networkOf(site.spec.network.plugin).steps(placeOf(site));

@@ -1,4 +1,5 @@
 import { choiceOf, endpointChoices, networkChoices, runtimeOf } from '../components/chosen.ts';
+import { offloadOff, usesVmxnet3 } from '../components/network/vmware.ts';
 import * as core from '../steps/core.ts';
 import { hardeningOf } from '../components/chosen.ts';
 import { layout } from '../model/layout.ts';
@@ -13,7 +14,6 @@ import { noProxyDropIn } from '../templates/no-proxy.ts';
 import { unmanagedCards } from '../templates/unmanaged-cards.ts';
 import { changedSettings, laterSysctlFiles, ofOldKernels, raisedLimits, sysctlFile, sysctls } from '../templates/sysctl.ts';
 import { stepId } from '../steps/step-draft.ts';
-import { vxlanPreparation } from './components.ts';
 import { openings } from './firewall.ts';
 import { othersAside } from './other-cni.ts';
 import { placeOf } from './place.ts';
@@ -142,3 +142,9 @@ export function kernelSettings(site: Site, { facts }: SiteNode): Resource[] {
 /** The node's identity, for anybody who looks at the host without the workspace. */
 const identityText = ({ name, hostname, nodeAddress, master, storage }: SiteNode): string =>
   `${JSON.stringify({ schema: 'barque-node-identity/v1', name, hostname, nodeAddress, master, storage }, undefined, 2)}\n`;
+
+/** What a host needs before the pod network makes its VXLAN device. Also with routes: the backend can be changed later. */
+function vxlanPreparation({ spec }: Site, node: SiteNode): Resource[] {
+  const { vxlanDevices } = choiceOf(networkChoices, spec.network.plugin.kind);
+  return vxlanDevices !== undefined && usesVmxnet3(node) ? offloadOff(vxlanDevices) : [];
+}

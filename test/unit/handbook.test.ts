@@ -70,7 +70,7 @@ test('the chapter on installing names pages, fields and buttons as the window do
       item === undefined ? [name] : [],
     );
     expect(named.length).toBeGreaterThan(20);
-    expect(named.filter((name) => !words.includes(`'${name}`))).toEqual([]);
+    expect(named.filter((name) => ![`'${name}`, `\`${name}`].some((start) => words.includes(start)))).toEqual([]);
   }
 });
 

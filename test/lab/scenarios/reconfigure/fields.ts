@@ -207,6 +207,11 @@ export const fields: readonly Field[] = [
     ),
   },
   {
+    name: 'network.plugin.port',
+    change: (spec) => ({ ...spec, network: { ...spec.network, plugin: { kind: 'flannel', port: 4790 } } }),
+    runs: onEveryNode("ip -d link show flannel.1 | grep -o 'dstport [0-9]*'", 'dstport 4790'),
+  },
+  {
     name: 'network.plugin.backend',
     change: (spec) => ({ ...spec, network: { ...spec.network, plugin: { kind: 'flannel', backend: 'host-gw' } } }),
     runs: async ({ stage, cluster }) => {

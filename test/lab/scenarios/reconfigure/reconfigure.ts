@@ -36,7 +36,8 @@ export const reconfigure: Scenario = {
     await down(stage.lab);
 
     const [stacked, first] = await deployedOn(stage, 'stacked');
-    const together = chosen.filter(({ name, prepare }) => prepare === undefined && !name.endsWith('taken back'));
+    // host-gw has no port
+    const together = chosen.filter(({ name, prepare }) => prepare === undefined && !/taken back$|plugin\.port$/.test(name));
     await interrupted(stacked, await changed(stacked, first, 'stacked etcd, all at once', together));
     await proveFromOutside(stage, stacked.cluster);
   },
