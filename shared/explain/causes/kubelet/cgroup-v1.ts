@@ -10,14 +10,14 @@ export const cgroupV1: KnownCause = {
       what: 'The host uses cgroup v1, and this Kubernetes needs v2',
       todo: [
         'Switch the host to cgroup v2 (kernel parameter `systemd.unified_cgroup_hierarchy=1`) and restart it',
-        'Or choose a package with Kubernetes 1.34 or older',
+        'Or keep cgroup v1: set `merge.kubeadm.kubelet.failCgroupV1` to false',
       ],
     }),
     zh: () => ({
       what: '主机使用 cgroup v1，而此版本的 Kubernetes 需要 v2',
       todo: [
         '将主机切换到 cgroup v2（内核参数 `systemd.unified_cgroup_hierarchy=1`）并重启',
-        '或选用 Kubernetes 1.34 及更早版本的离线包',
+        '或保留 cgroup v1：将 `merge.kubeadm.kubelet.failCgroupV1` 设为 false',
       ],
     }),
   },
