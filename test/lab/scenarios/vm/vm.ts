@@ -42,7 +42,7 @@ export const readme: Scenario = {
     const type = async (lines: readonly string[], terminal: Terminal): Promise<void> => {
       for (const line of lines) {
         terminal.onText(`$ ${line}\n`);
-        const [command = '', from] = [line.replace(/\s+#.*/, ''), performance.now()];
+        const [command, from] = [line.replace(/\s+#.*/, ''), performance.now()];
         await step(command, () => typed(line, terminal));
         if (/ (apply|verify) /.test(command)) say(`        ${command}: ${((performance.now() - from) / 60_000).toFixed(1)} min`);
       }
