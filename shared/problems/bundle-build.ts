@@ -52,13 +52,19 @@ export const bundleBuildProblems = {
       what: 'The proxy address is invalid, or its protocol is not supported',
       found: p.proxy,
       expected: 'http://HOST:PORT, https://HOST:PORT or socks5://HOST:PORT',
-      remedies: [{ cli: 'Correct HTTPS_PROXY, HTTP_PROXY or ALL_PROXY', window: "Correct the proxy's address" }, 'In a password, write characters such as # and / as %23 and %2F'],
+      remedies: [
+        { cli: 'Correct HTTPS_PROXY, HTTP_PROXY or ALL_PROXY', window: "Correct the proxy's address" },
+        'In a password, write characters such as # and / as %23 and %2F',
+      ],
     }),
     zh: (p) => ({
       what: '代理地址无效，或不支持其协议',
       found: p.proxy,
       expected: 'http://主机:端口、https://主机:端口 或 socks5://主机:端口',
-      remedies: [{ cli: '更正 HTTPS_PROXY、HTTP_PROXY 或 ALL_PROXY', window: '更正代理地址' }, '密码中的 #、/ 等字符请写成 %23、%2F'],
+      remedies: [
+        { cli: '更正 HTTPS_PROXY、HTTP_PROXY 或 ALL_PROXY', window: '更正代理地址' },
+        '密码中的 #、/ 等字符请写成 %23、%2F',
+      ],
     }),
   }),
   'build.mirror-unproven': kind<{ url: string; program: string; version: string; checksum?: string }>({

@@ -41,7 +41,8 @@ async function build(recipe: Recipe, work: string, signal: AbortSignal | undefin
   await writeFile(join(source, 'go.mod'), goMod(recipe));
   if (main) await cp(main, join(source, 'main.go'));
   // With replaced modules the requirements have to be computed; otherwise the module's own are used.
-  if (recipe.replace) await go('mod', 'tidy');
+  // -e, because the modules that only their tests need may not be served.
+  if (recipe.replace) await go('mod', 'tidy', '-e');
   for (const name of Object.keys(recipe.programs)) await go(...goBuild(recipe, name, join(work, name)));
   await rm(source, { recursive: true });
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { components } from '../../../shared/catalog/downloads.ts';
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
-import { catalogued, goBuild, goMod, kubernetes, recipesFor } from './recipes.ts';
+import { catalogued, goBuild, goMod, kubernetes, recipesFor, unserved } from './recipes.ts';
 
 describe('a recipe', () => {
   it("uses the release of Kubernetes' own modules with the same number", () => {
@@ -24,7 +24,7 @@ describe('a recipe', () => {
   });
 });
 
-it("builds every program of the default bundle, in the catalogue's version", () => {
+it("builds every program of the default bundle, in the catalogue's version unless that is listed as not served", () => {
   const recipes = [kubernetes(defaultVersion), ...recipesFor(defaultVersion)];
   const built = Object.fromEntries(
     recipes.flatMap(({ programs, version }) => Object.keys(programs).map((name) => [name, version])),
@@ -34,5 +34,6 @@ it("builds every program of the default bundle, in the catalogue's version", () 
     .flatMap(({ name, programs, version }) =>
       (programs === 'itself' ? [name] : Object.keys(programs)).map((program) => [program, version(catalogued(defaultVersion))]),
     );
-  expect(built).toMatchObject(Object.fromEntries(shipped));
+  const standIn = (version = '') => Object.entries(unserved).find(([listed]) => listed.endsWith(` ${version}`))?.[1] ?? version;
+  expect(built).toMatchObject(Object.fromEntries(shipped.map(([program = '', version]) => [program, standIn(version)])));
 });

@@ -84,21 +84,23 @@ export function catalogued(version: string): Release & { readonly patch: number 
   return release;
 }
 
-/** Modules that the Go proxy does not serve in the catalogue's version, with the nearest version that it serves. */
-export const unserved: Readonly<Record<string, string>> = {};
+/** Versions of the catalogue of which not every Go proxy serves all modules, with the nearest one that can be built. README.md lists them. */
+export const unserved: Readonly<Record<string, string>> = { 'containerd 2.3.9': '2.3.8', 'crictl 1.35.0': '1.36.0' };
 
 const served = (recipe: Recipe): Recipe => ({
   ...recipe,
   version: unserved[`${recipe.name} ${recipe.version}`] ?? recipe.version,
 });
 
-/** Its udp backend needs C. */
+const tencent = 'github.com/tencentcloud/tencentcloud-sdk-go/tencentcloud';
+/** Its udp backend needs C. The SDK of a cloud backend, which Barque never uses, is not served in the required version. */
 export const flannel: Recipe = {
   name: 'flannel',
   version: versionIn(tags.flannel),
   ...command('github.com/flannel-io/flannel', 'flanneld'),
   tags: ['netgo', 'osusergo'],
   cgo: true,
+  replace: { [`${tencent}/common`]: 'v1.0.1139', [`${tencent}/vpc`]: 'v1.0.1136' },
   variables: { 'github.com/flannel-io/flannel/pkg/version.Version': tags.flannel },
 };
 
