@@ -124,7 +124,10 @@ describe.skipIf(browser === undefined)(
           expect(await seriousFaults(page)).toEqual([]);
 
           await mends(page);
-          await said(page).locator('.chip.ok', { hasText: 'healthy' }).waitFor(patience);
+          // the longer a host was unreachable, the later it is tried again
+          await said(page)
+            .locator('.chip.ok', { hasText: 'healthy' })
+            .waitFor({ timeout: 3 * minute });
           await expect.poll(() => page.getByRole('article').count()).toBe(0);
 
           await button(page, 'Verify now').click();

@@ -1,12 +1,19 @@
 import { expect, test } from 'vitest';
 import { closingLine, type Ended } from './closing-line.ts';
 
-const passed: Ended = { project: 'unit', file: '/a/zip.test.ts', name: 'an archive', state: 'passed' };
+const passed: Ended = { project: 'quick', file: '/a/zip.test.ts', name: 'an archive', state: 'passed' };
 
 test('the closing line counts what ran, and says what the skipped tests lack', () => {
   const browser: Ended = { ...passed, project: 'e2e', name: 'the page (needs chromium) > opens', state: 'skipped' };
   expect(closingLine([passed, { ...passed, project: 'e2e' }, browser, browser, { ...passed, state: 'skipped' }], 900, true)).toBe(
-    'Ran 2 tests in 15 min (1 unit, 1 e2e): all passed. Not run on this machine: 2 without chromium, 1 in zip.test.ts. ' +
+    'Ran 2 tests in 15 min (1 quick, 1 e2e): all passed. Not run on this machine: 2 without chromium, 1 in zip.test.ts. ' +
+      'Real nodes are tested by `npm run test:lab`.',
+  );
+});
+
+test('the closing line of the quick tier says that there are more tests', () => {
+  expect(closingLine([passed, passed], 90, true)).toBe(
+    'Ran 2 tests in 90 s (2 quick): all passed. None was skipped. All other tests are run by `npm run test:full`. ' +
       'Real nodes are tested by `npm run test:lab`.',
   );
 });

@@ -29,6 +29,7 @@ export function closingLine(tests: readonly Ended[], seconds: number, isSound: b
   return [
     `Ran ${ran.length} tests in ${time} (${countsOf(ran.map(({ project }) => project))}): ${outcome}.`,
     skipped.length === 0 ? 'None was skipped.' : `Not run on this machine: ${countsOf(skipped.map(lackOf))}.`,
+    ...(tests.every(({ project }) => project === 'quick') ? ['All other tests are run by `npm run test:full`.'] : []),
     'Real nodes are tested by `npm run test:lab`.',
   ].join(' ');
 }
