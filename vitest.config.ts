@@ -36,7 +36,8 @@ export default defineConfig({
           exclude: [...onHosts, isolated, e2e, packages],
         },
       },
-      { test: { ...sharingModules, name: 'hosts', include: onHosts, exclude: [isolated] } },
+      // some repeat an operation dozens of times, beside a browser
+      { test: { ...sharingModules, name: 'hosts', include: onHosts, exclude: [isolated], testTimeout: 180_000 } },
       { test: { ...timeouts, name: 'isolated', include: [isolated], env: inMemory() } },
       {
         test: {
