@@ -1,6 +1,5 @@
 import { Button } from '@mantine/core';
 import { useContext, useId, type ReactNode } from 'react';
-import { causesOf } from '../../shared/explain/cause-of.ts';
 import { explainInWindow, type Problem } from '../../shared/problems/problem.ts';
 import { shared } from '../locales/shared.ts';
 import { useLanguage, useWords } from '../locales/language.tsx';
@@ -13,6 +12,7 @@ import { Prose } from './prose.tsx';
 import { same } from './same.ts';
 import { Named } from './setting-link.tsx';
 import { UnlockContext } from './unlock-context.ts';
+import { useCauses } from './use-causes.ts';
 
 export interface ProblemCardProps {
   readonly problem: Problem;
@@ -43,7 +43,7 @@ export function ProblemCard({
   const text = explainInWindow(problem, useLanguage());
   const title = useId();
   const evidence = problem.evidence ?? [];
-  const causes = causesOf(problem);
+  const causes = useCauses(problem);
   const [cause] = causes;
   const store = useContext(ClusterContext);
   const Unlock = useContext(UnlockContext);
@@ -89,7 +89,7 @@ export function ProblemCard({
           ))}
         </ul>
       )}
-      {evidence.length > 0 && <Evidence lines={evidence} telling={causes.map(({ line }) => line)} />}
+      {evidence.length > 0 && <Evidence key={causes.length} lines={evidence} telling={causes.map(({ line }) => line)} />}
       {(retry !== undefined || children !== undefined || unlock !== false) && (
         <div className="do">
           {unlock}

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { defaultVersion } from '../../shared/catalog/releases.ts';
 import { reliabilityOf } from './reliability.ts';
 import { pageOf, readResults } from './results.ts';
 import { scenarios } from './scenarios/all.ts';
@@ -8,6 +9,12 @@ test('the page shows the recorded results of scenarios that exist', async () => 
   const names = scenarios.map(({ name }) => name);
   expect(Object.keys(results).filter((name) => !names.includes(name))).toEqual([]);
   await expect(pageOf(results)).toMatchFileSnapshot('../../docs/lab-results.md');
+});
+
+test('the default version is one that the lab has deployed', () => {
+  const { passed, measured = [] } = readResults()['smoke'] ?? {};
+  expect(passed).toBe(true);
+  expect(measured.join('\n')).toContain(`deployed ${defaultVersion} `);
 });
 
 test('the table of reliability names scenarios that exist, with their results', async () => {
