@@ -3,9 +3,8 @@ import { expect, test } from 'vitest';
 import { readmeCommands } from './readme-commands.ts';
 
 const read = (name: string) => readFileSync(new URL(`../../../../${name}`, import.meta.url), 'utf8');
-const commands = Object.values(readmeCommands(read('README.md')))
-  .flat()
-  .map((line) => line.replace(/\s+#.*/, ''));
+const { online, onSite, verify } = readmeCommands(read('README.md'));
+const commands = [...online, ...onSite, ...verify].map((line) => line.replace(/\s+#.*/, ''));
 
 test("the README's main job builds, applies and verifies, with the default version", () => {
   expect(commands.map((line) => line.split(' ')[1])).toEqual(expect.arrayContaining(['bundle', 'apply', 'verify']));

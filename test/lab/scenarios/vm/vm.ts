@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { appendFileSync } from 'node:fs';
-import { copyFile, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
+import { run } from '../../command.ts';
 import { argvInLab, onNode, password, up, virtualAddress } from '../../lab.ts';
-import { program } from '../barque.ts';
 import { behindProxy } from '../bundle/proxy.ts';
 import { deploy } from '../deploy.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from '../kubectl.ts';
@@ -38,7 +38,8 @@ export const readme: Scenario = {
     const commands = readmeCommands(await readFile(join(repository, 'README.md'), 'utf8'));
     await mkdir(join(transcript, '..'), { recursive: true });
     await writeFile(transcript, '');
-    const [office, site] = [await machineOfUser(stage), await machineOfUser(stage)];
+    const bin = await step('Barque is packed and installed with npm', () => installed(stage));
+    const [office, site] = [await machineOfUser(stage, bin), await machineOfUser(stage, bin)];
     const type = async (lines: readonly string[], terminal: Terminal): Promise<void> => {
       for (const line of lines) {
         terminal.onText(`$ ${line}\n`);
@@ -103,10 +104,17 @@ export const selinux: Scenario = {
   },
 };
 
+/** Installs this checkout as the README says, but into a directory of its own. Returns the directory of its commands. */
+async function installed({ directory, signal }: Stage): Promise<string> {
+  const prefix = await directory();
+  const tarball = await run('npm', ['pack', '--silent', '--pack-destination', prefix], { cwd: repository, signal });
+  await run('npm', ['install', '-g', '--offline', '--prefix', prefix, join(prefix, tarball.trim())], { signal });
+  return join(prefix, 'bin');
+}
+
 /** An empty home directory, with `barque` on the path. */
-async function machineOfUser({ directory, signal }: Stage): Promise<Terminal> {
-  const [cwd, bin] = [await directory(), await directory()];
-  await symlink(program, join(bin, 'barque'));
+async function machineOfUser({ directory, signal }: Stage, bin: string): Promise<Terminal> {
+  const cwd = await directory();
   const folders = { HOME: cwd, XDG_CONFIG_HOME: join(cwd, '.config'), XDG_CACHE_HOME: join(cwd, '.cache') };
   const env = { ...folders, PATH: `${bin}:${process.env['PATH'] ?? ''}`, LANG: 'C.UTF-8', LC_ALL: 'C.UTF-8', TERM: 'xterm' };
   return { cwd, env, answers, signal, onText: (text) => appendFileSync(transcript, text) };
