@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
 import { expect } from 'vitest';
-import { hashOf, type StepName } from '../../renderer/router/route.ts';
+import { hashOf, type ScreenName } from '../../renderer/router/route.ts';
 import { followed, specIn } from '../contract/engine-contract.ts';
 import type { OpenFace } from './face.ts';
 
@@ -15,6 +15,6 @@ export async function deployed(api: OpenFace['api'], masters: number, workers: n
 }
 
 /** Goes to a screen of a cluster by its address. */
-export async function openStep(page: Page, dir: string, step: StepName): Promise<void> {
+export async function openStep(page: Page, dir: string, step: ScreenName): Promise<void> {
   await page.evaluate(`location.hash = ${JSON.stringify(hashOf({ page: 'cluster', dir, step }))}`);
 }

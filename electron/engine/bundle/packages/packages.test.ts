@@ -311,7 +311,7 @@ describe('an rpm repository without signed metadata', () => {
 
   it('gets a problem, not a crash, for a package that is cut short or has a wrong byte after its signatures', async () => {
     const rpm = await rpmOf('app', { header: old.sign });
-    const keys = await readKeys({ armoredKeys: old.publicKey });
+    const keys = (await readKeys({ armoredKeys: old.publicKey })).map((one) => one.toPublic());
     const header = rpm.lastIndexOf(Buffer.from('8eade801', 'hex'));
     for (let at = 0; at < rpm.length; at++)
       for (const broken of at < header ? [rpm.subarray(0, at)] : [rpm.subarray(0, at), flipped(rpm, at)])

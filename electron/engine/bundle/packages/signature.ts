@@ -54,6 +54,7 @@ async function verifies(document: Buffer, binarySignature: Buffer, keys: PublicK
     signature: await readSignature({ binarySignature }),
     verificationKeys: keys,
     expectSigned: true,
+    format: 'binary',
     config,
   });
   return true;
