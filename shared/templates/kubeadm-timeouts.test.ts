@@ -24,5 +24,9 @@ test('a limit that the site has set stays', () => {
   const spec = at('1.35.4');
   const kubeadm = { ...spec.merge.kubeadm, init: { timeouts: { etcdAPICall: '7m' } } };
   const { init } = withKubeadmTimeouts({ ...spec, merge: { ...spec.merge, kubeadm } }, 2).merge.kubeadm;
-  expect(init['timeouts']).toMatchObject({ etcdAPICall: '7m', kubernetesAPICall: '2m0s' });
+  expect(init['timeouts']).toMatchObject({ etcdAPICall: '7m', kubernetesAPICall: '8m0s' });
+});
+
+test("init's first request waits for the API server as long as its health check does", () => {
+  expect(kubeadmInit({ ...cluster, spec: at('1.37.3') }, cluster.first)).toContain('kubernetesAPICall: 4m0s');
 });

@@ -2,11 +2,11 @@ import { type JsonObject, merge } from '../model/merge.ts';
 import type { ClusterSpec } from '../schema/cluster-spec.ts';
 import { minor } from './kubeadm.ts';
 
-/** kubeadm's defaults, in minutes. https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/#kubeadm-k8s-io-v1beta4-Timeouts */
+/** kubeadm's defaults, and `kubeadmInit`'s for API calls, in minutes. https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/#kubeadm-k8s-io-v1beta4-Timeouts */
 const defaults = {
   controlPlaneComponentHealthCheck: 4,
   kubeletHealthCheck: 4,
-  kubernetesAPICall: 1,
+  kubernetesAPICall: 4,
   etcdAPICall: 2,
   tlsBootstrap: 5,
   discovery: 5,

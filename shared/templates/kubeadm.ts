@@ -46,6 +46,8 @@ export function kubeadmInit(cluster: Cluster, node: NamedNode): string {
     bootstrapTokens: [{ ttl: '1m0s' }],
     nodeRegistration: nodeRegistration(spec, node),
     localAPIEndpoint: { advertiseAddress: node.nodeAddress, bindPort: apiPort(spec) },
+    // init's first request waits for the API server to start; its default of one minute is too short for a slow master
+    ...(minor(spec) >= 31 && { timeouts: { kubernetesAPICall: '4m0s' } }),
     ...patches,
   };
   return yaml(
