@@ -19,7 +19,7 @@ const processes = 12;
 /** Kubernetes' own conformance tests. Their images are stand-ins, so this is evidence and no certification. */
 export const conformance: Scenario = {
   name: 'conformance',
-  shows: `Kubernetes' conformance tests, Serial and Slow ones included, with stand-in images; ${defaultVersion}, three masters and two workers, stacked etcd`,
+  shows: `Kubernetes' conformance tests, Serial and Slow ones included, with stand-in images; ${defaultVersion}, one master and two workers, stacked etcd`,
   minutes: 120,
   run: async (stage) => {
     const { lab, step, say, signal } = stage;
@@ -30,7 +30,7 @@ export const conformance: Scenario = {
     ]);
     const sources = await sourcesOf(`k8s.io/kubernetes@v${version}`, signal);
     const images = await step('stand-ins for the test images', () => testImages(stage, programs, sources));
-    const { operator, nodes } = await deploy(stage, { version, workers: 2, etcd: 'stacked' });
+    const { operator, nodes } = await deploy(stage, { version, masters: 1, workers: 2, etcd: 'stacked' });
     await step('imported on every node', () => Promise.all(nodes.map((node) => imported(stage, node, images))));
     const focus = process.env['BARQUE_LAB_CASES'];
     const tests = await step(`the suite ran; its log is in ${reports}`, () => ran(stage, programs, operator.adminConf, focus));
