@@ -1,6 +1,6 @@
 import { hostname, userInfo } from 'node:os';
 import type { Reach } from './fleet.ts';
-import { type Mask, maskGrowing } from '../journal/mask.ts';
+import { type Mask, maskError, maskGrowing } from '../journal/mask.ts';
 import { openHostKeys } from '../transport/host-keys.ts';
 import { type Ask, Secrets } from '../vault/secrets.ts';
 import type { Workspace } from '../workspace/workspace.ts';
@@ -45,16 +45,21 @@ export async function openReach(workspace: Workspace, operator: Operator, signal
   };
 }
 
-/** Does work with a workspace's vault: meanwhile the vault is not locked, and every secret that is read or written is masked. */
+/**
+ * Does work with a workspace's vault: meanwhile the vault is not locked, and every secret that is read or written is masked, also
+ * in the problems that the work throws.
+ */
 export async function withVault<T>(
   { vault }: Pick<Workspace, 'vault'>,
-  { conceal }: Pick<Reaching, 'conceal'>,
+  { conceal, hide }: Pick<Reaching, 'conceal' | 'hide'>,
   work: () => Promise<T>,
 ): Promise<T> {
   const unwatch = vault.watch(conceal);
   const release = vault.hold();
   try {
     return await work();
+  } catch (error) {
+    throw maskError(error, hide);
   } finally {
     release();
     unwatch();

@@ -12,7 +12,7 @@ import { changesOf, type Deployment, type Preparing, prepareDeployment } from '.
 import { writeReport } from './hand-over.ts';
 import { openFleet } from '../hosts/fleet.ts';
 import { type Reaching, withVault } from '../hosts/reach.ts';
-import { type Mask, maskError, maskProblem } from '../journal/mask.ts';
+import { type Mask, maskProblem } from '../journal/mask.ts';
 import { keepDeployOrder } from '../journal/keep-deploy-order.ts';
 import { writeDurably } from '../files/durable-file.ts';
 import { keepApplied } from '../workspace/keep-applied.ts';
@@ -54,13 +54,7 @@ export interface Onlooker {
  * @throws {ProblemError} why it could not start; `run.not-finished` if an unfinished cluster should be verified
  */
 export async function deploy(undertaking: Undertaking, onlooker: Onlooker, signal: AbortSignal): Promise<RunEnd | 'declined'> {
-  const { workspace, hide } = undertaking;
-  try {
-    const end = await withVault(workspace, undertaking, () => deployWithVault(undertaking, onlooker, signal));
-    return end === 'declined' ? end : { ...end, problems: end.problems.map((problem) => maskProblem(problem, hide)) };
-  } catch (error) {
-    throw maskError(error, hide);
-  }
+  return await withVault(undertaking.workspace, undertaking, () => deployWithVault(undertaking, onlooker, signal));
 }
 
 async function deployWithVault(undertaking: Undertaking, onlooker: Onlooker, signal: AbortSignal): Promise<RunEnd | 'declined'> {

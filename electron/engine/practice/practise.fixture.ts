@@ -40,6 +40,7 @@ export interface DeployOptions {
 }
 
 export interface OperateOptions extends Omit<DeployOptions, 'decided'> {
+  readonly hide?: (text: string) => string;
   readonly decided?: (deployment: Deployment) => void;
   readonly missing?: (hosts: readonly string[]) => void;
   readonly skipped?: readonly Skip[];
@@ -103,12 +104,13 @@ export class Practice {
       decided = () => undefined,
       missing = () => undefined,
       skipped = [],
+      hide = (text) => text,
     }: OperateOptions = {},
   ): Promise<RunEnd> {
     const { workspace } = this;
     const yaml = await workspace.readSpec();
     const reach = await this.#reaching();
-    const as = { hide: (text: string) => text, conceal: () => undefined, who: 'ops@laptop', persistence: soon };
+    const as = { hide, conceal: () => undefined, who: 'ops@laptop', persistence: soon };
     const undertaking = { ...as, workspace, spec, yaml, order, reach, skipped, run: await workspace.newRun() };
     const begin = (deployment: Deployment) => {
       decided(deployment);

@@ -1,0 +1,32 @@
+import { expect, onTestFinished, test } from 'vitest';
+import type { RunEvent } from '../../../shared/run/event.ts';
+import { savedCluster } from '../practice/saved-cluster.fixture.ts';
+
+const hidden = '*';
+const hide = () => hidden;
+
+async function deployed() {
+  const { practice } = await savedCluster(3, 1);
+  onTestFinished(() => practice.close());
+  return practice;
+}
+
+test('the problem that refuses an operation is masked', async () => {
+  const practice = await deployed();
+  const refused = practice.operate({ operation: 'reset', cluster: 'a secret' }, { hide });
+  await expect(refused).rejects.toMatchObject({ problems: [{ params: { typed: hidden } }] });
+});
+
+test('the problems of an operation that fails are masked, as its events are', async () => {
+  const practice = await deployed();
+  const events: RunEvent[] = [];
+  const observer = (event: RunEvent) => {
+    if (event.type === 'run-started') for (const name of ['master-1', 'master-2', 'master-3']) practice.harm(name).cutPower();
+    events.push(event);
+  };
+  const { outcome, problems } = await practice.operate({ operation: 'back-up', name: '20260131-093005' }, { hide, observer });
+  expect(outcome).toBe('failed');
+  const texts = problems.flatMap(({ params }) => Object.values(params)).filter((value) => typeof value === 'string');
+  expect([...new Set(texts)]).toEqual([hidden]);
+  expect(events.at(-1)).toMatchObject({ type: 'run-finished', problems });
+});
