@@ -1,8 +1,8 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { mkdtemp, readFile, rm, stat, truncate, writeFile } from 'node:fs/promises';
+import { mkdtemp, open, readFile, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { contentOf, Damaged, pieceSize, type SealedFile, SealedWriter } from './sealed-file.ts';
 import { SnapshotSums } from './snapshot-sums.ts';
 
@@ -92,4 +92,19 @@ test('a snapshot is accepted if its digest and the hash at its end are right', (
   expect([[], [1], [999, 2], [1000], [1010, 10]].map((pieces) => fits(snapshot, pieces))).toEqual(Array(5).fill(true));
   // it equals the host's file, but not what etcd wrote
   expect(fits(Buffer.concat([body, sha256(snapshot)]), [])).toBe(false);
+});
+
+test('a write that the disk takes only in part is continued', async () => {
+  const content = randomBytes(1000);
+  const file = fileOf(content);
+  const handle = await open(file.path, 'w');
+  const handles = Object.getPrototypeOf(handle) as { write: (...args: unknown[]) => unknown };
+  await handle.close();
+  const whole = handles.write;
+  const short = vi.spyOn(handles, 'write').mockImplementationOnce(function (this: unknown, bytes, offset, _length, position) {
+    return whole.call(this, bytes, offset, 100, position);
+  });
+  onTestFinished(() => short.mockRestore());
+  await write(file, content);
+  expect(await read(file)).toEqual(content);
 });

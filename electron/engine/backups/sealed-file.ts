@@ -100,7 +100,11 @@ export class SealedWriter {
   async write(content: Buffer): Promise<void> {
     if (content.length !== lengthOf(this.#of, this.#pieces)) throw new RangeError(`a piece of ${content.length} bytes`);
     const sealed = seal(this.#of.key, content, contextOf(this.#of, this.#pieces));
-    await this.#onDisk(() => this.#file.write(sealed, 0, sealed.length, this.#pieces * sealedSize));
+    await this.#onDisk(async () => {
+      // on a disk that fills up, a write is short first, and only the next one fails
+      for (let done = 0; done < sealed.length;)
+        done += (await this.#file.write(sealed, done, sealed.length - done, this.#pieces * sealedSize + done)).bytesWritten;
+    });
     this.#pieces += 1;
   }
 
