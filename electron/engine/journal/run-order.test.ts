@@ -95,6 +95,15 @@ describe('the run that can be resumed', () => {
     expect(await latestOrder(workspace)).toEqual(deployment('built'));
   });
 
+  it('is no cancelled reset once anything has succeeded after it', async () => {
+    const reset = { ...common, operation: 'reset', cluster: 'prod', spec: 'built' } satisfies RunOrder;
+    await ordered(deployment('built'), 'success');
+    await ordered(reset, 'cancelled');
+    expect(await latestOrder(workspace)).toEqual(reset);
+    await ordered({ ...common, operation: 'verify', spec: 'built', bundle: '/b', accepted: [] }, 'success');
+    expect(await latestOrder(workspace)).toEqual(deployment('built'));
+  });
+
   it('may be a renewal of certificates, until it has succeeded', async () => {
     const renewal = { ...common, operation: 'renew', spec: 'built', groups: ['etcd'], nodes: ['m1'] } satisfies RunOrder;
     await ordered(deployment('built'), 'success');

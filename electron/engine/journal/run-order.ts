@@ -31,12 +31,14 @@ export async function readRunOrder(workspace: Workspace, run: string): Promise<R
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
 export async function latestOrder(workspace: Workspace): Promise<ChangingOrder | undefined> {
-  let isSettled = false;
+  let [isSettled, wasUsed] = [false, false];
   for await (const { order, succeeded } of ordersOf(workspace)) {
     // an earlier deployment would bring the nodes back that have left
     if (order.operation === 'leave' && succeeded) return undefined;
-    const isOver = isSettled && settling.has(order.operation);
+    // a cluster that was used after a reset was cancelled is not to be deleted by a resume
+    const isOver = order.operation === 'reset' ? wasUsed : isSettled && settling.has(order.operation);
     if (order.operation === 'deploy' || (order.operation !== 'verify' && !succeeded && !isOver)) return order;
+    wasUsed ||= succeeded;
     isSettled ||= succeeded && order.operation !== 'verify' && order.operation !== 'back-up';
   }
   return undefined;
