@@ -111,6 +111,11 @@ describe('the report', () => {
     expect(Object.keys(testMethods)).toEqual(expect.arrayContaining(Object.values(proofs).map(({ title }) => title)));
   });
 
+  test('shows who erased the keys as text, not as markup', () => {
+    const erasure = { at: '2026-01-03T09:30:00Z', by: '[ops](https://example.com)', erased: [] };
+    expect(reportText({ ...report, erasure }, 'en')).not.toContain('[ops](https://example.com)');
+  });
+
   test('does not mention an erasure if there was none', () => {
     expect(reportText({ ...report, erasure: undefined }, 'en')).not.toContain(reportWords.en.erasure);
   });

@@ -136,7 +136,7 @@ export function reportText(report: Report, language: Language, reader: Reader = 
       : [
           section(
             w.erasure,
-            w.erased(minute(erasure.at, made), erasure.by),
+            w.erased(minute(erasure.at, made), markdownCell(erasure.by)),
             erasure.erased.map((name) => `- ${markdownCell(name)}`).join('\n'),
           ),
         ]),

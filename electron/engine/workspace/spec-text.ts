@@ -7,8 +7,8 @@ import { parseSpec } from '../../../shared/spec/parse.ts';
 export function specIn(yaml: string): ClusterSpec {
   const parsed = parseSpec(yaml);
   if ('spec' in parsed) return parsed.spec;
-  const kind = foreignKind(yaml);
-  if (kind !== undefined) throw new ProblemError(problem('spec.other-tool', { kind }));
   const [first, ...more] = parsed.problems;
+  const kind = first.code === 'spec.too-large' ? undefined : foreignKind(yaml);
+  if (kind !== undefined) throw new ProblemError(problem('spec.other-tool', { kind }));
   throw new ProblemError(first, ...more);
 }
