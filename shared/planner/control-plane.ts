@@ -15,6 +15,7 @@ import { ignoredForCgroup } from '../spec/system-verification.ts';
 import { kubeletKubeconfig } from '../templates/kubelet.ts';
 import { type Attempt, ignoredAtFirst, ignoredOnRetry, kubeadmInit, kubeadmJoin, minor } from '../templates/kubeadm.ts';
 import { memberName } from '../templates/etcd.ts';
+import { kubeProxyPatches } from '../templates/kube-proxy-patch.ts';
 import { withKubeadmTimeouts } from '../templates/kubeadm-timeouts.ts';
 import { startupProbePatches } from '../templates/startup-probes.ts';
 import { keepsLeaves } from './certificates.ts';
@@ -209,7 +210,9 @@ function configuration(site: Site, node: SiteNode, documentsOf: typeof kubeadmIn
     ...(spec.hardening !== undefined && spec.certificates.validity.leaves === 365 ? kubeletServer(node) : []),
     { kind: 'file', path: layout.kubeadmConfig, mode: 0o600, content: documents },
     ...(node.master
-      ? startupProbePatches(spec, timeoutFactor).map((patch) => ({ kind: 'file', mode: 0o644, ...patch }) as const)
+      ? [...startupProbePatches(spec, timeoutFactor), ...kubeProxyPatches(spec)].map(
+          (patch) => ({ kind: 'file', mode: 0o644, ...patch }) as const,
+        )
       : []),
     ...kubeletFiles(spec, node),
   ];

@@ -36,7 +36,9 @@ export async function make(lab: Lab, node: LabNode, tree: string): Promise<void>
   const isSelinux = existsSync(contexts);
   // here, because a relabelling at the first boot would take minutes
   if (isSelinux) await run('setfiles', ['-r', root, contexts, root]);
-  await writeFile(file('cmdline'), `root=/dev/vda rw console=ttyS0 mitigations=off${isSelinux ? ' security=selinux' : ''}`);
+  // coarse timers let Go programs wake less often, and a context switch is what costs the most under emulation
+  const options = `root=/dev/vda rw console=ttyS0 mitigations=off highres=off init_on_alloc=0${isSelinux ? ' security=selinux' : ''}`;
+  await writeFile(file('cmdline'), options);
   for (const name of ['vmlinuz', 'initrd.img']) await symlink(await realpath(join(tree, name)), file(name));
   await run('mke2fs', ['-q', '-t', 'ext4', '-E', 'assume_storage_prezeroed=1', '-d', root, file('disk.img'), '60G']);
   await rm(root, { recursive: true });

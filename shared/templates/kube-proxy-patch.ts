@@ -1,0 +1,18 @@
+import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import { yaml } from '../text/yaml.ts';
+import { minor, patchDirectory } from './kubeadm.ts';
+
+/**
+ * A CPU request for kube-proxy. kubeadm gives it none, so on a busy node it gets almost no processor time, and no service works there.
+ * kubeadm takes patches for its DaemonSet from 1.37 on.
+ */
+export function kubeProxyPatches(spec: ClusterSpec): { readonly path: string; readonly content: string }[] {
+  if (minor(spec) < 37) return [];
+  const containers = [{ name: 'kube-proxy', resources: { requests: { cpu: '100m' } } }];
+  return [
+    {
+      path: `${patchDirectory}/kubeproxydaemonset+strategic.yaml`,
+      content: yaml({ spec: { template: { spec: { containers } } } }),
+    },
+  ];
+}
