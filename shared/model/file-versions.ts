@@ -10,7 +10,7 @@ const known: Readonly<Record<string, number>> = {
   'barque-intent': 1,
   'barque-inventory': 1,
   'barque-keys': 1,
-  'barque-making': 1,
+  'barque-making': 2,
   'barque-node-identity': 1,
   'barque-owner': 1,
   'barque-practice': 2,

@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -62,6 +62,13 @@ const watched = (maker: Maker): Promise<Making[]> =>
       resolve(seen);
     });
   });
+
+it('opens the finished order that a release stored as version 1', async () => {
+  const built = { files: [order.out], parts: 31, fetched: 1, present: 2 };
+  const stored = { schema: 'barque-making/v1', order, end: { state: 'finished', built, problems: [] } };
+  await writeFile(join(dir, 'package-order.json'), JSON.stringify(stored), { mode: 0o600 });
+  expect(await new Maker(dir).now()).toMatchObject({ state: 'finished', order, built });
+});
 
 describe('building a bundle', () => {
   it('goes through all stages, signs, reads the file back, and remembers the order', async () => {

@@ -12,7 +12,8 @@ import { buildOrderOf } from './package-order.ts';
 import { Rate } from './rate.ts';
 
 const kept = z.strictObject({
-  schema: z.literal('barque-making/v1'),
+  /** v2 may have `programSums` in its order, and has the build's summary. */
+  schema: z.enum(['barque-making/v1', 'barque-making/v2']),
   order: packageOrder,
   /** Absent if it was interrupted. */
   end: making.pick({ state: true, built: true, problems: true }).optional(),
@@ -110,7 +111,7 @@ export class Maker {
   async #keep(order: PackageOrder, end: Making | undefined): Promise<void> {
     await makeDirectory(this.#dir);
     const { state, built, problems } = end ?? nothing;
-    const content = { schema: 'barque-making/v1', order, ...(end && { end: { state, built, problems } }) };
+    const content = { schema: 'barque-making/v2', order, ...(end && { end: { state, built, problems } }) };
     await writeDurably(this.#file, `${JSON.stringify(content)}\n`, 0o600);
   }
 }
