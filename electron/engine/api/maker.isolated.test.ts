@@ -67,7 +67,7 @@ it('opens the finished order that a release stored as version 1', async () => {
   const built = { files: [order.out], parts: 31, fetched: 1, present: 2 };
   const stored = { schema: 'barque-making/v1', order, end: { state: 'finished', built, problems: [] } };
   await writeFile(join(dir, 'package-order.json'), JSON.stringify(stored), { mode: 0o600 });
-  expect(await new Maker(dir).now()).toMatchObject({ state: 'finished', order, built });
+  expect(await new Maker(dir).latest()).toMatchObject({ state: 'finished', order, built });
 });
 
 describe('building a bundle', () => {
