@@ -5,7 +5,7 @@ import { madeOnce, recipeKey } from '../cache.ts';
 import { run } from '../command.ts';
 import { hasCommand } from '../needs.ts';
 import type { Lab } from '../settings.ts';
-import { fromCondaForge, goBuild, goMod, kubernetes, kubernetesPrograms, recipesFor, type Recipe } from './recipes.ts';
+import { condaForge, goBuild, goMod, kubernetes, kubernetesPrograms, recipesFor, type Recipe } from './recipes.ts';
 
 /** Called with what is being built. */
 type Say = (line: string) => void;
@@ -80,11 +80,12 @@ export const lacksConda = async (): Promise<string | undefined> => ((await hasCo
 
 /** All programs for a cluster of a version, in the versions of the catalogue. */
 export async function kit(lab: Lab, version: string, say?: Say, signal?: AbortSignal): Promise<Kit> {
-  if (!fromCondaForge.includes(version)) return await programsOf(lab, [kubernetes(version), ...recipesFor(version)], say, signal);
+  if (version !== condaForge.kubernetes) return await programsOf(lab, [kubernetes(version), ...recipesFor(version)], say, signal);
   const packages = ['server', 'node', 'client'].map((name) => `kubernetes-${name}=${version}`);
-  const directory = await condaPrograms(lab, packages, signal);
-  const own = Object.values(kubernetesPrograms).flatMap((names) => names.map((name) => [name, join(directory, name)] as const));
-  return new Map([...own, ...(await programsOf(lab, recipesFor(version), say, signal))]);
+  const directory = await condaPrograms(lab, [...packages, `kubernetes-helm=${condaForge.helm}`], signal);
+  const taken = [...Object.values(kubernetesPrograms).flat(), 'helm'].map((name) => [name, join(directory, name)] as const);
+  const recipes = recipesFor(version).filter(({ name }) => name !== 'helm');
+  return new Map([...taken, ...(await programsOf(lab, recipes, say, signal))]);
 }
 
 /** The path of a program. @throws if the kit does not have it */

@@ -38,8 +38,8 @@ export const kubernetesPrograms = {
   image: ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'],
 } as const;
 
-/** Versions that the kit takes from conda-forge instead of building them: these programs are somebody else's work. */
-export const fromCondaForge: readonly string[] = ['1.30.3'];
+/** The version whose Kubernetes and Helm the kit takes from conda-forge: these builds are somebody else's work. */
+export const condaForge = { kubernetes: '1.30.3', helm: '3.18.5' } as const;
 
 /** Kubernetes' programs, from upstream's own main packages. */
 export function kubernetes(version: string): Recipe {
@@ -85,7 +85,11 @@ export function catalogued(version: string): Release & { readonly patch: number 
 }
 
 /** Versions of the catalogue of which not every Go proxy serves all modules, with the nearest one that can be built. README.md lists them. */
-export const unserved: Readonly<Record<string, string>> = { 'containerd 2.3.9': '2.3.8', 'crictl 1.35.0': '1.36.0' };
+export const unserved: Readonly<Record<string, string>> = {
+  'containerd 2.3.9': '2.3.8',
+  'crictl 1.30.1': '1.36.0',
+  'crictl 1.35.0': '1.36.0',
+};
 
 const served = (recipe: Recipe): Recipe => ({
   ...recipe,

@@ -1,6 +1,6 @@
 import { defaultVersion, newestOf, releases } from '../../../shared/catalog/releases.ts';
 import { lacksConda } from '../kit/kit.ts';
-import { fromCondaForge } from '../kit/recipes.ts';
+import { condaForge } from '../kit/recipes.ts';
 import { applyAgain, deploy } from './deploy.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario } from './stage.ts';
@@ -12,9 +12,9 @@ const supported = releases
   .filter((version) => version !== defaultVersion);
 
 /** A deployment of each supported version, and of the oldest one, which is for old kernels. */
-export const versions: readonly Scenario[] = [...fromCondaForge, ...supported].map((version, index) => {
+export const versions: readonly Scenario[] = [condaForge.kubernetes, ...supported].map((version, index) => {
   const etcd = index % 2 === 0 ? 'stacked' : 'external';
-  const isConda = fromCondaForge.includes(version);
+  const isConda = version === condaForge.kubernetes;
   return {
     name: `version-${version.slice(0, version.lastIndexOf('.'))}`,
     shows: `three masters and a worker, ${etcd} etcd, ${version}${isConda ? " in conda-forge's build" : ''}`,

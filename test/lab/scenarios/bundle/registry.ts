@@ -60,7 +60,7 @@ const answers = (host: string): Promise<true | undefined> =>
   });
 
 /** skopeo needs a layout with a single image. */
-async function layoutOf(directory: string, bundle: string, { digest, size }: ImagePart): Promise<string> {
+export async function layoutOf(directory: string, bundle: string, { digest, size }: ImagePart): Promise<string> {
   const layout = join(directory, `layout-${digest.slice(7, 19)}`);
   await mkdir(layout, { recursive: true });
   await cp(join(bundle, 'oci-layout'), join(layout, 'oci-layout'));

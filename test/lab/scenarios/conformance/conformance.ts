@@ -6,15 +6,17 @@ import { z } from 'zod';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import { type Kit, programsOf, sourcesOf } from '../../kit/kit.ts';
 import { e2eRecipe } from '../../kit/recipes.ts';
-import { inLab, kit, type LabNode, programIn, sshArgv } from '../../lab.ts';
+import { inLab, kit, programIn } from '../../lab.ts';
 import { deploy } from '../deploy.ts';
 import type { Scenario, Stage } from '../stage.ts';
-import { testImages } from './images.ts';
+import { testImages, withImages } from './images.ts';
 
 /** Where the suite's log and report stay. */
 const reports = join(import.meta.dirname, '../../../../coverage/lab-conformance');
 /** The tests mostly wait, so more of them run at once than there are processors. Serial ones run alone, at the end. */
 const processes = 12;
+/** The tests that need upstream's own image: they expect Alpine, and a message of busybox's shell. */
+const leftOut = ['ImageVolume should succeed with pod and pull policy of Always', 'should not write to root filesystem'];
 
 /** Kubernetes' own conformance tests. Their images are stand-ins, so this is evidence and no certification. */
 export const conformance: Scenario = {
@@ -31,9 +33,10 @@ export const conformance: Scenario = {
     const sources = await sourcesOf(`k8s.io/kubernetes@v${version}`, signal);
     const images = await step('stand-ins for the test images', () => testImages(stage, programs, sources));
     const { operator, nodes } = await deploy(stage, { version, masters: 1, workers: 2, etcd: 'stacked' });
-    await step('imported on every node', () => Promise.all(nodes.map((node) => imported(stage, node, images))));
     const focus = process.env['BARQUE_LAB_CASES'];
-    const tests = await step(`the suite ran; its log is in ${reports}`, () => ran(stage, programs, operator.adminConf, focus));
+    const tests = await withImages(stage, nodes, images, () =>
+      step(`the suite ran; its log is in ${reports}`, () => ran(stage, programs, operator.adminConf, focus)),
+    );
     const passed = tests.filter(({ State }) => State === 'passed');
     const labelled = (label: string) => passed.filter((test) => nameOf(test).includes(`[${label}]`)).length;
     const listed = z
@@ -43,18 +46,14 @@ export const conformance: Scenario = {
       `        ${passed.length} of ${listed.length} conformance tests passed: ${labelled('Serial')} Serial, ${labelled('Slow')} Slow, ${labelled('Disruptive')} Disruptive`,
     );
     for (const test of tests) if (test.State !== 'passed') say(`        ${test.State}: ${nameOf(test)}`);
-    await step("every test of upstream's list passed", () => {
-      assert.equal(passed.length, focus === undefined ? listed.length : tests.length);
+    for (const name of leftOut) say(`        left out: ${name}`);
+    await step("every other test of upstream's list passed", () => {
+      assert.equal(passed.length, focus === undefined ? listed.length - leftOut.length : tests.length);
       assert.ok(passed.length > 0);
       return Promise.resolve();
     });
   },
 };
-
-async function imported({ lab, signal }: Stage, node: LabNode, images: string): Promise<void> {
-  const command = '/opt/barque/bin/ctr -a /run/barque/containerd/containerd.sock -n k8s.io images import --local -';
-  await inLab(lab, ['sh', '-c', 'exec "$@" <"$0"', images, ...sshArgv(lab, node), command], { signal });
-}
 
 const spec = z.object({
   ContainerHierarchyTexts: z.array(z.string()).nullable(),
@@ -72,7 +71,11 @@ async function ran({ lab, signal }: Stage, programs: Kit, kubeconfig: string, fo
   await rm(report, { force: true });
   const ginkgo = [
     ...[programIn(programs, 'ginkgo'), `--procs=${processes}`, '--no-color', '--silence-skips', '--timeout=100m'],
-    ...['--label-filter=Conformance', ...(focus === undefined ? [] : [`--focus=${focus}`])],
+    ...[
+      '--label-filter=Conformance',
+      ...leftOut.map((name) => `--skip=${name}`),
+      ...(focus === undefined ? [] : [`--focus=${focus}`]),
+    ],
     ...[`--output-dir=${reports}`, '--json-report=report.json', programIn(programs, 'e2e.test'), '--'],
     ...[`--kubeconfig=${kubeconfig}`, `--kubectl-path=${programIn(programs, 'kubectl')}`, '--provider=skeleton'],
   ];

@@ -1,12 +1,18 @@
 import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { ImagePart } from '../../../../shared/model/bundle.ts';
 import { Blobs } from '../../bundle/blobs.ts';
 import { imageParts } from '../../bundle/bundle.ts';
 import type { ImageContents, Layer } from '../../bundle/contents.ts';
 import { run } from '../../command.ts';
 import { type Kit, programIn } from '../../kit/kit.ts';
+import { argvInLab, inLab, type LabNode, networks, sshArgv } from '../../lab.ts';
 import { archive } from '../../offline-files.ts';
 import { layerTar } from '../../rootfs.ts';
+import { layoutOf } from '../bundle/registry.ts';
+import { provideTools } from '../bundle/tools.ts';
 import type { Stage } from '../stage.ts';
 
 const tools: Layer = { rootfs: 'tools' };
@@ -36,11 +42,17 @@ const standIns: Readonly<Record<string, Omit<ImageContents, 'name'>>> = {
   etcd: { layers: [tools, { files: { 'usr/local/bin/etcd': 'etcd' } }] },
 };
 
+/** The images in an OCI layout. */
+export interface TestImages {
+  readonly layout: string;
+  readonly parts: readonly ImagePart[];
+}
+
 /**
- * Writes stand-ins for the suite's images, under the names that it asks for, into an archive for `ctr images import`.
+ * Makes stand-ins for the suite's images, under the names that it asks for.
  * @param sources Kubernetes' source tree, which has files of some images
  */
-export async function testImages(stage: Stage, programs: Kit, sources: string): Promise<string> {
+export async function testImages(stage: Stage, programs: Kit, sources: string): Promise<TestImages> {
   const { lab, signal } = stage;
   const listed = await run(programIn(programs, 'e2e.test'), ['--list-images'], { signal });
   const images = listed.split('\n').flatMap((name) => {
@@ -53,12 +65,51 @@ export async function testImages(stage: Stage, programs: Kit, sources: string): 
     ...['localhost.crt', 'localhost.key'].map((name) => [name, join(sources, 'test/images/agnhost/porter', name)] as const),
     ...['nautilus', 'kitten'].map((name) => [`${name}.json`, join(sources, 'test/images', name, 'html/data.json')] as const),
   ]);
-  const [layout, out] = [await stage.directory(), await stage.directory()];
+  const layout = await stage.directory();
   await new Blobs(layout).prepare();
-  await archive(
-    out,
-    layout,
-    await imageParts(layout, files, images, signal, new Map([['tools', await layerTar(lab, 'tools', signal)]])),
-  );
-  return join(out, 'images.tar');
+  await writeFile(join(layout, 'oci-layout'), JSON.stringify({ imageLayoutVersion: '1.0.0' }));
+  const layers = new Map([['tools', await layerTar(lab, 'tools', signal)] as const]);
+  return { layout, parts: await imageParts(layout, files, images, signal, layers) };
+}
+
+const registry = `${networks[0]}.1:15000`;
+
+/** Runs `work` while the nodes have the images. Some tests always pull theirs, so a registry in the lab's network has them too. */
+export async function withImages<T>(
+  stage: Stage,
+  nodes: readonly LabNode[],
+  { layout, parts }: TestImages,
+  work: () => Promise<T>,
+): Promise<T> {
+  const { lab, step, signal } = stage;
+  const directory = await stage.directory();
+  await provideTools(signal, ['docker-registry', 'skopeo']);
+  const config = { version: 0.1, storage: { filesystem: { rootdirectory: join(directory, 'store') } }, http: { addr: registry } };
+  await writeFile(join(directory, 'config.yml'), JSON.stringify(config));
+  const [file, ...args] = argvInLab(lab, ['docker-registry', 'serve', join(directory, 'config.yml')]);
+  const server = spawn(file, args, { stdio: 'ignore' });
+  try {
+    await step('the images are on every node, and in a mirror of registry.k8s.io', async () => {
+      await archive(directory, layout, parts);
+      const command = [
+        'mkdir -p /etc/containerd/certs.d/registry.k8s.io',
+        `echo 'server = "http://${registry}"' >/etc/containerd/certs.d/registry.k8s.io/hosts.toml`,
+        '/opt/barque/bin/ctr -a /run/barque/containerd/containerd.sock -n k8s.io images import --local -',
+      ].join(' && ');
+      const piped = ['sh', '-c', 'exec "$@" <"$0"', join(directory, 'images.tar')];
+      await Promise.all(nodes.map((node) => inLab(lab, [...piped, ...sshArgv(lab, node), command], { signal })));
+      for (const image of parts) {
+        const places = [
+          `oci:${await layoutOf(directory, layout, image)}`,
+          `docker://${image.name.replace('registry.k8s.io', registry)}`,
+        ];
+        await inLab(lab, ['skopeo', '--insecure-policy', 'copy', '--preserve-digests', '--dest-tls-verify=false', ...places], {
+          signal,
+        });
+      }
+    });
+    return await work();
+  } finally {
+    server.kill();
+  }
 }

@@ -13,7 +13,7 @@ import { type Site, siteOf } from '../../../../shared/site/site.ts';
 import { kubeadmSettings, kubeletSettings, kubeProxySettings } from '../../../../shared/templates/cluster-settings.ts';
 import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../fixtures/site.ts';
 import { lacksConda } from '../../kit/kit.ts';
-import { fromCondaForge } from '../../kit/recipes.ts';
+import { condaForge } from '../../kit/recipes.ts';
 import { addOnManifests, pinnedFile } from '../add-ons/parts.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { Scenario } from '../stage.ts';
@@ -52,7 +52,7 @@ const downloaded = (url: string): string => join(process.env['BARQUE_LAB_MANIFES
 /** An API server judges whether a manifest is valid for its version, and so also whether a component's requirement is right. */
 export const manifests: Scenario = {
   name: 'manifests',
-  shows: `every manifest that Barque writes or patches is applied to a real API server: ${fromCondaForge.join(', ')} and ${defaultVersion}`,
+  shows: `every manifest that Barque writes or patches is applied to a real API server: ${condaForge.kubernetes} and ${defaultVersion}`,
   minutes: 45,
   lacks: async () => {
     const absent = published.map(({ url }) => url).filter((url) => !existsSync(downloaded(url)));
@@ -63,7 +63,7 @@ export const manifests: Scenario = {
       ...(await addOnManifests(stage)),
       ...(await Promise.all(published.map(({ url }) => pinnedFile(url, downloaded(url))))),
     ];
-    for (const version of [...fromCondaForge, defaultVersion])
+    for (const version of [condaForge.kubernetes, defaultVersion])
       await withApiServer(stage, version, async (kubectl) => {
         const applied = new Set<string>();
         const apply = async (texts: readonly string[]): Promise<void> => {
