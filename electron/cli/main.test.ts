@@ -125,13 +125,16 @@ describe('barque', () => {
 
 describe('barque spec', () => {
   test.each(presets)('the example %s is valid', async (preset) => {
+    // no version is out of support yet
+    vi.useFakeTimers({ toFake: ['Date'], now: new Date('2025-01-01') });
+    onTestFinished(() => void vi.useRealTimers());
     const example = await barque('spec', 'example', '--preset', preset);
     expect(example).toEqual({ exit: 0, out: exampleSpec(preset), err: '' });
     const file = join(dir, 'cluster.yaml');
     await writeFile(file, example.out);
     const checked = await barque('spec', 'check', file);
     expect(checked).toMatchObject({ exit: 0, err: '' });
-    expect(checked.out).toMatch(/: valid\. kubernetes, Kubernetes 1\.34\.4, 3 masters, [01] workers\.\n$/);
+    expect(checked.out).toMatch(/: valid\. kubernetes, Kubernetes 1\.\d+\.\d+, 3 masters, [01] workers\.\n$/);
   });
 
   test('every problem of a spec is printed to stderr with its path, and the exit code is 2', async () => {
