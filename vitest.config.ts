@@ -44,6 +44,7 @@ export default defineConfig({
           ...timeouts,
           name: 'e2e',
           include: [e2e],
+          exclude: [isolated],
           isolate: false,
           globalSetup: './test/e2e/needs.ts',
           // the default of one second is too short beside other tests

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { readdir } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
@@ -17,6 +17,12 @@ async function testFilesIn(folder: string): Promise<string[]> {
     ...within.flat(),
   ];
 }
+
+test('only isolated tests replace modules: the other projects share them between files', async () => {
+  const files = (await testFilesIn(root)).filter((file) => !file.endsWith('.isolated.test.ts'));
+  const texts = await Promise.all(files.map((file) => readFile(file, 'utf8')));
+  expect(files.filter((_, i) => /^vi\.mock\(/m.test(texts[i] ?? ''))).toEqual([]);
+});
 
 test('every test file is in exactly one project, and the quick one has a deployment', async () => {
   const args = [join(root, 'node_modules/vitest/vitest.mjs'), 'list', '--filesOnly', '--json'];

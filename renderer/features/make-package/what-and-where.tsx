@@ -28,15 +28,18 @@ export function What({ form, change }: PartOfForm) {
     <Panel title={words.what}>
       <FromInventory form={form} change={change} />
       <div className="fields">
-        <Autocomplete
-          label={words.kubernetes}
-          description={words.kubernetesHint}
-          data={versions()}
-          value={form.kubernetes}
-          error={faultsIn(form).kubernetes ? words.kubernetesWrong : undefined}
-          onChange={(kubernetes) => change({ kubernetes })}
-          filter={({ options }) => options}
-        />
+        <div className="stack">
+          <Autocomplete
+            label={words.kubernetes}
+            description={words.kubernetesHint}
+            data={versions()}
+            value={form.kubernetes}
+            error={faultsIn(form).kubernetes ? words.kubernetesWrong : undefined}
+            onChange={(kubernetes) => change({ kubernetes })}
+            filter={({ options }) => options}
+          />
+          <EndOfLife version={form.kubernetes} />
+        </div>
         <div role="group" aria-labelledby={archs} className="stack">
           <span id={archs} className="label">
             {words.archs}
@@ -71,7 +74,6 @@ export function What({ form, change }: PartOfForm) {
           ))}
         </div>
       </div>
-      <EndOfLife version={form.kubernetes} />
     </Panel>
   );
 }
