@@ -45,5 +45,5 @@ test('only Kylin V10 has another cgroup driver: a change would restart the pods 
 });
 
 test('only what the lab has is called proven', () => {
-  expect(Object.keys(systems).filter((id) => systems[id]?.proven)).toEqual(['debian12']);
+  expect(Object.keys(systems).filter((id) => systems[id]?.proven)).toEqual(['debian12', 'debian13']);
 });
