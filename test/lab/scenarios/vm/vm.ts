@@ -108,9 +108,9 @@ export const selinux: Scenario = {
 async function installed({ directory, signal }: Stage): Promise<string> {
   const prefix = await directory();
   const tarball = await run('npm', ['pack', '--silent', '--pack-destination', prefix], { cwd: repository, signal });
-  // npm does not create it when it has inherited this project's settings
-  await mkdir(join(prefix, 'lib'));
-  await run('npm', ['install', '-g', '--offline', '--prefix', prefix, join(prefix, tarball.trim())], { signal });
+  // `npm run` passes on this project's settings, which a user's shell does not have
+  const unset = Object.keys(process.env).flatMap((name) => (name.startsWith('npm_') ? ['-u', name] : []));
+  await run('env', [...unset, 'npm', 'install', '-g', '--offline', '--prefix', prefix, join(prefix, tarball.trim())], { signal });
   return join(prefix, 'bin');
 }
 
