@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { buildSummary } from '../../shared/bundle/build-summary.ts';
-import { clusterStatus } from '../../shared/cluster/status.ts';
 import { foundCertificate } from '../../shared/contract/certificates.ts';
 import { finding, plannedStep } from '../../shared/contract/plans.ts';
 import { publicKey } from '../../shared/contract/scalars.ts';
@@ -9,6 +8,7 @@ import { inventory } from '../../shared/model/inventory.ts';
 import { problem } from '../../shared/problems/problem-schema.ts';
 import { scan } from '../../shared/scan/scan.ts';
 import { erasure, handOver } from '../engine/key-custody/records.ts';
+import { statusLine } from './status-json.ts';
 
 const count = z.int().min(0);
 const bytes = count.describe('in bytes');
@@ -61,7 +61,7 @@ export const jsonLines = {
     ),
   }),
   plan: z.strictObject({ type: z.literal('plan'), cluster: z.string(), steps: z.array(plannedStep) }),
-  status: clusterStatus.extend({ type: z.literal('status') }),
+  status: statusLine,
   scan: scan.extend({ type: z.literal('scan') }),
   inventory: inventory.extend({ type: z.literal('inventory') }),
   doctor: z.strictObject({

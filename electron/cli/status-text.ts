@@ -1,9 +1,9 @@
-import { backedUpIn, type ClusterStatus, meaningOf, type MemberStatus } from '../../shared/cluster/status.ts';
+import { alarmsOf, backedUpIn, type ClusterStatus, meaningOf, type MemberStatus } from '../../shared/cluster/status.ts';
 import { awayInWords, stateWords } from '../../shared/problems/cluster-words.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { titleIn } from '../../shared/run/skipping.ts';
 import { skipCost } from '../../shared/run/step-kinds.ts';
-import { sizeText } from '../../shared/text/size.ts';
+import { binarySizeText, sizeText } from '../../shared/text/size.ts';
 import { padTo } from './columns.ts';
 
 const words = {
@@ -28,6 +28,11 @@ const words = {
       unknown: 'unknown: host not reached',
     },
     leads: 'leader',
+    alarm: (alarms: string) => `ALARM ${alarms}`,
+    databases: 'databases of etcd',
+    ofQuota: (size: string, quota: string, percent: number) => `${size} of ${quota} (${percent} %)`,
+    noQuota: (size: string) => `${size}, quota unknown`,
+    inUse: (size: string) => `${size} in use`,
     apiServers: 'API servers',
     apis: {
       answers: 'answers',
@@ -42,6 +47,7 @@ const words = {
     scheduled: 'scheduled backups',
     noneYet: 'none yet',
     overdue: 'OVERDUE',
+    notAsked: 'UNKNOWN: could not be asked',
     ago: (hours: number) => (hours < 1 ? 'less than an hour ago' : `${hours} h ago`),
     disks: 'disks of etcd',
     free: (free: string, size: string) => `${free} of ${size} free`,
@@ -68,6 +74,11 @@ const words = {
       unknown: '未知：主机不可达',
     },
     leads: 'leader',
+    alarm: (alarms: string) => `告警 ${alarms}`,
+    databases: 'etcd 数据库',
+    ofQuota: (size: string, quota: string, percent: number) => `${size} / ${quota}（${percent}%）`,
+    noQuota: (size: string) => `${size}，配额未知`,
+    inUse: (size: string) => `实际使用 ${size}`,
     apiServers: 'API server',
     apis: { answers: '有应答', refuses: '拒绝凭据', silent: '无应答', unknown: '未知：主机不可达' },
     vip: '虚拟地址',
@@ -77,6 +88,7 @@ const words = {
     scheduled: '定时备份',
     noneYet: '尚无',
     overdue: '已逾期',
+    notAsked: '未知：未能查询',
     ago: (hours: number) => (hours < 1 ? '不到 1 小时前' : `${hours} 小时前`),
     disks: 'etcd 所在磁盘',
     free: (free: string, size: string) => `可用 ${free}，共 ${size}`,
@@ -96,8 +108,21 @@ export function statusText(found: ClusterStatus, language: Language): string {
       .join(' ')
       .trimEnd()}`;
   const made = (time: number) => [new Date(time).toISOString(), w.ago(Math.floor((at - time) / 3_600_000))];
-  const scheduledRow = ({ latest, overdue }: NonNullable<ClusterStatus['scheduled']>) =>
-    latest === undefined ? row(w.noneYet) : row(...made(latest.at), latest.host, overdue ? w.overdue : '');
+  const scheduledRows = ({ latest, overdue, unknown = [] }: NonNullable<ClusterStatus['scheduled']>) => [
+    ...(latest === undefined && unknown.length > 0
+      ? []
+      : [row(...(latest ? [...made(latest.at), latest.host] : [w.noneYet]), overdue ? w.overdue : '')]),
+    ...unknown.map((host) => row(host, w.notAsked)),
+  ];
+  const stateOf = (member: MemberStatus) =>
+    alarmsOf(member).length > 0 ? w.alarm(alarmsOf(member).join(', ')) : w.members[member.state];
+  const databases = etcd.flatMap((member) => {
+    if (!('version' in member)) return [];
+    const { host, dbSize, dbSizeInUse, quota } = member;
+    const size = binarySizeText(dbSize);
+    const filled = quota === undefined ? w.noQuota(size) : w.ofQuota(size, binarySizeText(quota), Math.floor((100 * dbSize) / quota));
+    return [row(host, filled, dbSizeInUse === undefined ? '' : w.inUse(binarySizeText(dbSizeInUse)))];
+  });
   const details =
     state.kind === 'degraded'
       ? state.away.map(({ host, how }) => awayInWords(`${host} ${how}`, language))
@@ -113,12 +138,13 @@ export function statusText(found: ClusterStatus, language: Language): string {
     w.nodes,
     ...(nodes?.map((n) => row(n.name, n.ready ? w.ready : w.notReady, n.version)) ?? [row(w.silent)]),
     w.etcd,
-    ...etcd.map((member) => row(member.host, w.members[member.state], ...saidBy(member, w.leads))),
+    ...etcd.map((member) => row(member.host, stateOf(member), ...saidBy(member, w.leads))),
+    ...(databases.length === 0 ? [] : [w.databases, ...databases]),
     w.apiServers,
     ...apiServers.map((api) => row(api.host, w.apis[api.state])),
     ...(vip === undefined ? [] : [w.vip, row(vip.address, vip.holders.join(', ') || w.nobody)]),
     ...(backedUp === undefined ? [] : [w.backup, row(...made(backedUp))]),
-    ...(scheduled === undefined ? [] : [w.scheduled, scheduledRow(scheduled)]),
+    ...(scheduled === undefined ? [] : [w.scheduled, ...scheduledRows(scheduled)]),
     ...(etcdDisks.length === 0 ? [] : [w.disks]),
     ...etcdDisks.map(({ host, free, size }) => row(host, w.free(sizeText(free), sizeText(size)))),
     ...(expires === undefined ? [] : [w.expires, row(expires.until.slice(0, 10), expires.certificate, expires.host ?? '')]),

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { EtcdView } from '../model/observed.ts';
 import { etcdJson, inHex, wide } from '../proof/etcd-json.ts';
 import { etcdMembersOf, printable } from '../proof/etcd-members.ts';
+import { alarmsIn } from '../proof/etcd-space.ts';
 
 // Facts: etcdctl's `-w json` prints the messages of etcd's rpc.proto, with Go's names in `endpoint status`.
 
@@ -9,6 +10,10 @@ const status = z.object({
   header: z.object({ member_id: wide, revision: wide.default('0') }),
   version: printable(40).default(''),
   dbSize: z.coerce.number().int().min(0).default(0),
+  dbSizeInUse: z.coerce.number().int().min(0).optional(),
+  // negative if the quota is switched off
+  dbSizeQuota: z.coerce.number().int().default(0),
+  errors: z.array(z.string()).default([]),
   // Go leaves out fields that are zero: there is no leader
   leader: wide.default('0'),
   isLearner: z.boolean().default(false),
@@ -22,13 +27,17 @@ const statuses = z
 export function etcdViewOf(statusAnswer: string, membersAnswer: string): EtcdView | undefined {
   const own = statuses.safeParse(etcdJson(statusAnswer)).data?.[0]?.Status;
   if (own === undefined) return undefined;
-  const { header, version, dbSize, leader, isLearner } = own;
+  const { header, version, dbSize, dbSizeInUse, dbSizeQuota, errors, leader, isLearner } = own;
+  const alarms = alarmsIn(errors);
   const listed = etcdMembersOf(membersAnswer);
   return {
     id: inHex(header.member_id),
     version,
     revision: header.revision,
     dbSize,
+    ...(dbSizeInUse !== undefined && { dbSizeInUse }),
+    ...(dbSizeQuota > 0 && { quota: dbSizeQuota }),
+    ...(alarms.length > 0 && { alarms }),
     leads: leader === header.member_id,
     hasLeader: leader !== '0',
     learner: isLearner,

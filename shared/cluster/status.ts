@@ -3,10 +3,11 @@ import { z } from 'zod';
 import { mountOf } from '../facts/mount-of.ts';
 import type { HostFacts } from '../model/facts.ts';
 import { atMost, said } from '../model/said.ts';
-import type { HostView, Observed } from '../model/observed.ts';
+import { type EtcdAlarm, etcdAlarm, type HostView, type Observed } from '../model/observed.ts';
 import type { BackupSpec, ClusterSpec } from '../schema/cluster-spec.ts';
 import { problem } from '../problems/problem-schema.ts';
-import { hoursBetween } from '../spec/backup-interval.ts';
+import { type Problem, problem as problemOf } from '../problems/problem.ts';
+import { isOverdue } from '../spec/backup-interval.ts';
 import { resolveNode } from '../spec/resolve.ts';
 import { type ClusterRecord, isOfFormer } from './record.ts';
 import { clusterState, isServing, isStranger, seenIn, type StateKind, stateOf } from './state.ts';
@@ -31,12 +32,15 @@ export type HostStatus = z.infer<typeof hostStatus>;
 export const memberStatus = z.discriminatedUnion('state', [
   z.strictObject({
     host: said(),
-    /** `healthy`: a voter in a majority. `joining`: not a voter yet, because it is still receiving the data. */
+    /** `healthy`: a voter in a majority, without an alarm. `joining`: not a voter yet, because it is still receiving the data. */
     state: z.enum(['healthy', 'unhealthy', 'joining']),
     leads: z.boolean(),
     version: said(),
     revision: said(),
     dbSize: z.number().int().min(0).describe('in bytes'),
+    dbSizeInUse: z.number().int().min(0).optional().describe('in bytes: what a defragmentation would leave'),
+    quota: z.number().int().min(1).optional().describe('in bytes; absent if the member does not report it'),
+    alarms: z.array(etcdAlarm).max(2).optional().describe('absent if there are none'),
   }),
   /** It did not answer, or its host was not reached. `unstarted`: it is in the list of members but has never run. */
   z.strictObject({ host: said(), state: z.enum(['silent', 'unknown', 'unstarted']) }),
@@ -81,6 +85,7 @@ export const clusterStatus = z.strictObject({
     .strictObject({
       latest: z.strictObject({ host: said(), at: z.number().int().describe('milliseconds since the epoch') }).optional(),
       overdue: z.boolean(),
+      unknown: z.array(said()).max(5000).optional().describe('masters that could not be asked; absent if all answered'),
     })
     .optional(),
   /** The file system with etcd's data on each master that was reached, in bytes. */
@@ -90,6 +95,15 @@ export const clusterStatus = z.strictObject({
 });
 export type ClusterStatus = z.infer<typeof clusterStatus>;
 
+type Schedule = NonNullable<ClusterStatus['scheduled']>;
+
+/** What the masters have of scheduled backups. */
+export interface SeenSchedule extends Pick<Schedule, 'latest'> {
+  readonly unknown: readonly string[];
+  /** How long ago the first timer was set, in ms; undefined if no master is seen to have one. */
+  readonly timerAge: number | undefined;
+}
+
 /** What a look at a cluster brought. */
 export interface Seen extends Pick<ClusterStatus, 'problems' | 'skipped' | 'expires'> {
   readonly record: ClusterRecord | undefined;
@@ -97,8 +111,9 @@ export interface Seen extends Pick<ClusterStatus, 'problems' | 'skipped' | 'expi
   readonly vipHolders: readonly string[];
   /** The backups in the workspace, oldest first. */
   readonly backups: readonly { readonly name: string; readonly at: number; readonly kubeSystem?: string | undefined }[];
-  /** The newest backup that the masters have made by themselves. */
-  readonly scheduled?: NonNullable<ClusterStatus['scheduled']>['latest'];
+  readonly scheduled?: SeenSchedule;
+  /** The quotas of etcd members that have them only in their metrics, in bytes. */
+  readonly quotas?: ReadonlyMap<string, number | undefined>;
   /** The file systems of the hosts that were reached. */
   readonly mounts: ReadonlyMap<string, HostFacts['mounts']>;
 }
@@ -108,7 +123,7 @@ export interface Seen extends Pick<ClusterStatus, 'problems' | 'skipped' | 'expi
  * @param uid the workspace's uid, which marks its hosts
  */
 export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterStatus {
-  const { record, observed, vipHolders, problems, skipped, backups, scheduled, mounts, expires } = seen;
+  const { record, observed, vipHolders, problems, skipped, backups, scheduled, quotas, mounts, expires } = seen;
   const viewOf = (name: string) => observed.hosts.find(({ host, reached }) => host === name && reached);
   const resolved = spec.nodes.map((row) => resolveNode(spec, row)).filter(({ master }) => master);
   const masters = resolved.map(({ name }) => name);
@@ -130,7 +145,7 @@ export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterSta
     }),
     nodes: observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0],
     etcd: resolved.map(({ name, nodeAddress }): MemberStatus => {
-      const member = memberIn(name, viewOf(name));
+      const member = memberIn(name, viewOf(name), quotas?.get(name));
       return member.state === 'silent' && hasPlace(nodeAddress) ? { host: name, state: 'unstarted' } : member;
     }),
     apiServers: masters.map((host): ApiStatus => {
@@ -148,9 +163,8 @@ export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterSta
         at,
         former: isOfFormer(kubeSystem, { seen: seenIn(observed) ?? record?.seen }),
       })),
-    ...(record?.spec.backup && {
-      scheduled: { ...(scheduled && { latest: scheduled }), overdue: isOverdue(record.spec.backup, scheduled, observed.at) },
-    }),
+    ...(record?.spec.backup &&
+      scheduled && { scheduled: scheduleOf(record.spec.backup, scheduled, record.stage === 'standing', observed.at) }),
     etcdDisks: resolved.flatMap(({ name, storage }) => {
       const disk = mountOf(storage.etcd, mounts.get(name) ?? []);
       return disk === undefined ? [] : [{ host: name, free: disk.freeBytes, size: disk.sizeBytes }];
@@ -163,9 +177,13 @@ export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterSta
 export const backedUpIn = ({ backups }: Pick<ClusterStatus, 'backups'>): number | undefined =>
   backups.find(({ former }) => !former)?.at;
 
-/** Whether two snapshots in a row were not made. */
-const isOverdue = (backup: BackupSpec, latest: Seen['scheduled'], now: number): boolean =>
-  latest !== undefined && now - latest.at > 2 * hoursBetween(backup) * 3_600_000;
+/** Without any snapshot the time counts from when the timers were set; a finished cluster without a timer will never make one. */
+function scheduleOf(backup: BackupSpec, { latest, unknown, timerAge }: SeenSchedule, isFinished: boolean, now: number): Schedule {
+  const overdue = latest
+    ? isOverdue(backup, now - latest.at)
+    : isFinished && unknown.length === 0 && isOverdue(backup, timerAge ?? Infinity);
+  return { ...(latest && { latest }), overdue, ...(unknown.length > 0 && { unknown: [...unknown] }) };
+}
 
 function belonging(uid: string, view: HostView | undefined): HostStatus['belongs'] {
   if (view === undefined) return 'unknown';
@@ -173,12 +191,38 @@ function belonging(uid: string, view: HostView | undefined): HostStatus['belongs
   return view.mark === uid ? 'here' : 'nowhere';
 }
 
-function memberIn(host: string, view: HostView | undefined): MemberStatus {
+function memberIn(host: string, view: HostView | undefined, measured: number | undefined): MemberStatus {
   if (view === undefined) return { host, state: 'unknown' };
   if (view.etcd === undefined) return { host, state: 'silent' };
-  const { leads, version, revision, dbSize, learner, hasLeader } = view.etcd;
-  const state = isServing(view.etcd) ? 'healthy' : learner && hasLeader ? 'joining' : 'unhealthy';
-  return { host, state, leads, version, revision, dbSize };
+  const { leads, version, revision, dbSize, dbSizeInUse, quota = measured, alarms, learner, hasLeader } = view.etcd;
+  const state = isServing(view.etcd) && !alarms ? 'healthy' : learner && hasLeader ? 'joining' : 'unhealthy';
+  return {
+    ...{ host, state, leads, version, revision, dbSize },
+    ...(dbSizeInUse !== undefined && { dbSizeInUse }),
+    ...(quota !== undefined && { quota }),
+    ...(alarms && { alarms }),
+  };
+}
+
+/** The alarms that a member reports. */
+export const alarmsOf = (member: MemberStatus): readonly EtcdAlarm[] => ('version' in member ? (member.alarms ?? []) : []);
+
+const hasAlarm = ({ etcd }: Pick<ClusterStatus, 'etcd'>, alarm: EtcdAlarm): boolean =>
+  etcd.some((member) => alarmsOf(member).includes(alarm));
+
+/** Whether a database has reached 80 % of its quota. */
+export const isNearlyFull = (size: number, quota: number): boolean => size >= 0.8 * quota;
+
+/** The alarms of etcd, or else the members that are close to their quota; each with what to do. */
+export function etcdWarnings({ etcd }: Pick<ClusterStatus, 'etcd'>): Problem[] {
+  const corrupt = hasAlarm({ etcd }, 'CORRUPT') ? [problemOf('etcd.corrupt', {})] : [];
+  if (hasAlarm({ etcd }, 'NOSPACE')) return [...corrupt, problemOf('etcd.nospace', {})];
+  const nearlyFull = etcd.flatMap((member) => {
+    if (!('version' in member)) return [];
+    const { host, dbSize: size, dbSizeInUse: inUse = size, quota } = member;
+    return quota !== undefined && isNearlyFull(size, quota) ? [problemOf('etcd.nearly-full', { size, inUse, quota }, { host })] : [];
+  });
+  return [...corrupt, ...nearlyFull];
 }
 
 /** Whether everything is good on every host of the spec. */
@@ -186,6 +230,7 @@ export const isWell = ({ state, hosts, nodes = [], etcd, apiServers, vip, proble
   state.kind === 'standing' &&
   problems.length === 0 &&
   scheduled?.overdue !== true &&
+  scheduled?.unknown === undefined &&
   hosts.every(({ belongs }) => belongs === 'here') &&
   nodes.length >= hosts.length &&
   nodes.every(({ ready }) => ready) &&
@@ -195,11 +240,16 @@ export const isWell = ({ state, hosts, nodes = [], etcd, apiServers, vip, proble
   (vip === undefined || vip.holders.length === 1);
 
 /** The state as it is explained to a person, with more distinctions if other actions follow. */
-export type Meaning = StateKind | 'founded' | 'amiss';
+export type Meaning = StateKind | 'founded' | 'amiss' | 'etcd-full';
 
-/** `founded` is `begun`, possibly with data; `amiss` is `standing`, but something is wrong. */
+/**
+ * `founded` is `begun`, possibly with data; `amiss` is `standing`, but something is wrong. `etcd-full` is NOSPACE while all members
+ * answer: it also explains silent API servers and nodes that are not Ready.
+ */
 export function meaningOf(status: ClusterStatus): Meaning {
   const { state } = status;
   if (state.kind === 'begun' && state.founded) return 'founded';
+  const isFull = status.etcd.length > 0 && status.etcd.every((member) => alarmsOf(member).includes('NOSPACE'));
+  if (isFull && ['standing', 'degraded', 'silent'].includes(state.kind)) return 'etcd-full';
   return state.kind === 'standing' && !isWell(status) ? 'amiss' : state.kind;
 }

@@ -16,6 +16,10 @@ export const etcdMember = z.strictObject({
 });
 export type EtcdMember = z.infer<typeof etcdMember>;
 
+/** `NOSPACE`: a database has reached its quota, and etcd refuses writes. `CORRUPT`: the data of members differ. */
+export const etcdAlarm = z.enum(['NOSPACE', 'CORRUPT']);
+export type EtcdAlarm = z.infer<typeof etcdAlarm>;
+
 /** What an etcd member reports about itself, and which members it knows. */
 export const etcdView = z.strictObject({
   id: memberId,
@@ -23,6 +27,12 @@ export const etcdView = z.strictObject({
   revision,
   /** In bytes. */
   dbSize: z.number().int().min(0),
+  /** The part of it that a defragmentation would leave, in bytes. */
+  dbSizeInUse: z.number().int().min(0).optional(),
+  /** In bytes; etcd 3.5 does not report it. */
+  quota: z.number().int().min(1).optional(),
+  /** The active alarms of the whole etcd; absent if there are none. */
+  alarms: z.array(etcdAlarm).optional(),
   leads: z.boolean(),
   /** Whether it knows a leader; without one it has no quorum. */
   hasLeader: z.boolean(),

@@ -60,7 +60,8 @@ export const etcdService = (site: Pick<Site, 'spec' | 'masters'>, node: SiteNode
  * member answers too.
  */
 const etcdMemberServes = ({ spec, masters }: Pick<Site, 'spec' | 'masters'>, node: SiteNode): Serving => ({
-  argv: [`${layout.bin}/etcdctl`, ...etcdctl(etcdClientPkiOf(spec)), 'endpoint', 'health'],
+  // the read of `endpoint health`, which itself fails under an alarm
+  argv: [`${layout.bin}/etcdctl`, ...etcdctl(etcdClientPkiOf(spec)), 'get', 'health'],
   restart: false,
   others: masters
     .filter((master) => master !== node)

@@ -10,6 +10,8 @@ const kinds = {
     en: (count) => `${count} different states of the data of etcd`,
     zh: (count) => `etcd 数据存在 ${count} 种不同状态`,
   },
+  'etcd-alarm': { en: (alarm) => `etcd has the alarm ${alarm}`, zh: (alarm) => `etcd 存在 ${alarm} 告警` },
+  'etcd-compacts': { en: (name) => `${name} is still compacting`, zh: (name) => `${name} 仍在压缩历史版本` },
   'other-data': { en: () => 'it has the data of another cluster', zh: () => '其中是另一个集群的数据' },
   'still-runs': { en: (name) => `${name} still runs`, zh: (name) => `${name} 仍在运行` },
   'etcd-away': { en: (name) => `the etcd member ${name} does not answer`, zh: (name) => `etcd 成员 ${name} 无应答` },

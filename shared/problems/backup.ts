@@ -42,6 +42,42 @@ export const backupProblems = {
       remedies: [{ cli: '立即备份：barque backup', window: '立即备份' }, '启用自动备份：设置 `backup.interval` 并重新应用'],
     }),
   }),
+  'backup.scheduled-old': kind<{ name: string; hours: number; interval: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The newest scheduled backup is old',
+      found: `${p.name}, made ${p.hours < 48 ? `${p.hours} hours` : `${Math.floor(p.hours / 24)} days`} ago`,
+      expected: `one every ${p.interval} h`,
+      remedies: [
+        { cli: 'Make a backup now: barque backup', window: 'Make a backup now' },
+        'Check `backup.interval`, and `journalctl -u barque-backup` on the masters',
+      ],
+    }),
+    zh: (p) => ({
+      what: '最新的定时备份已过旧',
+      found: `${p.name}，生成于 ${p.hours < 48 ? `${p.hours} 小时` : `${Math.floor(p.hours / 24)} 天`}前`,
+      expected: `每 ${p.interval} 小时一次`,
+      remedies: [
+        { cli: '立即备份：barque backup', window: '立即备份' },
+        '检查 `backup.interval`，并在 master 上查看 `journalctl -u barque-backup`',
+      ],
+    }),
+  }),
+  'backup.scheduled-unknown': kind<{ hosts: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Some masters could not be asked for their scheduled backups, and may have the newest',
+      found: `no answer from ${list(p.hosts)}`,
+      expected: 'an answer from every master: they take turns',
+      remedies: ['Bring these masters back, and try again'],
+    }),
+    zh: (p) => ({
+      what: '未能查询部分 master 上的定时备份，最新的备份可能在其中',
+      found: `${list(p.hosts, '、')} 无应答`,
+      expected: '每台 master 均有应答：备份由各 master 轮流生成',
+      remedies: ['恢复这些 master 后重试'],
+    }),
+  }),
   'backup.no-room': kind<{ path: string; free: number; needed: number }>({
     retry: true,
     en: (p) => ({

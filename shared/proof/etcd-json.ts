@@ -10,7 +10,8 @@ export const inHex = (decimal: string): string => BigInt(decimal).toString(16);
 export function etcdJson(answer: string): unknown {
   const line = answer.split('\n').find((one) => one.startsWith('[') || one.startsWith('{'));
   try {
-    return JSON.parse((line ?? 'null').replace(/:\s*(\d{10,20})(?=[,}\s])/g, ':"$1"'));
+    // only after a key: the text of an alarm has a member's id too
+    return JSON.parse((line ?? 'null').replace(/(?<!\\)":\s*(\d{10,20})(?=[,}\s])/g, '":"$1"'));
   } catch {
     return null;
   }

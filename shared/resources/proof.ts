@@ -4,17 +4,23 @@ import { commandLine, quoted } from '../text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * A proof of the whole cluster, read-only but for `pod-network`, which runs pods and removes them, and for `stands-aside` and
- * `follows`, which bring about what they prove: it holds while a step is at work, and is nothing that should stand.
+ * A proof of the whole cluster, read-only but for `pod-network`, which runs pods and removes them, and for `stands-aside`,
+ * `follows`, `etcd-compacted` and `etcd-disarmed`, which bring about what they prove: it holds while a step is at work, and is nothing that should stand.
  */
 export interface ProofResource {
   readonly kind: 'proof';
   readonly proof: Proof;
   readonly timeoutSeconds: number;
+  /** It is not waited for while the etcd member that this reaches reports NOSPACE. */
+  readonly unlessNospace?: EtcdClientPki;
 }
 
 export type Proof =
-  | { readonly name: 'etcd-quorum'; readonly members: number; readonly pki: EtcdClientPki }
+  | { readonly name: 'etcd-quorum'; readonly members: number; readonly pki: EtcdClientPki; readonly despiteNospace?: true }
+  /** Every member has discarded the revisions before the present one. */
+  | { readonly name: 'etcd-compacted'; readonly pki: EtcdClientPki; readonly onlyIfNospace?: true }
+  /** etcd has no alarm. NOSPACE is disarmed if every database fits the quota, in bytes, or if that is unknown. */
+  | { readonly name: 'etcd-disarmed'; readonly pki: EtcdClientPki; readonly quota?: number }
   /** Nothing keeps etcd from taking this member: every one that votes is there, and no other is joining. Asked on the master `asked`. */
   | {
       readonly name: 'etcd-takes-member';
@@ -120,6 +126,9 @@ function lookAt(proof: Proof): string {
       return proof.components.map((one) => `crictl ps --quiet --name ${quoted(one)}`).join('\n');
     case 'etcd-agrees':
       return `${etcdctl(proof.pki)} endpoint hashkv --cluster`;
+    case 'etcd-disarmed':
+      return `${etcdctl(proof.pki)} alarm disarm`;
+    case 'etcd-compacted':
     case 'follows':
       return `${etcdctl(proof.pki)} endpoint status --cluster`;
     case 'serves':

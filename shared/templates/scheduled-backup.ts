@@ -48,8 +48,8 @@ needed=$((size / 1024 * 2 + 1048576))
 [ "$free" -ge "$needed" ] || { echo "no snapshot: $free KiB are free in $keep, and $needed KiB are needed" >&2; exit 1; }
 new=$(date -u +%Y%m%d-%H%M%S).db
 etcd snapshot save "$keep/$new"
-# the new one stays, also if a clock was set back and earlier ones seem to be newer
-ls "$keep" | grep '\\.db$' | grep -vxF "$new" | sort -r | tail -n +${backup.retention} | while read -r old; do rm -f "$keep/$old"; done
+# names after the new one come from a clock that is or was wrong: they neither count nor are deleted
+ls "$keep" | grep '\\.db$' | sort -r | sed -n "/^$new/,\\$p" | tail -n +${backup.retention + 1} | while read -r old; do rm -f "$keep/$old"; done
 `;
 
 /** With the least priority: the cluster comes first. */

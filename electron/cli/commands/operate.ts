@@ -1,4 +1,5 @@
 import type { Language } from '../../../shared/model/language.ts';
+import { timeOf } from '../../../shared/operations/back-up/backup.ts';
 import type { OperationOrder } from '../../../shared/operations/orders.ts';
 import { wordsOf } from '../../../shared/run/step-kinds.ts';
 import type { Skip } from '../../../shared/run/skipping.ts';
@@ -19,6 +20,7 @@ const words = {
       `Waiting for ${hosts.join(', ')}, for ${minutes} minutes at most: switch on what is off …`,
     step: (what: string, of: string, forever: boolean) => `  ${of}: ${what}${forever ? '  [cannot be undone]' : ''}`,
     nothing: 'There is nothing to do.',
+    age: (name: string, hours: string) => `The newest scheduled backup, ${name}, was made ${hours} h ago.`,
     begin: 'Begin?',
     done: 'Done.',
     joins: 'The lost node has left. The new host joins with the next apply.',
@@ -29,6 +31,7 @@ const words = {
     missing: (hosts: readonly string[]) => `正在等待 ${hosts.join('、')}，最多 ${minutes} 分钟：请为未开机的主机开机……`,
     step: (what: string, of: string, forever: boolean) => `  ${of}：${what}${forever ? '  [不可撤销]' : ''}`,
     nothing: '无需执行：已是所需状态。',
+    age: (name: string, hours: string) => `最新的定时备份 ${name} 生成于 ${hours} 小时前。`,
     begin: '开始吗？',
     done: '已完成。',
     joins: '失效的节点已移出集群。新主机将在下一次 apply 时加入。',
@@ -54,6 +57,7 @@ export function operateFor(
       const missing = (hosts: readonly string[]) => progress.note(say.missing(hosts));
       const begin = async (deployment: Deployment) => {
         console.warnings(deployment.warnings);
+        if (order.operation === 'back-up' && order.fetch) for (const line of ages(deployment, console.language)) progress.note(line);
         for (const line of summary(deployment, console.language)) progress.note(line);
         return given.yes || (console.interactive && (await console.confirm(say.begin, signal)));
       };
@@ -72,3 +76,9 @@ function summary(deployment: Deployment, language: Language): string[] {
   );
   return lines.length === 0 ? [say.nothing] : lines;
 }
+
+/** How old the snapshot is that a plan brings into the workspace. */
+const ages = ({ plan }: Deployment, language: Language): string[] =>
+  plan.steps
+    .flatMap(({ resources }) => resources.filter((resource) => resource.kind === 'backup'))
+    .map(({ name }) => words[language].age(name, (Math.max(0, Date.now() - timeOf(name)) / 3_600_000).toFixed(1)));

@@ -1,8 +1,10 @@
-import { isWell } from '../../../shared/cluster/status.ts';
+import { warning } from '../../../shared/checks/check.ts';
+import { etcdWarnings, isWell } from '../../../shared/cluster/status.ts';
 import { withFleet } from '../../engine/hosts/fleet.ts';
 import { statusOf } from '../../engine/cluster/status.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
+import { statusLineOf } from '../status-json.ts';
 import { statusText } from '../status-text.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
@@ -12,8 +14,11 @@ export const status: Command = async ({ arguments: given, console, signal }) => 
   const { workspace, spec, reach } = await openSession(given, console, false, signal);
   return withFleet(spec, reach, signal, async (fleet) => {
     const found = await statusOf(workspace, spec, fleet, signal);
-    if (given.json) console.print(jsonLine({ type: 'status', ...found }));
-    else console.print(statusText(found, console.language));
+    if (given.json) console.print(jsonLine(statusLineOf(found)));
+    else {
+      console.print(statusText(found, console.language));
+      console.warnings(etcdWarnings(found).map((one) => ({ check: 'status', ...warning(one) })));
+    }
     console.problems(found.problems);
     return isWell(found) ? exit.success : exit.failed;
   });

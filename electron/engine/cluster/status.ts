@@ -1,9 +1,12 @@
 import { endpointOf } from '../../../shared/components/chosen.ts';
-import { type ClusterStatus, statusIn } from '../../../shared/cluster/status.ts';
+import { type ClusterStatus, type Seen, type SeenSchedule, statusIn } from '../../../shared/cluster/status.ts';
+import { unitPath } from '../../../shared/model/layout.ts';
 import { timeOf } from '../../../shared/operations/back-up/backup.ts';
-import { newestScheduled, type ScheduledBackup, scheduledQuery } from '../../../shared/operations/back-up/scheduled.ts';
+import { scheduledIn, scheduledQuery } from '../../../shared/operations/back-up/scheduled.ts';
+import { etcdQuotaIn, etcdQuotaQuery } from '../../../shared/proof/etcd-space.ts';
 import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
+import { scheduledBackups } from '../../../shared/templates/scheduled-backup.ts';
 import { listBackups } from '../backups/backups.ts';
 import { isUserCertificate } from '../../../shared/model/pki-names.ts';
 import { summariesOf } from '../certificates/summaries.ts';
@@ -11,7 +14,7 @@ import { keptCertificates } from '../material/cluster-material.ts';
 import { recordOf } from './record.ts';
 import { withoutFaulty } from '../hosts/faulty-hosts.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import { run } from '../node/verbs.ts';
+import { paths, run } from '../node/verbs.ts';
 import { type Look, lookAt } from './look.ts';
 import { holdersOf } from '../proof/single-vip.ts';
 import { skippedInLatest } from '../journal/skips.ts';
@@ -29,7 +32,7 @@ export async function statusOf(
   signal: AbortSignal,
 ): Promise<ClusterStatus> {
   const [sight] = await withoutFaulty(fleet, new Set(fleet.nodes.keys()), (hosts) => seenBy(spec, hosts, signal));
-  const { look, vipHolders, scheduled, problems } = sight;
+  const { look, vipHolders, scheduled, quotas, problems } = sight;
   const expires = await firstToExpire(workspace, spec);
   return statusIn(spec, workspace.cluster.uid, {
     record: await recordOf(workspace, look),
@@ -39,7 +42,8 @@ export async function statusOf(
     skipped: [...(await skippedInLatest(workspace))],
     mounts: new Map([...look.facts].map(([host, { mounts }]) => [host, mounts])),
     backups: (await listBackups(workspace)).map(({ name, kubeSystem }) => ({ name, at: timeOf(name), kubeSystem })),
-    ...(scheduled && { scheduled: { host: scheduled.host, at: timeOf(scheduled.name) } }),
+    scheduled,
+    quotas,
     ...(expires && { expires }),
   });
 }
@@ -55,33 +59,48 @@ async function firstToExpire(workspace: Workspace, spec: ClusterSpec): Promise<C
   return { certificate: name, ...(host !== undefined && { host }), from: notBefore, until: notAfter };
 }
 
-interface Sight extends Pick<ClusterStatus, 'problems'> {
+interface Sight extends Required<Pick<Seen, 'problems' | 'vipHolders' | 'scheduled' | 'quotas'>> {
   readonly look: Look;
-  readonly vipHolders: readonly string[];
-  readonly scheduled: ScheduledBackup | undefined;
 }
 
 async function seenBy(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Sight> {
   const { virtualAddress } = endpointOf(spec.endpoint);
-  const masters = spec.nodes.filter((row) => resolveNode(spec, row).master && fleet.nodes.has(row.name));
-  const names = masters.map(({ name }) => name);
+  const masters = spec.nodes.filter((row) => resolveNode(spec, row).master).map(({ name }) => name);
+  const reached = masters.filter((name) => fleet.nodes.has(name));
   const look = await lookAt(spec, fleet, signal);
-  const vipHolders = virtualAddress === undefined ? [] : await holdersOf(fleet.nodes, names, virtualAddress, signal);
-  const scheduled = await scheduledOn(fleet, names, signal);
-  return { look, vipHolders, scheduled, problems: [...fleet.unreachable] };
+  const vipHolders = virtualAddress === undefined ? [] : await holdersOf(fleet.nodes, reached, virtualAddress, signal);
+  const scheduled = await scheduledOn(fleet, masters, look.observed.at, signal);
+  const quotas = await quotasOn(fleet, look, signal);
+  return { look, vipHolders, scheduled, quotas, problems: [...fleet.unreachable] };
 }
 
-/** The newest snapshot that these masters have made by themselves. */
-async function scheduledOn(
-  { nodes }: Pick<Fleet, 'nodes'>,
-  masters: readonly string[],
-  signal: AbortSignal,
-): Promise<ScheduledBackup | undefined> {
-  const listed = await Promise.all(
+/** The quotas of the members whose status has none. */
+async function quotasOn({ nodes }: Fleet, { observed }: Look, signal: AbortSignal): Promise<Sight['quotas']> {
+  const asked = observed.hosts
+    .filter(({ etcd }) => etcd !== undefined && etcd.quota === undefined)
+    .map(async ({ host }) => {
+      const [answer] = (await nodes.get(host)?.ask([run(5, etcdQuotaQuery)], signal)) ?? [];
+      return [host, etcdQuotaIn(answer?.output ?? '')] as const;
+    });
+  return new Map(await Promise.all(asked));
+}
+
+/** The newest snapshot that these masters have made by themselves, and the age of their timers by their own clocks. */
+async function scheduledOn({ nodes }: Fleet, masters: readonly string[], now: number, signal: AbortSignal): Promise<SeenSchedule> {
+  const answers = await Promise.all(
     masters.map(async (host) => {
-      const [answer] = (await nodes.get(host)?.ask([run(5, scheduledQuery)], signal)) ?? [];
-      return [host, answer?.output ?? ''] as const;
+      const questions = [run(5, scheduledQuery), paths([unitPath(scheduledBackups.timer)]), run(5, ['date', '+%s'])] as const;
+      const [listed, files, clock] = (await nodes.get(host)?.ask(questions, signal)) ?? [];
+      const timer = files?.[0];
+      return { host, listed, age: timer?.type === 'file' ? (Number(clock?.output) - timer.changed) * 1000 : NaN };
     }),
   );
-  return newestScheduled(new Map(listed));
+  const { newest, unknown } = scheduledIn(new Map(answers.map(({ host, listed }) => [host, listed])), now);
+  // if the clock was set back by more than an hour since, the age is unknown
+  const ages = answers.map(({ age }) => age).filter((age) => age >= -3_600_000);
+  return {
+    ...(newest && { latest: { host: newest.host, at: timeOf(newest.name) } }),
+    unknown,
+    timerAge: ages.length === 0 ? undefined : Math.max(...ages),
+  };
 }

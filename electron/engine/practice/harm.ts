@@ -1,8 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { writeData } from './etcd/data-directory.ts';
 import { foundEtcd } from './cluster/etcd.ts';
-import { settleEtcd } from './etcd/running.ts';
+import { runningMember, settleEtcd } from './etcd/running.ts';
 import { settingsOfPod, settingsOfUnit } from './etcd/settings.ts';
+import { fill } from './etcd/space.ts';
 import { expireCertificates } from './expiry.ts';
 import { cutPower, start } from './host/power.ts';
 import type { Host } from './program/program.ts';
@@ -36,6 +37,11 @@ export interface Harm {
   readonly startUnit: (unit: string) => Promise<void>;
   /** Replaces the host's etcd with another one that is empty and has only this member. @throws {RangeError} if it has none */
   readonly replaceEtcd: () => void;
+  /**
+   * Fills the etcd of the host's member with values that stay and with earlier revisions, each as a share of its quota. From a sum of
+   * 1 it has the alarm NOSPACE. @throws {RangeError} if no member runs
+   */
+  readonly fillEtcd: (shares: { readonly live: number; readonly history: number }) => void;
   /** Makes every leaf certificate expire now, if the CA's key is on the host. */
   readonly expireCertificates: () => void;
 }
@@ -92,6 +98,12 @@ export const harmOf = (host: Host): Harm => {
     stopUnit: (unit) => stopUnit(host, unit),
     startUnit: (unit) => startUnit(host, unit),
     replaceEtcd: () => change(() => replaceEtcd(host)),
+    fillEtcd: (shares) =>
+      change(() => {
+        const own = runningMember(cluster, machine);
+        if (!own) throw new RangeError(`no etcd on ${machine.config.name}`);
+        fill(own, shares);
+      }),
     expireCertificates: () => change(() => expireCertificates(machine)),
   };
 };

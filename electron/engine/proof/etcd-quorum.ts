@@ -10,11 +10,11 @@ import type { Look, Nodes } from './look.ts';
 
 /** All members are there and healthy. */
 export const etcdQuorum =
-  (node: Node, { members, pki }: Extract<Proof, { name: 'etcd-quorum' }>): Look =>
+  (node: Node, { members, pki, despiteNospace }: Extract<Proof, { name: 'etcd-quorum' }>): Look =>
   async (signal, saw) => {
     const [answer] = await node.ask([run(10, [`${layout.bin}/etcdctl`, ...etcdHealthQuery(pki)])], signal);
     saw?.((etcdMembers(answer.output) ?? []).map(({ endpoint, health }) => `${endpoint} health=${String(health)}`).join(', '));
-    return etcdAmiss(answer.output, members);
+    return etcdAmiss(answer.output, members, despiteNospace);
   };
 
 /** Tests that every voter is there, and that no other member is joining. */

@@ -8,6 +8,7 @@ import type { Node } from '../node/node.ts';
 import type { ResourceContext } from '../resources/context.ts';
 import { ended } from './ended.ts';
 import { etcdAgrees } from './etcd-agrees.ts';
+import { etcdCompacted, etcdDisarmed, hasNospace } from './etcd-space.ts';
 import { certificateValidity } from './certificate-validity.ts';
 import { apiServersReady, follows, serves, standsAside } from './aside.ts';
 import type { Look, Nodes } from './look.ts';
@@ -34,6 +35,10 @@ export function lookOf(proof: Proof, node: Node, nodes: Nodes): Proving {
   switch (proof.name) {
     case 'etcd-quorum':
       return { look: etcdQuorum(node, proof) };
+    case 'etcd-compacted':
+      return { look: etcdCompacted(node, proof) };
+    case 'etcd-disarmed':
+      return { look: etcdDisarmed(node, proof) };
     case 'etcd-takes-member':
       return { look: etcdTakesMember(nodes, proof) };
     case 'nodes-ready':
@@ -69,7 +74,8 @@ export function lookOf(proof: Proof, node: Node, nodes: Nodes): Proving {
  * Repeats the check until the test passes, for as long as something advances.
  * @throws {ProblemError} `proof.failed` with the remaining reasons after the time limit
  */
-export async function prove({ proof, timeoutSeconds }: ProofResource, context: ResourceContext, nodes: Nodes): Promise<void> {
+export async function prove(resource: ProofResource, context: ResourceContext, nodes: Nodes): Promise<void> {
+  const { proof, timeoutSeconds, unlessNospace } = resource;
   const { node, signal, emit } = context;
   const { look, why, done } = lookOf(proof, node, nodes);
   const deadline = new Deadline(timeoutSeconds, node, ...nodes.values());
@@ -81,6 +87,7 @@ export async function prove({ proof, timeoutSeconds }: ProofResource, context: R
         for (const line of seen) emit({ type: 'step-output', line });
         return;
       }
+      if (unlessNospace && (await hasNospace(node, unlessNospace, signal))) return;
       const what = waitingFor(amiss);
       if (what !== told) emit({ type: 'step-waiting', what });
       told = what;

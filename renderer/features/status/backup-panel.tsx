@@ -77,11 +77,12 @@ export function BackupPanel({
       {scheduled !== undefined && (
         <p className="quiet">
           {scheduled.latest === undefined
-            ? words.noScheduled
+            ? scheduled.unknown === undefined && words.noScheduled
             : words.scheduled(timeIn(scheduled.latest.at), scheduled.latest.host)}{' '}
           {scheduled.overdue && <span className="chip warn">{words.overdue}</span>}
         </p>
       )}
+      {scheduled?.unknown !== undefined && <p className="quiet">{words.scheduledUnknown(scheduled.unknown)}</p>}
     </Panel>
   );
 }

@@ -1,11 +1,11 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
 import { mayDo, permissionOf } from '../../../shared/cluster/operations.ts';
-import type { ClusterStatus } from '../../../shared/cluster/status.ts';
+import { type ClusterStatus, etcdWarnings } from '../../../shared/cluster/status.ts';
 import { plain } from '../../../shared/draft/lists.ts';
 import type { OperationOrder } from '../../../shared/operations/orders.ts';
 import { drawnStatus } from '../../../shared/topology/cluster.ts';
-import { ProblemList } from '../../components/problem-card.tsx';
+import { ProblemCard, ProblemList } from '../../components/problem-card.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { Blank } from '../../components/states.tsx';
@@ -100,6 +100,9 @@ function Parts({ status }: { readonly status: ClusterStatus }) {
         {kind !== 'absent' && <KubeNodesTable nodes={status.nodes} wanted={status.hosts.length} missed={missed} />}
       </div>
       {kind !== 'absent' && <EtcdTable etcd={status.etcd} missed={missed} />}
+      {etcdWarnings(status).map((problem) => (
+        <ProblemCard key={`${problem.code} ${problem.host ?? ''}`} problem={problem} severity="warning" />
+      ))}
       {kind !== 'absent' && <ApiServersTable status={status} missed={missed} />}
       {isExpected(status) && !running && <VerifyPanel />}
       {(kind !== 'absent' || status.backups.length > 0) && !running && <BackupPanel status={status} begin={setOrder} />}

@@ -1,6 +1,7 @@
 import { Button } from '@mantine/core';
-import type { ClusterStatus, MemberStatus } from '../../../shared/cluster/status.ts';
+import { alarmsOf, type ClusterStatus, isNearlyFull, type MemberStatus } from '../../../shared/cluster/status.ts';
 import type { OrderOf } from '../../../shared/operations/orders.ts';
+import { binarySizeText } from '../../../shared/text/size.ts';
 import { Panel } from '../../components/panel.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { mebibytes } from '../../locales/format.ts';
@@ -116,7 +117,7 @@ export function EtcdTable({ etcd, missed }: Pick<ClusterStatus, 'etcd'> & Missed
   return (
     <TablePanel
       title={words.etcd}
-      heads={[words.host, words.status, words.role, words.version, { right: words.size }, { right: words.revision }]}
+      heads={[words.host, words.status, words.role, words.version, { right: words.size }, { right: words.inUse }, { right: words.quota }, { right: words.revision }]}
       rows={etcd}
     >
       {(member) => (
@@ -124,7 +125,7 @@ export function EtcdTable({ etcd, missed }: Pick<ClusterStatus, 'etcd'> & Missed
           <td className="mono long">{member.host}</td>
           <td>
             <Mark as={member.state === 'healthy' || !missed ? '' : member.state === 'unknown' ? 'warn' : 'bad'}>
-              {words.members[member.state]}
+              {alarmsOf(member).length > 0 ? words.alarm(alarmsOf(member).join(', ')) : words.members[member.state]}
             </Mark>
           </td>
           <Told member={member} />
@@ -145,13 +146,26 @@ function Told({ member }: { readonly member: MemberStatus }) {
         <td>–</td>
         <td className="right">–</td>
         <td className="right">–</td>
+        <td className="right">–</td>
+        <td className="right">–</td>
       </>
     );
+  const { dbSize, dbSizeInUse, quota } = member;
   return (
     <>
       <td>{member.leads ? words.leader : ''}</td>
       <td className="mono long">{member.version}</td>
-      <td className="right number">{mebibytes(member.dbSize, language)}</td>
+      <td className="right number">{mebibytes(dbSize, language)}</td>
+      <td className="right number">{dbSizeInUse === undefined ? '–' : mebibytes(dbSizeInUse, language)}</td>
+      <td className="right number">
+        {quota === undefined ? (
+          words.quotaUnknown
+        ) : (
+          <Mark as={isNearlyFull(dbSize, quota) ? 'warn' : ''}>
+            {words.ofQuota(Math.floor((100 * dbSize) / quota), binarySizeText(quota))}
+          </Mark>
+        )}
+      </td>
       <td className="right number">{member.revision}</td>
     </>
   );

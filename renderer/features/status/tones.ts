@@ -7,6 +7,7 @@ export const tones: Readonly<Record<Meaning, '' | 'ok' | 'warn' | 'bad'>> = {
   founded: 'warn',
   standing: 'ok',
   amiss: 'warn',
+  'etcd-full': 'bad',
   degraded: 'warn',
   'locked-out': 'bad',
   silent: 'bad',

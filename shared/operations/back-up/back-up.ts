@@ -13,7 +13,7 @@ import { servedAside } from './aside.ts';
 import type { Answer, FoundCluster, Operation } from '../operation.ts';
 import type { OrderOf } from '../orders.ts';
 import { etcdutl } from '../restore/new-member.ts';
-import { newestScheduled, pathOfScheduled, scheduledQuery } from './scheduled.ts';
+import { fetchWarnings, pathOfScheduled, scheduledOf, scheduledQuery } from './scheduled.ts';
 
 /**
  * A snapshot of etcd is taken on a master, brought into the workspace, and removed from the master; or the newest that the masters have
@@ -25,7 +25,7 @@ export const backUp: Operation<OrderOf<'back-up'>> = {
     const planned = fetch ? fetched(cluster, answers) : backupOf(cluster, name);
     return {
       ...('refused' in planned ? { refused: [planned.refused], steps: [] } : { refused: [], steps: planned }),
-      warnings: [],
+      warnings: fetch ? fetchWarnings(cluster, scheduledOf(cluster, answers)) : [],
       after: (record) => record,
     };
   },
@@ -34,7 +34,8 @@ export const backUp: Operation<OrderOf<'back-up'>> = {
 /** Brings the newest snapshot that the masters have made by themselves, unless the workspace has it. */
 function fetched(cluster: FoundCluster, answers: readonly Answer[]): StepDraft[] | { readonly refused: Problem } {
   const { masters, backups } = cluster;
-  const newest = newestScheduled(new Map(masters.map(({ name }, i) => [name, answers[i]?.output ?? ''])));
+  const { newest, unknown } = scheduledOf(cluster, answers);
+  if (newest === undefined && unknown.length > 0) return { refused: problem('backup.scheduled-unknown', { hosts: unknown }) };
   const node = masters.find(({ name }) => name === newest?.host);
   if (newest === undefined || node === undefined) return { refused: problem('backup.none-scheduled', {}) };
   if (backups.some(({ name }) => name === newest.name)) return [];

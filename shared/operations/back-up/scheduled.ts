@@ -1,4 +1,8 @@
 import { layout } from '../../model/layout.ts';
+import { type Problem, problem } from '../../problems/problem.ts';
+import { hoursBetween, isOverdue } from '../../spec/backup-interval.ts';
+import type { Answer, FoundCluster } from '../operation.ts';
+import { timeOf } from './backup.ts';
 
 /** Lists the snapshots that a master has made by itself. */
 export const scheduledQuery = ['ls', layout.backups];
@@ -13,10 +17,53 @@ export interface ScheduledBackup {
 
 export const pathOfScheduled = ({ name }: ScheduledBackup): string => `${layout.backups}/${name}.db`;
 
-/** The newest of the snapshots on all masters; `listed` has the answer of each to `scheduledQuery`. */
-export function newestScheduled(listed: ReadonlyMap<string, string>): ScheduledBackup | undefined {
-  const all = [...listed].flatMap(([host, output]) =>
-    [...output.matchAll(/^(\d{8}-\d{6})\.db$/gm)].map(([, name = '']) => ({ host, name })),
+/** What the masters have made by themselves. */
+export interface Scheduled {
+  readonly newest: ScheduledBackup | undefined;
+  /** The masters that could not be asked. */
+  readonly unknown: readonly string[];
+}
+
+/** How far a master's clock may be ahead of this computer's, in ms. */
+const skew = 15 * 60_000;
+/** The exit status of ls for a directory that does not exist. */
+const missing = 2;
+
+/**
+ * Finds the newest snapshot. One that is named in the future was made by a wrong clock, and its age is unknown: it is ignored.
+ * @param listed the answer of each master to `scheduledQuery`; undefined if it was not reached
+ * @param now in ms since the epoch
+ */
+export function scheduledIn(listed: ReadonlyMap<string, Answer | undefined>, now: number): Scheduled {
+  const [newest] = [...listed]
+    .flatMap(([host, answer]) =>
+      [...(answer?.output ?? '').matchAll(/^(\d{8}-\d{6})\.db$/gm)].map(([, name = '']) => ({ host, name })),
+    )
+    .filter(({ name }) => timeOf(name) <= now + skew)
+    .sort((a, b) => timeOf(b.name) - timeOf(a.name));
+  const unknown = [...listed].filter(([, answer]) => answer?.status !== 0 && answer?.status !== missing).map(([host]) => host);
+  return { newest, unknown };
+}
+
+/** The same from the answers of the masters that were reached, in their order. */
+export const scheduledOf = ({ masters, away, observed }: FoundCluster, answers: readonly Answer[]): Scheduled =>
+  scheduledIn(
+    new Map<string, Answer | undefined>([
+      ...masters.map(({ name }, i) => [name, answers[i]] as const),
+      ...away.filter(({ master }) => master).map(({ name }) => [name, undefined] as const),
+    ]),
+    observed.at,
   );
-  return all.reduce<ScheduledBackup | undefined>((newest, one) => (newest && newest.name >= one.name ? newest : one), undefined);
+
+/** What somebody who fetches the newest snapshot should know: that it is old, or that there may be a newer one. */
+export function fetchWarnings({ spec, observed }: FoundCluster, { newest, unknown }: Scheduled): Problem[] {
+  const warnings = unknown.length === 0 ? [] : [problem('backup.scheduled-unknown', { hosts: unknown })];
+  if (newest === undefined) return warnings;
+  const { name, host } = newest;
+  // snapshots stay when the schedule is switched off
+  const backup = spec.backup ?? { interval: '24h', retention: 1 };
+  const age = observed.at - timeOf(name);
+  if (!isOverdue(backup, age)) return warnings;
+  const old = { name, hours: Math.floor(age / 3_600_000), interval: hoursBetween(backup) };
+  return [problem('backup.scheduled-old', old, { host }), ...warnings];
 }

@@ -3,6 +3,7 @@ import { layout } from '../../model/layout.ts';
 import type { LabelsResource } from '../../resources/labels.ts';
 import type { Resource } from '../../resources/resource.ts';
 import { etcdClientPkiOf, etcdService } from '../../planner/etcd.ts';
+import { nospaceCleared } from '../../planner/etcd-maintenance.ts';
 import { api, proof, staticPods } from '../../planner/renew/parts.ts';
 import type { StepDraft } from '../../planner/step.ts';
 import { standsAfter } from '../../planner/stands-after.ts';
@@ -97,6 +98,7 @@ export function restoreSteps(cluster: FoundCluster, restoring: Restoring): StepD
       isExternal ? [etcdService({ spec, masters }, node)] : startPods(node, ['etcd']),
     ),
     ...each(steps.etcdAgrees, [asked], of(steps.startEtcd, masters), () => [
+      ...nospaceCleared(pki, masters.length, size),
       proof({ name: 'etcd-quorum', members: masters.length, pki }, 120),
       proof({ name: 'etcd-agrees', pki }, 60),
     ]),

@@ -1,3 +1,4 @@
+import { binarySizeText, sizeText } from '../../text/size.ts';
 import { kind } from '../define.ts';
 
 /** File systems that are too full, or unfit for etcd. */
@@ -15,6 +16,21 @@ export const disks = {
       found: `${p.path} 可用 ${p.freeGb} GB`,
       expected: `至少 ${p.expectedGb} GB：可用空间低于 15% 时 kubelet 会驱逐 Pod`,
       remedies: ['释放磁盘空间', '或将数据放到更大的文件系统（`storage.root`）'],
+    }),
+  }),
+  'check.etcd-quota': kind<{ path: string; free: number; quota: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The disk would be full before etcd reaches its quota',
+      found: `${sizeText(p.free)} free for ${p.path}`,
+      expected: `more than the quota of ${binarySizeText(p.quota)}; a defragmentation needs up to as much again`,
+      remedies: ["Store etcd's data on a larger file system (`storage.etcd`)", 'Or set a smaller `etcd.quota`'],
+    }),
+    zh: (p) => ({
+      what: 'etcd 达到配额之前，磁盘就会写满',
+      found: `${p.path} 可用 ${sizeText(p.free)}`,
+      expected: `大于配额 ${binarySizeText(p.quota)}；整理碎片时最多还需要同样大小的空间`,
+      remedies: ['将 etcd 数据放到更大的文件系统（`storage.etcd`）', '或设置更小的 `etcd.quota`'],
     }),
   }),
   'check.etcd-disk': kind<{ path: string; type: string }>({

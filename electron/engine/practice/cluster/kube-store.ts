@@ -42,6 +42,19 @@ export interface KubeNode {
   readonly taints: readonly Taint[];
 }
 
+/** What a test has filled an etcd with, in bytes. It is part of the data, so a snapshot keeps it. */
+export interface Filling {
+  /** Values that are still there. */
+  readonly live: number;
+  /** Earlier revisions, until a compaction. */
+  readonly history: number;
+  /** Free pages in the files of all members but those with the ids in `defragmented`. */
+  readonly free: number;
+  readonly defragmented: string[];
+  /** The id of the member that has raised NOSPACE. */
+  readonly nospace?: string | undefined;
+}
+
 const keyOf = (kind: string, namespace: string | undefined, name: string): string =>
   `${kind.toLowerCase()}/${namespace ?? ''}/${name}`;
 
@@ -49,6 +62,7 @@ const keyOf = (kind: string, namespace: string | undefined, name: string): strin
 export class KubeStore {
   readonly #nodes = new Map<string, KubeNode>();
   readonly #objects = new Map<string, Kept>();
+  filling: Filling | undefined;
 
   constructor(public revision = 1) {}
 

@@ -18,6 +18,16 @@ export const savedStore = z.strictObject({
     }),
   ),
   objects: z.array(z.strictObject({ object: appliedObject, uid: z.string(), since: z.number() })),
+  /** Only tests fill an etcd. */
+  filling: z
+    .strictObject({
+      live: z.number(),
+      history: z.number(),
+      free: z.number(),
+      defragmented: z.array(z.string()),
+      nospace: z.string().optional(),
+    })
+    .optional(),
 });
 export type SavedStore = z.infer<typeof savedStore>;
 
@@ -25,11 +35,13 @@ export const savedStoreOf = (store: KubeStore) => ({
   revision: store.revision,
   nodes: [...store.nodes.values()].map((node) => ({ ...node, labels: { ...node.labels }, taints: [...node.taints] })),
   objects: [...store.objects],
+  ...(store.filling && { filling: store.filling }),
 });
 
 /** Restores a store from its saved form. */
-export function storeOf({ revision, nodes, objects }: SavedStore): KubeStore {
+export function storeOf({ revision, nodes, objects, filling }: SavedStore): KubeStore {
   const store = new KubeStore(revision);
+  store.filling = filling;
   for (const node of nodes) store.restoreNode(node);
   for (const kept of objects) store.restore(kept);
   return store;

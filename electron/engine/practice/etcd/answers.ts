@@ -1,5 +1,6 @@
 import { asNumber } from '../cluster/etcd-ids.ts';
 import { type RunningMember, shareOf } from './running.ts';
+import { configuredQuota, sizesOf } from './space.ts';
 
 // Facts: etcd's api/etcdserverpb/rpc.proto; fields with the value zero or false are not printed.
 
@@ -11,29 +12,34 @@ export const headerOf = ({ etcd, member }: RunningMember) => ({
   raft_term: etcd.term,
 });
 
-/** The size in bytes of an empty database, and of each key. */
-const emptySize = 20_480;
-const keySize = 1_024;
+/** The active alarms, as etcd prints them. */
+export function alarmsOf({ etcd }: RunningMember): string[] {
+  const raiser = etcd.store.filling?.nospace;
+  return raiser === undefined ? [] : [`memberID:${asNumber(raiser)} alarm:NOSPACE `];
+}
 
 /** The state of the member at an endpoint. Without a majority it has no leader. */
 export function statusOf(running: RunningMember, endpoint: string, serves: boolean) {
   const { etcd, member } = running;
   const index = etcd.store.revision + etcd.members.length + etcd.term;
-  const size = emptySize + keySize * ([...etcd.store.objects].length + etcd.store.nodes.size);
+  const { dbSize, dbSizeInUse } = sizesOf(running);
+  const errors = [...(serves ? [] : ['etcdserver: no leader']), ...alarmsOf(running)];
   return {
     Endpoint: endpoint,
     Status: {
       header: headerOf(running),
       version: '3.6.5',
-      dbSize: size,
+      dbSize,
       ...(serves && etcd.leader !== undefined ? { leader: asNumber(etcd.leader) } : {}),
       raftIndex: index,
       raftTerm: etcd.term,
       raftAppliedIndex: Math.floor(index * shareOf(running)),
-      ...(serves ? {} : { errors: ['etcdserver: no leader'] }),
-      dbSizeInUse: size,
+      ...(errors.length === 0 ? {} : { errors }),
+      dbSizeInUse,
       ...(member.learner ? { isLearner: true } : {}),
       storageVersion: '3.6.0',
+      // left out for the default, so that both ways to a quota are practised
+      dbSizeQuota: configuredQuota(running.machine),
     },
   };
 }

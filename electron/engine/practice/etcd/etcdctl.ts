@@ -4,17 +4,18 @@ import { asNumber } from '../cluster/etcd-ids.ts';
 import { type RunningMember, runningMember, runningMembers, ledEtcd } from './running.ts';
 import type { Machine } from '../machine/machine.ts';
 import { readData } from './data-directory.ts';
-import { headerOf, statusOf } from './answers.ts';
+import { alarmsOf, headerOf, statusOf } from './answers.ts';
 import { exactJson } from './exact-json.ts';
 import { hexDigest } from '../machine/file-tree.ts';
 import { changeMembers } from './etcdctl-members.ts';
 import { snapshotOf } from './snapshot.ts';
+import { compact, defragment, disarm } from './space.ts';
 import { type Call, type Program, takes } from '../program/program.ts';
 
 /**
  * The commands of etcdctl that Barque uses: `endpoint health` and `endpoint status` (also of the whole cluster), `move-leader
- * ID`, `member list`, `add`, `remove` and `promote`, `alarm list`, `endpoint hashkv`, `snapshot save PATH`, and `get PREFIX
- * --prefix --keys-only`. The endpoint is a member of this host or one that is named by its address.
+ * ID`, `member list`, `add`, `remove` and `promote`, `alarm list` and `disarm`, `compaction`, `defrag`, `endpoint hashkv`,
+ * `snapshot save PATH`, and `get PREFIX --prefix --keys-only`. The endpoint is a member of this host or one that is named by its address.
  */
 export const etcdctl: Program = async (call) => {
   const { argv, machine, cluster, complain } = call;
@@ -63,8 +64,19 @@ export const etcdctl: Program = async (call) => {
       return changeMembers(call, own, words);
     case 'alarm list':
       if (argv.includes('json')) call.print(`${exactJson({ header: headerOf(own) })}\n`);
+      else for (const alarm of alarmsOf(own)) call.print(`${alarm}\n`);
+      return 0;
+    case 'alarm disarm':
+      disarm(own, runningMembers(cluster, own.etcd));
+      cluster.tell();
+      return 0;
+    case 'defrag':
+      await takes(call, 1500);
+      for (const member of asksAll ? runningMembers(cluster, own.etcd) : [own]) defragment(member);
+      cluster.tell();
       return 0;
     default:
+      if (words[0] === 'compaction') return (compact(own), cluster.tell(), 0);
       if (words[0] === 'move-leader') return moveLeader(call, own, words[1] ?? '');
       if (words[0] === 'get') return getKeys(call, own, words[1] ?? '');
       return fail(`practice knows no etcdctl ${words.join(' ')}`);
@@ -122,6 +134,7 @@ function health({ argv, cluster, print, complain }: Call, own: RunningMember, ot
     .map(({ endpoint, health, learner }) => ({
       ...{ endpoint, health, took: health ? '4.2ms' : '3.0s' },
       ...(health ? {} : { error: learner ? forVoters : deadline }),
+      ...(health && alarmsOf(own).length > 0 ? { health: false, error: 'Active Alarm(s): NOSPACE ' } : {}),
     }));
   if (argv.includes('json')) print(`${JSON.stringify(healths)}\n`);
   if (serves && healths.every((one) => one.health)) return 0;

@@ -17,6 +17,8 @@ export interface EtcdSettings {
   readonly token: string;
   /** Its serving certificate. */
   readonly certificate: string | undefined;
+  /** In bytes; undefined for etcd's default. */
+  readonly quota: number | undefined;
 }
 
 /** The members that `--initial-cluster` names. */
@@ -37,6 +39,7 @@ function settingsOf(flags: ReadonlyMap<string, string>): EtcdSettings {
     state: flags.get('initial-cluster-state') === 'existing' ? 'existing' : 'new',
     token: flags.get('initial-cluster-token') ?? 'etcd-cluster',
     certificate: flags.get('cert-file'),
+    quota: flags.has('quota-backend-bytes') ? Number(flags.get('quota-backend-bytes')) : undefined,
   };
 }
 

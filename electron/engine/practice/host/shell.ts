@@ -1,7 +1,7 @@
 import { firewallPaths } from '../../../../shared/components/firewall/opened.ts';
 import { openFirewall } from './open-firewall.ts';
 import { perform } from '../program/perform.ts';
-import type { Program } from '../program/program.ts';
+import type { Call, Program } from '../program/program.ts';
 
 /** The parameter expansions that scripts use: `$0`, its directory and its base name. */
 const expansions: readonly (readonly [string, (zero: string) => string])[] = [
@@ -10,7 +10,10 @@ const expansions: readonly (readonly [string, (zero: string) => string])[] = [
   ['$0', (zero) => zero],
 ];
 
-/** The script of the firewall, or `sh -c SCRIPT NAME ARGUMENT...`, where the script is commands with `&&` between them, of plain words and words in double quotes. */
+/**
+ * The script of the firewall, or `sh -c SCRIPT NAME ARGUMENT...`, where the script is commands with `&&` between them, of plain words
+ * and words in double quotes. A command may end with `| grep PATTERN`.
+ */
 export const sh: Program = async (call) => {
   if (call.argv[1] === firewallPaths.script) return openFirewall(call);
   const [, , script = '', zero = '', ...args] = call.argv;
@@ -18,8 +21,17 @@ export const sh: Program = async (call) => {
   for (const command of script.split('&&')) {
     const words = [...command.matchAll(/"([^"]*)"|([^\s"]+)/g)].map(([, quoted, plain = '']) => quoted ?? plain);
     const argv = words.flatMap((word) => (word === '$@' ? args : [expand(word)]));
-    const status = await perform({ ...call, argv });
+    const isPiped = argv.at(-3) === '|' && argv.at(-2) === 'grep';
+    const status = await (isPiped ? grepped({ ...call, argv: argv.slice(0, -3) }, argv.at(-1) ?? '') : perform({ ...call, argv }));
     if (status !== 0) return status;
   }
   return 0;
 };
+
+async function grepped(call: Call, pattern: string): Promise<number> {
+  let output = '';
+  await perform({ ...call, print: (text) => void (output += text.toString()) });
+  const lines = output.split('\n').filter((line) => new RegExp(pattern).test(line));
+  for (const line of lines) call.print(`${line}\n`);
+  return lines.length > 0 ? 0 : 1;
+}

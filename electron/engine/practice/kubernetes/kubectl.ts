@@ -3,7 +3,9 @@ import { z } from 'zod';
 import { type JsonObject, merge } from '../../../../shared/model/merge.ts';
 import { json } from '../../../../shared/model/scalars.ts';
 import { layout } from '../../../../shared/model/layout.ts';
+import { etcdMetricsUrl } from '../../../../shared/proof/etcd-space.ts';
 import { appliedObject } from '../cluster/applied-object.ts';
+import { metrics } from '../etcd/space.ts';
 import { durations } from '../machine/durations.ts';
 import { receives } from '../machine/firewall.ts';
 import type { KubeNode, KubeObject, Taint } from '../cluster/kube-store.ts';
@@ -20,6 +22,7 @@ export const kubectl: Program = async (call) => {
   await takes(call, durations.kubectl);
   const registry = registryAt(line);
   if (registry !== undefined) return askRegistry(call, registry);
+  if (line.option('--server') === etcdMetricsUrl) return metrics(call);
   const other = otherAnswers(call, line);
   if (other !== undefined) return answered(call, line, other);
   const server = serverOf(call, line);
@@ -28,6 +31,10 @@ export const kubectl: Program = async (call) => {
     return 1;
   }
   const [verb, ...words] = line.words;
+  if (server.etcd.store.filling?.nospace !== undefined && (verb === 'apply' || line.option('--raw') === '/readyz')) {
+    call.complain('Error from server: etcdserver: mvcc: database space exceeded\n');
+    return 1;
+  }
   const view = new KubeView(call.cluster, server.etcd);
   switch (verb) {
     case 'get':

@@ -42,6 +42,6 @@ export const savedEtcdsOf = ({ etcds }: PracticeCluster) =>
   }));
 
 /** Restores a saved etcd. */
-export function restoreEtcd(cluster: PracticeCluster, { members, revision, nodes, objects, ...state }: SavedEtcd): void {
-  cluster.etcds.set(state.key, new Etcd(state, members, storeOf({ revision, nodes, objects })));
+export function restoreEtcd(cluster: PracticeCluster, saved: SavedEtcd): void {
+  cluster.etcds.set(saved.key, new Etcd(saved, saved.members, storeOf(saved)));
 }

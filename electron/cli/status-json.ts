@@ -1,0 +1,37 @@
+import { z } from 'zod';
+import { type ClusterStatus, clusterStatus, etcdWarnings, hostStatus, memberStatus, nodeStatus } from '../../shared/cluster/status.ts';
+import { problem } from '../../shared/problems/problem-schema.ts';
+
+const health = {
+  endpoint: z.string().describe("the member's client URL"),
+  healthy: z.boolean().describe('whether `state` is `healthy`'),
+};
+const [answering, absent] = memberStatus.options;
+
+/** The line of `barque status --json`: the status, with the fields that programs written for version 0.1.0 read. */
+export const statusLine = clusterStatus.extend({
+  type: z.literal('status'),
+  hosts: z.array(hostStatus.extend({ ofThisCluster: z.boolean().describe('whether `belongs` is `here`') })),
+  nodes: z.array(nodeStatus).describe('empty if no API server answers'),
+  etcd: z.array(z.discriminatedUnion('state', [answering.extend(health), absent.extend(health)])),
+  vipHolders: z.array(z.string()).describe('as `vip.holders`; empty without a virtual address'),
+  warnings: z.array(problem).describe('alarms of etcd, and members that are close to their quota'),
+});
+
+export function statusLineOf(status: ClusterStatus): z.infer<typeof statusLine> {
+  const { hosts, nodes = [], etcd, vip } = status;
+  const addresses = new Map(hosts.map(({ name, address, nodeAddress = address }) => [name, nodeAddress]));
+  return {
+    type: 'status',
+    ...status,
+    hosts: hosts.map((host) => ({ ...host, ofThisCluster: host.belongs === 'here' })),
+    nodes,
+    etcd: etcd.map((member) => ({
+      ...member,
+      endpoint: `https://${addresses.get(member.host) ?? member.host}:2379`,
+      healthy: member.state === 'healthy',
+    })),
+    vipHolders: vip?.holders ?? [],
+    warnings: etcdWarnings(status),
+  };
+}

@@ -1,0 +1,73 @@
+import { layout } from '../model/layout.ts';
+import { etcdctl, etcdctlAccess } from '../proof/etcd.ts';
+import type { EtcdClientPki } from '../resources/proof.ts';
+import type { Resource } from '../resources/resource.ts';
+import type { SiteNode } from '../site/site.ts';
+import { stepId } from '../steps/step-draft.ts';
+import { etcdClientPkiOf } from './etcd.ts';
+import { proof, type RenewalSite } from './renew/parts.ts';
+import type { StepDraft } from './step.ts';
+import { type Turn, turnOf } from './turn.ts';
+
+/** The time limit for rewriting a database of this size in bytes, in seconds: a slow disk that does 5 MB a second. */
+export const rewritingSeconds = (size: number): number => 120 + Math.ceil(size / 5e6);
+
+/** etcdctl for a command whose time Barque limits; by itself it gives up after 5 s. */
+export const patientEtcdctl = (pki: EtcdClientPki): string[] => [
+  `${layout.bin}/etcdctl`,
+  ...etcdctlAccess(pki),
+  '--command-timeout=24h',
+];
+
+/**
+ * A rolling update of etcd that also works under NOSPACE. Each member in turn gives up the virtual address and the leadership, and is
+ * changed while all others serve.
+ * @param resourcesOf what is done to a member; nothing if it only has to take part again
+ */
+export function etcdTurns(
+  site: RenewalSite,
+  masters: readonly SiteNode[],
+  turn: Required<Pick<Turn, 'kind' | 'back' | 'needs'>>,
+  resourcesOf: (node: SiteNode) => readonly Resource[],
+): StepDraft[] {
+  const pki = etcdClientPkiOf(site.spec);
+  const quorum = proof({ name: 'etcd-quorum', members: masters.length, pki, despiteNospace: true }, 120);
+  const follows = masters.length > 1 ? [proof({ name: 'follows', pki }, 60)] : [];
+  // under the alarm no API server may be ready, and then no other master takes the address
+  const lenient = (resource: Resource): Resource =>
+    resource.kind === 'proof' && ['api-servers-ready', 'stands-aside'].includes(resource.proof.name)
+      ? { ...resource, unlessNospace: pki }
+      : resource;
+  return masters.flatMap((node, i) => {
+    const before = masters[i - 1];
+    const changes = resourcesOf(node);
+    const served = changes.length > 0;
+    return turnOf({ ...site, masters }, node, {
+      ...turn,
+      ...(before && { needs: [stepId(turn.back, before)] }),
+      phase: 'etcd',
+      served,
+      resources: served ? [quorum, ...follows, ...changes, quorum] : [],
+    }).map((step) => ({ ...step, resources: step.resources.map(lenient) }));
+  });
+}
+
+/**
+ * Ends the alarm NOSPACE of an etcd that no API server uses, such as a restored one: a snapshot keeps the alarm, and the size of the
+ * file. Does nothing to a healthy etcd.
+ * @param size of the database, in bytes
+ */
+export function nospaceCleared(pki: EtcdClientPki, members: number, size: number): Resource[] {
+  return [
+    proof({ name: 'etcd-quorum', members, pki, despiteNospace: true }, 120),
+    proof({ name: 'etcd-compacted', pki, onlyIfNospace: true }, rewritingSeconds(size)),
+    {
+      kind: 'command',
+      unit: 'etcd-disarm',
+      argv: ['sh', '-c', '"$@" defrag --cluster && "$@" alarm disarm', 'sh', ...patientEtcdctl(pki)],
+      done: [`${layout.bin}/etcdctl`, ...etcdctl(pki), 'endpoint', 'health'],
+      timeoutSeconds: members * rewritingSeconds(size),
+      undo: 'none-needed',
+    },
+  ];
+}
