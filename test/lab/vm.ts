@@ -21,6 +21,12 @@ const networkUnit = (address: string, card: number): string =>
     '',
   ].join('\n');
 
+/**
+ * Makes the kernel take its time stamp counter for 7.5 GHz, so that its clock runs at about a third of the real speed. A whole control plane
+ * has more periodic work than two emulated processors can do in real time. Periodic ticks are not misled by this.
+ */
+const slowClock = ' nohz=off tsc=reliable tsc_early_khz=7500000';
+
 /** Writes a machine's disk: the shared file system, with the node's own files and its addresses. */
 export async function make(lab: Lab, node: LabNode, tree: string): Promise<void> {
   const file = (name: string): string => fileOf(lab, node.name, name);
@@ -37,7 +43,7 @@ export async function make(lab: Lab, node: LabNode, tree: string): Promise<void>
   // here, because a relabelling at the first boot would take minutes
   if (isSelinux) await run('setfiles', ['-r', root, contexts, root]);
   // coarse timers let Go programs wake less often, and a context switch is what costs the most under emulation
-  const options = `root=/dev/vda rw console=ttyS0 mitigations=off highres=off init_on_alloc=0${isSelinux ? ' security=selinux' : ''}`;
+  const options = `root=/dev/vda rw console=ttyS0 mitigations=off highres=off init_on_alloc=0${node.name.startsWith('m') ? slowClock : ''}${isSelinux ? ' security=selinux' : ''}`;
   await writeFile(file('cmdline'), options);
   for (const name of ['vmlinuz', 'initrd.img']) await symlink(await realpath(join(tree, name)), file(name));
   await run('mke2fs', ['-q', '-t', 'ext4', '-E', 'assume_storage_prezeroed=1', '-d', root, file('disk.img'), '60G']);

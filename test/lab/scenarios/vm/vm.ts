@@ -42,6 +42,8 @@ export const readme: Scenario = {
     const [office, site] = [await machineOfUser(stage, bin), await machineOfUser(stage, bin)];
     const type = async (lines: readonly string[], terminal: Terminal): Promise<void> => {
       for (const line of lines) {
+        // the machine's clock is slow, and preflight compares it with the operator's
+        if (/ (plan|apply|verify) /.test(line)) await onNode(lab, 'm1', `date -s @${Math.round(Date.now() / 1000)}`, { signal });
         terminal.onText(`$ ${line}\n`);
         const [command, from] = [line.replace(/\s+#.*/, ''), performance.now()];
         await step(command, () => typed(line, terminal));
