@@ -1,5 +1,5 @@
 import { endpointOf } from '../components/chosen.ts';
-import type { ProofResource } from '../resources/proof.ts';
+import { proofHosts, type ProofResource } from '../resources/proof.ts';
 import type { Site } from '../site/site.ts';
 import * as proofKinds from '../steps/proofs.ts';
 import { stepId } from '../steps/step-draft.ts';
@@ -23,8 +23,8 @@ export function standsAfter(
     resources: [{ kind: 'proof', proof, timeoutSeconds }],
   });
   return [
-    done(proofKinds.nodesReady, { name: 'nodes-ready', nodes: nodes.map((node) => node.hostname) }, 240),
-    done(proofKinds.systemPodsReady, systemPodsReady({ spec, away }), 240),
+    done(proofKinds.nodesReady, { name: 'nodes-ready', nodes: proofHosts(nodes) }, 240),
+    done(proofKinds.systemPodsReady, systemPodsReady({ spec, nodes, away }), 240),
     ...(away.some(({ master }) => master)
       ? []
       : [done(proofKinds.etcdHealth, { name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec) }, 60)]),

@@ -6,7 +6,7 @@ import * as proofs from '../steps/proofs.ts';
 import * as core from '../steps/core.ts';
 import { repositories } from '../catalog/repositories.ts';
 import type { StepKind } from '../steps/step-kind.ts';
-import type { CertificatePlace, Proof } from '../resources/proof.ts';
+import { type CertificatePlace, type Proof, proofHosts } from '../resources/proof.ts';
 import type { Site } from '../site/site.ts';
 import { etcdClientPkiOf } from './etcd.ts';
 import { layout } from '../model/layout.ts';
@@ -16,9 +16,10 @@ import { stepId } from '../steps/step-draft.ts';
 import type { StepDraft } from './step.ts';
 
 /** Every system pod is Ready, except those on nodes that are offline. */
-export const systemPodsReady = ({ spec, away }: Pick<Site, 'spec' | 'away'>): Proof => ({
+export const systemPodsReady = ({ spec, nodes, away }: Pick<Site, 'spec' | 'nodes' | 'away'>): Proof => ({
   name: 'system-pods-ready',
   namespaces: ['kube-system', ...networkOf(spec.network.plugin).namespaces],
+  hosts: proofHosts(nodes),
   ...(away.length > 0 && { away: away.map(({ hostname }) => hostname) }),
 });
 
@@ -59,7 +60,7 @@ export function verify(site: Site): StepDraft[] {
   });
   const ready = [stepId(proofs.nodesReady, first)];
   return [
-    prove(proofs.nodesReady, { name: 'nodes-ready', nodes: nodes.map((n) => n.hostname) }, [
+    prove(proofs.nodesReady, { name: 'nodes-ready', nodes: proofHosts(nodes) }, [
       ...joined,
       ...idsOf(endpoint(site).filter(({ node }) => node !== first)),
       ...idsOf(network(site)),

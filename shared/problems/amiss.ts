@@ -46,6 +46,7 @@ const kinds = {
   },
   'no-pods': { en: () => 'there are no pods yet', zh: () => '尚无 Pod' },
   'pods-to-come': { en: (count) => `${count} pods to come`, zh: (count) => `还差 ${count} 个 Pod` },
+  // only in journals of earlier versions
   'namespace-going': {
     en: (name) => `the namespace ${name} is still being removed`,
     zh: (name) => `命名空间 ${name} 仍在删除中`,
@@ -55,6 +56,14 @@ const kinds = {
     zh: (about) => about.replace(' ', ' 无法访问 '),
   },
   'not-ready': { en: (name) => `${name} is not ready`, zh: (name) => `${name} 未就绪` },
+  'not-reported': {
+    en: (name) => `the kubelet of ${name} has not reported since it started`,
+    zh: (name) => `${name} 的 kubelet 启动后尚未上报状态`,
+  },
+  'stale-status': {
+    en: (name) => `the status of ${name} is about containers that no longer run`,
+    zh: (name) => `${name} 的状态已过时，其中的容器已不在运行`,
+  },
   'not-running': { en: (name) => `${name} is not seen running`, zh: (name) => `${name} 未在运行` },
   'older-files': { en: (name) => `${name} runs with older files`, zh: (name) => `${name} 仍在使用旧文件` },
   'no-clock': { en: () => 'the host does not tell the time', zh: () => '主机没有给出时间' },

@@ -1,7 +1,7 @@
 import { loadAll } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { proofManifest, proofNamespace } from './pod-network.ts';
+import { proofManifest } from './pod-network.ts';
 
 const container = z.object({
   image: z.string(),
@@ -11,7 +11,8 @@ const daemonSet = z.object({
   kind: z.literal('DaemonSet'),
   spec: z.object({ template: z.object({ spec: z.object({ affinity: z.json(), containers: z.tuple([container]) }) }) }),
 });
-const objects = loadAll(proofManifest(['m1', 'w1'], 'docker.io/library/busybox:1.36', 'site.local'));
+const proofNamespace = 'barque-proof-2';
+const objects = loadAll(proofManifest(['m1', 'w1'], 'docker.io/library/busybox:1.36', 'site.local', 1, proofNamespace));
 const pods = daemonSet.parse(objects.at(-1)).spec.template.spec;
 const [{ env, image }] = pods.containers;
 
@@ -29,8 +30,8 @@ describe('the pods that test the network', () => {
     expect(JSON.stringify(pods.affinity).match(/"values":\[[^\]]*\]/g)).toEqual(['"values":["m1"]', '"values":["w1"]']);
     expect(image).toBe('docker.io/library/busybox:1.36');
     expect(Object.fromEntries(env.map((e) => [e.name, e.value]))).toEqual({
-      PEERS: 'peers.barque-proof.svc.site.local',
-      SERVICE: 'page.barque-proof.svc.site.local',
+      PEERS: 'peers.barque-proof-2.svc.site.local',
+      SERVICE: 'page.barque-proof-2.svc.site.local',
       TIMEOUT_FACTOR: '1',
       WANTED: '2',
     });

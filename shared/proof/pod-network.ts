@@ -1,6 +1,20 @@
 import { dump } from 'js-yaml';
 
-export const proofNamespace = 'barque-proof';
+const proofNamespace = 'barque-proof';
+
+/** Prints the names of all namespaces. */
+export const namespacesQuery: readonly string[] = ['get', 'namespaces', '-o', 'name'];
+
+/**
+ * The namespaces of earlier tests in an answer to `namespacesQuery`, and a free one for the next. An earlier one is never used again: its pods
+ * tell of the past, and its deletion may take minutes, or never end while an aggregated API is down.
+ */
+export function proofNamespaces(answer: string): { readonly earlier: readonly string[]; readonly next: string } {
+  const earlier = new Set(answer.match(/(?<=^namespace\/)barque-proof(?:-\d{1,6})?$/gm));
+  let next = proofNamespace;
+  for (let n = 2; earlier.has(next); n++) next = `${proofNamespace}-${n}`;
+  return { earlier: [...earlier], next };
+}
 
 /** The largest number of nodes in the test: busybox's nslookup uses UDP, and its 512 bytes have no space for more addresses. */
 export const provenNodes = 25;
@@ -48,18 +62,18 @@ const addresses = `answers() {
  * The pods on the given nodes, and the two services through which they find each other.
  * @param factor what their time limits and pauses are multiplied by
  */
-export function proofManifest(nodes: readonly string[], image: string, dnsDomain: string, factor = 1): string {
+export function proofManifest(nodes: readonly string[], image: string, dnsDomain: string, factor = 1, namespace = proofNamespace): string {
   const labels = { app: 'barque-proof' };
-  const metadata = (name: string) => ({ name, namespace: proofNamespace });
+  const metadata = (name: string) => ({ name, namespace });
   const service = (name: string, spec: object) => ({
     apiVersion: 'v1',
     kind: 'Service',
     metadata: metadata(name),
     spec: { selector: labels, publishNotReadyAddresses: true, ports: [{ port: 8080 }], ...spec },
   });
-  const domain = `${proofNamespace}.svc.${dnsDomain}`;
+  const domain = `${namespace}.svc.${dnsDomain}`;
   const objects = [
-    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: proofNamespace } },
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } },
     service('peers', { clusterIP: 'None' }),
     service('page', {}),
     {

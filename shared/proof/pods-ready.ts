@@ -1,14 +1,16 @@
 import { amiss, bounded } from '../problems/amiss.ts';
 
-/** Prints one line for each pod: its name, its phase, the status of its Ready condition and its node. */
+/** Prints one line for each pod: its name, its phase, the status of its Ready condition, its node and its containers. */
 export const podsQuery = (namespace: string) => [
   '-n',
   namespace,
   'get',
   'pods',
   '-o',
-  'jsonpath={range .items[*]}{.metadata.name}{" "}{.status.phase}{" "}{.status.conditions[?(@.type=="Ready")].status}{" "}{.spec.nodeName}{"\\n"}{end}',
+  'jsonpath={range .items[*]}{.metadata.name}{" "}{.status.phase}{" "}{.status.conditions[?(@.type=="Ready")].status}{" "}{.spec.nodeName}{" "}{.status.containerStatuses[*].containerID}{"\\n"}{end}',
 ];
+
+const podLine = /^([a-z0-9.-]{1,253}) (\w*) (\w*)(?: ([a-z0-9.-]{0,253})( .*)?)?$/gm;
 
 /**
  * The pods that are not Ready, without those that have ended; also reports that there are no pods at all. Unreadable lines of an answer
@@ -17,7 +19,7 @@ export const podsQuery = (namespace: string) => [
  * @param of the names of Deployments and the like whose pods count; by default all pods do
  */
 export function podsNotReady(answer: string, away: readonly string[] = [], of?: readonly string[]): string[] {
-  const pods = [...answer.matchAll(/^([a-z0-9.-]{1,253}) (\w*) (\w*)(?: ([a-z0-9.-]{0,253}))?$/gm)].filter(
+  const pods = [...answer.matchAll(podLine)].filter(
     ([, name = '', , , node]) =>
       (node === undefined || !away.includes(node)) && (of === undefined || of.some((one) => name.startsWith(`${one}-`))),
   );
@@ -33,6 +35,19 @@ export function podsNotReady(answer: string, away: readonly string[] = [], of?: 
     pods.filter(([, name, phase, ready, node]) => !isOver(name, phase, node) && ready !== 'True').map(([, name = '']) => name),
   );
 }
+
+/** A pod that the API shows as Ready, with the host name of its node and the ids of its containers. */
+export interface ReadyPod {
+  readonly name: string;
+  readonly node: string;
+  readonly containers: readonly string[];
+}
+
+/** The Ready pods in an answer to `podsQuery`. */
+export const readyPodsIn = (answer: string): ReadyPod[] =>
+  [...answer.matchAll(podLine)].flatMap(([, name = '', phase, ready, node = '', ids = '']) =>
+    phase === 'Running' && ready === 'True' ? [{ name, node, containers: ids.match(/[0-9a-f]{64}/g) ?? [] }] : [],
+  );
 
 /** How many pods in an answer to `podsQuery` are Ready: `11/12 Ready`. */
 export const readyPods = (answer: string): string =>

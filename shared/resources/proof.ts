@@ -28,7 +28,8 @@ export type Proof =
       readonly member: EtcdMemberName;
       readonly pki: EtcdClientPki;
     }
-  | { readonly name: 'nodes-ready'; readonly nodes: readonly string[] }
+  /** These nodes are Ready, and each one's kubelet has reported since it started. */
+  | { readonly name: 'nodes-ready'; readonly nodes: readonly ProofHost[] }
   | {
       readonly name: 'system-pods-ready';
       readonly namespaces: readonly string[];
@@ -36,6 +37,8 @@ export type Proof =
       readonly away?: readonly string[];
       /** The names of Deployments and the like: nothing is expected of other pods. */
       readonly of?: readonly string[];
+      /** On these hosts, a pod counts as Ready only if the containers that its status names still run. */
+      readonly hosts?: readonly ProofHost[];
     }
   /** Every node has the latest pods of all DaemonSets in these namespaces. */
   | { readonly name: 'rolled-out'; readonly namespaces: readonly string[] }
@@ -83,6 +86,15 @@ export type Proof =
       /** The UDP port, if pods of different nodes reach each other by VXLAN. */
       readonly vxlanPort?: number;
     };
+
+/** A host by its name in the spec, and the name of its Kubernetes node. */
+export interface ProofHost {
+  readonly name: string;
+  readonly hostname: string;
+}
+
+/** Only the names of these nodes. */
+export const proofHosts = (nodes: readonly ProofHost[]): ProofHost[] => nodes.map(({ name, hostname }) => ({ name, hostname }));
 
 /** A file with a certificate on a host (by its name in the spec). */
 export interface CertificatePlace {

@@ -65,6 +65,22 @@ describe('a cluster that is shut down', () => {
     expect([...kinds]).toEqual([]);
   });
 
+  it.each([
+    ['worker-1', ['not-reported: worker-1']],
+    ['master-2', ['not-reported: master-2', 'stale-status: kube-apiserver-master-2']],
+  ])('does not count as started by what the API knew of %s before', async (host, reasons) => {
+    await cluster();
+    await practice.operate(shutDown);
+    practice.harm(host).muteKubelet(true);
+    const awaited = new Set(reasons);
+    const observer = (event: RunEvent) => {
+      if (event.type === 'step-waiting') for (const reason of event.what.split('\n')) awaited.delete(reason);
+      if (awaited.size === 0) practice.harm(host).muteKubelet(false);
+    };
+    expect(await practice.operate(start, { observer })).toMatchObject({ outcome: 'success', problems: [] });
+    expect([...awaited]).toEqual([]);
+  });
+
   it('restarts no member of etcd that runs, also if its certificates were renewed since it started', async () => {
     await cluster();
     const master = practice.harm('master-2');

@@ -25,6 +25,8 @@ export interface Harm {
   readonly opened: () => readonly string[];
   /** Makes its kubelet report this address as the node's. */
   readonly reportAddress: (address: string) => void;
+  /** Keeps its kubelet from reporting, or lets it again. Meanwhile the API shows what it knew before. */
+  readonly muteKubelet: (isMuted: boolean) => void;
   /** Gives it another host name until its next start. */
   readonly rename: (hostname: string) => void;
   readonly cutPower: () => void;
@@ -84,6 +86,7 @@ export const harmOf = (host: Host): Harm => {
     raiseFirewall: (id) => change(() => void (machine.firewall = id)),
     opened: () => machine.opened,
     reportAddress: (address) => change(() => void (machine.reportedAddress = address)),
+    muteKubelet: (isMuted) => change(() => void (machine.isKubeletMuted = isMuted)),
     rename: (hostname) => change(() => void machine.sysctls.set('kernel/hostname', hostname)),
     cutPower: () => cutPower(cluster, machine),
     start: () => start(host),

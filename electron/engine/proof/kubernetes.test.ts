@@ -12,7 +12,7 @@ async function awaited(pods: Readonly<Record<string, string>>, away: readonly st
     if (argv.includes('wait')) waits.push(argv.slice(argv.indexOf('pod')).join(' '));
     return { status: 0, output: pods[argv[argv.indexOf('-n') + 1] ?? ''] ?? '' };
   };
-  const look = systemPodsReady(node, { name: 'system-pods-ready', namespaces: Object.keys(pods), away });
+  const look = systemPodsReady(node, { name: 'system-pods-ready', namespaces: Object.keys(pods), away }, new Map());
   await look(signal);
   expect(waits).toEqual([]);
   await look(signal);

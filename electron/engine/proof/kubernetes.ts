@@ -2,12 +2,13 @@ import { layout } from '../../../shared/model/layout.ts';
 import type { Proof } from '../../../shared/resources/proof.ts';
 import { amiss } from '../../../shared/problems/amiss.ts';
 import { nodesNotReady, nodesOf, nodesQuery } from '../../../shared/proof/nodes-ready.ts';
-import { podsNotReady, podsQuery, readyPods } from '../../../shared/proof/pods-ready.ts';
+import { podsNotReady, podsQuery, readyPods, readyPodsIn } from '../../../shared/proof/pods-ready.ts';
 import { daemonSetsQuery, notRolledOut } from '../../../shared/proof/rolled-out.ts';
 import { concurrently } from '../concurrency/concurrently.ts';
 import type { Node } from '../node/node.ts';
 import { run } from '../node/verbs.ts';
-import type { Look } from './look.ts';
+import { KubeletReports, stalePods } from './fresh-status.ts';
+import type { Look, Nodes } from './look.ts';
 
 /** Runs kubectl on a master, with the administrator's kubeconfig. */
 export const kubectl = (...args: readonly string[]): readonly string[] => [
@@ -33,17 +34,22 @@ const watch = (...objects: readonly string[]) =>
     ...objects,
   ]);
 
-/** Every node of the cluster exists and is Ready. */
-export function nodesReady(node: Node, { nodes }: Extract<Proof, { name: 'nodes-ready' }>): Look {
+/** Every node of the cluster exists and is Ready, by a status that its present kubelet stands for. */
+export function nodesReady(node: Node, { nodes }: Extract<Proof, { name: 'nodes-ready' }>, connected: Nodes): Look {
+  const names = nodes.map(({ hostname }) => hostname);
+  const reports = new KubeletReports(nodes, connected);
   let waiting: readonly string[] = [];
   return async (signal, saw) => {
     const [first] = waiting;
     if (first !== undefined && !node.pace.isSlow) await node.ask([watch('node', first)], signal);
-    const [answer] = await node.ask([run(10, kubectl(...nodesQuery))], signal);
+    // the hosts answer while kubectl starts
+    const [[answer], kubelets] = await Promise.all([node.ask([run(10, kubectl(...nodesQuery))], signal), reports.ask(signal)]);
     const listed = nodesOf(answer.output);
     saw?.(`${listed.filter(({ ready }) => ready).length}/${listed.length} Ready`);
-    waiting = answer.status === 0 ? nodesNotReady(answer.output, nodes) : [];
-    return answer.status === 0 ? waiting : [amiss('api-silent')];
+    waiting = answer.status === 0 ? nodesNotReady(answer.output, names) : [];
+    if (answer.status !== 0) return [amiss('api-silent')];
+    const unreported = reports.missing(kubelets, answer.output);
+    return waiting.length > 0 ? waiting : unreported;
   };
 }
 
@@ -55,7 +61,8 @@ export const watchPod = (namespace: string, answer: string, waiting: readonly st
 };
 
 /** Every pod of these namespaces is Ready. */
-export function systemPodsReady(node: Node, { namespaces, away, of }: Extract<Proof, { name: 'system-pods-ready' }>): Look {
+export function systemPodsReady(node: Node, proof: Extract<Proof, { name: 'system-pods-ready' }>, connected: Nodes): Look {
+  const { namespaces, away, of, hosts = [] } = proof;
   // one pod only: kubectl waits for several in turn, with requests for each, and at five requests a second
   let watching: ReturnType<typeof watchPod> = [];
   return async (signal, saw) => {
@@ -69,7 +76,10 @@ export function systemPodsReady(node: Node, { namespaces, away, of }: Extract<Pr
     }));
     saw?.(found.map(({ namespace, output }) => `${namespace}: ${readyPods(output)}`).join(', '));
     watching = found.flatMap(({ namespace, output, waiting }) => watchPod(namespace, output, waiting));
-    return found.flatMap(({ waiting }) => waiting);
+    const notReady = found.flatMap(({ waiting }) => waiting);
+    if (notReady.length > 0) return notReady;
+    const ready = found.flatMap(({ output }) => readyPodsIn(output));
+    return stalePods(ready, hosts, connected, signal);
   };
 }
 

@@ -1,24 +1,35 @@
 import { expect, test } from 'vitest';
+import { layout } from '../../../shared/model/layout.ts';
 import { MemoryNode } from '../resources/memory-node.fixture.ts';
 import { podNetwork } from './pod-network.ts';
 
 const { signal } = new AbortController();
 const proof = { name: 'pod-network', nodes: ['m1'], image: 'busybox', dnsDomain: 'cluster.local' } as const;
 
-test('pods are created only after the namespace of an earlier test is gone, whose deletion would remove them', async () => {
+/** Runs the test in a cluster that answers so when it is asked for its namespaces. */
+async function tested(namespaces: { readonly status: number; readonly output: string }) {
   const node = new MemoryNode();
-  let phase = 'Terminating';
-  const applied: string[] = [];
+  const deleted: string[] = [];
   node.run = (argv) => {
-    if (argv.includes('namespace')) return { status: 0, output: phase };
-    if (argv.includes('apply')) applied.push(phase);
-    return { status: 0, output: '' };
+    if (argv.includes('namespaces')) return namespaces;
+    if (argv.includes('delete')) deleted.push(...argv.slice(argv.indexOf('namespace') + 1, -2));
+    return { status: 0, output: argv.includes('pods') ? 'proof-1 Running True m1\n' : '' };
   };
-  const { look } = podNetwork(node, proof);
-  expect(await look(signal)).toEqual(['namespace-going: barque-proof']);
-  expect(applied).toEqual([]);
-  phase = '';
-  await look(signal);
-  await look(signal);
-  expect(applied).toEqual(['']);
+  const { look, done } = podNetwork(node, proof);
+  const amiss = await look(signal);
+  await done(signal);
+  return { amiss, deleted, used: /namespace: (.*)/.exec(node.text(`${layout.manifests}/proof.yaml`) ?? '')?.[1] };
+}
+
+test('the namespaces of earlier tests are neither waited for nor used again, and are deleted with its own', async () => {
+  const output = ['barque-proof', 'barque-proof-2', 'barque-proofs', 'default'].map((name) => `namespace/${name}\n`).join('');
+  expect(await tested({ status: 0, output })).toEqual({
+    amiss: [],
+    used: 'barque-proof-3',
+    deleted: ['barque-proof-3', 'barque-proof', 'barque-proof-2'],
+  });
+});
+
+test('no pod is created while it is unknown which namespaces there are', async () => {
+  expect(await tested({ status: 1, output: '' })).toEqual({ amiss: ['api-silent: '], used: undefined, deleted: [] });
 });

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { proofNamespace } from '../../../shared/proof/pod-network.ts';
 import type { Proof, ProofResource } from '../../../shared/resources/proof.ts';
 import { waitingFor } from '../../../shared/run/waiting.ts';
 import { Deadline } from '../node/deadline.ts';
@@ -42,9 +41,9 @@ export function lookOf(proof: Proof, node: Node, nodes: Nodes): Proving {
     case 'etcd-takes-member':
       return { look: etcdTakesMember(nodes, proof) };
     case 'nodes-ready':
-      return { look: nodesReady(node, proof), why: whyNodes(node, nodes) };
+      return { look: nodesReady(node, proof, nodes), why: whyNodes(node, nodes) };
     case 'system-pods-ready':
-      return { look: systemPodsReady(node, proof), why: whyPods(node, proof.namespaces) };
+      return { look: systemPodsReady(node, proof, nodes), why: whyPods(node, proof.namespaces) };
     case 'rolled-out':
       return { look: rolledOut(node, proof), why: whyPods(node, proof.namespaces) };
     case 'single-vip':
@@ -66,7 +65,7 @@ export function lookOf(proof: Proof, node: Node, nodes: Nodes): Proving {
     case 'certificate-validity':
       return { look: certificateValidity(nodes, proof) };
     case 'pod-network':
-      return { ...podNetwork(node, proof, nodes), why: whyPods(node, [proofNamespace]) };
+      return podNetwork(node, proof, nodes);
   }
 }
 

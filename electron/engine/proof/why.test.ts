@@ -9,6 +9,8 @@ beforeEach(() => {
   host = bringing();
 });
 
+const hosts = (...names: readonly string[]) => names.map((name) => ({ name, hostname: name }));
+
 /** The problem of a test that has no time to wait. */
 const failureOf = (proof: Proof): Promise<Problem> =>
   prove({ kind: 'proof', proof, timeoutSeconds: 0 }, host.context, new Map([['w1', host.node]])).then(
@@ -27,7 +29,7 @@ describe('a test that fails explains why', () => {
       if (asked.includes('.reason')) return { status: 0, output: 'm1: KubeletReady: fine\nw1: NodeStatusUnknown: silent\n' };
       return { status: 0, output: 'm1 True\nw1 Unknown\n' };
     };
-    const { code, evidence } = await failureOf({ name: 'nodes-ready', nodes: ['m1', 'w1'] });
+    const { code, evidence } = await failureOf({ name: 'nodes-ready', nodes: hosts('m1', 'w1') });
     expect(code).toBe('proof.failed');
     expect(evidence).toEqual(['running with swap on is not supported', 'w1: NodeStatusUnknown: silent']);
   });
@@ -68,7 +70,7 @@ describe('a test that fails explains why', () => {
       if (program === 'journalctl') return { status: 0, output: 'running with swap on is not supported\n] "Started kubelet"\n' };
       return { status: 0, output: args.join().includes('.reason') ? 'w1: KubeletNotReady: no network\n' : 'w1 False\n' };
     };
-    expect((await failureOf({ name: 'nodes-ready', nodes: ['w1'] })).evidence).toEqual(['w1: KubeletNotReady: no network']);
+    expect((await failureOf({ name: 'nodes-ready', nodes: hosts('w1') })).evidence).toEqual(['w1: KubeletNotReady: no network']);
   });
 
   test('for pods that do not reach each other by VXLAN: the usual reasons, and the ways out', async () => {
@@ -85,7 +87,7 @@ describe('a test that fails explains why', () => {
 
   test('and still fails with its own problem if nobody answers', async () => {
     host.node.run = () => ({ status: 1, errors: 'refused' });
-    expect(await failureOf({ name: 'nodes-ready', nodes: ['m1'] })).toMatchObject({
+    expect(await failureOf({ name: 'nodes-ready', nodes: hosts('m1') })).toMatchObject({
       code: 'proof.failed',
       params: { amiss: ['api-silent: '] },
     });

@@ -53,6 +53,9 @@ export const startsQuestion: Question = {
   argv: ['find', bundles, '-mindepth', '2', '-maxdepth', '2', '-name', 'init.pid', '-printf', '%T@ %h\\n'],
 };
 
+/** Prints the directory of each running container, whatever its runtime. */
+export const tasksQuestion: Question = { seconds: 15, argv: ['find', bundles, '-mindepth', '1', '-maxdepth', '1'] };
+
 const start = /^(\d{1,12}(?:\.\d{1,12})?) \S*\/([0-9a-f]{64})$/;
 
 /** The running ones among the listed containers, the latest first. Other lines are ignored. */

@@ -1,6 +1,7 @@
 import { endpointOf, networkOf } from '../../components/chosen.ts';
 import { layout } from '../../model/layout.ts';
 import type { LabelsResource } from '../../resources/labels.ts';
+import { proofHosts } from '../../resources/proof.ts';
 import type { Resource } from '../../resources/resource.ts';
 import { etcdClientPkiOf, etcdService } from '../../planner/etcd.ts';
 import { nospaceCleared } from '../../planner/etcd-maintenance.ts';
@@ -113,13 +114,12 @@ export function restoreSteps(cluster: FoundCluster, restoring: Restoring): StepD
       { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [restoredFile] },
       // after an outage of the API they retry with growing pauses, and use outdated names and addresses for up to a minute
       { kind: 'restarted', containers: watching, watch: restoredFile },
-      reported(ordered),
     ]),
     ...each(
       steps.registerAgain,
       nodes.filter((node) => joined.has(node)),
       of(steps.restartKubelet, nodes),
-      (node) => [proof({ name: 'nodes-ready', nodes: [node.hostname] }, 240), registered(spec, node)],
+      (node) => [proof({ name: 'nodes-ready', nodes: proofHosts([node]) }, 240), registered(spec, node)],
     ).map((step): StepDraft => ({ ...step, node: asked, of: step.node })),
     ...each(steps.removeFormer, gone.length > 0 ? [asked] : [], of(steps.startControlPlane, masters), () =>
       gone.map((hostname) => nodeRemoved(hostname, `former-${ordered}-${hostname}`)),
@@ -149,16 +149,3 @@ const registered = (spec: ClusterSpec, node: SiteNode): LabelsResource => ({
 
 /** The file that names the restore after which a node's kubelet was last started. */
 const restoredFile = `${layout.state}/restored`;
-
-/**
- * Waits for two status updates of the kubelet (`nodeStatusUpdateFrequency`, 10 s). Until it has reported, the API shows its pods as they
- * were in the backup, and the tests at the end would pass on that.
- */
-const reported = (ordered: string): Resource => ({
-  kind: 'command',
-  unit: `await-status-${ordered}`,
-  argv: ['sh', '-c', 'sleep 20 && touch "$0"', `${restoredFile}-${ordered}`],
-  done: ['test', '-f', `${restoredFile}-${ordered}`],
-  timeoutSeconds: 60,
-  undo: 'none-needed',
-});

@@ -1,3 +1,4 @@
+import { layout } from '../../../../shared/model/layout.ts';
 import { practiceKernel } from '../../../../shared/practice/practice.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import type { Kept, KubeNode, KubeObject } from '../cluster/kube-store.ts';
@@ -84,6 +85,19 @@ export function nodeObject(view: KubeView, node: KubeNode): KubeObject & { reado
         operatingSystem: 'linux',
       },
     },
+  };
+}
+
+/** The lease of a node, which its kubelet renews by the clock of its host. */
+export function leaseObject(view: KubeView, node: KubeNode): KubeObject {
+  const machine = view.machineOf(node);
+  const beforeStart = ((machine?.unit(layout.kubeletUnit)?.entered ?? 0) - 60) * 1000;
+  const renewed = machine && !view.isStale(node) ? machine.date() : beforeStart;
+  return {
+    apiVersion: 'coordination.k8s.io/v1',
+    kind: 'Lease',
+    metadata: { name: node.name, namespace: 'kube-node-lease' },
+    spec: { holderIdentity: node.name, renewTime: new Date(renewed).toISOString() },
   };
 }
 

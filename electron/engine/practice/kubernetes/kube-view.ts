@@ -4,6 +4,7 @@ import { reachApi } from './reach-api.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import type { Etcd } from '../cluster/etcd.ts';
 import type { KubeNode } from '../cluster/kube-store.ts';
+import { durations } from '../machine/durations.ts';
 import type { Machine } from '../machine/machine.ts';
 import { yamlOf } from '../program/yaml.ts';
 
@@ -31,6 +32,14 @@ export class KubeView {
     if (machine?.isActive(layout.kubeletUnit) !== true) return false;
     const told = this.#behind(serverIn(machine.files.text('/etc/kubernetes/kubelet.conf')) ?? '');
     return told === undefined || told === this.etcd;
+  }
+
+  /** Whether what the API shows of a node is from before its kubelet's start. */
+  isStale(node: KubeNode): boolean {
+    const machine = this.machineOf(node);
+    const kubelet = machine?.unit(layout.kubeletUnit);
+    if (!machine || !kubelet || machine.isKubeletMuted || !this.isReported(node)) return true;
+    return node.registered < kubelet.since && this.cluster.clock.now() < kubelet.since + durations.firstReport;
   }
 
   #behind(server: string): Etcd | undefined {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { KubeObject } from '../cluster/kube-store.ts';
-import { budgetObject, daemonSetObject, nodeObject, objectOf, podObject } from './kube-objects.ts';
+import { budgetObject, daemonSetObject, leaseObject, nodeObject, objectOf, podObject } from './kube-objects.ts';
 import type { KubeView } from './kube-view.ts';
 import { podsOf } from './pods.ts';
 import { jsonPath, select } from './json-path.ts';
@@ -33,6 +33,7 @@ export const kinds: Readonly<Record<string, string>> = {
   poddisruptionbudget: 'PodDisruptionBudget',
   poddisruptionbudgets: 'PodDisruptionBudget',
   pdb: 'PodDisruptionBudget',
+  leases: 'Lease',
 };
 
 const paths: Readonly<Record<string, string>> = { daemonset: 'daemonset.apps', deployment: 'deployment.apps' };
@@ -55,6 +56,7 @@ const allOf = (view: KubeView, kind: string, namespace: string | undefined): Kub
 
 function unsorted(view: KubeView, kind: string, namespace: string | undefined): KubeObject[] {
   if (kind === 'Node') return view.nodes.map((node) => nodeObject(view, node));
+  if (kind === 'Lease') return namespace === 'kube-node-lease' ? view.nodes.map((node) => leaseObject(view, node)) : [];
   if (kind === 'Pod')
     return podsOf(view)
       .filter((pod) => namespace === undefined || pod.namespace === namespace)

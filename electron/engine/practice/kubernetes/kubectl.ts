@@ -55,7 +55,8 @@ export const kubectl: Program = async (call) => {
       // Secrets are to be stored again, and practice keeps its objects in one form only
       return 0;
     case 'delete':
-      return remove(call, view, line, words);
+      if (words[0] !== 'namespace') return remove(call, view, line, words);
+      return Math.max(0, ...words.slice(1).map((name) => remove(call, view, line, ['namespace', name])));
     case 'logs':
       return logs(call, view, line);
     case 'version':

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
+import { layout } from '../../../../shared/model/layout.ts';
 import { apiAnswers } from './api-server.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import { componentsOf, containerOf, idOf } from '../machine/containers.ts';
@@ -99,6 +100,8 @@ function staticPods(view: KubeView, node: KubeNode): Pod[] {
   return componentsOf(machine).map((component): Pod => {
     // the API keeps returning the pods of a node that is gone
     const container = view.isReported(node) ? containerOf(machine, component) : undefined;
+    // until the kubelet reports one that it has started, the API names an earlier one
+    const isOutdated = view.isStale(node) && (container?.since ?? 0) >= (machine.unit(layout.kubeletUnit)?.since ?? 0);
     return {
       namespace: 'kube-system',
       name: `${component}-${node.name}`,
@@ -106,7 +109,7 @@ function staticPods(view: KubeView, node: KubeNode): Pod[] {
       labels: { component, tier: 'control-plane' },
       owner: 'Node',
       readyAt: serves(view.cluster, machine, component) ? after(container?.since, durations.staticPod) : undefined,
-      container: container && { id: idOf(machine, component, container), started: container.entered },
+      container: container && { id: idOf(machine, component, isOutdated ? { ...container, since: -1 } : container), started: container.entered },
     };
   });
 }

@@ -10,6 +10,8 @@ export const durations = {
   coredns: 6_000,
   /** From the start of the pod network until the node is Ready. */
   nodeReady: 1_500,
+  /** From the start of a kubelet until it has reported to the API. */
+  firstReport: 3_000,
   proofPod: 4_000,
   containerd: 1_200,
   etcd: 1_800,

@@ -66,6 +66,8 @@ export class Machine {
   swapKib = 0;
   /** What its kubelet reports as its address; undefined for the real one. */
   reportedAddress: string | undefined;
+  /** Whether its kubelet runs without reporting, so that the API keeps what it knew. */
+  isKubeletMuted = false;
   /** The firewall that runs, which lets nothing in from other hosts but SSH and what `opened` says. */
   firewall: string | undefined;
   /** As the lines of Barque's rules (shared/components/firewall). */
