@@ -79,6 +79,27 @@ export const nodeProblems = {
       remedies: ['查看主机的输出，在主机上排除故障，然后继续运行'],
     }),
   }),
+  'node.renewing': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'This master is renewing its own certificates',
+      found: 'barque-renewal.service is running, and may restart the control plane',
+      expected: 'one change at a time on a host',
+      remedies: [
+        'Try again in a few minutes',
+        'If it does not end, read its log on the host: `journalctl -u barque-renewal`. `systemctl stop barque-renewal` stops it; it continues the next night',
+      ],
+    }),
+    zh: () => ({
+      what: '这台 master 正在自动续期证书',
+      found: 'barque-renewal.service 正在运行，可能会重启控制平面',
+      expected: '一台主机上同一时间只能有一项变更',
+      remedies: [
+        '几分钟后重试',
+        '如果一直不结束，请在主机上查看日志：`journalctl -u barque-renewal`。可用 `systemctl stop barque-renewal` 停止，续期会在次日夜间继续',
+      ],
+    }),
+  }),
   'node.held': kind<{ who: string; run: string; life: string; session: string }>({
     retry: true,
     en: (p) => ({

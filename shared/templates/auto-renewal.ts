@@ -31,6 +31,12 @@ export const autoRenewal = {
   condition: 'CertificateRenewalFailed',
 } as const;
 
+/**
+ * A renewal as the holder of its node's lease (node/helper/lease.sh). Scripts of earlier versions take none, and work in another directory. For
+ * them the helper makes one up while their unit runs, whose run is not `turn`.
+ */
+export const renewalLease = { owner: 'renewal', turn: 'turn' } as const;
+
 /** Tells kubeadm how to make certificates. The rest keeps it from looking at a host that it does not see in its root. */
 export const renewalDocuments = ({ certificates, kubernetes }: ClusterSpec, { hostname, nodeAddress }: NamedNode): string =>
   yaml(
@@ -82,7 +88,7 @@ const DAY = 86_400;
 
 /**
  * Renews the certificates of a master once one of them has less than a third of its time left. Masters take turns by a lock in etcd, and none
- * begins while another one is not well. New certificates are made apart from the cluster, so a failure until then changes nothing.
+ * begins while another one is not well or a run has its lease. New certificates are made apart from the cluster, so a failure until then changes nothing.
  */
 export function renewalScript(cluster: LeafCluster, node: NamedNode, pki: EtcdClientPki): string {
   const { spec } = cluster;
@@ -92,7 +98,7 @@ export function renewalScript(cluster: LeafCluster, node: NamedNode, pki: EtcdCl
 # Renews the certificates of this master (Barque). ${autoRenewal.timer} starts this every night and after a boot.
 set -eu
 umask 077
-work=${layout.run}/renewal
+work=${layout.run}/renewing
 root=$work/root/etc/kubernetes
 # exists from the first changed file until the programs run with all of them
 begun=${autoRenewal.begun}
@@ -182,18 +188,34 @@ restart() {
   within 360 is_replaced "$1" "$old" || fail "$1 did not start again"
 }
 
-# The fourth line of a lease is the process of the operator's connection.
-has_operator() {
-  for process in $(sed -sn 4p ${layout.run}/leases/[0-9]* 2>/dev/null); do [ ! -d "/proc/$process" ] || return 0; done
+# The node's lease, as the node helper takes it: a file with the next number, which holds for as long as the process in it lives.
+leases=${layout.run}/leases
+start_of() { sed 's/.*) //' "/proc/$1/stat" 2>/dev/null | cut -d ' ' -f 20; }
+is_held() {
+  [ -s "$1" ] || return 1
+  [ "$(start_of "$(sed -n 4p "$1")")" != "$(sed -n 5p "$1")" ] || return 0
+  # the commands of a run outlive its connection
+  for command in ${layout.state}/commands/*; do
+    if [ -d "$command" ] && systemctl -q is-active "barque-\${command##*/}.service"; then return 0; fi
+  done
   return 1
+}
+take_lease() {
+  mkdir -p "$leases"
+  last=$(ls "$leases" | sort -n | tail -n 1)
+  printf '%s\\n' ${renewalLease.owner} ${renewalLease.turn} ${autoRenewal.service} $$ "$(start_of $$)" >"$work/lease"
+  if is_held "$leases/\${last:=0}" || ! ln "$work/lease" "$leases/$((last + 1))"; then fail "Barque is changing this master"; fi
+  rm -f "$leases/$last"
 }
 
 take_turn() {
-  ! has_operator || fail "Barque is changing this master"
+  take_lease
   within 120 others_are_well || fail "another master is not well"
   if [ ! -e "$begun" ]; then
     each make
     sync
+    # a run that does not reach this master may have begun on the others
+    within 10 others_are_well || fail "another master is not well"
     touch "$begun"
     sync
   fi
@@ -215,6 +237,8 @@ tell() {
 }
 finish() {
   status=$?
+  # a hard link of its lease, if it took one: an empty one is free
+  : >"$work/lease"
   [ -e "$begun" ] || each discard
   if [ "$status" = 0 ]; then
     tell False UpToDate "no certificate is due" || :

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { renewalLease } from '../../../shared/templates/auto-renewal.ts';
 import { printable } from '../transport/evidence.ts';
 import { okay, type Answer, type Ask } from './ask.ts';
 import type { Node } from './node.ts';
@@ -21,6 +22,8 @@ export interface Lease {
 
 /** How long to wait for an earlier run of the same workspace whose session has not ended yet, in seconds. */
 const PATIENCE = 10;
+/** The same for a renewal that may only be reading its certificates, as it does after each boot. */
+const RENEWAL_PATIENCE = 30;
 
 const word = z.string().regex(/^[A-Za-z0-9._:-]{1,128}$/);
 const leaseLines = z
@@ -56,16 +59,19 @@ export const showLease = (): Ask<Lease | undefined> => ({
  * Takes a host's lease for one run. It is held until it is returned, or until the connection has ended and no supervised command
  * runs any more. The same run may take it again. Another run of the same workspace takes over from a dead one, including its
  * commands.
- * @throws {ProblemError} `node.held`, with the name of the holder
+ * @throws {ProblemError} `node.held`, with the name of the holder; `node.renewing` if that is the master's own renewal
  */
 export async function takeLease(node: Node, owner: string, run: string, who: string, signal: AbortSignal): Promise<void> {
   for (let waited = 0; ; waited += 0.5) {
     const [held] = await node.ask([take(owner, run, who)], signal);
     if (!held) return;
-    if (held.owner !== owner || waited >= PATIENCE)
+    if (held.owner === renewalLease.owner) {
+      if (held.run === renewalLease.turn || waited >= RENEWAL_PATIENCE)
+        throw new ProblemError(problem('node.renewing', {}, { host: node.host }));
+    } else if (held.owner !== owner || waited >= PATIENCE)
       throw new ProblemError(
         problem('node.held', { who: held.who, run: held.run, life: held.life, session: held.session }, { host: node.host }),
       );
-    await sleep(500, undefined, { signal });
+    await sleep(node.pace.pauseMs(500), undefined, { signal });
   }
 }

@@ -24,3 +24,13 @@ it('an apply gives the masters their timers and the key of etcd’s CA, and anot
   expect((await practice.deploy()).result.problems).toEqual([]);
   expect([hostsWith(unitPath(autoRenewal.timer)), hostsWith(autoRenewal.etcdAuthorityKey)]).toEqual([[], []]);
 });
+
+it('an operation changes nothing while a master renews, and says which one does', async () => {
+  ({ practice } = await savedCluster(3, 1));
+  const shutDown = { operation: 'shut-down' } as const;
+  practice.harm('master-2').beginRenewal();
+  await expect(practice.operate(shutDown)).rejects.toMatchObject({ problems: [{ code: 'node.renewing', host: 'master-2' }] });
+  expect(await practice.stateNow()).toEqual({ kind: 'standing' });
+  practice.harm('master-2').stopUnit(autoRenewal.service);
+  expect(await practice.operate(shutDown)).toMatchObject({ outcome: 'success' });
+});

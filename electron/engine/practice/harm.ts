@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { autoRenewal } from '../../../shared/templates/auto-renewal.ts';
 import { writeData } from './etcd/data-directory.ts';
 import { foundEtcd } from './cluster/etcd.ts';
 import { runningMember, settleEtcd } from './etcd/running.ts';
@@ -44,6 +45,8 @@ export interface Harm {
    * 1 it has the alarm NOSPACE. @throws {RangeError} if no member runs
    */
   readonly fillEtcd: (shares: { readonly live: number; readonly history: number }) => void;
+  /** Has its own renewal of certificates begin a turn, which lasts until the unit is stopped. */
+  readonly beginRenewal: () => void;
   /** Makes every leaf certificate expire now, if the CA's key is on the host. */
   readonly expireCertificates: () => void;
 }
@@ -107,6 +110,7 @@ export const harmOf = (host: Host): Harm => {
         if (!own) throw new RangeError(`no etcd on ${machine.config.name}`);
         fill(own, shares);
       }),
+    beginRenewal: () => machine.setUnit(autoRenewal.service, { active: 'activating' }),
     expireCertificates: () => change(() => expireCertificates(machine)),
   };
 };

@@ -1,4 +1,4 @@
-# The lease: one operator at a time.
+# The lease: one operator at a time. A master's own renewal takes it too (shared/templates/auto-renewal.ts).
 
 # take OWNER RUN WHO | drop OWNER RUN | show. Each lease is a file with a number higher than the last: making it is what decides.
 # Where there is a holder, its OWNER, RUN and WHO, `alive|busy|gone` and the process of its session are printed, a line each. Status 3: refused.
@@ -11,7 +11,10 @@ verb_lease() {
       until held_by_other "$2" "$3"; do
         printf '%s\n' "$2" "$3" "$4" "$operator" "$since" >"$leases/.$$" && ln "$leases/.$$" "$leases/$((last + 1))" 2>/dev/null && {
           rm -f "$leases/.$$" "$leases/$last"
-          return 0
+          # The renewal script of an earlier version takes no lease. It begins no turn from now on, but may be in one.
+          { [ -d "$run/renewal" ] && active renewal; } || return 0
+          printf '%s\n' renewal unit barque-renewal.service alive 0
+          return 3
         }
         [ -e "$leases/$((last + 1))" ] || return 1 # not somebody else's lease: the disk
       done

@@ -1,16 +1,22 @@
-import type { HeldLease, Link } from '../machine/held-lease.ts';
+import { autoRenewal, renewalLease } from '../../../../shared/templates/auto-renewal.ts';
+import type { Link } from '../machine/held-lease.ts';
+import type { Machine } from '../machine/machine.ts';
 import type { Said } from './said.ts';
 
 const refused = 3;
 
 /** The request `lease` of the node helper: one operator at a time. `busy` says whether a supervised command is running. */
 export function leaseVerb(
-  leases: Map<string, HeldLease>,
+  { leases, units }: Pick<Machine, 'leases' | 'units'>,
   directory: string,
   [action = '', owner = '', run = '', who = '']: readonly string[],
   link: Link,
   busy: () => boolean,
 ): Said {
+  if (action !== 'drop' && units.get(autoRenewal.service)?.active === 'activating') {
+    const output = `${renewalLease.owner}\n${renewalLease.turn}\n${autoRenewal.service}\nalive\n1\n`;
+    return { status: action === 'take' ? refused : 0, output };
+  }
   const held = leases.get(directory);
   const life = held === undefined ? 'free' : held.link.open ? 'alive' : busy() ? 'busy' : 'gone';
   const shown = held ? `${held.owner}\n${held.run}\n${held.who}\n${life}\n1\n` : '';

@@ -82,7 +82,7 @@ async function answerOf(helper: Helper, verb: string, args: readonly string[], p
       // practice hosts have no SSH client, so each receives its data from the operator's machine
       return {};
     case 'lease':
-      return leaseVerb(machine.leases, run, args, helper.link, () => isRunning(machine));
+      return leaseVerb(machine, run, args, helper.link, () => isRunning(machine));
     case 'wait':
       return waitForCommand(machine, state, first, Number(second), Number(third), signal);
     case 'start':

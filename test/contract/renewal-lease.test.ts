@@ -1,0 +1,105 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { dropLease, showLease, takeLease } from '../../electron/engine/node/lease.ts';
+import { type Node, openNode } from '../../electron/engine/node/node.ts';
+import { Pace } from '../../electron/engine/node/pace.ts';
+import type { Transport } from '../../electron/engine/transport/transport.ts';
+import { autoRenewal } from '../../shared/templates/auto-renewal.ts';
+import { type RenewingMaster, renewingMaster } from '../fixtures/renewing-master.ts';
+import { shellTransport } from './shell-transport.ts';
+
+const { signal } = new AbortController();
+const shells = process.env['BARQUE_SHELLS']?.split(' ') ?? ['dash', 'bash', 'busybox'];
+
+class WithoutPauses extends Pace {
+  override pauseMs(): number {
+    return 0;
+  }
+}
+
+function describeRenewalLease(shell: string): void {
+  let master: RenewingMaster;
+  let transport: Transport;
+  let node: Node;
+  beforeEach(async () => {
+    master = await renewingMaster();
+    const { dir } = master;
+    const real = shellTransport(shell);
+    // the helper has a PATH of its own
+    const systemctl = `systemctl() { ${dir}/bin/systemctl "$@"; }`;
+    transport = { ...real, startRoot: (script, abort) => real.startRoot({ ...script, text: `${systemctl}; ${script.text}` }, abort) };
+    node = openNode(transport, { state: `${dir}/var/lib/barque`, run: `${dir}/run/barque` }, new WithoutPauses());
+    await master.program('systemctl', 'echo inactive; exit 3');
+    await master.program('sh', `PATH=/usr/bin:/bin; real=$(command -v ${shell}); PATH=${dir}/bin:$PATH; exec "$real" ${shell.endsWith('busybox') ? 'sh ' : ''}"$@"`);
+  });
+  afterEach(async () => {
+    node.close();
+    await transport.close();
+    await rm(master.dir, { recursive: true });
+  });
+
+  const take = () => takeLease(node, 'ws-1', 'run-1', 'ann', signal);
+  const renewing = { problems: [{ code: 'node.renewing' }] };
+  const envOf = (more: object = {}) => ({ PATH: `${master.dir}/bin:/usr/bin:/bin`, LEFT: '86400', ...more });
+  /** Runs a renewal that is due, and returns what it tells its Node. */
+  const renew = async (): Promise<string> => {
+    spawnSync('sh', [join(master.dir, autoRenewal.script)], { env: envOf() });
+    return /"message":"([^"]*)"/.exec(await readFile(join(master.dir, 'told'), 'utf8'))?.[1] ?? '';
+  };
+
+  it('a run is refused from the moment when a renewal waits for the other masters until it has ended', async () => {
+    const script = spawn('sh', [join(master.dir, autoRenewal.script)], {
+      env: envOf({ PAUSES: 'yes' }),
+      stdio: ['pipe', 'ignore', 'ignore', 'pipe'],
+    });
+    const ended = once(script, 'exit');
+    try {
+      await once(script.stdio[3] ?? expect.unreachable(), 'data');
+      await expect(take()).rejects.toMatchObject(renewing);
+    } finally {
+      script.stdin?.end();
+    }
+    expect(await ended).toEqual([0, null]);
+    expect(await node.ask([showLease()], signal)).toEqual([undefined]);
+    await take();
+    expect(await node.ask([showLease()], signal)).toMatchObject([{ who: 'ann' }]);
+  });
+
+  it('a renewal does not begin while a run has the lease, and leaves it to that run', async () => {
+    await take();
+    expect(await renew()).toBe('Barque is changing this master');
+    expect(await node.ask([showLease(), dropLease('ws-1', 'run-1')], signal)).toMatchObject([{ who: 'ann' }, undefined]);
+    expect(await renew()).toBe('no certificate is due');
+  });
+
+  it('nor while a command of a run goes on without its connection', async () => {
+    // the process is another one with the same id
+    await master.put('run/barque/leases/7', `ws-1\nrun-1\nann\n${process.pid}\n1\n`);
+    await master.put('var/lib/barque/commands/kubeadm/argv', '');
+    await master.program('systemctl', '[ "$*" = "-q is-active barque-kubeadm.service" ]');
+    expect(await renew()).toBe('Barque is changing this master');
+    await master.program('systemctl', 'exit 3');
+    expect(await renew()).toBe('no certificate is due');
+  });
+
+  it('a run waits for the unit of an earlier script, which takes no lease, and is refused if it goes on', async () => {
+    await master.put('run/barque/renewal/reason', '');
+    await master.program('systemctl', '[ "$*" = "is-active barque-renewal.service" ] && echo activating');
+    await expect(take()).rejects.toMatchObject(renewing);
+    const asked = join(master.dir, 'asked');
+    await master.program('systemctl', `[ -e ${asked} ] && echo inactive || { touch ${asked}; echo activating; }`);
+    await take();
+  });
+}
+
+for (const shell of shells) {
+  const missing = spawnSync(shell, ['-c', ':'], { argv0: 'sh' }).status !== 0;
+  const why = missing ? 'not installed' : process.getuid?.() === 0 ? undefined : 'needs root';
+  describe(`a master's own renewal and the lease: ${shell}`, () => {
+    if (why) it.skip(why, () => undefined);
+    else describeRenewalLease(shell);
+  });
+}
