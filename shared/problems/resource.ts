@@ -236,6 +236,65 @@ export const resourceProblems = {
       remedies: ['检查主机是否重启过或该单元被停止，然后继续运行：该命令会被重新执行'],
     }),
   }),
+  'manifest.not-owned': kind<{ objects: readonly string[]; count: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'A manifest would replace objects that Barque did not create',
+      found: `${list(p.objects)}${p.count > p.objects.length ? `, ${p.count} in all` : ''}`,
+      expected: 'no objects of these names, or ones with the annotation barque/digest',
+      remedies: [
+        'To keep them, leave out the add-on, manifest or runtime class that has the same objects',
+        'Or uninstall what they belong to. Deleting a CustomResourceDefinition deletes all objects of its kind',
+        'Or let Barque overwrite them, possibly with an older version. On a master, for each: `kubectl annotate -n NAMESPACE KIND/NAME barque/digest=adopted`',
+      ],
+    }),
+    zh: (p) => ({
+      what: '资源清单会覆盖并非由 Barque 创建的对象',
+      found: `${list(p.objects, '、')}${p.count > p.objects.length ? ` 等，共 ${p.count} 个` : ''}`,
+      expected: '没有同名对象，或同名对象带有注解 barque/digest',
+      remedies: [
+        '如需保留这些对象，请去掉含有同名对象的附加组件、资源清单或运行时类',
+        '或卸载这些对象所属的应用。删除 CustomResourceDefinition 会删除该类型的全部对象',
+        '或允许 Barque 覆盖它们（可能会换成更旧的版本）。在 master 上对每个对象执行：`kubectl annotate -n NAMESPACE KIND/NAME barque/digest=adopted`',
+      ],
+    }),
+  }),
+  'manifest.second-default': kind<{ kind: string; names: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: `The cluster would have more than one default ${p.kind}`,
+      found: list(p.names),
+      expected: 'one default at most',
+      remedies: [
+        'For the add-ons local-path and nfs, set “default: false” in the spec; in a manifest, remove the annotation is-default-class',
+        `Or remove that annotation from the present default. On a master: \`kubectl annotate ${p.kind}/NAME ${p.kind.toLowerCase()}.kubernetes.io/is-default-class-\``,
+      ],
+    }),
+    zh: (p) => ({
+      what: `集群将出现多个默认 ${p.kind}`,
+      found: list(p.names, '、'),
+      expected: '最多一个默认类',
+      remedies: [
+        '对附加组件 local-path 和 nfs，在配置中设置“default: false”；对资源清单，去掉注解 is-default-class',
+        `或去掉现有默认类的该注解。在 master 上执行：\`kubectl annotate ${p.kind}/NAME ${p.kind.toLowerCase()}.kubernetes.io/is-default-class-\``,
+      ],
+    }),
+  }),
+  'manifest.unchecked': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'It is unknown whether a manifest would replace objects of others',
+      found: 'kubectl get failed, or its answer cannot be read',
+      expected: 'a list of the objects that exist',
+      remedies: ['Correct the cause that kubectl names, and try again'],
+    }),
+    zh: () => ({
+      what: '无法确定资源清单是否会覆盖他人的对象',
+      found: 'kubectl get 失败，或其输出无法解析',
+      expected: '已有对象的列表',
+      remedies: ['根据 kubectl 的输出排除故障，然后重试'],
+    }),
+  }),
   'manifest.refused': kind<{ path: string }>({
     retry: true,
     en: (p) => ({

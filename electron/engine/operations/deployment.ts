@@ -42,6 +42,7 @@ import { nodeTrust } from '../material/node-trust.ts';
 import { type Look, lookAt, lookForChecks } from '../cluster/look.ts';
 import { joining } from '../pki/identities.ts';
 import { joinCredential } from '../pki/join-credential.ts';
+import { objectConflicts } from '../cluster/object-conflicts.ts';
 import { askWorkloads } from '../cluster/workloads.ts';
 import { keyOnMasters } from '../material/encryption-key.ts';
 import { prove } from '../proof/prove.ts';
@@ -183,6 +184,9 @@ export async function prepareDeployment(
 
   at('compare');
   const judgements = await judgePlan(plan, (host) => contextOf(host, () => undefined, signal));
+  const conflicts = await objectConflicts(site, [...judgements.values()].flat(), fleet, signal);
+  if (conflicts.length > 0) undertaking.blocked?.(conflicts);
+  throwAll(conflicts.map((f) => f.problem));
   const warnings = [...findings, ...fleet.unreachable.map(unreached), ...materialFindings(spec, pki)];
   const xray = xrayOf(site);
   const confirm = async (abort: AbortSignal): Promise<void> => {

@@ -17,10 +17,13 @@ describe('a manifest', () => {
     'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n---\napiVersion: v1\nkind: Secret\nmetadata:\n  name: b\n  annotations:\n    x: "1"\n';
   const manifest: Resource = { kind: 'manifest', path: `${layout.manifests}/a.yaml`, content };
   let applied: string | undefined;
+  let existing: ReturnType<typeof node.run>;
   beforeEach(() => {
     applied = undefined;
+    existing = { status: 0 };
     node.run = (argv) => {
       if (argv.includes('apply')) applied = node.text(`${layout.manifests}/a.yaml`);
+      if (argv.includes('--ignore-not-found')) return existing;
       if (argv.includes('get'))
         return applied === undefined
           ? { status: 1, errors: 'NotFound' }
@@ -39,6 +42,16 @@ describe('a manifest', () => {
     expect(await states([manifest])).toEqual(['satisfied']);
     node.run = () => ({ status: 0, output: `${sha256(content)}\nsha256:older\n` });
     expect(await states([manifest])).toEqual(['unsatisfied']);
+  });
+
+  it.each([
+    ['manifest.not-owned', { status: 0, output: 'Secret\tdefault\tb\t\thelm\t  \n' }],
+    ['manifest.unchecked', { status: 1, errors: 'Error from server (Forbidden)' }],
+    ['manifest.unchecked', { status: 0, output: 'nonsense\n' }],
+  ])('is neither stored nor applied after %s: %j', async (code, answer) => {
+    existing = answer;
+    expect(await codeOf(bring([manifest], context))).toMatchObject({ code });
+    expect([applied, [...node.files.keys()]]).toEqual([undefined, []]);
   });
 
   it('is looked at again if the API does not answer right after it was applied', async () => {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { layout } from '../../../shared/model/layout.ts';
-import type { ManifestResource } from '../../../shared/resources/manifest.ts';
-import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { conflictsOf } from '../../../shared/cluster/ownership.ts';
+import { digestAnnotation, fieldManager, type ManifestResource } from '../../../shared/resources/manifest.ts';
+import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { objectsIn } from '../../../shared/text/kubernetes-yaml.ts';
 import { yaml } from '../../../shared/text/yaml.ts';
 import { Deadline } from '../node/deadline.ts';
@@ -9,14 +9,13 @@ import { put, run } from '../node/verbs.ts';
 import { evidenceOf } from '../transport/evidence.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { ownershipOf, sha256 } from './documents.ts';
+import { askExisting, kubectl } from './existing-objects.ts';
 import { differs, type Known, type Now, type SlowKind } from './kind.ts';
 import { lineDiff } from './line-diff.ts';
 import { look } from './look.ts';
 import { stateOf } from './path-state.ts';
 import { questionKey, type Question } from './seen.ts';
 
-/** The annotation on an object that identifies the file it was applied from. */
-const annotation = 'barque/digest';
 const mode = 0o600;
 /** How long to wait for an API server that is starting or electing a leader, in seconds. */
 const PATIENCE = 60;
@@ -24,24 +23,16 @@ const PATIENCE = 60;
 /** The documents of a manifest with the annotation. */
 function annotated(content: string): { text: string; count: number } {
   const objects = objectsIn(content).map((object) => {
-    const annotations = { ...object.metadata.annotations, [annotation]: sha256(content) };
+    const annotations = { ...object.metadata.annotations, [digestAnnotation]: sha256(content) };
     // in the order of before: the text is compared with that on the host
     return { ...object, metadata: { ...object.metadata, annotations } };
   });
   return { text: yaml(...objects), count: objects.length };
 }
 
-const kubectl = (...args: string[]): string[] => [
-  `${layout.bin}/kubectl`,
-  '--kubeconfig',
-  layout.adminConf,
-  '--request-timeout=10s',
-  ...args,
-];
-
 /** Prints the annotation of each object on its own line. kubectl wraps several objects in a List. */
 const template =
-  `{{define "digest"}}{{with .metadata.annotations}}{{index . "${annotation}"}}{{end}}{{"\\n"}}{{end}}` +
+  `{{define "digest"}}{{with .metadata.annotations}}{{index . "${digestAnnotation}"}}{{end}}{{"\\n"}}{{end}}` +
   '{{if .items}}{{range .items}}{{template "digest" .}}{{end}}{{else}}{{template "digest" .}}{{end}}';
 
 const question = ({ path }: ManifestResource): Question => ({
@@ -72,16 +63,22 @@ export const manifest: SlowKind<ManifestResource> = {
 const passing =
   /connection refused|connection reset|i\/o timeout|timed out|TLS handshake|Client\.Timeout|deadline exceeded|EOF|no route to host|unable to handle|ServiceUnavailable|etcdserver|too many requests|InternalError|no matches for kind|not yet ready/i;
 
+/** The same for a query, which begins with the lists of the API's kinds. */
+const unread = /couldn't get|was refused/;
+const TIMED_OUT = 124;
+
 /**
  * Applies the objects server-side, and waits for an API that does not answer yet.
- * @throws {ProblemError} `manifest.refused`, with what kubectl printed
+ * @throws {ProblemError} `manifest.refused`, with what kubectl printed; as `refuseConflicts`
  */
 async function bring(resource: ManifestResource, context: ResourceContext, { known }: Now): Promise<Known> {
   const { node, emit, signal } = context;
   const { path, content } = resource;
+  // before the file is there, by which a person would delete its objects
+  await refuseConflicts(resource, context);
   await node.ask([put(path, mode, Buffer.from(annotated(content).text), ownershipOf(path))], signal);
   // The server refuses unknown fields in any case. To validate, kubectl would have it build OpenAPI documents first, for seconds.
-  const apply = kubectl('apply', '--server-side', '--validate=false', '--force-conflicts', '--field-manager=barque', '-f', path);
+  const apply = kubectl('apply', '--server-side', '--validate=false', '--force-conflicts', `--field-manager=${fieldManager}`, '-f', path);
   const deadline = new Deadline(PATIENCE, context.node);
   for (;;) {
     const [{ status, output, errors }] = await node.ask([run(50, apply)], signal);
@@ -91,6 +88,27 @@ async function bring(resource: ManifestResource, context: ResourceContext, { kno
       throw new ProblemError(problem('manifest.refused', { path }, { host: node.host, evidence }));
     emit({ type: 'step-waiting', what: evidence.at(-1) ?? path });
     await sleep(context.node.pace.pauseMs(1000), undefined, { signal });
+  }
+}
+
+/** @throws {ProblemError} `manifest.not-owned`, `manifest.second-default`; `manifest.unchecked` if the cluster does not tell */
+async function refuseConflicts({ path, content }: ManifestResource, { node, emit, signal }: ResourceContext): Promise<void> {
+  const wanted = objectsIn(content);
+  const deadline = new Deadline(PATIENCE, node);
+  for (;;) {
+    const existing = await askExisting(node, wanted, signal);
+    if (!('failed' in existing)) {
+      // another default class of Barque's may lose its mark later in this run; the preflight has compared them all
+      const classes = existing.classes.filter(({ isOwn, name }) => !isOwn || wanted.some(({ metadata }) => metadata.name === name));
+      throwAll(conflictsOf(wanted, { ...existing, classes }));
+      return;
+    }
+    const { status, errors } = existing.failed;
+    const evidence = evidenceOf(errors, 10);
+    if (status === 0 || deadline.passed || !(status === TIMED_OUT || passing.test(errors) || unread.test(errors)))
+      throw new ProblemError(problem('manifest.unchecked', {}, { host: node.host, evidence }));
+    emit({ type: 'step-waiting', what: evidence.at(-1) ?? path });
+    await sleep(node.pace.pauseMs(1000), undefined, { signal });
   }
 }
 

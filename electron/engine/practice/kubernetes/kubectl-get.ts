@@ -37,7 +37,10 @@ export const kinds: Readonly<Record<string, string>> = {
 };
 
 const paths: Readonly<Record<string, string>> = { daemonset: 'daemonset.apps', deployment: 'deployment.apps' };
-const clusterWide = ['Node', 'Namespace', 'ClusterRole', 'ClusterRoleBinding'];
+const clusterWide = ['Node', 'Namespace', 'ClusterRole', 'ClusterRoleBinding', 'StorageClass', 'IngressClass'];
+
+/** The kind of a type, which may also be KIND.GROUP. */
+export const kindOf = (type: string): string => kinds[type] ?? type.replace(/\..*/, '');
 
 /** One object as the API returns it. */
 function oneOf(view: KubeView, kind: string, namespace: string, name: string): KubeObject | undefined {
@@ -46,7 +49,7 @@ function oneOf(view: KubeView, kind: string, namespace: string, name: string): K
     const node = view.etcd.store.nodes.get(name);
     return node && nodeObject(view, node);
   }
-  const kept = view.etcd.store.object(kind, clusterWide.includes(kind) ? undefined : namespace, name);
+  const kept = view.etcd.store.object(kind, namespace, name) ?? view.etcd.store.object(kind, undefined, name);
   return kept && objectOf(kept);
 }
 
@@ -94,7 +97,7 @@ export function get({ print, complain }: Call, view: KubeView, line: Line, words
   const found: KubeObject[] = [];
   let status = 0;
   for (const [type = '', name = ''] of wanted) {
-    const object = oneOf(view, kinds[type] ?? type, namespace, name);
+    const object = oneOf(view, kindOf(type), namespace, name);
     if (object) found.push(object);
     else if (line.option('--ignore-not-found') === undefined) {
       status = 1;
@@ -104,7 +107,7 @@ export function get({ print, complain }: Call, view: KubeView, line: Line, words
   if (wanted.length === 0)
     for (const type of (words[0] ?? '').split(','))
       found.push(
-        ...allOf(view, kinds[type] ?? '', everywhere ? undefined : namespace).filter((object) => selected(object, line)),
+        ...allOf(view, kindOf(type), everywhere ? undefined : namespace).filter((object) => selected(object, line)),
       );
   if (wanted.length > 0 && found.length === 0) return status;
   show(found, line.option('--output') ?? '', wanted.length === 1, print);

@@ -34,7 +34,8 @@ export function parseLine(argv: readonly string[]): Line {
   const rest = argv.slice(1);
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     const [, name = '', value] = /^(-[^=]+)(?:=(.*))?$/s.exec(word) ?? [];
-    if (name === '') words.push(word);
+    if (word === '--') words.push(...rest.splice(0));
+    else if (name === '') words.push(word);
     else if (value === undefined && name in valued) options.set(valued[name] ?? name, rest.shift() ?? '');
     else options.set(valued[name] ?? name, value ?? 'true');
   }

@@ -11,7 +11,7 @@ import { receives } from '../machine/firewall.ts';
 import type { KubeNode, KubeObject, Taint } from '../cluster/kube-store.ts';
 import { KubeView } from './kube-view.ts';
 import { cordon, isCordoned, isReady, podsOf, reached } from './pods.ts';
-import { get, kinds, nameOf } from './kubectl-get.ts';
+import { get, kindOf, kinds, nameOf } from './kubectl-get.ts';
 import { type Line, parseLine } from './kubectl-line.ts';
 import { otherAnswers, serverOf } from './kubectl-server.ts';
 import { type Call, type Program, takes } from '../program/program.ts';
@@ -53,7 +53,7 @@ export const kubectl: Program = async (call) => {
       return words[0] === 'namespaces' ? 0 : label(call, view, words);
     case 'annotate':
       // Secrets are to be stored again, and practice keeps its objects in one form only
-      return 0;
+      return words[0]?.includes('/') ? annotate(call, view, line, words) : 0;
     case 'delete':
       if (words[0] !== 'namespace') return remove(call, view, line, words);
       return Math.max(0, ...words.slice(1).map((name) => remove(call, view, line, ['namespace', name])));
@@ -112,6 +112,18 @@ function apply(call: Call, { cluster, etcd }: KubeView, path: string): number {
     if (JSON.stringify(before?.object) !== JSON.stringify(after)) etcd.store.put(after, cluster.clock.now());
     call.print(`${nameOf(object)} serverside-applied\n`);
   }
+  cluster.tell();
+  return 0;
+}
+
+/** `annotate TYPE/NAME KEY=VALUE`. */
+function annotate(call: Call, { cluster, etcd }: KubeView, line: Line, [target = '', pair = '']: readonly string[]): number {
+  const [[type = '', name = ''], [key = '', value = '']] = [target.split('/'), pair.split('=')];
+  const namespaces = [line.option('--namespace') ?? 'default', undefined];
+  const [kept] = namespaces.flatMap((namespace) => etcd.store.object(kindOf(type), namespace, name) ?? []);
+  if (!kept) return (call.complain(`Error from server (NotFound): ${type} "${name}" not found\n`), 1);
+  const { metadata } = kept.object;
+  etcd.store.put({ ...kept.object, metadata: { ...metadata, annotations: { ...metadata.annotations, [key]: value } } }, kept.since);
   cluster.tell();
   return 0;
 }

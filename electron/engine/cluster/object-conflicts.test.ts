@@ -1,0 +1,115 @@
+import { describe, expect, test } from 'vitest';
+import type { Scope } from '../../../shared/cluster/changes.ts';
+import { applicationOf, applicationSchema } from '../../../shared/components/chosen.ts';
+import type { Resource } from '../../../shared/resources/resource.ts';
+import { kubeletSettings, kubeProxySettings } from '../../../shared/templates/cluster-settings.ts';
+import { yaml } from '../../../shared/text/yaml.ts';
+import { siteWith } from '../../../test/fixtures/findings.ts';
+import { MemoryNode } from '../resources/memory-node.fixture.ts';
+import { objectConflicts } from './object-conflicts.ts';
+
+const { signal } = new AbortController();
+const site = siteWith();
+const none = new Set<never>();
+const follow: Scope = { kind: 'follow', joining: none, started: none, settings: none, left: none, ailing: none };
+
+const addOn = (settings: object): readonly Resource[] => applicationOf(applicationSchema.parse(settings)).resources(site);
+const manifest = (content: string): Resource => ({ kind: 'manifest', path: '/a.yaml', content });
+const nfs = (isDefault: boolean) => addOn({ kind: 'nfs', export: 'nas:/data', default: isDefault });
+const marked = (apiVersion: string, kind: string, name: string, isDefault: boolean): Resource => {
+  const annotations = { [`${kind.toLowerCase()}.kubernetes.io/is-default-class`]: `${isDefault}` };
+  return manifest(yaml({ apiVersion, kind, metadata: { name, annotations } }));
+};
+const localPath = (isDefault: boolean) => marked('storage.k8s.io/v1', 'StorageClass', 'local-path', isDefault);
+
+interface Held {
+  readonly digest?: string;
+  readonly manager?: string;
+  readonly isDefault?: boolean;
+}
+
+/** A kubectl for a cluster with these objects, by TYPE/NAME. */
+const having =
+  (objects: Readonly<Record<string, Held>>): MemoryNode['run'] =>
+  (argv) => {
+    const asked = argv.slice(argv.indexOf('--') + 1);
+    const rows = Object.entries(objects).flatMap(([key, { digest = '', manager = 'helm', isDefault = false }]) => {
+      const [type = '', name] = key.split('/');
+      return asked.includes(key) || asked.includes(type) ? [[type.split('.')[0], '', name, digest, manager, isDefault]] : [];
+    });
+    return { status: 0, output: [['List', '', '', '', '', ''], ...rows].map((row) => `${row.join('\t')}\n`).join('') };
+  };
+
+async function blockers(resources: readonly Resource[], run: MemoryNode['run'], scope: Scope = follow) {
+  const node = new MemoryNode();
+  node.run = run;
+  const judgements = resources.map((resource) => ({ resource, state: 'unsatisfied', detail: [] }) as const);
+  const found = await objectConflicts({ ...site, scope }, judgements, { nodes: new Map([[site.first.name, node]]) }, signal);
+  return found.map(({ problem: { code, params } }) => [code, params['objects'] ?? params['names']]);
+}
+
+describe('objects that exist', () => {
+  const [api, storage] = ['APIService.apiregistration.k8s.io/v1beta1.metrics.k8s.io', 'StorageClass.storage.k8s.io/nfs'];
+  const addOns = [...addOn({ kind: 'metrics-server' }), ...nfs(false)];
+
+  test('are named if somebody else made them', async () => {
+    expect(await blockers(addOns, having({ [api]: {}, [storage]: {} }))).toEqual([
+      ['manifest.not-owned', ['APIService/v1beta1.metrics.k8s.io', 'StorageClass/nfs']],
+    ]);
+  });
+
+  test('may be changed if Barque or its runbook applied them', async () => {
+    expect(await blockers(addOns, having({ [api]: { digest: 'sha256:older' }, [storage]: { manager: 'x barque' } }))).toEqual([]);
+  });
+
+  test('may be changed if they are namespaces or kubeadm’s', async () => {
+    const settings = [kubeProxySettings(site.spec), kubeletSettings(site.spec)].map(manifest);
+    const held = ['Namespace/metrics-server', 'ConfigMap/kube-proxy', 'DaemonSet.apps/kube-proxy', 'ConfigMap/kubelet-config'];
+    expect(await blockers([...addOns, ...settings], having(Object.fromEntries(held.map((key) => [key, {}]))))).toEqual([]);
+  });
+
+  const gateways = ['new.example', 'old.example'].map((group) =>
+    manifest(yaml({ apiVersion: `${group}/v1`, kind: 'Gateway', metadata: { name: 'a' } })),
+  );
+  const noType = 'error: the server doesn\'t have a resource type "Gateway"\n';
+
+  test('are found beside kinds that the cluster does not have yet', async () => {
+    const others = having({ 'Gateway.old.example/a': {}, [storage]: {} });
+    const run: MemoryNode['run'] = (argv) => (argv.includes('Gateway.new.example/a') ? { status: 1, errors: noType } : others(argv));
+    expect(await blockers([...gateways, ...nfs(false)], run)).toEqual([['manifest.not-owned', ['Gateway/a', 'StorageClass/nfs']]]);
+  });
+
+  test.each([
+    'The connection to the server 10.0.0.10:6443 was refused',
+    `couldn't get current server API group list: timeout\n${noType}`,
+    `couldn't get resource list for old.example/v1: timeout\n${noType}`,
+  ])('are unknown, and that is a blocker, after %j', async (errors) => {
+    expect(await blockers(gateways, () => ({ status: 1, errors }))).toEqual([['manifest.unchecked', undefined]]);
+  });
+});
+
+describe('a default class', () => {
+  const ceph = { 'StorageClass.storage.k8s.io/ceph': { isDefault: true } };
+  const own = { 'StorageClass.storage.k8s.io/local-path': { digest: 'sha256:older', isDefault: true } };
+
+  test('is not added beside another', async () => {
+    expect(await blockers([localPath(true)], having(ceph))).toEqual([['manifest.second-default', ['ceph', 'local-path']]]);
+    expect(await blockers(nfs(true), having(own))).toEqual([['manifest.second-default', ['local-path', 'nfs']]]);
+    const ingress = marked('networking.k8s.io/v1', 'IngressClass', 'mine', true);
+    expect(await blockers([ingress], having({ 'IngressClass.networking.k8s.io/nginx': { isDefault: true } }))).toEqual([
+      ['manifest.second-default', ['nginx', 'mine']],
+    ]);
+    expect(await blockers([localPath(false)], having(ceph))).toEqual([]);
+  });
+
+  test('stays one if it is already, and may pass from one add-on to another', async () => {
+    expect(await blockers([localPath(true)], having({ ...ceph, ...own }))).toEqual([]);
+    expect(await blockers([...nfs(true), localPath(false)], having(own))).toEqual([]);
+  });
+
+  test('is only one in a new cluster, which is not asked', async () => {
+    expect(await blockers([localPath(true), ...nfs(true)], () => expect.unreachable(), site.scope)).toEqual([
+      ['manifest.second-default', ['local-path', 'nfs']],
+    ]);
+  });
+});

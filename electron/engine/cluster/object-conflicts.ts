@@ -1,0 +1,31 @@
+import { type Finding, refusal } from '../../../shared/checks/check.ts';
+import { conflictsOf } from '../../../shared/cluster/ownership.ts';
+import { problem } from '../../../shared/problems/problem.ts';
+import type { Site } from '../../../shared/site/site.ts';
+import { objectsIn } from '../../../shared/text/kubernetes-yaml.ts';
+import type { Fleet } from '../hosts/fleet.ts';
+import type { Judgement } from '../resources/context.ts';
+import { askExisting } from '../resources/existing-objects.ts';
+import { evidenceOf } from '../transport/evidence.ts';
+
+/**
+ * Blockers for the manifests that a plan would apply, before anything is changed. A cluster that has no API yet, or whose only master is
+ * being mended, is asked when each manifest is applied.
+ */
+export async function objectConflicts(
+  { scope, first }: Pick<Site, 'scope' | 'first'>,
+  judgements: readonly Judgement[],
+  { nodes }: Pick<Fleet, 'nodes'>,
+  signal: AbortSignal,
+): Promise<Finding[]> {
+  const wanted = judgements.flatMap(({ resource, state }) =>
+    resource.kind === 'manifest' && state === 'unsatisfied' ? objectsIn(resource.content) : [],
+  );
+  const master = scope.kind === 'follow' && !scope.ailing.has(first.name) ? nodes.get(first.name) : undefined;
+  const existing = master ? await askExisting(master, wanted, signal) : { objects: [], classes: [] };
+  const problems =
+    'failed' in existing
+      ? [problem('manifest.unchecked', {}, { host: first.name, evidence: evidenceOf(existing.failed.errors, 10) })]
+      : conflictsOf(wanted, existing);
+  return problems.map((found) => ({ check: 'ownership', ...refusal(found) }));
+}
