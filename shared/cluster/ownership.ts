@@ -99,7 +99,8 @@ export function conflictsOf(wanted: readonly KubernetesObject[], { objects, clas
     .map(({ kind, namespace, name }) => `${kind}/${name}${namespace === '' ? '' : ` (${namespace})`}`);
   const defaults = wanted.filter(isDefaultClass);
   const seconds = [...new Set(defaults.map(({ kind }) => kind))].flatMap((kind): Problem[] => {
-    const namesIn = (some: readonly KubernetesObject[]) => some.filter((one) => one.kind === kind).map((one) => one.metadata.name);
+    const namesIn = (some: readonly KubernetesObject[]) =>
+      some.filter((one) => one.kind === kind).map((one) => one.metadata.name);
     const present = classes.filter((one) => one.kind === kind && one.isDefault).map(({ name }) => name);
     const names = [...new Set([...present.filter((name) => !namesIn(wanted).includes(name)), ...namesIn(defaults)])];
     // two that are defaults already are the site's decision

@@ -62,7 +62,13 @@ const addresses = `answers() {
  * The pods on the given nodes, and the two services through which they find each other.
  * @param factor what their time limits and pauses are multiplied by
  */
-export function proofManifest(nodes: readonly string[], image: string, dnsDomain: string, factor = 1, namespace = proofNamespace): string {
+export function proofManifest(
+  nodes: readonly string[],
+  image: string,
+  dnsDomain: string,
+  factor = 1,
+  namespace = proofNamespace,
+): string {
   const labels = { app: 'barque-proof' };
   const metadata = (name: string) => ({ name, namespace });
   const service = (name: string, spec: object) => ({

@@ -92,7 +92,13 @@ export const samplePlan: Plan = {
     step('nodes-ready/m1', 'verify', 'nodes-ready', {
       needs: ['join/w1'],
       risk: 'read-only',
-      resources: [{ kind: 'proof', proof: { name: 'nodes-ready', nodes: ['m1', 'w1'].map((name) => ({ name, hostname: name })) }, timeoutSeconds: 60 }],
+      resources: [
+        {
+          kind: 'proof',
+          proof: { name: 'nodes-ready', nodes: ['m1', 'w1'].map((name) => ({ name, hostname: name })) },
+          timeoutSeconds: 60,
+        },
+      ],
     }),
   ],
 };

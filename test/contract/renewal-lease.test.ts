@@ -30,10 +30,16 @@ function describeRenewalLease(shell: string): void {
     const real = shellTransport(shell);
     // the helper has a PATH of its own
     const systemctl = `systemctl() { ${dir}/bin/systemctl "$@"; }`;
-    transport = { ...real, startRoot: (script, abort) => real.startRoot({ ...script, text: `${systemctl}; ${script.text}` }, abort) };
+    transport = {
+      ...real,
+      startRoot: (script, abort) => real.startRoot({ ...script, text: `${systemctl}; ${script.text}` }, abort),
+    };
     node = openNode(transport, { state: `${dir}/var/lib/barque`, run: `${dir}/run/barque` }, new WithoutPauses());
     await master.program('systemctl', 'echo inactive; exit 3');
-    await master.program('sh', `PATH=/usr/bin:/bin; real=$(command -v ${shell}); PATH=${dir}/bin:$PATH; exec "$real" ${shell.endsWith('busybox') ? 'sh ' : ''}"$@"`);
+    await master.program(
+      'sh',
+      `PATH=/usr/bin:/bin; real=$(command -v ${shell}); PATH=${dir}/bin:$PATH; exec "$real" ${shell.endsWith('busybox') ? 'sh ' : ''}"$@"`,
+    );
   });
   afterEach(async () => {
     node.close();

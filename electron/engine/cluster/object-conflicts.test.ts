@@ -75,8 +75,11 @@ describe('objects that exist', () => {
 
   test('are found beside kinds that the cluster does not have yet', async () => {
     const others = having({ 'Gateway.old.example/a': {}, [storage]: {} });
-    const run: MemoryNode['run'] = (argv) => (argv.includes('Gateway.new.example/a') ? { status: 1, errors: noType } : others(argv));
-    expect(await blockers([...gateways, ...nfs(false)], run)).toEqual([['manifest.not-owned', ['Gateway/a', 'StorageClass/nfs']]]);
+    const run: MemoryNode['run'] = (argv) =>
+      argv.includes('Gateway.new.example/a') ? { status: 1, errors: noType } : others(argv);
+    expect(await blockers([...gateways, ...nfs(false)], run)).toEqual([
+      ['manifest.not-owned', ['Gateway/a', 'StorageClass/nfs']],
+    ]);
   });
 
   test.each([

@@ -55,7 +55,8 @@ describe('a pod that the API shows as Ready', () => {
     ['does not count if its host does not tell what runs', failed, failed, ['stale-status: dns']],
   ])('%s', async (_, find, ctr, expected) => {
     const [master, worker] = [new MemoryNode(), new MemoryNode()];
-    master.run = () => listing(`dns Running True w1 containerd://${a} containerd://${b}`, `job Succeeded False w1 containerd://${'c'.repeat(64)}`);
+    master.run = () =>
+      listing(`dns Running True w1 containerd://${a} containerd://${b}`, `job Succeeded False w1 containerd://${'c'.repeat(64)}`);
     worker.run = ([program]) => (program === 'find' ? find : ctr);
     const proof = { name: 'system-pods-ready', namespaces: ['kube-system'], hosts } as const;
     expect(await systemPodsReady(master, proof, new Map([['row-1', worker]]))(signal)).toEqual(expected);

@@ -78,7 +78,15 @@ async function bring(resource: ManifestResource, context: ResourceContext, { kno
   await refuseConflicts(resource, context);
   await node.ask([put(path, mode, Buffer.from(annotated(content).text), ownershipOf(path))], signal);
   // The server refuses unknown fields in any case. To validate, kubectl would have it build OpenAPI documents first, for seconds.
-  const apply = kubectl('apply', '--server-side', '--validate=false', '--force-conflicts', `--field-manager=${fieldManager}`, '-f', path);
+  const apply = kubectl(
+    'apply',
+    '--server-side',
+    '--validate=false',
+    '--force-conflicts',
+    `--field-manager=${fieldManager}`,
+    '-f',
+    path,
+  );
   const deadline = new Deadline(PATIENCE, context.node);
   for (;;) {
     const [{ status, output, errors }] = await node.ask([run(50, apply)], signal);
@@ -99,7 +107,9 @@ async function refuseConflicts({ path, content }: ManifestResource, { node, emit
     const existing = await askExisting(node, wanted, signal);
     if (!('failed' in existing)) {
       // another default class of Barque's may lose its mark later in this run; the preflight has compared them all
-      const classes = existing.classes.filter(({ isOwn, name }) => !isOwn || wanted.some(({ metadata }) => metadata.name === name));
+      const classes = existing.classes.filter(
+        ({ isOwn, name }) => !isOwn || wanted.some(({ metadata }) => metadata.name === name),
+      );
       throwAll(conflictsOf(wanted, { ...existing, classes }));
       return;
     }

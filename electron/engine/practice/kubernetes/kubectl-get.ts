@@ -106,9 +106,7 @@ export function get({ print, complain }: Call, view: KubeView, line: Line, words
   }
   if (wanted.length === 0)
     for (const type of (words[0] ?? '').split(','))
-      found.push(
-        ...allOf(view, kindOf(type), everywhere ? undefined : namespace).filter((object) => selected(object, line)),
-      );
+      found.push(...allOf(view, kindOf(type), everywhere ? undefined : namespace).filter((object) => selected(object, line)));
   if (wanted.length > 0 && found.length === 0) return status;
   show(found, line.option('--output') ?? '', wanted.length === 1, print);
   if (found.length === 0 && status === 0) complain('No resources found\n');

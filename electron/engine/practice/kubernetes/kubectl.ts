@@ -123,7 +123,10 @@ function annotate(call: Call, { cluster, etcd }: KubeView, line: Line, [target =
   const [kept] = namespaces.flatMap((namespace) => etcd.store.object(kindOf(type), namespace, name) ?? []);
   if (!kept) return (call.complain(`Error from server (NotFound): ${type} "${name}" not found\n`), 1);
   const { metadata } = kept.object;
-  etcd.store.put({ ...kept.object, metadata: { ...metadata, annotations: { ...metadata.annotations, [key]: value } } }, kept.since);
+  etcd.store.put(
+    { ...kept.object, metadata: { ...metadata, annotations: { ...metadata.annotations, [key]: value } } },
+    kept.since,
+  );
   cluster.tell();
   return 0;
 }

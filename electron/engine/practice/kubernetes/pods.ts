@@ -109,7 +109,10 @@ function staticPods(view: KubeView, node: KubeNode): Pod[] {
       labels: { component, tier: 'control-plane' },
       owner: 'Node',
       readyAt: serves(view.cluster, machine, component) ? after(container?.since, durations.staticPod) : undefined,
-      container: container && { id: idOf(machine, component, isOutdated ? { ...container, since: -1 } : container), started: container.entered },
+      container: container && {
+        id: idOf(machine, component, isOutdated ? { ...container, since: -1 } : container),
+        started: container.entered,
+      },
     };
   });
 }
