@@ -1,5 +1,12 @@
 import { z } from 'zod';
-import { type ClusterStatus, clusterStatus, etcdWarnings, hostStatus, memberStatus, nodeStatus } from '../../shared/cluster/status.ts';
+import {
+  type ClusterStatus,
+  clusterStatus,
+  etcdWarnings,
+  hostStatus,
+  memberStatus,
+  nodeStatus,
+} from '../../shared/cluster/status.ts';
 import { problem } from '../../shared/problems/problem-schema.ts';
 
 const health = {

@@ -50,3 +50,14 @@ test('shows a host that was not reached as unknown, and distinguishes refusing f
 test('does not report a cluster as good if all nodes exist but something is wrong', () => {
   expect(textWith({}, [])).toMatch(/^ {2}deployed, but something is wrong checked/m);
 });
+
+test('shows the alarm of a full etcd, and its size against the quota', () => {
+  const sizes = { dbSize: 2 ** 31, dbSizeInUse: 2 ** 29, quota: 2 ** 31 };
+  const text = textWith(
+    Object.fromEntries(
+      masters.map((host) => [host, { etcd: { ...memberOf(host, masters), ...sizes, alarms: ['NOSPACE' as const] } }]),
+    ),
+  );
+  for (const line of ['etcd is full (NOSPACE)', 'm2  ALARM NOSPACE  3.6.5', 'm2  2 GiB of 2 GiB (100 %)  512 MiB in use'])
+    expect(text).toContain(`\n  ${line}`);
+});

@@ -120,7 +120,8 @@ export function statusText(found: ClusterStatus, language: Language): string {
     if (!('version' in member)) return [];
     const { host, dbSize, dbSizeInUse, quota } = member;
     const size = binarySizeText(dbSize);
-    const filled = quota === undefined ? w.noQuota(size) : w.ofQuota(size, binarySizeText(quota), Math.floor((100 * dbSize) / quota));
+    const filled =
+      quota === undefined ? w.noQuota(size) : w.ofQuota(size, binarySizeText(quota), Math.floor((100 * dbSize) / quota));
     return [row(host, filled, dbSizeInUse === undefined ? '' : w.inUse(binarySizeText(dbSizeInUse)))];
   });
   const details =

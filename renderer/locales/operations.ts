@@ -56,6 +56,12 @@ const en: OfAll = {
     title: () => 'Start the cluster',
     lead: () => 'Switch the hosts on first. Their services are started, and the whole cluster is tested.',
   },
+  defrag: {
+    offer: 'Defragment…',
+    title: () => 'Defragment etcd',
+    lead: () =>
+      'Discards earlier revisions and gives their space back, one member after the other. Then the alarm NOSPACE is disarmed, and the cluster is tested. No object is deleted.',
+  },
 };
 const zh: OfAll = {
   leave: {
@@ -96,6 +102,11 @@ const zh: OfAll = {
     offer: '启动…',
     title: () => '启动集群',
     lead: () => '请先为主机开机。随后将启动各主机上的服务，并验证整个集群。',
+  },
+  defrag: {
+    offer: '整理碎片…',
+    title: () => '整理 etcd 碎片',
+    lead: () => '丢弃历史版本，并逐个成员回收其占用的空间。随后解除 NOSPACE 告警并验证集群。不会删除任何对象。',
   },
 };
 

@@ -37,6 +37,17 @@ test('the kubelet ends pods where little is free, so a large disk needs more, un
   expect(found(disks, { spec, facts: { w1: { mounts } } })).toEqual([]);
 });
 
+test("a disk that is smaller than etcd's quota is a warning", () => {
+  const spec = { etcd: { ...specOf().etcd, quota: '8Gi' }, storage: { etcd: '/etcd' } };
+  const withFree = (bytes: number) =>
+    found(disks, { spec, facts: { m1: { mounts: [mount('/', 8e10), mount('/etcd', bytes)] } } });
+  expect([withFree(9e9), withFree(5e9), withFree(1e9)]).toEqual([
+    [],
+    ['warning m1 check.etcd-quota'],
+    ['blocker m1 check.space'],
+  ]);
+});
+
 test('free space is not checked on a node that has its images already', () => {
   expect(found(disks, { facts: { m1: { cluster: clusterUid, mounts: [mount('/', 1e9)] } } })).toEqual([]);
 });

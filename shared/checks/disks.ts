@@ -2,11 +2,12 @@ import { mountOf } from '../facts/mount-of.ts';
 import type { HostFacts } from '../model/facts.ts';
 import { layout } from '../model/layout.ts';
 import { problem } from '../problems/problem.ts';
-import { blocker, type HostCheck, refusal } from './check.ts';
+import { quotaOf } from '../spec/etcd-quota.ts';
+import { blocker, type HostCheck, refusal, warning } from './check.ts';
 
 const gb = 1e9;
 /**
- * The space that each needs to begin with: images, containers and logs; etcd's database as large as it may grow by default; what pods keep on
+ * The space that each needs to begin with: images, containers and logs; etcd's database of a usual cluster; what pods keep on
  * the node; the blobs until the hand-over; the programs.
  */
 const least = { containerd: 5 * gb, etcd: 2 * gb, kubelet: gb, state: 2 * gb, programs: gb };
@@ -35,6 +36,7 @@ export const disks: HostCheck = {
           ...(master && { etcd: storage.etcd }),
           ...{ kubelet: storage.kubelet, state: layout.state, programs: layout.bin },
         };
+        const quota = quotaOf(spec) ?? 0;
         const evicts = spec.merge.kubeadm.kubelet['evictionHard'] === undefined;
         const full = (['containerd', 'etcd', 'kubelet', 'state', 'programs'] as const).flatMap((part) => {
           const path = paths[part];
@@ -59,6 +61,10 @@ export const disks: HostCheck = {
                 ),
               ),
             ),
+          // few clusters ever reach the quota, so this stops nothing
+          ...(etcd && etcd.freeBytes < quota && !full.some(({ mount }) => mount === etcd)
+            ? [warning(problem('check.etcd-quota', { path: storage.etcd, free: etcd.freeBytes, quota }, { host }))]
+            : []),
           ...(etcd && remote.test(etcd.type)
             ? [refusal(problem('check.etcd-disk', { path: storage.etcd, type: etcd.type }, { host }))]
             : []),

@@ -9,6 +9,7 @@ const ofApiServer: readonly Followed[] = [
   'network.nodePorts',
   'apiServer.extraSans',
   'etcd.extraSans',
+  'etcd.quota',
   'merge.kubeadm.cluster.apiServer',
 ];
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { nospace } from '../../test/fixtures/etcd-nospace.ts';
 import { etcdView } from '../model/observed.ts';
 import { apiView } from '../model/observed.ts';
 import { etcdMembersOf } from '../proof/etcd-members.ts';
@@ -33,6 +34,14 @@ describe('an etcd member', () => {
     const alone = status.replace('"leader":9372538179322589801,', '');
     expect(etcdViewOf(alone, 'Error: context deadline exceeded')).toMatchObject({ hasLeader: false, leads: false });
     expect(etcdViewOf(alone, '')).not.toHaveProperty('members');
+  });
+
+  test('under NOSPACE answers, with the alarm and its sizes', () => {
+    const full = { hasLeader: true, alarms: ['NOSPACE'], dbSize: 925696, dbSizeInUse: 618496 };
+    expect(etcdViewOf(nospace.status['3.7.0'], members)).toMatchObject({ ...full, quota: 2 ** 20 });
+    expect(etcdViewOf(nospace.status['3.5.12'], members)).toMatchObject(full);
+    expect(etcdViewOf(nospace.status['3.5.12'], members)).not.toHaveProperty('quota');
+    expect(etcdViewOf(nospace.status['3.7.0'].replace('1048576', '8589934592'), members)?.quota).toBe(2 ** 33);
   });
 
   test('that does not answer gives undefined', () => {

@@ -22,6 +22,7 @@ export const followed = [
   'endpoint.balancer',
   'apiServer.extraSans',
   'etcd.extraSans',
+  'etcd.quota',
   'certificates.validity.leaves',
   'certificates.autoRenew',
   'runtime.classes',
@@ -94,6 +95,7 @@ const rules: readonly Rule[] = [
   ['certificates.parent.passphrase', 'operators-own'],
   // Barque makes this certificate, from both lists
   ['merge.kubeadm.cluster.apiServer.certSANs', 'apiServer.extraSans'],
+  ['merge.kubeadm.cluster.etcd.local.extraArgs.quota-backend-bytes', 'etcd.quota'],
   // the kubelet does not start with what it has noted under another policy
   ['merge.kubeadm.kubelet.cpuManagerPolicy', 'not-yet'],
   ['merge.kubeadm.kubelet.memoryManagerPolicy', 'not-yet'],

@@ -2,6 +2,7 @@ import type { Observed } from '../model/observed.ts';
 import type { ClusterSpec } from '../schema/cluster-spec.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { type Changeable, changeableOf, type Followed, followed, isDeployed, isFollowed, needsNodes } from './changeable.ts';
+import { quotaTooSmall } from './quota-change.ts';
 import { type ClusterRecord, identityOf, joiningIn } from './record.ts';
 import { type Difference, differencesOf } from './spec-differences.ts';
 import { type Away, type ClusterState, isServing } from './state.ts';
@@ -70,6 +71,8 @@ export function changesBetween(situation: Situation): Changes {
       return { scope: create(true), refused: [problem('cluster.locked-out', { said: state.said })] };
     case 'silent':
       if (record !== undefined && silentOnly(situation.observed, record) !== undefined) return follow(situation, record);
+      if (situation.observed.hosts.some(({ etcd }) => etcd?.hasLeader && etcd.alarms?.includes('NOSPACE')))
+        return { scope: create(true), refused: [problem('etcd.nospace', {})] };
       return { scope: create(true), refused: [problem('cluster.silent', { said: state.said })] };
     case 'split':
       return { scope: create(true), refused: [problem('cluster.split', { said: state.said })] };
@@ -141,6 +144,7 @@ function follow({ spec, state, observed, etcdVersion }: Situation, record: Clust
         ? [problem('cluster.degraded', { settings: onNodes, away: away.map(({ host, how }) => `${host} ${how}`) })]
         : []),
       ...otherEtcd(observed, etcdVersion),
+      ...(changed.has('etcd.quota') ? quotaTooSmall(spec, observed) : []),
     ],
   };
 }

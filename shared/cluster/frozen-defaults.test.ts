@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { observedOf, recordFor } from '../../test/fixtures/cluster.ts';
 import { clusterUid, specOf } from '../../test/fixtures/site.ts';
 import { clusterSpec } from '../schema/cluster-spec.ts';
+import { quotaOf } from '../spec/etcd-quota.ts';
+import { contradictions } from '../spec/site-settings.ts';
 import { changesBetween } from './changes.ts';
 import { withFrozenDefaults } from './frozen-defaults.ts';
 import { stateOf } from './state.ts';
@@ -17,12 +19,32 @@ test('a new cluster is hardened, and can be corrected until it is begun', () => 
 
 test.each([
   ['an earlier Barque', spec],
-  ['this one', hardened],
+  ['a later one', hardened],
+  ['this one', withFrozenDefaults(spec, undefined)],
 ])('a cluster that was made by %s stays as it is', (_, made) => {
   const record = recordFor(made);
   const wanted = withFrozenDefaults(spec, record);
-  expect(wanted.hardening).toBe(made.hardening);
+  expect([wanted.hardening, wanted.etcd.quota]).toEqual([made.hardening, made.etcd.quota]);
   const observed = observedOf(made);
   const { refused, scope } = changesBetween({ spec: wanted, record, state: stateOf(clusterUid, record, observed), observed });
   expect([refused, scope.kind === 'follow' && [...scope.settings]]).toEqual([[], []]);
 });
+
+const withQuota = (quota: unknown) => clusterSpec.safeParse({ ...spec, etcd: { quota } }).data;
+
+test('a new cluster gets a quota of 8 GiB, or the one of its spec', () => {
+  expect(quotaOf(withFrozenDefaults(spec, undefined))).toBe(8 * 2 ** 30);
+  expect(quotaOf(withFrozenDefaults(withQuota('512Mi') ?? spec, undefined))).toBe(512 * 2 ** 20);
+  for (const wrong of ['8', '8GB', '1.5Gi', '0Gi', '63Mi', '65Gi', 8]) expect(withQuota(wrong)).toBeUndefined();
+});
+
+test.each([[{ 'quota-backend-bytes': '4294967296' }], [[{ name: 'quota-backend-bytes', value: '4294967296' }]]])(
+  'a quota in the site settings stays, and no other may contradict it: %j',
+  (extraArgs) => {
+    const merge = { kubeadm: { cluster: { etcd: { local: { extraArgs } } } } };
+    const merged = clusterSpec.parse({ ...spec, etcd: { topology: 'stacked' }, merge });
+    const frozen = withFrozenDefaults(merged, undefined);
+    expect([frozen.etcd.quota, quotaOf(frozen), contradictions(frozen)]).toEqual([undefined, 2 ** 32, []]);
+    expect(contradictions({ ...merged, etcd: { ...merged.etcd, quota: '8Gi' } })).toMatchObject([{ code: 'spec.merge-differs' }]);
+  },
+);

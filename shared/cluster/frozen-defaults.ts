@@ -1,5 +1,6 @@
 import { usualHardening } from '../components/chosen.ts';
 import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import { mergedQuota, usualQuota } from '../spec/etcd-quota.ts';
 import type { ClusterRecord } from './record.ts';
 
 /**
@@ -7,8 +8,12 @@ import type { ClusterRecord } from './record.ts';
  * it was made, so that another version of Barque changes nothing of it.
  */
 export function withFrozenDefaults(spec: ClusterSpec, record: ClusterRecord | undefined): ClusterSpec {
-  if (spec.hardening !== undefined) return spec;
-  const isNew = record === undefined || record.stage === 'preparing';
-  const hardening = isNew ? usualHardening : record.spec.hardening;
-  return hardening === undefined ? spec : { ...spec, hardening };
+  const made = record === undefined || record.stage === 'preparing' ? undefined : record.spec;
+  const hardening = spec.hardening ?? (made ? made.hardening : usualHardening);
+  const quota = spec.etcd.quota ?? (made ? made.etcd.quota : usualQuota);
+  return {
+    ...spec,
+    ...(hardening !== undefined && { hardening }),
+    ...(quota !== undefined && mergedQuota(spec) === undefined && { etcd: { ...spec.etcd, quota } }),
+  };
 }

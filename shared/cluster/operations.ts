@@ -14,6 +14,7 @@ export const clusterOperations = [
   'restore',
   'shut-down',
   'start',
+  'defrag',
 ] as const;
 export type ClusterOperation = (typeof clusterOperations)[number];
 
@@ -38,6 +39,7 @@ const none: Readonly<Record<ClusterOperation, Permission>> = {
   restore: 'no',
   'shut-down': 'no',
   start: 'no',
+  defrag: 'no',
 };
 
 /** What is allowed in each state. Combinations that are not listed are not allowed. */
@@ -58,6 +60,7 @@ const table: Readonly<Record<StateKind, Readonly<Record<ClusterOperation, Permis
     restore: 'by-name',
     'shut-down': 'yes',
     start: 'nothing',
+    defrag: 'yes',
   },
   degraded: {
     ...none,
@@ -71,9 +74,10 @@ const table: Readonly<Record<StateKind, Readonly<Record<ClusterOperation, Permis
     restore: 'by-name',
     'shut-down': 'yes',
     start: 'yes',
+    defrag: 'yes',
   },
   'locked-out': { ...none, renew: 'yes', reset: 'by-name', 'back-up': 'from-etcd', restore: 'by-name', 'shut-down': 'yes' },
-  silent: { ...none, reset: 'by-name', 'back-up': 'disk', restore: 'yes', 'shut-down': 'goes-on', start: 'yes' },
+  silent: { ...none, reset: 'by-name', 'back-up': 'disk', restore: 'yes', 'shut-down': 'goes-on', start: 'yes', defrag: 'yes' },
   // which data is wanted a person decides: that of a backup may be
   split: { ...none, restore: 'by-name' },
   foreign: none,

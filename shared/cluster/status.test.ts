@@ -2,9 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bare, memberOf, observedOf, recordFor } from '../../test/fixtures/cluster.ts';
 import { clusterUid, specOf } from '../../test/fixtures/site.ts';
-import type { HostView } from '../model/observed.ts';
+import type { EtcdView, HostView } from '../model/observed.ts';
 import { problem } from '../problems/problem.ts';
-import { backedUpIn, type ClusterStatus, clusterStatus, isWell, type Seen, statusIn } from './status.ts';
+import { mayDo } from './operations.ts';
+import { backedUpIn, type ClusterStatus, clusterStatus, etcdWarnings, isWell, meaningOf, type Seen, statusIn } from './status.ts';
 
 const spec = specOf();
 const masters = ['m1', 'm2', 'm3'];
@@ -92,6 +93,53 @@ describe('the status', () => {
     ['the deployment is not finished', unfinished, { record: recordFor(spec, 'founding') }],
   ])('is not good if %s', (_, change, more) => {
     expect(isWell(statusWith(change, more))).toBe(false);
+  });
+});
+
+describe('the space of etcd', () => {
+  const onMembers = (change: Partial<EtcdView>, more: Partial<HostView> = {}) =>
+    Object.fromEntries(masters.map((host) => [host, { etcd: { ...memberOf(host, masters), ...change }, ...more }]));
+
+  test.each<Partial<HostView>>([{}, { api: { kind: 'silent', said: '' } }])('is the named cause under NOSPACE: %j', (api) => {
+    const status = statusWith(onMembers({ alarms: ['NOSPACE'] }, api));
+    expect([isWell(status), meaningOf(status)]).toEqual([false, 'etcd-full']);
+    expect(etcdWarnings(status).map(({ code }) => code)).toEqual(['etcd.nospace']);
+    expect([mayDo(status.state.kind, 'back-up'), mayDo(status.state.kind, 'defrag')]).toEqual([true, true]);
+  });
+
+  test('is not blamed for another alarm', () => {
+    const status = statusWith(onMembers({ alarms: ['CORRUPT'] }));
+    expect([meaningOf(status), etcdWarnings(status).map(({ code }) => code)]).toEqual(['amiss', ['etcd.corrupt']]);
+  });
+
+  test('is warned of from 80 % of the quota that each member has', () => {
+    const quotas = new Map([
+      ['m1', 1000],
+      ['m2', 1001],
+    ]);
+    const status = statusWith(onMembers({ dbSize: 800, dbSizeInUse: 100 }), { quotas });
+    expect(etcdWarnings(status)).toEqual([problem('etcd.nearly-full', { size: 800, inUse: 100, quota: 1000 }, { host: 'm1' })]);
+    expect(status.etcd[2]).not.toHaveProperty('quota');
+    expect(isWell(status)).toBe(true);
+  });
+});
+
+describe('scheduled backups', () => {
+  const hour = 3_600_000;
+  const record = recordFor({ ...spec, backup: { interval: '6h', retention: 14 } });
+
+  test.each([
+    [11 * hour, false],
+    [13 * hour, true],
+    [undefined, true],
+  ])('without any snapshot, and a timer of the age %s, are overdue: %s', (timerAge, overdue) => {
+    const status = statusWith({}, { record, scheduled: { unknown: [], timerAge } });
+    expect([status.scheduled, isWell(status)]).toEqual([{ overdue }, !overdue]);
+  });
+
+  test('of a master that could not be asked are unknown, which is not good', () => {
+    const status = statusWith({}, { record, scheduled: { unknown: ['m2'], timerAge: 13 * hour } });
+    expect([status.scheduled, isWell(status)]).toEqual([{ overdue: false, unknown: ['m2'] }, false]);
   });
 });
 

@@ -220,7 +220,9 @@ export function etcdWarnings({ etcd }: Pick<ClusterStatus, 'etcd'>): Problem[] {
   const nearlyFull = etcd.flatMap((member) => {
     if (!('version' in member)) return [];
     const { host, dbSize: size, dbSizeInUse: inUse = size, quota } = member;
-    return quota !== undefined && isNearlyFull(size, quota) ? [problemOf('etcd.nearly-full', { size, inUse, quota }, { host })] : [];
+    return quota !== undefined && isNearlyFull(size, quota)
+      ? [problemOf('etcd.nearly-full', { size, inUse, quota }, { host })]
+      : [];
   });
   return [...corrupt, ...nearlyFull];
 }

@@ -191,6 +191,13 @@ describe('draftOf', () => {
     expect(specFrom(made)).toEqual(spec);
   });
 
+  test("keeps etcd's quota, which has no field", () => {
+    const parsed = parseSpec(exampleSpec(presets[0]));
+    const example = 'spec' in parsed ? parsed.spec : expect.unreachable();
+    const spec = { ...example, etcd: { ...example.etcd, quota: '4Gi' } };
+    expect(specFrom(draftOf(spec))).toEqual(spec);
+  });
+
   test('turns the spec of a draft into a draft with the same spec', () => {
     fc.assert(
       fc.property(anyDraft, (typed) => {

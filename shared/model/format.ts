@@ -20,6 +20,7 @@ export type Format =
   | 'certificate'
   | 'days'
   | 'count'
+  | 'quota'
   | 'user'
   | 'bastionLogin'
   | 'version'

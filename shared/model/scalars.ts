@@ -65,6 +65,13 @@ export const isManifestName = (name: string): boolean => /\.(ya?ml|json)$/i.test
 export const namespace = z.string(as('namespace')).regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, as('namespace'));
 /** The name of a release of Helm. */
 export const releaseName = z.string(as('releaseName')).regex(/^[a-z0-9]([a-z0-9-]{0,51}[a-z0-9])?$/, as('releaseName'));
+/** A size such as 512Mi or 8Gi, in bytes. */
+export const bytesOf = (size: string): number => parseInt(size, 10) * 2 ** (size.endsWith('Gi') ? 30 : 20);
+/** The quota of etcd's database. */
+export const quota = z
+  .string(as('quota'))
+  .regex(/^[1-9]\d{0,4}[MG]i$/, { ...as('quota'), abort: true })
+  .refine((size) => bytesOf(size) >= bytesOf('64Mi') && bytesOf(size) <= bytesOf('64Gi'), as('quota'));
 /** sha256:<64 hex digits>. */
 export const digest = z.string().regex(/^sha256:[0-9a-f]{64}$/);
 

@@ -1,4 +1,5 @@
 import { backUp } from './back-up/back-up.ts';
+import { defrag } from './defrag/defrag.ts';
 import { leave } from './leave/leave.ts';
 import { restore } from './restore/restore.ts';
 import type { Operation } from './operation.ts';
@@ -10,6 +11,7 @@ import { start } from './start/start.ts';
 /** How each operation is planned: a line here. */
 const operations: { readonly [K in OperationId]: Operation<OrderOf<K>> } = {
   'back-up': backUp,
+  defrag,
   leave,
   reset,
   restore,

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { backUp } from './back-up/order.ts';
+import { defrag } from './defrag/order.ts';
 import { restore } from './restore/order.ts';
 import { leave } from './leave/order.ts';
 import { reset } from './reset/order.ts';
@@ -7,7 +8,7 @@ import { shutDown } from './shut-down/order.ts';
 import { start } from './start/order.ts';
 
 /** What can be done to a cluster that stands, each with what it is told: an operation's order is a line here. */
-export const operationOrder = z.discriminatedUnion('operation', [backUp, leave, reset, restore, shutDown, start]);
+export const operationOrder = z.discriminatedUnion('operation', [backUp, defrag, leave, reset, restore, shutDown, start]);
 export type OperationOrder = z.infer<typeof operationOrder>;
 export type OperationId = OperationOrder['operation'];
 

@@ -3,9 +3,11 @@ import { etcdctl, etcdctlAccess } from '../proof/etcd.ts';
 import type { EtcdClientPki } from '../resources/proof.ts';
 import type { Resource } from '../resources/resource.ts';
 import type { SiteNode } from '../site/site.ts';
+import { disarm } from '../steps/etcd.ts';
+import type { StepId } from '../steps/plan.ts';
 import { stepId } from '../steps/step-draft.ts';
 import { etcdClientPkiOf } from './etcd.ts';
-import { proof, type RenewalSite } from './renew/parts.ts';
+import { api, proof, type RenewalSite } from './renew/parts.ts';
 import type { StepDraft } from './step.ts';
 import { type Turn, turnOf } from './turn.ts';
 
@@ -22,6 +24,7 @@ export const patientEtcdctl = (pki: EtcdClientPki): string[] => [
 /**
  * A rolling update of etcd that also works under NOSPACE. Each member in turn gives up the virtual address and the leadership, and is
  * changed while all others serve.
+ * @param masters all of them, in the order of their turns
  * @param resourcesOf what is done to a member; nothing if it only has to take part again
  */
 export function etcdTurns(
@@ -42,7 +45,7 @@ export function etcdTurns(
     const before = masters[i - 1];
     const changes = resourcesOf(node);
     const served = changes.length > 0;
-    return turnOf({ ...site, masters }, node, {
+    return turnOf(site, node, {
       ...turn,
       ...(before && { needs: [stepId(turn.back, before)] }),
       phase: 'etcd',
@@ -51,6 +54,18 @@ export function etcdTurns(
     }).map((step) => ({ ...step, resources: step.resources.map(lenient) }));
   });
 }
+
+/** Disarms NOSPACE if the databases fit this quota in bytes, and waits for the API servers, which may be in a restart back-off. */
+export const disarmStep = (site: RenewalSite, quota: number | undefined, needs: readonly StepId[]): StepDraft => ({
+  phase: 'etcd',
+  kind: disarm,
+  node: site.first,
+  needs,
+  resources: [
+    proof({ name: 'etcd-disarmed', pki: etcdClientPkiOf(site.spec), ...(quota !== undefined && { quota }) }, 60),
+    proof({ name: 'api-servers-ready', servers: site.masters.map((node) => api(site, node)) }, 360),
+  ],
+});
 
 /**
  * Ends the alarm NOSPACE of an etcd that no API server uses, such as a restored one: a snapshot keeps the alarm, and the size of the

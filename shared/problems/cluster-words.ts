@@ -58,6 +58,7 @@ export const operationWords: Readonly<Record<'en' | 'zh', Readonly<Record<string
     restore: 'restore from a backup',
     'shut-down': 'shut down',
     start: 'start again',
+    defrag: 'defragment etcd',
   },
   zh: {
     leave: '移除节点',
@@ -66,6 +67,7 @@ export const operationWords: Readonly<Record<'en' | 'zh', Readonly<Record<string
     restore: '从备份恢复',
     'shut-down': '停机',
     start: '重新启动',
+    defrag: '整理 etcd 碎片',
   },
 };
 

@@ -15,8 +15,8 @@ const defragment: Readonly<Record<Language, Sentence>> = {
   zh: { cli: '整理 etcd 碎片：barque etcd defrag', window: '在“集群状态”页面整理 etcd 碎片' },
 };
 const makeRoom: Readonly<Record<Language, string>> = {
-  en: 'If the data in use fills the quota, raise `etcd.quota` and apply, or delete what fills it (often events, or the objects of an operator)',
-  zh: '如果实际使用的数据已接近配额，请调高 `etcd.quota` 并重新应用，或删除占用空间的对象（常见的是事件或某个 operator 创建的对象）',
+  en: 'If the data in use fills the quota, raise `etcd: { quota: … }` and apply, or delete what fills it (often events, or the objects of an operator)',
+  zh: '如果实际使用的数据已接近配额，请调高 `etcd: { quota: … }` 并重新应用，或删除占用空间的对象（常见的是事件或某个 operator 创建的对象）',
 };
 
 /** Problems of etcd's members and of its database. Sizes are in bytes. */
@@ -78,13 +78,13 @@ export const etcdProblems = {
       what: 'The data of etcd still fills its quota, so it cannot accept writes',
       found: binarySizeText(p.size),
       expected: `less than the quota of ${binarySizeText(p.quota)}, with room for a write`,
-      remedies: ['Raise `etcd.quota` and apply', 'Or delete objects, which etcd still allows, and defragment again'],
+      remedies: ['Raise `etcd: { quota: … }` and apply', 'Or delete objects, which etcd still allows, and defragment again'],
     }),
     zh: (p) => ({
       what: 'etcd 的数据仍占满配额，无法接受写入',
       found: binarySizeText(p.size),
       expected: `小于配额 ${binarySizeText(p.quota)}，并留有写入空间`,
-      remedies: ['调高 `etcd.quota` 并重新应用', '或删除部分对象（etcd 仍允许删除），然后再次整理碎片'],
+      remedies: ['调高 `etcd: { quota: … }` 并重新应用', '或删除部分对象（etcd 仍允许删除），然后再次整理碎片'],
     }),
   }),
   'etcd.quota-too-small': kind<{ size: number; quota: number }>({
@@ -93,13 +93,13 @@ export const etcdProblems = {
       what: 'With this quota etcd would refuse all writes',
       found: `a database of ${binarySizeText(p.size)}, and a quota of ${binarySizeText(p.quota)}`,
       expected: 'a quota that is larger than the database',
-      remedies: ['Set a larger `etcd.quota`', defragment.en],
+      remedies: ['Set a larger `etcd: { quota: … }`', defragment.en],
     }),
     zh: (p) => ({
       what: '使用该配额后 etcd 将拒绝所有写入',
       found: `数据库 ${binarySizeText(p.size)}，配额 ${binarySizeText(p.quota)}`,
       expected: '配额大于数据库',
-      remedies: ['设置更大的 `etcd.quota`', defragment.zh],
+      remedies: ['设置更大的 `etcd: { quota: … }`', defragment.zh],
     }),
   }),
   'etcd.member-away': kind<Record<string, never>>({
@@ -108,7 +108,10 @@ export const etcdProblems = {
       what: 'etcd cannot be defragmented while a member is unavailable',
       found: 'the member of this master is unreachable, has no quorum, or is still joining',
       expected: 'all members serve, because each is blocked during its turn',
-      remedies: ['Bring the master back, or replace it', 'If a defragmentation was interrupted, wait until the member has finished'],
+      remedies: [
+        'Bring the master back, or replace it',
+        'If a defragmentation was interrupted, wait until the member has finished',
+      ],
     }),
     zh: () => ({
       what: '有成员不可用，不能整理 etcd 碎片',

@@ -2,7 +2,18 @@ import { z } from 'zod';
 import type { Language } from '../model/language.ts';
 
 /** What a run does. */
-export const runOperation = z.enum(['deploy', 'verify', 'renew', 'back-up', 'restore', 'leave', 'reset', 'shut-down', 'start']);
+export const runOperation = z.enum([
+  'deploy',
+  'verify',
+  'renew',
+  'back-up',
+  'restore',
+  'leave',
+  'reset',
+  'shut-down',
+  'start',
+  'defrag',
+]);
 export type RunOperation = z.infer<typeof runOperation>;
 
 /** How a run is called, and its titles while it runs and at its end. */
@@ -24,6 +35,12 @@ export const operationTitles: Readonly<Record<Language, Readonly<Record<RunOpera
     reset: { name: 'Deletion', running: 'Deleting the cluster', success: 'Cluster deleted', failed: 'The deletion stopped' },
     'shut-down': { name: 'Shutdown', running: 'Shutting down', success: 'Cluster shut down', failed: 'The shutdown stopped' },
     start: { name: 'Start', running: 'Starting the cluster', success: 'Cluster started', failed: 'The start stopped' },
+    defrag: {
+      name: 'Defragmentation',
+      running: 'Defragmenting etcd',
+      success: 'etcd defragmented',
+      failed: 'The defragmentation stopped',
+    },
   },
   zh: {
     deploy: { name: '部署', running: '正在部署', success: '集群部署完成', failed: '部署已停止' },
@@ -35,5 +52,6 @@ export const operationTitles: Readonly<Record<Language, Readonly<Record<RunOpera
     reset: { name: '拆除', running: '正在拆除集群', success: '集群已拆除', failed: '拆除已停止' },
     'shut-down': { name: '停机', running: '正在停机', success: '集群已停机', failed: '停机未完成' },
     start: { name: '启动', running: '正在启动集群', success: '集群已启动', failed: '启动未完成' },
+    defrag: { name: '碎片整理', running: '正在整理 etcd 碎片', success: 'etcd 碎片整理完成', failed: '碎片整理已停止' },
   },
 };

@@ -4,6 +4,7 @@ import * as preparations from '../components/preparations.ts';
 import type { Language } from '../model/language.ts';
 import * as backup from '../steps/backup.ts';
 import * as core from '../steps/core.ts';
+import * as etcd from '../steps/etcd.ts';
 import * as leaving from '../steps/leaving.ts';
 import * as power from '../steps/power.ts';
 import * as proofs from '../steps/proofs.ts';
@@ -22,6 +23,7 @@ export const stepKinds: readonly StepKind[] = [
   ...Object.values(backup),
   ...Object.values(settings),
   ...Object.values(power),
+  ...Object.values(etcd),
 ];
 const byTitle = new Map(stepKinds.map((kind) => [kind.title, kind]));
 

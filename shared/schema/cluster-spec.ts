@@ -22,6 +22,7 @@ import {
   json,
   path,
   port,
+  quota,
   secretName,
   semver,
   user,
@@ -199,6 +200,8 @@ export const clusterSpec = z.strictObject({
        * /etc/etcd.env with PEER_NAME and PRIVATE_IP, for sites with programs that expect them; `kubeadm reset` deletes them.
        */
       files: z.enum(['standard', 'classic']).default('standard'),
+      /** The size at which a member's database takes no more writes. Without it a new cluster gets 8Gi, and an existing one keeps its own. */
+      quota: quota.optional(),
     })
     .prefault({}),
   endpoint,

@@ -1,7 +1,8 @@
 import { isObject } from '../model/merge.ts';
-import type { Json } from '../model/scalars.ts';
+import { bytesOf, type Json } from '../model/scalars.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import { mergedQuota } from './etcd-quota.ts';
 
 /** A value in kubeadm's documents that follows from a setting of the spec. */
 type Said = readonly [place: string, setting: string, value: (spec: ClusterSpec) => string];
@@ -29,6 +30,9 @@ export function contradictions(spec: ClusterSpec): Problem[] {
     const path = ['merge.kubeadm', ...keys.slice(0, found.depth)].join('.');
     settings.set(path, [...(settings.get(path) ?? []), setting]);
   }
+  const [merged, { quota }] = [mergedQuota(spec), spec.etcd];
+  if (merged !== undefined && quota !== undefined && merged !== bytesOf(quota))
+    settings.set('merge.kubeadm.cluster.etcd.local.extraArgs', ['etcd.quota']);
   return [...settings].map(([path, others]) => problem('spec.merge-differs', { path, settings: others }));
 }
 

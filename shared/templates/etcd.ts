@@ -5,6 +5,7 @@ import { layout } from '../model/layout.ts';
 import { initialCluster } from '../proof/etcd-members.ts';
 import type { ClusterSpec } from '../schema/cluster-spec.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';
+import { quotaFlags } from '../spec/etcd-quota.ts';
 import type { NamedNode, Peer } from '../spec/resolve.ts';
 import { pathEnvironment, requiresMounts, unitValue } from '../text/unit.ts';
 
@@ -48,7 +49,7 @@ export function etcdEnvironment(etcd: EtcdCluster, node: NamedNode, version: str
     ETCD_PEER_CERT_FILE: peer.certificate,
     ETCD_PEER_KEY_FILE: peer.key,
     ...asKubeadmSets(version),
-    ...variables(hardeningOf(etcd.spec.hardening)?.etcd ?? {}),
+    ...variables({ ...hardeningOf(etcd.spec.hardening)?.etcd, ...quotaFlags(etcd.spec) }),
   };
   return document`${Object.entries(settings).flatMap(([name, value]) => [`${name}=`, value, '\n'])}`;
 }

@@ -5,6 +5,7 @@ import ipaddr from 'ipaddr.js';
 import { layout } from '../model/layout.ts';
 import type { ClusterSpec } from '../schema/cluster-spec.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';
+import { quotaFlags } from '../spec/etcd-quota.ts';
 import { apiPort, defaultStorage, resolveStorage, type Cluster, type NamedNode, type NodeStorage } from '../spec/resolve.ts';
 import { argumentsAsLists, argumentsAsMaps } from './arguments.ts';
 import { isObject, merge, type JsonObject } from '../model/merge.ts';
@@ -237,7 +238,8 @@ function etcd(spec: ClusterSpec): JsonObject {
   const { topology, extraSans } = spec.etcd;
   if (topology === 'stacked') {
     const sans = extraSans.length > 0 ? { serverCertSANs: extraSans, peerCertSANs: extraSans } : {};
-    return { local: { dataDir: resolveStorage(spec).etcd, ...extraArgs({ ...hardeningOf(spec.hardening)?.etcd }), ...sans } };
+    const flags = extraArgs({ ...hardeningOf(spec.hardening)?.etcd, ...quotaFlags(spec) });
+    return { local: { dataDir: resolveStorage(spec).etcd, ...flags, ...sans } };
   }
   const { ca, client } = etcdFiles(spec);
   return {

@@ -94,6 +94,7 @@ describe.skipIf(browser === undefined)(
             .toBe(1);
           await row(page, 'etcd members', 'master-1')
             .getByText(/^\d+\.\d+ MiB$/)
+            .first()
             .waitFor();
           await page.getByText(/^Virtual address 10\.90\.0\.10 held by master-\d$/).waitFor();
           await expect.poll(() => page.locator('.main .chip:is(.warn, .bad)').count()).toBe(0);

@@ -61,6 +61,10 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   'auto-renewal': shared('templates/auto-renewal.ts', 'planner/auto-renewal.ts'),
   'ten-years': shared('certificates'),
   restore: [...backup, ...engine('resources/restarted.ts')],
+  'etcd-full': [
+    ...shared('operations/defrag', 'planner/etcd-maintenance.ts', 'planner/reconfigure/etcd.ts', 'proof/etcd-space.ts'),
+    ...engine('proof/etcd-space.ts'),
+  ],
   'all-lost': backup,
   'scheduled-backup': [...backup, ...shared('templates/scheduled-backup.ts', 'planner/scheduled-backup.ts')],
   recover: engine('operations/recover'),

@@ -54,6 +54,7 @@ export interface CommandGroup {
 export const groups: readonly CommandGroup[] = [
   { word: 'spec', about: { en: 'the spec: print an example, check a file', zh: '集群配置：示例、检查' } },
   { word: 'node', about: { en: 'nodes of an existing cluster', zh: '已建成集群的节点' } },
+  { word: 'etcd', about: { en: 'maintenance of etcd', zh: 'etcd 维护' } },
   { word: 'certs', about: { en: 'certificates: list them, renew them', zh: '证书：列出、续期' } },
   { word: 'tokens', about: { en: 'bootstrap tokens for joining nodes', zh: '节点加入集群所用的令牌' } },
   { word: 'workspace', about: { en: 'the workspace of a cluster', zh: '集群的工作区' } },

@@ -56,6 +56,20 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
+      words: 'etcd defrag',
+      about: {
+        en: 'compact and defragment etcd, one member at a time, and disarm the alarm NOSPACE',
+        zh: '压缩 etcd，逐个成员整理碎片，并解除 NOSPACE 告警',
+      },
+      oneOf: ['file', 'workspace'],
+      options: [...hosts],
+      json: ['run'],
+      examples: ['etcd defrag -w prod.barque', 'etcd defrag -f cluster.yaml --yes'],
+    },
+    async () => (await import('../commands/etcd.ts')).etcdDefrag,
+  ),
+  define(
+    {
       words: 'shutdown',
       about: {
         en: 'stop the whole cluster in order, for example before a power cut',

@@ -57,7 +57,8 @@ export function operateFor(
       const missing = (hosts: readonly string[]) => progress.note(say.missing(hosts));
       const begin = async (deployment: Deployment) => {
         console.warnings(deployment.warnings);
-        if (order.operation === 'back-up' && order.fetch) for (const line of ages(deployment, console.language)) progress.note(line);
+        if (order.operation === 'back-up' && order.fetch)
+          for (const line of ages(deployment, console.language)) progress.note(line);
         for (const line of summary(deployment, console.language)) progress.note(line);
         return given.yes || (console.interactive && (await console.confirm(say.begin, signal)));
       };

@@ -87,6 +87,13 @@ describe('the scheduled backup', () => {
     expect((await stat(join(kept, '20260131-040005.db'))).mode & 0o777).toBe(0o600);
   });
 
+  test('keeps as many as before beside one that is named in the future', async () => {
+    await mkdir(kept);
+    await writeFile(join(kept, '20990101-000000.db'), '');
+    for (const hour of [0, 2, 4]) await runOn('2', { hour });
+    expect((await made()).sort()).toEqual(['20260131-020005.db', '20260131-040005.db', '20990101-000000.db']);
+  });
+
   test('is not made where the disk would have less than a GiB left, nor without an answer of etcd', async () => {
     const { status, stderr } = await runOn('2', { free: 1_087_000 });
     expect([status, stderr]).toEqual([1, expect.stringContaining('1087000 KiB are free')]);

@@ -86,7 +86,12 @@ async function quotasOn({ nodes }: Fleet, { observed }: Look, signal: AbortSigna
 }
 
 /** The newest snapshot that these masters have made by themselves, and the age of their timers by their own clocks. */
-async function scheduledOn({ nodes }: Fleet, masters: readonly string[], now: number, signal: AbortSignal): Promise<SeenSchedule> {
+async function scheduledOn(
+  { nodes }: Fleet,
+  masters: readonly string[],
+  now: number,
+  signal: AbortSignal,
+): Promise<SeenSchedule> {
   const answers = await Promise.all(
     masters.map(async (host) => {
       const questions = [run(5, scheduledQuery), paths([unitPath(scheduledBackups.timer)]), run(5, ['date', '+%s'])] as const;

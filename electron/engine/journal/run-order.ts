@@ -47,7 +47,7 @@ export async function latestOrder(workspace: Workspace): Promise<ChangingOrder |
 /**
  * What had failed and is over once a later operation has succeeded: a site that was started again must not be shut down, nor go back to a backup.
  */
-const settling: ReadonlySet<RunOrder['operation']> = new Set(['shut-down', 'start', 'restore']);
+const settling: ReadonlySet<RunOrder['operation']> = new Set(['shut-down', 'start', 'restore', 'defrag']);
 
 /** The order of the latest deployment. @throws {ProblemError} `workspace.broken`, `workspace.unusable` */
 export async function latestDeployOrder(workspace: Workspace): Promise<DeployOrder | undefined> {

@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
+import { keepalivedPaths } from '../../../shared/components/endpoint/keepalived/keepalived.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import type { OperationOrder } from '../../../shared/operations/orders.ts';
 import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
@@ -151,6 +152,17 @@ const cases: readonly Case[] = [
       return made;
     },
     kinds: ['bring-snapshot', 'stop-control-plane', 'restore-etcd', 'start-etcd', 'start-control-plane', 'restart-kubelet'],
+  },
+  {
+    title: 'a full etcd is defragmented',
+    hosts: [3, 0],
+    run: async (spec) => {
+      practice.harm('master-1').fillEtcd({ live: 0.1, history: 0.9 });
+      const made = await operate({ operation: 'defrag', ordered: '20260131-093005' }, spec);
+      for (const { name } of spec.nodes) expect(practice.harm(name).readFile(keepalivedPaths.aside)).toBeUndefined();
+      return made;
+    },
+    kinds: ['defragment', 'serve-again', 'clear-progress'],
   },
   {
     title: 'the certificates are renewed',

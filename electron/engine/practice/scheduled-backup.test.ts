@@ -38,6 +38,12 @@ it('an existing cluster gets scheduled backups by an apply, the newest is fetche
   expect(await practice.operate({ operation: 'back-up', name, fetch: true }).catch((error: unknown) => error)).toMatchObject({
     problems: [{ code: 'backup.none-scheduled' }],
   });
+  practice.harm('master-3').writeFile(`${layout.backups}/20990101-000000.db`, 'of a wrong clock');
+  const scheduledNow = async () => {
+    const fleet = await practice.reach(scheduled);
+    return (await statusOf(workspace, scheduled, fleet, signal).finally(() => fleet.close())).scheduled;
+  };
+  expect(await scheduledNow()).toEqual({ overdue: false });
   const path = `${layout.backups}/${name}.db`;
   const save = [`${layout.bin}/etcdctl`, ...etcdctlAccess(etcdClientPkiOf(spec)), 'snapshot', 'save', path];
   expect((await practice.run('master-2', ...save)).status).toBe(0);
@@ -47,10 +53,7 @@ it('an existing cluster gets scheduled backups by an apply, the newest is fetche
   }
   expect((await listBackups(workspace)).map((backup) => [backup.name, backup.host])).toEqual([[name, 'master-2']]);
   expect(practice.harm('master-2').readFile(path)).toBeDefined();
-  const fleet = await practice.reach(scheduled);
-  const status = await statusOf(workspace, scheduled, fleet, signal);
-  await fleet.close();
-  expect(status.scheduled).toMatchObject({ latest: { host: 'master-2', at: Date.UTC(2026, 0, 31, 9, 30, 5) } });
+  expect(await scheduledNow()).toMatchObject({ latest: { host: 'master-2', at: Date.UTC(2026, 0, 31, 9, 30, 5) } });
 
   expect((await practice.deploy()).result.problems).toEqual([]);
   expect(timersOf()).toEqual([]);

@@ -82,7 +82,7 @@ export function BackupPanel({
           {scheduled.overdue && <span className="chip warn">{words.overdue}</span>}
         </p>
       )}
-      {scheduled?.unknown !== undefined && <p className="quiet">{words.scheduledUnknown(scheduled.unknown)}</p>}
+      {scheduled?.unknown !== undefined && <p className="quiet">{words.scheduledUnknown(scheduled.unknown.join(', '))}</p>}
     </Panel>
   );
 }

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { mayDo, permissionOf } from '../../../shared/cluster/operations.ts';
 import { type ClusterStatus, etcdWarnings } from '../../../shared/cluster/status.ts';
 import { plain } from '../../../shared/draft/lists.ts';
+import { nameAt } from '../../../shared/operations/back-up/backup.ts';
 import type { OperationOrder } from '../../../shared/operations/orders.ts';
 import { drawnStatus } from '../../../shared/topology/cluster.ts';
 import { ProblemCard, ProblemList } from '../../components/problem-card.tsx';
@@ -92,6 +93,8 @@ function Parts({ status }: { readonly status: ClusterStatus }) {
   const { name } = useCluster(({ summary }) => summary);
   const { of } = useWords(operationWords);
   const leave = mayDo(kind, 'leave') && !running ? setOrder : undefined;
+  const defrag =
+    mayDo(kind, 'defrag') && !running ? () => setOrder({ operation: 'defrag', ordered: nameAt(new Date()) }) : undefined;
   return (
     <>
       {order !== undefined && <OperationDialog order={order} close={() => setOrder(undefined)} />}
@@ -99,7 +102,7 @@ function Parts({ status }: { readonly status: ClusterStatus }) {
         <HostsTable hosts={status.hosts} missed={missed} leave={leave} />
         {kind !== 'absent' && <KubeNodesTable nodes={status.nodes} wanted={status.hosts.length} missed={missed} />}
       </div>
-      {kind !== 'absent' && <EtcdTable etcd={status.etcd} missed={missed} />}
+      {kind !== 'absent' && <EtcdTable etcd={status.etcd} missed={missed} defrag={defrag} />}
       {etcdWarnings(status).map((problem) => (
         <ProblemCard key={`${problem.code} ${problem.host ?? ''}`} problem={problem} severity="warning" />
       ))}

@@ -112,12 +112,33 @@ export function KubeNodesTable({ nodes, wanted, missed }: Pick<ClusterStatus, 'n
 }
 
 /** The etcd member of each master, according to its own answer. */
-export function EtcdTable({ etcd, missed }: Pick<ClusterStatus, 'etcd'> & Missed) {
+export function EtcdTable({
+  etcd,
+  missed,
+  defrag,
+}: Pick<ClusterStatus, 'etcd'> & Missed & { readonly defrag: (() => void) | undefined }) {
   const words = useWords(statusWords);
+  const { offer } = useWords(operationWords).of.defrag;
   return (
     <TablePanel
       title={words.etcd}
-      heads={[words.host, words.status, words.role, words.version, { right: words.size }, { right: words.inUse }, { right: words.quota }, { right: words.revision }]}
+      aside={
+        defrag && (
+          <Button size="xs" variant="default" onClick={defrag}>
+            {offer}
+          </Button>
+        )
+      }
+      heads={[
+        words.host,
+        words.status,
+        words.role,
+        words.version,
+        { right: words.size },
+        { right: words.inUse },
+        { right: words.quota },
+        { right: words.revision },
+      ]}
       rows={etcd}
     >
       {(member) => (

@@ -2,10 +2,16 @@ import { layout } from '../../model/layout.ts';
 import { initialCluster } from '../../proof/etcd-members.ts';
 import type { Resource } from '../../resources/resource.ts';
 import type { Site, SiteNode } from '../../site/site.ts';
+import { quotaOf } from '../../spec/etcd-quota.ts';
+import * as kinds from '../../steps/etcd.ts';
+import type { StepId } from '../../steps/plan.ts';
 import { memberName } from '../../templates/etcd.ts';
 import { controlPlaneDocuments, withClusterSettings } from '../../templates/kubeadm.ts';
-import { etcdSettings } from '../etcd.ts';
+import { idsOf } from '../components.ts';
+import { etcdService, etcdSettings } from '../etcd.ts';
+import { disarmStep, etcdTurns } from '../etcd-maintenance.ts';
 import { staticPods } from '../renew/parts.ts';
+import type { StepDraft } from '../step.ts';
 import { kubeletSeconds, manifestOf, writtenByKubeadm } from './written-by-kubeadm.ts';
 
 const documents = `${layout.config}/etcd.yaml`;
@@ -21,4 +27,19 @@ export function etcdFlags(site: Site, node: SiteNode): Resource[] {
     writtenByKubeadm('etcd', ['etcd', 'local'], documents),
     { ...staticPods(node, [{ component: 'etcd', watch: [documents, manifestOf('etcd')] }]), kubeletSeconds },
   ];
+}
+
+/**
+ * Restarts one member after the other with the quota of the spec. A larger quota is the way out of NOSPACE if nothing can be deleted, so
+ * this works under the alarm and ends it.
+ * @param joining the nodes that have just joined, with the new quota
+ */
+export function changeQuota(site: Site, joining: ReadonlySet<string>, needs: readonly StepId[]): StepDraft[] {
+  const { spec, masters } = site;
+  const turns = etcdTurns(site, masters, { kind: kinds.changeQuota, back: kinds.serveAgain, needs }, (node) =>
+    joining.has(node.name)
+      ? []
+      : [...etcdFlags(site, node), ...(spec.etcd.topology === 'external' ? [etcdService(site, node)] : [])],
+  );
+  return [...turns, disarmStep(site, quotaOf(spec), idsOf(turns))];
 }

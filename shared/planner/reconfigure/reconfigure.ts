@@ -15,6 +15,7 @@ import { encrypts, switchesEncryption } from '../hardening.ts';
 import type { StepDraft } from '../step.ts';
 import { changeControlPlane, switchEncryption } from './control-plane.ts';
 import { atFirst, secretsRewritten } from './encryption.ts';
+import { changeQuota } from './etcd.ts';
 import { changeKubelets } from './kubelets.ts';
 import { changeLabels } from './labels.ts';
 
@@ -25,6 +26,7 @@ const ofKubeadm: readonly Followed[] = [
   'endpoint.balancer',
   'apiServer.extraSans',
   'etcd.extraSans',
+  'etcd.quota',
   'certificates.validity.leaves',
   'merge.kubeadm.cluster.apiServer',
   'merge.kubeadm.cluster.controllerManager',
@@ -60,15 +62,19 @@ export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'follow' }
     masters.filter(({ name }) => ailing.has(name)),
     [],
   );
+  // before the settings are stored, which a full etcd refuses; but joins need them stored, and no member may restart during one
+  const resizing = (needs: readonly StepId[]) => (has('etcd.quota') ? changeQuota(site, joining, needs) : []);
+  const resized = joining.size === 0 ? resizing([...idsOf(mended), ...before]) : [];
+  const writable = idsOf([...mended, ...resized]);
   // kubeadm compares the certificates of a joining master with them: they must not name masters that have left
   const isJoining = masters.some((node) => !isThere(node));
   const stored = [
     ...(isJoining || has(...ofKubeadm) ? [applied('kubeadm-config', kubeadmSettings(atFirst(site)))] : []),
     ...(has(...ofKubelets) ? [applied('kubelet-config', kubeletSettings(spec))] : []),
   ];
-  const storing = stored.length > 0 ? [onFirst(kinds.storeSettings, idsOf(mended), stored)] : [];
+  const storing = stored.length > 0 ? [onFirst(kinds.storeSettings, writable, stored)] : [];
   const labelled = has('labels', 'taints') ? [...nodes, ...away].filter(isThere) : [];
-  let done: readonly StepId[] = [...idsOf([...mended, ...storing]), ...before];
+  let done: readonly StepId[] = [...writable, ...idsOf(storing), ...before];
   const inTurn = (steps: readonly StepDraft[]): readonly StepDraft[] => {
     if (steps.length > 0) done = idsOf(steps);
     return steps;
@@ -82,8 +88,10 @@ export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'follow' }
   const changesEndpoint = has('endpoint.balancer') || (has('hardening') && isPeersOnly && endpointOf(spec.endpoint).vrrp);
   return [
     ...mended,
+    ...resized,
     ...storing,
-    ...changeLabels(site, labelled, idsOf(mended)),
+    ...changeLabels(site, labelled, writable),
+    ...inTurn(joining.size === 0 ? [] : resizing(done)),
     // a master has its turn once all system pods are Ready: a kube-proxy that an earlier attempt broke is mended before
     ...inTurn(
       has('merge.kubeadm.kubeProxy')

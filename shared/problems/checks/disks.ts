@@ -24,13 +24,13 @@ export const disks = {
       what: 'The disk would be full before etcd reaches its quota',
       found: `${sizeText(p.free)} free for ${p.path}`,
       expected: `more than the quota of ${binarySizeText(p.quota)}; a defragmentation needs up to as much again`,
-      remedies: ["Store etcd's data on a larger file system (`storage.etcd`)", 'Or set a smaller `etcd.quota`'],
+      remedies: ["Store etcd's data on a larger file system (`storage.etcd`)", 'Or set a smaller `etcd: { quota: … }`'],
     }),
     zh: (p) => ({
       what: 'etcd 达到配额之前，磁盘就会写满',
       found: `${p.path} 可用 ${sizeText(p.free)}`,
       expected: `大于配额 ${binarySizeText(p.quota)}；整理碎片时最多还需要同样大小的空间`,
-      remedies: ['将 etcd 数据放到更大的文件系统（`storage.etcd`）', '或设置更小的 `etcd.quota`'],
+      remedies: ['将 etcd 数据放到更大的文件系统（`storage.etcd`）', '或设置更小的 `etcd: { quota: … }`'],
     }),
   }),
   'check.etcd-disk': kind<{ path: string; type: string }>({

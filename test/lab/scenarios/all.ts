@@ -11,6 +11,7 @@ import { conformance } from './conformance/conformance.ts';
 import { cutOff } from './cut-off.ts';
 import { distribute } from './distribute.ts';
 import { endpoints } from './endpoints/endpoints.ts';
+import { etcdFull } from './etcd-full.ts';
 import { hardening } from './hardening/hardening.ts';
 import { hostile } from './hostile.ts';
 import { firewall, firewallStacked } from './firewall.ts';
@@ -92,6 +93,7 @@ export const scenarios: readonly Scenario[] = [
   tenYears,
   restore,
   restoreStacked,
+  etcdFull,
   allLost,
   scheduledBackup,
   recover,

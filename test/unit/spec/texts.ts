@@ -16,6 +16,10 @@ export const settingTexts: Readonly<Record<string, Words>> = {
     zh: '`external`：作为 master 上的服务运行；`stacked`：作为 kubeadm 的静态 Pod 在 master 上运行',
   },
   'etcd.extraSans': { en: 'more names and addresses in the certificates of its members', zh: '成员证书中额外的名称和地址' },
+  'etcd.quota': {
+    en: 'the size of its database at which etcd refuses writes; without it a new cluster gets `8Gi`, and an existing one keeps its quota',
+    zh: 'etcd 数据库达到该大小后拒绝写入；未设置时新集群为 `8Gi`，已有集群保持原配额',
+  },
   'etcd.files': {
     en: '`classic`: the files of an external etcd have the names that older programs of a site may expect, such as `/etc/kubernetes/pki/etcd/server.pem`; `kubeadm reset` deletes them',
     zh: '`classic`：外部 etcd 的文件使用现场旧程序可能需要的名称，例如 `/etc/kubernetes/pki/etcd/server.pem`；`kubeadm reset` 会删除这些文件',
@@ -320,6 +324,7 @@ export const formatNames: Readonly<Partial<Record<Format, Words>>> = {
   certificate: { en: 'certificate', zh: '证书' },
   days: { en: 'days', zh: '天数' },
   count: { en: 'number', zh: '数量' },
+  quota: { en: 'size', zh: '大小' },
   user: { en: 'user', zh: '用户名' },
   bastionLogin: { en: 'login name', zh: '登录名格式' },
   version: { en: 'version', zh: '版本' },

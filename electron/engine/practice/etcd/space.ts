@@ -13,7 +13,8 @@ const keySize = 1_024;
 const unfilled: Filling = { live: 0, history: 0, free: 0, defragmented: [] };
 
 /** The quota in a member's settings, in bytes. */
-export const configuredQuota = (machine: Machine): number | undefined => (settingsOfUnit(machine) ?? settingsOfPod(machine))?.quota;
+export const configuredQuota = (machine: Machine): number | undefined =>
+  (settingsOfUnit(machine) ?? settingsOfPod(machine))?.quota;
 const quotaOf = (machine: Machine): number => configuredQuota(machine) ?? 2 * 2 ** 30;
 
 /** The size of a member's file, and of what is in use, in bytes. */
@@ -33,7 +34,8 @@ export function fill(own: RunningMember, shares: Pick<Filling, 'live' | 'history
 /** A compaction turns the history into free pages. */
 export function compact({ etcd: { store } }: RunningMember): void {
   const { filling } = store;
-  if (filling && filling.history > 0) store.filling = { ...filling, history: 0, free: filling.free + filling.history, defragmented: [] };
+  if (filling && filling.history > 0)
+    store.filling = { ...filling, history: 0, free: filling.free + filling.history, defragmented: [] };
 }
 
 /** A defragmentation gives the free pages of one member back. */

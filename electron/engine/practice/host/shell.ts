@@ -22,7 +22,9 @@ export const sh: Program = async (call) => {
     const words = [...command.matchAll(/"([^"]*)"|([^\s"]+)/g)].map(([, quoted, plain = '']) => quoted ?? plain);
     const argv = words.flatMap((word) => (word === '$@' ? args : [expand(word)]));
     const isPiped = argv.at(-3) === '|' && argv.at(-2) === 'grep';
-    const status = await (isPiped ? grepped({ ...call, argv: argv.slice(0, -3) }, argv.at(-1) ?? '') : perform({ ...call, argv }));
+    const status = await (isPiped
+      ? grepped({ ...call, argv: argv.slice(0, -3) }, argv.at(-1) ?? '')
+      : perform({ ...call, argv }));
     if (status !== 0) return status;
   }
   return 0;

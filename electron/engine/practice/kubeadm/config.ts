@@ -18,7 +18,7 @@ const registration = z.object({
 });
 const etcd = z.union([
   z.object({ external: z.object({ endpoints: z.array(z.string()) }) }),
-  z.object({ local: z.object({ dataDir: z.string() }) }),
+  z.object({ local: z.object({ dataDir: z.string(), extraArgs: extraArguments.default({}) }) }),
 ]);
 const init = z.object({
   kind: z.literal('InitConfiguration'),
@@ -95,6 +95,10 @@ export function signedDaysOf({ controllerManager: { extraArgs } }: InitDocuments
 /** The data directory of a stacked etcd; undefined for an external one. */
 export const stackedDataDir = (config: z.infer<typeof etcd>): string | undefined =>
   'local' in config ? config.local.dataDir : undefined;
+
+/** The extra flags of a stacked etcd. */
+export const stackedFlags = (config: z.infer<typeof etcd>): string[] =>
+  Object.entries('local' in config ? config.local.extraArgs : {}).map(([flag, value]) => `--${flag}=${value}`);
 
 /** The labels and taints of a new node. A list of taints replaces the default one of the control plane. */
 export function nodeMarks(registration: Registration | undefined, controlPlane: boolean) {

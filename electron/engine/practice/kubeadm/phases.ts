@@ -1,11 +1,13 @@
 import { z } from 'zod';
 import { layout } from '../../../../shared/model/layout.ts';
+import { etcdManifest } from '../etcd/settings.ts';
 import { reachApi } from '../kubernetes/reach-api.ts';
 import { serverIn } from '../kubernetes/kube-view.ts';
 import { type Call, takes } from '../program/program.ts';
-import { commandOf, components, type InitDocuments } from './config.ts';
+import { commandOf, components, type InitDocuments, stackedDataDir, stackedFlags } from './config.ts';
 import { Fatal } from './fatal.ts';
 import { podManifest } from './node.ts';
+import { etcdManifestOf } from './stacked-etcd.ts';
 
 /** `kubeadm init phase control-plane NAME`: writes the manifest of a component anew. @throws {Fatal} */
 export async function controlPlanePhase(
@@ -18,6 +20,17 @@ export async function controlPlanePhase(
   print(`[control-plane] Creating static Pod manifest for "${component}"\n`);
   await takes({ machine, signal }, 300);
   machine.files.write(`${layout.staticPods}/${component}.yaml`, 0o600, podManifest(component, commandOf(wanted, component)));
+  machine.touch();
+  cluster.tell();
+}
+
+/** `kubeadm init phase etcd local`: writes the manifest of a stacked member anew. @throws {Fatal} */
+export async function etcdPhase(call: Call, { nodeRegistration, cluster: { etcd } }: InitDocuments): Promise<void> {
+  const { machine, cluster } = call;
+  const dataDir = stackedDataDir(etcd);
+  if (dataDir === undefined) throw new Fatal('etcd static pod manifest cannot be generated for cluster using external etcd');
+  await takes(call, 300);
+  machine.files.write(etcdManifest, 0o600, etcdManifestOf(machine, nodeRegistration.name, dataDir, [], stackedFlags(etcd)));
   machine.touch();
   cluster.tell();
 }

@@ -12,7 +12,13 @@ const peerUrlOf = ({ config }: Machine): string => `https://${config.address}:23
 const pki = `${layout.kubernetesPki}/etcd`;
 
 /** The manifest of a stacked member's static pod. Without other members it creates a new etcd. */
-export function etcdManifestOf(machine: Machine, name: string, dataDir: string, others: readonly Founder[] = []): string {
+export function etcdManifestOf(
+  machine: Machine,
+  name: string,
+  dataDir: string,
+  others: readonly Founder[] = [],
+  flags: readonly string[] = [],
+): string {
   const client = `https://${machine.config.address}:2379`;
   const peer = peerUrlOf(machine);
   return podManifest('etcd', [
@@ -34,13 +40,20 @@ export function etcdManifestOf(machine: Machine, name: string, dataDir: string, 
     `--peer-key-file=${pki}/peer.key`,
     `--peer-trusted-ca-file=${pki}/ca.crt`,
     `--trusted-ca-file=${pki}/ca.crt`,
+    ...flags,
   ]);
 }
 
 /** Starts a stacked member as a static pod. */
-export function etcdPod(call: Call, name: string, dataDir: string, others: readonly Founder[] = []): void {
+export function etcdPod(
+  call: Call,
+  name: string,
+  dataDir: string,
+  flags: readonly string[],
+  others: readonly Founder[] = [],
+): void {
   call.machine.files.makeDirectories(dataDir, 0o700);
-  staticPod(call, 'etcd', etcdManifestOf(call.machine, name, dataDir, others));
+  staticPod(call, 'etcd', etcdManifestOf(call.machine, name, dataDir, others, flags));
 }
 
 /** Before a master joins, every member that has ever started must answer. @throws {Fatal} */
@@ -55,7 +68,7 @@ export function checkEtcd({ cluster, print }: Call, etcd: Etcd): void {
 }
 
 /** Adds the member of a joining master as a learner, starts it, and promotes it when it runs. @throws {Fatal} */
-export async function joinEtcd(call: Call, etcd: Etcd, name: string, dataDir: string): Promise<void> {
+export async function joinEtcd(call: Call, etcd: Etcd, name: string, dataDir: string, flags: readonly string[]): Promise<void> {
   const { machine, cluster, print } = call;
   const url = peerUrlOf(machine);
   const before = etcd.members.filter((member) => member.peerUrls[0] !== url);
@@ -66,7 +79,7 @@ export async function joinEtcd(call: Call, etcd: Etcd, name: string, dataDir: st
   print('[etcd] Announced new etcd member joining to the existing etcd cluster\n');
   print('[etcd] Creating static Pod manifest for "etcd"\n');
   const others = before.map((member) => ({ name: member.name, url: member.peerUrls[0] ?? '' }));
-  etcdPod(call, name, dataDir, others);
+  etcdPod(call, name, dataDir, flags, others);
   print('[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s\n');
   const own = () => runningMembers(cluster, etcd).find((running) => running.machine === machine);
   for (const until = machine.clock.now() + longest; !own();) {

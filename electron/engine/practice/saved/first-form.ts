@@ -104,7 +104,7 @@ function withEtcd(object: z.infer<typeof appliedObject>, { settings }: Place, { 
   const { version = 'v1.34.4' } = z.object({ version: z.string().optional() }).safeParse(object['spec']).data ?? {};
   const spec: UploadedConfig = {
     version,
-    etcd: stacked.length > 0 ? { local: { dataDir: settings.dataDir } } : external,
+    etcd: stacked.length > 0 ? { local: { dataDir: settings.dataDir, extraArgs: {} } } : external,
   };
   return { ...object, spec };
 }

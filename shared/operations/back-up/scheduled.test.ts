@@ -1,0 +1,42 @@
+import { describe, expect, test } from 'vitest';
+import { foundWith } from '../../../test/fixtures/found-cluster.ts';
+import { specOf } from '../../../test/fixtures/site.ts';
+import type { Answer } from '../operation.ts';
+import { backUp } from './back-up.ts';
+import { nameAt } from './backup.ts';
+
+const cluster = foundWith({ ...specOf(), backup: { interval: '6h', retention: 14 } });
+const madeAgo = (hours: number): string => nameAt(new Date(cluster.observed.at - hours * 3_600_000)).slice(0, 15);
+const listing = (...hours: readonly number[]): Answer => ({
+  status: 0,
+  output: hours.map((one) => `${madeAgo(one)}.db\n`).join(''),
+});
+const noDirectory: Answer = { status: 2, output: '' };
+const timedOut: Answer = { status: 124, output: '' };
+
+function fetch(...answers: readonly Answer[]) {
+  const { refused, warnings, steps } = backUp.plan(cluster, { operation: 'back-up', name: madeAgo(0), fetch: true }, answers);
+  const kept = steps.flatMap(({ resources }) => resources.flatMap((one) => (one.kind === 'backup' ? [one.name] : [])));
+  return { refused: refused.map(({ code }) => code), warnings, kept };
+}
+
+describe('fetching a scheduled backup', () => {
+  test('takes the newest, and ignores names in the future', () => {
+    expect(fetch(listing(7, -9000), listing(1), noDirectory)).toEqual({ refused: [], warnings: [], kept: [madeAgo(1)] });
+    expect(fetch(listing(-9000), listing(), noDirectory).refused).toEqual(['backup.none-scheduled']);
+  });
+
+  test('warns of an old one, with its age', () => {
+    expect(fetch(listing(2160), listing(), listing())).toMatchObject({
+      warnings: [{ code: 'backup.scheduled-old', params: { hours: 2160 } }],
+      kept: [madeAgo(2160)],
+    });
+  });
+
+  test('does not take a master that could not be asked for one without backups', () => {
+    expect(fetch(listing(), timedOut, listing()).refused).toEqual(['backup.scheduled-unknown']);
+    expect(fetch(listing(1), timedOut, listing()).warnings).toMatchObject([
+      { code: 'backup.scheduled-unknown', params: { hosts: ['m2'] } },
+    ]);
+  });
+});
