@@ -10,7 +10,7 @@ const looks: readonly (readonly [pattern: RegExp, by: string])[] = [
   [/\b[a-z0-9]{6}\.[a-z0-9]{16}\b/g, masked],
   [/(--(?:certificate-key|token|password|passphrase)[= ])\S+/g, `$1${masked}`],
   [
-    /((?:passw(?:or)?d|passphrase|api[_-]?key|access[_-]?key|client-key-data)\\?["']?\s{0,4}[=:]\s{0,4}\\?["']?)[^\s"',;&\\]{4,}/gi,
+    /((?:passw(?:or)?d|passphrase|api[_-]?key|(?:access|secret)[_-]?key|client[_-]?secret|client-key-data)\\?["']?\s{0,4}[=:]\s{0,4}\\?["']?)(?!(?:true|false),?$)[^\s"',;&\\]{4,}/gim,
     `$1${masked}`,
   ],
   [/((?:token|secret)=)[^\s"',;&\\]{4,}/gi, `$1${masked}`],
@@ -21,8 +21,9 @@ const looks: readonly (readonly [pattern: RegExp, by: string])[] = [
 /** Replaces whatever looks like a secret. */
 export const concealLooks: Mask = (text) => looks.reduce((said, [pattern, by]) => said.replace(pattern, by), text);
 
+/** In JSON an address may follow `\n`. */
 const addresses =
-  /(?<![\w.])(?!127\.|0\.0\.0\.0)(?:\d{1,3}\.){3}\d{1,3}(?![\w.]*\d\.)|(?<![\w:.])(?:[0-9a-f]{1,4}:){1,7}(?::[0-9a-f]{1,4}){1,7}(?![\w:])|(?<![\w:.])(?:[0-9a-f]{2,4}:){5,7}[0-9a-f]{2,4}(?![\w:])/gi;
+  /(?:(?<![\w.])|(?<=\\[nrt]))(?!127\.|0\.0\.0\.0)(?:\d{1,3}\.){3}\d{1,3}(?![\w.]*\d\.)|(?<![\w:.])(?:[0-9a-f]{1,4}:){1,7}(?::[0-9a-f]{1,4}){1,7}(?![\w:])|(?<![\w:.])(?:[0-9a-f]{2,4}:){5,7}[0-9a-f]{2,4}(?![\w:])/gi;
 
 /**
  * Returns a function that replaces IP and hardware addresses by numbers: the same address always by the same, so that one can still

@@ -3,10 +3,14 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Uint8ArrayReader, Uint8ArrayWriter, ZipReader } from '@zip.js/zip.js';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { emptyDraft, emptyNode } from '../../../shared/draft/draft.ts';
+import { exampleSpec } from '../../../shared/spec/example.ts';
 import type { Ask } from '../node/ask.ts';
 import type { Node } from '../node/node.ts';
 import { practise } from '../practice/practise.fixture.ts';
+import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
+import { leftOut } from './blank.ts';
 import { addressMask, concealLooks } from './conceal.ts';
 import { endOf, zipWithin } from './fit.ts';
 import { writeSupportPackage } from './support-package.ts';
@@ -70,7 +74,7 @@ test('none of fifty marked secrets is in the package, wherever and however it wa
   const journal = workspace.journalOf(run);
   await mkdir(dirname(journal), { recursive: true });
   await writeFile(journal, forms.map((line) => `${JSON.stringify({ line })}\n`).join(''));
-  await writeFile(join(workspace.dir, 'draft.json'), `${forms.join('\n')}\nnodes: 10.0.0.11\n`, { mode: 0o600 });
+  await workspace.keepDraft({ ...emptyDraft('practice'), extraSans: `${forms.join('\n')}\n10.0.0.11` });
 
   const order = { to: join(dir, 'support.zip'), hideAddresses: false, version: '1' };
   const fleet = await practice.reach();
@@ -92,6 +96,67 @@ test('none of fifty marked secrets is in the package, wherever and however it wa
   expect(all).toContain('10.0.0.11');
   const hidden = await writeSupportPackage(workspace, undefined, undefined, { ...order, hideAddresses: true }, signal);
   expect([...(await textsIn(await readFile(hidden.path))).values()].join('\n')).not.toContain('10.0.0.11');
+});
+
+describe('the free-form parts of a spec', () => {
+  const settings = `
+# the login of the database is in-a-comment
+applications:
+  - kind: chart
+    chart: shop
+    values:
+      secretKey: first
+      token: second
+      oidc: { clientSecret: 'with,a-comma', enabled: true }
+      pin: 907856
+      env: [{ name: DATABASE, value: 'postgres://shop:p@ss/w0rd@db' }]
+      banner: |
+        on-its-own-line
+      node: master01
+merge:
+  containerd: { auth: dXNlcjpwYXNz, runtime: systemd }
+`;
+  const secrets = ['in-a-comment', 'first', 'second', 'a-comma', '907856', 'w0rd', 'on-its-own-line', 'dXNlcjpwYXNz'];
+  const spec = `${exampleSpec('three-masters-one-worker')}${settings}`;
+
+  /** The files of the support package of a workspace with these files, and the secrets that are in any of them. */
+  async function packageOf(spec: string, order: string, prepare: (workspace: Workspace, journal: string) => Promise<void>) {
+    const workspace = await createWorkspace(await mkdtemp(join(dir, 'workspace-')), 'shop', { spec });
+    const run = await workspace.newRun();
+    await writeFile(join(dirname(workspace.journalOf(run)), 'order.json'), order);
+    await prepare(workspace, workspace.journalOf(run));
+    const { path } = await writeSupportPackage(workspace, undefined, undefined, { hideAddresses: false, version: '1' }, signal);
+    const texts = await textsIn(await readFile(path));
+    const files = new Map([...texts].map(([name, text]) => [name.replace(/.*\//, ''), text]));
+    return { files, leaked: secrets.filter((secret) => [...texts.values()].some((text) => text.includes(secret))) };
+  }
+
+  test.each([
+    ['barque-run/v1', { spec }],
+    ['barque-run/v2', { order: { operation: 'deploy', spec } }],
+  ])('are blanked in the spec, the draft, an order of %s and the journal; their keys stay', async (schema, order) => {
+    const line = 'systemd on master01: cannot use "with,a-comma" or "second" for postgres://shop:p@ss/w0rd@db';
+    const { files, leaked } = await packageOf(spec, JSON.stringify({ schema, ...order }), async (workspace, journal) => {
+      await workspace.keepDraft({ ...emptyDraft('shop'), more: settings, nodes: [{ ...emptyNode('n1'), more: 'pin: 907856' }] });
+      await writeFile(journal, `${JSON.stringify({ line })}\n`);
+    });
+    expect(leaked).toEqual([]);
+    for (const name of ['cluster.yaml', 'draft.json', 'order.json'])
+      expect(files.get(name)).toMatch(/clientSecret.*enabled: true/s);
+    expect(files.get('cluster.yaml')).toContain('192.168.2.12');
+    expect(files.get('journal.jsonl')).toContain('systemd on master01: cannot use');
+  });
+
+  test.each([
+    ['broken YAML', `${spec}\n  - [`],
+    ['a misspelt key', spec.replace('values:', 'valuse:')],
+  ])('cannot be found in files with %s, so these are left out', async (_, text) => {
+    const { files, leaked } = await packageOf(text, JSON.stringify({ spec }).slice(0, -1), ({ dir }) =>
+      writeFile(join(dir, 'draft.json'), settings),
+    );
+    expect(leaked).toEqual([]);
+    expect(['cluster.yaml', 'draft.json', 'order.json'].map((name) => files.get(name))).toEqual([leftOut, leftOut, leftOut]);
+  });
 });
 
 test('keys, tokens and logins are recognised by their looks, and nothing else is touched', () => {

@@ -10,6 +10,7 @@ import { openPlain } from '../files/own-file.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { type Mask, maskGrowing } from '../journal/mask.ts';
 import type { Workspace } from '../workspace/workspace.ts';
+import { Blanker } from './blank.ts';
 import { addressMask, concealLooks } from './conceal.ts';
 import { type Part, zipWithin } from './fit.ts';
 import { partsFromHosts } from './from-hosts.ts';
@@ -39,7 +40,7 @@ const longestJournal = 16_000_000;
 
 /**
  * Writes one file with all that somebody needs who helps: the latest runs, the spec, the state of the cluster, and the facts and
- * logs of the hosts. Everything in the vault and whatever looks like a secret is replaced.
+ * logs of the hosts. Everything in the vault, the free-form parts of the spec and whatever looks like a secret are replaced.
  * @param fleet the hosts that answer; without one only what the workspace has
  * @throws {ProblemError} `vault.locked`, since unknown secrets could not be replaced; `export.unwritable`
  */
@@ -51,7 +52,9 @@ export async function writeSupportPackage(
   signal: AbortSignal,
 ): Promise<SupportPackage> {
   const { vault, cluster, exports } = workspace;
-  const hide = maskFor(Object.values(await vault.getAll(await vault.names())), hideAddresses);
+  const secrets = Object.values(await vault.getAll(await vault.names()));
+  const stored = await fromWorkspace(workspace);
+  const hide = maskFor([...secrets, ...stored.blanked], hideAddresses);
   const about = {
     barque: version,
     node: process.version,
@@ -60,7 +63,7 @@ export async function writeSupportPackage(
   };
   const found = [
     jsonPart('barque.json', { ...about, cluster: cluster.name, practice: cluster.practice === true }),
-    ...(await fromWorkspace(workspace)),
+    ...stored.parts,
     ...(spec === undefined || fleet === undefined ? [] : await fromCluster(workspace, spec, fleet, signal)),
   ];
   const parts: Part[] = [];
@@ -99,21 +102,26 @@ const jsonPart = (path: string, content: object): Part => ({
   isLog: false,
 });
 
-async function fromWorkspace(workspace: Workspace): Promise<Part[]> {
+/** The files of the workspace, and the values that were blanked in them. */
+async function fromWorkspace(workspace: Workspace): Promise<{ parts: Part[]; blanked: string[] }> {
+  const blanker = new Blanker();
   const latest = (await workspace.runs()).slice(-runs);
   const files = [
-    { path: 'cluster.yaml', from: join(workspace.dir, 'cluster.yaml'), isLog: false },
-    { path: 'draft.json', from: join(workspace.dir, 'draft.json'), isLog: false },
+    { path: 'cluster.yaml', from: join(workspace.dir, 'cluster.yaml'), kind: 'spec' as const },
+    { path: 'draft.json', from: join(workspace.dir, 'draft.json'), kind: 'draft' as const },
     ...latest.flatMap((run) => [
-      { path: `runs/${run}/journal.jsonl`, from: workspace.journalOf(run), isLog: true },
-      { path: `runs/${run}/order.json`, from: join(workspace.journalOf(run), '..', 'order.json'), isLog: false },
+      { path: `runs/${run}/journal.jsonl`, from: workspace.journalOf(run), kind: 'log' as const },
+      { path: `runs/${run}/order.json`, from: join(workspace.journalOf(run), '..', 'order.json'), kind: 'order' as const },
     ]),
   ];
-  const read = files.map(async ({ path, from, isLog }): Promise<Part[]> => {
+  const read = files.map(async ({ path, from, kind }): Promise<Part[]> => {
     const text = await endOfFile(from);
-    return text === undefined ? [] : [{ path, text, isLog }];
+    return text === undefined ? [] : [{ path, text: kind === 'log' ? text : blanker[kind](text), isLog: kind === 'log' }];
   });
-  return (await Promise.all(read)).flat();
+  const parts = (await Promise.all(read)).flat();
+  // a value that the spec shows anyway, such as the name of a node, is no secret
+  const shown = parts.find(({ path }) => path === 'cluster.yaml')?.text ?? '';
+  return { parts, blanked: [...blanker.values].filter((value) => !shown.includes(value)) };
 }
 
 async function fromCluster(workspace: Workspace, spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Part[]> {
