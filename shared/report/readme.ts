@@ -1,5 +1,6 @@
 import { practiceWords } from '../practice/words.ts';
 import type { Language } from '../model/language.ts';
+import { markdownCell } from '../text/markdown.ts';
 
 export interface ReadmeContent {
   readonly cluster: string;
@@ -17,7 +18,7 @@ export interface ReadmeContent {
 export function readmeText(content: ReadmeContent, language: Language): string {
   const { title, intro, list, keys, check } = words[language];
   return `${[
-    `# ${title(content.cluster)}`,
+    `# ${title(markdownCell(content.cluster))}`,
     ...(content.practice === true ? [`**${practiceWords[language].note}**`] : []),
     intro(content.endpoint),
     list(content)

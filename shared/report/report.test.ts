@@ -116,6 +116,11 @@ describe('the report', () => {
     expect(reportText({ ...report, erasure }, 'en')).not.toContain('[ops](https://example.com)');
   });
 
+  test('shows the name of the cluster in its heading as text, not as markup', () => {
+    const cluster = { ...report.cluster, name: '[demo](x)\n# more' };
+    expect(reportText({ ...report, cluster }, 'en').split('\n')[0]).toBe('# Report on the cluster \\[demo\\](x) # more');
+  });
+
   test('does not mention an erasure if there was none', () => {
     expect(reportText({ ...report, erasure: undefined }, 'en')).not.toContain(reportWords.en.erasure);
   });

@@ -75,7 +75,7 @@ export function reportText(report: Report, language: Language, reader: Reader = 
   const { made, owner = '' } = report;
   const { cluster, practice, networks, nodes, versions, certificates, runs, unreadable = [], accepted, erasure, scan } = report;
   const sections = [
-    `# ${w.title(cluster.name)}`,
+    `# ${w.title(markdownCell(cluster.name))}`,
     ...(practice === true ? [`**${practiceWords[language].note}**`] : []),
     r.made(day(made.at, made), zoneOf(made)),
     section(

@@ -68,3 +68,10 @@ test('what is said in Chinese has Chinese punctuation, and no name of the progra
   expect(does).toContain('将 1 个镜像导入 containerd');
   for (const text of does) expect(text).not.toMatch(/: |, |nodes-ready|static pods/);
 });
+
+test('the name of the cluster is only text in the headings, whatever it contains', () => {
+  const name = '[demo](x)\nreboot';
+  expect(runbookMarkdown({ name }, planned, 'en')).toMatch(/^# .* \\\[demo\\\]\(x\) reboot\n/);
+  const script = runbookShell({ ...samplePlan, cluster: name }, 'en');
+  expect(script.split('\n').filter((line) => line.includes('reboot') && !line.startsWith('# '))).toEqual([]);
+});

@@ -45,7 +45,9 @@ export function prelude(cluster: NamedCluster, values: readonly string[], langua
   const say = words[language];
   const practice = cluster.practice === true ? [practiceWords[language].note, ''] : [];
   const login = values.includes(registryAuthorization) ? [say.login] : [];
-  const about = [...practice, ...say.usage(cluster.name), ...login, '', say.values, ...values.map((name) => `  ${name}`)];
+  // a line break would end the comment
+  const name = cluster.name.replace(/[\p{C}\p{Z}]+/gu, ' ');
+  const about = [...practice, ...say.usage(name), ...login, '', say.values, ...values.map((one) => `  ${one}`)];
   return `#!/bin/sh
 ${about.map((line) => `# ${line}`.trimEnd()).join('\n')}
 set -eu
