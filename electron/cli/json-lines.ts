@@ -60,7 +60,28 @@ export const jsonLines = {
       }),
     ),
   }),
-  plan: z.strictObject({ type: z.literal('plan'), cluster: z.string(), steps: z.array(plannedStep) }),
+  plan: z.strictObject({
+    type: z.literal('plan'),
+    cluster: z.string(),
+    kubernetes: z.string().describe('its version'),
+    steps: z.array(
+      plannedStep.extend({
+        needs: z.array(z.string()).describe('the steps that it waits for'),
+        skippable: z.boolean(),
+        priority: z.number().describe('of steps that are ready, the highest runs first'),
+        resources: z.array(z.object({ kind: z.string() })).describe('each with the settings of its kind; secrets only by name'),
+        judgements: z
+          .array(
+            z.strictObject({
+              state: z.enum(['satisfied', 'unsatisfied']),
+              detail: z.array(z.strictObject({ aspect: z.string(), found: z.string(), wanted: z.string() })),
+            }),
+          )
+          .optional()
+          .describe('each resource compared with the host'),
+      }),
+    ),
+  }),
   status: statusLine,
   scan: scan.extend({ type: z.literal('scan') }),
   inventory: inventory.extend({ type: z.literal('inventory') }),

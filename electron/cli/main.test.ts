@@ -41,6 +41,21 @@ describe('barque', () => {
     expect(out).toMatch(/^Usage: barque (COMMAND|apply \[-f SPEC \| -w DIR\] -b BUNDLE)/);
   });
 
+  test.each(['bundle', 'bundle --json'])('%s prints the help of its commands', async (call) => {
+    const { exit, out, err } = await barque(...call.split(' '));
+    expect({ exit, err }).toEqual({ exit: 0, err: '' });
+    expect(out).toMatch(/^Usage: barque bundle build\|/);
+  });
+
+  test.each([
+    ['--yes', 'warning: --yes has no effect on barque spec example\n'],
+    ['--json', 'warning: --json has no effect on barque spec example\n'],
+    ['--lang=fr', 'warning: --lang fr has no effect on barque spec example\n'],
+    ['--lang=zh-CN', ''],
+  ])('%s, which the first release accepted, changes neither the output nor the exit code', async (flag, err) => {
+    expect(await barque('spec', 'example', flag)).toEqual({ exit: 0, out: exampleSpec(presets[0]), err });
+  });
+
   test('--lang zh prints help in Chinese', async () => {
     expect((await barque('--lang', 'zh')).out).toContain('退出码');
     expect((await barque('--help', '--lang=zh')).out).toContain('退出码');
@@ -78,7 +93,6 @@ describe('barque', () => {
     [['apply', 'cluster.yaml', '-b', 'x'], 'unexpected argument cluster.yaml. Did you mean -f cluster.yaml?'],
     [['status', 'prod.barque'], 'Did you mean -w prod.barque?'],
     [['help', 'aply'], 'Did you mean apply?'],
-    [['--lang', 'fr', 'status', '-w', 'x'], '--lang fr: expected en | zh'],
     [['spec', 'check', 'a.yaml', 'b.yaml'], 'b.yaml'],
     [['apply', '--force'], 'unknown option --force'],
     [['apply', '--bundel', 'x'], 'Did you mean --bundle?'],
@@ -88,7 +102,8 @@ describe('barque', () => {
     [['apply', '-f'], '-f needs a value: -f SPEC'],
     [['apply', '-f', '-b', 'x'], '-f needs a value: -f SPEC'],
     [['status'], '-f SPEC or -w DIR is missing'],
-    [['status', '--user', 'lin'], 'unknown option --user'],
+    [['status', '--gone'], 'unknown option --gone'],
+    [['backup', '--user', 'lin'], 'unknown option --user'],
     [['spec', 'check'], 'FILE is missing'],
     [['spec', 'example', '--preset', 'seven'], 'seven'],
     [['kubeconfig', '-w', 'x'], '--user NAME is missing'],
@@ -100,7 +115,6 @@ describe('barque', () => {
     [['certs', 'list', '--within', 'soon', '-w', 'x'], 'soon'],
     [['certs', 'renew', '--only', 'etcd,everything', '-w', 'x'], 'everything'],
     [['export'], '-f SPEC or -w DIR is missing'],
-    [['bundle'], 'a command is missing after bundle'],
     [['bundle', 'sign', 'x'], '--key FILE is missing'],
   ])('%j exits with 64 and prints only the reason, the usage line and a hint at the help, to stderr', async (argv, why) => {
     const { exit, out, err } = await barque(...argv);
@@ -161,6 +175,22 @@ describe('barque spec', () => {
 });
 
 describe('--json', () => {
+  test('plan prints each step with what it needs, its resources and their comparison with the host', async () => {
+    const practice = await practise(1, 0);
+    onTestFinished(() => practice.close());
+    const { hosts, workspace } = practice;
+    await workspace.vault.set('ssh.password', hosts.credentials.password);
+    await workspace.keepSpec(JSON.stringify(practice.spec));
+    const { out } = await barque('plan', '-w', workspace.dir, '-b', hosts.bundle, '--yes', '--json');
+    const { kubernetes, steps } = jsonLines.plan.parse(JSON.parse(out.trimEnd().split('\n').at(-1) ?? ''));
+    expect(kubernetes).toBe(practice.spec.kubernetes.version);
+    const init = steps.find(({ id }) => id === 'init/master-1');
+    expect(init?.needs).not.toEqual([]);
+    expect(init?.resources).toContainEqual({ kind: 'command' });
+    expect(init?.judgements?.map(({ state }) => state)).toContain('unsatisfied');
+    expect([out.includes('PRIVATE KEY'), out.includes(hosts.credentials.password)]).toEqual([false, false]);
+  });
+
   test('prints only lines that docs/json.md describes', async () => {
     const spec = join(dir, 'cluster.yaml');
     const workspace = join(dir, 'kubernetes.barque');

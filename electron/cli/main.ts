@@ -1,13 +1,15 @@
 import { ProblemError } from '../../shared/problems/problem.ts';
 import { UsageError } from './arguments.ts';
 import { readCommandLine, usageOf, WrongCall } from './command-line/program.ts';
+import { programWords } from './command-line/program-words.ts';
 import { openConsole } from './console.ts';
 import { exit, type Exit } from './exit.ts';
 import { languageOf } from './language.ts';
 
 /** Runs the command line and returns its exit code. */
 export async function main(argv: readonly string[], environment: NodeJS.ProcessEnv): Promise<Exit> {
-  const language = languageOf(/--lang[= ](\w+)/.exec(argv.join(' '))?.[1], environment);
+  const lang = /--lang[= ](\w+)/.exec(argv.join(' '))?.[1];
+  const language = languageOf(lang, environment);
   const cancel = new AbortController();
   const interrupt = () => {
     cancel.abort();
@@ -22,6 +24,8 @@ export async function main(argv: readonly string[], environment: NodeJS.ProcessE
       return exit.success;
     }
     words = asked.definition.words.split(' ');
+    const ignored = [...asked.given.ignored, ...(/^(en|zh)/i.test(lang ?? language) ? [] : [`lang ${lang ?? ''}`])];
+    for (const name of ignored) console.note(programWords[language].ignored(`--${name}`, asked.definition.words));
     return await asked.definition.run(asked.given, console, cancel.signal);
   } catch (error) {
     if (error instanceof UsageError) {

@@ -7,10 +7,10 @@ function readerGone(error: NodeJS.ErrnoException): void {
   process.emit('SIGTERM');
 }
 
-/** Runs the command line of this process, and sets its exit code. */
-export async function start(): Promise<void> {
+/** Runs the command line of this process, and sets its exit code. @param command words before its arguments */
+export async function start(...command: readonly string[]): Promise<void> {
   letHeapGrow();
   process.stdout.on('error', readerGone);
   process.stderr.on('error', readerGone);
-  process.exitCode = await main(process.argv.slice(2), process.env);
+  process.exitCode = await main([...command, ...process.argv.slice(2)], process.env);
 }

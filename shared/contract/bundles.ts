@@ -9,9 +9,9 @@ import { path, publicKey } from './scalars.ts';
 export const bundles = {
   /**
    * Reads and checks the manifest; its digest identifies the bundle in acceptances. Everything else about the bundle is computed
-   * from the manifest (shared/bundle).
+   * from the manifest (shared/bundle). Its fields are at the top too, where the first release had them.
    */
-  'bundles.open': call(z.strictObject({ path }), z.strictObject({ manifest: bundleManifest, digest })),
+  'bundles.open': call(z.strictObject({ path }), bundleManifest.extend({ manifest: bundleManifest, digest })),
   /** The keys that signed it, each with whether the operator trusts it. */
   'bundles.signers': call(z.strictObject({ path }), z.array(z.strictObject({ key: publicKey, trusted: z.boolean() }))),
   /** Why its signature is not enough: none if a trusted key signed it, or if it is a practice bundle for a practice cluster. */

@@ -11,6 +11,8 @@ export const sheet = z.strictObject({
 });
 export type Sheet = z.infer<typeof sheet>;
 
+const rows = z.array(z.array(z.string()));
+
 /**
  * Documents that are sent to a customer and come back. Content is transferred as base64, because a browser may run on another
  * machine than the engine.
@@ -45,6 +47,6 @@ export const documents = {
   /** The cells of a workbook's sheets, starting with the first rows. `importWorkbook` (shared/import) reads nodes from them. */
   'documents.readNodes': call(
     z.strictObject({ content: z.base64().max(6_000_000) }),
-    z.strictObject({ sheets: z.array(z.strictObject({ name: z.string(), rows: z.array(z.array(z.string())) })) }),
+    z.strictObject({ sheets: z.array(z.strictObject({ name: z.string(), rows })), rows: rows.describe('of the first sheet') }),
   ),
 };

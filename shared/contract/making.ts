@@ -30,7 +30,8 @@ export const systemOrder = z.strictObject({
 export const packageOrder = z.strictObject({
   /** 1.34.4, or 1.34 for the newest patch version of the catalogue. */
   kubernetes: z.string().regex(/^1\.\d{1,3}(\.\d{1,3})?$/),
-  network: z.enum(networkIds),
+  /** `none` is the first release's name for a bundle without a built-in pod network. */
+  network: z.enum([...networkIds, 'none']).transform((id) => (id === 'none' ? 'manifest' : id)),
   /** Whether to include the registry program, for a spec with a registry on the masters. */
   registry: z.boolean(),
   addOns: z.array(z.enum(addOnIds)).max(addOnIds.length).optional(),

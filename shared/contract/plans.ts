@@ -46,6 +46,10 @@ export const preview = z.discriminatedUnion('type', [
     type: z.literal('plan'),
     /** Findings of the checks: warnings, and blockers that were accepted. */
     warnings: z.array(finding),
+    /** This and the two documents are all pieces together; empty with `piecesOnly`. */
+    steps: z.array(plannedStep),
+    markdown: z.string(),
+    shell: z.string(),
   }),
 ]);
 export type Preview = z.infer<typeof preview>;
@@ -59,6 +63,8 @@ export const plans = {
       accepted: z.array(acceptance),
       /** The language of the runbook; English by default. */
       language: z.enum(['en', 'zh']).optional(),
+      /** Whether the last item leaves out what came in pieces before it. */
+      piecesOnly: z.boolean().optional(),
     }),
     preview,
   ),

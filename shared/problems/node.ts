@@ -100,7 +100,7 @@ export const nodeProblems = {
       ],
     }),
   }),
-  'node.held': kind<{ who: string; run: string; life: string; session: string }>({
+  'node.held': kind<{ who: string; run: string; life: string; session?: string }>({
     retry: true,
     en: (p) => ({
       what: 'Another run is working on this host',
@@ -109,7 +109,7 @@ export const nodeProblems = {
       remedies: [
         'Wait until that run has ended',
         'Or end it where it runs, and try again',
-        ...(p.life === 'alive'
+        ...(p.life === 'alive' && p.session !== undefined
           ? [
               `If its connection was cut off, the host may not notice for two hours: end the session there with \`kill ${p.session}\``,
             ]
@@ -123,7 +123,7 @@ export const nodeProblems = {
       remedies: [
         '等待该运行结束',
         '或在启动该运行的电脑上将其停止，然后重试',
-        ...(p.life === 'alive'
+        ...(p.life === 'alive' && p.session !== undefined
           ? [`如果该连接已经中断，主机可能两小时后才会发现：请在主机上用 \`kill ${p.session}\` 结束该会话`]
           : []),
       ],

@@ -170,7 +170,10 @@ export function engineContract(name: string, open: (folders: { home: string; con
       const sheets = [{ title: 'Hosts', head: ['Name'], rows: [['m1']] }];
       const { name, content } = await engine['documents.workbook']({ name: 'site', sheets }, never);
       expect(name).toBe('site.xlsx');
-      expect(await engine['documents.readNodes']({ content }, never)).toMatchObject({ sheets: [{ rows: [['Name'], ['m1']] }] });
+      expect(await engine['documents.readNodes']({ content }, never)).toMatchObject({
+        rows: [['Name'], ['m1']],
+        sheets: [{ rows: [['Name'], ['m1']] }],
+      });
     });
 
     describe('in practice', () => {
@@ -246,6 +249,8 @@ export function engineContract(name: string, open: (folders: { home: string; con
           if (item.type === 'plan') plans.push(item);
         }
         expect(plans).toHaveLength(1);
+        expect(plans[0]).toHaveProperty('steps.0.id');
+        expect(plans[0]).toHaveProperty('shell', expect.stringContaining('kubeadm init'));
         const { run } = await engine['runs.start']({ dir, spec, accepted: [] }, never);
         expect(await codeOf(engine['runs.start']({ dir, spec, accepted: [] }, never))).toBe('workspace.held');
         const other = await reached.again();

@@ -206,7 +206,7 @@ export function stageEngine(options: StageOptions): Engine {
     'bundles.open': ({ path }) =>
       path.includes('missing')
         ? Promise.reject(new ProblemError(problem('engine.fault', { call: 'bundles.open', reason: path })))
-        : Promise.resolve({ manifest, digest: `sha256:${'0'.repeat(64)}` }),
+        : Promise.resolve({ ...manifest, manifest, digest: `sha256:${'0'.repeat(64)}` }),
     'bundles.signers': () => Promise.resolve([{ key: `ed25519:${'A'.repeat(43)}`, trusted: true }]),
     'bundles.signatureProblems': () => Promise.resolve([]),
     'bundles.verify': async function* (_, signal) {
@@ -219,7 +219,7 @@ export function stageEngine(options: StageOptions): Engine {
     'documents.wordTemplate': () => Promise.resolve({ name: 'delivery.docx', content: '' }),
     'documents.changeSheet': () => Promise.resolve({ name: 'change-sheet.docx', content: '' }),
     'documents.workbook': ({ name }) => Promise.resolve({ name: `${name}.xlsx`, content: '' }),
-    'documents.readNodes': () => Promise.resolve({ sheets: [] }),
+    'documents.readNodes': () => Promise.resolve({ sheets: [], rows: [] }),
     'hosts.survey': async function* ({ dir, spec: text, hosts }: Input<'hosts.survey'>, signal: AbortSignal) {
       const nodes = text === '' ? clusterOf(dir).draft.nodes : parsed(text).nodes;
       const wanted = nodes.filter(({ name }) => hosts === undefined || hosts.includes(name));
@@ -278,7 +278,7 @@ export function stageEngine(options: StageOptions): Engine {
           })),
         })),
       };
-      yield { type: 'plan', warnings: [] };
+      yield { type: 'plan', warnings: [], steps: [], markdown: '', shell: '' };
     },
     'runs.start': async ({ dir }) => Promise.resolve(begin(dir)),
     'runs.verify': async ({ dir }) => Promise.resolve(begin(dir)),

@@ -47,6 +47,7 @@ test('npm pack in a fresh clone builds, and packs the programs and their licence
     'README.zh-CN.md',
     'dist/THIRD-PARTY.txt',
     'dist/barque-desktop.mjs',
+    'dist/barque-web.mjs',
     'dist/barque.mjs',
     'dist/hash-thread.mjs',
     'dist/sbom.json',

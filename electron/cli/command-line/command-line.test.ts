@@ -58,7 +58,6 @@ test.each(languages)('errors for wrong calls, in %s', async (language) => {
     'aply',
     'help aply',
     '-f cluster.yaml',
-    '--lang fr status',
     'certs',
     'certs renwe',
     'apply',
@@ -68,7 +67,7 @@ test.each(languages)('errors for wrong calls, in %s', async (language) => {
     'apply -f -b site.barque',
     'status prod.barque',
     'spec example --preset four',
-    'status --user lin',
+    'backup --user lin',
     'kubeconfig -w prod.barque',
     'bundle build',
     'bundle split site.barque',
@@ -98,6 +97,18 @@ describe('the arguments', () => {
       given('plan', '--file', 'a', '--bundle=b', '--workspace', 'c'),
     );
     expect(given('resume', '-w', 'c', '--skip', 'helm/m1', '--skip', 'helm/m2').skip).toEqual(['helm/m1', 'helm/m2']);
+  });
+
+  test('have no option that the command only tolerates', () => {
+    expect(given('vault', 'status', '-w', 'dir', '--yes', '--local', 'm1')).toEqual(given('vault', 'status', '-w', 'dir'));
+  });
+
+  test.each([
+    ['bundle pack a -o b --size 4G', { split: '4G' }],
+    ['bundle pack a -o b --size 1G --split 4G', { split: '4G' }],
+    ['bundle split a --split 4G', { size: '4G' }],
+  ])('have the size of parts under either name: %s', (call, values) => {
+    expect(readCommandLine(call.split(' '), 'en')).toMatchObject({ given: { values, ignored: [] } });
   });
 
   test('are undefined if they are not given, so that commands set the defaults', () => {

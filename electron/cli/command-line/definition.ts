@@ -8,6 +8,8 @@ import { type OptionDefinition, type OptionName, options } from './options.ts';
 export interface Given {
   readonly operands: readonly string[];
   readonly values: Readonly<Record<string, unknown>>;
+  /** Options that were given, and mean nothing to the command. */
+  readonly ignored: readonly string[];
 }
 
 /** A command: its name, its options and its help. */

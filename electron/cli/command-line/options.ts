@@ -71,7 +71,6 @@ export const options = define({
   lang: {
     value: 'en|zh',
     completes: ['en', 'zh'],
-    strict: true,
     about: { en: "the language (default: the terminal's)", zh: '语言（默认跟随终端）' },
   },
   help: { short: 'h', about: { en: 'show this help', zh: '显示此帮助' } },

@@ -25,6 +25,7 @@ export const programWords = {
     missing: (what: string) => `${what} is missing`,
     valueMissing: (flag: string) => `${flag.split(' ')[0] ?? ''} needs a value: ${flag}`,
     wrongValue: (given: string, expected: string) => `${given}: expected ${expected}`,
+    ignored: (flag: string, words: string) => `warning: ${flag} has no effect on barque ${words}`,
   },
   zh: {
     version,
@@ -46,6 +47,7 @@ export const programWords = {
     missing: (what: string) => `缺少 ${what}`,
     valueMissing: (flag: string) => `${flag.split(' ')[0] ?? ''} 需要一个值：${flag}`,
     wrongValue: (given: string, expected: string) => `${given}：应为 ${expected}`,
+    ignored: (flag: string, words: string) => `警告: ${flag} 对 barque ${words} 不起作用`,
   },
 } as const;
 

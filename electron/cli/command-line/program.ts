@@ -4,6 +4,7 @@ import { widthOf } from '../columns.ts';
 import { UsageError } from '../arguments.ts';
 import { type CommandDefinition, type Given, groups, type NamedOption, optionsOf } from './definition.ts';
 import { definitions } from './definitions.ts';
+import { earlierOptions, withoutEarlier } from './earlier-options.ts';
 import { type OptionDefinition, type OptionName, options } from './options.ts';
 import { programWords, saidOf } from './program-words.ts';
 
@@ -56,11 +57,12 @@ const isCommand = (word: string | undefined): boolean => definitions.some(({ wor
 
 /**
  * Turns `help COMMAND` into `COMMAND --help`. For an unknown command the help option is removed, so that commander reports the
- * command and suggests another.
+ * command and suggests another. `bundle` without a command prints its help, as in the first release.
  */
 function withHelpOfKnown(given: readonly string[]): readonly string[] {
   const words = given[0] === 'help' ? [...given.slice(1), '--help'] : given;
-  const [first = '-'] = words;
+  const [first = '-', second = '-'] = words;
+  if (first === 'bundle' && second.startsWith('-')) return [first, '--help'];
   return first.startsWith('-') || isCommand(first) ? words : words.filter((word) => word !== '--help' && word !== '-h');
 }
 
@@ -211,6 +213,7 @@ function addCommand(
     command.addArgument(new Argument(operandOptional ? `[${named}]` : `<${named}>`));
   }
   for (const option of optionsOf(definition)) command.addOption(optionOf(option, language));
+  for (const name of earlierOptions(definition)) command.addOption(optionOf({ ...options[name], name }, language).hideHelp());
   const lines = examples.map((example) => `  barque ${example}`);
   command.addHelpText('after', `\n${[...(more ? [more[language], ''] : []), say.examples, ...lines].join('\n')}`);
   command.action(() => {
@@ -224,7 +227,7 @@ function addCommand(
         return given === undefined ? [] : [[one.long?.slice(2) ?? '', given]];
       }),
     );
-    found({ definition, given: { operands: command.args, values } });
+    found({ definition, given: { operands: command.args, ...withoutEarlier(definition, values) } });
   });
 }
 

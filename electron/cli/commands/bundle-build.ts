@@ -53,9 +53,11 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
   const inventory = given.for === undefined ? undefined : await readInventory(given.for);
   const { kubernetes = defaultVersion, out, network: wanted, arch: machines = 'amd64', ...rest } = completed(given, inventory);
   if (out === undefined) throw missing('-o FILE', '-o 文件');
-  const network = wanted === undefined ? networkChoices[0].id : networkIds.find((id) => id === wanted);
+  // the first release's `none`: of use only if the pod network is among the images or files that are added
+  const named = wanted === 'none' && (given.image ?? given.file) !== undefined ? 'manifest' : wanted;
+  const network = named === undefined ? networkChoices[0].id : networkIds.find((id) => id === named);
   if (network === undefined) throw wrongValue(`--network ${wanted ?? ''}`, networkIds.join(' | '));
-  if (network === 'manifest' && given.file === undefined) throw missing('--file MANIFEST', '--file 清单');
+  if (wanted === 'manifest' && given.file === undefined) throw missing('--file MANIFEST', '--file 清单');
   const addOns = given['add-on'] ?? [];
   const unknown = addOns.find((name) => !addOnIds.some((id) => id === name));
   if (unknown !== undefined) throw wrongValue(`--add-on ${unknown}`, addOnIds.join(' | '));

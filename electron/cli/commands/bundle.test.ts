@@ -113,6 +113,13 @@ it('refuses to build a bundle without a pod network: no spec could use it', asyn
   expect([code, text]).toEqual([64, expect.stringContaining('--network none: expected flannel')]);
 });
 
+it('takes --network none beside files of the operator, which may be the pod network', async () => {
+  const file = join(dir, 'network.yaml');
+  await writeFile(file, 'apiVersion: v1\nkind: Namespace\nmetadata: { name: network }\n');
+  const order = ['build', '--alone', '--network', 'none', '--file', file, '--cache', join(dir, 'cache')];
+  expect(await barque(...order, '-o', join(dir, 'site.barque'))).toMatchObject({ code: 0 });
+});
+
 it.each([['nonsense'], ['sign', 'x'], ['pack', 'x'], ['split', 'x'], ['verify'], ['build']])(
   'refuses %j and shows the usage',
   async (...args) => {

@@ -2,7 +2,7 @@ import { runbookMarkdown } from '../../../shared/runbook/markdown.ts';
 import { runbookShell } from '../../../shared/runbook/shell.ts';
 import { openBundle } from '../../engine/bundle/bundle.ts';
 import { unsignedAllowed } from '../../engine/bundle/signature/trust.ts';
-import { prepareDeployment } from '../../engine/operations/deployment.ts';
+import { type Deployment, prepareDeployment } from '../../engine/operations/deployment.ts';
 import { openFleet } from '../../engine/hosts/fleet.ts';
 import { plannedSteps } from '../../engine/operations/planned-steps.ts';
 import { missing } from '../arguments.ts';
@@ -11,7 +11,7 @@ import { exit } from '../exit.ts';
 import { planText } from '../plan-text.ts';
 import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
-import { jsonLine } from '../json-lines.ts';
+import { type JsonLine, jsonLine } from '../json-lines.ts';
 
 /**
  * `barque plan`: prints every phase and step with the content or diff of each file and the arguments of each command, or a
@@ -31,8 +31,7 @@ export const plan: Command = async ({ arguments: given, console, signal }) => {
     const practice = workspace.cluster.practice === true;
     if (!practice) warnOfEndOfLife(console, spec.kubernetes.version);
     if (given.json) {
-      const steps = await plannedSteps(deployment, signal);
-      console.print(jsonLine({ type: 'plan', cluster: deployment.plan.cluster, steps }));
+      console.print(jsonLine(await planLine(deployment, signal)));
     } else if (given.shell) {
       console.print(runbookShell(deployment.plan, console.language, await plannedSteps(deployment, signal), practice));
     } else if (given.markdown) {
@@ -45,3 +44,14 @@ export const plan: Command = async ({ arguments: given, console, signal }) => {
     await bundle.close();
   }
 };
+
+async function planLine(deployment: Deployment, signal: AbortSignal): Promise<JsonLine> {
+  const { cluster, kubernetes, steps } = deployment.plan;
+  const planned = new Map((await plannedSteps(deployment, signal)).map((step) => [step.id, step]));
+  const whole = steps.flatMap(({ id, needs, skippable, priority, resources }) => {
+    const step = planned.get(id);
+    const judgements = deployment.judgements.get(id)?.map(({ state, detail }) => ({ state, detail }));
+    return step ? [{ ...step, needs, skippable, priority, resources, judgements }] : [];
+  });
+  return { type: 'plan', cluster, kubernetes, steps: whole };
+}

@@ -49,6 +49,12 @@ test.each(['1.19.16', '1.99.1'])('Kubernetes %s, for which no bundle can be buil
   expect(text).toContain('spec.version-unknown');
 });
 
+test('Kubernetes 1.29, which can be deployed from a bundle made by hand, is valid with a warning', async () => {
+  const { code, text } = await check(sound.replace(defaultVersion, '1.29.1'));
+  expect(code).toBe(0);
+  expect(text).toMatch(/^warning: .*spec\.version-unknown/s);
+});
+
 test('a version that is out of support is valid, with a warning', async () => {
   const { code, text } = await check(sound.replace(defaultVersion, '1.34.4'));
   expect(code).toBe(0);

@@ -2,7 +2,7 @@ import { releaseOf, releases } from '../../../shared/catalog/releases.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { exampleSpec, presets } from '../../../shared/spec/example.ts';
 import { missing, UsageError, wrongValue } from '../arguments.ts';
-import { warnOfEndOfLife } from '../end-of-life.ts';
+import { warn, warnOfEndOfLife } from '../end-of-life.ts';
 import { exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
 import { readSpec } from '../session.ts';
@@ -35,7 +35,12 @@ export const specCheck: Command = async ({ arguments: given, console }) => {
   const { spec } = await readSpec(file);
   const { version } = spec.kubernetes;
   const known = [releases[0], releases.at(-1)].flatMap((release) => (release ? [`1.${release.minor}`] : []));
-  if (releaseOf(version) === undefined) throw new ProblemError(problem('spec.version-unknown', { version, known }));
+  if (releaseOf(version) === undefined) {
+    const unknown = problem('spec.version-unknown', { version, known });
+    // Barque builds no bundle of 1.29, but deploys it from one that was put together by hand
+    if (!version.startsWith('1.29.')) throw new ProblemError(unknown);
+    warn(console, unknown);
+  }
   warnOfEndOfLife(console, version);
   const masters = spec.nodes.filter((n) => n.roles.includes('master')).length;
   const workers = spec.nodes.length - masters;

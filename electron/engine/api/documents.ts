@@ -25,5 +25,8 @@ export const documentCalls = (): Pick<Calls<AbortSignal>, keyof typeof documents
     name: `${name}.xlsx`,
     content: (await workbookOf(sheets)).toString('base64'),
   }),
-  'documents.readNodes': async ({ content }, signal) => ({ sheets: await readWorkbook(Buffer.from(content, 'base64'), signal) }),
+  'documents.readNodes': async ({ content }, signal) => {
+    const sheets = await readWorkbook(Buffer.from(content, 'base64'), signal);
+    return { sheets, rows: sheets[0]?.rows ?? [] };
+  },
 });

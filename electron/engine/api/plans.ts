@@ -58,7 +58,8 @@ export const planCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
           for (let at = 0; at < steps.length; at += piece.steps) put({ type: 'steps', steps: steps.slice(at, at + piece.steps) });
           for (const text of piecesOf(markdown)) put({ type: 'runbook', format: 'markdown', text });
           for (const text of piecesOf(shell)) put({ type: 'runbook', format: 'shell', text });
-          put({ type: 'plan', warnings: [...warnings] });
+          const whole = input.piecesOnly ? { steps: [], markdown: '', shell: '' } : { steps, markdown, shell };
+          put({ type: 'plan', warnings: [...warnings], ...whole });
         });
       } finally {
         await lease.release();

@@ -88,7 +88,8 @@ function Planned() {
   const order = `${round} ${JSON.stringify(accepted)} ${text}`;
   const preview = useStream(
     text === '' ? '' : `${language} ${order}`,
-    (engine, signal) => withWholePlan(engine['plans.preview']({ dir, spec: text, accepted: [...accepted], language }, signal)),
+    (engine, signal) =>
+      withWholePlan(engine['plans.preview']({ dir, spec: text, accepted: [...accepted], language, piecesOnly: true }, signal)),
     (item) => {
       if (item.type === 'doing') setDoing(item.what);
       else if (item.type === 'question') store.getState().ask(item.question);
