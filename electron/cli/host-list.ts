@@ -1,22 +1,24 @@
-import { readFile } from 'node:fs/promises';
 import { assumptions } from '../../shared/import/assumed.ts';
 import { decodeFile } from '../../shared/import/decode-file.ts';
 import { clusterFields } from '../../shared/import/found.ts';
-import { reasons, subjects } from '../../shared/import/left.ts';
-import { importText, importWorkbook, refused } from '../../shared/import/nodes.ts';
+import { codeOfLeft, reasons, subjects } from '../../shared/import/left.ts';
+import { importText, importWorkbook, listTooLarge, refused } from '../../shared/import/nodes.ts';
 import type { Imported } from '../../shared/import/rows.ts';
 import type { Language } from '../../shared/model/language.ts';
+import { limits } from '../../shared/model/limits.ts';
 import { problem, ProblemError } from '../../shared/problems/problem.ts';
 import { readWorkbook } from '../engine/documents/read-workbook.ts';
+import { readWithin } from '../engine/files/read-within.ts';
 import { tableOf } from './columns.ts';
 
 /** Reads a file with hosts, in any format that the window imports. @throws {ProblemError} `import.*` */
 export async function readHostList(path: string, signal: AbortSignal): Promise<Imported> {
-  const content = await readFile(path, { signal }).catch((error: unknown) => {
+  const content = await readWithin(path, limits.fileBytes, signal).catch((error: unknown) => {
     signal.throwIfAborted();
     const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);
     throw new ProblemError(problem('import.unreadable', { at: path, reason }));
   });
+  if ('size' in content) throw new ProblemError(listTooLarge(content.size));
   const decoded = decodeFile(content);
   if ('isWorkbook' in decoded) return importWorkbook(await readWorkbook(content, signal));
   return 'refused' in decoded ? refused(decoded.refused) : importText(decoded.text);
@@ -34,8 +36,10 @@ export function importSummary({ nodes, settings, assumed, left }: Imported, lang
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
   const leftOut = [...new Set(left.map(({ why }) => why))].map((why) => {
-    const names = left.flatMap((one) => (one.why === why ? [`${subjects[one.what][language]} ${one.name}`] : []));
-    return `${reasons[why][language]}${say.colon}${names.join(', ')}`;
+    const these = left.filter((one) => one.why === why);
+    const names = these.map(({ what, name }) => `${subjects[what][language]} ${name}`);
+    const [code] = these.flatMap((one) => codeOfLeft(one) ?? []);
+    return `${reasons[why][language]}${say.colon}${names.join(', ')}${code === undefined ? '' : ` [${code}]`}`;
   });
   const lines = [
     ...section(

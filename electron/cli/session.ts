@@ -1,15 +1,16 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeFile } from '../../shared/import/decode-file.ts';
+import { limits } from '../../shared/model/limits.ts';
 import { maxTimeoutFactor, timeoutFactor } from '../../shared/model/timeout-factor.ts';
 import type { ClusterSpec } from '../../shared/schema/cluster-spec.ts';
 import { problem, ProblemError } from '../../shared/problems/problem.ts';
-import { specYaml } from '../../shared/spec/parse.ts';
+import { type SpecOrigin, specYaml } from '../../shared/spec/parse.ts';
 import { cutLine } from '../engine/transport/evidence.ts';
+import { readWithin } from '../engine/files/read-within.ts';
 import { openReach, type Reaching } from '../engine/hosts/reach.ts';
 import type { DeployOrder } from '../engine/journal/order-schema.ts';
 import { latestDeployOrder } from '../engine/journal/run-order.ts';
-import { specIn } from '../engine/workspace/spec-text.ts';
+import { admitSpec, specIn } from '../engine/workspace/spec-text.ts';
 import { takeCopy } from '../engine/vault/take-copy.ts';
 import { readSecrets } from '../engine/vault/secrets-file.ts';
 import { createWorkspace, defaultWorkspace, openWorkspace, type Workspace } from '../engine/workspace/workspace.ts';
@@ -43,15 +44,17 @@ const questions = {
 };
 
 /** Reads a spec file. @throws {ProblemError} `spec.*` */
-export async function readSpec(file: string): Promise<{ spec: ClusterSpec; yaml: string }> {
-  const content = await readFile(file).catch((error: unknown) => {
+export async function readSpec(file: string, origin: SpecOrigin = 'new'): Promise<{ spec: ClusterSpec; yaml: string }> {
+  const content = await readWithin(file, limits.fileBytes).catch((error: unknown) => {
     const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);
     throw new ProblemError(problem('spec.unreadable', { path: file, reason }));
   });
+  if ('size' in content)
+    throw new ProblemError(problem('spec.too-large', { bytes: content.size, limit: limits.fileBytes, what: 'file' }));
   // PowerShell writes UTF-16 where output is redirected into a file
   const decoded = decodeFile(content);
   const yaml = 'text' in decoded ? decoded.text : content.toString('utf8');
-  return { spec: specIn(yaml), yaml: specYaml(yaml) };
+  return { spec: specIn(yaml, origin), yaml: specYaml(yaml) };
 }
 
 /** Opens the workspace, or creates it if `create` is set, and prepares connecting to its hosts. */
@@ -104,7 +107,7 @@ export async function givenWorkspace(given: Arguments, create = false): Promise<
   if (create && given.file !== undefined) return (await openSpecAndWorkspace(given, true)).workspace;
   if (given.workspace !== undefined) return await openWorkspace(given.workspace);
   if (given.file === undefined) throw missing('-f SPEC or -w DIR', '-f 配置 或 -w 目录');
-  return await openWorkspace(defaultWorkspace(given.file, (await readSpec(given.file)).spec.name));
+  return await openWorkspace(defaultWorkspace(given.file, (await readSpec(given.file, 'stored')).spec.name));
 }
 
 /** The given spec, or that of the given workspace. @throws {ProblemError} `spec.*`, `workspace.*` */
@@ -119,13 +122,16 @@ async function openSpecAndWorkspace(given: Arguments, create: boolean): Promise<
     const yaml = await workspace.readSpec();
     return { workspace, spec: specIn(yaml), yaml };
   }
-  const { spec, yaml } = await readSpec(given.file);
+  // it may be the file that an earlier release has applied
+  const { spec, yaml } = await readSpec(given.file, 'stored');
   const dir = given.workspace ?? defaultWorkspace(given.file, spec.name);
   try {
-    return { workspace: await openWorkspace(dir), spec, yaml };
+    const workspace = await openWorkspace(dir);
+    return { workspace, spec: await admitSpec(spec, workspace), yaml };
   } catch (error) {
     const missing = error instanceof ProblemError && error.problems[0].code === 'workspace.missing';
     if (!missing || !create) throw error;
+    await admitSpec(spec);
     return { workspace: await createWorkspace(dir, spec.name, { spec: yaml }), spec, yaml };
   }
 }

@@ -1,6 +1,7 @@
 import { endpointChoices, endpointIds, networkChoices, networkIds, registryIds } from '../components/chosen.ts';
 import { nothingTyped } from '../components/fields.ts';
 import { z } from 'zod';
+import { limits } from '../model/limits.ts';
 import { digest, secretName } from '../model/scalars.ts';
 
 /** Text as it was typed, not checked yet. Empty if the field was not used. */
@@ -127,7 +128,7 @@ export const draft = z.strictObject({
   etcd: z.enum(['external', 'stacked']),
   access: accessDraft,
   bastion: bastionDraft.optional(),
-  nodes: z.array(nodeDraft).max(2000),
+  nodes: z.array(nodeDraft).max(limits.nodes),
   /** Includes the settings of every kind of endpoint (shared/components). */
   endpoint: z.object({ kind: z.enum(endpointIds), address: typed, port: typed }).catchall(typed),
   network: z.strictObject({ podSubnet: typed, serviceSubnet: typed, nodePorts: typed, dnsDomain: typed }).catchall(typed),

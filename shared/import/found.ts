@@ -4,9 +4,6 @@ import type { Problem } from '../problems/problem.ts';
 import type { Assumption } from './assumed.ts';
 import type { Left } from './left.ts';
 
-/** The largest number of hosts in a list. */
-export const mostNodes = 1000;
-
 export type Roles = NodeDraft['roles'];
 
 /** How a list says to log in to a host. Its secrets are kept separate from everything that a draft stores. */

@@ -1,5 +1,6 @@
 import type { TextFormat } from './format.ts';
-import { mostNodes, type FoundHost } from './found.ts';
+import { limits } from '../model/limits.ts';
+import type { FoundHost } from './found.ts';
 import { left, type Left } from './left.ts';
 
 const ipv4 = /^\d{1,3}(\.\d{1,3}){3}$/;
@@ -63,6 +64,6 @@ export const hostsFile: TextFormat = {
       notes.push(left('host', `${names[0] ?? ''} (${address})`, why));
       return [];
     });
-    return { hosts: hosts.slice(0, mostNodes + 1), left: notes, problems: [] };
+    return { hosts: hosts.slice(0, limits.nodes + 1), left: notes, problems: [] };
   },
 };

@@ -1,5 +1,6 @@
 import type { Assumption } from './assumed.ts';
-import { mostNodes, type Roles } from './found.ts';
+import { limits } from '../model/limits.ts';
+import type { Roles } from './found.ts';
 import { left, type Left, type Reason } from './left.ts';
 import { dutiesOf, isControlNode, isMasterByName, isVague, rolesIn, saysMaster, type Duty } from './roles.ts';
 
@@ -39,7 +40,7 @@ export class Inventory {
 
   /** Whether another host may be added. */
   get full(): boolean {
-    return this.hosts.size > mostNodes;
+    return this.hosts.size > limits.nodes;
   }
 
   /** A group and all groups below it. Groups in a circle are visited once. */

@@ -1,4 +1,5 @@
 import type { Words } from '../model/language.ts';
+import type { ProblemCode } from '../problems/problem.ts';
 
 /** The reasons why something in a list was not imported, or not unchanged. */
 export const reasons = {
@@ -82,6 +83,17 @@ export interface Left {
   readonly name: string;
   readonly why: Reason;
 }
+
+const codes: Partial<Record<Reason, ProblemCode>> = {
+  'not-understood': 'import.not-understood',
+  'key-file': 'import.key-file',
+  encrypted: 'import.encrypted',
+  computed: 'import.encrypted',
+};
+
+/** The problem code of what was left out, if it has one. It is no problem of the import, which a problem would stop. */
+export const codeOfLeft = ({ what, why }: Left): ProblemCode | undefined =>
+  what === 'column' && why === 'unused' ? 'import.column-unknown' : codes[why];
 
 /** The maximum length of a name. */
 const longest = 120;

@@ -151,7 +151,7 @@ describe('any imported text', () => {
   });
 
   test('a huge list is limited', () => {
-    expect(importText('n 10.0.0.1\n'.repeat(5000)).problems.map(({ code }) => code)).toContain('import.too-large');
+    expect(importText('n 10.0.0.1\n'.repeat(5001)).problems.map(({ code }) => code)).toContain('import.too-large');
     expect(importText('x'.repeat(3_000_000)).problems.map(({ code }) => code)).toEqual(['import.too-large']);
     expect(importText('a[1-999]b[1-999]c[1-999] 10.0.0.1').nodes.length).toBeLessThanOrEqual(1);
     const bomb = `x0: &x0 { hosts: { a: } }\n${Array.from({ length: 40 }, (_, i) => `x${i + 1}: &x${i + 1} { children: { p: *x${i}, q: *x${i} } }`).join('\n')}`;

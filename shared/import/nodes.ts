@@ -1,4 +1,5 @@
 import type { NodeDraft } from '../draft/draft.ts';
+import { limits } from '../model/limits.ts';
 import type { FileKind } from '../problems/file-kinds.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { withPlainSpaces } from '../text/pasted.ts';
@@ -11,16 +12,13 @@ import { hostsOfTable } from './table/table.ts';
 import { isNested, isStructured, isTemplate } from './unusable.ts';
 import { isMap, readDocuments, textOf, under } from './yaml.ts';
 
-/** In characters. */
-export const mostText = 2_097_152;
-
 /**
  * Reads a list of nodes in any format of `formats.ts`. Never throws: what cannot be read is reported.
  * @param taken rows that are in the table already
  */
 export function importText(text: string, taken: readonly NodeDraft[] = []): Imported {
-  if (text.length > mostText)
-    return refused(undefined, problem('import.too-large', { size: text.length, limit: mostText, what: 'text' }));
+  if (text.length > limits.listCharacters)
+    return refused(undefined, problem('import.too-large', { size: text.length, limit: limits.listCharacters, what: 'text' }));
   const plain = asPasted(text);
   const documents = documentsIn(plain);
   if ('problem' in documents) return refused(undefined, documents.problem);
@@ -31,6 +29,10 @@ export function importText(text: string, taken: readonly NodeDraft[] = []): Impo
   const lost = plain.includes('\uFFFD') ? [problem('import.encoding', {})] : [];
   return { ...withoutPastedSecrets(imported, text), problems: [...lost, ...imported.problems] };
 }
+
+/** The problem of a file that is not read because of its size in bytes. */
+export const listTooLarge = (size: number): Problem =>
+  problem('import.too-large', { size, limit: limits.fileBytes, what: 'file' });
 
 /** Leaves out the passwords that pasting may have changed, or that `asPasted` has: a wrong one may lock the account. */
 function withoutPastedSecrets(imported: Imported, text: string): Imported {

@@ -6,9 +6,9 @@ import { problem, type Problem } from '../problems/problem.ts';
 import type { Assumed, Assumption } from './assumed.ts';
 import { isIpv6 } from './table/address.ts';
 import { wrongCell } from './table/cell.ts';
+import { limits } from '../model/limits.ts';
 import {
   endpointOf,
-  mostNodes,
   type Found,
   type FoundBastion,
   type FoundColumns,
@@ -59,7 +59,8 @@ export function importedFrom(kind: FileKind | undefined, found: Found, taken: re
   const inside = others.length < found.hosts.length ? found.hosts.filter((host) => !others.includes(host)) : found.hosts;
   const outside = inside === found.hosts ? [] : others;
   const vips = outside.filter((host) => otherDuty(host) === 'vip' && host.address);
-  const hosts = withRoles(inside.slice(0, mostNodes)).map(withoutIpv6);
+  const room = Math.max(0, limits.nodes - taken.length);
+  const hosts = withRoles(inside.slice(0, room)).map(withoutIpv6);
   const keys = freeKeys(taken, hosts.length);
   const common = mostShared(hosts);
   const rows = hosts.map((host, i) => ({ host, key: keys[i] ?? `n${i}` }));
@@ -91,7 +92,7 @@ export function importedFrom(kind: FileKind | undefined, found: Found, taken: re
         .filter((host) => !vips.includes(host))
         .map((host) => left('host', host.name ?? '', otherDuty(host) ?? 'no-role')),
       ...inside
-        .slice(0, mostNodes)
+        .slice(0, room)
         .flatMap((host, i) => ipv6Of(host).map((address) => left('host', `${table[i]?.name ?? ''} (${address})`, 'ipv6'))),
       ...unsettled,
       ...otherBastions.map(({ address }) => left('host', address, 'bastion')),
@@ -106,7 +107,7 @@ export function importedFrom(kind: FileKind | undefined, found: Found, taken: re
       ...wrong,
       ...(nameless.length > 0 ? [problem('import.no-address', { nodes: nameless.slice(0, 20) })] : []),
       ...(hosts.length < inside.length
-        ? [problem('import.too-large', { size: found.hosts.length, limit: mostNodes, what: 'nodes' })]
+        ? [problem('import.too-large', { size: taken.length + found.hosts.length, limit: limits.nodes, what: 'nodes' })]
         : wrong.length === 0 && isEmpty({ ...imported, problems: [] })
           ? [problem('import.no-nodes', { rows: 0 })]
           : []),

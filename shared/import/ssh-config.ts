@@ -1,5 +1,6 @@
 import type { TextFormat } from './format.ts';
-import { loginOf, mostNodes, type FoundBastion, type FoundHost } from './found.ts';
+import { limits } from '../model/limits.ts';
+import { loginOf, type FoundBastion, type FoundHost } from './found.ts';
 import { left, type Left } from './left.ts';
 import { hopOf, hopOfCommand } from './proxy.ts';
 
@@ -21,21 +22,22 @@ export const sshConfig: TextFormat = {
   read: (text) => {
     const notes: Left[] = [];
     const blocks = blocksOf(text, notes);
-    const names = [...new Set(blocks.flatMap((block) => namesOf(block, notes)))].slice(0, mostNodes + 1);
-    const found = new Map(names.map((name) => [name, hostOf(name, blocks)] as const));
-    const general = blocks.filter(({ patterns }) => patterns.some(isPattern)).slice(0, mostNodes);
+    const names = [...new Set(blocks.flatMap((block) => namesOf(block, notes)))].slice(0, limits.nodes + 1);
+    const blocksFor = indexOf(blocks);
+    const found = new Map(names.map((name) => [name, hostOf(name, blocksFor(name))] as const));
+    const general = blocks.filter(({ patterns }) => patterns.some(isPattern)).slice(0, limits.nodes);
     // hosts that are not listed may be behind a jump host that is
     const ofPatterns = general.flatMap(({ options }) => jumpOf((key) => options.get(key)) ?? []);
     const jumps = [
       ...[...found.values()].flatMap(({ jump }) => jump ?? []),
-      ...ofPatterns.filter(({ address }) => names.length === 0 || hostNamed(address, blocks) !== undefined),
+      ...ofPatterns.filter(({ address }) => names.length === 0 || hostNamed(address, blocksFor(address)) !== undefined),
     ];
-    const through = new Set(jumps.map(({ address }) => hostNamed(address, blocks)?.host.at));
+    const through = new Set(jumps.map(({ address }) => hostNamed(address, blocksFor(address))?.host.at));
     const nodes = [...found].filter(([, { host }]) => !through.has(host.at));
     // the jump host of a pattern is none for listed hosts that are reached without it
     const isForNodes = (jump: FoundBastion) => nodes.length === 0 || !ofPatterns.includes(jump);
     const bastions = jumps.filter(isForNodes).map((jump): FoundBastion => {
-      const listed = hostNamed(jump.address, blocks)?.host;
+      const listed = hostNamed(jump.address, blocksFor(jump.address))?.host;
       return listed === undefined
         ? jump
         : { ...jump, address: listed.address ?? '', port: jump.port ?? listed.port, login: jump.login ?? listed.login };
@@ -100,6 +102,17 @@ function hostOf(name: string, blocks: readonly Block[]): { host: FoundHost; jump
     },
     jump: jumpOf(option),
   };
+}
+
+/** Finds the blocks that may fit a name, in their order: comparing thousands of names with all blocks takes a minute. */
+function indexOf(blocks: readonly Block[]): (name: string) => Block[] {
+  const byName = new Map<string, Block[]>();
+  for (const block of blocks)
+    for (const key of new Set(block.patterns.map((one) => (isPattern(one) ? '*' : one.toLowerCase()))))
+      if (byName.get(key)?.push(block) === undefined) byName.set(key, [block]);
+  const place = new Map(blocks.map((block, at) => [block, at]));
+  return (name) =>
+    [name.toLowerCase(), '*'].flatMap((key) => byName.get(key) ?? []).sort((a, b) => (place.get(a) ?? 0) - (place.get(b) ?? 0));
 }
 
 /** The jump host that these options name. */

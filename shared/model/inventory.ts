@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { limits } from './limits.ts';
 import { arch, packageChoice, semver } from './scalars.ts';
 
 const text = z.string().max(256);
@@ -24,6 +25,6 @@ export const inventory = z.strictObject({
   network: z.string().regex(/^[a-z][a-z0-9-]{0,31}$/),
   /** OS packages that the spec requests. */
   packages: z.array(packageChoice).max(1000).default([]),
-  hosts: z.array(inventoryHost).min(1).max(5000),
+  hosts: z.array(inventoryHost).min(1).max(limits.nodes),
 });
 export type Inventory = z.infer<typeof inventory>;

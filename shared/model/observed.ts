@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { limits } from './limits.ts';
 
 // The state of a cluster as its hosts reported it. Text from hosts is limited and parsed, and never used as a name.
 
@@ -81,6 +82,6 @@ export type HostView = z.infer<typeof hostView>;
 export const observed = z.strictObject({
   /** Milliseconds since the epoch, by the operator's clock. */
   at: z.number().int(),
-  hosts: z.array(hostView).max(5000),
+  hosts: z.array(hostView).max(limits.nodes),
 });
 export type Observed = z.infer<typeof observed>;

@@ -111,6 +111,66 @@ export const importProblems = {
       remedies: ['更正范围，或每个节点写一行'],
     }),
   }),
+  'import.not-understood': kind<{ at: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A part of the list was not understood and was left out',
+      found: `${at(p.at)} (not shown: it may be a secret)`,
+      expected: 'a header that names the columns: name, address, port, role, user, password',
+      remedies: ['Add a header row, or type what is missing into the table'],
+    }),
+    zh: (p) => ({
+      what: '列表中有无法识别的内容，已忽略',
+      found: `${atZh(p.at)}（不显示内容：可能是机密）`,
+      expected: '标明各列的表头：名称、地址、端口、角色、用户名、密码',
+      remedies: ['添加表头，或在表格中补充缺少的内容'],
+    }),
+  }),
+  'import.column-unknown': kind<{ at: string; found: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An unknown column of the list was left out',
+      found: `${at(p.at)}: ${p.found}`,
+      expected: 'columns such as name, address, port, role, user, password, labels',
+      remedies: ['If the column is needed, rename it'],
+    }),
+    zh: (p) => ({
+      what: '列表中有无法识别的列，已忽略',
+      found: `${atZh(p.at)}：${p.found}`,
+      expected: '名称、地址、端口、角色、用户名、密码、标签等列',
+      remedies: ['如需要该列，请修改列名'],
+    }),
+  }),
+  'import.key-file': kind<{ at: string; path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The private key is in a separate file',
+      found: `${at(p.at)}: ${p.path}`,
+      expected: "the key in this cluster's vault",
+      remedies: [`Enter the content of ${p.path} as the key of the login`],
+    }),
+    zh: (p) => ({
+      what: '私钥在单独的文件中',
+      found: `${atZh(p.at)}：${p.path}`,
+      expected: '私钥保存在本集群的凭据库中',
+      remedies: [`将 ${p.path} 的内容填入登录私钥`],
+    }),
+  }),
+  'import.encrypted': kind<{ at: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A value that Ansible decrypts or computes was left out',
+      found: at(p.at),
+      expected: 'a plain value',
+      remedies: ['Type it in: passwords go straight into the vault'],
+    }),
+    zh: (p) => ({
+      what: '有一个值由 Ansible 加密或计算得出，已忽略',
+      found: atZh(p.at),
+      expected: '普通的值',
+      remedies: ['请手动输入：密码会直接存入凭据库'],
+    }),
+  }),
   'import.refused': kind<{ kind: FileKind }>({
     retry: false,
     en: ({ kind }) => ({

@@ -25,18 +25,33 @@ export const specProblems = {
       remedies: ['检查路径', { cli: '生成一个：barque spec new' }],
     }),
   }),
-  'spec.too-large': kind<{ bytes: number; limit: number }>({
+  'spec.too-many-nodes': kind<{ path: string; nodes: number; limit: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The spec has too many nodes',
+      found: `${p.path}: ${p.nodes} nodes`,
+      expected: `at most ${p.limit}, the most that Kubernetes supports`,
+      remedies: ['Divide the nodes among several clusters'],
+    }),
+    zh: (p) => ({
+      what: '配置中的节点过多',
+      found: `${p.path}：${p.nodes} 个节点`,
+      expected: `最多 ${p.limit} 个（Kubernetes 支持的上限）`,
+      remedies: ['将节点分到多个集群中'],
+    }),
+  }),
+  'spec.too-large': kind<{ bytes: number; limit: number; what?: 'file' }>({
     retry: false,
     en: (p) => ({
       what: 'The file is too large for a spec',
-      found: `${p.bytes} characters`,
+      found: `${p.bytes} ${p.what === 'file' ? 'bytes' : 'characters'}`,
       expected: `at most ${p.limit}`,
       remedies: ['Check that this is the right file'],
     }),
     zh: (p) => ({
       what: '配置文件过大',
-      found: `${p.bytes} 个字符`,
-      expected: `最多 ${p.limit} 个字符`,
+      found: `${p.bytes} ${p.what === 'file' ? '字节' : '个字符'}`,
+      expected: `最多 ${p.limit} ${p.what === 'file' ? '字节' : '个字符'}`,
       remedies: ['检查是否选对了文件'],
     }),
   }),

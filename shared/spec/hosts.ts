@@ -2,7 +2,7 @@ import { load } from 'js-yaml';
 import { z } from 'zod';
 import { access, type ClusterSpec, endpoint, nodeSpec, registry } from '../schema/cluster-spec.ts';
 import { ProblemError } from '../problems/problem.ts';
-import { parseSpec, specYaml } from './parse.ts';
+import { isPastLimit, parseSpec, specYaml } from './parse.ts';
 
 /** The part of a spec that is needed to connect to its hosts and probe them. */
 export interface SpecHosts extends Pick<ClusterSpec, 'access' | 'nodes' | 'storage'> {
@@ -24,6 +24,7 @@ const rows = z.object({
 export function hostsOf(text: string): SpecHosts {
   const parsed = parseSpec(text);
   if ('spec' in parsed) return parsed.spec;
+  if (isPastLimit(parsed.problems[0])) throw new ProblemError(parsed.problems[0]);
   const read = rows.safeParse(documentIn(specYaml(text)));
   const nodes = read.success
     ? read.data.nodes.flatMap((row) => {

@@ -1,27 +1,31 @@
 import { load, YAMLException } from 'js-yaml';
+import { z } from 'zod';
+import { limits } from '../model/limits.ts';
 import { clusterSpec, type ClusterSpec } from '../schema/cluster-spec.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { artifactsIn, linesOf, repairedYaml } from '../text/pasted.ts';
 import { explainIssues } from './issues.ts';
-import { rules } from './rules.ts';
+import { basicRules, nodeLimit, rules } from './rules.ts';
 
-/** Much longer than the spec of a thousand nodes. */
-const limit = 1_048_576;
+const limit = limits.specCharacters;
 const mostArtifacts = 5;
 
 export type ParsedSpec = { readonly spec: ClusterSpec } | { readonly problems: readonly [Problem, ...Problem[]] };
+
+/** A stored spec may be from an earlier release, and is not held to `laterRules`. */
+export type SpecOrigin = 'new' | 'stored';
 
 /**
  * Parses a spec in three stages: YAML; the schema, which fills in defaults; and rules between several settings. Returns every
  * problem of the first stage that fails, each with its path, the value found and what is allowed. Pasted characters that may be
  * the cause come first.
  */
-export function parseSpec(text: string): ParsedSpec {
+export function parseSpec(text: string, origin: SpecOrigin = 'new'): ParsedSpec {
   if (text.length > limit) return { problems: [problem('spec.too-large', { bytes: text.length, limit })] };
-  const asWritten = parseAsWritten(text);
-  if ('spec' in asWritten) return asWritten;
+  const asWritten = parseAsWritten(text, origin);
+  if ('spec' in asWritten || isPastLimit(asWritten.problems[0])) return asWritten;
   const repaired = repairedYaml(text);
-  const parsed = repaired === linesOf(text).join('\n') ? asWritten : parseAsWritten(repaired);
+  const parsed = repaired === linesOf(text).join('\n') ? asWritten : parseAsWritten(repaired, origin);
   if ('spec' in parsed) return parsed;
   const [first, ...more] = artifactsIn(repaired)
     .slice(0, mostArtifacts)
@@ -31,9 +35,14 @@ export function parseSpec(text: string): ParsedSpec {
 
 /** The YAML that `parseSpec` reads, for other readers of the same text. A spec that is valid as it is written is never repaired. */
 export const specYaml = (text: string): string =>
-  text.length > limit || 'spec' in parseAsWritten(text) ? text : repairedYaml(text);
+  text.length > limit || 'spec' in parseAsWritten(text, 'stored') ? text : repairedYaml(text);
 
-function parseAsWritten(text: string): ParsedSpec {
+/** Whether a text was refused for its size, so that nothing else should try to read it. */
+export const isPastLimit = ({ code }: Problem): boolean => code === 'spec.too-large' || code === 'spec.too-many-nodes';
+
+const withNodes = z.object({ nodes: z.array(z.unknown()) });
+
+function parseAsWritten(text: string, origin: SpecOrigin): ParsedSpec {
   let document: unknown;
   try {
     // Aliases can turn a small text into a huge document, and a spec does not need them.
@@ -41,8 +50,11 @@ function parseAsWritten(text: string): ParsedSpec {
   } catch (error) {
     return { problems: [syntax(error)] };
   }
+  const [tooMany] = origin === 'new' ? nodeLimit(withNodes.safeParse(document).data?.nodes.length ?? 0) : [];
+  if (tooMany) return { problems: [tooMany] };
   const parsed = clusterSpec.safeParse(document);
-  const [first, ...more] = parsed.success ? rules(parsed.data) : explainIssues(parsed.error.issues, document);
+  const check = origin === 'new' ? rules : basicRules;
+  const [first, ...more] = parsed.success ? check(parsed.data) : explainIssues(parsed.error.issues, document);
   if (first) return { problems: [first, ...more] };
   if (!parsed.success) throw new Error('a refused spec has an issue');
   return { spec: parsed.data };

@@ -3,13 +3,23 @@ import type { ClusterSpec } from '../schema/cluster-spec.ts';
 import { portsOf } from '../needs/ports.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { contains, overlaps } from '../model/cidr.ts';
+import { limits } from '../model/limits.ts';
 import { directories } from './directories.ts';
 import { apiPort, defaultStorage, resolveStorage } from './resolve.ts';
 import { written } from './shape.ts';
 import { contradictions } from './site-settings.ts';
 
 /** Rules between several settings of a spec that can be checked without any host. */
-export const rules = (spec: ClusterSpec): Problem[] =>
+export const rules = (spec: ClusterSpec): Problem[] => [...basicRules(spec), ...laterRules(spec)];
+
+/** Rules that a released version did not have for settings that it had. What is stored in a workspace may break them. */
+export const laterRules = (spec: ClusterSpec): Problem[] => [...nodeLimit(spec.nodes.length), ...contradictions(spec)];
+
+export const nodeLimit = (nodes: number): Problem[] =>
+  nodes > limits.nodes ? [problem('spec.too-many-nodes', { path: 'nodes', nodes, limit: limits.nodes })] : [];
+
+/** Rules that every spec keeps, also a stored one. */
+export const basicRules = (spec: ClusterSpec): Problem[] =>
   [
     roles,
     duplicates,
@@ -29,7 +39,6 @@ export const rules = (spec: ClusterSpec): Problem[] =>
     algorithm,
     autoRenewal,
     inlineSecrets,
-    contradictions,
   ].flatMap((rule) => rule(spec));
 
 function roles({ nodes }: ClusterSpec): Problem[] {

@@ -78,7 +78,7 @@ export const knownHostsRemove: Command = async ({ arguments: given, console }) =
 
 /** The hosts of the workspace's spec, as `[address]:port`; empty without a valid spec. */
 async function hostsOf(workspace: Workspace): Promise<string[]> {
-  const parsed = parseSpec(await workspace.readSpec().catch(() => ''));
+  const parsed = parseSpec(await workspace.readSpec().catch(() => ''), 'stored');
   if (!('spec' in parsed)) return [];
   const { spec } = parsed;
   const nodes = spec.nodes.map((node) => resolveNode(spec, node));

@@ -1,6 +1,6 @@
 import type { NewOrder } from '../journal/order-schema.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { specIn } from '../workspace/spec-text.ts';
+import { admitSpec, specIn } from '../workspace/spec-text.ts';
 import { takeLease } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { EngineState } from './engine-state.ts';
@@ -18,7 +18,7 @@ export async function beginRun(
   order: NewOrder,
   timeoutFactor?: number,
 ): Promise<{ run: string }> {
-  const spec = specIn(order.spec);
+  const spec = await admitSpec(specIn(order.spec), workspace);
   // a run without its secrets would fail at once
   if ((await workspace.vault.state()) === 'locked') throw new ProblemError(problem('vault.locked', { path: workspace.dir }));
   const inProcess = await practiceHosts.reachable(workspace);

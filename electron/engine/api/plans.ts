@@ -7,7 +7,7 @@ import { openBundle } from '../bundle/bundle.ts';
 import { prepareDeployment } from '../operations/deployment.ts';
 import { withFleet } from '../hosts/fleet.ts';
 import { plannedSteps } from '../operations/planned-steps.ts';
-import { specIn } from '../workspace/spec-text.ts';
+import { admitSpec, specIn } from '../workspace/spec-text.ts';
 import { takeLease } from '../workspace/lease.ts';
 import { bundleOf } from './bundle-of.ts';
 import type { EngineState } from './engine-state.ts';
@@ -25,7 +25,7 @@ export const planCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
   const preview = async (input: Input<'plans.preview'>, put: (item: Preview) => void, signal: AbortSignal): Promise<void> => {
     const { accepted } = input;
     const workspace = await engine.clusters.of(input.dir);
-    const spec = specIn(input.spec);
+    const spec = await admitSpec(specIn(input.spec), workspace);
     const doing = (what: Extract<Preview, { type: 'doing' }>['what']) => put({ type: 'doing', what });
     const bundle = await openBundle(await bundleOf(workspace), signal);
     try {

@@ -38,7 +38,7 @@ const operationOf = async (workspace: Workspace, run: string): Promise<RunSummar
 async function orderedBy(workspace: Workspace, run: string): Promise<NonNullable<ClusterSummary['run']>['ordered']> {
   const order = await readRunOrder(workspace, run).catch(() => undefined);
   if (order?.operation !== 'deploy') return undefined;
-  const parsed = parseSpec(order.spec);
+  const parsed = parseSpec(order.spec, 'stored');
   if (!('spec' in parsed)) return undefined;
   const { accepted, manifest } = order;
   return { settings: settingsRevision(parsed.spec, accepted), ...(manifest !== undefined && { manifest }) };

@@ -1,7 +1,8 @@
 import { configure, Uint8ArrayReader, ZipReader } from '@zip.js/zip.js';
+import { limits } from '../../../shared/model/limits.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 
-const most = { file: 4_194_304, unpacked: 33_554_432, entries: 200 };
+const most = { file: limits.fileBytes, unpacked: 33_554_432, entries: 200 };
 
 /**
  * Unpacks an Office document with size limits before anything else reads it, so that a small file cannot expand to a huge one.

@@ -1,10 +1,11 @@
 import readSheets from 'read-excel-file/node';
+import { limits } from '../../../shared/model/limits.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { unpackBounded } from './bounded-archive.ts';
 import { mergesIn, sheetPaths, withMergesFilled, type Merge } from './merged-cells.ts';
 
-/** Limits for a workbook; one with a thousand nodes needs a tenth of them. */
-const most = { sheets: 20, rows: 1100, cells: 65, text: 4096, lastRow: 20_000, lastColumn: 512 };
+/** Limits for a workbook. It may have titles and notes besides its nodes. */
+const most = { sheets: 20, rows: limits.nodes + 100, cells: 65, text: 4096, lastRow: 20_000, lastColumn: 512 };
 
 /**
  * The cells of a workbook's sheets as text, starting with the first rows. It is unpacked in pieces with a size limit, so a small

@@ -17,9 +17,9 @@ type Kept = Pick<Workspace, 'readSpec' | 'keepSpec' | 'readDraft' | 'keepDraft'>
 export async function keepApplied(workspace: Kept, text: string, order: Pick<Draft, 'bundle' | 'accepted'>): Promise<void> {
   // a damaged draft must not prevent a deployment
   const draft = await workspace.readDraft().catch(() => undefined);
-  const before = parseSpec(await workspace.readSpec().catch(() => ''));
+  const before = parseSpec(await workspace.readSpec().catch(() => ''), 'stored');
   await workspace.keepSpec(text);
-  const after = parseSpec(text);
+  const after = parseSpec(text, 'stored');
   if (draft === undefined || !('spec' in before && 'spec' in after)) return;
   if (isDraftOf(draft, after.spec) || isDeepStrictEqual(before.spec, after.spec)) return;
   const next = isDraftOf(draft, before.spec) ? draftOf(after.spec) : following(draft, before.spec, after.spec);

@@ -1,11 +1,12 @@
 import { join } from 'node:path';
 import { z } from 'zod';
+import { limits } from '../../../shared/model/limits.ts';
 import { seenHost, type SeenHost } from '../../../shared/contract/hosts.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { writeDurably } from '../files/durable-file.ts';
 import { readOwnJson } from '../files/own-file.ts';
 
-const seenHosts = z.strictObject({ schema: z.literal('barque-seen-hosts/v1'), hosts: z.array(seenHost).max(5000) });
+const seenHosts = z.strictObject({ schema: z.literal('barque-seen-hosts/v1'), hosts: z.array(seenHost).max(limits.nodes) });
 
 const fileOf = (dir: string) => join(dir, 'seen-hosts.json');
 

@@ -90,7 +90,7 @@ test('any typed or pasted text gives valid rows with unique keys', () => {
       const nodes = paste(typeInto(two, { row: 2, column: column % 10 }, first), { row: 1, column: column % 10 }, second);
       for (const n of nodes) expect(nodeDraft.parse(n)).toEqual(n);
       expect(new Set(nodes.map(({ key }) => key)).size).toBe(nodes.length);
-      expect(nodes.length).toBeLessThanOrEqual(1000);
+      expect(nodes.length).toBeLessThanOrEqual(5000);
     }),
   );
 });

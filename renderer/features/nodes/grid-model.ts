@@ -1,5 +1,5 @@
 import { emptyNode, type NodeDraft } from '../../../shared/draft/draft.ts';
-import { mostNodes } from '../../../shared/import/found.ts';
+import { limits } from '../../../shared/model/limits.ts';
 import { expand } from '../../../shared/import/ranges.ts';
 import { rolesOf } from '../../../shared/import/roles.ts';
 import { columnOf } from '../../../shared/import/table/columns.ts';
@@ -54,7 +54,7 @@ function withText(node: NodeDraft, column: GridColumn, text: string): NodeDraft 
 
 /** Adds new rows up to this one. */
 function upTo(nodes: Nodes, rows: number): NodeDraft[] {
-  const missing = Math.min(rows, mostNodes) - nodes.length;
+  const missing = Math.min(rows, limits.nodes) - nodes.length;
   return missing <= 0 ? [...nodes] : [...nodes, ...freeKeys(nodes, missing).map(emptyNode)];
 }
 
@@ -65,11 +65,11 @@ export function typeInto(nodes: Nodes, { row, column }: Cell, text: string): Nod
   const node = all[row];
   if (!node) return all;
   const at = columnAt(column);
-  const expanded = at === 'name' || at === 'address' ? expand(text, mostNodes - all.length + 1) : { all: [text] };
+  const expanded = at === 'name' || at === 'address' ? expand(text, limits.nodes - all.length + 1) : { all: [text] };
   if ('wrong' in expanded || expanded.all.length < 2) all[row] = withText(node, at, text);
   else {
     // the rows for a range of addresses get names from the row's own range, or new ones
-    const names = at === 'address' ? expand(node.name, mostNodes) : { all: [] };
+    const names = at === 'address' ? expand(node.name, limits.nodes) : { all: [] };
     const keys = freeKeys(all, expanded.all.length - 1);
     const rows = expanded.all.map((value, i): NodeDraft => {
       const name = 'all' in names && names.all.length === expanded.all.length ? (names.all[i] ?? '') : i === 0 ? node.name : '';

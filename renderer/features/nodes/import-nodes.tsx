@@ -1,9 +1,11 @@
 import { Button, Menu, Modal, Textarea } from '@mantine/core';
 import { useMemo, useState } from 'react';
 import type { NodeDraft } from '../../../shared/draft/draft.ts';
-import { importText, importWorkbook, refused, type WorkbookSheet } from '../../../shared/import/nodes.ts';
+import { importText, importWorkbook, listTooLarge, refused, type WorkbookSheet } from '../../../shared/import/nodes.ts';
 import { isEmpty, type Imported } from '../../../shared/import/rows.ts';
+import { limits } from '../../../shared/model/limits.ts';
 import type { FileKind } from '../../../shared/problems/file-kinds.ts';
+import { ProblemError } from '../../../shared/problems/problem.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useChooseFile } from '../../components/choose-file.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
@@ -14,9 +16,6 @@ import { shared } from '../../locales/shared.ts';
 import { useClusterStore } from '../../store/use-cluster.tsx';
 import { decodeFile } from '../../../shared/import/decode-file.ts';
 import { ImportPreview } from './import-preview.tsx';
-
-/** In bytes; the engine refuses larger files. */
-const largestFile = 4_000_000;
 
 /** What was given: text that can be edited, and how a file had it encoded; a workbook's sheets; or a file that is neither. */
 export type Given =
@@ -52,7 +51,8 @@ export function ImportNodes({ taken, add, given, give: setGiven }: Props) {
     saveBytes(name, [content]);
   });
   const open = useAction(async (engine, signal, file: File) => {
-    const content = await file.slice(0, largestFile).arrayBuffer();
+    if (file.size > limits.fileBytes) throw new ProblemError(listTooLarge(file.size));
+    const content = await file.arrayBuffer();
     const decoded = decodeFile(new Uint8Array(content));
     if ('isWorkbook' in decoded) setGiven(await engine['documents.readNodes']({ content: base64(content) }, signal));
     else setGiven(decoded);

@@ -3,7 +3,7 @@ import { Fragment } from 'react';
 import type { NodeDraft } from '../../../shared/draft/draft.ts';
 import { assumptions, type Assumed } from '../../../shared/import/assumed.ts';
 import { clusterFields, type FoundSetting } from '../../../shared/import/found.ts';
-import { reasons, subjects, type Left } from '../../../shared/import/left.ts';
+import { codeOfLeft, reasons, subjects, type Left } from '../../../shared/import/left.ts';
 import type { Imported } from '../../../shared/import/rows.ts';
 import type { ProblemText } from '../../../shared/problems/define.ts';
 import { fileKinds } from '../../../shared/problems/file-kinds.ts';
@@ -182,9 +182,9 @@ function NotTaken({ left }: { readonly left: readonly Left[] }) {
             <dt>{reasons[why][language]}</dt>
             {left
               .filter((one) => one.why === why)
-              .map(({ what, name }) => (
-                <dd key={`${what} ${name}`}>
-                  {subjects[what][language]} <span className="mono">{name}</span>
+              .map((one) => (
+                <dd key={`${one.what} ${one.name}`} title={codeOfLeft(one)}>
+                  {subjects[one.what][language]} <span className="mono">{one.name}</span>
                 </dd>
               ))}
           </Fragment>

@@ -157,7 +157,7 @@ test('ranges with letters and steps; an invalid one is reported', () => {
     'w03 worker',
     'w05 worker',
   ]);
-  expect(told('[masters]\nm[3:1] ansible_host=10.0.0.1')).toContain('import.range 2 m[3:1] form 1000');
+  expect(told('[masters]\nm[3:1] ansible_host=10.0.0.1')).toContain('import.range 2 m[3:1] form 5000');
 });
 
 test('an invalid line is reported by its number, but never shown', () => {

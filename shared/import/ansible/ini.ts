@@ -1,6 +1,6 @@
 import { problem, type Problem } from '../../problems/problem.ts';
 import type { Read, TextFormat } from '../format.ts';
-import { mostNodes } from '../found.ts';
+import { limits } from '../../model/limits.ts';
 import { Inventory } from '../inventory.ts';
 import { left, type Left } from '../left.ts';
 import { expand } from '../ranges.ts';
@@ -64,9 +64,9 @@ function addHosts(inventory: Inventory, group: string, line: string, at: string,
   }
   const [, host = pattern, port] =
     (isIpv6(pattern) ? /^\[(.*)\]:(\d+)$/ : /^(.*?[^:[\d]|.*\]|[\d.]+):(\d+)$/).exec(pattern) ?? [];
-  const expanded = isIpv6(host) ? { all: [host] } : expand(host, mostNodes);
+  const expanded = isIpv6(host) ? { all: [host] } : expand(host, limits.nodes);
   if ('wrong' in expanded) {
-    problems.push(problem('import.range', { at, found: host.slice(0, 80), why: expanded.wrong, limit: mostNodes }));
+    problems.push(problem('import.range', { at, found: host.slice(0, 80), why: expanded.wrong, limit: limits.nodes }));
     return;
   }
   const variables = settings

@@ -1,5 +1,5 @@
 import type { DocumentFormat } from '../format.ts';
-import { mostNodes } from '../found.ts';
+import { limits } from '../../model/limits.ts';
 import { Inventory } from '../inventory.ts';
 import { left } from '../left.ts';
 import { entriesOf, isMap, listOf, textOf, under } from '../yaml.ts';
@@ -27,7 +27,7 @@ export const ansibleList: DocumentFormat = {
       if (!Array.isArray(inside)) notes.push(...unknownIn(inside, name));
       // a group may be just a list of hosts
       const hosts = listOf(Array.isArray(inside) ? inside : under(inside, 'hosts')).flatMap((host) => textOf(host) ?? []);
-      for (const host of hosts.slice(0, mostNodes + 1)) {
+      for (const host of hosts.slice(0, limits.nodes + 1)) {
         group.hosts.add(host);
         add(host);
       }

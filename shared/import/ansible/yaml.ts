@@ -1,5 +1,5 @@
 import type { DocumentFormat } from '../format.ts';
-import { mostNodes } from '../found.ts';
+import { limits } from '../../model/limits.ts';
 import { Inventory } from '../inventory.ts';
 import { left, type Left } from '../left.ts';
 import { expand } from '../ranges.ts';
@@ -20,7 +20,7 @@ export const ansibleYaml: DocumentFormat = {
   read: (document) => {
     const inventory = new Inventory();
     // with aliases, a small text could repeat the same groups very often
-    let budget = 4 * mostNodes;
+    let budget = 4 * limits.nodes;
     const notes: Left[] = [];
     const open = entriesOf(document).map(([name, group]) => ({ name, group, at: name }));
     for (let next = open.shift(); next !== undefined && budget > 0; next = open.shift(), budget--) {
@@ -29,14 +29,14 @@ export const ansibleYaml: DocumentFormat = {
       if (!Array.isArray(group)) notes.push(...unknownIn(group, at));
       for (const [key, value] of entriesOf(under(group, 'vars'))) known.variables.set(key, value);
       for (const [pattern, variables] of membersOf(Array.isArray(group) ? group : under(group, 'hosts'), at, notes)) {
-        const expanded = expand(pattern, mostNodes);
+        const expanded = expand(pattern, limits.nodes);
         for (const host of 'all' in expanded ? expanded.all : [pattern]) {
           if (inventory.full) break;
           known.hosts.add(host);
           inventory.host(host, `${at}.hosts.${pattern}`.slice(0, 120), name, entriesOf(variables));
         }
       }
-      for (const [child, inside] of membersOf(under(group, 'children'), at, notes).slice(0, mostNodes)) {
+      for (const [child, inside] of membersOf(under(group, 'children'), at, notes).slice(0, limits.nodes)) {
         known.children.add(child);
         open.push({ name: child, group: inside, at: `${at}.${child}`.slice(0, 120) });
       }
@@ -50,7 +50,7 @@ export const ansibleYaml: DocumentFormat = {
 function membersOf(members: unknown, at: string, notes: Left[]): [string, unknown][] {
   if (isMap(members)) return entriesOf(members);
   const items = typeof members === 'string' ? members.split(/[\s,]+/) : listOf(members);
-  return items.slice(0, mostNodes + 1).flatMap((item): [string, unknown][] => {
+  return items.slice(0, limits.nodes + 1).flatMap((item): [string, unknown][] => {
     if (item === null || item === '') return [];
     if (typeof item === 'string' && !/[\s=]/.test(item)) return [[item, null]];
     const entries = entriesOf(item);

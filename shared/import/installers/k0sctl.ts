@@ -1,6 +1,7 @@
 import { problem, type Problem } from '../../problems/problem.ts';
 import type { DocumentFormat } from '../format.ts';
-import { loginOf, mostNodes, type FoundBastion, type FoundHost, type FoundSetting } from '../found.ts';
+import { limits } from '../../model/limits.ts';
+import { loginOf, type FoundBastion, type FoundHost, type FoundSetting } from '../found.ts';
 import { Reading } from '../reading.ts';
 import { rolesOf } from '../roles.ts';
 import { textOf, under } from '../yaml.ts';
@@ -17,7 +18,7 @@ export const k0sctl: DocumentFormat = {
     const rows = root
       .at('spec', 'hosts')
       .items()
-      .slice(0, mostNodes + 1);
+      .slice(0, limits.nodes + 1);
     const hosts = rows.map((row, i) => hostOf(row, `spec.hosts[${i}]`, problems));
     const bastions = rows.flatMap((row) => bastionOf(row.at('ssh', 'bastion')));
     const settings = root.settings([

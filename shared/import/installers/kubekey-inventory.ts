@@ -1,5 +1,6 @@
 import type { DocumentFormat } from '../format.ts';
-import { loginOf, mostNodes } from '../found.ts';
+import { limits } from '../../model/limits.ts';
+import { loginOf } from '../found.ts';
 import { Inventory } from '../inventory.ts';
 import { Reading } from '../reading.ts';
 import { textOf, under } from '../yaml.ts';
@@ -18,7 +19,7 @@ export const kubekeyInventory: DocumentFormat = {
     const rows = root
       .at('spec', 'hosts')
       .entries()
-      .slice(0, mostNodes + 1);
+      .slice(0, limits.nodes + 1);
     rows.forEach(([name]) => inventory.host(name, ''));
     for (const [name, group] of root.at('spec', 'groups').entries()) {
       const known = inventory.group(name);

@@ -1,5 +1,6 @@
 import type { DocumentFormat } from '../format.ts';
-import { loginOf, mostNodes, type FoundHost, type Roles } from '../found.ts';
+import { limits } from '../../model/limits.ts';
+import { loginOf, type FoundHost, type Roles } from '../found.ts';
 import { Inventory } from '../inventory.ts';
 import { labelsIn } from '../labels.ts';
 import { left, type Left } from '../left.ts';
@@ -21,7 +22,7 @@ export const kubekey: DocumentFormat = {
     const rows = spec
       .at('hosts')
       .items()
-      .slice(0, mostNodes + 1);
+      .slice(0, limits.nodes + 1);
     const names = rows.map((row) => row.at('name').text() ?? '');
     names.forEach((name) => inventory.host(name, ''));
     for (const [group, members] of spec.at('roleGroups').entries())
@@ -73,7 +74,7 @@ function domainKeys(kubernetes: unknown): string[] {
 
 /** The members of a group; one entry may be a range: `node[1:3]`. */
 function namesOf(member: string): readonly string[] {
-  const expanded = expand(member, mostNodes);
+  const expanded = expand(member, limits.nodes);
   return 'all' in expanded ? expanded.all : [member];
 }
 

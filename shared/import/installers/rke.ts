@@ -1,5 +1,6 @@
 import type { DocumentFormat } from '../format.ts';
-import { loginOf, mostNodes, type FoundLogin } from '../found.ts';
+import { limits } from '../../model/limits.ts';
+import { loginOf, type FoundLogin } from '../found.ts';
 import { sortedBy } from '../inventory.ts';
 import { labelsIn, taintsIn } from '../labels.ts';
 import { Reading } from '../reading.ts';
@@ -19,7 +20,7 @@ export const rke: DocumentFormat = {
     const rows = root
       .at('nodes')
       .items()
-      .slice(0, mostNodes + 1);
+      .slice(0, limits.nodes + 1);
     const named = rows.map(
       (row, i) => [row.at('hostname_override').text() ?? row.at('address').text() ?? `nodes[${i}]`, row] as const,
     );

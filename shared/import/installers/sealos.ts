@@ -1,5 +1,6 @@
 import type { DocumentFormat } from '../format.ts';
-import { loginOf, mostNodes, type FoundHost, type FoundLogin, type FoundSetting } from '../found.ts';
+import { limits } from '../../model/limits.ts';
+import { loginOf, type FoundHost, type FoundLogin, type FoundSetting } from '../found.ts';
 import { sortedBy } from '../inventory.ts';
 import { left as untaken } from '../left.ts';
 import { Reading } from '../reading.ts';
@@ -47,7 +48,7 @@ export const sealos: DocumentFormat = {
           return { host, duties };
         });
       })
-      .slice(0, mostNodes + 1);
+      .slice(0, limits.nodes + 1);
     const { nodes, left } = sortedBy(new Map(rows.map(({ host, duties }) => [host.address, duties])));
     const hosts = rows.flatMap(({ host }): FoundHost[] =>
       nodes.has(host.address) ? [{ ...host, roles: nodes.get(host.address) }] : [],

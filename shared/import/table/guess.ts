@@ -1,5 +1,6 @@
 import { plain } from '../../draft/lists.ts';
-import { mostNodes, type Roles } from '../found.ts';
+import { limits } from '../../model/limits.ts';
+import type { Roles } from '../found.ts';
 import { rolesOf } from '../roles.ts';
 import { isIpv6, looksLikeAddress } from './address.ts';
 import type { Column } from './columns.ts';
@@ -99,7 +100,7 @@ function placeOfName(after: readonly Word[]): Word | undefined {
 
 /** Sorts the cells of rows without titles. The result is undefined for a row that is no host. */
 export function guesserFor(rows: readonly Row[]): (row: Row) => SortedRow | undefined {
-  const habits = habitsOf(rows.slice(0, mostNodes).flatMap((row) => partsOf(row) ?? []));
+  const habits = habitsOf(rows.slice(0, limits.nodes).flatMap((row) => partsOf(row) ?? []));
   return (row) => {
     const parts = partsOf(row);
     const sorted = parts && guessed(parts, habits);

@@ -1,5 +1,6 @@
 import { problem, type Problem } from '../../problems/problem.ts';
-import { endpointOf, loginOf, mostNodes, type Found, type FoundHost } from '../found.ts';
+import { limits } from '../../model/limits.ts';
+import { endpointOf, loginOf, type Found, type FoundHost } from '../found.ts';
 import { sortedBy } from '../inventory.ts';
 import { left, type Left, type Reason } from '../left.ts';
 import { expand } from '../ranges.ts';
@@ -19,7 +20,7 @@ const mostColumns = 64;
 export function hostsOfTable(rows: readonly Row[]): Found {
   const all = withRepeated(withoutComments(rows.filter(({ cells }) => cells.some(Boolean))));
   const filled = all.filter((row) => settingOfRow(row) === undefined).flatMap(eachAddress);
-  const wide = Math.max(0, ...filled.slice(0, mostNodes).map(({ cells }) => cells.length));
+  const wide = Math.max(0, ...filled.slice(0, limits.nodes).map(({ cells }) => cells.length));
   if (wide > mostColumns)
     return { hosts: [], left: [], problems: [problem('import.too-large', { size: wide, limit: mostColumns, what: 'columns' })] };
   const at = titlesAt(filled);
@@ -37,7 +38,7 @@ export function hostsOfTable(rows: readonly Row[]): Found {
   const isEverywhere = repeatedIn(body);
   let heading: Cell | undefined;
   for (const row of body) {
-    if (found.length > mostNodes) break;
+    if (found.length > limits.nodes) break;
     const sorted = sort(row);
     const said = titles ? undefined : headingOf(row);
     // `Nodes:` may stand above all of them
@@ -63,7 +64,7 @@ export function hostsOfTable(rows: readonly Row[]): Found {
 /** Whether most rows have a text, so that it says nothing about one of them. */
 function repeatedIn(rows: readonly Row[]): (text: string) => boolean {
   const counts = new Map<string, number>();
-  for (const { cells } of rows.slice(0, mostNodes))
+  for (const { cells } of rows.slice(0, limits.nodes))
     for (const text of new Set(cells)) counts.set(text, (counts.get(text) ?? 0) + 1);
   return (text) => (counts.get(text) ?? 0) > Math.max(1, rows.length / 2);
 }
@@ -218,10 +219,10 @@ function spread(found: ReadonlyMap<Column, Cell>, problems: Problem[]): FoundHos
       lists.push({ column, all: [typed.text], at: typed.at });
       continue;
     }
-    const expanded = expand(typed.text, mostNodes);
+    const expanded = expand(typed.text, limits.nodes);
     if ('wrong' in expanded) {
       problems.push(
-        problem('import.range', { at: typed.at, found: typed.text.slice(0, 80), why: expanded.wrong, limit: mostNodes }),
+        problem('import.range', { at: typed.at, found: typed.text.slice(0, 80), why: expanded.wrong, limit: limits.nodes }),
       );
       lists.push({ column, all: [typed.text], at: typed.at });
     } else {
@@ -233,7 +234,7 @@ function spread(found: ReadonlyMap<Column, Cell>, problems: Problem[]): FoundHos
   const odd = lists.find(({ all }) => all.length !== count && all.length !== 1);
   if (odd) {
     const cell = found.get(odd.column)?.text ?? '';
-    problems.push(problem('import.range', { at: odd.at, found: cell.slice(0, 80), why: 'counts', limit: mostNodes }));
+    problems.push(problem('import.range', { at: odd.at, found: cell.slice(0, 80), why: 'counts', limit: limits.nodes }));
   }
   const of = (all: readonly string[], column: TextColumn, i: number): string | undefined => {
     const [only] = all;

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
 import type { Format } from '../../../shared/model/format.ts';
 import type { Language } from '../../../shared/model/language.ts';
+import { limits } from '../../../shared/model/limits.ts';
 import { formatsEn, formatsZh } from '../../../shared/problems/formats.ts';
 import { type Row, rowsOfSpec, type Value } from './rows.ts';
 import { formatNames, settingTexts } from './texts.ts';
+
+const figure = (limit: number): string => limit.toLocaleString('en-US');
 
 const words = {
   en: {
@@ -14,7 +17,9 @@ const words = {
 This page is made from the schema of the spec and from \`test/unit/spec/texts.ts\`: \`npx vitest run test/unit/spec -u\` writes it anew.
 
 A dot leads into a map, and \`[]\` into each entry of a list: \`nodes[].name\` is \`name\` in the entries of \`nodes\`. What is in brackets behind a setting is
-the \`kind\` that has it; for \`time\` it is the \`source\`. A **required** setting may only be missing together with the map that it is in.`,
+the \`kind\` that has it; for \`time\` it is the \`source\`. A **required** setting may only be missing together with the map that it is in.
+
+A spec has at most ${figure(limits.nodes)} nodes and ${figure(limits.specCharacters)} characters. A file of more than ${figure(limits.fileBytes)} bytes is not read.`,
     general: 'General',
     values: 'Values',
     head: '| setting | value | default | later | what it is |',
@@ -40,7 +45,9 @@ the \`kind\` that has it; for \`time\` it is the \`source\`. A **required** sett
 
 本页由配置的 schema 和 \`test/unit/spec/texts.ts\` 生成：\`npx vitest run test/unit/spec -u\` 会重新写入。
 
-点号表示映射中的一项，\`[]\` 表示列表中的每一项：\`nodes[].name\` 即 \`nodes\` 各项中的 \`name\`。设置后面括号中的内容，是具有该设置的 \`kind\`；对于 \`time\` 则是 \`source\`。标为 **必填** 的设置，只有在其所在的映射整体省略时才能省略。`,
+点号表示映射中的一项，\`[]\` 表示列表中的每一项：\`nodes[].name\` 即 \`nodes\` 各项中的 \`name\`。设置后面括号中的内容，是具有该设置的 \`kind\`；对于 \`time\` 则是 \`source\`。标为 **必填** 的设置，只有在其所在的映射整体省略时才能省略。
+
+一份配置最多包含 ${figure(limits.nodes)} 个节点、${figure(limits.specCharacters)} 个字符。超过 ${figure(limits.fileBytes)} 字节的文件不会被读取。`,
     general: '常规',
     values: '取值',
     head: '| 设置 | 取值 | 默认 | 之后更改 | 说明 |',
