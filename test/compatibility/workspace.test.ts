@@ -1,0 +1,85 @@
+import { chmod, cp, mkdtemp, readdir, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { openEngine } from '../../electron/engine/api/engine.ts';
+import { listBackups } from '../../electron/engine/backups/backups.ts';
+import { snapshotBlobs } from '../../electron/engine/backups/snapshot-blobs.ts';
+import { latestDeployOrder, readRunOrder } from '../../electron/engine/journal/run-order.ts';
+import { runState } from '../../electron/engine/journal/run-state.ts';
+import { isBegun, readRecord } from '../../electron/engine/workspace/record.ts';
+import { specIn } from '../../electron/engine/workspace/spec-text.ts';
+import { openWorkspace, type Workspace } from '../../electron/engine/workspace/workspace.ts';
+import { specOf } from '../../shared/draft/spec.ts';
+import { explain } from '../../shared/problems/problem.ts';
+import { releaseNames, releasesFolder } from './interface.ts';
+import { stored } from './write-workspace.ts';
+
+const { signal } = new AbortController();
+const nodes = ['master-1', 'worker-1'];
+/** The first release kept no record of its cluster, and made no backups. */
+const first = 'd10c1bf';
+
+describe.each(await releaseNames())('the workspace that %s wrote', (release) => {
+  let folder: string;
+  let workspace: Workspace;
+  beforeAll(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'barque-release-'));
+    const dir = join(folder, 'workspace');
+    await cp(join(releasesFolder, release, 'workspace'), dir, { recursive: true });
+    // git keeps no modes
+    for (const name of ['.', ...(await readdir(dir, { recursive: true }))]) await chmod(join(dir, name), 0o700);
+    await chmod(join(dir, 'vault.json'), 0o600);
+    workspace = await openWorkspace(dir);
+    await workspace.vault.unlock(stored.passphrase);
+  });
+  afterAll(() => rm(folder, { recursive: true, force: true }));
+
+  test('has a vault that only its passphrase opens, with the secrets and the keys of the cluster', async () => {
+    const { vault } = await openWorkspace(workspace.dir);
+    await expect(vault.unlock('another passphrase')).rejects.toThrow('vault.');
+    expect(await vault.state()).toBe('locked');
+    expect(await workspace.vault.get(stored.secret.name)).toBe(stored.secret.value);
+    expect(await workspace.vault.get('pki.kubernetes-ca.key')).toContain('PRIVATE KEY');
+  });
+
+  test('has a spec, and a draft that means the same', async () => {
+    const spec = specIn(await workspace.readSpec());
+    expect(spec.nodes.map(({ name }) => name)).toEqual(nodes);
+    expect(specOf((await workspace.readDraft()) ?? expect.unreachable())).toMatchObject({ spec });
+    expect(await isBegun(workspace.dir)).toBe(true);
+  });
+
+  test('has runs with their orders, and the problem of the failed one is explained', async () => {
+    const runs = await workspace.runs();
+    const [failed, resumed] = await Promise.all(runs.map((run) => runState(workspace, run, signal)));
+    expect([failed?.status, resumed?.status]).toEqual(['failed', 'success']);
+    const problem = failed?.problems[0] ?? expect.unreachable();
+    expect(problem.host).toBe('worker-1');
+    expect(explain(problem, 'en').found).toContain('exit status 1');
+    const orders = await Promise.all(runs.map((run) => readRunOrder(workspace, run)));
+    expect(orders.map((order) => order?.operation)).toEqual(['deploy', 'deploy', ...(release === first ? [] : ['back-up'])]);
+    expect(await latestDeployOrder(workspace)).toMatchObject({ spec: await workspace.readSpec() });
+  });
+
+  test('is a finished cluster in the window', async () => {
+    const engine = openEngine({ home: join(folder, 'home'), config: join(folder, 'config'), host: 'web', version: '0' });
+    onTestFinished(() => engine.close());
+    expect(await engine.api['clusters.open']({ dir: workspace.dir }, signal)).toMatchObject({ stage: 'finished' });
+  });
+
+  if (release === first) return;
+
+  test('has the record of its cluster', async () => {
+    const record = await readRecord(workspace.dir);
+    expect(record).toMatchObject({ stage: 'standing', founder: 'master-1', nodes: nodes.map((name) => ({ name })) });
+    expect(record?.spec.certificates.algorithm).toBe('ecdsa-p256');
+  });
+
+  test('has a backup whose snapshot is decrypted and verified', async () => {
+    const backups = await listBackups(workspace);
+    expect(backups).toMatchObject([{ cluster: workspace.cluster.uid, record: { stage: 'standing' } }]);
+    const digests = backups.map(({ snapshot }) => snapshot.digest);
+    await expect(snapshotBlobs(workspace, backups).verify(digests, { signal })).resolves.toBeUndefined();
+  });
+});
