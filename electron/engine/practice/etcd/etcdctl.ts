@@ -76,7 +76,11 @@ export const etcdctl: Program = async (call) => {
       cluster.tell();
       return 0;
     default:
-      if (words[0] === 'compaction') return (compact(own), cluster.tell(), 0);
+      if (words[0] === 'compaction') {
+        compact(own);
+        cluster.tell();
+        return 0;
+      }
       if (words[0] === 'move-leader') return moveLeader(call, own, words[1] ?? '');
       if (words[0] === 'get') return getKeys(call, own, words[1] ?? '');
       return fail(`practice knows no etcdctl ${words.join(' ')}`);
