@@ -56,8 +56,8 @@ describe.each(records)('a program that was written for %s', (_, released) => {
       const names = new Set(problemSamples[code].flatMap((sample) => Object.keys(sample)));
       const gone = Object.keys(params).flatMap((name) => (names.has(name) ? [] : [`${code}: ${name} is gone`]));
       try {
-        const texts = (['en', 'zh'] as const).flatMap((language) => Object.values(explain({ code, params }, language)).flat());
-        return [...gone, ...texts.map(String).flatMap((text) => (/undefined|NaN/.test(text) ? [`${code}: ${text}`] : []))];
+        const texts = (['en', 'zh'] as const).map((language) => JSON.stringify(explain({ code, params }, language)));
+        return [...gone, ...texts.flatMap((text) => (/undefined|NaN/.test(text) ? [`${code}: ${text}`] : []))];
       } catch (error) {
         return [...gone, `${code}: ${String(error)}`];
       }
