@@ -37,6 +37,7 @@ const given = z.object({
   gone: flag,
   fetch: flag,
   'lose-pods': flag,
+  'skip-backup': flag,
   'hide-addresses': flag,
   'power-off': flag,
   all: flag,

@@ -11,7 +11,7 @@ import { useLongList } from './long-list.tsx';
 import { Prose } from './prose.tsx';
 import { same } from './same.ts';
 import { Named } from './setting-link.tsx';
-import { UnlockContext } from './unlock-context.ts';
+import { SyncContext, UnlockContext } from './remedy-contexts.ts';
 import { useCauses } from './use-causes.ts';
 
 export interface ProblemCardProps {
@@ -57,6 +57,10 @@ export function ProblemCard({
   const unlock = problem.code === 'vault.locked' && store !== undefined && Unlock !== undefined && (
     <Unlock dir={store.getState().summary.dir} unlocked={unlocked} isNext />
   );
+  const Sync = useContext(SyncContext);
+  const sync = ['workspace.stale', 'cluster.no-record'].includes(problem.code) && Sync !== undefined && (
+    <Sync synced={() => retry?.()} />
+  );
   const nameOf = (name: string) => <Named name={name} host={problem.host} />;
   return (
     <article className={`problem ${severity}`} aria-labelledby={title}>
@@ -90,9 +94,10 @@ export function ProblemCard({
         </ul>
       )}
       {evidence.length > 0 && <Evidence key={causes.length} lines={evidence} telling={causes.map(({ line }) => line)} />}
-      {(retry !== undefined || children !== undefined || unlock !== false) && (
+      {(retry !== undefined || children !== undefined || unlock !== false || sync !== false) && (
         <div className="do">
           {unlock}
+          {sync}
           {retry !== undefined && (
             <Button size="xs" variant="default" onClick={retry} loading={retrying}>
               {words.retry}
@@ -163,7 +168,7 @@ export function ProblemList({
           problem={problem}
           others={others}
           hosts={[problem, ...others].flatMap(({ host }) => host ?? [])}
-          retry={index === cards.length - 1 ? retry : undefined}
+          retry={index === cards.length - 1 || problem.code === 'workspace.stale' ? retry : undefined}
         />
       ))}
     </div>

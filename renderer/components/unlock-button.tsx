@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { lazy, Suspense, useState } from 'react';
 import { useWords } from '../locales/language.tsx';
 import { shared } from '../locales/shared.ts';
-import type { UnlockProps } from './unlock-context.ts';
+import type { UnlockProps } from './remedy-contexts.ts';
 
 const UnlockDialog = lazy(() => import('./unlock-dialog.tsx').then((part) => ({ default: part.UnlockDialog })));
 

@@ -33,7 +33,7 @@ const en: OfAll = {
     lead: ({ nodes }) =>
       nodes
         ? 'Everything that Barque changed on the host is undone, and the cluster’s data on it is deleted. Then it can join as a new node.'
-        : 'All data of the cluster is deleted, and everything that Barque changed on the hosts is undone. A backup is made first, unless there is one from the last hour.',
+        : 'All data of the cluster is deleted, and everything that Barque changed on the hosts is undone. A backup is made first.',
   },
   'back-up': {
     offer: 'Back up…',
@@ -49,7 +49,7 @@ const en: OfAll = {
     offer: 'Shut down…',
     title: () => 'Shut down the cluster',
     lead: () =>
-      'Stops all pods, then the control plane, then etcd. A backup is made first, unless there is one from the last hour. Nothing moves to other nodes, and everything starts again with the hosts.',
+      'Stops all pods, then the control plane, then etcd. A backup is made first. Nothing moves to other nodes, and everything starts again with the hosts.',
   },
   start: {
     offer: 'Start…',
@@ -80,7 +80,7 @@ const zh: OfAll = {
     lead: ({ nodes }) =>
       nodes
         ? '将删除该主机上的集群数据，并把它恢复到部署之前的状态。之后它可以作为新节点加入。'
-        : '将删除集群的全部数据，并把主机恢复到部署之前的状态。若最近一小时内没有备份，会先进行备份。',
+        : '将删除集群的全部数据，并把主机恢复到部署之前的状态。会先进行备份。',
   },
   'back-up': {
     offer: '备份…',
@@ -95,8 +95,7 @@ const zh: OfAll = {
   'shut-down': {
     offer: '停机…',
     title: () => '集群停机',
-    lead: () =>
-      '依次停止所有 Pod、控制平面和 etcd。若最近一小时内没有备份，会先进行备份。Pod 不会迁移到其他节点，主机开机后全部自动恢复。',
+    lead: () => '依次停止所有 Pod、控制平面和 etcd。会先进行备份。Pod 不会迁移到其他节点，主机开机后全部自动恢复。',
   },
   start: {
     offer: '启动…',
@@ -129,6 +128,7 @@ export const operationWords = dictionary({
     forever: 'cannot be undone',
     sure: (name: string) => `This cannot be undone. Type the cluster's name, ${name}, to start.`,
     typeName: "Cluster's name",
+    skipBackup: 'Continue without a backup',
     losePods: 'Accept the loss of these pods',
     powerOff: 'Switch the hosts off too, a minute after the end',
     begin: 'Begin',
@@ -142,6 +142,7 @@ export const operationWords = dictionary({
     forever: '不可撤销',
     sure: (name) => `此操作不可撤销。请输入集群名称 ${name} 以开始。`,
     typeName: '集群名称',
+    skipBackup: '不备份，继续',
     losePods: '允许丢失这些 Pod',
     powerOff: '停机完成一分钟后关闭主机电源',
     begin: '开始',

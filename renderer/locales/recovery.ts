@@ -12,9 +12,16 @@ const en = {
   recover: 'Recover',
   done: (name: string, nodes: number) => `This is now the workspace of the cluster ${name}, with ${nodes} nodes.`,
   toCluster: 'To the cluster’s status',
+  sync: {
+    open: 'Sync the workspace…',
+    title: 'Sync the workspace',
+    lead: 'Reads the nodes, settings and certificates of the cluster from its masters. What you have typed and not applied stays, unless the other copy changed the same setting. The hosts are not changed.',
+    does: 'Sync',
+    goOn: 'Continue',
+  },
 };
 
-/** Recovering the lost workspace of an existing cluster. */
+/** Recovering the lost workspace of an existing cluster, and syncing a stale one. */
 export const recoveryWords = dictionary({
   en,
   zh: {
@@ -29,5 +36,12 @@ export const recoveryWords = dictionary({
     recover: '恢复',
     done: (name: string, nodes: number) => `这里现在是集群 ${name} 的工作区，共 ${nodes} 个节点。`,
     toCluster: '查看集群状态',
+    sync: {
+      open: '同步工作区…',
+      title: '同步工作区',
+      lead: '从 master 读取集群的节点、设置和证书。已填写但尚未应用的内容会保留，除非另一份副本更改了同一设置。不会更改主机。',
+      does: '同步',
+      goOn: '继续',
+    },
   },
 });

@@ -5,7 +5,7 @@ import { ProblemList } from '../components/problem-card.tsx';
 import { Screen } from '../components/screen.tsx';
 import { Loading } from '../components/states.tsx';
 import { UnlockButton } from '../components/unlock-button.tsx';
-import { UnlockContext } from '../components/unlock-context.ts';
+import { SyncContext, UnlockContext } from '../components/remedy-contexts.ts';
 import { useWords } from '../locales/language.tsx';
 import { shell } from '../locales/shell.ts';
 import type { ScreenName } from '../router/route.ts';
@@ -18,6 +18,7 @@ import { Questions } from './questions.tsx';
 import { Sidebar } from './sidebar.tsx';
 import { useRunEnd } from './use-run-end.ts';
 import { VaultLocked } from './vault-locked.tsx';
+import { SyncButton } from '../components/sync-button.tsx';
 
 type Opening =
   | { readonly state: 'opening' }
@@ -74,7 +75,9 @@ export function OpenCluster({ dir, step, run }: Opens) {
     return (
       <ClusterContext value={opening.store}>
         <UnlockContext value={UnlockButton}>
-          <Opened dir={dir} step={step} run={run} />
+          <SyncContext value={SyncButton}>
+            <Opened dir={dir} step={step} run={run} />
+          </SyncContext>
         </UnlockContext>
       </ClusterContext>
     );

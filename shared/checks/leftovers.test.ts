@@ -14,7 +14,12 @@ test("the spec's own directories are looked at too", () => {
   const spec = { storage: { root: '/data' } };
   const old = ['/data/etcd/member', '/data/kubelet/pki'];
   expect(params(leftovers, { spec, facts: { m1: { present: old } } })).toEqual([{ paths: old }]);
-  expect(leftovers.needs?.data?.({ etcd: '/e', containerd: '/c', kubelet: '/k', logs: '/l' })).toEqual(['/e/member', '/k/pki']);
+  expect(leftovers.needs?.data?.({ etcd: '/e', containerd: '/c', kubelet: '/k', logs: '/l' })).toEqual([
+    '/e/member',
+    '/k/pki',
+    '/l/*',
+    '/k/pods/*',
+  ]);
 });
 
 test('a host of another cluster is never taken over', () => {
@@ -25,4 +30,15 @@ test('a host of another cluster is never taken over', () => {
 
 test("on the cluster's own nodes the same files are no finding", () => {
   expect(found(leftovers, { facts: { m1: { cluster: clusterUid, present } } })).toEqual([]);
+});
+
+test('a directory that the kubelet would empty must be empty already', () => {
+  const options = { spec: { storage: { logs: '/srv/logs' } }, facts: { m1: { present: ['/srv/logs/*'] } } };
+  expect(found(leftovers, options)).toEqual(['blocker m1 check.directory-in-use']);
+  expect(params(leftovers, options)).toEqual([{ path: '/srv/logs' }]);
+});
+
+test("the keys of a site's own etcd are not replaced on a master, and do not matter on a worker", () => {
+  const host = { present: ['/etc/etcd/pki/server.key'] };
+  expect(found(leftovers, { facts: { m1: host, w1: host } })).toEqual(['blocker m1 check.leftovers']);
 });

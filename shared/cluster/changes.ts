@@ -138,7 +138,7 @@ function follow({ spec, state, observed, etcdVersion }: Situation, record: Clust
       ...(masters.length > 0 && away.length > 0
         ? [problem('cluster.master-waits', { nodes: masters, away: away.map(({ host, how }) => `${host} ${how}`) })]
         : []),
-      ...addedElsewhere(observed, record, leftBefore(observed, record)),
+      ...leftBefore(observed, record),
       ...found.flatMap((difference) => refusal(difference, changeableOf(difference))),
       ...(onNodes.length > 0 && away.length > 0 && !isOfAttempt
         ? [problem('cluster.degraded', { settings: onNodes, away: away.map(({ host, how }) => `${host} ${how}`) })]
@@ -222,25 +222,16 @@ function rowsRemoved(spec: ClusterSpec, record: ClusterRecord, joined: ReadonlyS
 }
 
 /**
- * Hosts that the cluster does not know, and that have files of its nodes: they were away when they were removed. What runs there believes
- * to be part of the cluster still.
+ * Hosts that the cluster does not know, and that have its mark and files of its nodes: they were away when they were removed. What runs there
+ * believes to be part of the cluster still. Hosts without the mark are somebody else's, and preflight refuses them.
  */
-const leftBefore = ({ hosts }: Observed, record: ClusterRecord): Problem[] =>
-  hosts
-    .filter(({ host, signs }) => signs.length > 0 && identityOf(record, host) === undefined)
+function leftBefore({ hosts }: Observed, record: ClusterRecord): Problem[] {
+  const own = hosts.find(({ host, mark }) => mark !== undefined && identityOf(record, host)?.joined === true)?.mark;
+  return hosts
+    .filter(
+      ({ host, mark, signs }) => mark !== undefined && mark === own && signs.length > 0 && identityOf(record, host) === undefined,
+    )
     .map(({ host, signs }) => problem('cluster.left-before', { paths: signs }, { host }));
-
-/**
- * Masters that the cluster knows, and this workspace does not: a copy of it has added them. They must not be taken for hosts that were left
- * behind, which are to be cleaned.
- */
-function addedElsewhere({ hosts }: Observed, { nodes }: ClusterRecord, otherwise: readonly Problem[]): readonly Problem[] {
-  const voting = hosts.flatMap(({ etcd }) => etcd?.members ?? []).flatMap(({ peerAddresses }) => peerAddresses);
-  const found = hosts
-    .flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []))
-    .filter(({ ready, address }) => ready && voting.includes(address) && !nodes.some((one) => one.nodeAddress === address))
-    .map(({ name }) => name);
-  return found.length === 0 ? otherwise : [problem('cluster.added-elsewhere', { nodes: [...new Set(found)] })];
 }
 
 /**

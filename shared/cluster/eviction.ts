@@ -122,3 +122,8 @@ export const claimsBoundTo = (hostname: string, json: string): string[] =>
   (volumes.safeParse(jsonIn(json)).data?.items ?? [])
     .filter(({ spec }) => spec.nodeAffinity !== undefined && JSON.stringify(spec.nodeAffinity).includes(`"${hostname}"`))
     .flatMap(({ spec: { claimRef } }) => (claimRef ? [`${claimRef.namespace}/${claimRef.name}`] : []));
+
+const lists = { pods, poddisruptionbudgets: budgets, persistentvolumes: volumes };
+
+/** Whether an answer is the list that was asked for. */
+export const isListOf = (kind: keyof typeof lists, json: string): boolean => lists[kind].safeParse(jsonIn(json)).success;

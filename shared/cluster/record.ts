@@ -11,6 +11,23 @@ export const lastSeen = z.strictObject({
   revision: z.string().regex(/^\d{1,20}$/),
 });
 
+/** One change of the record: its number, and the run that made it. */
+export const generation = z.object({
+  number: z.int().min(1),
+  run: z.string().max(64),
+  /** `user@machine`. */
+  by: z
+    .string()
+    .max(300)
+    .regex(/^\P{Cc}*$/u),
+});
+export type Generation = z.infer<typeof generation>;
+
+/** How many generations a record remembers. */
+export const keptGenerations = 100;
+
+export const recordSchema = 'barque-cluster-record/v2';
+
 /**
  * What this workspace knows of its cluster (`cluster-record.json`).
  * - `preparing`: `kubeadm init` was not started yet, so every setting can still be corrected.
@@ -18,7 +35,10 @@ export const lastSeen = z.strictObject({
  * - `standing`: a run finished successfully.
  */
 export const clusterRecord = z.strictObject({
-  schema: z.literal('barque-cluster-record/v1'),
+  /** v1 lacks `generations`, `restore` and `renewedAt`. It is written as v2 when it is next stored. */
+  schema: z.enum(['barque-cluster-record/v1', recordSchema]),
+  /** Those that it was made from, and last its own. */
+  generations: z.array(generation).min(1).max(keptGenerations).optional(),
   stage: z.enum(['preparing', 'founding', 'standing']),
   /** The master that the cluster was created on, by its name in the spec. */
   founder: hostname,
@@ -32,6 +52,10 @@ export const clusterRecord = z.strictObject({
   left: z.array(z.string().max(300)).max(20_000).optional(),
   /** Node addresses of masters that were removed while they were off: they may come back, and must hear then who has the endpoint. */
   gone: z.array(address).max(100).optional(),
+  /** The latest restore that was begun, by its request's `ordered`, and the revision that etcd starts with after it. */
+  restore: z.strictObject({ ordered: z.string().max(40), revision: lastSeen.shape.revision }).optional(),
+  /** When a renewal last began or ended, in ms since the epoch. Other copies of the workspace have older certificates. */
+  renewedAt: z.int().optional(),
   seen: lastSeen.optional(),
 });
 export type ClusterRecord = z.infer<typeof clusterRecord>;

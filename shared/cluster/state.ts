@@ -3,6 +3,7 @@ import type { NodeIdentity } from '../model/identity.ts';
 import type { EtcdView, HostView, KubeNode, Observed } from '../model/observed.ts';
 import { atMost, said } from '../model/said.ts';
 import type { ClusterRecord } from './record.ts';
+import { limits } from '../model/limits.ts';
 
 /** Why a node of an existing cluster is not fully there. */
 export const absences = ['unreached', 'emptied', 'no-node', 'not-ready', 'api-silent', 'etcd-away'] as const;
@@ -32,7 +33,7 @@ export const clusterState = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('absent') }),
   z.strictObject({ kind: z.literal('begun'), founded: z.boolean() }),
   z.strictObject({ kind: z.literal('standing') }),
-  z.strictObject({ kind: z.literal('degraded'), away: z.array(away).max(5000) }),
+  z.strictObject({ kind: z.literal('degraded'), away: z.array(away).max(limits.nodes) }),
   z.strictObject({ kind: z.literal('locked-out'), said: shownBy }),
   z.strictObject({ kind: z.literal('silent'), said: shownBy }),
   z.strictObject({ kind: z.literal('split'), said: shownBy }),

@@ -11,6 +11,7 @@ import { isOverdue } from '../spec/backup-interval.ts';
 import { resolveNode } from '../spec/resolve.ts';
 import { type ClusterRecord, isOfFormer } from './record.ts';
 import { clusterState, isServing, isStranger, seenIn, type StateKind, stateOf } from './state.ts';
+import { limits } from '../model/limits.ts';
 
 // The state of a cluster as `barque status` prints it and the interface shows it. The schema limits text that came from hosts.
 
@@ -57,14 +58,14 @@ export const nodeStatus = z.strictObject({ name: said(), uid: said(), ready: z.b
 export const clusterStatus = z.strictObject({
   at: z.number().int().describe('milliseconds since the epoch'),
   state: clusterState,
-  hosts: z.array(hostStatus).max(5000),
+  hosts: z.array(hostStatus).max(limits.nodes),
   /** The Kubernetes nodes, from the first API server that answers; undefined if none does. */
   nodes: atMost(5000, nodeStatus).optional(),
   /** One entry for each master. */
-  etcd: z.array(memberStatus).max(5000),
-  apiServers: z.array(apiStatus).max(5000),
+  etcd: z.array(memberStatus).max(limits.nodes),
+  apiServers: z.array(apiStatus).max(limits.nodes),
   /** The virtual address and the masters that hold it (exactly one if all is well); absent if the masters hold none. */
-  vip: z.strictObject({ address: said(), holders: z.array(said()).max(5000) }).optional(),
+  vip: z.strictObject({ address: said(), holders: z.array(said()).max(limits.nodes) }).optional(),
   /** Why hosts were not reached. */
   problems: z.array(problem),
   /** The ids of the steps that were skipped in the latest deployment. */
@@ -85,11 +86,11 @@ export const clusterStatus = z.strictObject({
     .strictObject({
       latest: z.strictObject({ host: said(), at: z.number().int().describe('milliseconds since the epoch') }).optional(),
       overdue: z.boolean(),
-      unknown: z.array(said()).max(5000).optional().describe('masters that could not be asked; absent if all answered'),
+      unknown: z.array(said()).max(limits.nodes).optional().describe('masters that could not be asked; absent if all answered'),
     })
     .optional(),
   /** The file system with etcd's data on each master that was reached, in bytes. */
-  etcdDisks: z.array(z.strictObject({ host: said(), free: z.number().min(0), size: z.number().min(0) })).max(5000),
+  etcdDisks: z.array(z.strictObject({ host: said(), free: z.number().min(0), size: z.number().min(0) })).max(limits.nodes),
   /** The certificate of a component that expires first, among those in the workspace. */
   expires: z.strictObject({ certificate: said(), host: said().optional(), from: isoTime, until: isoTime }).optional(),
 });

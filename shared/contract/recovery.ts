@@ -3,8 +3,9 @@ import { problem } from '../problems/problem-schema.ts';
 import { stream } from './define.ts';
 import { question } from './hosts.ts';
 import { path } from './scalars.ts';
+import { synced } from '../cluster/synced.ts';
 
-/** The lost workspace of an existing cluster. */
+/** The lost or stale workspace of an existing cluster. */
 export const recovery = {
   /**
    * Makes a new workspace that of the cluster which the hosts of its draft belong to. One master and its login are enough. Changes nothing on
@@ -20,6 +21,15 @@ export const recovery = {
       z.strictObject({ type: z.literal('question'), question }),
       /** The last item; the warnings say what could not be recovered. */
       z.strictObject({ type: z.literal('recovered'), name: z.string(), nodes: z.int(), warnings: z.array(problem) }),
+    ]),
+  ),
+  /** Brings a workspace up to date with what other copies of it have done to the cluster. Changes nothing on the hosts. */
+  'recovery.sync': stream(
+    z.strictObject({ dir: path }),
+    z.discriminatedUnion('type', [
+      z.strictObject({ type: z.literal('question'), question }),
+      /** The last item. */
+      z.strictObject({ type: z.literal('synced'), synced }),
     ]),
   ),
 };

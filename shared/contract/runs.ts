@@ -57,10 +57,17 @@ export const runs = {
   'runs.verify': call(z.strictObject({ dir: path, ...limits }), z.strictObject({ run })),
   /**
    * Starts a new run with the spec, bundle and acceptances of the latest one. Finished work is recognised on the hosts. The steps
-   * in `skip` failed in the latest run and are skipped from now on, like those skipped before. @throws `run.cannot-skip`
+   * in `skip` failed in the latest run and are skipped from now on, like those skipped before. A reset or a restore that was cancelled, or is
+   * older than an hour, needs the cluster's name in `confirm`. @throws `run.cannot-skip`, `reset.not-named`, `restore.not-named`
    */
   'runs.resume': call(
-    z.strictObject({ dir: path, skip: z.array(z.string().max(600)).max(1000).optional(), ...limits }),
+    z.strictObject({
+      dir: path,
+      skip: z.array(z.string().max(600)).max(1000).optional(),
+      confirm: z.string().max(300).optional(),
+      skipBackup: z.boolean().optional(),
+      ...limits,
+    }),
     z.strictObject({ run }),
   ),
   /**

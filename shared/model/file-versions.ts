@@ -1,10 +1,10 @@
 /** The names of versioned file schemas, and the newest version of each that this release can read. */
 const known: Readonly<Record<string, number>> = {
   'barque-application': 1,
-  'barque-backup': 1,
+  'barque-backup': 2,
   'barque-bundle': 1,
   'barque-checks': 1,
-  'barque-cluster-record': 1,
+  'barque-cluster-record': 2,
   'barque-draft': 1,
   'barque-handed-over': 1,
   'barque-intent': 1,
@@ -16,7 +16,7 @@ const known: Readonly<Record<string, number>> = {
   'barque-practice': 2,
   'barque-practice-host': 2,
   'barque-renewal': 1,
-  'barque-run': 2,
+  'barque-run': 3,
   'barque-scan': 1,
   'barque-seen-hosts': 1,
   'barque-signature': 1,

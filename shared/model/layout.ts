@@ -2,6 +2,10 @@
 export const layout = {
   /** State: leases, supervised commands, backups of changed files, the blob store. */
   state: '/var/lib/barque',
+  /** The uid of the cluster that the host belongs to. */
+  mark: '/var/lib/barque/cluster',
+  /** On a master: a replica of the workspace's record. */
+  record: '/var/lib/barque/cluster-record.json',
   /** On a master: proves that a deployment of this cluster finished. */
   completed: '/var/lib/barque/completed',
   /** On a master: the spec that was applied last, for a workspace that was lost. It names secrets and holds none. */

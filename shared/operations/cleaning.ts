@@ -10,38 +10,52 @@ import { ownTime } from '../components/preparation/time/definition.ts';
 import { trust } from '../planner/trust.ts';
 import type { ClusterSpec } from '../schema/cluster-spec.ts';
 import type { SiteNode } from '../site/site.ts';
-import { etcdFiles } from '../spec/etcd-files.ts';
-import { defaultStorage, type NodeStorage } from '../spec/resolve.ts';
+import { defaultStorage } from '../spec/resolve.ts';
 import * as leaving from '../steps/leaving.ts';
 import { autoRenewal } from '../templates/auto-renewal.ts';
 import { scheduledBackups } from '../templates/scheduled-backup.ts';
 import { laterSysctlFiles } from '../templates/sysctl.ts';
 import { stepId } from '../steps/step-draft.ts';
+import { kubernetesPaths, type Owned, programPaths, statePaths } from '../planner/owned-paths.ts';
+import type { FoundCluster } from './operation.ts';
 
 const cleared = (what: ClearedResource['what'], ...of: string[]): ClearedResource => ({ kind: 'cleared', what, of });
 const noService = (unit: string): Resource => ({ kind: 'no-service', unit });
 
+type Cleaned = Pick<FoundCluster, 'spec' | 'cluster' | 'record'>;
+
+const trees = (owned: readonly Owned[]): Resource[] => owned.map((paths) => cleared('tree', ...paths));
+
+/** Whether Barque may clean a host: only if it has this cluster's mark, whatever else is on it. */
+const isMarked = ({ cluster }: Pick<FoundCluster, 'cluster'>, { facts }: SiteNode): boolean => facts.cluster === cluster;
+
 /**
  * Takes a cluster from a host: afterwards it is as it was before, but for what it was given and may keep (OS packages) and what somebody
  * else has changed since. What runs ends first, then what is mounted is taken off, and only then anything is deleted. What a host had before is
- * put back while the notes of it are there; they go last.
+ * put back while the notes of it are there; they go last. There are no steps for a host without this cluster's mark.
  */
-export function cleaning({ spec }: { readonly spec: ClusterSpec }, node: SiteNode, needs: readonly string[] = []): StepDraft[] {
+export function cleaning(cluster: Cleaned, node: SiteNode, needs: readonly string[] = []): StepDraft[] {
+  if (!isMarked(cluster, node)) return [];
+  const { spec } = cluster;
   const step = { phase: 'leave', node } as const;
+  const backups: Resource[] = node.master
+    ? [{ kind: 'moved', from: layout.backups, to: keptBackups(cluster) }, cleared('tree', keptBackups(cluster), '*.part')]
+    : [];
   return [
-    { ...step, kind: leaving.clean, needs, risk: 'irreversible', resources: [...ended(spec, node), ...files(spec, node)] },
+    {
+      ...step,
+      kind: leaving.clean,
+      needs,
+      risk: 'irreversible',
+      resources: [...ended(spec, node), ...trees(kubernetesPaths(spec, node))],
+    },
     { ...step, kind: leaving.asBefore, needs: [stepId(leaving.clean, node)], resources: asBefore(spec, node) },
     {
       ...step,
       kind: leaving.forget,
       needs: [stepId(leaving.asBefore, node)],
       risk: 'irreversible',
-      resources: [
-        cleared('tree', layout.config),
-        cleared('tree', layout.bin.replace(/\/bin$/, '')),
-        cleared('tree', layout.run, 'containerd', 'nri', 'keepalived', 'stamps', 'digests', '.kube'),
-        cleared('tree', layout.state),
-      ],
+      resources: [...backups, ...trees([...programPaths(spec), ...statePaths])],
     },
   ];
 }
@@ -59,44 +73,21 @@ function ended({ network, runtime }: ClusterSpec, { storage }: SiteNode): Resour
     ...registryChoices.flatMap(({ leftovers }) => leftovers.filter(({ kind }) => kind === 'no-service')),
     ...[scheduledBackups, autoRenewal].flatMap(({ timer, service }) => [timer, service]).map(noService),
     ...['barque-time.service', runtimeOf(runtime).unit].map(noService),
-    ...[storage.kubelet, storage.containerd, `${layout.run}/containerd`].map((below) => cleared('mounts', below)),
+    // the site may have mounts of its own beside these
+    ...[`${storage.kubelet}/pods`, `${storage.kubelet}/plugins/kubernetes.io`, `${storage.containerd}/tmpmounts`].map((below) =>
+      cleared('mounts', below),
+    ),
+    ...(storage.kubelet === defaultStorage.kubelet ? [cleared('mounts', `${storage.kubelet}/plugins`)] : []),
+    cleared('mounts', `${layout.run}/containerd`),
     cleared('routes', network.podSubnet),
     cleared('firewall', firewallPaths.script),
     noService(firewallUnit),
   ];
 }
 
-/** What each keeps in a directory that the spec has chosen for it: others may keep something there too. */
-const entries: Readonly<Record<keyof NodeStorage, readonly string[]>> = {
-  etcd: ['member'],
-  containerd: ['io.containerd.*', 'tmpmounts'],
-  kubelet: [
-    ...['pods', 'pki', 'plugins', 'plugins_registry', 'device-plugins', 'pod-resources', 'checkpoints', 'seccomp'],
-    ...['*_state', '*.yaml', 'kubeadm-flags.env'],
-  ],
-  // namespace, name and uid of a pod
-  logs: ['*_*_*'],
-};
-
-function files(spec: ClusterSpec, { storage }: SiteNode): Resource[] {
-  const data = (['etcd', 'containerd', 'kubelet', 'logs'] as const).map((key) =>
-    cleared('tree', storage[key], ...(storage[key] === defaultStorage[key] ? [] : entries[key])),
-  );
-  const etcd = etcdFiles(spec);
-  return [
-    ...data,
-    // kubeadm writes there wherever the kubelet has its data
-    ...(storage.kubelet === defaultStorage.kubelet ? [] : [cleared('tree', defaultStorage.kubelet)]),
-    ...[
-      '/var/log/containers',
-      '/var/lib/cni',
-      '/etc/kubernetes',
-      '/usr/libexec/kubernetes',
-      etcd.directory,
-      etcd.environment,
-    ].map((path) => cleared('tree', path)),
-  ];
-}
+/** Where a master's scheduled backups go when its host is cleaned. A later cluster must neither count nor prune them. */
+const keptBackups = ({ cluster, record }: Cleaned): string =>
+  `${layout.state}-backups-${(record.seen?.uid ?? cluster).replace(/\W/g, '').slice(0, 8)}`;
 
 const asBefore = (spec: ClusterSpec, node: SiteNode): Resource[] => [
   ...['/etc/hosts', ...hostsTemplates.filter((path) => node.facts.present.includes(path))].map((path) => ({

@@ -75,7 +75,9 @@ export function following(site: Site, mastersLeft: boolean, needs: readonly Step
     resources: [
       ...lists(site, mastersLeft)
         .filter((draft) => draft.node === node)
-        .flatMap(({ names }) => names.resources),
+        .flatMap(({ names }) => names.resources)
+        // there is no bundle, and what runs has its images
+        .filter(({ kind }) => kind !== 'images'),
       ...trusting.filter((draft) => draft.node === node).flatMap(({ resources }) => resources),
       ...(mastersLeft && spec.time.source === 'first-master' && site.first.facts.present.includes(chronyd)
         ? time.resources(spec.time, placeOf(site), node)

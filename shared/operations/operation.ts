@@ -6,6 +6,12 @@ import type { Problem } from '../problems/problem.ts';
 import type { Site } from '../site/site.ts';
 import type { Backup } from './back-up/backup.ts';
 
+/**
+ * Whether an operation begins with a backup. `required`: it is refused without one. `if-etcd-answers`: the same, unless there is nothing to
+ * take one from. `if-possible`: without one there is a warning.
+ */
+export type BackupPolicy = 'required' | 'if-etcd-answers' | 'if-possible' | 'none';
+
 /** An existing cluster as it was found now. There is no bundle, because an operation installs nothing new. */
 export interface FoundCluster extends Omit<Site, 'bundle' | 'scope'> {
   readonly record: ClusterRecord;
@@ -13,6 +19,8 @@ export interface FoundCluster extends Omit<Site, 'bundle' | 'scope'> {
   readonly observed: Observed;
   /** The backups in the workspace, oldest first. */
   readonly backups: readonly Backup[];
+  /** The fingerprint of the key for Secrets that the masters have, if they have one. */
+  readonly secretsKey?: string | undefined;
   /** Whether it was ended before: what is left of it are hosts that were away then. */
   readonly isEnded?: boolean;
 }
@@ -28,6 +36,7 @@ export interface Question {
 export interface Answer {
   readonly status: number;
   readonly output: string;
+  readonly errors?: string;
 }
 
 /** What an operation will do. */
@@ -37,6 +46,8 @@ export interface Intent {
   /** What the user should know before it starts: its consequences, and what remains to be done by hand. */
   readonly warnings: readonly Problem[];
   readonly steps: readonly StepDraft[];
+  /** By default a backup is required if an irreversible step is still to be done. */
+  readonly backup?: BackupPolicy;
   /** Nodes whose rows stay in the spec although they leave: other hosts take their places. */
   readonly replaced?: readonly string[];
   /** What the workspace notes before the first step, for a run that does not come to its end. */
@@ -49,8 +60,6 @@ export interface Intent {
 export interface Operation<Order> {
   /** Nodes that are in the spec but not in the cluster, and that the operation is about. */
   readonly alsoOn?: (order: Order) => readonly string[];
-  /** A backup is made first, although nothing of it is irreversible. */
-  readonly savesFirst?: true;
   /** Its hosts may just be starting: those that do not answer yet are waited for. */
   readonly awaitsHosts?: true;
   /** Whether the plan still holds if the cluster has come into this state since it was made. By default it does not. */

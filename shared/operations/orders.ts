@@ -16,3 +16,7 @@ export type OperationId = OperationOrder['operation'];
 export type OrderOf<K extends OperationId = OperationId> = {
   [P in K]: Extract<OperationOrder, { operation: P }> & { readonly operation: P };
 }[K];
+
+/** The same request without the backup at its beginning, if it has to have one. */
+export const withoutBackup = <O extends { readonly operation: string }>(order: O): O =>
+  ['leave', 'reset', 'restore'].includes(order.operation) ? { ...order, skipBackup: true } : order;

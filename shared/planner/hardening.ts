@@ -8,7 +8,7 @@ import { flagsOf, hardenedBy } from '../templates/kubeadm.ts';
 type Changing = Pick<Site, 'spec' | 'scope' | 'formerly'>;
 
 /** The file by which the API servers encrypt Secrets: Barque's, the site's own, or none. */
-function encryptionOf(spec: ClusterSpec): string | undefined {
+export function encryptionOf(spec: ClusterSpec): string | undefined {
   const start = `--${encryptionFlag}=`;
   return flagsOf({ spec, masters: [] }, 'apiServer')
     .find((flag) => flag.startsWith(start))

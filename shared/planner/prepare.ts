@@ -20,6 +20,7 @@ import { placeOf } from './place.ts';
 import type { StepDraft } from './step.ts';
 import { newMachineIds } from '../checks/clones.ts';
 import { modulesFromPackage } from '../checks/modules.ts';
+import { sharedDirectories } from './owned-paths.ts';
 
 /**
  * Phase 3: the mark of this cluster, host names, swap, kernel modules and settings; then the host's firewall. OS packages and time
@@ -90,8 +91,9 @@ const hostNames = ({ facts }: SiteNode, lines: readonly string[]): Resource[] =>
   }));
 
 const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id: string | undefined): Resource[] => [
-  // first of all, so that every changed host shows which cluster it belongs to
-  { kind: 'file', path: `${layout.state}/cluster`, mode: 0o600, content: `${site.cluster}\n` },
+  { kind: 'inventory', directories: sharedDirectories(site.spec, node) },
+  // before any change, so that every changed host shows which cluster it belongs to
+  { kind: 'file', path: layout.mark, mode: 0o600, content: `${site.cluster}\n` },
   { kind: 'file', path: layout.identity, mode: 0o600, content: identityText(node) },
   { kind: 'noted', settings: changedSettings },
   ...(id === undefined ? [] : [{ kind: 'machine-id', id } as const]),

@@ -11,7 +11,10 @@ export const backupProblems = {
       expected: 'one member that answers on its own master; a majority is not needed',
       remedies: [
         'Start the masters that are off, and barque-etcd on them',
-        { cli: 'Restore from an earlier backup: barque restore', window: 'Restore from an earlier backup' },
+        {
+          cli: 'Only if the data of etcd is lost, restore from an earlier backup: barque restore',
+          window: 'Only if the data of etcd is lost, restore from an earlier backup',
+        },
       ],
     }),
     zh: () => ({
@@ -20,7 +23,10 @@ export const backupProblems = {
       expected: '至少一个成员在其 master 上应答；不需要多数',
       remedies: [
         '启动已关机的 master 及其上的 barque-etcd',
-        { cli: '从更早的备份恢复：barque restore', window: '从更早的备份恢复' },
+        {
+          cli: '仅当 etcd 数据已丢失时，才从更早的备份恢复：barque restore',
+          window: '仅当 etcd 数据已丢失时，才从更早的备份恢复',
+        },
       ],
     }),
   }),
@@ -146,7 +152,7 @@ export const backupProblems = {
       expected: p.name,
       remedies: [
         {
-          cli: 'Type the cluster’s name exactly: barque restore BACKUP --confirm NAME',
+          cli: 'Type the cluster’s name exactly, or add --confirm NAME to the command',
           window: 'Type the cluster’s name exactly',
         },
       ],
@@ -155,7 +161,7 @@ export const backupProblems = {
       what: '备份之后进入集群的全部内容将会丢失，但未确认集群名称',
       found: p.typed === '' ? '未输入名称' : p.typed,
       expected: p.name,
-      remedies: [{ cli: '请准确输入集群名称：barque restore 备份 --confirm 名称', window: '请准确输入集群名称' }],
+      remedies: [{ cli: '请准确输入集群名称，或在命令后加上 --confirm 名称', window: '请准确输入集群名称' }],
     }),
   }),
   'restore.other-cluster': kind<{ found: string; expected: string }>({
@@ -336,6 +342,120 @@ export const backupProblems = {
         '否则在替换或移除它之前请勿将其接入网络：它可能与其他未参与恢复的 master 一起以原集群继续运行',
         '恢复完成后，替换未参与恢复的 master',
       ],
+    }),
+  }),
+  'backup.required': kind<{ latest: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'This cannot be undone, and no fresh backup can be made first',
+      found: p.latest === '' ? 'the workspace has no backup at all' : `the latest backup in the workspace is ${p.latest}`,
+      expected: 'a backup of etcd as it is now; nothing was changed',
+      remedies: [
+        'Remove what prevents the backup, and try again',
+        {
+          cli: 'Or accept the risk: add --skip-backup to the command',
+          window: 'Or accept the risk, and continue without a backup',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '此操作不可撤销，但目前无法先做备份',
+      found: p.latest === '' ? '工作区中没有任何备份' : `工作区中最新的备份是 ${p.latest}`,
+      expected: 'etcd 当前状态的备份；未做任何更改',
+      remedies: [
+        '排除无法备份的原因后重试',
+        { cli: '或接受风险：在命令后加上 --skip-backup', window: '或接受风险，不备份直接继续' },
+      ],
+    }),
+  }),
+  'backup.skipped': kind<{ latest: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'No backup is made first, as requested',
+      found: p.latest === '' ? 'the workspace has no backup at all' : `the latest backup in the workspace is ${p.latest}`,
+      expected: 'a way back to the present data',
+      remedies: ['Continue only if what was written since is not needed'],
+    }),
+    zh: (p) => ({
+      what: '按要求不先做备份',
+      found: p.latest === '' ? '工作区中没有任何备份' : `工作区中最新的备份是 ${p.latest}`,
+      expected: '可以恢复到当前数据',
+      remedies: ['仅在不需要此后写入的数据时继续'],
+    }),
+  }),
+  'backup.untested': kind<{ name: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The backup was kept, but its test restore has not succeeded',
+      found: `${p.name} has the right hashes; no etcd has served it`,
+      expected: 'a backup that is known to restore',
+      remedies: [
+        'Free disk space and memory on the master, and back up again',
+        {
+          cli: 'To go on with an operation without a tested backup: barque resume --skip-backup',
+          window: 'To go on with an operation without a tested backup, skip the test',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '备份已保留，但试恢复未成功',
+      found: `${p.name} 的哈希正确，但尚未用它启动过 etcd`,
+      expected: '经验证可以恢复的备份',
+      remedies: [
+        '释放 master 的磁盘空间和内存后重新备份',
+        {
+          cli: '如需在没有已验证备份的情况下继续操作：barque resume --skip-backup',
+          window: '如需在没有已验证备份的情况下继续操作，请跳过该验证',
+        },
+      ],
+    }),
+  }),
+  'backup.unreadable': kind<{ path: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The backup could not be read back from the disk of this machine',
+      found: `${p.path} differed from what was written, and was deleted`,
+      expected: 'a file that opens with its key and has the right hash',
+      remedies: ['Check the disk that holds the workspace, and back up again'],
+    }),
+    zh: (p) => ({
+      what: '无法从本机磁盘读回备份',
+      found: `${p.path} 与写入的内容不一致，已删除`,
+      expected: '可用其密钥打开且哈希正确的文件',
+      remedies: ['检查工作区所在的磁盘后重新备份'],
+    }),
+  }),
+  'restore.still-running': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'A master that cannot take part in the restore may still be running',
+      found: 'it is Ready, or its etcd member answers or could not be asked',
+      expected: 'masters that take part, or are off: otherwise they go on as a second cluster with other data',
+      remedies: ['Restore SSH access to it, and begin a new restore', 'Or switch it off, wait a minute, and try again'],
+    }),
+    zh: () => ({
+      what: '有一台无法参与恢复的 master 可能仍在运行',
+      found: '其状态为 Ready，或其 etcd 成员有应答，或无法查询',
+      expected: 'master 要么参与恢复，要么已关机；否则它们会以另一份数据作为第二个集群继续运行',
+      remedies: ['恢复其 SSH 连接后重新开始恢复', '或将其关机，等待一分钟后重试'],
+    }),
+  }),
+  'restore.other-key': kind<{ needed: string; found: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The Secrets in this backup are encrypted with another key than the masters have',
+      found: `the fingerprint ${p.found} on the masters`,
+      expected: `the fingerprint ${p.needed}`,
+      remedies: [
+        'Choose a later backup',
+        'Or reset the hosts, deploy with strict hardening from a workspace whose vault is from the time of the backup, and restore then',
+      ],
+    }),
+    zh: (p) => ({
+      what: '该备份中的 Secret 所用的加密密钥与 master 上的不同',
+      found: `master 上的密钥指纹为 ${p.found}`,
+      expected: `指纹 ${p.needed}`,
+      remedies: ['选择更新的备份', '或重置主机，用备份时的凭据库所在的工作区以严格加固重新部署，然后再恢复'],
     }),
   }),
 };

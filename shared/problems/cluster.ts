@@ -95,7 +95,8 @@ export const clusterProblems = {
       found: 'no cluster-record.json',
       expected: 'the record of how the cluster was deployed, to compare the spec with it',
       remedies: [
-        'Restore cluster-record.json from a backup of the workspace',
+        { cli: 'Fetch it from the masters: barque workspace sync', window: 'Sync the workspace, to fetch it from the masters' },
+        'Or restore cluster-record.json from a backup of the workspace',
         'Nothing is deployed, because without the comparison running services could be restarted',
       ],
     }),
@@ -103,7 +104,11 @@ export const clusterProblems = {
       what: '主机上有本工作区的集群，但工作区丢失了它的记录',
       found: '没有 cluster-record.json',
       expected: '有该集群的记录，以便与配置比对',
-      remedies: ['从工作区的副本恢复 cluster-record.json', '不会进行部署：未经比对就执行可能重启正在运行的组件'],
+      remedies: [
+        { cli: '从 master 取回记录：barque workspace sync', window: '同步工作区，从 master 取回记录' },
+        '或从工作区的副本恢复 cluster-record.json',
+        '不会进行部署：未经比对就执行可能重启正在运行的组件',
+      ],
     }),
   }),
   'cluster.emptied': kind<Record<string, never>>({

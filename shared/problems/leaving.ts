@@ -279,7 +279,10 @@ export const leavingProblems = {
       found: p.typed === '' ? 'no name' : p.typed,
       expected: p.name,
       remedies: [
-        { cli: 'Type the cluster’s name exactly: barque reset --all --confirm NAME', window: 'Type the cluster’s name exactly' },
+        {
+          cli: 'Type the cluster’s name exactly, or add --confirm NAME to the command',
+          window: 'Type the cluster’s name exactly',
+        },
         'Make a backup first: deleted data cannot be recovered',
       ],
     }),
@@ -288,7 +291,7 @@ export const leavingProblems = {
       found: p.typed === '' ? '未输入名称' : p.typed,
       expected: p.name,
       remedies: [
-        { cli: '请准确输入集群名称：barque reset --all --confirm 名称', window: '请准确输入集群名称' },
+        { cli: '请准确输入集群名称，或在命令后加上 --confirm 名称', window: '请准确输入集群名称' },
         '请先备份：删除后无法恢复',
       ],
     }),
@@ -306,6 +309,71 @@ export const leavingProblems = {
       found: '无法连接',
       expected: '主机可连接',
       remedies: ['恢复主机后再重置', '或在再次使用前重装系统'],
+    }),
+  }),
+  'reset.not-ours': kind<{ paths: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The host belongs to another cluster, and is not cleaned',
+      found: `no mark of this cluster, and files of another one: ${list(p.paths)}`,
+      expected: 'a host that this workspace has deployed to',
+      remedies: ['Check the address of this node in the spec'],
+    }),
+    zh: (p) => ({
+      what: '该主机属于另一个集群，不会被清理',
+      found: `没有本集群的标记，且有其他集群的文件：${list(p.paths, '、')}`,
+      expected: '由本工作区部署过的主机',
+      remedies: ['请检查配置中该节点的地址'],
+    }),
+  }),
+  'leave.query-failed': kind<{ kinds: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'It is not known what would be lost with the node',
+      found: `the API server did not list ${list(p.kinds)}`,
+      expected: 'its pods, their disruption budgets and its volumes; nothing was changed',
+      remedies: [
+        {
+          cli: 'Check the API servers with barque status, and try again',
+          window: 'Check the API servers on the page “Cluster status”, and try again',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '无法确定移除该节点会丢失什么',
+      found: `API server 未能列出 ${list(p.kinds, '、')}`,
+      expected: '该节点的 Pod、PodDisruptionBudget 和存储卷；未做任何更改',
+      remedies: [{ cli: '用 barque status 检查 API server 后重试', window: '在“集群状态”页面检查 API server 后重试' }],
+    }),
+  }),
+  'clean.deletes': kind<{ paths: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'These paths will be deleted, with everything below them',
+      found: list(p.paths, ' '),
+      expected: 'only what Barque or Kubernetes made. Its units and CNI plugins go too, and files that it replaced are put back',
+      remedies: ['Move away anything of your own that you have put below these paths'],
+    }),
+    zh: (p) => ({
+      what: '将删除以下路径及其中的全部内容',
+      found: list(p.paths, ' '),
+      expected: '仅限 Barque 或 Kubernetes 创建的内容。其服务单元和 CNI 插件也会删除，被替换的文件会恢复',
+      remedies: ['如果在这些路径下放有您自己的文件，请先移走'],
+    }),
+  }),
+  'clean.keeps-backups': kind<{ path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The scheduled backups stay on the host',
+      found: `they are moved to ${p.path}`,
+      expected: 'snapshots of etcd, which are not encrypted and hold the Secrets of the cluster',
+      remedies: ['Copy them to a safe place or delete them, before the host is used for something else'],
+    }),
+    zh: (p) => ({
+      what: '定时备份会保留在主机上',
+      found: `将移动到 ${p.path}`,
+      expected: '未加密的 etcd 快照，其中包含集群的 Secret',
+      remedies: ['主机另作他用之前，请将其复制到安全位置或删除'],
     }),
   }),
 };

@@ -24,7 +24,7 @@ const byHand: Readonly<Record<Remains, (of: readonly string[]) => string>> = {
   tree: ([path = '', ...names]) =>
     names.length === 0
       ? `rm -rf --one-file-system ${quoted(path)}`
-      : `(cd ${quoted(path)} && rm -rf --one-file-system ${names.join(' ')})`,
+      : `(cd ${quoted(path)} && rm -rf --one-file-system -- ${names.join(' ')})`,
   cards: (names) => names.map((name) => `ip link delete ${quoted(name)} 2>/dev/null || :`).join('\n'),
   routes: ([subnet = '']) => `ip -4 route flush root ${quoted(subnet)}`,
   rules: ([prefixes = '']) => `iptables-save | grep -vE ${quoted(prefixes)} | iptables-restore`,

@@ -71,6 +71,8 @@ export type Proof =
       readonly options: readonly string[];
       readonly pki: EtcdClientPki;
       readonly kubeSystem?: string;
+      /** After this time the temporary member ends by itself. */
+      readonly seconds: number;
     }
   /** This master's member of etcd does not lead. */
   | { readonly name: 'follows'; readonly pki: EtcdClientPki }

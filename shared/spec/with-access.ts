@@ -13,3 +13,18 @@ export function withAccessOf(applied: ClusterSpec, { access, nodes }: ClusterSpe
   const more = nodes.filter(({ name }) => also.includes(name) && !own.some((row) => row.name === name));
   return { ...applied, access, nodes: [...own, ...more] };
 }
+
+/**
+ * A spec that was read from a host, without anything that names one of the operator's secrets. Otherwise a host could have the operator's SSH key
+ * sent to an address of its choice, as the registry's password.
+ */
+export function withoutLogins(held: ClusterSpec, own: ClusterSpec): ClusterSpec {
+  const { registry } = held;
+  const secret = (own.registry?.kind === 'external' ? own.registry.login?.secret : undefined) ?? 'registry.password';
+  return {
+    ...held,
+    access: own.access,
+    ...(registry?.kind === 'external' && registry.login && { registry: { ...registry, login: { ...registry.login, secret } } }),
+    nodes: held.nodes.map((row) => ({ ...row, access: undefined })),
+  };
+}

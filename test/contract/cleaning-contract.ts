@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Ask } from '../../electron/engine/node/ask.ts';
-import { clear, left } from '../../electron/engine/node/cleaning-verbs.ts';
+import { clear, left, takeInventory } from '../../electron/engine/node/cleaning-verbs.ts';
 import { openNode, type Node } from '../../electron/engine/node/node.ts';
 import * as verbs from '../../electron/engine/node/verbs.ts';
 import { codeOf, type ContractHost } from './node-contract.ts';
@@ -41,6 +41,25 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
       expect(await one(left('tree', [at('data'), 'member', 'io.containerd.*']))).toEqual([]);
       expect(await one(left('tree', [at('data')]))).toEqual([at('data/theirs')]);
       expect(await codeOf(one(clear('tree', ['/var'])))).toContain('node.verb-failed');
+    });
+
+    it('keeps what the first inventory of a directory has found, whatever its name', async () => {
+      const [used, empty, fresh] = [at('used'), at('empty'), at('fresh')];
+      await node.ask([put('used/pki/theirs', 'x'), put('used/-odd name', 'x'), verbs.mkdir(empty, 0o755)], signal);
+      await one(takeInventory([used, empty, fresh]));
+      await node.ask(
+        [put('used/pods/ours', 'x'), put('empty/ours', 'x'), put('fresh/ours', 'x'), takeInventory([used, fresh])],
+        signal,
+      );
+      expect(await one(left('tree', [used]))).toEqual([`${used}/pods`]);
+      await node.ask(
+        [used, empty, fresh].map((path) => clear('tree', [path])),
+        signal,
+      );
+      const found = await one(
+        verbs.paths([`${used}/pki/theirs`, `${used}/-odd name`, `${used}/pods`, empty, `${empty}/ours`, fresh]),
+      );
+      expect(found.map(({ type }) => type)).toEqual(['file', 'file', 'missing', 'directory', 'missing', 'missing']);
     });
 
     it('empties the target of a symbolic link, and keeps both', async () => {

@@ -193,6 +193,9 @@ export function stageEngine(options: StageOptions): Engine {
       await pause(120, signal);
       yield { type: 'plan', steps: [], warnings: [] };
     },
+    'recovery.sync': async function* () {
+      yield await Promise.reject(new Error('no test here brings a workspace up to date'));
+    },
     'recovery.start': async function* ({ dir }) {
       const { draft } = clusterOf(dir);
       yield await Promise.resolve({

@@ -20,15 +20,15 @@ const lease: readonly Mutant[] = [
   {
     name: 'lease-taken-for-nothing',
     file: 'electron/engine/operations/carry-out.ts',
-    text: 'const lease = changes.length > 0;',
+    text: 'const lease = changes.length > 0 || changesRecord(recording, leftForAway(site));',
     instead: 'const lease = true;',
     killers: ['electron/engine/operations/carry-out.test.ts'],
   },
   {
     name: 'lease-not-kept-after-reconnecting',
     file: 'electron/engine/operations/carry-out.ts',
-    text: 'if (node) await (lease ? take(node, abort) : node.ask([showLease()], abort));',
-    instead: 'if (node) await node.ask([showLease()], abort);',
+    text: 'await (lease ? take(node, abort) : node.ask([showLease()], abort));',
+    instead: 'await node.ask([showLease()], abort);',
     killers: ['electron/engine/operations/carry-out.test.ts'],
   },
   {
@@ -48,7 +48,7 @@ const lease: readonly Mutant[] = [
   {
     name: 'cluster-not-looked-at-again',
     file: 'electron/engine/operations/carry-out.ts',
-    text: '      await deployment.confirm(signal);\n',
+    text: '      await deployment.confirm(again);\n',
     instead: '',
     killers: ['electron/engine/practice/standing.test.ts'],
   },
@@ -114,7 +114,7 @@ const init: readonly Mutant[] = [
   {
     name: 'founding-not-recorded-before-init',
     file: 'electron/engine/operations/carry-out.ts',
-    text: "      await keepRecord(deployment.workspace.dir, { ...deployment.recording.atBegin, stage: 'founding' });\n",
+    text: "      await store.keep({ ...deployment.recording.atBegin, stage: 'founding' });\n",
     instead: '      await Promise.resolve();\n',
     killers: ['electron/engine/operations/carry-out.test.ts'],
   },

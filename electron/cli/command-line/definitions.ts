@@ -120,7 +120,7 @@ export const definitions: readonly CommandDefinition[] = [
       words: 'resume',
       about: { en: 'continue an interrupted or failed run', zh: '继续被中断或失败的运行' },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'bundle', 'allow-unsigned', 'skip', 'until'],
+      options: [...hosts, 'bundle', 'allow-unsigned', 'skip', 'until', 'confirm', 'skip-backup'],
       json: ['run'],
       examples: ['resume -w prod.barque', 'resume -w prod.barque --skip helm/m2'],
     },

@@ -195,6 +195,9 @@ export const options = define({
   'lose-pods': {
     about: { en: 'accept the loss of pods that no controller would create again', zh: '允许丢失没有控制器管理的 Pod' },
   },
+  'skip-backup': {
+    about: { en: 'begin without a fresh backup of etcd', zh: '不先备份 etcd，直接开始' },
+  },
   'power-off': {
     about: { en: 'switch the hosts off too, a minute after the end', zh: '同时关闭主机电源：停机完成一分钟后关机' },
   },

@@ -88,6 +88,19 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
+      words: 'workspace sync',
+      about: {
+        en: 'update a workspace with what other copies of it have done to the cluster; changes no host',
+        zh: '将其他副本对集群所做的更改同步到此工作区；不更改任何主机',
+      },
+      oneOf: ['file', 'workspace'],
+      options: [...hosts],
+      examples: ['workspace sync -w prod.barque', 'workspace sync -f cluster.yaml'],
+    },
+    async () => (await import('../commands/workspace.ts')).workspaceSync,
+  ),
+  define(
+    {
       words: 'support',
       about: {
         en: 'write one file for somebody who helps: runs, state, facts and logs, without secrets',

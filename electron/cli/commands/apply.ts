@@ -107,7 +107,12 @@ export const resume: Command = async (invocation) => {
       nodes: order.nodes,
       skipped,
     });
-  if (order.operation !== 'deploy') return (await import('./operate.ts')).operateFor(invocation, ordered, order, skipped);
+  if (order.operation !== 'deploy') {
+    const { operateFor, typedName } = await import('./operate.ts');
+    const asksAgain = (order.operation === 'reset' || order.operation === 'restore') && order.cluster === '';
+    const request = asksAgain ? { ...order, cluster: await typedName(invocation, ordered, order.operation) } : order;
+    return operateFor(invocation, ordered, request, skipped);
+  }
   const { accepted } = order;
   return deployUnderLease(
     invocation,

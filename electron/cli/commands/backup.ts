@@ -3,13 +3,7 @@ import { nameAt } from '../../../shared/operations/back-up/backup.ts';
 import { missing } from '../arguments.ts';
 import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
-import { operateFor } from './operate.ts';
-
-const words = {
-  en: (name: string) =>
-    `Everything that was written to the cluster ${name} since the backup will be lost. Type its name to continue: `,
-  zh: (name: string) => `备份之后进入集群 ${name} 的内容会丢失。输入集群名称以继续：`,
-};
+import { operateFor, typedName } from './operate.ts';
 
 /** `barque backup`: etcd is saved into the workspace; with `--fetch` the newest snapshot that the masters have made by themselves. */
 export const backup: Command = async (invocation) => {
@@ -24,8 +18,7 @@ export const restore: Command = async (invocation) => {
   const { arguments: given, console, signal } = invocation;
   if (given.operand === undefined) throw missing('BACKUP', '备份');
   const session = await openSession(given, console, false, signal);
-  const ask = words[console.language](session.spec.name);
-  const typed = given.confirm ?? (console.interactive ? await console.line(ask, signal) : '');
+  const cluster = await typedName(invocation, session, 'restore');
   const backup = basename(given.operand);
-  return operateFor(invocation, session, { operation: 'restore', backup, ordered: nameAt(new Date()), cluster: typed.trim() });
+  return operateFor(invocation, session, { operation: 'restore', backup, ordered: nameAt(new Date()), cluster });
 };

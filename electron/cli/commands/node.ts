@@ -8,6 +8,7 @@ import { openSession } from '../session.ts';
 import { applyFor } from './apply.ts';
 import type { Command } from './command.ts';
 import { operateFor } from './operate.ts';
+import { removedBefore } from '../../engine/journal/run-order.ts';
 
 const nodeMissing = () => missing('NODE', '节点');
 
@@ -28,7 +29,7 @@ export const nodeReplace: Command = async (invocation) => {
   if (bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
   const session = await openSession(given, console, false, signal);
   const { workspace, spec, reach } = session;
-  const nodes = stillToLeave(operand.split(','), spec, await readRecord(workspace.dir));
+  const nodes = stillToLeave(operand.split(','), spec, await readRecord(workspace.dir), await removedBefore(workspace));
   if (nodes.length > 0) {
     // a bundle that cannot be read is reported while the lost node can still come back
     await (await openBundle(bundle, signal)).close();

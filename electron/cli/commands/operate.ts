@@ -1,6 +1,6 @@
 import type { Language } from '../../../shared/model/language.ts';
 import { timeOf } from '../../../shared/operations/back-up/backup.ts';
-import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import { type OperationOrder, withoutBackup } from '../../../shared/operations/orders.ts';
 import { wordsOf } from '../../../shared/run/step-kinds.ts';
 import type { Skip } from '../../../shared/run/skipping.ts';
 import { changesOf, type Deployment } from '../../engine/operations/deployment.ts';
@@ -22,6 +22,11 @@ const words = {
     nothing: 'There is nothing to do.',
     age: (name: string, hours: string) => `The newest scheduled backup, ${name}, was made ${hours} h ago.`,
     begin: 'Begin?',
+    name: {
+      reset: (name: string) => `This deletes the cluster ${name} with all its data. Type its name to continue: `,
+      restore: (name: string) =>
+        `Everything that was written to the cluster ${name} since the backup will be lost. Type its name to continue: `,
+    },
     done: 'Done.',
     joins: 'The lost node has left. The new host joins with the next apply.',
     resume: (dir: string) => `Finished steps are kept. After removing the cause, continue with: barque resume -w ${dir}`,
@@ -33,21 +38,36 @@ const words = {
     nothing: '无需执行：已是所需状态。',
     age: (name: string, hours: string) => `最新的定时备份 ${name} 生成于 ${hours} 小时前。`,
     begin: '开始吗？',
+    name: {
+      reset: (name: string) => `此操作将删除集群 ${name} 及其全部数据。输入集群名称以继续：`,
+      restore: (name: string) => `备份之后进入集群 ${name} 的内容会丢失。输入集群名称以继续：`,
+    },
     done: '已完成。',
     joins: '失效的节点已移出集群。新主机将在下一次 apply 时加入。',
     resume: (dir: string) => `已完成的步骤会保留。排除故障后继续：barque resume -w ${dir}`,
   },
 };
 
+/** The cluster's name as the operator confirms a reset or a restore with it; empty if nobody can be asked. */
+export async function typedName(
+  { arguments: given, console, signal }: Invocation,
+  { spec }: Session,
+  operation: 'reset' | 'restore',
+): Promise<string> {
+  const ask = words[console.language].name[operation](spec.name);
+  return (given.confirm ?? (console.interactive ? await console.line(ask, signal) : '')).trim();
+}
+
 /** Runs an operation on an existing cluster: prints its steps, asks for confirmation, and shows the progress. */
 export function operateFor(
   invocation: Invocation,
   session: Session,
-  order: OperationOrder,
+  request: OperationOrder,
   skipped: readonly Skip[] = [],
 ): Promise<Exit> {
   const { arguments: given, console, signal } = invocation;
   const say = words[console.language];
+  const order = given['skip-backup'] ? withoutBackup(request) : request;
   const isReplaced = order.operation === 'leave' && order.gone === 'replaced';
   return runUnderLease(
     invocation,

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { warning } from '../../../shared/checks/check.ts';
 import { withVault } from '../../engine/hosts/reach.ts';
 import { recover } from '../../engine/operations/recover/recover.ts';
@@ -5,17 +6,22 @@ import { takeLease } from '../../engine/workspace/lease.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
+import { syncedLines } from '../../../shared/cluster/synced.ts';
+import { syncWorkspace } from '../../engine/operations/recover/sync.ts';
 
 const words = {
   en: {
     reaching: 'Connecting to the hosts and reading what they know of the cluster …',
     done: (name: string, nodes: number, dir: string) =>
       `${dir} is now the workspace of the cluster ${name}, with ${nodes} nodes. No host was changed. Next: barque status -w ${dir}`,
+    specAt: (path: string) =>
+      `The cluster's present spec is ${path}. Make these changes in your own spec file too, or its next apply undoes them.`,
   },
   zh: {
     reaching: '正在连接主机并读取集群信息……',
     done: (name: string, nodes: number, dir: string) =>
       `${dir} 现在是集群 ${name} 的工作区，共 ${nodes} 个节点。没有更改任何主机。接下来可运行：barque status -w ${dir}`,
+    specAt: (path: string) => `集群当前的配置位于 ${path}。请在您自己的配置文件中做相同的更改，否则下次 apply 会撤销它们。`,
   },
 };
 
@@ -30,6 +36,24 @@ export const workspaceRecover: Command = async ({ arguments: given, console, sig
     const { record, warnings } = await withVault(workspace, session, () => recover({ workspace, spec, yaml, reach }, signal));
     console.warnings(warnings.map((found) => ({ check: 'recover', ...warning(found) })));
     console.note(say.done(record.spec.name, record.nodes.length, workspace.dir));
+    return exit.success;
+  } finally {
+    await lease.release();
+  }
+};
+
+/** `barque workspace sync`: takes over what other copies of the workspace have changed. */
+export const workspaceSync: Command = async ({ arguments: given, console, signal }) => {
+  const say = words[console.language];
+  const session = await openSession(given, console, false, signal);
+  const { workspace } = session;
+  const lease = await takeLease(workspace.dir, 'sync');
+  try {
+    console.note(say.reaching);
+    const synced = await withVault(workspace, session, () => syncWorkspace(session, signal));
+    for (const line of syncedLines(synced, console.language)) console.note(line);
+    if (synced.added.length + synced.removed.length + synced.settings.length > 0)
+      console.note(say.specAt(join(workspace.dir, 'cluster.yaml')));
     return exit.success;
   } finally {
     await lease.release();

@@ -19,6 +19,8 @@ import type { EngineState } from './engine-state.ts';
 import { telling } from './feed.ts';
 import { reachBy } from './operator.ts';
 import { typedOf } from './typed.ts';
+import { syncWorkspace } from '../operations/recover/sync.ts';
+import { presentSpec } from '../workspace/present-spec.ts';
 
 type Told = Output<'recovery.start'>;
 
@@ -42,6 +44,20 @@ export const recoveryCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>,
         const { record, warnings } = await withVault(workspace, reaching, () => recover(recovering, abort));
         await engine.clusters.again(workspace.dir);
         put({ type: 'recovered', name: record.spec.name, nodes: record.nodes.length, warnings: [...warnings] });
+      } finally {
+        await lease.release();
+      }
+    }, signal),
+  'recovery.sync': ({ dir }, signal) =>
+    telling<Output<'recovery.sync'>>(async (put, abort) => {
+      const workspace = await engine.clusters.of(dir);
+      const spec = specIn(await presentSpec(workspace));
+      const lease = await takeLease(workspace.dir, 'sync');
+      try {
+        const reaching = await reachBy(engine, workspace, put, abort);
+        const synced = await withVault(workspace, reaching, () => syncWorkspace({ ...reaching, workspace, spec }, abort));
+        await engine.clusters.again(workspace.dir);
+        put({ type: 'synced', synced });
       } finally {
         await lease.release();
       }

@@ -17,6 +17,9 @@ import type { EngineState } from './engine-state.ts';
 import type { LiveRun } from './live-run.ts';
 import { runHistory } from './run-history.ts';
 import { StepLogs } from './step-logs.ts';
+import { withoutBackup } from '../../../shared/operations/orders.ts';
+import type { ChangingOrder } from '../journal/order-schema.ts';
+import { specIn } from '../workspace/spec-text.ts';
 
 /** The time between two batches of events, in ms: about thirty a second. */
 const pace = 33;
@@ -58,10 +61,11 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
       const spec = await presentSpec(workspace);
       return beginRun(engine, workspace, { operation: 'verify', spec, bundle, accepted, skipped: [] }, timeoutFactor);
     },
-    'runs.resume': async ({ dir, skip = [], timeoutFactor }, signal) => {
+    'runs.resume': async ({ dir, skip = [], confirm = '', skipBackup, timeoutFactor }, signal) => {
       const workspace = await clusters.of(dir);
-      const order = await latestOrder(workspace);
-      if (order === undefined) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
+      const latest = await latestOrder(workspace);
+      if (latest === undefined) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
+      const order = confirmed(skipBackup === true ? withoutBackup(latest) : latest, confirm);
       const decided = await decideSkips(workspace, skip, thisPerson(), Date.now(), signal);
       return beginRun(engine, workspace, { ...order, skipped: withSkips(order.skipped, decided) }, timeoutFactor);
     },
@@ -89,6 +93,14 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
     },
   };
 };
+
+/** A request with the name that was typed again, if it needs that. @throws {ProblemError} before a run is begun for it */
+function confirmed(order: ChangingOrder, typed: string): ChangingOrder {
+  if ((order.operation !== 'reset' && order.operation !== 'restore') || order.cluster !== '') return order;
+  const { name } = specIn(order.spec);
+  if (typed !== name) throw new ProblemError(problem(`${order.operation}.not-named`, { typed, name }));
+  return { ...order, cluster: typed };
+}
 
 /**
  * The events of a run from its beginning, continuing while it runs. State that is not in events is sent at once and with each

@@ -1,10 +1,9 @@
-import { statfs } from 'node:fs/promises';
+import { rm, statfs } from 'node:fs/promises';
 import { z } from 'zod';
-import { layout } from '../../../shared/model/layout.ts';
 import type { BackupResource } from '../../../shared/resources/backup.ts';
 import { kubeSystemOf } from '../../../shared/operations/back-up/back-up.ts';
 import type { FoundCluster } from '../../../shared/operations/operation.ts';
-import type { Backup } from '../../../shared/operations/back-up/backup.ts';
+import { type Backup, secondsFor } from '../../../shared/operations/back-up/backup.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { jsonIn } from '../../../shared/text/json.ts';
 import { unusable } from '../files/durable-file.ts';
@@ -17,28 +16,36 @@ import { evidenceOf } from '../transport/evidence.ts';
 import { recordAt } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { ensureKey, folderOf, keepAbout, readBackup, snapshotFile } from './backups.ts';
-import { pieceSize, type SealedFile, SealedWriter } from './sealed-file.ts';
+import { contentOf, Damaged, pieceSize, type SealedFile, SealedWriter } from './sealed-file.ts';
 import { SnapshotSums } from './snapshot-sums.ts';
+import { SecretsScan } from './secrets-scan.ts';
+import { asideOf } from '../../../shared/operations/back-up/aside.ts';
+import { etcdutl } from '../../../shared/operations/restore/new-member.ts';
 
 type Keep = NonNullable<ResourceContext['keep']>;
 
+/** `tested` is false after a test restore that failed; otherwise the host tells. */
+export type Keeper = (...args: [...Parameters<Keep>, tested?: false]) => Promise<void>;
+
 /** Copies snapshots of this cluster from its hosts into the workspace. */
 export const keeperOf =
-  (workspace: Workspace, found: FoundCluster): Keep =>
-  async (backup, node, signal, progress) => {
-    const { cluster, observed } = found;
+  (workspace: Workspace, found: FoundCluster): Keeper =>
+  async (backup, node, signal, progress, tested) => {
+    const { cluster, observed, secretsKey } = found;
     // one that the masters made by themselves may be older than the latest changes
     const record = (await recordAt(workspace, backup.name)) ?? found.record;
     const own = observed.hosts.find(({ host }) => host === node.host)?.etcd;
     const kubeSystem = kubeSystemOf(found);
     const etcd = { version: own?.version ?? '', revision: own?.revision ?? '0' };
-    const origin = { cluster, record, etcd, ...(kubeSystem !== undefined && { kubeSystem }) };
+    const origin = { cluster, record, etcd, secretsKey, tested, ...(kubeSystem !== undefined && { kubeSystem }) };
     return keepSnapshot(workspace, node, backup, origin, signal, progress);
   };
 
 /** What is known before a snapshot is read: which cluster it belongs to, and what etcd reported about itself. */
 type Origin = Pick<Backup, 'cluster' | 'kubeSystem' | 'record'> & {
   readonly etcd: Pick<Backup['etcd'], 'version' | 'revision'>;
+  readonly secretsKey: string | undefined;
+  readonly tested: false | undefined;
 };
 
 /** The number of pieces requested in one round trip. */
@@ -46,10 +53,10 @@ const atOnce = 4;
 
 /**
  * Copies a snapshot from its host into the workspace, encrypts it before it reaches the disk, and removes it from the host. It is
- * verified by a hash on both sides and by the hash that etcd wrote at its end. After a broken connection, only the missing part
+ * verified by a hash on both sides and by the hash that etcd wrote at its end, and then read back from the disk. After a broken connection, only the missing part
  * is copied. A backup that exists already is not changed.
  * @param progress is called with the number of bytes that have arrived, and the total
- * @throws {ProblemError} `backup.damaged`, `backup.no-room-here`, `workspace.*`
+ * @throws {ProblemError} `backup.damaged`, `backup.unreadable`, `backup.no-room-here`, `workspace.*`
  */
 async function keepSnapshot(
   workspace: Workspace,
@@ -60,13 +67,14 @@ async function keepSnapshot(
   progress: Parameters<Keep>[3],
 ): Promise<void> {
   if ((await readBackup(workspace, name)) === undefined) {
-    const [[found], status] = await node.ask(
-      [paths([path]), run(300, [`${layout.bin}/etcdutl`, 'snapshot', 'status', path, '-w', 'json'])],
-      signal,
-    );
+    const [[found, aside]] = await node.ask([paths([path, asideOf(path)])], signal);
     const damaged = (evidence: readonly string[]) =>
       new ProblemError(problem('backup.damaged', { path }, { host: node.host, evidence }));
     if (found?.type !== 'file') throw damaged([]);
+    const [status] = await node.ask(
+      [run(secondsFor(found.size, 300), [etcdutl, 'snapshot', 'status', path, '-w', 'json'])],
+      signal,
+    );
     // clusters made by an earlier Barque have no etcdutl
     const counted = status.status === 127 ? undefined : answer.safeParse(jsonIn(status.output)).data;
     if (status.status !== 127 && counted === undefined) throw damaged(evidenceOf(status.errors || status.output, 10));
@@ -75,15 +83,39 @@ async function keepSnapshot(
     await refuseWithoutRoom(workspace, size);
     const file = snapshotFile(workspace, name, await ensureKey(workspace, name), { digest, size });
     if (!(await fetch(node, path, file, signal, progress(size)))) throw damaged([]);
+    const keys = await readBack(file, signal);
     const { version, revision } = origin.etcd;
     await keepAbout(workspace, {
-      ...{ schema: 'barque-backup/v1', name, host: node.host, snapshot: { digest, size } },
+      ...{ schema: 'barque-backup/v2', name, host: node.host, snapshot: { digest, size } },
       ...{ cluster: origin.cluster, record: origin.record },
       ...(origin.kubeSystem !== undefined && { kubeSystem: origin.kubeSystem }),
+      ...(counted && { tested: aside?.type === 'directory' }),
+      ...(origin.tested === false && { tested: false }),
+      encryption: { keys, ...(origin.secretsKey !== undefined && { fingerprint: origin.secretsKey }) },
       etcd: { version, revision: counted?.revision ?? revision, ...(counted && { keys: counted.totalKey }) },
     });
   }
   await node.ask([remove(path, 'own')], signal);
+}
+
+/**
+ * Opens a backup as a restore would, and returns the keys that values in it are encrypted with. One that does not open is deleted.
+ * @throws {ProblemError} `backup.unreadable`
+ */
+export async function readBack(file: SealedFile, signal: AbortSignal): Promise<string[]> {
+  const [sums, scan] = [new SnapshotSums(file.size), new SecretsScan()];
+  try {
+    for await (const content of contentOf(file)) {
+      signal.throwIfAborted();
+      sums.add(content);
+      scan.add(content);
+    }
+    if (sums.fit(file.digest)) return scan.keys;
+  } catch (error) {
+    if (!(error instanceof Damaged)) throw error;
+  }
+  await rm(file.path, { force: true });
+  throw new ProblemError(problem('backup.unreadable', { path: file.path }));
 }
 
 /** The output of `etcdutl snapshot status`. */

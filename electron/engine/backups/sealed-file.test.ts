@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { contentOf, Damaged, pieceSize, type SealedFile, SealedWriter } from './sealed-file.ts';
 import { SnapshotSums } from './snapshot-sums.ts';
+import { readBack } from './keep-snapshot.ts';
 
 const sha256 = (content: Buffer): Buffer => createHash('sha256').update(content).digest();
 
@@ -107,4 +108,15 @@ test('a write that the disk takes only in part is continued', async () => {
   onTestFinished(() => short.mockRestore());
   await write(file, content);
   expect(await read(file)).toEqual(content);
+});
+
+test('a backup that is not on the disk as it was written does not count, and is deleted', async () => {
+  const body = randomBytes(pieceSize + 100);
+  const content = Buffer.concat([body, sha256(body)]);
+  const [file, { signal }] = [fileOf(content), new AbortController()];
+  await write(file, content);
+  expect(await readBack(file, signal)).toEqual([]);
+  await truncate(file.path, pieceSize);
+  await expect(readBack(file, signal)).rejects.toMatchObject({ problems: [{ code: 'backup.unreadable' }] });
+  await expect(stat(file.path)).rejects.toThrow('ENOENT');
 });

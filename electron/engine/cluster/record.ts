@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { ClusterRecord } from '../../../shared/cluster/record.ts';
+import { type ClusterRecord, recordSchema } from '../../../shared/cluster/record.ts';
 import type { NodeIdentity } from '../../../shared/model/identity.ts';
 import type { KubeNode, Observed } from '../../../shared/model/observed.ts';
 import { pkiNames } from '../../../shared/model/pki-names.ts';
@@ -42,7 +42,7 @@ export async function recordOf(workspace: Workspace, { observed, facts }: Look):
   throwAll(problems);
   const founder = nodes.find((node) => node.master)?.name ?? '';
   const left = [...(await skippedInLatest(workspace))];
-  return { schema: 'barque-cluster-record/v1', stage: stands ? 'standing' : 'founding', founder, nodes, spec, left };
+  return { schema: recordSchema, stage: stands ? 'standing' : 'founding', founder, nodes, spec, left };
 }
 
 /** Whether any run of the workspace has succeeded. */
@@ -104,7 +104,7 @@ export function recordAtBegin(site: Site, before: ClusterRecord | undefined): Cl
   const identityOfNode = identityWith(newMachineIds(site));
   if (before === undefined || (scope.kind === 'create' && !scope.founded))
     return {
-      schema: 'barque-cluster-record/v1',
+      schema: recordSchema,
       stage: 'preparing',
       founder: first.name,
       nodes: nodes.map(identityOfNode),

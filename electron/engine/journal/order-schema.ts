@@ -37,8 +37,8 @@ const deployment = z.discriminatedUnion('operation', [
 
 const runOrder = z.union([deployment, z.intersection(z.object(ordered), operationOrder)]);
 
-/** `runs/<id>/order.json`: what a run was started with. */
-export const runOrderFile = z.strictObject({ schema: z.literal('barque-run/v2'), order: runOrder });
+/** `runs/<id>/order.json`: what a run was started with. v2 lacks `skipBackup`, and defragmentation. */
+export const runOrderFile = z.strictObject({ schema: z.enum(['barque-run/v2', 'barque-run/v3']), order: runOrder });
 export type RunOrder = z.infer<typeof runOrder>;
 
 type Without<T, K extends string> = T extends unknown ? Omit<T, K> : never;

@@ -99,7 +99,7 @@ describe('the run that can be resumed', () => {
     const reset = { ...common, operation: 'reset', cluster: 'prod', spec: 'built' } satisfies RunOrder;
     await ordered(deployment('built'), 'success');
     await ordered(reset, 'cancelled');
-    expect(await latestOrder(workspace)).toEqual(reset);
+    expect(await latestOrder(workspace)).toEqual({ ...reset, cluster: '' });
     await ordered({ ...common, operation: 'verify', spec: 'built', bundle: '/b', accepted: [] }, 'success');
     expect(await latestOrder(workspace)).toEqual(deployment('built'));
   });

@@ -22,6 +22,7 @@ import { unusable, writeDurably } from '../files/durable-file.ts';
 import { readOwn } from '../files/own-file.ts';
 import { isBegun } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
+import { fingerprintOf } from './encryption-key.ts';
 
 /** The cluster and the options for its certificates. */
 export interface MaterialContext {
@@ -118,6 +119,9 @@ export async function keepMaterial(workspace: Workspace, pki: ClusterPki, existi
     Object.entries(now).filter(([name, value]) => before?.[name] !== value);
   // keys first: a certificate without its key would be useless, while a key without its certificate is only made again
   const secrets = isNew(pki.secrets, existing?.secrets);
+  // Secrets in earlier backups can only be read with the key that is replaced
+  const replaced = secrets.some(([name]) => name === encryptionKey) ? existing?.secrets[encryptionKey] : undefined;
+  if (replaced !== undefined) secrets.push([`backup.encryption-${fingerprintOf(replaced)}`, replaced]);
   if (secrets.length > 0) await workspace.vault.setAll(Object.fromEntries(secrets));
   await Promise.all(
     isNew(pki.certificates, existing?.certificates).map(([name, pem]) => writeDurably(join(workspace.pki, name), pem, 0o600)),

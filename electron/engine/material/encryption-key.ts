@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { encrypting, keyPattern } from '../../../shared/components/hardening/strict/encryption.ts';
 import type { Site } from '../../../shared/site/site.ts';
 import type { Fleet } from '../hosts/fleet.ts';
@@ -11,7 +12,7 @@ const LARGEST = 4096;
  * etcd.
  */
 export async function keyOnMasters(
-  { masters }: Site,
+  { masters }: Pick<Site, 'masters'>,
   { nodes }: Pick<Fleet, 'nodes'>,
   signal: AbortSignal,
 ): Promise<string | undefined> {
@@ -22,3 +23,6 @@ export async function keyOnMasters(
   }
   return undefined;
 }
+
+/** Tells keys apart without revealing them: they are 32 random bytes. */
+export const fingerprintOf = (key: string): string => createHash('sha256').update(key).digest('hex').slice(0, 16);

@@ -20,3 +20,11 @@ export const clear = (what: Remains, of: readonly string[]): Ask<void> => ({
   long: true,
   read: (answer) => void okay(answer),
 });
+
+/** Notes what these directories hold, unless that was done before. `clear` leaves it alone. */
+export const takeInventory = (directories: readonly string[]): Ask<void> => ({
+  verb: 'inventory',
+  args: [...directories],
+  seconds: 300,
+  read: (answer) => void okay(answer),
+});

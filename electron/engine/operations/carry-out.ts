@@ -1,6 +1,6 @@
 import { init } from '../../../shared/steps/core.ts';
 import type { Step, StepId } from '../../../shared/steps/plan.ts';
-import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { Happening, Outcome, RunEvent } from '../../../shared/run/event.ts';
 import { type Skip, skipsIn } from '../../../shared/run/skipping.ts';
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
@@ -25,7 +25,9 @@ import { type Mask, maskEvent } from '../journal/mask.ts';
 import type { Pausing } from '../runner/pause.ts';
 import { runSteps } from '../runner/scheduler.ts';
 import { type RunResult, summaries } from '../runner/steps.ts';
-import { keepFormer, keepRecord, retireRecord } from '../workspace/record.ts';
+import { keepFormer, retireRecord } from '../workspace/record.ts';
+import { RecordStore } from '../cluster/replicas.ts';
+import { changesRecord, refuseReplaced, refuseStale, refuseUnsafe } from './current-record.ts';
 
 /** How to carry out a deployment. */
 export interface Order {
@@ -58,17 +60,18 @@ const limits = { perHost: 3, overall: 64, sending: 4 };
 /**
  * Carries out a deployment: verifies the blobs that it needs, takes the lease of every node, runs the steps, and writes the files
  * for the hand-over into the workspace. If there is nothing to change, only the tests run.
- * @throws {ProblemError} `bundle.*`, `node.held`, `cluster.changed-meanwhile` before anything was changed; a failed step is part
+ * @throws {ProblemError} `bundle.*`, `node.held`, `workspace.stale`, `cluster.*` before anything was changed; a failed step is part
  * of the result
  */
 export async function carryOut(deployment: Deployment, order: Order, signal: AbortSignal): Promise<RunResult> {
-  const { workspace, fleet, site, plan, bundle } = deployment;
+  const { workspace, fleet, site, plan, bundle, recording } = deployment;
   const changes = changesOf(deployment);
   const blobs = neededBlobs(deployment);
   if (blobs.length > 0) await verifyNeeded(bundle, blobs, { signal });
 
   const nodes = [...fleet.nodes.values()];
-  const lease = changes.length > 0;
+  const lease = changes.length > 0 || changesRecord(recording, leftForAway(site));
+  const store = new RecordStore(workspace, fleet, { run: order.run, by: order.who }, recording.found);
   const take = (node: Node, abort: AbortSignal) => takeLease(node, site.cluster, order.run, order.who, abort);
   const drop = () =>
     Promise.allSettled(nodes.map((node) => node.ask([dropLease(site.cluster, order.run)], AbortSignal.timeout(10_000))));
@@ -76,9 +79,13 @@ export async function carryOut(deployment: Deployment, order: Order, signal: Abo
   try {
     if (lease) {
       await concurrently(nodes, nodes.length, (node) => take(node, signal));
-      await deployment.confirm(signal);
+      const again = await lookAt(site.spec, fleet, signal);
+      await refuseStale(workspace, recording.found, fleet, again.observed, signal);
+      await deployment.confirm(again);
+      refuseUnsafe(recording, leftForAway(site), again.observed);
       await keepFormer(workspace, order.run);
-      await keepRecord(workspace.dir, deployment.recording.atBegin);
+      await store.keep(recording.atBegin);
+      throwAll(await store.replicate(signal));
     }
     journal = await openJournal(workspace.journalOf(order.run), order.hide);
   } catch (error) {
@@ -94,7 +101,10 @@ export async function carryOut(deployment: Deployment, order: Order, signal: Abo
   const reach = async (host: string, abort: AbortSignal) => {
     await fleet.reconnect(host, abort);
     const node = fleet.nodes.get(host);
-    if (node) await (lease ? take(node, abort) : node.ask([showLease()], abort));
+    if (node === undefined) return;
+    await (lease ? take(node, abort) : node.ask([showLease()], abort));
+    // another copy of the workspace may have had the lease meanwhile
+    if (lease) await refuseReplaced(workspace, store.current, node, abort);
   };
   const reconnecting = new Reconnecting(reach, (host) => fleet.nodes.has(host), order.persistence);
   let supply: Supply | undefined;
@@ -111,7 +121,7 @@ export async function carryOut(deployment: Deployment, order: Order, signal: Abo
     const all = AbortSignal.any([signal, journal.broken]);
     supply = lease ? await supplyOf(deployment, all) : undefined;
     const lanes = supply ? { ...limits, sending: limits.overall } : limits;
-    const perform = performer(deployment, order, emit, reconnecting, supply);
+    const perform = performer(deployment, order, emit, reconnecting, supply, store);
     const late: StepId[] = [];
     const inTime: typeof perform = (step, abort) => {
       if (Date.now() < (order.until ?? Infinity) || step.risk !== 'irreversible' || !changes.includes(step))
@@ -127,18 +137,20 @@ export async function carryOut(deployment: Deployment, order: Order, signal: Abo
           async () => {
             await deployment.finish(all);
             const left = [...new Set([...result.skipped, ...leftForAway(site)])];
-            const seen = lease ? await seenNow(deployment, all) : deployment.recording.atBegin.seen;
-            const record = deployment.recording.atEnd({ seen, left });
-            await (record === undefined ? retireRecord(workspace, order.run) : keepRecord(workspace.dir, record));
+            const seen = lease ? await seenNow(deployment, all) : recording.atBegin.seen;
+            const record = recording.atEnd({ seen, left });
+            await (record === undefined ? retireRecord(workspace, order.run) : store.keep(record));
+            // the work is done, so this is not cancelled; the next run brings masters up to date that have missed it
+            return { problems: lease && record ? await store.replicate(new AbortController().signal) : [] };
           },
           () => undefined,
           all,
         )
-        .then(
-          () => ({}),
-          (error: unknown) => endedBy(error, signal),
-        );
+        .catch((error: unknown) => endedBy(error, signal));
       result = { ...result, ...ended };
+    } else if (deployment.cleanUp) {
+      const more = await deployment.cleanUp(result, signal);
+      result = { ...result, problems: [...result.problems, ...more] };
     }
     const { outcome, problems, skipped } = result;
     emit({ type: 'run-finished', outcome, problems, ...(skipped.length > 0 && { skipped }) });
@@ -173,6 +185,7 @@ function performer(
   emit: (happening: Happening) => void,
   reconnecting: Reconnecting,
   supply: Supply | undefined,
+  store: RecordStore,
 ) {
   const { judgements, contextOf } = deployment;
   const skips = skipsIn(deployment.plan.steps, order.skipped ?? []);
@@ -189,8 +202,10 @@ function performer(
       return 'skipped';
     }
     // from here on there may be data: on disk before kubeadm starts
-    if (step.title === init.title)
-      await keepRecord(deployment.workspace.dir, { ...deployment.recording.atBegin, stage: 'founding' });
+    if (step.title === init.title) {
+      await store.keep({ ...deployment.recording.atBegin, stage: 'founding' });
+      await store.replicate(signal);
+    }
     const told = boundedOutput((event) => emit({ ...event, step: step.id }));
     const context = { ...contextOf(step.host, told, signal), supply };
     const lost = new Set<string>();

@@ -39,7 +39,7 @@ import type { Fleet } from '../hosts/fleet.ts';
 import { membersWith } from '../material/etcd-members.ts';
 import { type Material, materialOf } from '../material/late-values.ts';
 import { nodeTrust } from '../material/node-trust.ts';
-import { type Look, lookAt, lookForChecks } from '../cluster/look.ts';
+import { type Look, lookForChecks } from '../cluster/look.ts';
 import { joining } from '../pki/identities.ts';
 import { joinCredential } from '../pki/join-credential.ts';
 import { objectConflicts } from '../cluster/object-conflicts.ts';
@@ -55,6 +55,9 @@ import { keepXray } from '../workspace/kept-xrays.ts';
 import { keepRecord, readRecord } from '../workspace/record.ts';
 import { isClusterSecret } from '../vault/cluster-secrets.ts';
 import type { Workspace } from '../workspace/workspace.ts';
+import { type Recording, refuseStale, refuseUnsafe } from './current-record.ts';
+import { leftForAway } from '../../../shared/planner/scope.ts';
+import type { RunResult } from '../runner/steps.ts';
 
 /** What a deployment needs. */
 export interface Undertaking extends SecretKeeper {
@@ -66,13 +69,6 @@ export interface Undertaking extends SecretKeeper {
   readonly accepted: readonly Acceptance[];
   /** Called with the blockers that were not accepted, before their problems are thrown. */
   readonly blocked?: (blockers: readonly Finding[]) => void;
-}
-
-/** The record of the cluster at the start of a run, and after its success. */
-export interface Recording {
-  readonly atBegin: ClusterRecord;
-  /** The record after a successful run, with the steps that were left out; undefined if the run ended the cluster. */
-  readonly atEnd: (of: Pick<ClusterRecord, 'seen' | 'left'>) => ClusterRecord | undefined;
 }
 
 /** The stages of preparing a deployment. */
@@ -91,11 +87,13 @@ export interface Deployment extends Omit<Undertaking, 'conceal'> {
   /** The comparison of each step's resources with their hosts, in the same order. */
   readonly judgements: ReadonlyMap<StepId, readonly Judgement[]>;
   /**
-   * Looks at the cluster again when nobody else can change it any more. The decisions only hold for the cluster that was
+   * Is given a second look at the cluster, from when nobody else can change it any more. The decisions only hold for the cluster that was
    * observed.
    * @throws {ProblemError} `cluster.changed-meanwhile`, and what would now prevent the deployment
    */
-  readonly confirm: (signal: AbortSignal) => Promise<void>;
+  readonly confirm: (again: Look) => Promise<void> | void;
+  /** Removes what a run that failed or was cancelled must not leave on the hosts; returns what the operator should know. */
+  readonly cleanUp?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
   /** What remains to be done on this machine at the end, while the run still holds the leases. @throws {ProblemError} */
   readonly finish: (signal: AbortSignal) => Promise<void>;
   readonly contextOf: (host: string, emit: (event: ResourceEvent) => void, signal: AbortSignal) => ResourceContext;
@@ -129,6 +127,7 @@ export async function prepareDeployment(
   const before = await recordOf(workspace, found);
   // one that was derived from an earlier workspace: the spec that it comes from is replaced when the run begins
   if (before && (await readRecord(workspace.dir)) === undefined) await keepRecord(workspace.dir, before);
+  await refuseStale(workspace, before, fleet, found.observed, signal);
   const spec = withFrozenDefaults(ordered, before);
   if (before?.stage !== 'standing') throwAll(fleet.unreachable);
   const decide = ({ observed }: Look, record: ClusterRecord | undefined) => {
@@ -161,7 +160,8 @@ export async function prepareDeployment(
   at('plan');
   const plan = planSite(site);
   const atBegin = { ...recordAtBegin(site, before), ...(scope.kind === 'follow' && newer(found, before)) };
-  const recording = { atBegin, atEnd: (of: Pick<ClusterRecord, 'seen' | 'left'>) => recordAtEnd(site, atBegin, of) };
+  const recording: Recording = { found: before, atBegin, atEnd: (of) => recordAtEnd(site, atBegin, of) };
+  refuseUnsafe(recording, leftForAway(site), found.observed);
   const now = () => new Date();
   const keyInUse = changesHardening(site) ? await keyOnMasters(site, fleet, signal) : undefined;
   const making = { workspace, site, secrets: undertaking.secrets, keyInUse, keys };
@@ -189,8 +189,7 @@ export async function prepareDeployment(
   throwAll(conflicts.map((f) => f.problem));
   const warnings = [...findings, ...fleet.unreachable.map(unreached), ...materialFindings(spec, pki)];
   const xray = xrayOf(site);
-  const confirm = async (abort: AbortSignal): Promise<void> => {
-    const again = await lookAt(spec, fleet, abort);
+  const confirm = async (again: Look): Promise<void> => {
     const now = decide(again, await recordOf(workspace, again));
     if (now.refused.length > 0 || !isSameScope(now.scope, scope))
       throwAll([problem('cluster.changed-meanwhile', { was: state.kind, is: now.state.kind }), ...now.refused]);

@@ -11,6 +11,7 @@ import { endedRecord, readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { firstAsked } from './first-asked.ts';
 import { noBundle } from '../bundle/no-bundle.ts';
+import { refuseStale } from './current-record.ts';
 
 /** An existing cluster, with the names that are in its record. */
 export interface Found {
@@ -18,8 +19,8 @@ export interface Found {
   readonly record: ClusterRecord;
   readonly state: ClusterState;
   readonly site: Site;
-  /** Looks at the cluster again. */
-  readonly stateNow: (signal: AbortSignal) => Promise<ClusterState>;
+  /** Its state in a later look. */
+  readonly stateIn: (look: Look) => ClusterState;
 }
 
 /**
@@ -39,7 +40,7 @@ export async function reachableSpec(
 /**
  * Looks at the cluster of a workspace; undefined if its deployment was never completed. The names are those in the record, even
  * if a host or the spec has other names now.
- * @throws {ProblemError} `check.other-cluster`, `cluster.identity-unknown`; if no master was reached, why
+ * @throws {ProblemError} `check.other-cluster`, `cluster.identity-unknown`, `workspace.stale`; if no master was reached, why
  */
 export async function findCluster(
   workspace: Workspace,
@@ -56,10 +57,10 @@ export async function findCluster(
   const state = stateOf(uid, record, look.observed);
   if (record === undefined) return { state };
   if (!record.nodes.some(({ name, master }) => master && look.facts.has(name))) throwAll(fleet.unreachable);
+  await refuseStale(workspace, record, fleet, look.observed, signal);
   const known = { record, first: firstAsked(look.observed, record) };
   const site = siteOf(withAccessOf(record.spec, spec, also), uid, look.facts, noBundle.manifest, known);
-  const stateNow = async (abort: AbortSignal) => stateOf(uid, record, (await lookAt(spec, fleet, abort)).observed);
-  return { look, record, state, site, stateNow };
+  return { look, record, state, site, stateIn: ({ observed }) => stateOf(uid, record, observed) };
 }
 
 /**

@@ -42,7 +42,7 @@ test('if all masters are lost, the workers are reset, and the backup is restored
   const { before } = await saved('external');
   for (const host of ['master-1', 'master-2', 'master-3']) await practice.harm(host).reinstall();
   await expect(practice.operate(restore)).rejects.toMatchObject({ problems: [{ code: 'restore.no-master' }] });
-  expect(await practice.operate({ operation: 'reset', cluster: 'practice' })).toMatchObject(success);
+  expect(await practice.operate({ operation: 'reset', cluster: 'practice', skipBackup: true })).toMatchObject(success);
   expect((await practice.deploy()).result).toMatchObject(success);
   expect(await practice.operate(restore)).toMatchObject(success);
   const after = await shownOn(practice, 'master-3');

@@ -1,10 +1,8 @@
-import { identityOf, isOfFormer } from '../../../shared/cluster/record.ts';
-import { seenIn } from '../../../shared/cluster/state.ts';
+import { identityOf } from '../../../shared/cluster/record.ts';
 import { mayDo } from '../../../shared/cluster/operations.ts';
 import { type Finding, warning } from '../../../shared/checks/check.ts';
 import type { Answer, FoundCluster, Intent, Question } from '../../../shared/operations/operation.ts';
-import { backupOf, kubeSystemOf } from '../../../shared/operations/back-up/back-up.ts';
-import { nameAt, timeOf } from '../../../shared/operations/back-up/backup.ts';
+import { backupFirst } from '../../../shared/operations/back-up/backup-first.ts';
 import { operationOf } from '../../../shared/operations/operations.ts';
 import type { OperationOrder } from '../../../shared/operations/orders.ts';
 import { planOf } from '../../../shared/planner/plan.ts';
@@ -22,7 +20,7 @@ import { type Fleet, openFleet } from '../hosts/fleet.ts';
 import { withoutFaulty, workersOf } from '../hosts/faulty-hosts.ts';
 import { type Reaching, withVault } from '../hosts/reach.ts';
 import { booting } from '../hosts/starting-hosts.ts';
-import { keepRunOrder } from '../journal/run-order.ts';
+import { firstAttemptAt, keepRunOrder } from '../journal/run-order.ts';
 import { forgetNodes, keptMaterial } from '../material/cluster-material.ts';
 import { nodeTrust } from '../material/node-trust.ts';
 import { run } from '../node/verbs.ts';
@@ -35,6 +33,11 @@ import type { Order } from './carry-out.ts';
 import { changesOf, contextsOf, type Deployment, judgePlan, type Preparing } from './deployment.ts';
 import { handOverKubeconfig } from './hand-over.ts';
 import { findCluster, type Found, reachableSpec } from './found-cluster.ts';
+import { cleanUpBackup } from '../backups/clean-up.ts';
+import type { Look } from '../cluster/look.ts';
+import { fingerprintOf, keyOnMasters } from '../material/encryption-key.ts';
+import { type Recording, refuseUnsafe } from './current-record.ts';
+import { deletions } from './deletions.ts';
 
 /** An operation on an existing cluster, and what it needs. */
 export interface Undertaking extends Reaching, Pick<Order, 'run' | 'pausing' | 'persistence' | 'skipped' | 'speed'> {
@@ -79,11 +82,6 @@ export const operate = (undertaking: Undertaking, onlooker: Onlooker, signal: Ab
     }
   });
 
-/**
- * How old a backup may be so that an irreversible operation does not make another one, in ms. A resumed operation uses its own.
- */
-const RECENT = 60 * 60_000;
-
 /** Plans an operation and compares it with the hosts. Changes nothing. @throws {ProblemError} why it is not allowed */
 export async function prepareOperation(
   {
@@ -118,7 +116,9 @@ export async function prepareOperation(
   at('plan');
   const backups = await listBackups(workspace);
   const { observed } = found.look;
-  const cluster: FoundCluster = { ...site, state, record, observed, backups, isEnded: ended !== undefined };
+  const key = await keyOnMasters(site, fleet, signal);
+  const secretsKey = key === undefined ? undefined : fingerprintOf(key);
+  const cluster: FoundCluster = { ...site, state, record, observed, backups, secretsKey, isEnded: ended !== undefined };
   if (order.operation === 'back-up')
     await refuseWithoutRoom(workspace, Math.max(0, ...cluster.observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)));
   const intent = await intentOf(cluster, order, fleet, signal);
@@ -129,22 +129,34 @@ export async function prepareOperation(
     return { ...material, secrets: { ...material.secrets, ...keys?.secrets } };
   };
   const bundle = snapshotBlobs(workspace, backups);
-  const contextOf = contextsOf({ fleet, bundle }, site.cluster, { pki }, keeperOf(workspace, cluster));
+  const keeper = keeperOf(workspace, cluster);
+  const contextOf = contextsOf({ fleet, bundle }, site.cluster, { pki }, keeper);
   at('compare');
   const judged = (steps: readonly StepDraft[]) =>
     judgePlan(planOf(site, steps), (host) => contextOf(host, () => undefined, signal));
   const asked = { plan: planOf(site, intent.steps), judgements: await judged(intent.steps) };
   const changes = changesOf(asked);
-  const saves = operationOf(order).savesFirst ? changes.length > 0 : changes.some(({ risk }) => risk === 'irreversible');
-  const backup = saves ? backupBefore(cluster) : [];
   const atBegin = intent.begun?.(record) ?? record;
-  const [before, warnings] = 'refused' in backup ? [[], [...intent.warnings, backup.refused]] : [backup, intent.warnings];
+  const recording: Recording = {
+    ...{ found: record, atBegin },
+    atEnd: ({ seen }) => (ended ? undefined : intent.after({ ...atBegin, ...(seen && { seen }) })),
+  };
+  refuseUnsafe(recording, [], observed);
+  const policy = intent.backup ?? (changes.some(({ risk }) => risk === 'irreversible') ? 'required' : 'none');
+  const backup = backupFirst(cluster, {
+    policy: changes.length > 0 ? policy : 'none',
+    skipBackup: 'skipBackup' in order && order.skipBackup === true,
+    firstAttemptAt: await firstAttemptAt(workspace, order),
+    now: Date.now(),
+  });
+  throwAll(backup.refused);
+  const plan = planOf(site, after(backup.steps, intent.steps));
+  const warnings = [...intent.warnings, ...backup.warnings, ...(await deletions(asked, fleet, signal))];
   return {
-    ...{ workspace, spec, fleet, site, state, contextOf },
-    plan: planOf(site, after(before, intent.steps)),
-    judgements: new Map([...(await judged(before)), ...asked.judgements]),
-    recording: { atBegin, atEnd: ({ seen }) => (ended ? undefined : intent.after({ ...atBegin, ...(seen && { seen }) })) },
-    confirm: (abort) => confirm(found, order, abort),
+    ...{ workspace, spec, fleet, site, state, contextOf, plan, recording },
+    judgements: new Map([...(await judged(backup.steps)), ...asked.judgements]),
+    confirm: (again) => confirm(found, order, again),
+    cleanUp: (result, abort) => cleanUpBackup(plan.steps, result, fleet.nodes, keeper, abort),
     finish: async () => {
       const stay = new Set((intent.after(record) ?? record).nodes.map(({ name }) => name));
       const left = record.nodes.map(({ name }) => name).filter((name) => !stay.has(name));
@@ -165,19 +177,6 @@ export async function prepareOperation(
     accepted: [],
     warnings: warnings.map((known): Finding => ({ check: order.operation, ...warning(known) })),
   };
-}
-
-/** The steps of the backup before an irreversible operation; none if this cluster has a recent one, or nothing in etcd yet. */
-function backupBefore(cluster: FoundCluster): ReturnType<typeof backupOf> {
-  if (kubeSystemOf(cluster) === undefined) return [];
-  // not the recorded uid: an interrupted restore has recorded that of its backup
-  const seen = seenIn(cluster.observed);
-  const isRecent = cluster.backups.some(({ name, kubeSystem }) => {
-    // one that was made while the clock was ahead is not recent
-    const age = Date.now() - timeOf(name);
-    return age >= 0 && age < RECENT && !isOfFormer(kubeSystem, { seen });
-  });
-  return isRecent ? [] : backupOf(cluster, nameAt(new Date()));
 }
 
 /** The second steps, each waiting for all of the first. */
@@ -211,8 +210,8 @@ async function answersTo(questions: readonly Question[], { nodes }: Fleet, signa
 }
 
 /** @throws {ProblemError} `cluster.changed-meanwhile` */
-async function confirm({ state, stateNow }: Found, order: OperationOrder, signal: AbortSignal): Promise<void> {
-  const now = await stateNow(signal);
+function confirm({ state, stateIn }: Found, order: OperationOrder, again: Look): void {
+  const now = stateIn(again);
   const same = now.kind === state.kind || operationOf(order).mayBecome?.(now.kind, order) === true;
   if (!same || !mayDo(now.kind, order.operation))
     throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: now.kind }));

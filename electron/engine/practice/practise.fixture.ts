@@ -23,6 +23,8 @@ import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { statusOf } from '../cluster/status.ts';
 import { type PracticeHosts, restorePracticeHosts, startPracticeHosts } from './practice-hosts.ts';
 import type { Harm } from './harm.ts';
+import type { Synced } from '../../../shared/cluster/synced.ts';
+import { syncWorkspace } from '../operations/recover/sync.ts';
 
 /** A run that has ended. */
 export interface Practised {
@@ -42,6 +44,8 @@ export interface DeployOptions {
 export interface OperateOptions extends Omit<DeployOptions, 'decided'> {
   readonly hide?: (text: string) => string;
   readonly decided?: (deployment: Deployment) => void;
+  /** Runs between the plan and its first step. */
+  readonly begin?: () => Promise<void>;
   readonly missing?: (hosts: readonly string[]) => void;
   readonly skipped?: readonly Skip[];
 }
@@ -102,6 +106,7 @@ export class Practice {
       signal = never,
       observer = () => undefined,
       decided = () => undefined,
+      begin: meanwhile,
       missing = () => undefined,
       skipped = [],
       hide = (text) => text,
@@ -112,9 +117,10 @@ export class Practice {
     const reach = await this.#reaching();
     const as = { hide, conceal: () => undefined, who: 'ops@laptop', persistence: soon };
     const undertaking = { ...as, workspace, spec, yaml, order, reach, skipped, run: await workspace.newRun() };
-    const begin = (deployment: Deployment) => {
+    const begin = async (deployment: Deployment) => {
       decided(deployment);
-      return Promise.resolve(true);
+      await meanwhile?.();
+      return true;
     };
     const end = await operate(undertaking, { doing: () => undefined, missing, begin, event: observer }, signal);
     if (end === 'declined') throw new Error('nobody declined');
@@ -151,6 +157,11 @@ export class Practice {
   async recover(workspace: Workspace, { spec = this.spec, signal = never }: DeployOptions = {}): Promise<Recovered> {
     const reach = await new Practice(this.folder, this.hosts, workspace, this.over).#reaching();
     return recover({ workspace, spec, yaml: await workspace.readSpec(), reach }, signal);
+  }
+
+  /** Takes over what other copies of the workspace have done. */
+  async sync(spec = this.spec): Promise<Synced> {
+    return syncWorkspace({ workspace: this.workspace, spec, reach: await this.#reaching(), who: 'ops@laptop' }, never);
   }
 
   /** Damages a host without the engine. */

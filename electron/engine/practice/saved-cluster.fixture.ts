@@ -12,6 +12,8 @@ export interface ClusterOptions {
   /** Hosts that run, but are left out of the spec. */
   readonly spare?: readonly string[];
   readonly over?: Practice['over'];
+  /** Changes the hosts before the deployment. Clusters with different names can be in use at the same time. */
+  readonly variant?: { readonly name: string; readonly prepare: (practice: Practice) => void };
 }
 
 /** A deployed cluster that belongs to one test, which closes `practice`. */
@@ -49,11 +51,12 @@ const snapshots = new Map<string, Snapshot>();
 export async function savedCluster(
   masters: number,
   workers: number,
-  { topology = 'external', spare = [], over = 'memory' }: ClusterOptions = {},
+  { topology = 'external', spare = [], over = 'memory', variant }: ClusterOptions = {},
 ): Promise<SavedCluster> {
-  const key = JSON.stringify([masters, workers, topology, spare, over]);
+  const key = JSON.stringify([masters, workers, topology, spare, over, variant?.name]);
   for (let attempt = 0; attempt < 5; attempt++) {
-    const snapshot = snapshots.get(key) ?? (await deployAndSave(await practise(masters, workers, 1000, over), topology, spare));
+    const snapshot =
+      snapshots.get(key) ?? (await deployAndSave(await practise(masters, workers, 1000, over), topology, spare, variant));
     snapshots.set(key, snapshot);
     const practice = await restore(snapshot, over);
     if (practice) return { practice, spec: structuredClone(snapshot.spec), before: snapshot.before };
@@ -68,8 +71,10 @@ async function deployAndSave(
   practice: Practice,
   topology: ClusterSpec['etcd']['topology'],
   spare: readonly string[],
+  variant: ClusterOptions['variant'],
 ): Promise<Snapshot> {
   try {
+    variant?.prepare(practice);
     const { folder, hosts, workspace } = practice;
     const nodes = practice.spec.nodes.filter(({ name }) => !spare.includes(name));
     const spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology }, nodes };

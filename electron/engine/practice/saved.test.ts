@@ -62,7 +62,7 @@ async function asFirst(dir: string, stacked: readonly string[]): Promise<void> {
     const host = secondHost.parse(await readJson(join(dir, 'hosts', name)));
     const state = without(host.state, 'on', 'etcd');
     const files = host.state.files
-      .filter(([file]) => !file.startsWith('/var/lib/etcd/member'))
+      .filter(([file]) => !file.startsWith('/var/lib/etcd/member') && !file.endsWith('/cluster-record.json'))
       .map(([file, kept]) => [file, file.endsWith('/manifests/etcd.yaml') ? { ...kept, content: manifest } : kept]);
     await put(join(dir, 'hosts', name), { ...host, schema: 'barque-practice-host/v1', state: { ...state, files } });
   }

@@ -103,6 +103,7 @@ describe.each(['external', 'stacked'] as const)('an existing practice cluster wi
     const { dir } = practice.workspace;
     const { stage, founder, nodes } = (await readRecord(dir)) ?? expect.unreachable();
     await rm(join(dir, 'cluster-record.json'));
+    for (const host of masters) await practice.run(host, 'mv', layout.record, '/root/record');
     await writeFile(join(dir, 'applied.json'), '{}', { mode: 0o600 });
     await practice.workspace.keepSpec(JSON.stringify(spec));
     expect(await applied(spec)).toBe('success, 0 changes');

@@ -14,7 +14,7 @@ const unit = 'etcd-aside';
 /** Starts a temporary member with the snapshot, tests that it serves the data of this cluster, and ends it. */
 export function snapshotServes(
   node: Node,
-  { pod, options, pki, kubeSystem }: Extract<Proof, { name: 'snapshot-serves' }>,
+  { pod, options, pki, kubeSystem, seconds }: Extract<Proof, { name: 'snapshot-serves' }>,
 ): { look: Look; done: (signal: AbortSignal) => Promise<void> } {
   const question = [`${layout.bin}/etcdctl`, ...etcdctl(pki, 'https://127.0.0.1:22379'), 'get'];
   const uid = run(10, [...question, '/registry/namespaces/kube-system', '--print-value-only']);
@@ -26,7 +26,7 @@ export function snapshotServes(
       isFirst = false;
       const program = pod === undefined ? `${layout.bin}/etcd` : await programOf(node, pod, signal);
       if (program === undefined) return [amiss('not-running', 'etcd')];
-      const [, found] = await node.ask([start(unit, 'backup', [...quietly, program, ...options]), uid], signal);
+      const [, found] = await node.ask([start(unit, 'backup', [...quietly(seconds), program, ...options]), uid], signal);
       if (found.status !== 0) return [amiss('etcd-silent')];
       return found.output.includes(kubeSystem ?? 'kube-system') ? [] : [amiss('other-data')];
     },

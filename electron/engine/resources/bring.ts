@@ -25,7 +25,7 @@ export async function bring(resources: readonly Resource[], context: ResourceCon
   const unsatisfied = new Set(judgeAll(resources, known).flatMap((j) => (j.state === 'unsatisfied' ? [j.resource] : [])));
   let changed = false;
   let waited = false;
-  for (const group of neighbours(resources.filter((resource) => unsatisfied.has(resource)))) {
+  for (const group of neighbours(resources.filter((resource) => unsatisfied.has(resource) || followsOthers(resource)))) {
     const [first] = group;
     const kind = kindOf(first);
     if ('changes' in kind) {
@@ -44,6 +44,11 @@ export async function bring(resources: readonly Resource[], context: ResourceCon
     }
   }
   return changed ? 'changed' : 'satisfied';
+}
+
+function followsOthers(resource: Resource): boolean {
+  const kind = kindOf(resource);
+  return 'bring' in kind && kind.followsOthers?.(resource) === true;
 }
 
 type Group = [Resource, ...Resource[]];

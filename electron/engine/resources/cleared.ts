@@ -5,6 +5,8 @@ import { leftKey } from './seen.ts';
 
 /** In the order of the plan: something that is still in use cannot be removed. */
 export const cleared: SlowKind<ClearedResource> = {
+  // a directory goes once those in it have gone
+  followsOthers: ({ what }) => what === 'tree',
   wants: (resource) => ({ left: [resource] }),
   differences: (resource, { seen }) => {
     const found = seen.left.get(leftKey(resource)) ?? [];

@@ -38,6 +38,8 @@ export interface Sending {
 
 /** A kind that takes time: its resources are applied one after the other. */
 export interface SlowKind<R> extends Judged<R> {
+  /** Whether earlier resources of its step can make work for it, so that it is observed again even if it was satisfied. */
+  readonly followsOthers?: (resource: R) => boolean;
   /** Applies the resource. Returns what was observed afterwards; if it returns undefined, the resource is observed again. */
   readonly bring: (resource: R, context: ResourceContext, now: Now) => Promise<Known | undefined>;
 }

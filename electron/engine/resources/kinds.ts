@@ -11,6 +11,7 @@ export { etcdMember as 'etcd-member' } from './etcd-member.ts';
 export { file } from './file.ts';
 export { hostname } from './hostname.ts';
 export { images } from './images.ts';
+export { inventory } from './inventory.ts';
 export { labels } from './labels.ts';
 export { link } from './link.ts';
 export { machineId as 'machine-id' } from './machine-id.ts';

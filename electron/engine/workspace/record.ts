@@ -1,6 +1,6 @@
 import { rename, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { type ClusterRecord, clusterRecord } from '../../../shared/cluster/record.ts';
+import { type ClusterRecord, clusterRecord, recordSchema } from '../../../shared/cluster/record.ts';
 import { codeOf, unusable, writeDurably } from '../files/durable-file.ts';
 import { readOwnJson } from '../files/own-file.ts';
 import type { Workspace } from './workspace.ts';
@@ -12,8 +12,11 @@ const earlierFile = (dir: string) => join(dir, 'applied.json');
 /** The workspace's record of its cluster; undefined before the first apply, and for clusters of earlier versions. */
 export const readRecord = (dir: string): Promise<ClusterRecord | undefined> => readOwnJson(fileOf(dir), clusterRecord);
 
+export const recordText = (record: ClusterRecord): string =>
+  `${JSON.stringify({ ...record, schema: recordSchema }, undefined, 2)}\n`;
+
 export const keepRecord = (dir: string, record: ClusterRecord): Promise<void> =>
-  writeDurably(fileOf(dir), `${JSON.stringify(record, undefined, 2)}\n`, 0o600);
+  writeDurably(fileOf(dir), recordText(record), 0o600);
 
 const formerFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'record-before.json');
 
@@ -31,6 +34,14 @@ export async function recordAt(workspace: Workspace, time: string): Promise<Clus
   }
   return readRecord(workspace.dir);
 }
+
+const syncedFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'synced');
+
+/** Notes, in the directory of a new run, that the workspace took over changes of another copy. */
+export const markSynced = (workspace: Workspace, run: string): Promise<void> =>
+  writeDurably(syncedFile(workspace, run), '', 0o600);
+
+export const isSynced = (workspace: Workspace, run: string): Promise<boolean> => exists(syncedFile(workspace, run));
 
 const retiredFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'cluster-record.json');
 

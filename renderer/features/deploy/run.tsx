@@ -31,6 +31,9 @@ import { TimeLimits } from './time-limits.tsx';
 import { useNow } from '../../components/use-now.ts';
 import { type RunStore, useRun } from './use-run.ts';
 import { useWakeLock } from './use-wake-lock.ts';
+import type { Input } from '../../../shared/contract/engine-api.ts';
+import { operationWords } from '../../locales/operations.ts';
+import { ConfirmResume } from './confirm-resume.tsx';
 
 /**
  * With at most this many hosts there is space below the matrix for running steps and output; with more the matrix uses the whole
@@ -62,6 +65,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   // null if it was closed; undefined if nothing was selected, so that a failed cell is shown
   const [chosen, choose] = useState<Selected | null | undefined>(undefined);
   const [timeoutFactor, setTimeoutFactor] = useState(1);
+  const { skipBackup } = useWords(operationWords);
   const [filter, setFilter] = useState('');
   const [view, setView] = useState<'matrix' | 'drawing' | 'timeline'>('matrix');
   const over = stream.state === 'ended';
@@ -86,12 +90,15 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const control = useAction(async (engine, signal, what: 'runs.pause' | 'runs.continue' | 'runs.cancel') => {
     await engine[what]({ dir, run }, signal);
   });
-  const resume = useAction(async (engine, _signal, skip: readonly string[]) => {
+  const [asked, setAsked] = useState<Resuming>({});
+  const resume = useAction(async (engine, _signal, skip: readonly string[], more: Resuming = {}) => {
+    const input = { ...(skip.length > 0 && { skip: [...skip] }), ...more };
+    setAsked(input);
     // the run must continue even if the operator opens another screen meanwhile
     const untilDone = new AbortController().signal;
     const limits = timeoutFactor > 1 && { timeoutFactor };
     if (operation === 'verify') await engine['runs.verify']({ dir, ...limits }, untilDone);
-    else await engine['runs.resume']({ dir, ...limits, ...(skip.length > 0 && { skip: [...skip] }) }, untilDone);
+    else await engine['runs.resume']({ dir, ...limits, ...input }, untilDone);
     await store.getState().refresh();
   });
   const interrupted = over && unfinished;
@@ -154,6 +161,16 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
       <ProblemList
         problems={lost ? [] : [...control.problems, ...resume.problems, ...(stream.state === 'failed' ? stream.problems : [])]}
       />
+      {resume.problems.some(({ code }) => code.endsWith('.not-named')) && (
+        <ConfirmResume busy={resume.busy} resume={(typed) => resume.run([], { ...asked, confirm: typed })} />
+      )}
+      {canResume && problems.some(({ code }) => code === 'backup.required') && (
+        <div className="buttons">
+          <Button variant="default" loading={resume.busy} onClick={() => resume.run([], { skipBackup: true })}>
+            {skipBackup}
+          </Button>
+        </div>
+      )}
       {total === 0 && goesOn && <Loading what={doing === undefined ? title : `${before[doing]}…`} />}
       {total > 0 && <RunSummary store={live} title={title} now={now} over={!goesOn} goesOn={goesOn && !paused} />}
       {cards}
@@ -235,6 +252,8 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
     );
   }
 }
+
+type Resuming = Pick<Input<'runs.resume'>, 'skip' | 'confirm' | 'skipBackup'>;
 
 const operationOf = ({ run: latest }: ClusterSummary, run: string) => (latest?.id === run ? latest.operation : undefined);
 

@@ -1,7 +1,7 @@
 import { Button, Checkbox, Modal, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
-import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import { type OperationOrder, withoutBackup } from '../../../shared/operations/orders.ts';
 import { wordsOf } from '../../../shared/run/step-kinds.ts';
 import { useAction } from '../../api/use-action.ts';
 import { type Streaming, useStream } from '../../api/use-stream.ts';
@@ -53,6 +53,11 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
         {order.operation === 'leave' && wouldLosePods(preview) && (
           <Button variant="default" onClick={() => setOrder({ ...order, losePods: true })}>
             {words.losePods}
+          </Button>
+        )}
+        {preview.state === 'failed' && preview.problems.some(({ code }) => code === 'backup.required') && (
+          <Button variant="default" onClick={() => setOrder(withoutBackup(order))}>
+            {words.skipBackup}
           </Button>
         )}
         {order.operation === 'shut-down' && (

@@ -3,19 +3,27 @@ import { etcdClientPkiOf, etcdServerFilesOf } from '../../planner/etcd.ts';
 import type { ClusterSpec } from '../../schema/cluster-spec.ts';
 import type { Resource } from '../../resources/resource.ts';
 import type { SiteNode } from '../../site/site.ts';
+import { secondsFor } from './backup.ts';
 
 /** The temporary directory for the test restore of a snapshot. */
-const asideOf = (snapshot: string): string => snapshot.replace(/(\.db)?$/, '.aside');
+export const asideOf = (snapshot: string): string => snapshot.replace(/(\.db)?$/, '.aside');
 
 /** With the lowest priority, and with a time limit. */
-export const quietly = ['timeout', '600', 'nice', '-n', '19'];
+export const quietly = (seconds: number): string[] => ['timeout', String(seconds), 'nice', '-n', '19'];
 
 /**
  * Restores a snapshot beside the cluster and has a member of its own serve it, on loopback and to this cluster's clients alone, until it was
  * seen whose data it is.
  * @param kubeSystem the uid that the namespace kube-system must have in it
  */
-export const servedAside = (spec: ClusterSpec, node: SiteNode, snapshot: string, kubeSystem: string | undefined): Resource[] => {
+export const servedAside = (
+  spec: ClusterSpec,
+  node: SiteNode,
+  snapshot: string,
+  kubeSystem: string | undefined,
+  size: number,
+): Resource[] => {
+  const seconds = secondsFor(size, 600);
   const pki = etcdClientPkiOf(spec);
   const { ca } = pki;
   const server = etcdServerFilesOf(spec);
@@ -25,11 +33,11 @@ export const servedAside = (spec: ClusterSpec, node: SiteNode, snapshot: string,
       kind: 'command',
       unit: 'restore-aside',
       argv: [
-        ...['sh', '-c', 'rm -rf "$0" "$0.part" && "$@" && mv "$0.part" "$0"', aside, ...quietly],
+        ...['sh', '-c', 'rm -rf "$0" "$0.part" && "$@" && mv "$0.part" "$0"', aside, ...quietly(seconds)],
         ...[`${layout.bin}/etcdutl`, 'snapshot', 'restore', snapshot, `--data-dir=${aside}.part`],
       ],
       done: ['test', '-d', aside],
-      timeoutSeconds: 600,
+      timeoutSeconds: seconds,
       undo: 'none-needed',
     },
     {
@@ -37,6 +45,7 @@ export const servedAside = (spec: ClusterSpec, node: SiteNode, snapshot: string,
       proof: {
         name: 'snapshot-serves',
         pki,
+        seconds,
         ...(spec.etcd.topology === 'stacked' && { pod: `etcd-${node.hostname}` }),
         options: [
           `--data-dir=${aside}`,
@@ -47,7 +56,7 @@ export const servedAside = (spec: ClusterSpec, node: SiteNode, snapshot: string,
         ],
         ...(kubeSystem !== undefined && { kubeSystem }),
       },
-      timeoutSeconds: 120,
+      timeoutSeconds: secondsFor(size, 120),
     },
   ];
 };

@@ -13,6 +13,7 @@ import { servedAside } from './aside.ts';
 import type { Answer, FoundCluster, Operation } from '../operation.ts';
 import type { OrderOf } from '../orders.ts';
 import { etcdutl } from '../restore/new-member.ts';
+import { secondsFor } from './backup.ts';
 import { fetchWarnings, pathOfScheduled, scheduledOf, scheduledQuery } from './scheduled.ts';
 
 /**
@@ -22,14 +23,33 @@ import { fetchWarnings, pathOfScheduled, scheduledOf, scheduledQuery } from './s
 export const backUp: Operation<OrderOf<'back-up'>> = {
   asks: ({ masters }, { fetch }) => (fetch ? masters.map(({ name }) => ({ host: name, argv: scheduledQuery })) : []),
   plan: (cluster, { name, fetch }, answers) => {
-    const planned = fetch ? fetched(cluster, answers) : backupOf(cluster, name);
+    const kept = fetch ? undefined : cluster.backups.find((one) => one.name === name);
+    const planned = fetch ? fetched(cluster, answers) : kept ? cleared(cluster, kept.host) : backupOf(cluster, name);
     return {
       ...('refused' in planned ? { refused: [planned.refused], steps: [] } : { refused: [], steps: planned }),
-      warnings: fetch ? fetchWarnings(cluster, scheduledOf(cluster, answers)) : [],
+      warnings: [
+        ...(fetch ? fetchWarnings(cluster, scheduledOf(cluster, answers)) : []),
+        ...(kept?.tested === false ? [problem('backup.untested', { name })] : []),
+      ],
       after: (record) => record,
     };
   },
 };
+
+/** All that can be left to do for a backup that the workspace has. */
+const cleared = ({ masters }: FoundCluster, host: string): StepDraft[] =>
+  masters
+    .filter(({ name }) => name === host)
+    .map((node) => ({ phase: 'etcd', kind: steps.clearSnapshot, node, resources: [{ kind: 'absent', path: layout.snapshots }] }));
+
+/** Runs a command that writes the file `path`, in a directory without what earlier attempts have left. */
+const writing = (path: string, argv: readonly string[]): string[] => [
+  'sh',
+  '-c',
+  'rm -rf "${0%/*}" && mkdir -m700 "${0%/*}" && "$@"',
+  path,
+  ...argv,
+];
 
 /** Brings the newest snapshot that the masters have made by themselves, unless the workspace has it. */
 function fetched(cluster: FoundCluster, answers: readonly Answer[]): StepDraft[] | { readonly refused: Problem } {
@@ -46,21 +66,23 @@ function fetched(cluster: FoundCluster, answers: readonly Answer[]): StepDraft[]
       kind: steps.takeSnapshot,
       node,
       resources: [
-        { kind: 'directory', path: layout.snapshots, mode: 0o700 },
         {
           kind: 'command',
           unit: `snapshot-${newest.name}`,
           // a second name for it: the master keeps its own, and may delete it meanwhile
-          argv: ['ln', pathOfScheduled(newest), path],
+          argv: writing(path, ['ln', pathOfScheduled(newest), path]),
           done: ['test', '-f', path],
           timeoutSeconds: 60,
           undo: 'none-needed',
         },
       ],
     },
-    ...provenAndKept(cluster, node, newest.name, path),
+    ...provenAndKept(cluster, node, newest.name, path, whoToAsk(cluster)?.size ?? largest),
   ];
 }
+
+/** What time limits assume if no member tells its size: the most that etcd recommends, in bytes. */
+const largest = 8 * 1024 ** 3;
 
 /** Free besides the snapshot and what is restored of it, in bytes. */
 const spare = 256 * 1024 * 1024;
@@ -82,30 +104,35 @@ export function backupOf(cluster: FoundCluster, name: string): StepDraft[] | { r
       kind: steps.takeSnapshot,
       node,
       resources: [
-        { kind: 'directory', path: layout.snapshots, mode: 0o700 },
         {
           kind: 'command',
           unit: `snapshot-${name}`,
-          argv: [`${layout.bin}/etcdctl`, ...etcdctlAccess(etcdClientPkiOf(cluster.spec)), 'snapshot', 'save', path],
+          argv: writing(path, [
+            `${layout.bin}/etcdctl`,
+            ...etcdctlAccess(etcdClientPkiOf(cluster.spec)),
+            'snapshot',
+            'save',
+            path,
+          ]),
           // the file has another name until it is complete
           done: ['test', '-f', path],
-          timeoutSeconds: 1800,
+          timeoutSeconds: secondsFor(size, 1800),
           undo: 'none-needed',
         },
       ],
     },
-    ...provenAndKept(cluster, node, name, path),
+    ...provenAndKept(cluster, node, name, path, size),
   ];
 }
 
 /** The steps after a snapshot was taken: it is restored beside the cluster, and copied into the workspace. */
-function provenAndKept(cluster: FoundCluster, node: SiteNode, name: string, path: string): StepDraft[] {
+function provenAndKept(cluster: FoundCluster, node: SiteNode, name: string, path: string, size: number): StepDraft[] {
   const proven: StepDraft = {
     phase: 'etcd',
     kind: steps.proveSnapshot,
     node,
     needs: [stepId(steps.takeSnapshot, node)],
-    resources: servedAside(cluster.spec, node, path, kubeSystemOf(cluster)),
+    resources: servedAside(cluster.spec, node, path, kubeSystemOf(cluster), size),
   };
   // clusters made by an earlier Barque have none
   const isProvable = node.facts.present.includes(etcdutl);

@@ -22,11 +22,12 @@ export const timeOf = (name: string): number =>
   );
 
 /**
- * The description of a backup (`backup.json`), readable without its key. The encrypted snapshot and the cluster's keys are in the
- * same folder.
+ * The description of a backup (`backup.json`), readable without its key. The encrypted snapshot is in the same folder. Its key
+ * and the cluster's keys are only in the vault.
  */
 export const backup = z.strictObject({
-  schema: z.literal('barque-backup/v1'),
+  /** v1 lacks `tested` and `encryption`. */
+  schema: z.enum(['barque-backup/v1', 'barque-backup/v2']),
   name: backupName,
   /** The uid of the workspace's cluster, which is also in the mark on its hosts. */
   cluster: z.string().max(100),
@@ -43,7 +44,23 @@ export const backup = z.strictObject({
     keys: z.int().min(0).optional(),
   }),
   snapshot: z.strictObject({ digest, size: z.int().min(1) }),
+  /** Whether a test restore has served it; absent if the host had no etcdutl to try. */
+  tested: z.boolean().optional(),
+  encryption: z
+    .strictObject({
+      /** The keys that values in it are encrypted with, as an API server names them (`secretbox:v1:barque-1`); empty if none are. */
+      keys: z.array(z.string().max(128)).max(20),
+      /** Of Barque's key on the masters at that time. */
+      fingerprint: z.string().max(64).optional(),
+    })
+    .optional(),
   /** The record of the cluster at that time: its nodes, and the spec with all defaults. */
   record: clusterRecord,
 });
 export type Backup = z.infer<typeof backup>;
+
+/** Whether the masters made it by themselves: their names have no milliseconds. */
+export const isScheduled = (name: string): boolean => !/-\d{3}$/.test(name);
+
+/** A time limit for work on a snapshot, in seconds: it allows for a disk that gives a process with the lowest priority 2 MB a second. */
+export const secondsFor = (size: number, least: number): number => least + Math.ceil(size / 2_000_000);

@@ -1,5 +1,5 @@
 import { networkOf } from '../../components/chosen.ts';
-import { budgetsQuery, claimsBoundTo, evictionOf, podsQuery, volumesQuery } from '../../cluster/eviction.ts';
+import { budgetsQuery, claimsBoundTo, evictionOf, isListOf, podsQuery, volumesQuery } from '../../cluster/eviction.ts';
 import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
 import type { StepId } from '../../steps/plan.ts';
 import type { StepDraft } from '../../planner/step.ts';
@@ -35,9 +35,11 @@ export const leave: Operation<Order> = {
       ? [...new Set([...(cluster.gone ?? []), ...masters.map((node) => node.nodeAddress)])]
       : cluster.gone;
     const site = staying && { ...staying, gone };
+    const unasked = unanswered(order, { volumes, budgets, pods });
     const costs = nodes.flatMap((node, at) => costOf(node, order, { volumes, budgets, pods: pods[at] }));
     const refused = [
       ...unfit(cluster, order),
+      ...unasked,
       ...(masters.length > 0 ? lostQuorum(cluster, order) : []),
       ...costs.filter(({ code }) => code === 'leave.bare-pods'),
       // who replaces a lost master has no choice: the nodes keep their clocks until the time's source is changed
@@ -95,6 +97,31 @@ interface Said {
   readonly pods: Answer | undefined;
 }
 
+/** A query that failed is no proof that a removal loses nothing. */
+function unanswered(
+  order: Order,
+  { volumes, budgets, pods }: Omit<Said, 'pods'> & { readonly pods: readonly Answer[] },
+): Problem[] {
+  const asked = [
+    ['persistentvolumes', volumes] as const,
+    ...(isGone(order) ? [] : [['poddisruptionbudgets', budgets] as const, ...pods.map((answer) => ['pods', answer] as const)]),
+  ];
+  const failed = asked.filter(([kind, answer]) => answer?.status !== 0 || !isListOf(kind, answer.output));
+  if (failed.length === 0) return [];
+  const evidence = failed.flatMap(
+    ([, answer]) =>
+      answer?.errors
+        ?.trim()
+        .split('\n')
+        .at(-1)
+        ?.replace(/\P{ASCII}|\p{Cc}/gu, '')
+        .slice(0, 300) || [],
+  );
+  return [
+    problem('leave.query-failed', { kinds: [...new Set(failed.map(([kind]) => kind))] }, { evidence: [...new Set(evidence)] }),
+  ];
+}
+
 /** What is lost with a node, and what holds its pods there. */
 function costOf({ name, hostname }: NamedNode, order: Order, { volumes, budgets, pods }: Said): Problem[] {
   const where = { host: name };
@@ -132,7 +159,7 @@ function stepsOf(cluster: FoundCluster, site: Site, order: Order, nodes: readonl
     const ready = [stepId(of.master ? leaving.leaveEtcd : leaving.drain, of)];
     const cleaned = host === undefined ? [] : cleaning(cluster, host, ready);
     // only after its kubelet has ended, because a running one would register it again
-    const removed = removal(site, of, host === undefined ? ready : [stepId(leaving.clean, of)]);
+    const removed = removal(site, of, cleaned.length === 0 ? ready : [stepId(leaving.clean, of)]);
     if (of.master) before = [stepId(leaving.removeNode, of)];
     return [drain, ...master, ...cleaned, removed];
   });

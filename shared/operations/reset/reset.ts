@@ -1,4 +1,4 @@
-import { isServing } from '../../cluster/state.ts';
+import { isServing, isStranger } from '../../cluster/state.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import { cleaning } from '../cleaning.ts';
 import type { FoundCluster, Operation } from '../operation.ts';
@@ -35,15 +35,16 @@ const notNamed = ({ spec }: FoundCluster, { cluster: typed = '' }: Order): Probl
  * A node of a working cluster must be removed first. Nodes of an unfinished cluster, and removed nodes that came back, can be
  * reset.
  */
-function unfit({ nodes, away, record, state, observed, isEnded }: FoundCluster, names: readonly string[]): Problem[] {
+function unfit({ cluster, nodes, away, record, state, observed, isEnded }: FoundCluster, names: readonly string[]): Problem[] {
   const known = [...nodes, ...away].map(({ name }) => name);
   // a cluster that is silent may live again once its other hosts are back
   const lives = isEnded !== true && state.kind !== 'begun' && state.kind !== 'absent';
   return names.flatMap((node): Problem[] => {
     if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
+    const view = observed.hosts.find(({ host }) => host === node);
+    if (view && isStranger(cluster, view)) return [problem('reset.not-ours', { paths: view.signs }, { host: node })];
     const isMember = record.nodes.some(({ name, joined }) => name === node && joined);
-    // another workspace may have added it
-    const votes = isServing(observed.hosts.find(({ host }) => host === node)?.etcd);
+    const votes = isServing(view?.etcd);
     return lives && (isMember || votes) ? [problem('reset.member', {}, { host: node })] : [];
   });
 }

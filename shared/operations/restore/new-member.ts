@@ -2,7 +2,7 @@ import { layout } from '../../model/layout.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
 import type { CommandResource } from '../../resources/command.ts';
 import type { SiteNode } from '../../site/site.ts';
-import { type Backup, timeOf } from '../back-up/backup.ts';
+import { type Backup, secondsFor, timeOf } from '../back-up/backup.ts';
 
 // Facts: https://etcd.io/docs/v3.6/op-guide/recovery/
 
@@ -21,6 +21,8 @@ export interface Restored {
   readonly snapshot: string;
   /** When the restore was requested, in the format of a backup's name. */
   readonly ordered: string;
+  /** The revision that all restored members start with. */
+  readonly revision: bigint;
 }
 
 /** The program that creates a member's data from a snapshot. */
@@ -53,17 +55,19 @@ export const keptData = ({ storage }: SiteNode, ordered: string): string => `${s
 const writesASecond = 10_000;
 
 /**
- * By how much revisions are raised: clients must never see one again that they have seen, and take what it was then for what it is now. It
- * depends on the order alone, since it must be the same on all members, whenever each is restored.
+ * The revision after a restore: clients must never see one again that they have seen, and take what it was then for what it is now.
+ * @param seen revisions that the cluster is known to have had
  */
-const bumpOf = (from: Backup, ordered: string): number =>
-  1e9 + (writesASecond * Math.max(0, timeOf(ordered) - timeOf(from.name))) / 1000;
+export function revisionAfter(from: Backup, ordered: string, seen: readonly string[]): bigint {
+  const highest = seen.map(BigInt).reduce((a, b) => (a > b ? a : b), BigInt(from.etcd.revision));
+  return highest + BigInt(1e9 + (writesASecond * Math.max(0, timeOf(ordered) - timeOf(from.name))) / 1000);
+}
 
 /** Creates a data directory at `$0` with the given command, and then moves its `member` directory into place at once. */
 const script = 'rm -rf "$0" && "$@" && touch "$0/member/${0##*/}" && sync && mv "$0/member" "${0%/*}" && rmdir "$0"';
 
 /** Creates a member's data from the snapshot. The member must have no data. */
-export function newMember({ node, members, cluster, from, snapshot, ordered }: Restored): CommandResource {
+export function newMember({ node, members, cluster, from, snapshot, ordered, revision }: Restored): CommandResource {
   const mark = markOf(ordered, members);
   const made = `${node.storage.etcd}/${mark}`;
   const url = ({ nodeAddress }: Member) => `https://${nodeAddress}:2380`;
@@ -74,7 +78,7 @@ export function newMember({ node, members, cluster, from, snapshot, ordered }: R
     // a new cluster for etcd, so members with old data cannot join it
     'initial-cluster-token': `${cluster}-${ordered}`,
     'initial-advertise-peer-urls': url(node),
-    'bump-revision': bumpOf(from, ordered),
+    'bump-revision': revision - BigInt(from.etcd.revision),
   };
   const restore = [etcdutl, 'snapshot', 'restore', snapshot];
   const given = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
@@ -84,7 +88,7 @@ export function newMember({ node, members, cluster, from, snapshot, ordered }: R
     // watching clients are told that their revision is gone, and read everything again
     argv: ['sh', '-c', script, made, ...restore, ...given, '--mark-compacted'],
     done: ['test', '-f', `${node.storage.etcd}/member/${mark}`],
-    timeoutSeconds: 1800,
+    timeoutSeconds: secondsFor(from.snapshot.size, 1800),
     undo: 'none-needed',
   };
 }

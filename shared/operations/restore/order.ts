@@ -9,4 +9,6 @@ export const restore = z.object({
   ordered: backupName,
   /** The cluster's name as typed by the user, because everything since the backup is lost. */
   cluster: z.string().max(300),
+  /** It begins without a fresh backup. */
+  skipBackup: z.boolean().optional(),
 });

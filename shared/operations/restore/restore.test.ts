@@ -78,7 +78,7 @@ describe('the plan of a restore', () => {
     expect(commands).toHaveLength(3);
     expect(new Set(common).size).toBe(1);
     // ten thousand writes per second for an hour, and more
-    expect(common[0]).toContain(`--initial-cluster-token=${clusterUid}-20260131-103005 --bump-revision=1036000000`);
+    expect(common[0]).toContain(`--initial-cluster-token=${clusterUid}-20260131-103005 --bump-revision=1036000100`);
     expect(commands.map((argv) => argv.find((word) => word.startsWith('--name=')))).toEqual([
       '--name=m1',
       '--name=m2',
@@ -97,7 +97,9 @@ describe('the plan of a restore', () => {
   });
 
   test('continues without a master that has no files of the cluster, and reports it', () => {
-    const cluster = clusterOf({}, { hosts: { m3: bare } });
+    const ready = clusterOf({}, { hosts: { m3: bare } });
+    expect(codes(restore.plan(ready, order, answers(false, false)))).toEqual(['m3 restore.still-running']);
+    const cluster = clusterOf({}, { hosts: { m1: { api: undefined }, m2: { api: undefined }, m3: bare } });
     const intent = restore.plan(cluster, order, answers(false, false));
     expect(idsOf(cluster, intent).filter((id) => id.startsWith('restore-etcd/'))).toEqual(['restore-etcd/m1', 'restore-etcd/m2']);
     expect(intent.warnings.map(({ code, host }) => [code, host])).toContainEqual(['restore.left-out', 'm3']);
@@ -152,9 +154,10 @@ describe('the plan of a restore', () => {
   });
 
   test('goes on with the masters with which it began', () => {
-    const cluster = clusterOf();
+    const cluster = clusterOf({}, { hosts: { m3: { etcd: undefined } } });
     const [m1, m2] = addresses;
     const two = [m1 ?? '', m2 ?? ''];
+    expect(codes(restore.plan(clusterOf(), order, answered(two, undefined, undefined)))).toEqual(['m3 restore.still-running']);
     const later = restore.plan(cluster, order, answered(two, undefined, undefined));
     expect(idsOf(cluster, later).filter((id) => id.startsWith('restore-etcd/'))).toEqual(['restore-etcd/m2']);
     expect(later.warnings.map(({ code, host }) => [code, host])).toContainEqual(['restore.left-out', 'm3']);

@@ -2,7 +2,6 @@ import { changeableOf, isFollowed } from '../../cluster/changeable.ts';
 import { type ClusterRecord, identityOf, isOfFormer } from '../../cluster/record.ts';
 import { type Difference, differencesOf } from '../../cluster/spec-differences.ts';
 import { usualHardening } from '../../components/chosen.ts';
-import { encrypts } from '../../planner/hardening.ts';
 import { mountOf } from '../../facts/mount-of.ts';
 import { layout } from '../../model/layout.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
@@ -11,18 +10,23 @@ import { type Backup, timeOf } from '../back-up/backup.ts';
 import { withoutEmptied } from '../emptied.ts';
 import type { FoundCluster, Operation } from '../operation.ts';
 import type { OrderOf } from '../orders.ts';
-import { dataQuery, etcdutl, keptData, restoredWith } from './new-member.ts';
+import { dataQuery, etcdutl, keptData, restoredWith, revisionAfter } from './new-member.ts';
 import { type Restoring, restoreSteps } from './steps.ts';
+import { memberQuery, stillRunning, unreadableSecrets } from './guards.ts';
+import type { NodeIdentity } from '../../model/identity.ts';
 
 /**
  * All members of etcd begin anew with the data of one snapshot, as a cluster of their own that no old member can join. The old data is
  * kept beside the new. Pure, and made of what the masters have: a restore that was cut off anywhere goes on with those that are not restored.
  */
 export const restore: Operation<OrderOf<'restore'>> = {
-  asks: (cluster) =>
-    withoutEmptied(cluster).masters.flatMap((node) =>
-      [dataQuery(node), ['test', '-f', etcdutl]].map((argv) => ({ host: node.name, argv })),
-    ),
+  asks: (found) => {
+    const cluster = withoutEmptied(found);
+    return [
+      ...cluster.masters.flatMap((node) => [dataQuery(node), ['test', '-f', etcdutl]].map((argv) => ({ host: node.name, argv }))),
+      ...absentMasters(cluster).map((node) => ({ host: cluster.first.name, argv: memberQuery(cluster.spec, node) })),
+    ];
+  },
   plan: (found, { backup, ordered, cluster: typed }, answers) => {
     const cluster = withoutEmptied(found);
     const { backups, spec, nodes, record } = cluster;
@@ -44,6 +48,17 @@ export const restore: Operation<OrderOf<'restore'>> = {
     const masters = taking.map(({ node }) => node);
     const left = taking.filter(({ members }) => members === undefined);
     const missing = (begunWith ?? []).filter((address) => !masters.some(({ nodeAddress }) => nodeAddress === address));
+    const leftOut = record.nodes
+      .filter(({ name, master }) => master && !masters.some((node) => node.name === name))
+      .map(({ name }) => name);
+    const members = new Map(
+      absentMasters(cluster).flatMap(({ name }, at) =>
+        answers
+          .slice(2 * reached.length + at)
+          .slice(0, 1)
+          .map((answer) => [name, answer] as const),
+      ),
+    );
     const refused = [
       ...(missing.length > 0 ? [problem('restore.member-missing', { addresses: missing })] : []),
       ...whyNot(
@@ -52,13 +67,22 @@ export const restore: Operation<OrderOf<'restore'>> = {
         masters,
         left.map(({ node }) => node),
       ),
+      ...(masters.length > 0
+        ? stillRunning(
+            cluster,
+            leftOut.filter((name) => !missing.includes(identityOf(record, name)?.nodeAddress ?? '')),
+            members,
+            begunWith !== undefined,
+          )
+        : []),
       ...left
         .filter(({ hasProgram }) => !hasProgram)
         .map(({ node: { name } }) => problem('restore.no-etcdutl', { path: etcdutl }, { host: name })),
     ];
     if (refused.length > 0) return { ...nothing, refused };
+    const revision = revisionOf(cluster, from, ordered, begunWith !== undefined);
     const changes: Restoring = {
-      ...{ from, ordered, masters },
+      ...{ from, ordered, masters, revision },
       restored: new Set(taking.filter(({ members }) => members !== undefined).map(({ node }) => node)),
       joined: new Set(nodes.filter(({ name }) => hasJoinedSince(cluster, from, name))),
       gone: formerNodes(from, record),
@@ -67,14 +91,42 @@ export const restore: Operation<OrderOf<'restore'>> = {
       refused,
       warnings: [
         ...(isOfFormer(from.kubeSystem, cluster.record) ? [problem('restore.cluster-anew', {})] : []),
-        ...consequences(cluster, changes),
+        ...consequences(changes, leftOut),
       ],
       steps: restoreSteps(cluster, changes),
-      begun: (kept) => withSettingsOf(from, kept),
+      backup: begunWith === undefined && hasPresentData(cluster) ? 'if-etcd-answers' : 'none',
+      begun: (kept) => ({ ...withSettingsOf(from, kept), restore: { ordered, revision: String(revision) } }),
       after: (kept) => kept,
     };
   },
 };
+
+/** The recorded masters that cannot take part. */
+const absentMasters = ({ record, masters }: FoundCluster): NodeIdentity[] =>
+  record.nodes.filter(({ name, master }) => master && !masters.some((node) => node.name === name));
+
+/** It is recorded when a restore begins, since it must be the same on all members, whenever each is restored. */
+function revisionOf(
+  { record: { restore: latest, seen }, observed, backups }: FoundCluster,
+  from: Backup,
+  ordered: string,
+  isResumed: boolean,
+): bigint {
+  if (latest?.ordered === ordered) return BigInt(latest.revision);
+  // an earlier release has begun it, and counted from the backup alone
+  if (isResumed) return revisionAfter(from, ordered, []);
+  const known = [latest, seen, ...observed.hosts.map(({ etcd }) => etcd), ...backups.map(({ etcd }) => etcd)];
+  return revisionAfter(
+    from,
+    ordered,
+    known.flatMap((one) => one?.revision ?? []),
+  );
+}
+
+/** Whether what etcd has now is worth a backup. A member that began anew, or a split cluster, keeps its data on its own disk. */
+const hasPresentData = ({ state, record, observed }: FoundCluster): boolean =>
+  state.kind !== 'split' &&
+  observed.hosts.every(({ etcd }) => !etcd || etcd.hasLeader || BigInt(etcd.revision) >= BigInt(record.seen?.revision ?? 0));
 
 /** Whether a node joined since the backup, perhaps in the place of another one with its name. */
 function hasJoinedSince(cluster: FoundCluster, from: Backup, name: string): boolean {
@@ -110,23 +162,17 @@ const unfitSettings = (from: Backup, record: ClusterRecord): string[] =>
     .filter((difference) => difference.node === undefined && ['never', 'not-yet'].includes(changeableOf(difference)))
     .map(({ path }) => path);
 
-/** The specs of which parts may be in use. */
-const specsIn = ({ spec, attempted = [] }: ClusterRecord) => [spec, ...attempted];
-
 /** Free space required besides the files that are sent, in bytes. */
 const spare = 256 * 1024 * 1024;
 
-function whyNot(
-  { cluster, record }: FoundCluster,
-  from: Backup,
-  masters: readonly SiteNode[],
-  left: readonly SiteNode[],
-): Problem[] {
+function whyNot(found: FoundCluster, from: Backup, masters: readonly SiteNode[], left: readonly SiteNode[]): Problem[] {
+  const { cluster, record } = found;
   if (from.cluster !== cluster) return [problem('restore.other-cluster', { found: from.cluster, expected: cluster })];
   const unfit = unfitSettings(from, record);
   if (unfit.length > 0) return [problem('restore.other-settings', { paths: unfit })];
-  if (specsIn(from.record).some(encrypts) && !specsIn(record).every(encrypts)) return [problem('restore.encrypted', {})];
   if (masters.length === 0) return [problem('restore.no-master', {})];
+  const unreadable = unreadableSecrets(found, from);
+  if (unreadable.length > 0) return unreadable;
   return left.flatMap((node) => withoutRoom(node, from));
 }
 
@@ -142,8 +188,7 @@ function withoutRoom({ name, storage, facts: { mounts } }: SiteNode, { snapshot:
 }
 
 /** What is lost, and which masters are left out. */
-function consequences({ record }: FoundCluster, { from, masters, ordered, joined, gone }: Restoring): Problem[] {
-  const leftOut = record.nodes.filter(({ name, master }) => master && !masters.some((node) => node.name === name));
+function consequences({ from, masters, ordered, joined, gone }: Restoring, leftOut: readonly string[]): Problem[] {
   return [
     problem('restore.goes-back', {
       made: new Date(timeOf(from.name)).toISOString(),
@@ -151,6 +196,6 @@ function consequences({ record }: FoundCluster, { from, masters, ordered, joined
       gone,
       kept: [...new Set(masters.map((node) => keptData(node, ordered)))],
     }),
-    ...leftOut.map(({ name }) => problem('restore.left-out', {}, { host: name })),
+    ...leftOut.map((host) => problem('restore.left-out', {}, { host })),
   ];
 }

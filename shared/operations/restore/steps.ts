@@ -14,7 +14,7 @@ import * as steps from '../../steps/backup.ts';
 import { stepId } from '../../steps/step-draft.ts';
 import type { StepKind } from '../../steps/step-kind.ts';
 import { taintsOf } from '../../templates/kubeadm.ts';
-import type { Backup } from '../back-up/backup.ts';
+import { type Backup, secondsFor } from '../back-up/backup.ts';
 import { nodeRemoved } from '../node-removed.ts';
 import type { FoundCluster } from '../operation.ts';
 import { keptData, newMember } from './new-member.ts';
@@ -24,6 +24,8 @@ export interface Restoring {
   readonly from: Backup;
   /** When it was requested, in the format of a backup's name. */
   readonly ordered: string;
+  /** The revision that etcd starts with. */
+  readonly revision: bigint;
   /** The masters that are restored. */
   readonly masters: readonly SiteNode[];
   /** The masters whose members have the backup's data already. */
@@ -93,15 +95,15 @@ export function restoreSteps(cluster: FoundCluster, restoring: Restoring): StepD
     ...each(steps.restoreEtcd, left, [...of(steps.stopControlPlane, masters), ...of(steps.forgetRange, forgetting)], (node) => [
       ...(isExternal ? [{ kind: 'stopped', unit: layout.etcdUnit } as const] : []),
       { kind: 'moved', from: `${node.storage.etcd}/member`, to: keptData(node, ordered) },
-      newMember({ node, members: masters, cluster: cluster.cluster, from, snapshot, ordered }),
+      newMember({ node, members: masters, cluster: cluster.cluster, from, snapshot, ordered, revision: restoring.revision }),
     ]),
     ...each(steps.startEtcd, masters, of(steps.restoreEtcd, left), (node) =>
       isExternal ? [etcdService({ spec, masters }, node)] : startPods(node, ['etcd']),
     ),
     ...each(steps.etcdAgrees, [asked], of(steps.startEtcd, masters), () => [
       ...nospaceCleared(pki, masters.length, size),
-      proof({ name: 'etcd-quorum', members: masters.length, pki }, 120),
-      proof({ name: 'etcd-agrees', pki }, 60),
+      proof({ name: 'etcd-quorum', members: masters.length, pki }, secondsFor(size, 120)),
+      proof({ name: 'etcd-agrees', pki }, secondsFor(size, 60)),
     ]),
     ...each(steps.startControlPlane, masters, of(steps.etcdAgrees, [asked]), (node) => [
       // masters that were off still have the old data when they come back

@@ -20,11 +20,11 @@ import type { OrderOf } from '../orders.ts';
  * enabled, so that the cluster comes back by itself however its hosts are started (docs/decisions/shutting-down.md).
  */
 export const shutDown: Operation<OrderOf<'shut-down'>> = {
-  savesFirst: true,
   plan: (cluster, { powerOff = false }) => ({
     refused: [],
     warnings: [...cluster.away.map(({ name }) => problem('shut-down.unreached', {}, { host: name })), ...emptiedIn(cluster)],
     steps: stepsOf(cluster, powerOff),
+    backup: 'if-possible',
     after: (record) => record,
   }),
 };

@@ -24,15 +24,33 @@ export const leftovers = {
       found: list(p.paths),
       expected: 'a host without a cluster',
       remedies: [
-        'If it is in use, use another host',
-        'If it is no longer needed, save its data and remove it (kubeadm reset), then check again',
+        'Check the address of this node: it may be that of a host in use',
+        'Otherwise use another host, or have its owner remove that installation. Barque never cleans a host that it did not deploy to',
       ],
     }),
     zh: (p) => ({
       what: '主机上有并非 Barque 创建的 Kubernetes 或 etcd',
       found: list(p.paths, '、'),
       expected: '没有集群的主机',
-      remedies: ['如果仍在使用，请换一台主机', '如果是残留，请备份后清除（kubeadm reset），再重新检查'],
+      remedies: [
+        '请检查该节点的地址：它可能指向一台正在使用的主机',
+        '否则请换一台主机，或请其负责人移除原有安装。Barque 不会清理未经它部署的主机',
+      ],
+    }),
+  }),
+  'check.directory-in-use': kind<{ path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The kubelet would delete the files in this directory',
+      found: `${p.path} is not empty`,
+      expected: 'an empty directory: the kubelet removes every entry there that belongs to none of its pods',
+      remedies: ['Choose a directory of its own in `storage`'],
+    }),
+    zh: (p) => ({
+      what: 'kubelet 会删除此目录中的文件',
+      found: `${p.path} 不是空目录`,
+      expected: '空目录：kubelet 会删除其中所有不属于其 Pod 的内容',
+      remedies: ['请在 `storage` 中指定专用目录'],
     }),
   }),
 };

@@ -18,6 +18,19 @@ verb_clear() {
   "clear_$what" "$@"
 }
 
+# DIRECTORY...: notes each directory that exists, and each entry in it, as a directory of the same path below before/found.
+verb_inventory() {
+  noted=$state/before/inventoried found=$state/before/found
+  (umask 022 && mkdir -p "$state") && mkdir -p "$state/before" && true >>"$noted" || return
+  for directory; do
+    ! grep -qxF "$directory" "$noted" || continue
+    if [ -d "$directory" ]; then
+      mkdir -p "$found$directory" && (cd "$directory" && find . -mindepth 1 -maxdepth 1 -print0) | (cd "$found$directory" && xargs -0 -r mkdir -p) || return
+    fi
+    printf '%s\n' "$directory" >>"$noted" || return
+  done
+}
+
 # SOCKET: the containers of containerd. Each that runs has a directory beside the socket.
 left_pods() {
   tasks=${1%/*}/io.containerd.runtime.v2.task/k8s.io
@@ -78,7 +91,8 @@ clear_mounts() {
 }
 
 # PATH PATTERN...: a file, or a directory with all that is in it; with patterns only what has such names there, and the directory once it
-# is empty. One that is a link, or a file system of its own, was there before: it is emptied and stays.
+# is empty. One that is a link, or a file system of its own, was there before: it is emptied and stays. So does all that the
+# inventory has found.
 left_tree() { tree tell "$@"; }
 clear_tree() { tree erase "$@"; }
 tell() { printf '%s\n' "$1"; }
@@ -88,8 +102,9 @@ erase() { rm -rf "$1"; }
 tree() {
   act=$1 path=$2
   shift 2
+  found=$state/before/found$path
   if [ ! -d "$path" ]; then
-    if [ -e "$path" ] || [ -L "$path" ]; then $act "$path"; fi
+    if [ $# = 0 ] && [ ! -d "$found" ] && { [ -e "$path" ] || [ -L "$path" ]; }; then $act "$path"; fi
     return
   fi
   real=$(cd -P "$path" && pwd -P) || return
@@ -102,21 +117,21 @@ tree() {
     mount_point "$at"
     mounted=$mounted$token$nl
   done </proc/self/mounts
-  inside "$real" "$@" || return
-  if [ -L "$path" ] || [ -n "$(ls -A "$real")" ]; then return 0; fi
+  inside "$real" "$found" "$@" || return
+  if [ -L "$path" ] || [ -d "$found" ] || [ -n "$(ls -A "$real")" ]; then return 0; fi
   case $mounted in *"$nl$real$nl"*) ;; *) $act "$real" ;; esac
 }
 
-# DIRECTORY PATTERN...: does $act to what is in it, and to nothing that something is mounted on or below.
+# DIRECTORY INVENTORY PATTERN...: does $act to what is in it, and to nothing that something is mounted on or below.
 inside() (
-  directory=$1
-  shift
+  directory=$1 found=$2
+  shift 2
   set +f
   for entry in "$directory"/* "$directory"/.[!.]* "$directory"/..?*; do
-    if [ ! -e "$entry" ] && [ ! -L "$entry" ] || ! fits "${entry##*/}" "$@"; then continue; fi
+    if [ ! -e "$entry" ] && [ ! -L "$entry" ] || ! fits "${entry##*/}" "$@" || [ -d "$found/${entry##*/}" ]; then continue; fi
     case $mounted in
       *"$nl$entry$nl"*) ;;
-      *"$nl$entry/"*) inside "$entry" ;;
+      *"$nl$entry/"*) inside "$entry" "$found/${entry##*/}" ;;
       *) $act "$entry" ;;
     esac || exit
   done

@@ -76,7 +76,10 @@ verb_facts() {
   [ ! -d /run/systemd/system ] || echo /run/systemd/system
   [ ! -e /etc/selinux/config ] || echo /etc/selinux/config
   for wanted; do
-    case $wanted in /*) [ ! -e "$wanted" ] || printf '%s\n' "$wanted" ;; esac
+    case $wanted in
+      /*/\*) ! ls -A "${wanted%\*}" 2>/dev/null | grep -qvxF lost+found || printf '%s\n' "$wanted" ;; # any entry of a directory
+      /*) [ ! -e "$wanted" ] || printf '%s\n' "$wanted" ;;
+    esac
   done
   wait
   heading answered

@@ -1,23 +1,21 @@
-import { load } from 'js-yaml';
-import type { ClusterRecord } from '../../../../shared/cluster/record.ts';
+import { type ClusterRecord, identityOf, inRecordedOrder, recordSchema } from '../../../../shared/cluster/record.ts';
 import { differencesOf } from '../../../../shared/cluster/spec-differences.ts';
 import { cards } from '../../../../shared/checks/cards.ts';
 import { answeringMasters, seenIn, stateOf } from '../../../../shared/cluster/state.ts';
 import { draftOf } from '../../../../shared/draft/draft-of.ts';
 import { specOf } from '../../../../shared/draft/spec.ts';
-import { layout } from '../../../../shared/model/layout.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
-import { clusterSpec, type ClusterSpec } from '../../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../../../shared/schema/cluster-spec.ts';
 import { type Site, siteOf } from '../../../../shared/site/site.ts';
-import { withAccessOf } from '../../../../shared/spec/with-access.ts';
+import { withAccessOf, withoutLogins } from '../../../../shared/spec/with-access.ts';
 import { otherThanUploaded, uploadedQuery } from '../../../../shared/templates/uploaded-config.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
 import { type Look, lookAt } from '../../cluster/look.ts';
 import { identity, nodeAddressOf, nodeObjectOf } from '../../cluster/record.ts';
 import { type Fleet, withFleet, type Reach } from '../../hosts/fleet.ts';
 import { clusterMaterial, keepMaterial } from '../../material/cluster-material.ts';
-import { read, run } from '../../node/verbs.ts';
+import { run } from '../../node/verbs.ts';
 import { describe } from '../../pki/inspect.ts';
 import { keptAuthorities } from '../../pki/authorities.ts';
 import { kubectl } from '../../proof/kubernetes.ts';
@@ -26,6 +24,11 @@ import { isBegun, keepRecord } from '../../workspace/record.ts';
 import { adoptCluster, type Workspace } from '../../workspace/workspace.ts';
 import { firstAsked } from '../first-asked.ts';
 import { readMaterial } from './read-material.ts';
+import { differ, nextGeneration, unknownGenerations } from '../../../../shared/cluster/generation.ts';
+import type { NodeIdentity } from '../../../../shared/model/identity.ts';
+import { mastersIn, newestIn, type ReadReplica, readReplicas } from '../../cluster/replicas.ts';
+import { thisPerson } from '../../hosts/reach.ts';
+import { newRunId } from '../../workspace/run-id.ts';
 
 export interface Recovering {
   /** A new workspace, of which nothing was deployed. */
@@ -69,7 +72,8 @@ export async function recover(
     const look = await lookAt(spec, fleet, signal);
     const uid = uidIn(look);
     throwAll(cards.run(siteOf(spec, uid, look.facts, noBundle.manifest)).map((finding) => finding.problem));
-    const record = recordIn(uid, look, spec);
+    const seen = recordIn(uid, look, spec);
+    const record = withHistory(seen, await readReplicas(uid, mastersIn(seen), fleet, signal));
     const known = { record, scope: following, first: firstAsked(look.observed, record) };
     const site = siteOf(record.spec, uid, look.facts, noBundle.manifest, known);
     await refuseOther(site, fleet, signal);
@@ -107,42 +111,14 @@ const withHosts = <T>(spec: ClusterSpec, reach: Reach, signal: AbortSignal, work
     return work(fleet);
   });
 
-/** In bytes: a spec of thousands of nodes. */
-const LARGEST = 8 * 1024 * 1024;
-
 /**
  * The spec that the masters keep; undefined for a cluster of an earlier Barque. Only those are asked that the operator calls masters: another host
  * could say anything. How hosts are reached comes from the operator alone, or a host could ask for logins.
  */
-async function appliedSpec(given: ClusterSpec, { nodes }: Fleet, signal: AbortSignal): Promise<ClusterSpec | undefined> {
-  for (const { name } of given.nodes.filter(({ roles }) => roles.includes('master'))) {
-    const [text] = (await nodes.get(name)?.ask([read(layout.applied, LARGEST)], signal)) ?? [];
-    const parsed = text && clusterSpec.safeParse(documentIn(text.toString('utf8')));
-    if (parsed?.success === true) {
-      const { registry, nodes: rows } = parsed.data;
-      return {
-        ...parsed.data,
-        registry: withSecretOf(given, registry),
-        nodes: rows.map((row) => ({ ...row, access: undefined })),
-      };
-    }
-  }
-  return undefined;
-}
-
-/** The secret is sent to the registry's address, so a host must not choose it: it could name the operator's SSH key. */
-function withSecretOf({ registry: own }: ClusterSpec, registry: ClusterSpec['registry']): ClusterSpec['registry'] {
-  if (registry?.kind !== 'external' || registry.login === undefined) return registry;
-  const secret = (own?.kind === 'external' ? own.login?.secret : undefined) ?? 'registry.password';
-  return { ...registry, login: { ...registry.login, secret } };
-}
-
-function documentIn(text: string): unknown {
-  try {
-    return load(text);
-  } catch {
-    return undefined;
-  }
+async function appliedSpec(given: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<ClusterSpec | undefined> {
+  const masters = given.nodes.filter(({ roles }) => roles.includes('master')).map(({ name }) => name);
+  const applied = (await readReplicas(undefined, masters, fleet, signal)).find((replica) => replica.applied)?.applied;
+  return applied && withoutLogins(applied, given);
 }
 
 const isUid = (text: string): boolean => /^[0-9a-f]{32}$/.test(text);
@@ -178,7 +154,28 @@ function recordIn(uid: string, { observed, facts }: Look, spec: ClusterSpec): Cl
   });
   const founder = nodes.find(({ master }) => master)?.name ?? '';
   const seen = seenIn(observed);
-  return { schema: 'barque-cluster-record/v1', stage: 'standing', founder, nodes, spec: own, left: [], ...(seen && { seen }) };
+  return { schema: recordSchema, stage: 'standing', founder, nodes, spec: own, left: [], ...(seen && { seen }) };
+}
+
+/** A recovered record with what only the masters' record knows, such as a change that was not finished. */
+function withHistory(seen: ClusterRecord, replicas: readonly ReadReplica[]): ClusterRecord {
+  const held = newestIn(replicas)?.record();
+  if (held === undefined) return seen;
+  const same = ({ name, nodeAddress }: NodeIdentity) =>
+    held.nodes.find((one) => one.name === name && one.nodeAddress === nodeAddress && one.joined);
+  const founder = identityOf(seen, held.founder) ? held.founder : seen.founder;
+  const record = {
+    ...held,
+    founder,
+    spec: seen.spec,
+    seen: seen.seen,
+    nodes: inRecordedOrder(seen.nodes, held).map((node) => same(node) ?? node),
+  };
+  const others = unknownGenerations(record, replicas);
+  const earlier = [...others, ...(held.generations ?? [])];
+  return others.length > 0 || differ(held, record)
+    ? nextGeneration(record, earlier, { run: newRunId(), by: thisPerson() })
+    : record;
 }
 
 /** The rows with the names of their nodes. */
@@ -213,7 +210,7 @@ const isSame = (applied: ClusterSpec, given: ClusterSpec): boolean => {
 };
 
 /** The text of a spec, with only what differs from the defaults. */
-function textOf(spec: ClusterSpec): string {
+export function textOf(spec: ClusterSpec): string {
   const made = specOf(draftOf(spec));
   if ('problems' in made) throw new Error('a spec that was applied is valid');
   return made.text;

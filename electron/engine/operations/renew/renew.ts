@@ -86,7 +86,7 @@ async function renewWithVault(order: RenewalOrder, onlooker: RenewalOnlooker, si
     const mayRenew = ({ kind }: ClusterState) => mayDo(kind, 'renew') || (kind === 'silent' && before === 'together');
     if (!('record' in found) || !mayRenew(state)) throw new ProblemError(problem('cluster.no-renewal', { state: state.kind }));
     refuseEmptied(state);
-    const { record, site, stateNow } = found;
+    const { record, site, stateIn } = found;
     const now = new Date();
     refuseWrongClock(found);
     const leaves = renewedLeaves(site, renewal);
@@ -123,11 +123,15 @@ async function renewWithVault(order: RenewalOrder, onlooker: RenewalOnlooker, si
       fleet,
       site,
       state,
-      recording: { atBegin: record, atEnd: ({ seen }) => ({ ...record, ...(seen && { seen }) }) },
+      recording: {
+        found: record,
+        atBegin: { ...record, renewedAt: Date.now() },
+        atEnd: ({ seen }) => ({ ...record, renewedAt: Date.now(), ...(seen && { seen }) }),
+      },
       plan,
       judgements,
-      confirm: async (abort) => {
-        const now = await stateNow(abort);
+      confirm: (again) => {
+        const now = stateIn(again);
         if (!mayRenew(now) || (now.kind === 'locked-out' && manner === 'in-turns'))
           throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: now.kind }));
       },

@@ -77,15 +77,39 @@ export function clear(helper: Helper, [what = '', ...of]: readonly string[]): vo
 
 const fits = (name: string, patterns: readonly string[]): boolean =>
   patterns.length === 0 ||
-  patterns.some((pattern) => new RegExp(`^${pattern.replace(/[.+^${}()|[\]\\]/g, '\\$&').replaceAll('*', '.*')}$`).test(name));
+  patterns.some((pattern) =>
+    new RegExp(
+      `^${pattern
+        .replace(/[.+^${}()|[\]\\]/g, '\\$&')
+        .replaceAll('*', '.*')
+        .replaceAll('?', '.')}$`,
+    ).test(name),
+  );
 
-function tree({ machine: { files } }: Helper, [path = '', ...patterns]: readonly string[]): string[] {
+function tree({ machine: { files }, state }: Helper, [path = '', ...patterns]: readonly string[]): string[] {
   const entry = files.at(path);
+  const isOurs = (one: string) => files.at(`${state}/before/found${one}`) === undefined;
   if (entry === undefined) return [];
-  if (files.at(path, true)?.type !== 'directory') return [path];
+  if (files.at(path, true)?.type !== 'directory') return patterns.length === 0 ? [path].filter(isOurs) : [];
   const names = files.list(path);
-  if (names.length === 0) return entry.type === 'link' ? [] : [path];
-  return names.filter((name) => fits(name, patterns)).map((name) => `${path}/${name}`);
+  if (names.length === 0) return entry.type === 'link' ? [] : [path].filter(isOurs);
+  return names
+    .filter((name) => fits(name, patterns))
+    .map((name) => `${path}/${name}`)
+    .filter(isOurs);
+}
+
+/** The verb `inventory`. */
+export function inventory({ machine: { files }, state }: Helper, directories: readonly string[]): void {
+  const file = `${state}/before/inventoried`;
+  const noted = (files.text(file) ?? '').split('\n').filter((line) => line !== '');
+  const fresh = directories.filter((path) => !noted.includes(path));
+  const found = fresh
+    .filter((path) => files.at(`${path}/.`))
+    .flatMap((path) => [path, ...files.list(path).map((name) => `${path}/${name}`)]);
+  files.makeDirectories(state, 0o755);
+  for (const path of found) files.makeDirectories(`${state}/before/found${path}`, 0o700);
+  files.write(file, 0o600, [...noted, ...fresh].map((path) => `${path}\n`).join(''), 0o700);
 }
 
 function removeTree(helper: Helper, of: readonly string[]): void {

@@ -31,7 +31,11 @@ export async function factsOf(helper: Helper, [mark = '', ...wanted]: readonly s
   const answers = new Map(addresses.map((address) => [address, whoHas(cluster, machine, address)]));
   // without an answer a ping waits for a second
   if ([...answers.values()].includes(undefined)) await machine.clock.wait(1000, signal);
-  const present = ['/run/systemd/system', '/etc/selinux/config', ...paths].filter((path) => machine.files.at(path, true));
+  const present = ['/run/systemd/system', '/etc/selinux/config', ...paths].filter((path) =>
+    path.endsWith('/*')
+      ? machine.files.list(path.slice(0, -2)).some((name) => name !== 'lost+found')
+      : machine.files.at(path, true),
+  );
   const sections: [string, string | undefined][] = [
     ...Object.entries(files).map(([name, path]): [string, string | undefined] => [name, machine.files.text(path)]),
     ['inotify-instances', machine.sysctls.get('fs/inotify/max_user_instances')],

@@ -5,7 +5,7 @@ import { factsOf } from './facts.ts';
 import { isRemoved } from './faults.ts';
 import { hexDigest, Refusal } from '../machine/file-tree.ts';
 import { keep, making, own } from './before-images.ts';
-import { clear, left, note } from './cleaning-verbs.ts';
+import { clear, inventory, left, note } from './cleaning-verbs.ts';
 import type { Helper } from './helper.ts';
 import { importArchive } from './image-archive.ts';
 import { leaseVerb } from './lease-verb.ts';
@@ -26,7 +26,7 @@ export const payloadSizes: ReadonlyMap<string, number> = new Map([
 
 /** Requests that change something or wait for a change: a fault that breaks the connection does so here. */
 export const changing: ReadonlySet<string> = new Set(
-  'put blob install mkdir link move remove import pin sysctl modprobe swapoff hostname service start stop wait note clear'.split(
+  'put blob install mkdir link move remove import pin sysctl modprobe swapoff hostname service start stop wait note clear inventory'.split(
     ' ',
   ),
 );
@@ -126,6 +126,9 @@ async function answerOf(helper: Helper, verb: string, args: readonly string[], p
     }
     case 'clear':
       clear(helper, args);
+      return {};
+    case 'inventory':
+      inventory(helper, args);
       return {};
     case 'note':
       note(helper, args);

@@ -29,6 +29,7 @@ export const filePrograms: readonly (readonly [string, Program])[] = [
   ['rm', (call) => (operandsOf(call).forEach((path) => call.machine.files.removeTree(path)), 0)],
   ['rmdir', (call) => (operandsOf(call).forEach((path) => call.machine.files.removeTree(path)), 0)],
   ['touch', (call) => (operandsOf(call).forEach((path) => call.machine.files.write(path, 0o644, '')), 0)],
+  ['mkdir', (call) => (operandsOf(call).forEach((path) => call.machine.files.makeDirectories(path, 0o700)), 0)],
   ['sync', () => 0],
   ['ln', ln],
   ['mv', mv],

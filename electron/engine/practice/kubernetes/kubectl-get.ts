@@ -24,6 +24,8 @@ export const kinds: Readonly<Record<string, string>> = {
   deployment: 'Deployment',
   deployments: 'Deployment',
   deploy: 'Deployment',
+  secret: 'Secret',
+  secrets: 'Secret',
   service: 'Service',
   services: 'Service',
   svc: 'Service',

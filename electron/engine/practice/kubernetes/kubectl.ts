@@ -15,6 +15,7 @@ import { get, kindOf, kinds, nameOf } from './kubectl-get.ts';
 import { type Line, parseLine } from './kubectl-line.ts';
 import { otherAnswers, serverOf } from './kubectl-server.ts';
 import { type Call, type Program, takes } from '../program/program.ts';
+import { readsSecrets, stored } from './secrets.ts';
 
 /** kubectl with the commands that Barque uses. */
 export const kubectl: Program = async (call) => {
@@ -36,6 +37,11 @@ export const kubectl: Program = async (call) => {
     return 1;
   }
   const view = new KubeView(call.cluster, server.etcd);
+  // Barque only asks a master's own API server about Secrets
+  if (words[0] === 'secrets' && !readsSecrets(call.machine, server.etcd)) {
+    call.complain('Error from server (InternalError): Internal error occurred: failed to decrypt: no matching prefix found\n');
+    return 1;
+  }
   switch (verb) {
     case 'get':
       if (line.option('--raw') !== undefined) return (call.print('ok'), 0);
@@ -52,8 +58,11 @@ export const kubectl: Program = async (call) => {
       // practice pods need no privileges
       return words[0] === 'namespaces' ? 0 : label(call, view, words);
     case 'annotate':
-      // Secrets are to be stored again, and practice keeps its objects in one form only
-      return words[0]?.includes('/') ? annotate(call, view, line, words) : 0;
+      if (words[0]?.includes('/')) return annotate(call, view, line, words);
+      // only to have the Secrets stored again
+      for (const { object } of server.etcd.store.objectsOf('Secret'))
+        server.etcd.store.put(stored(call.machine, object), call.cluster.clock.now());
+      return 0;
     case 'delete':
       if (words[0] !== 'namespace') return remove(call, view, line, words);
       return Math.max(0, ...words.slice(1).map((name) => remove(call, view, line, ['namespace', name])));
@@ -108,7 +117,7 @@ function apply(call: Call, { cluster, etcd }: KubeView, path: string): number {
   if (!objects) return 1;
   for (const object of objects) {
     const before = etcd.store.object(object.kind, object.metadata.namespace, object.metadata.name);
-    const after = appliedObject.parse(merge(asJson(before?.object ?? {}), asJson(object)));
+    const after = stored(call.machine, appliedObject.parse(merge(asJson(before?.object ?? {}), asJson(object))));
     if (JSON.stringify(before?.object) !== JSON.stringify(after)) etcd.store.put(after, cluster.clock.now());
     call.print(`${nameOf(object)} serverside-applied\n`);
   }

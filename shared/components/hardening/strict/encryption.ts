@@ -8,6 +8,9 @@ import type { FileResource } from '../../../resources/file.ts';
 /** The API server's flag that names the file. */
 export const encryptionFlag = 'encryption-provider-config';
 
+/** How an API server marks what it has encrypted with Barque's key. */
+export const ownKey = 'secretbox:v1:barque-1';
+
 const plain = '      - identity: {}\n';
 const configuration = (path: string, before: string, after: string): FileResource => ({
   kind: 'file',

@@ -1,0 +1,133 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import { layout } from '../../../shared/model/layout.ts';
+import { nameAt } from '../../../shared/operations/back-up/backup.ts';
+import type { RunEvent } from '../../../shared/run/event.ts';
+import { listBackups } from '../backups/backups.ts';
+import { latestOrder } from '../journal/run-order.ts';
+import { kubectl } from '../practice/cluster-view.fixture.ts';
+import type { Practice } from '../practice/practise.fixture.ts';
+import { savedCluster } from '../practice/saved-cluster.fixture.ts';
+import { blockSsh, copyOf, refusalOf } from '../practice/two-operators.fixture.ts';
+import { readRecord } from '../workspace/record.ts';
+
+let practice: Practice;
+afterEach(() => practice.close());
+
+const backup = '20260131-093005';
+const reset = { operation: 'reset', cluster: 'practice' } as const;
+const restore = (name = backup, ordered = nameAt(new Date())) =>
+  ({ operation: 'restore', backup: name, ordered, cluster: 'practice' }) as const;
+const succeeded = { outcome: 'success', problems: [] };
+const snapshotsOn = async (host: string) => (await practice.run(host, 'ls', layout.snapshots)).output;
+
+/** Options that cancel a run after the first step of this kind. */
+function cancelledAfter(title: string) {
+  const cancel = new AbortController();
+  const observer = (event: RunEvent) =>
+    void (event.type === 'step-finished' && event.step.startsWith(`${title}/`) && cancel.abort());
+  return { signal: cancel.signal, observer };
+}
+
+describe('a reset', () => {
+  it('is refused without a fresh backup, unless that is asked for', async () => {
+    ({ practice } = await savedCluster(1, 0));
+    await practice.operate({ operation: 'back-up', name: nameAt(new Date()) });
+    practice.harm('master-1').stopUnit(layout.etcdUnit);
+    expect(await refusalOf(practice.operate(reset))).toEqual(['backup.no-member', 'backup.required']);
+    expect(await practice.operate({ ...reset, skipBackup: true })).toMatchObject(succeeded);
+  });
+
+  it('makes its own backup, however recent another one is', async () => {
+    ({ practice } = await savedCluster(1, 0));
+    await practice.operate({ operation: 'back-up', name: nameAt(new Date()) });
+    await practice.operate(reset);
+    expect(await listBackups(practice.workspace)).toMatchObject([{ tested: true }, { tested: true }]);
+  });
+
+  it('that was cancelled is resumed only with the name typed again', async () => {
+    ({ practice } = await savedCluster(1, 0));
+    await practice.operate(reset, cancelledAfter('take-snapshot'));
+    const order = await latestOrder(practice.workspace);
+    expect(order).toMatchObject({ operation: 'reset', cluster: '' });
+    expect(await refusalOf(practice.operate({ ...reset, cluster: '' }))).toEqual(['reset.not-named']);
+    expect(await snapshotsOn('master-1')).toBe('');
+  });
+});
+
+it('a snapshot whose test restore fails is kept as untested, allows nothing destructive, and is not left on the master', async () => {
+  ({ practice } = await savedCluster(1, 1));
+  const leave = { operation: 'leave' as const, nodes: ['worker-1'] };
+  const etcdutl = `${layout.bin}/etcdutl`;
+  const begin = async () => void (await practice.run('master-1', 'mv', etcdutl, '/root/etcdutl'));
+  const failed = await practice.operate(leave, { begin });
+  expect([failed.outcome, failed.problems.at(-1)?.code]).toEqual(['failed', 'backup.untested']);
+  expect(await listBackups(practice.workspace)).toMatchObject([{ tested: false }]);
+  expect(await snapshotsOn('master-1')).toBe('');
+  expect(practice.harm('worker-1').readFile(layout.mark)).toBeDefined();
+
+  await practice.run('master-1', 'mv', '/root/etcdutl', etcdutl);
+  expect(await practice.operate(leave)).toMatchObject(succeeded);
+  expect(await listBackups(practice.workspace)).toMatchObject([{ tested: false }, { tested: true }]);
+});
+
+describe('a restore', () => {
+  it('is refused while masters that it cannot reach still run', async () => {
+    ({ practice } = await savedCluster(3, 0));
+    await practice.operate({ operation: 'back-up', name: backup });
+    blockSsh(practice, new Set(['master-2', 'master-3']));
+    const refused = ['restore.still-running', 'restore.still-running'];
+    expect(await refusalOf(practice.operate(restore()))).toEqual(refused);
+    // now neither its own etcd nor its API server can tell
+    practice.harm('master-1').stopUnit(layout.etcdUnit);
+    expect(await refusalOf(practice.operate(restore()))).toEqual(refused);
+    for (const host of ['master-2', 'master-3']) practice.harm(host).cutPower();
+    expect(await practice.operate(restore())).toMatchObject(succeeded);
+  });
+
+  it('makes a backup first, and never lowers the revision', async () => {
+    ({ practice } = await savedCluster(1, 0));
+    const yesterday = nameAt(new Date(Date.now() - 86_400_000));
+    for (const name of [backup, yesterday]) await practice.operate({ operation: 'back-up', name });
+    const revisions: bigint[] = [];
+    for (const name of [backup, yesterday, yesterday]) {
+      expect(await practice.operate(restore(name))).toMatchObject(succeeded);
+      revisions.push(BigInt((await readRecord(practice.workspace.dir))?.seen?.revision ?? 0));
+    }
+    expect(revisions.slice(1).map((revision, at) => revision > (revisions[at] ?? 0n))).toEqual([true, true]);
+    expect(await listBackups(practice.workspace)).toHaveLength(5);
+  });
+
+  it('of encrypted Secrets is refused without their key, also in a copy that never saw them encrypted', async () => {
+    const saved = await savedCluster(1, 0);
+    practice = saved.practice;
+    const other = await copyOf(practice);
+    await practice.deploy({ spec: { ...saved.spec, hardening: 'strict' } });
+    const master = practice.harm('master-1');
+    master.writeFile('/root/secret.yaml', 'apiVersion: v1\nkind: Secret\nmetadata: { name: db, namespace: default }\n');
+    await kubectl(practice, 'master-1', 'apply', '-f', '/root/secret.yaml');
+    const scheduled = nameAt(new Date(Date.now() - 60_000)).slice(0, 15);
+    await practice.run('master-1', `${layout.bin}/etcdctl`, 'snapshot', 'save', `${layout.backups}/${scheduled}.db`);
+    await practice.deploy({ spec: { ...saved.spec, hardening: 'standard' } });
+
+    await other.sync();
+    expect(await other.operate({ operation: 'back-up', name: backup, fetch: true })).toMatchObject({ outcome: 'success' });
+    expect(await listBackups(other.workspace)).toMatchObject([{ encryption: { keys: ['secretbox:v1:barque-1'] } }]);
+    expect(await refusalOf(other.operate(restore(scheduled)))).toEqual(['restore.encrypted']);
+
+    await other.deploy({ spec: { ...saved.spec, hardening: 'strict' } });
+    const path = '/etc/kubernetes/hardening/encryption.yaml';
+    const config = master.readFile(path) ?? '';
+    master.writeFile(path, config.replace(/secret: \S+/, `secret: ${'A'.repeat(43)}=`));
+    expect(await refusalOf(other.operate(restore(scheduled)))).toEqual(['restore.other-key']);
+    master.writeFile(path, config);
+    expect(await other.operate(restore(scheduled))).toMatchObject(succeeded);
+    expect((await kubectl(practice, 'master-1', 'get', 'secrets', '-o', 'name')).output).toBe('secret/db\n');
+  });
+});
+
+it('the removal of a master needs no bundle after another master was rebooted', async () => {
+  ({ practice } = await savedCluster(3, 0));
+  practice.harm('master-1').cutPower();
+  await practice.harm('master-1').start();
+  expect(await practice.operate({ operation: 'leave', nodes: ['master-2'] })).toMatchObject(succeeded);
+});

@@ -1,0 +1,158 @@
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it } from 'vitest';
+import { generationOf } from '../../../shared/cluster/generation.ts';
+import { layout } from '../../../shared/model/layout.ts';
+import { encryptionKey } from '../../../shared/model/pki-names.ts';
+import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { latestOrder } from '../journal/run-order.ts';
+import { keptCertificates } from '../material/cluster-material.ts';
+import { runningOn, shownOn } from '../practice/cluster-view.fixture.ts';
+import type { Practice } from '../practice/practise.fixture.ts';
+import { savedCluster } from '../practice/saved-cluster.fixture.ts';
+import { blockSsh, copyOf, refusalOf } from '../practice/two-operators.fixture.ts';
+import { keepRecord, readRecord } from '../workspace/record.ts';
+import { specIn } from '../workspace/spec-text.ts';
+
+let a: Practice;
+let b: Practice;
+afterEach(() => a.close());
+
+const masters = ['master-1', 'master-2', 'master-3'];
+const backup = '20260131-093005';
+const specOf = async ({ workspace }: Practice) => specIn(await workspace.readSpec());
+const withPorts = (spec: ClusterSpec): ClusterSpec => ({ ...spec, network: { ...spec.network, nodePorts: '20000-22767' } });
+const apiServerOf = (host: string) => a.harm(host).readFile(`${layout.staticPods}/kube-apiserver.yaml`);
+const succeeded = { outcome: 'success', problems: [] };
+
+async function twoCopies(...args: Parameters<typeof savedCluster>): Promise<ClusterSpec> {
+  const saved = await savedCluster(...args);
+  a = saved.practice;
+  b = await copyOf(a);
+  return saved.spec;
+}
+
+/** Leaves the hosts and a workspace as a release without generations would have. */
+async function asEarlierRelease(practice: Practice, paths: readonly string[]): Promise<void> {
+  const record = (await readRecord(practice.workspace.dir)) ?? expect.unreachable();
+  await keepRecord(practice.workspace.dir, { ...record, generations: undefined });
+  for (const { name } of practice.hosts.all) await practice.run(name, 'rm', '-f', ...paths);
+}
+
+describe('a stale copy of a workspace', () => {
+  it('cannot take the key for Secrets from the API servers, and makes its change after a sync', async () => {
+    const spec = await twoCopies(3, 1);
+    expect((await a.deploy({ spec: { ...spec, hardening: 'strict' } })).result).toMatchObject(succeeded);
+    expect(await refusalOf(b.deploy({ spec: withPorts(spec) }))).toEqual(['workspace.stale']);
+
+    expect(await b.sync()).toMatchObject({ changed: true, settings: ['hardening'], added: [], removed: [] });
+    expect(await b.workspace.vault.get(encryptionKey)).toBe(await a.workspace.vault.get(encryptionKey));
+    expect((await b.deploy({ spec: withPorts(await specOf(b)) })).result).toMatchObject(succeeded);
+    for (const host of masters) expect(apiServerOf(host)).toMatch(/(?=.*--encryption-provider-config)(?=.*20000-22767)/s);
+
+    expect(await refusalOf(a.deploy({ spec: { ...spec, hardening: 'strict' } }))).toEqual(['workspace.stale']);
+    expect(await a.sync()).toMatchObject({ settings: ['network.nodePorts'] });
+    expect(await a.deploy({ spec: await specOf(a) })).toMatchObject({ changes: 0, result: succeeded });
+    expect(await b.sync()).toMatchObject({ changed: false });
+  });
+
+  it('is refused by every operation after nodes were added, and knows them after a sync', async () => {
+    const spec = await twoCopies(3, 2, { spare: ['master-2', 'master-3', 'worker-2'] });
+    await b.operate({ operation: 'back-up', name: backup }, { spec });
+    expect((await a.deploy()).result).toMatchObject(succeeded);
+    const before = await runningOn(a);
+    const orders: OperationOrder[] = [
+      { operation: 'restore', backup, ordered: '20260201-000000', cluster: 'practice' },
+      { operation: 'leave', nodes: ['worker-1'] },
+      { operation: 'reset', nodes: ['worker-2'] },
+      { operation: 'reset', cluster: 'practice' },
+      { operation: 'shut-down' },
+    ];
+    for (const order of orders) expect(await refusalOf(b.operate(order))).toEqual(['workspace.stale', 'cluster.added-elsewhere']);
+    expect(await refusalOf(b.renew({ spec }))).toContain('workspace.stale');
+    expect(await runningOn(a)).toEqual(before);
+
+    expect(await b.sync(spec)).toMatchObject({ added: ['master-2', 'master-3', 'worker-2'] });
+    expect(await b.operate({ operation: 'leave', nodes: ['worker-2'] }, { spec: await specOf(b) })).toMatchObject(succeeded);
+    expect(await a.sync()).toMatchObject({ removed: ['worker-2'] });
+  });
+
+  it('is refused if the other copy changes the cluster between the plan and its first step', async () => {
+    const spec = await twoCopies(1, 2);
+    const begin = async () => void (await a.operate({ operation: 'leave', nodes: ['worker-2'] }));
+    expect(await refusalOf(b.operate({ operation: 'leave', nodes: ['worker-1'] }, { spec, begin }))).toEqual(['workspace.stale']);
+    expect((await shownOn(a, 'master-1'))?.nodes.map(({ name }) => name)).toEqual(['master-1', 'worker-1']);
+  });
+
+  it('gets the renewed certificates, and resumes no request from before the sync', async () => {
+    await twoCopies(1, 1);
+    const cancel = new AbortController();
+    const observer = ({ type }: { type: string }) => void (type === 'step-finished' && cancel.abort());
+    await b.operate({ operation: 'leave', nodes: ['worker-1'] }, { signal: cancel.signal, observer });
+    expect(await latestOrder(b.workspace)).toMatchObject({ operation: 'leave' });
+    await a.renew();
+    await b.sync();
+    const served = a.harm('master-1').readFile(`${layout.kubernetesPki}/apiserver.crt`);
+    expect(Object.values(await keptCertificates(b.workspace))).toContain(served);
+    expect(await latestOrder(b.workspace)).toBeUndefined();
+  });
+
+  it('gets back a record that it has lost', async () => {
+    await twoCopies(1, 1);
+    await rm(join(b.workspace.dir, 'cluster-record.json'));
+    expect(await refusalOf(b.deploy())).toEqual(['cluster.no-record']);
+    await b.sync();
+    expect(await b.deploy()).toMatchObject({ changes: 0, result: succeeded });
+  });
+});
+
+it('a backup, a shutdown and a start leave the other copy current', async () => {
+  await twoCopies(1, 1);
+  for (const order of [{ operation: 'back-up', name: backup }, { operation: 'shut-down' }, { operation: 'start' }] as const)
+    expect(await a.operate(order)).toMatchObject(succeeded);
+  expect(await b.deploy()).toMatchObject({ changes: 0, result: succeeded });
+});
+
+it('nothing is changed through a minority of the masters while etcd has a quorum, but a backup is made', async () => {
+  await twoCopies(3, 1);
+  blockSsh(a, new Set(['master-2', 'master-3']));
+  expect(await refusalOf(a.operate({ operation: 'leave', nodes: ['worker-1'] }))).toEqual(['cluster.masters-unreached']);
+  expect(await refusalOf(a.operate({ operation: 'reset', cluster: 'practice' }))).toEqual(['cluster.masters-unreached']);
+  expect(await a.operate({ operation: 'back-up', name: backup })).toMatchObject(succeeded);
+});
+
+describe.each([
+  ['the spec', [layout.record]],
+  ['nothing', [layout.record, layout.applied]],
+])('a cluster of a release that kept %s on the masters', (_, missing) => {
+  it('gets a generation with its first change, and nothing restarts for that', async () => {
+    await twoCopies(1, 2);
+    await asEarlierRelease(a, missing);
+    expect(await a.deploy()).toMatchObject({ changes: 0, result: succeeded });
+    const running = (await runningOn(a)).filter((line) => !line.includes('worker-2'));
+    await a.operate({ operation: 'leave', nodes: ['worker-2'] });
+    expect(generationOf(await readRecord(a.workspace.dir))).toMatchObject({ number: 1 });
+    expect(a.harm('master-1').readFile(layout.record)).toContain('barque-cluster-record/v2');
+    expect(await runningOn(a)).toEqual(running);
+  });
+
+  it('is protected from a copy that has missed a worker', async () => {
+    await twoCopies(1, 2, { spare: ['worker-2'] });
+    await a.deploy();
+    await asEarlierRelease(b, missing);
+    expect(await refusalOf(b.operate({ operation: 'reset', nodes: ['worker-2'] }))).toEqual(['workspace.stale']);
+    expect(await b.sync()).toMatchObject({ added: ['worker-2'] });
+    expect(await refusalOf(b.operate({ operation: 'reset', nodes: ['worker-2'] }))).toEqual(['reset.member']);
+    expect(await b.deploy()).toMatchObject({ changes: 0, result: succeeded });
+  });
+});
+
+it('a setting that an earlier release has applied from another copy is not undone', async () => {
+  const spec = await twoCopies(1, 1);
+  await a.deploy({ spec: { ...spec, hardening: 'strict' } });
+  await asEarlierRelease(b, [layout.record]);
+  expect(await refusalOf(b.deploy({ spec: withPorts(spec) }))).toEqual(['workspace.stale']);
+  expect(await b.sync()).toMatchObject({ settings: ['hardening'] });
+  expect(await b.deploy({ spec: await specOf(b) })).toMatchObject({ changes: 0 });
+});

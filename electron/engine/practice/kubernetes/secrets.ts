@@ -1,0 +1,35 @@
+import { encryptionFlag, keyPattern, ownKey } from '../../../../shared/components/hardening/strict/encryption.ts';
+import type { Etcd } from '../cluster/etcd.ts';
+import type { KubeObject } from '../cluster/kube-store.ts';
+import { runningCommand } from '../machine/containers.ts';
+import { hexDigest } from '../machine/file-tree.ts';
+import type { Machine } from '../machine/machine.ts';
+
+// Encryption at rest. A Secret is not really encrypted: an annotation says with which key it would be.
+
+const storedAs = 'practice/stored-as';
+
+/** What a master's API server can read besides plain Secrets, and whether it writes that form. */
+function providerOf(machine: Machine): { readonly header: string; readonly writes: boolean } | undefined {
+  const start = `--${encryptionFlag}=`;
+  const path = runningCommand(machine, 'kube-apiserver')?.find((word) => word.startsWith(start));
+  const text = machine.files.text(path?.slice(start.length) ?? '') ?? '';
+  const key = keyPattern.exec(text)?.[1];
+  if (key === undefined) return undefined;
+  const header = `k8s:enc:${ownKey}:${hexDigest(Buffer.from(key)).slice(0, 8)}`;
+  return { header, writes: text.indexOf('secretbox') < text.indexOf('identity') };
+}
+
+/** An object as this master's API server stores it. */
+export function stored<O extends KubeObject>(machine: Machine, object: O): O {
+  if (object.kind !== 'Secret') return object;
+  const provider = providerOf(machine);
+  const annotations = { ...object.metadata.annotations, [storedAs]: provider?.writes === true ? provider.header : '' };
+  return { ...object, metadata: { ...object.metadata, annotations } };
+}
+
+/** Whether this master's API server can list the Secrets: a single one that it cannot decrypt prevents that. */
+export function readsSecrets(machine: Machine, { store }: Etcd): boolean {
+  const readable = ['', providerOf(machine)?.header];
+  return store.objectsOf('Secret').every(({ object }) => readable.includes(object.metadata.annotations?.[storedAs] ?? ''));
+}

@@ -1,0 +1,151 @@
+import { type Problem, problem } from '../problems/problem.ts';
+import type { Observed } from '../model/observed.ts';
+import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import { stepId } from '../steps/step-draft.ts';
+import { handOver } from '../steps/core.ts';
+import { changeableOf, isFollowed } from './changeable.ts';
+import { type ClusterRecord, type Generation, keptGenerations } from './record.ts';
+import { differencesOf } from './spec-differences.ts';
+
+// The masters hold replicas of the record, so that several copies of a workspace can share a cluster.
+
+/** What a master with this cluster's mark holds. */
+export interface Replica {
+  readonly host: string;
+  /** The generation of its record. Absent on a master of an earlier release. */
+  readonly generation?: Generation | 'unreadable' | undefined;
+  /** The spec that was applied last. Earlier releases write only this. */
+  readonly applied?: ClusterSpec | undefined;
+}
+
+export const generationOf = (record: ClusterRecord | undefined): Generation | undefined => record?.generations?.at(-1);
+
+const isSame = (a: Generation, b: Generation): boolean => a.number === b.number && a.run === b.run;
+
+/** Whether a record is that generation, or was made from it. Two copies may count to the same number, but never in the same run. */
+function descendsFrom({ generations = [] }: ClusterRecord, other: Generation): boolean {
+  const [oldest] = generations;
+  const isForgotten = oldest && generations.length === keptGenerations && other.number < oldest.number && other.run <= oldest.run;
+  return isForgotten === true || generations.some((own) => isSame(own, other));
+}
+
+/** The generations on the masters that a record was not made from, the newest last. */
+export const unknownGenerations = (record: ClusterRecord, replicas: readonly Replica[]): Generation[] =>
+  replicas
+    .flatMap(({ generation }) => (typeof generation === 'object' && !descendsFrom(record, generation) ? [generation] : []))
+    .filter((one, at, all) => all.findIndex((other) => isSame(one, other)) === at)
+    .sort((a, b) => a.number - b.number);
+
+/** A record as the generation after `earlier`. */
+export function nextGeneration(
+  record: ClusterRecord,
+  earlier: readonly Generation[],
+  { run, by }: Omit<Generation, 'number'>,
+): ClusterRecord {
+  const number = Math.max(0, ...earlier.map((one) => one.number)) + 1;
+  return { ...record, generations: [...earlier, { number, run, by: by.slice(0, 300) }].slice(-keptGenerations) };
+}
+
+/** The paths of the settings on the hosts in which two specs differ. How an operator connects, and names its secrets, is its own. */
+export const settingsChanged = (was: ClusterSpec, now: ClusterSpec): string[] =>
+  differencesOf(
+    was,
+    now,
+    was.nodes.map(({ name }) => name),
+  )
+    .filter((difference) => isFollowed(changeableOf(difference)) && difference.path !== 'registry.login.secret')
+    .map(({ path }) => path);
+
+/** Whether two records differ in something that another copy of the workspace must know. */
+export function differ(a: ClusterRecord | undefined, b: ClusterRecord | undefined): boolean {
+  if (a === undefined || b === undefined) return a !== b;
+  const shared = ({ stage, founder, nodes, attempted = [], left = [], gone = [], restore, renewedAt }: ClusterRecord): string => {
+    const identities = nodes.map(({ name, hostname, nodeAddress, master, joined }) => [
+      name,
+      hostname,
+      nodeAddress,
+      master,
+      joined,
+    ]);
+    return JSON.stringify([stage, founder, identities, attempted.length, left.toSorted(), gone, restore?.ordered, renewedAt]);
+  };
+  return shared(a) !== shared(b) || settingsChanged(a.spec, b.spec).length > 0;
+}
+
+/** The Kubernetes nodes that a record lacks. */
+export function unrecordedNodes({ nodes }: ClusterRecord, { hosts }: Observed): string[] {
+  const known = new Set(nodes.map(({ hostname }) => hostname));
+  const live = hosts.flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []));
+  return [...new Set(live.map(({ name }) => name))].filter((name) => !known.has(name));
+}
+
+/** The spec on the masters, if an earlier release has applied it from another copy of the workspace. */
+export function appliedElsewhere(
+  record: ClusterRecord,
+  replicas: readonly Replica[],
+  observed: Observed,
+): ClusterSpec | undefined {
+  if (record.stage !== 'standing') return undefined;
+  // a master that was offline during a change has an older one
+  const current = replicas.filter(({ host }) => record.left?.includes(stepId(handOver, { name: host })) !== true);
+  const specs = [...new Set(current.flatMap(({ applied }) => applied ?? []))];
+  const recorded = new Set(record.nodes.map(({ name }) => name));
+  const live = observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0];
+  const isKnown = (applied: ClusterSpec): boolean =>
+    [record.spec, ...(record.attempted ?? [])].some((own) => settingsChanged(own, applied).length === 0) &&
+    applied.nodes.every(
+      ({ name, address, nodeAddress = address }) =>
+        recorded.has(name) || live?.some((node) => node.address === nodeAddress) === false,
+    );
+  return specs.some(isKnown) ? undefined : specs[0];
+}
+
+/**
+ * Whether only the list of nodes can tell that a record is stale: the first release left nothing on the masters. Otherwise a worker that
+ * the record lacks has joined with a token, and is not Barque's.
+ */
+export const isUnvouched = (record: ClusterRecord, replicas: readonly Replica[]): boolean =>
+  record.generations === undefined && replicas.every(({ generation, applied }) => !generation && !applied);
+
+/** Why a workspace must be synchronised before it acts on its cluster; empty if its record is current. */
+export function staleness(record: ClusterRecord, replicas: readonly Replica[], observed: Observed): Problem[] {
+  const unreadable = replicas.filter(({ generation }) => generation === 'unreadable');
+  if (unreadable.length > 0 && !replicas.some(({ generation }) => typeof generation === 'object'))
+    return unreadable.map(({ host }) => problem('cluster.record-unreadable', {}, { host }));
+  const newest = unknownGenerations(record, replicas).at(-1);
+  const applied = newest ? undefined : appliedElsewhere(record, replicas, observed);
+  const nodes = unrecordedNodes(record, observed);
+  if (!newest && !applied && (nodes.length === 0 || !isUnvouched(record, replicas))) return [];
+  const params = {
+    ...{ own: generationOf(record)?.number ?? 0, generation: newest?.number ?? 0, by: newest?.by ?? '' },
+    ...{ nodes, settings: applied ? settingsChanged(record.spec, applied) : [] },
+  };
+  return [problem('workspace.stale', params), ...unrecordedMembers(record, observed)];
+}
+
+function unrecordedMembers({ nodes }: ClusterRecord, { hosts }: Observed): Problem[] {
+  const names = hosts
+    .flatMap(({ etcd }) => etcd?.members ?? [])
+    .filter(({ peerAddresses }) => !nodes.some(({ nodeAddress }) => peerAddresses.includes(nodeAddress)))
+    .map(({ name, peerAddresses }) => name || peerAddresses.join(' '));
+  return names.length === 0 ? [] : [problem('cluster.added-elsewhere', { nodes: [...new Set(names)] })];
+}
+
+/**
+ * Why the record must not change now. While etcd has a quorum, a majority of its voters must be reached: any two majorities share a
+ * master, so no change of another copy goes unseen.
+ */
+export function unsafeToChange(record: ClusterRecord, observed: Observed): Problem[] {
+  const { hosts } = observed;
+  const voters =
+    hosts.find(({ etcd }) => etcd?.hasLeader && etcd.members)?.etcd?.members?.filter(({ learner }) => !learner) ?? [];
+  const unreached = record.nodes
+    .filter(({ nodeAddress }) => voters.some(({ peerAddresses }) => peerAddresses.includes(nodeAddress)))
+    .filter(({ name }) => !hosts.some(({ host, reached }) => host === name && reached))
+    .map(({ name }) => name);
+  const isMinority = unreached.length > 0 && unreached.length >= voters.length / 2;
+  return [
+    ...unrecordedMembers(record, observed),
+    ...(isMinority ? [problem('cluster.masters-unreached', { nodes: unreached })] : []),
+  ];
+}

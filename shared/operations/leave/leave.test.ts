@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { foundWith } from '../../../test/fixtures/found-cluster.ts';
+import { specOf } from '../../../test/fixtures/site.ts';
+import type { Answer } from '../operation.ts';
+import { leave } from './leave.ts';
+
+const empty: Answer = { status: 0, output: '{"items":[]}' };
+const planWith = (...answers: Answer[]) => leave.plan(foundWith(specOf()), { operation: 'leave', nodes: ['w1'] }, answers);
+
+test('a removal is planned if the cluster says that nothing is lost', () => {
+  expect(planWith(empty, empty, empty).refused).toEqual([]);
+});
+
+test.each([
+  ['persistentvolumes', [{ status: 1, output: '', errors: 'etcdserver: request timed out' }, empty, empty]],
+  ['poddisruptionbudgets', [empty, { status: 0, output: '{"items":[' }, empty]],
+  ['pods', [empty, empty, { status: 1, output: '' }]],
+])('a removal is refused if the query for %s fails', (kind, answers) => {
+  expect(planWith(...answers)).toMatchObject({ refused: [{ code: 'leave.query-failed', params: { kinds: [kind] } }], steps: [] });
+});

@@ -1,0 +1,70 @@
+import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
+import { ownKey } from '../../components/hardening/strict/encryption.ts';
+import { layout } from '../../model/layout.ts';
+import type { NodeIdentity } from '../../model/identity.ts';
+import { etcdClientPkiOf } from '../../planner/etcd.ts';
+import { encryptionOf, encrypts } from '../../planner/hardening.ts';
+import { type Problem, problem } from '../../problems/problem.ts';
+import { etcdctl } from '../../proof/etcd.ts';
+import type { ClusterSpec } from '../../schema/cluster-spec.ts';
+import { type Backup, isScheduled } from '../back-up/backup.ts';
+import type { Answer, FoundCluster } from '../operation.ts';
+
+// What a restore must not do: split the cluster, or bring back Secrets that no API server can read.
+
+/** Asks the etcd member of another master whether it runs. */
+export const memberQuery = (spec: ClusterSpec, { nodeAddress }: NodeIdentity): string[] => [
+  ...[`${layout.bin}/etcdctl`, ...etcdctl(etcdClientPkiOf(spec), `https://${nodeAddress}:2379`)],
+  ...['endpoint', 'status', '-w', 'json'],
+];
+
+/** Only a connection that was refused or never answered shows that no member runs. A failed handshake shows that one does. */
+const isDown = ({ status, errors = '' }: Answer): boolean =>
+  status !== 0 && /deadline exceeded|connection refused|no route to host/i.test(errors) && !/handshake|x509|tls:/i.test(errors);
+
+/**
+ * Refuses masters that a restore would leave out although they may still work: they would go on as a second cluster.
+ * @param answers to `memberQuery`, by the name of the master that it is about
+ * @param isResumed the API shows the nodes as they were in the backup then
+ */
+export function stillRunning(
+  { observed: { hosts }, record }: FoundCluster,
+  leftOut: readonly string[],
+  answers: ReadonlyMap<string, Answer>,
+  isResumed: boolean,
+): Problem[] {
+  const isReady = (name: string): boolean =>
+    hosts.some(
+      ({ api }) =>
+        api?.kind === 'answers' && api.nodes.some((node) => node.ready && node.name === identityOf(record, name)?.hostname),
+    );
+  return leftOut.flatMap((host) => {
+    const answer = answers.get(host);
+    const runs = hosts.some((view) => view.host === host && view.etcd) || (answer !== undefined && !isDown(answer));
+    return runs || (!isResumed && isReady(host)) ? [problem('restore.still-running', {}, { host })] : [];
+  });
+}
+
+/** The specs of which parts may be in use. */
+const specsIn = ({ spec, attempted = [] }: ClusterRecord): ClusterSpec[] => [spec, ...attempted];
+
+/** The keys that a backup's Secrets need. */
+function keysOf({ name, record, encryption }: Backup): readonly string[] {
+  const specs = specsIn(record);
+  if (encryption === undefined) return specs.some(encrypts) ? [ownKey] : [];
+  // freed pages keep ciphertext long after encryption has ended; only the settings of a scheduled backup are not known for sure
+  return isScheduled(name) || specs.some(encrypts)
+    ? encryption.keys
+    : encryption.keys.filter((key) => key !== ownKey && specs.some(encryptionOf));
+}
+
+/** Why the API servers could not read the Secrets of a backup. */
+export function unreadableSecrets({ record, secretsKey }: FoundCluster, from: Backup): Problem[] {
+  const keys = keysOf(from);
+  const reads = keys.includes(ownKey) ? encrypts : (spec: ClusterSpec): boolean => encryptionOf(spec) !== undefined;
+  if (keys.length > 0 && !specsIn(record).every(reads)) return [problem('restore.encrypted', {})];
+  const needed = keys.includes(ownKey) ? from.encryption?.fingerprint : undefined;
+  return needed === undefined || needed === secretsKey
+    ? []
+    : [problem('restore.other-key', { needed, found: secretsKey ?? '-' })];
+}
