@@ -11,7 +11,7 @@ const endpoint = shared('components/endpoint');
 const firewall = shared('components/firewall', 'planner/firewall.ts', 'needs/flows.ts');
 // with binary.ts, which decides where programs are stored on a host
 const cleaning = [
-  ...shared('operations/cleaning.ts'),
+  ...shared('operations/cleaning.ts', 'planner/owned-paths.ts'),
   ...engine('node/helper/clean.sh', 'resources/cleared.ts', 'resources/binary.ts'),
 ];
 const renewal = [...shared('planner/renew', 'certificates'), ...engine('operations/renew')];
@@ -61,6 +61,12 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   'auto-renewal': shared('templates/auto-renewal.ts', 'planner/auto-renewal.ts'),
   'ten-years': shared('certificates'),
   restore: [...backup, ...engine('resources/restarted.ts')],
+  'large-backup': backup,
+  'lose-nothing': [
+    ...cleaning,
+    ...shared('cluster/generation.ts', 'operations/restore/guards.ts'),
+    ...engine('cluster/replicas.ts', 'operations/recover'),
+  ],
   'etcd-full': [
     ...shared('operations/defrag', 'planner/etcd-maintenance.ts', 'planner/reconfigure/etcd.ts', 'proof/etcd-space.ts'),
     ...engine('proof/etcd-space.ts'),

@@ -50,6 +50,8 @@ import { readme, selinux } from './vm/vm.ts';
 import { widen } from './widen.ts';
 import { wizard } from './wizard/wizard.ts';
 import { xray } from './xray.ts';
+import { largeBackup } from './large-backup.ts';
+import { loseNothing } from './lose-nothing.ts';
 
 /** Every scenario, the shortest complete deployment first. */
 export const scenarios: readonly Scenario[] = [
@@ -94,6 +96,8 @@ export const scenarios: readonly Scenario[] = [
   restore,
   restoreStacked,
   etcdFull,
+  largeBackup,
+  loseNothing,
   allLost,
   scheduledBackup,
   recover,

@@ -1,0 +1,130 @@
+import assert from 'node:assert/strict';
+import { cp, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { listBackups } from '../../../electron/engine/backups/backups.ts';
+import { explain } from '../../../shared/problems/problem.ts';
+import { inLab, labSpec, off, onNode, password } from '../lab.ts';
+import { type Ended, lastWords, program, startBarque } from './barque.ts';
+import { prepare, succeeded } from './deploy.ts';
+import { etcdctl, etcdSays } from './etcd.ts';
+import { changesBetween, wholeMachines } from './footprint.ts';
+import { getObjects, isReady, kubectlOutside } from './kubectl.ts';
+import type { Scenario } from './stage.ts';
+import { until } from './until.ts';
+
+const masters = ['m1', 'm2', 'm3'];
+
+/** Creates files with their directories. */
+const planting = (...paths: string[]): string =>
+  paths.map((path) => `mkdir -p ${join(path, '..')} && echo theirs >${path}`).join(' && ');
+
+async function refused(running: Promise<Ended>, ...codes: string[]): Promise<Ended> {
+  const ended = await running;
+  assert.deepEqual([ended.status, ended.problems.map(({ code }) => code)], [2, codes], lastWords(ended));
+  return ended;
+}
+
+/** The ways in which an operator's mistake, or a second operator, could cost data. */
+export const loseNothing: Scenario = {
+  name: 'lose-nothing',
+  shows:
+    "another cluster's host and a site's files are kept; two copies of a workspace share a cluster; no restore past masters that run",
+  minutes: 40,
+  run: async (stage) => {
+    const { lab, step, check, say, signal } = stage;
+    const on = (node: string, command: string) => onNode(lab, node, command, { signal });
+    const cluster = await prepare(stage, { workers: 2 });
+    const { operator: a, version } = cluster;
+    const spec = labSpec(cluster.nodes.filter(({ name }) => name !== 'w2'));
+    await on('w1', planting('/var/lib/etcd/default/member/wal', '/etc/etcd/pki/ca.crt', '/var/lib/kubelet/plugins/theirs'));
+    await on('m1', planting('/var/lib/etcd/default/member/wal', '/etc/kubernetes/pki/site.key', '/opt/barque/site.barque'));
+    const [ofWorker, ofMasters] = [await wholeMachines(stage, ['w1']), await wholeMachines(stage, ['m1', 'm2'])];
+    await a.writeSpec(spec);
+    await step('apply: three masters and a worker', () => succeeded(a.run('apply')));
+    const kubectl = await kubectlOutside(stage, a, version);
+
+    await check("a row for another cluster's master: neither apply nor reset touches it, and nothing advises that", async () => {
+      await on('w2', planting('/etc/kubernetes/pki/ca.key', '/var/lib/etcd/member/wal'));
+      const before = await wholeMachines(stage, ['w2']);
+      await a.writeSpec(labSpec(cluster.nodes));
+      const { problems } = await refused(a.run('apply'), 'check.leftovers');
+      assert.doesNotMatch(JSON.stringify(problems.map((one) => explain(one, 'en'))), /reset/);
+      await refused(a.operate(['reset', '--node', 'w2', '-f', a.specFile]).ended, 'reset.not-ours');
+      assert.deepEqual(changesBetween(before, await wholeMachines(stage, ['w2'])), []);
+      assert.equal(await on('w2', 'cat /var/lib/etcd/member/wal'), 'theirs\n');
+    });
+
+    const b = a.with({ workspace: join(a.directory, 'copy.barque') });
+    await cp(a.workspace, b.workspace, { recursive: true });
+    const withPorts = { ...spec, network: { ...spec.network, nodePorts: '20000-22767' } };
+    await kubectl(['create', 'secret', 'generic', 'db', '--from-literal=password=plain']);
+    await a.writeSpec({ ...spec, hardening: 'strict' });
+    await step('one copy applies strict hardening', () => succeeded(a.run('apply')));
+    await b.writeSpec(withPorts);
+    await step('the other is refused', () => refused(b.run('apply'), 'workspace.stale'));
+    await step('barque workspace sync', async () => {
+      await inLab(lab, [process.execPath, program, 'workspace', 'sync', '-w', b.workspace, '--secrets', b.secrets], { signal });
+      assert.match(await readFile(join(b.workspace, 'cluster.yaml'), 'utf8'), /^hardening: strict$/m);
+    });
+    await step('it applies its node ports', () => succeeded(b.run('apply')));
+    await check('every API server has both, and reads the encrypted Secret', async () => {
+      for (const master of masters) {
+        const flags = await on(master, 'pgrep -a kube-apiserver');
+        assert.match(flags, /(?=.*--encryption-provider-config=)(?=.*--service-node-port-range=20000-22767)/s);
+        const read =
+          '/opt/barque/bin/kubectl --kubeconfig /etc/kubernetes/admin.conf --server https://$(hostname -i | cut -d" " -f1):6443';
+        assert.equal(await on(master, `${read} get secret db -o 'jsonpath={.data.password}' | base64 -d`), 'plain');
+      }
+      assert.match(
+        await on('m1', `${etcdctl('external', 'get', '/registry/secrets/default/db')} | grep -ao 'k8s:enc:[a-z]*'`),
+        /secretbox/,
+      );
+    });
+    await check(
+      'now the first copy is refused',
+      async () => void (await refused(a.operate(['node', 'remove', 'w1']).ended, 'workspace.stale')),
+    );
+
+    const removed = await step('barque node remove w1', () => succeeded(b.operate(['node', 'remove', 'w1']).ended));
+    await check("the paths were listed before, and the host is as it was, with the site's etcd data", async () => {
+      const listed = JSON.stringify(removed.warnings.find(({ problem }) => problem.code === 'clean.deletes'));
+      assert.ok(listed.includes('kubelet.conf') && !listed.includes('/var/lib/etcd'), listed);
+      assert.deepEqual(changesBetween(ofWorker, await wholeMachines(stage, ['w1'])), []);
+    });
+    const [backup] = await listBackups({ dir: b.workspace });
+    await check('its backup was tested, and knows the key of its Secrets', () => {
+      assert.deepEqual([backup?.tested, backup?.encryption?.keys], [true, ['secretbox:v1:barque-1']]);
+      return Promise.resolve();
+    });
+
+    const restore = ['restore', backup?.name ?? '', '--confirm', 'lab'];
+    await check('SSH fails to two healthy masters: the restore is refused, and etcd is the same', async () => {
+      const before = await etcdSays(lab, 'm1', 'external');
+      for (const master of ['m2', 'm3']) await on(master, 'echo ops:changed | chpasswd');
+      try {
+        await refused(b.operate(restore).ended, 'restore.still-running', 'restore.still-running');
+        assert.equal((await etcdSays(lab, 'm1', 'external')).cluster, before.cluster);
+        // now neither its etcd member nor its API server can tell
+        await on('m1', 'systemctl stop barque-etcd');
+        await refused(b.operate(restore).ended, 'restore.still-running', 'restore.still-running');
+      } finally {
+        await on('m1', 'systemctl start barque-etcd');
+        for (const master of ['m2', 'm3']) await on(master, `echo ops:${password} | chpasswd`);
+      }
+    });
+    await check('a master that is off does not prevent it', async () => {
+      await off(lab, 'm3');
+      const isDown = async () =>
+        (await getObjects(kubectl, 'nodes')).some((node) => node.metadata.name === 'm3' && !isReady(node));
+      await until('m3 not Ready', 240, async () => (await isDown()) || undefined, signal);
+      const declined = await refused(startBarque(lab, [...restore, '-w', b.workspace, '--secrets', b.secrets], { signal }).ended);
+      assert.ok(declined.warnings.some(({ problem }) => problem.code === 'restore.left-out'));
+    });
+
+    const reset = await step('barque reset --all', () => succeeded(b.operate(['reset', '--all', '--confirm', 'lab']).ended));
+    say(`        removal ${removed.seconds.toFixed(0)} s, reset ${reset.seconds.toFixed(0)} s`);
+    await check("the masters are as they were, with the site's files", async () => {
+      assert.deepEqual(changesBetween(ofMasters, await wholeMachines(stage, ['m1', 'm2'])), []);
+    });
+  },
+};
