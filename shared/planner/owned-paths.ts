@@ -31,7 +31,15 @@ const endpointPods = endpointChoices.flatMap(({ leftovers }) =>
 function kubelet(directory: string): Owned[] {
   const states = ['cpu_manager', 'memory_manager', 'dra_manager', 'pod_status_manager', 'allocated_pods', 'actuated_pods'];
   const names = [
-    ...['pki', 'plugins_registry', 'device-plugins', 'pod-resources', 'image_manager', 'graceful_node_shutdown_state'],
+    ...[
+      'pki',
+      'plugins_registry',
+      'device-plugins',
+      'pod-resources',
+      'pods-api',
+      'image_manager',
+      'graceful_node_shutdown_state',
+    ],
     ...[...states.map((name) => `${name}_state`), 'config.yaml', 'instance-config.yaml', 'kubeadm-flags.env'],
   ];
   return [
@@ -103,6 +111,8 @@ export const programPaths = (spec: ClusterSpec): Owned[] => [
 
 /** Barque's state. The notes of what was there before, and the mark, go last. */
 export const statePaths: readonly Owned[] = [
+  // containerd makes it, empty, beside the programs
+  [`${parentOf(layout.bin)}/lib`, partial],
   [parentOf(layout.bin), baseName(layout.programStore)],
   [layout.run, 'containerd', 'nri', 'keepalived', 'stamps', 'digests', '.kube'],
   [
@@ -117,9 +127,7 @@ export const statePaths: readonly Owned[] = [
 
 /** The directories whose entries are noted before a node first uses them. */
 export function sharedDirectories(spec: ClusterSpec, node: Host): string[] {
-  const ofNetwork = networkOf(spec.network.plugin).traces.flatMap((one) =>
-    one.kind === 'cleared' && one.what === 'tree' ? one.of.slice(0, 1) : [],
-  );
+  const ofNetwork = networkOf(spec.network.plugin).traces.flatMap((one) => (one.what === 'tree' ? one.of.slice(0, 1) : []));
   const all = [...[...kubernetesPaths(spec, node), ...programPaths(spec)].map(([directory]) => directory), ...ofNetwork];
   return [...new Set(all)].filter((path) => !path.startsWith(`${layout.state}/`) && !path.startsWith('/run/'));
 }
