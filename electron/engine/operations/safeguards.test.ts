@@ -23,8 +23,9 @@ const snapshotsOn = async (host: string) => (await practice.run(host, 'ls', layo
 /** Options that cancel a run after the first step of this kind. */
 function cancelledAfter(title: string) {
   const cancel = new AbortController();
-  const observer = (event: RunEvent) =>
-    void (event.type === 'step-finished' && event.step.startsWith(`${title}/`) && cancel.abort());
+  const observer = (event: RunEvent) => {
+    if (event.type === 'step-finished' && event.step.startsWith(`${title}/`)) cancel.abort();
+  };
   return { signal: cancel.signal, observer };
 }
 
@@ -58,7 +59,9 @@ it('a snapshot whose test restore fails is kept as untested, allows nothing dest
   ({ practice } = await savedCluster(1, 1));
   const leave = { operation: 'leave' as const, nodes: ['worker-1'] };
   const etcdutl = `${layout.bin}/etcdutl`;
-  const begin = async () => void (await practice.run('master-1', 'mv', etcdutl, '/root/etcdutl'));
+  const begin = async () => {
+    await practice.run('master-1', 'mv', etcdutl, '/root/etcdutl');
+  };
   const failed = await practice.operate(leave, { begin });
   expect([failed.outcome, failed.problems.at(-1)?.code]).toEqual(['failed', 'backup.untested']);
   expect(await listBackups(practice.workspace)).toMatchObject([{ tested: false }]);

@@ -13,7 +13,7 @@ test(
   'random operations from two copies of a workspace keep one etcd, every write, the Secrets and the site’s files, and report no false success',
   { timeout: 120_000 + count * 20_000 },
   async () => {
-    const sequences = fc.sample(fc.array(action, { minLength: 4, maxLength: 9 }), { seed, numRuns: count, unbiased: true });
+    const sequences = fc.sample(fc.noBias(fc.array(action, { minLength: 4, maxLength: 9 })), { seed, numRuns: count });
     const open = [...sequences.entries()].filter(([at]) => only === undefined || only === String(at));
     const tally: Tally = new Map();
     const failures: string[] = [];

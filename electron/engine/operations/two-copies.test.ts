@@ -80,7 +80,9 @@ describe('a stale copy of a workspace', () => {
 
   it('is refused if the other copy changes the cluster between the plan and its first step', async () => {
     const spec = await twoCopies(1, 2);
-    const begin = async () => void (await a.operate({ operation: 'leave', nodes: ['worker-2'] }));
+    const begin = async () => {
+      await a.operate({ operation: 'leave', nodes: ['worker-2'] });
+    };
     expect(await refusalOf(b.operate({ operation: 'leave', nodes: ['worker-1'] }, { spec, begin }))).toEqual(['workspace.stale']);
     expect((await shownOn(a, 'master-1'))?.nodes.map(({ name }) => name)).toEqual(['master-1', 'worker-1']);
   });
@@ -88,7 +90,9 @@ describe('a stale copy of a workspace', () => {
   it('gets the renewed certificates, and resumes no request from before the sync', async () => {
     await twoCopies(1, 1);
     const cancel = new AbortController();
-    const observer = ({ type }: { type: string }) => void (type === 'step-finished' && cancel.abort());
+    const observer = ({ type }: { type: string }) => {
+      if (type === 'step-finished') cancel.abort();
+    };
     await b.operate({ operation: 'leave', nodes: ['worker-1'] }, { signal: cancel.signal, observer });
     expect(await latestOrder(b.workspace)).toMatchObject({ operation: 'leave' });
     await a.renew();

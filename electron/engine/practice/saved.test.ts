@@ -7,6 +7,7 @@ import { ProblemError } from '../../../shared/problems/problem.ts';
 import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
 import { restorePracticeHosts } from './practice-hosts.ts';
 import { type Practice, practise } from './practise.fixture.ts';
+import { layout } from '../../../shared/model/layout.ts';
 
 const { signal } = new AbortController();
 let practice: Practice;
@@ -62,7 +63,7 @@ async function asFirst(dir: string, stacked: readonly string[]): Promise<void> {
     const host = secondHost.parse(await readJson(join(dir, 'hosts', name)));
     const state = without(host.state, 'on', 'etcd');
     const files = host.state.files
-      .filter(([file]) => !file.startsWith('/var/lib/etcd/member') && !file.endsWith('/cluster-record.json'))
+      .filter(([file]) => !file.startsWith('/var/lib/etcd/member') && file !== layout.record && file !== layout.applied)
       .map(([file, kept]) => [file, file.endsWith('/manifests/etcd.yaml') ? { ...kept, content: manifest } : kept]);
     await put(join(dir, 'hosts', name), { ...host, schema: 'barque-practice-host/v1', state: { ...state, files } });
   }

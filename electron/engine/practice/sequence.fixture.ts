@@ -270,7 +270,9 @@ class Site {
       }
       case 'reset-node': {
         const node = this.#hosts[pick % this.#hosts.length] ?? '';
-        const holds = () => void (this.#isReached(node) && expect(this.#isMarked(node)).toBe(false));
+        const holds = () => {
+          if (this.#isReached(node)) expect(this.#isMarked(node)).toBe(false);
+        };
         return { ...operate({ operation: 'reset', nodes: [node] }, { ...spec, nodes: practice.spec.nodes }), holds };
       }
       case 'reset-all': {

@@ -103,7 +103,8 @@ describe.each(['external', 'stacked'] as const)('an existing practice cluster wi
     const { dir } = practice.workspace;
     const { stage, founder, nodes } = (await readRecord(dir)) ?? expect.unreachable();
     await rm(join(dir, 'cluster-record.json'));
-    for (const host of masters) await practice.run(host, 'mv', layout.record, '/root/record');
+    for (const host of masters)
+      for (const path of [layout.record, layout.applied]) await practice.run(host, 'mv', path, '/root/of-a-later-version');
     await writeFile(join(dir, 'applied.json'), '{}', { mode: 0o600 });
     await practice.workspace.keepSpec(JSON.stringify(spec));
     expect(await applied(spec)).toBe('success, 0 changes');

@@ -71,8 +71,7 @@ export const loseNothing: Scenario = {
       for (const master of masters) {
         const flags = await on(master, 'pgrep -a kube-apiserver');
         assert.match(flags, /(?=.*--encryption-provider-config=)(?=.*--service-node-port-range=20000-22767)/s);
-        const read =
-          '/opt/barque/bin/kubectl --kubeconfig /etc/kubernetes/admin.conf --server https://$(hostname -i | cut -d" " -f1):6443';
+        const read = 'kubectl --cache-dir /tmp/kubectl --kubeconfig /etc/kubernetes/admin.conf --server https://127.0.0.1:6443';
         assert.equal(await on(master, `${read} get secret db -o 'jsonpath={.data.password}' | base64 -d`), 'plain');
       }
       assert.match(
@@ -80,10 +79,9 @@ export const loseNothing: Scenario = {
         /secretbox/,
       );
     });
-    await check(
-      'now the first copy is refused',
-      async () => void (await refused(a.operate(['node', 'remove', 'w1']).ended, 'workspace.stale')),
-    );
+    await check('now the first copy is refused', async () => {
+      await refused(a.operate(['node', 'remove', 'w1']).ended, 'workspace.stale');
+    });
 
     const removed = await step('barque node remove w1', () => succeeded(b.operate(['node', 'remove', 'w1']).ended));
     await check("the paths were listed before, and the host is as it was, with the site's etcd data", async () => {
