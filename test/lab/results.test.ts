@@ -31,10 +31,11 @@ test('the table of reliability shows the longest silence that a scenario measure
   expect(page).toContain('| `power` | not recorded |  |');
 });
 
-test('a scenario has a row with its last result, and below the table what it measured', () => {
+test('a scenario has a row with its last result, and what it measured is left to results.json', () => {
   const result = { commit: '0123abcd', date: '2026-01-02', seconds: 610, passed: false, measured: ['away for <547> ms'] };
   const page = pageOf({ smoke: result });
   expect(page).toMatch(/^\| smoke \| .* \| \*\*failed\*\*, 10 min \| 0123abcd \| 2026-01-02 \|$/m);
-  expect(page).toContain('\n## smoke\n\n- away for \\<547\\> ms\n');
-  expect(page).not.toContain('## stacked');
+  expect(page).toMatch(/^\| stacked \| .* \| {2}\| {2}\| {2}\|$/m);
+  expect(page).toContain('(../test/lab/results.json)');
+  expect(page).not.toContain('547');
 });

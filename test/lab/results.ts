@@ -54,18 +54,15 @@ export function pageOf(results: Results): string {
     const ended = last === undefined ? '' : `${last.passed ? 'passed' : '**failed**'}, ${duration(last.seconds)}`;
     return `| ${name} | ${shows} | ${ended} | ${last?.commit ?? ''} | ${last?.date ?? ''} |`;
   });
-  const measured = scenarios.flatMap(({ name }) => {
-    const lines = results[name]?.measured ?? [];
-    return lines.length === 0 ? [] : [`\n## ${name}\n`, ...lines.map((line) => `- ${line.replace(/[<>|*_`]/g, '\\$&')}`)];
-  });
-  return `# Results of the lab
+  return `# Lab results
 
-The last recorded run of each scenario on real nodes (\`npm run test:lab -- --record SCENARIO\`), and what it measured. All nodes share one machine with
-two cores, so times are longer than on a site. An empty row was not recorded yet. A plus sign after a commit: files had changed since.
+The last recorded run of each scenario on real nodes (\`npm run test:lab -- --record SCENARIO\`). What each run measured is under its name in
+[results.json](../test/lab/results.json). All nodes share one machine with two cores, so times are longer than on a site. An empty row has no
+recorded run. A plus sign after a commit means that files had changed since.
 
 | scenario | shows | result | commit | date |
 |---|---|---|---|---|
-${[...rows, ...measured].join('\n')}
+${rows.join('\n')}
 `;
 }
 
