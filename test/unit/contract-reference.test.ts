@@ -1,83 +1,13 @@
-import { readdir, readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
-import { z } from 'zod';
-import { block } from '../../electron/cli/command-line/json-reference.ts';
-import { clusterStatus } from '../../shared/cluster/status.ts';
-import { clusterSummary } from '../../shared/contract/clusters.ts';
+import { contractReference } from '../../build/contract-reference.ts';
 import { contract } from '../../shared/contract/engine-api.ts';
-import { question } from '../../shared/contract/hosts.ts';
-import { making, packageOrder } from '../../shared/contract/making.ts';
-import { finding, plannedStep } from '../../shared/contract/plans.ts';
-import { fromEngine, fromFace } from '../../shared/contract/wire.ts';
-import { draft } from '../../shared/draft/draft.ts';
-import { bundleManifest } from '../../shared/model/bundle.ts';
-import { hostFacts } from '../../shared/model/facts.ts';
-import { operationOrder } from '../../shared/operations/orders.ts';
-import { problem } from '../../shared/problems/problem-schema.ts';
-import { runEvent } from '../../shared/run/event-schema.ts';
 
-/** Shapes that are long or frequent: shown once, and named elsewhere. */
-const common = Object.entries<z.ZodType>({
-  BundleManifest: bundleManifest,
-  ClusterStatus: clusterStatus,
-  ClusterSummary: clusterSummary,
-  Draft: draft,
-  Finding: finding,
-  HostFacts: hostFacts,
-  Making: making,
-  OperationOrder: operationOrder,
-  PackageOrder: packageOrder,
-  PlannedStep: plannedStep,
-  Problem: problem,
-  Question: question,
-  RunEvent: runEvent,
+const page = await contractReference();
+
+test('the reference has every call and stream', () => {
+  expect(Object.keys(contract).filter((name) => !page.includes(`\n### ${name}\n`))).toEqual([]);
 });
 
-function shown(schema: z.ZodType): string {
-  const names = z.registry<{ id: string }>();
-  for (const [id, one] of common) if (one !== schema) names.add(one, { id });
-  return block(schema, names);
-}
-
-function shownOrNamed(schema: z.ZodType): string {
-  const [id] = common.find(([, one]) => one === schema) ?? [];
-  if (id !== undefined) return ` [${id}](#${id.toLowerCase()})`;
-  const text = shown(schema);
-  const lines = text.split('\n');
-  return lines.length === 3 ? ` \`${lines[1] ?? ''}\`` : `\n\n${text}`;
-}
-
-/** The comments above the calls and streams, by name. */
-async function comments(): Promise<Map<string, string>> {
-  const files = await readdir('shared/contract');
-  const source = (await Promise.all(files.map((file) => readFile(`shared/contract/${file}`, 'utf8')))).join('\n');
-  const found = [...source.matchAll(/\/\*\*((?:(?!\*\/)[^])*)\*\/\s*'([\w.]+)': (?:call|stream)\(/g)];
-  const prose = (text: string) => text.replace(/\n\s*\*/g, '').replace('@throws', 'Fails with');
-  return new Map(found.map(([, text = '', name = '']) => [name, prose(text).trim()]));
-}
-
-test('docs/contract.md has every call and stream', async () => {
-  const about = await comments();
-  const entries = Object.entries(contract).flatMap(([name, { kind, input, output }]) => [
-    `### ${name}`,
-    ...(about.has(name) ? [about.get(name)] : []),
-    `Request:${shownOrNamed(input)}`,
-    `${kind === 'call' ? 'Answer' : 'Stream of'}:${shownOrNamed(output)}`,
-  ]);
-  const page = [
-    '# The contract between the interface and the engine',
-    'This file is made from the schemas in shared/contract: `npx vitest run test/unit/contract-reference -u` writes it anew.',
-    'A call has one answer. A stream has any number, until it ends, fails or is cancelled. Every failure is a list of [problems](#problem).\n' +
-      '`?` marks a field that may be absent. [The architecture](architecture.md#the-contract-and-its-three-hosts) says how messages travel.',
-    '## Calls and streams',
-    ...entries,
-    '## Messages',
-    'To the engine:',
-    shown(fromFace),
-    'From the engine:',
-    shown(fromEngine),
-    '## Common shapes',
-    ...common.flatMap(([id, schema]) => [`### ${id}`, shown(schema)]),
-  ];
-  await expect(`${page.join('\n\n')}\n`).toMatchFileSnapshot('../../docs/contract.md');
+test('the reference shows the comment above a call', () => {
+  expect(page).toMatch(/^### [a-z]+\.\w+\n\n(?!Request:)/m);
 });
