@@ -129,6 +129,8 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await page.getByRole('link', { name: /^Barque/ }).click();
       await practise(page, { masters: '1', workers: '0', speed: 'Fifty times as fast' });
       await page.locator('.rail a[href$="/package"]').click();
+      // the draft's timer never fires, so the plan must not wait for it to learn of the other bundle
+      await page.evaluate('{ const set = setTimeout; window.setTimeout = (work, ms) => set(work, ms === 250 ? 1e9 : ms); }');
       await page.locator('.path-field input').fill(join(dir, 'site.barque'));
       await page.keyboard.press('Enter');
       await page.getByText('not trusted', { exact: true }).waitFor();

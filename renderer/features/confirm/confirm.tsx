@@ -88,8 +88,12 @@ function Planned() {
   const order = `${round} ${JSON.stringify(accepted)} ${text}`;
   const preview = useStream(
     text === '' ? '' : `${language} ${order}`,
-    (engine, signal) =>
-      withWholePlan(engine['plans.preview']({ dir, spec: text, accepted: [...accepted], language, piecesOnly: true }, signal)),
+    async function* (engine, signal) {
+      // the engine takes the bundle from the saved draft
+      await store.getState().flush();
+      const input = { dir, spec: text, accepted: [...accepted], language, piecesOnly: true };
+      yield* withWholePlan(engine['plans.preview'](input, signal));
+    },
     (item) => {
       if (item.type === 'doing') setDoing(item.what);
       else if (item.type === 'question') store.getState().ask(item.question);
