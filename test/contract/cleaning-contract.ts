@@ -62,6 +62,17 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
       expect(found.map(({ type }) => type)).toEqual(['file', 'file', 'missing', 'directory', 'missing', 'missing']);
     });
 
+    it('gives a directory that was there before its mode back', async () => {
+      const shared = at('shared data');
+      await node.ask([verbs.mkdir(shared, 0o755), put('shared data/theirs', 'x')], signal);
+      await node.ask([takeInventory([shared]), verbs.mkdir(shared, 0o700)], signal);
+      await one(takeInventory([shared]));
+      expect(await one(left('files', []))).toContain(shared);
+      await one(clear('files', []));
+      expect(await one(verbs.paths([shared]))).toMatchObject([{ type: 'directory', mode: 0o755 }]);
+      expect(await one(left('files', []))).toEqual([]);
+    });
+
     it('empties the target of a symbolic link, and keeps both', async () => {
       await node.ask([put('disk/kubelet/pods', 'x'), verbs.link(at('kubelet'), at('disk/kubelet'), 'own')], signal);
       await one(clear('tree', [at('kubelet')]));

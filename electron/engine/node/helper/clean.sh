@@ -18,7 +18,8 @@ verb_clear() {
   "clear_$what" "$@"
 }
 
-# DIRECTORY...: notes each directory that exists, and each entry in it, as a directory of the same path below before/found.
+# DIRECTORY...: notes each directory that exists, and each entry in it, as a directory of the same path below before/found. Its owner and
+# mode go into before/modes: Barque, etcd and the kubelet make their directories private, which locks out whoever used them before.
 verb_inventory() {
   noted=$state/before/inventoried found=$state/before/found
   (umask 022 && mkdir -p "$state") && mkdir -p "$state/before" && true >>"$noted" || return
@@ -26,6 +27,7 @@ verb_inventory() {
     ! grep -qxF "$directory" "$noted" || continue
     if [ -d "$directory" ]; then
       mkdir -p "$found$directory" && (cd "$directory" && find . -mindepth 1 -maxdepth 1 -print0) | (cd "$found$directory" && xargs -0 -r mkdir -p) || return
+      stat -L -c '%u:%g %a %n' "$directory" >>"$state/before/modes" || return
     fi
     printf '%s\n' "$directory" >>"$noted" || return
   done
@@ -215,6 +217,15 @@ left_files() {
   [ ! -f "$state/before/made" ] || sort -r "$state/before/made" | while IFS= read -r made; do
     [ ! -d "$made" ] || [ -n "$(ls -A "$made")" ] || printf '%s\n' "$made"
   done
+  changed_modes | cut -d ' ' -f 3-
+}
+
+# The lines of before/modes that no longer hold.
+changed_modes() {
+  [ ! -f "$state/before/modes" ] || while IFS= read -r was; do
+    now=$(stat -L -c '%u:%g %a %n' "${was#* * }" 2>/dev/null) || continue
+    [ "$now" = "$was" ] || printf '%s\n' "$was"
+  done <"$state/before/modes"
 }
 
 clear_files() {
@@ -232,6 +243,8 @@ clear_files() {
     esac
   done
   [ ! -f "$state/before/made" ] || sort -r "$state/before/made" | while IFS= read -r made; do rmdir "$made" 2>/dev/null; done
+  # without two leading zeros, GNU chmod keeps a directory's setgid bit
+  changed_modes | while IFS=' ' read -r owner mode path; do chown "$owner" "$path" && chmod "00$mode" "$path" || exit; done || return
   [ ! -d /run/systemd/system ] || systemctl daemon-reload || return
   [ -z "$swaps" ] || systemctl start $swaps
 }

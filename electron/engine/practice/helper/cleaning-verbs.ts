@@ -2,7 +2,7 @@ import type { Remains } from '../../../../shared/resources/cleared.ts';
 import { settleEtcd } from '../etcd/running.ts';
 import { swapSize } from '../machine/bare-debian.ts';
 import { componentsOf, containerOf } from '../machine/containers.ts';
-import { Refusal } from '../machine/file-tree.ts';
+import { type Entry, Refusal } from '../machine/file-tree.ts';
 import { changedByOthers, changedFiles, putBack } from './before-images.ts';
 import type { Helper } from './helper.ts';
 
@@ -29,7 +29,13 @@ const cleanings: Readonly<Record<Remains, Cleaning>> = {
     left: ({ machine }) => machine.opened,
     clear: ({ machine }) => void (machine.opened = []),
   },
-  files: { left: changedFiles, clear: putBack },
+  files: {
+    left: (helper) => [...changedFiles(helper), ...changedModes(helper).map(({ path }) => path)],
+    clear: (helper) => {
+      putBack(helper);
+      for (const { path, mode } of changedModes(helper)) helper.machine.files.changeMode(path, mode);
+    },
+  },
   settings: {
     left: (helper) => changedSettings(helper).map(([key]) => key),
     clear: (helper) => changedSettings(helper).forEach(([key, value]) => helper.machine.sysctls.set(key, value)),
@@ -104,12 +110,22 @@ export function inventory({ machine: { files }, state }: Helper, directories: re
   const file = `${state}/before/inventoried`;
   const noted = (files.text(file) ?? '').split('\n').filter((line) => line !== '');
   const fresh = directories.filter((path) => !noted.includes(path));
-  const found = fresh
-    .filter((path) => files.at(`${path}/.`))
-    .flatMap((path) => [path, ...files.list(path).map((name) => `${path}/${name}`)]);
+  const existing = fresh.filter((path) => files.at(`${path}/.`));
+  const found = existing.flatMap((path) => [path, ...files.list(path).map((name) => `${path}/${name}`)]);
+  const modes = existing.map((path) => `0:0 ${modeOf(files.at(path, true))?.toString(8) ?? ''} ${path}\n`);
   files.makeDirectories(state, 0o755);
   for (const path of found) files.makeDirectories(`${state}/before/found${path}`, 0o700);
   files.write(file, 0o600, [...noted, ...fresh].map((path) => `${path}\n`).join(''), 0o700);
+  files.write(`${state}/before/modes`, 0o600, (files.text(`${state}/before/modes`) ?? '') + modes.join(''), 0o700);
+}
+
+const modeOf = (entry: Entry | undefined): number | undefined => (entry?.type === 'directory' ? entry.mode : undefined);
+
+/** The inventoried directories whose mode has changed, with the one that they had. */
+function changedModes({ machine: { files }, state }: Helper): { readonly path: string; readonly mode: number }[] {
+  return [...(files.text(`${state}/before/modes`) ?? '').matchAll(/^\S+ (\d+) (.*)$/gm)]
+    .map(([, mode = '', path = '']) => ({ path, mode: parseInt(mode, 8) }))
+    .filter(({ path, mode }) => (modeOf(files.at(path, true)) ?? mode) !== mode);
 }
 
 function removeTree(helper: Helper, of: readonly string[]): void {
