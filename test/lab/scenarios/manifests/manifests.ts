@@ -115,7 +115,8 @@ const kubeProxy = {
 /** A site whose bundle has upstream's manifests, with their images. */
 function siteWith(settings: object, version: string, files: readonly FilePart[]): Site {
   const spec = clusterSpec.parse({ ...specOf(), kubernetes: { version }, ...settings });
-  return siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec, files));
+  const ofAddOns = addOnChoices.flatMap(({ images }) => images.map(({ repository }) => repository));
+  return siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec, files, ofAddOns));
 }
 
 /** What a deployment applies, and its static pods. */
