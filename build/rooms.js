@@ -77,6 +77,7 @@ export const rooms = [
   'electron/engine/scan',
   'electron/engine/support',
   'electron/engine/operations',
+  'electron/engine/use-cases',
   'electron/engine/api',
   'electron/web',
   'electron/cli',

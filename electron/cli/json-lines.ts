@@ -7,7 +7,7 @@ import { bundleManifest } from '../../shared/model/bundle.ts';
 import { inventory } from '../../shared/model/inventory.ts';
 import { problem } from '../../shared/problems/problem-schema.ts';
 import { scan } from '../../shared/scan/scan.ts';
-import { erasure, handOver } from '../engine/key-custody/records.ts';
+import { erasure, handOver } from '../../shared/model/key-records.ts';
 import { statusLine } from './status-json.ts';
 
 const count = z.int().min(0);

@@ -3,10 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ProblemError } from '../../shared/problems/problem.ts';
+import { openVault } from '../engine/use-cases/vault.ts';
 import { createWorkspace, type Workspace } from '../engine/workspace/workspace.ts';
 import { given } from './given.fixture.ts';
 import type { Console } from './console.ts';
-import { openVault } from './vault.ts';
+import { vaultAccess } from './vault.ts';
 
 let dir = '';
 let workspace: Workspace;
@@ -37,7 +38,8 @@ async function opened(typed: readonly string[], ...options: string[]) {
     line: () => Promise.reject(new Error('asked for a line')),
     lines: () => Promise.reject(new Error('asked for lines')),
   };
-  const end = await openVault(workspace, given('status', '-w', workspace.dir, ...options), console, signal).then(
+  const access = vaultAccess(given('status', '-w', workspace.dir, ...options), console, signal);
+  const end = await openVault(workspace, access, signal).then(
     () => workspace.vault.state(),
     (error: unknown) => (error instanceof ProblemError ? error.problems[0].code : String(error)),
   );

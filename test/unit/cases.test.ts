@@ -1,7 +1,7 @@
 // Lists, specs and hosts as people have them. A new case is a file in test/fixtures/cases; read what `-u` records for it.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readSpec } from '../../electron/cli/session.ts';
+import { readSpec } from '../../electron/engine/use-cases/workspaces.ts';
 import { runChecks } from '../../shared/checks/run.ts';
 import { decodeFile } from '../../shared/import/decode-file.ts';
 import { told } from '../../shared/import/told.fixture.ts';

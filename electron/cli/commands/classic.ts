@@ -1,8 +1,8 @@
 import { notice } from '../../../shared/classic/site.ts';
 import { writeClassic } from '../../engine/export/classic.ts';
+import { readSpec } from '../../engine/use-cases/workspaces.ts';
 import { missing } from '../arguments.ts';
 import { exit } from '../exit.ts';
-import { readSpec } from '../session.ts';
 import type { Command } from './command.ts';
 
 /** `barque classic`: writes the procedure of 2018 for the nodes of a spec. Contacts no host. */

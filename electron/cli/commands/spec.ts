@@ -1,11 +1,11 @@
 import { releaseOf, releases } from '../../../shared/catalog/releases.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { exampleSpec, presets } from '../../../shared/spec/example.ts';
+import { readSpec } from '../../engine/use-cases/workspaces.ts';
 import { missing, UsageError, wrongValue } from '../arguments.ts';
 import { warn, warnOfEndOfLife } from '../end-of-life.ts';
 import { exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
-import { readSpec } from '../session.ts';
 import type { Command } from './command.ts';
 
 /** `barque spec new`: asks for what a spec needs, and writes it to a file. */

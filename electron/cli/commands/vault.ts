@@ -1,13 +1,8 @@
-import { thisPerson } from '../../engine/hosts/reach.ts';
-import { forgetKeys } from '../../engine/key-custody/forget.ts';
-import { handOverVault } from '../../engine/key-custody/hand-over.ts';
-import { readKeyRecords } from '../../engine/key-custody/records.ts';
-import { readPassphrase } from '../../engine/vault/secrets-file.ts';
-import { refuseHeld } from '../../engine/workspace/lease.ts';
+import * as vaults from '../../engine/use-cases/vault.ts';
 import { missing } from '../arguments.ts';
 import { exit } from '../exit.ts';
 import { givenWorkspace } from '../session.ts';
-import { askNew, openVault } from '../vault.ts';
+import { askNew, vaultAccess } from '../vault.ts';
 import type { Command, Invocation } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
@@ -55,14 +50,13 @@ const words = {
  */
 export const vaultStatus: Command = async ({ arguments: given, console }) => {
   const say = words[console.language];
-  const { dir, vault } = await givenWorkspace(given);
-  const [state, protectors, { handedOver, erased }] = [await vault.state(), await vault.protectors(), await readKeyRecords(dir)];
+  const { state, secrets = 0, protectors, handedOver, erased } = await vaults.vaultStatus(await givenWorkspace(given));
   if (given.json) {
     console.print(jsonLine({ type: 'vault', state, protectors, handedOver, erased }));
     return exit.success;
   }
   const lines = [
-    state === 'plain' ? `${say.states.plain}, ${say.secrets((await vault.names()).length)}` : say.states[state],
+    state === 'plain' ? `${say.states.plain}, ${say.secrets(secrets)}` : say.states[state],
     ...(protectors.length === 0 ? [] : [say.protectors(protectors)]),
     ...handedOver.map(({ at, by, to }) => say.handedOver(at, by, to)),
     ...(erased ? [say.erased(erased.at, erased.by, erased.secrets.length)] : []),
@@ -75,15 +69,14 @@ export const vaultStatus: Command = async ({ arguments: given, console }) => {
 export const vaultProtect: Command = async (invocation) => {
   const { arguments: given, console, signal } = invocation;
   const say = words[console.language];
-  const { dir, vault } = await givenWorkspace(given);
-  if ((await vault.state()) !== 'plain') {
+  const workspace = await givenWorkspace(given);
+  if ((await workspace.vault.state()) !== 'plain') {
     console.print(`${say.already}\n`);
     return exit.refused;
   }
-  // a run of another process would lose the vault
-  await refuseHeld(dir);
   // A plain vault has no passphrase yet, so both options can only mean the new one.
-  await vault.protect(await newPassphrase(invocation, given['new-passphrase'] ?? given.passphrase, say.choose, signal));
+  const passphrase = newPassphrase(invocation, given['new-passphrase'] ?? given.passphrase, say.choose);
+  await vaults.protectVault(workspace, { passphrase }, signal);
   console.print(`${say.protected}\n`);
   return exit.success;
 };
@@ -92,14 +85,13 @@ export const vaultProtect: Command = async (invocation) => {
 export const vaultPassphrase: Command = async (invocation) => {
   const { arguments: given, console, signal } = invocation;
   const say = words[console.language];
-  const { dir, vault } = await givenWorkspace(given);
-  if ((await vault.state()) === 'plain') return vaultProtect(invocation);
-  await refuseHeld(dir);
+  const workspace = await givenWorkspace(given);
+  if ((await workspace.vault.state()) === 'plain') return vaultProtect(invocation);
   if (given.passphrase === undefined && !console.interactive) throw missing('--passphrase FILE|fd:N', '--passphrase 文件|fd:N');
-  const present =
-    given.passphrase === undefined ? await console.secret(say.present, signal) : await readPassphrase(given.passphrase, signal);
-  await vault.unlock(present);
-  await vault.protect(await newPassphrase(invocation, given['new-passphrase'], say.choose, signal), present);
+  const current =
+    given.passphrase === undefined ? { ask: () => console.secret(say.present, signal) } : { file: given.passphrase };
+  const passphrase = newPassphrase(invocation, given['new-passphrase'], say.choose);
+  await vaults.protectVault(workspace, { current, passphrase }, signal);
   console.print(`${say.protected}\n`);
   return exit.success;
 };
@@ -112,10 +104,10 @@ export const vaultHandOver: Command = async (invocation) => {
   const workspace = await givenWorkspace(given);
   // A plain vault has no passphrase, so both options mean that of the copy.
   const isPlain = (await workspace.vault.state()) === 'plain';
-  if (!isPlain) await openVault(workspace, given, console, signal);
+  if (!isPlain) await vaults.openVault(workspace, vaultAccess(given, console, signal), signal);
   const from = given['new-passphrase'] ?? (isPlain ? given.passphrase : undefined);
-  const passphrase = await newPassphrase(invocation, from, say.theirs, signal);
-  const { record, leftOut } = await handOverVault(workspace, { to: given.to, passphrase, by: thisPerson() }, signal);
+  const passphrase = newPassphrase(invocation, from, say.theirs);
+  const { record, leftOut } = await vaults.handOverKeys(workspace, { to: given.to, passphrase }, signal);
   if (leftOut.length > 0) console.note(say.leftOut(leftOut.join(', ')));
   if (given.json) console.print(jsonLine({ type: 'handed-over', ...record, leftOut: [...leftOut] }));
   else console.print(`${say.copied(record.to, record.secrets)}\n`);
@@ -128,20 +120,18 @@ export const vaultForget: Command = async ({ arguments: given, console, signal }
   const workspace = await givenWorkspace(given);
   const { name } = workspace.cluster;
   const confirmed = given.confirm ?? (console.interactive ? await console.line(say.confirm(name), signal) : '');
-  const record = await forgetKeys(workspace, { confirmed: confirmed.trim(), by: thisPerson() });
+  const record = await vaults.eraseKeys(workspace, confirmed);
   if (given.json) console.print(jsonLine({ type: 'forgotten', ...record }));
   else console.print(`${say.forgotten(record.secrets.length)}\n`);
   return exit.success;
 };
 
-/** Reads the new passphrase from the given file, or asks for it twice. */
-async function newPassphrase(
-  { console }: Invocation,
-  from: string | undefined,
-  question: string,
-  signal: AbortSignal,
-): Promise<string> {
-  const passphrase = from === undefined ? await askNew(question, console, signal) : await readPassphrase(from, signal);
-  if (passphrase === undefined) throw missing('--new-passphrase FILE|fd:N', '--new-passphrase 文件|fd:N');
-  return passphrase;
+/** The new passphrase is in the given file, or is asked for twice. */
+function newPassphrase({ console, signal }: Invocation, file: string | undefined, question: string): vaults.Passphrase {
+  const ask = async () => {
+    const typed = await askNew(question, console, signal);
+    if (typed === undefined) throw missing('--new-passphrase FILE|fd:N', '--new-passphrase 文件|fd:N');
+    return typed;
+  };
+  return file === undefined ? { ask } : { file };
 }

@@ -2,10 +2,9 @@ import { join } from 'node:path';
 import type { clusters, ClusterSummary, UnusableCluster } from '../../../shared/contract/clusters.ts';
 import type { Calls } from '../../../shared/contract/engine-api.ts';
 import { type Draft, emptyDraft } from '../../../shared/draft/draft.ts';
-import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { isClusterSecret } from '../vault/cluster-secrets.ts';
+import { ProblemError } from '../../../shared/problems/problem.ts';
+import { protectVault, secretNames, setSecret } from '../use-cases/vault.ts';
 import { whenIdle } from '../vault/idle.ts';
-import { refuseHeld } from '../workspace/lease.ts';
 import { readRecord } from '../workspace/record.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { clusterSummary } from './run-history.ts';
@@ -41,13 +40,9 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
       await (await open.of(dir)).keepDraft(draft);
       return {};
     },
-    'secrets.names': async ({ dir }) => (await (await open.of(dir)).vault.names()).filter((name) => !isClusterSecret(name)),
+    'secrets.names': async ({ dir }) => secretNames(await open.of(dir)),
     'secrets.set': async ({ dir, name, value }) => {
-      // only the engine creates the cluster's own keys
-      if (isClusterSecret(name))
-        throw new ProblemError(problem('secrets.invalid', { source: name, reason: 'a key of the cluster' }));
-      const { vault } = await open.of(dir);
-      await (value === '' ? vault.remove([name]) : vault.set(name, value));
+      await setSecret(await open.of(dir), name, value);
       return {};
     },
     'vault.state': async ({ dir }) => (await open.of(dir)).vault.state(),
@@ -59,11 +54,8 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
       (await open.of(dir)).vault.lock();
       return {};
     },
-    'vault.protect': async ({ dir, from, passphrase }) => {
-      const workspace = await open.of(dir);
-      // a run of another process would lose the vault
-      await refuseHeld(workspace.dir, 'others');
-      await workspace.vault.protect(passphrase, from);
+    'vault.protect': async ({ dir, from, passphrase }, signal) => {
+      await protectVault(await open.of(dir), { passphrase, current: from }, signal);
       return {};
     },
   };

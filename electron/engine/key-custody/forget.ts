@@ -1,12 +1,13 @@
 import { readdir } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
+import type { ErasureRecord } from '../../../shared/model/key-records.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { unusable } from '../files/durable-file.ts';
 import { takeLease } from '../workspace/lease.ts';
 import { readPlain, refuseForeignWorkspace } from '../files/own-file.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { eraseFile } from '../files/erase-file.ts';
-import { type ErasureRecord, readKeyRecords, recordErasure } from './records.ts';
+import { readKeyRecords, recordErasure } from './records.ts';
 
 /**
  * Erases the secrets of a workspace: the vault with the cluster's keys and the operator's passwords, and every export with a key.

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import type { HandOverRecord } from '../../../shared/model/key-records.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { copyBackups } from '../backups/copy-backups.ts';
 import { wasFinished } from '../journal/was-finished.ts';
@@ -11,7 +12,7 @@ import { takeLease } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { isClusterSecret } from '../vault/cluster-secrets.ts';
 import { FileVault, type FileVaultOptions } from '../vault/file-vault.ts';
-import { type HandOverRecord, recordHandOver } from './records.ts';
+import { recordHandOver } from './records.ts';
 
 /** The files that a copied workspace needs for continuing with the cluster. Journals and exports are not among them. */
 const files = [
@@ -66,7 +67,7 @@ interface Told {
   readonly passphrase: string;
   readonly by: string;
 }
-interface HandedOver {
+export interface HandedOver {
   readonly record: HandOverRecord;
   readonly leftOut: readonly string[];
 }

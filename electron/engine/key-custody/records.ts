@@ -1,35 +1,8 @@
 import { join } from 'node:path';
 import { z } from 'zod';
+import { erasure, type ErasureRecord, handOver, type HandOverRecord } from '../../../shared/model/key-records.ts';
 import { writeDurably } from '../files/durable-file.ts';
 import { readOwnJson } from '../files/own-file.ts';
-
-/** The schema of a `HandOverRecord`. */
-export const handOver = z.strictObject({
-  /** ISO 8601. */
-  at: z.string(),
-  /** `user@machine`. */
-  by: z.string(),
-  /** The path of the copy at that time. */
-  to: z.string(),
-  /** SHA-256 of the copy's vault.json, in hexadecimal, which identifies the copy. */
-  vault: z.string().regex(/^[0-9a-f]{64}$/),
-  /** The number of secrets in it. */
-  secrets: z.int().min(0),
-});
-/** A copy of the cluster's keys that was made for somebody else. */
-export type HandOverRecord = z.infer<typeof handOver>;
-
-/** The schema of an `ErasureRecord`. */
-export const erasure = z.strictObject({
-  at: z.string(),
-  by: z.string(),
-  /** The names of the secrets in the vault. */
-  secrets: z.array(z.string()),
-  /** Other erased files, by their paths in the workspace. */
-  files: z.array(z.string()),
-});
-/** The record that the cluster's keys were erased here. */
-export type ErasureRecord = z.infer<typeof erasure>;
 
 const records = z.strictObject({
   schema: z.literal('barque-keys/v1'),

@@ -1,0 +1,81 @@
+import { join } from 'node:path';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { openReach, type Operator, type Reaching } from '../hosts/reach.ts';
+import type { DeployOrder } from '../journal/order-schema.ts';
+import { latestDeployOrder } from '../journal/run-order.ts';
+import { cutLine } from '../transport/evidence.ts';
+import { readSecrets } from '../vault/secrets-file.ts';
+import { takeCopy } from '../vault/take-copy.ts';
+import { openVault, type VaultAccess } from './vault.ts';
+import { type Cluster, clusterAt, type ClusterLocation } from './workspaces.ts';
+
+/** A cluster, and the means to connect to its hosts. Every use case that contacts hosts takes one. */
+export interface Session extends Cluster, Reaching {
+  /** The request of the latest deployment. Its acceptances are valid only for its bundle. */
+  readonly deployed: DeployOrder | undefined;
+}
+
+/** Starts a session for an open workspace. No host is contacted yet. */
+export async function startSession(cluster: Cluster, operator: Operator, signal: AbortSignal): Promise<Session> {
+  const deployed = await latestDeployOrder(cluster.workspace);
+  return { ...(await openReach(cluster.workspace, operator, signal)), ...cluster, deployed };
+}
+
+export interface SessionOptions extends Pick<Operator, 'local' | 'timeoutFactor' | 'onFirstContact' | 'askSecret'> {
+  readonly location: ClusterLocation;
+  /** Whether a spec file without a workspace gets one. */
+  readonly create: boolean;
+  /** The vault of a lost workspace, which this one starts with. */
+  readonly vaultCopy: string | undefined;
+  readonly vault: VaultAccess;
+  /** A file or `fd:N` with secrets in addition to those in the vault. */
+  readonly secretsFile: string | undefined;
+  /** Passes on one question of a host's login; undefined if nobody can be asked. */
+  readonly askLogin: ((question: LoginQuestion, signal: AbortSignal) => Promise<string>) | undefined;
+}
+
+export interface LoginQuestion {
+  readonly host: string;
+  /** One short line, so that a host cannot make it look like a question of this program. */
+  readonly text: string;
+  /** Whether the answer may be shown while it is typed. */
+  readonly echo: boolean;
+}
+
+/**
+ * Opens a workspace and its vault, and starts a session whose questions are asked one at a time.
+ * @throws {ProblemError} `spec.*`, `workspace.*`, `vault.*`, `secrets.*`
+ */
+export async function openSession(options: SessionOptions, signal: AbortSignal): Promise<Session> {
+  const { location, create, vaultCopy, secretsFile, askLogin, askSecret, local, timeoutFactor } = options;
+  const cluster = await clusterAt(location, create);
+  if (vaultCopy !== undefined) await takeCopy(vaultCopy, join(cluster.workspace.dir, 'vault.json'));
+  await openVault(cluster.workspace, options.vault, signal);
+  const operator: Operator = {
+    given: secretsFile === undefined ? new Map() : await readSecrets(secretsFile, signal),
+    askSecret,
+    local,
+    timeoutFactor,
+    onFirstContact: oneAtATime(options.onFirstContact),
+    ask: oneAtATime(async ({ host, instruction, prompts }, abort) => {
+      if (askLogin === undefined)
+        throw new ProblemError(problem('secrets.missing', { name: cutLine(prompts[0]?.text ?? '', 60) }, { host }));
+      const answers: string[] = [];
+      for (const { text, echo } of prompts) {
+        const line = cutLine(`${instruction} ${text}`.replace(/\s+/g, ' ').trim(), 200);
+        answers.push(await askLogin({ host, text: line, echo }, abort));
+      }
+      return answers;
+    }),
+  };
+  return startSession(cluster, operator, signal);
+}
+
+function oneAtATime<A extends readonly unknown[], R>(question: (...args: A) => R | Promise<R>): (...args: A) => Promise<R> {
+  let last: Promise<unknown> = Promise.resolve();
+  return (...args) => {
+    const answer = last.then(() => question(...args));
+    last = answer.catch(() => undefined);
+    return answer;
+  };
+}

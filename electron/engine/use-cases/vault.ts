@@ -1,0 +1,126 @@
+import { join } from 'node:path';
+import type { ErasureRecord } from '../../../shared/model/key-records.ts';
+import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { thisPerson } from '../hosts/reach.ts';
+import { forgetKeys } from '../key-custody/forget.ts';
+import { type HandedOver, handOverVault } from '../key-custody/hand-over.ts';
+import { type KeyRecords, readKeyRecords } from '../key-custody/records.ts';
+import { isClusterSecret } from '../vault/cluster-secrets.ts';
+import { readPassphrase } from '../vault/secrets-file.ts';
+import type { VaultState } from '../vault/vault.ts';
+import { refuseHeld } from '../workspace/lease.ts';
+import { isBegun } from '../workspace/record.ts';
+import type { Workspace } from '../workspace/workspace.ts';
+
+/** A passphrase itself, the file or `fd:N` that has it, or a prompt. It is read only when it is needed. */
+export type Passphrase = string | { readonly file: string } | { readonly ask: () => Promise<string> };
+
+/** @throws {ProblemError} `secrets.*` */
+export async function passphraseText(passphrase: Passphrase, signal: AbortSignal): Promise<string> {
+  if (typeof passphrase === 'string') return passphrase;
+  return 'file' in passphrase ? readPassphrase(passphrase.file, signal) : passphrase.ask();
+}
+
+/** How a vault is opened. A prompt is undefined if nobody can be asked. */
+export interface VaultAccess {
+  readonly passphrase: Passphrase | undefined;
+  readonly askPassphrase: ((prompt: { readonly cluster: string; readonly retry: boolean }) => Promise<string>) | undefined;
+  /** Asks for the passphrase of a new vault; without an answer it stays plain. */
+  readonly askNewPassphrase: ((cluster: string) => Promise<string | undefined>) | undefined;
+  readonly onWarning: (warning: Problem) => void;
+}
+
+/** How often a person may type the passphrase. */
+const attempts = 3;
+
+/**
+ * Unlocks the vault of a workspace. A new vault is encrypted if there is a passphrase; one that stays plain causes a warning.
+ * @throws {ProblemError} `vault.locked` without a passphrase, `vault.wrong-passphrase`, `secrets.*`
+ */
+export async function openVault(workspace: Workspace, access: VaultAccess, signal: AbortSignal): Promise<void> {
+  const { dir, cluster, vault } = workspace;
+  const passphrase = access.passphrase === undefined ? undefined : await passphraseText(access.passphrase, signal);
+  const state = await vault.state();
+  if (state === 'unlocked') return;
+  if (state === 'locked') return passphrase === undefined ? unlockByPrompt(workspace, access) : vault.unlock(passphrase);
+  const isNew = (await vault.names()).length === 0;
+  // a folder that was copied or synchronised by half: a new vault would take the place of the one with the cluster's keys
+  const isLost = isNew && (await isBegun(dir)) && (await readKeyRecords(dir)).erased === undefined;
+  const chosen = passphrase ?? (isNew && !isLost ? await access.askNewPassphrase?.(cluster.name) : undefined);
+  if (isLost && chosen !== undefined)
+    throw new ProblemError(problem('workspace.broken', { path: join(dir, 'vault.json'), reason: 'missing' }));
+  if (chosen !== undefined) await protectVault(workspace, { passphrase: chosen }, signal);
+  else if (cluster.practice !== true) access.onWarning(problem('vault.plain', { workspace: dir }));
+}
+
+async function unlockByPrompt({ dir, cluster, vault }: Workspace, { askPassphrase }: VaultAccess): Promise<void> {
+  if (askPassphrase === undefined) throw new ProblemError(problem('vault.locked', { path: dir }));
+  for (let attempt = 1; ; attempt++) {
+    try {
+      await vault.unlock(await askPassphrase({ cluster: cluster.name, retry: attempt > 1 }));
+      return;
+    } catch (error) {
+      const isWrong = error instanceof ProblemError && error.problems[0].code === 'vault.wrong-passphrase';
+      if (!isWrong || attempt === attempts) throw error;
+    }
+  }
+}
+
+export interface VaultStatus extends KeyRecords {
+  readonly state: VaultState;
+  /** How many secrets it has; unknown while it is locked. */
+  readonly secrets?: number;
+  readonly protectors: readonly string[];
+}
+
+/** Whether a vault is encrypted, and whether its keys were handed over or erased. Needs no passphrase. */
+export async function vaultStatus({ dir, vault }: Workspace): Promise<VaultStatus> {
+  const state = await vault.state();
+  return {
+    state,
+    ...(state !== 'locked' && { secrets: (await vault.names()).length }),
+    protectors: await vault.protectors(),
+    ...(await readKeyRecords(dir)),
+  };
+}
+
+/**
+ * Encrypts a plain vault, or changes the passphrase of an encrypted one from `current`.
+ * @throws {ProblemError} `workspace.held`, `vault.wrong-passphrase`, `vault.passphrase-short`, `secrets.*`
+ */
+export async function protectVault(
+  { dir, vault }: Workspace,
+  request: { readonly passphrase: Passphrase; readonly current?: Passphrase | undefined },
+  signal: AbortSignal,
+): Promise<void> {
+  // a run of another process would lose the vault
+  await refuseHeld(dir, 'others');
+  const current = request.current === undefined ? undefined : await passphraseText(request.current, signal);
+  // a wrong passphrase is refused before a new one is asked for
+  if (current !== undefined && typeof request.passphrase !== 'string') await vault.unlock(current);
+  await vault.protect(await passphraseText(request.passphrase, signal), current);
+}
+
+/** Copies a workspace with the cluster's keys for somebody else, under their passphrase. @throws {ProblemError} `vault.*` */
+export async function handOverKeys(
+  workspace: Workspace,
+  { to, passphrase }: { readonly to: string; readonly passphrase: Passphrase },
+  signal: AbortSignal,
+): Promise<HandedOver> {
+  return handOverVault(workspace, { to, passphrase: await passphraseText(passphrase, signal), by: thisPerson() }, signal);
+}
+
+/** Erases the keys and passwords on this machine. @param confirmed the cluster's name, as typed @throws {ProblemError} `vault.not-confirmed` */
+export const eraseKeys = (workspace: Workspace, confirmed: string): Promise<ErasureRecord> =>
+  forgetKeys(workspace, { confirmed: confirmed.trim(), by: thisPerson() });
+
+/** The names of the operator's secrets, without the cluster's own keys. */
+export const secretNames = async ({ vault }: Workspace): Promise<string[]> =>
+  (await vault.names()).filter((name) => !isClusterSecret(name));
+
+/** Stores a secret of the operator; an empty value removes it. @throws {ProblemError} `secrets.invalid` */
+export async function setSecret({ vault }: Workspace, name: string, value: string): Promise<void> {
+  // only the engine creates the cluster's own keys
+  if (isClusterSecret(name)) throw new ProblemError(problem('secrets.invalid', { source: name, reason: 'a key of the cluster' }));
+  await (value === '' ? vault.remove([name]) : vault.set(name, value));
+}

@@ -1,0 +1,80 @@
+import { decodeFile } from '../../../shared/import/decode-file.ts';
+import { limits } from '../../../shared/model/limits.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { type SpecOrigin, specYaml } from '../../../shared/spec/parse.ts';
+import { readWithin } from '../files/read-within.ts';
+import { admitSpec, specIn } from '../workspace/spec-text.ts';
+import { createWorkspace, defaultWorkspace, openWorkspace, type Workspace } from '../workspace/workspace.ts';
+
+export type { Workspace };
+
+/** Names a cluster by its spec file, its workspace, or both. Without `dir`, the workspace is beside the spec file. */
+export type ClusterLocation =
+  { readonly file: string; readonly dir?: string | undefined } | { readonly file?: undefined; readonly dir: string };
+
+/** A workspace, and the spec that a use case works with. */
+export interface Cluster {
+  readonly workspace: Workspace;
+  readonly spec: ClusterSpec;
+  /** The spec as text. */
+  readonly yaml: string;
+}
+
+/** Reads a spec file. @throws {ProblemError} `spec.*` */
+export async function readSpec(file: string, origin: SpecOrigin = 'new'): Promise<Pick<Cluster, 'spec' | 'yaml'>> {
+  const content = await readWithin(file, limits.fileBytes).catch((error: unknown) => {
+    const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);
+    throw new ProblemError(problem('spec.unreadable', { path: file, reason }));
+  });
+  if ('size' in content)
+    throw new ProblemError(problem('spec.too-large', { bytes: content.size, limit: limits.fileBytes, what: 'file' }));
+  // PowerShell writes UTF-16 where output is redirected into a file
+  const decoded = decodeFile(content);
+  const yaml = 'text' in decoded ? decoded.text : content.toString('utf8');
+  return { spec: specIn(yaml, origin), yaml: specYaml(yaml) };
+}
+
+/** The spec in the file if there is one, or else that of the workspace. @throws {ProblemError} `spec.*`, `workspace.*` */
+export async function specAt({ file, dir }: ClusterLocation): Promise<ClusterSpec> {
+  return file === undefined ? (await storedCluster(await openWorkspace(dir))).spec : (await readSpec(file)).spec;
+}
+
+/**
+ * Opens a workspace whose own spec may be missing or invalid.
+ * @param create whether a spec file without a workspace gets one
+ * @throws {ProblemError} `spec.*`, `workspace.*`
+ */
+export async function workspaceAt(location: ClusterLocation, create = false): Promise<Workspace> {
+  const { file, dir } = location;
+  if (file === undefined) return openWorkspace(dir);
+  if (create) return (await clusterAt(location, true)).workspace;
+  return openWorkspace(dir ?? defaultWorkspace(file, (await readSpec(file, 'stored')).spec.name));
+}
+
+/**
+ * Opens a workspace with the spec in the file if there is one, or else with its own.
+ * @param create whether a spec file without a workspace gets one
+ * @throws {ProblemError} `spec.*`, `workspace.*`
+ */
+export async function clusterAt({ file, dir }: ClusterLocation, create: boolean): Promise<Cluster> {
+  if (file === undefined) return storedCluster(await openWorkspace(dir));
+  // it may be the file that an earlier release has applied
+  const { spec, yaml } = await readSpec(file, 'stored');
+  const path = dir ?? defaultWorkspace(file, spec.name);
+  try {
+    const workspace = await openWorkspace(path);
+    return { workspace, spec: await admitSpec(spec, workspace), yaml };
+  } catch (error) {
+    const isMissing = error instanceof ProblemError && error.problems[0].code === 'workspace.missing';
+    if (!isMissing || !create) throw error;
+    await admitSpec(spec);
+    return { workspace: await createWorkspace(path, spec.name, { spec: yaml }), spec, yaml };
+  }
+}
+
+/** A workspace with the spec of its latest apply. @throws {ProblemError} `workspace.broken`, `spec.*` */
+export async function storedCluster(workspace: Workspace): Promise<Cluster> {
+  const yaml = await workspace.readSpec();
+  return { workspace, spec: specIn(yaml), yaml };
+}
