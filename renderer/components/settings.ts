@@ -3,6 +3,7 @@ import { fieldsOf } from '../../shared/components/fields.ts';
 import { placeOf } from '../../shared/draft/place.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { clusterSpec, nodeSpec } from '../../shared/schema/cluster-spec.ts';
+import { formFields } from '../../shared/schema/form-fields.ts';
 import { after } from '../locales/after.ts';
 import { networkWords } from '../locales/network.ts';
 import { nodesWords } from '../locales/nodes.ts';
@@ -38,6 +39,7 @@ export function settingsIn(language: Language): Readonly<Record<string, Setting>
   );
   const all: readonly (readonly [string, Setting])[] = [
     ...ofComponents,
+    ...formFields.map(({ draftField, panel, label }) => at(draftField, ...(panel ? [network[panel]] : []), label[language])),
     ['kubernetes', { step: 'package', label: [steps.package] }],
     ['nodes', { step: 'nodes', label: [steps.nodes], field: 'nodes' }],
     onNodes('access.user', nodes.user),
@@ -54,32 +56,15 @@ export function settingsIn(language: Language): Readonly<Record<string, Setting>
     at('endpoint.address', endpoint, network.address),
     at('endpoint.name', endpoint, network.name),
     at('endpoint.port', endpoint, network.port),
-    at('network.podSubnet', network.networks, network.podSubnet),
-    at('network.serviceSubnet', network.networks, network.serviceSubnet),
-    at('network.nodePorts', network.nodePorts),
-    at('network.dnsDomain', network.dnsDomain),
     // the field is shown if there is a choice
     ...(networkChoices.length > 1 ? [at('podNetwork', network.podNetwork)] : []),
-    at('extraSans', network.extraSans),
-    at('etcdSans', network.etcdSans),
-    at('etcd', network.etcd),
-    at('certificates.algorithm', network.algorithm),
-    at('certificates.authorities', network.authorities),
-    at('certificates.leaves', network.leaves),
-    at('autoRenew', network.validity, network.autoRenew),
     at('parent', network.parent),
-    at('mutualTrust', network.mutualTrust),
     at('volumes', network.applications),
     at('nfsExport', network.applications),
     at('addressPool', network.applications),
     at('more', network.more),
-    at('firewall', network.firewall),
-    at('selinux', network.selinux),
-    at('clones', network.clones),
     at('backup.interval', network.backup, network.interval),
     at('backup.retention', network.backup, network.retention),
-    at('storage.root', network.storage, network.root),
-    ...(['etcd', 'containerd', 'kubelet', 'logs'] as const).map((path) => at(`storage.${path}`, network.paths[path])),
     at('time.source', network.time, network.source),
     at('time.servers', network.time, network.servers),
     at('registry.kind', registry.registry),

@@ -24,7 +24,7 @@ test('one that the spec leaves to others is a warning, and a change of the setti
   expect(putRightBy(site.spec, site.nodes)).toEqual([]);
   const draft = { ...emptyDraft('prod'), firewall: 'leave' as const };
   const mended = fixed(draft, fixesOf(findings, draft, new Map()));
-  expect(mended.firewall).toBe('manage');
+  expect(mended).toMatchObject({ firewall: 'manage' });
   expect('problems' in specOfDraft(mended)).toBe(true);
 });
 

@@ -1,5 +1,7 @@
+import { textOf, withValue } from '../draft/form-values.ts';
 import { problem } from '../problems/problem.ts';
 import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import { formField } from '../schema/form-fields.ts';
 import type { SiteNode } from '../site/site.ts';
 import { blocker, type HostCheck, warning } from './check.ts';
 
@@ -23,9 +25,11 @@ export const firewall: HostCheck = {
       : nodes
           .filter(({ facts }) => facts.firewalls.length > 0)
           .map(({ name, facts }) => warning(problem('check.firewall', { services: facts.firewalls }, { host: name }))),
-  fix: (_, { firewall: from = 'manage' }) => [
-    { what: 'firewall', from, to: 'manage', change: (draft) => ({ ...draft, firewall: 'manage' }) },
-  ],
+  fix: (_, held) => {
+    const field = formField('firewall');
+    const from = textOf(held, field) || field.usual;
+    return [{ what: 'firewall', from, to: 'manage', change: (draft) => withValue(draft, field, 'manage') }];
+  },
   byItself: ({ name: host, facts: { firewalls } }, spec) =>
     spec.firewall === 'manage' && firewalls.length > 0
       ? { what: 'firewall', host, found: firewalls.join(', '), to: 'manage' }

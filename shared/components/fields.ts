@@ -19,7 +19,8 @@ export const fieldsOf = ({ schema, fields }: Component): Field[] =>
     .filter(([key]) => key !== 'kind')
     .map(([key, type]) => ({ key, ...readType(type), words: fields[key] }));
 
-function readType(type: unknown): Pick<Field, 'type' | 'usual' | 'choices'> {
+/** How a schema is shown as a field. */
+export function readType(type: unknown): Pick<Field, 'type' | 'usual' | 'choices'> {
   if (type instanceof z.ZodDefault) return { ...readType(type.unwrap()), usual: String(type.def.defaultValue) };
   if (type instanceof z.ZodOptional) return readType(type.unwrap());
   if (type instanceof z.ZodEnum) return { type: 'choice', usual: '', choices: type.options.map(String) };

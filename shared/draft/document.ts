@@ -4,10 +4,12 @@ import { load, YAMLException } from 'js-yaml';
 import { json, type Json } from '../model/scalars.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { isObject, merge, type JsonObject } from '../model/merge.ts';
+import { clusterSpec } from '../schema/cluster-spec.ts';
 import { repairedYaml } from '../text/pasted.ts';
 import { applicationsOf } from './applications.ts';
 import { usualRegistryPort, type AccessDraft, type BastionDraft, type Draft, type HopDraft, type NodeDraft } from './draft.ts';
-import { entries, plain, plainNetwork, plainPath, plainRange, readLabels, readTaints, wholeNumber } from './lists.ts';
+import { formSettings } from './form-values.ts';
+import { entries, plain, plainPath, readLabels, readTaints, wholeNumber } from './lists.ts';
 import type { Merged } from './place.ts';
 import { authOf, becomeOf, parentSecrets, registrySecrets, scopes } from './secret-names.ts';
 
@@ -25,35 +27,22 @@ export function documentOf(draft: Draft): DraftDocument {
   const rows = draft.nodes.map(rowOf);
   const more = readMore(draft.more, '');
   const { merge: settings, ...rest } = isObject(more.value) ? more.value : {};
-  const typed: JsonObject = {
+  const edited: JsonObject = {
     apiVersion: 'barque/v1',
     kind: 'Cluster',
     ...text('name', draft.name),
     ...nested('kubernetes', text('version', draft.kubernetes)),
-    ...nested('etcd', {
-      ...(draft.etcd === 'external' ? {} : { topology: draft.etcd }),
-      ...list('extraSans', draft.etcdSans ?? ''),
-    }),
     endpoint: endpointOf(draft.endpoint),
-    ...nested('network', networkOf(draft)),
+    ...nested('network', pluginOf(draft)),
     access: { ...accessOf(draft.access, scopes.common), ...(bastion && { bastion }) },
     nodes: rows.map((row) => nodeOf(row, bastion)),
-    ...nested('storage', pathsOf(draft.storage)),
     ...timeOf(draft.time),
     ...nested('registry', registryOf(draft)),
-    ...nested('apiServer', list('extraSans', draft.extraSans)),
-    ...nested('certificates', {
-      ...certificatesOf(draft.certificates),
-      ...(draft.autoRenew ? { autoRenew: true } : {}),
-      ...parentOf(draft),
-    }),
+    ...nested('certificates', parentOf(draft)),
     ...nested('backup', backupOf(draft.backup)),
     ...applicationsOf(draft),
-    ...(draft.mutualTrust ? { mutualTrust: true } : {}),
-    ...(draft.selinux === 'permissive' ? { selinux: draft.selinux } : {}),
-    ...(draft.clones === 'renew' ? { clones: draft.clones } : {}),
-    ...(draft.firewall === 'leave' ? { firewall: draft.firewall } : {}),
   };
+  const typed = inSchemaOrder(merge(formSettings(draft), edited));
   return {
     // `merge` is merged into documents later, where null has a meaning
     document: { ...merge(typed, rest), ...(settings === undefined ? {} : { merge: settings }) },
@@ -67,6 +56,10 @@ export function documentOf(draft: Draft): DraftDocument {
     ],
   };
 }
+
+const specKeys = Object.keys(clusterSpec.shape);
+const inSchemaOrder = (document: JsonObject): JsonObject =>
+  Object.fromEntries(Object.entries(document).sort(([a], [b]) => specKeys.indexOf(a) - specKeys.indexOf(b)));
 
 const backupOf = (backup: Draft['backup']): JsonObject =>
   backup === undefined || plain(backup.interval) === ''
@@ -128,8 +121,6 @@ const text = (key: string, typed: string): JsonObject => (plain(typed) === '' ? 
 const number = (key: string, typed: string): JsonObject => (plain(typed) === '' ? {} : { [key]: wholeNumber(typed) });
 const list = (key: string, typed: string): JsonObject => (entries(typed).length === 0 ? {} : { [key]: entries(typed) });
 const nested = (key: string, inside: JsonObject): JsonObject => (Object.keys(inside).length === 0 ? {} : { [key]: inside });
-const texts = (fields: Readonly<Record<string, string>>): JsonObject =>
-  Object.fromEntries(Object.entries(fields).flatMap(([key, typed]) => Object.entries(text(key, typed))));
 
 /** A user name is used as it was typed, in any script. */
 const userOf = (typed: string): JsonObject => (typed.trim() === '' ? {} : { user: typed.trim() });
@@ -163,30 +154,12 @@ export const usualAddress = (kind: Draft['endpoint']['kind']): string =>
 const endpointOf = (endpoint: Draft['endpoint']): JsonObject =>
   settingsTyped(choiceOf(endpointChoices, endpoint.kind), endpoint, { text, number });
 
-const pathsOf = (storage: Draft['storage']): JsonObject =>
-  texts(Object.fromEntries(Object.entries(storage).map(([key, typed]) => [key, plainPath(typed)])));
-
-function networkOf({ network, podNetwork }: Draft): JsonObject {
-  const { podSubnet, serviceSubnet, nodePorts, dnsDomain } = network;
+function pluginOf({ network, podNetwork }: Draft): JsonObject {
   const chosen = choiceOf(networkChoices, podNetwork);
   const plugin = settingsTyped(chosen, network, { text, number });
   const isUsual = chosen === networkChoices[0] && Object.keys(plugin).length === 1;
-  return {
-    ...text('podSubnet', plainNetwork(podSubnet)),
-    ...text('serviceSubnet', plainNetwork(serviceSubnet)),
-    ...text('nodePorts', plainRange(nodePorts)),
-    ...text('dnsDomain', dnsDomain),
-    ...(isUsual ? {} : { plugin }),
-  };
+  return isUsual ? {} : { plugin };
 }
-
-const certificatesOf = (certificates: Draft['certificates']): JsonObject =>
-  certificates
-    ? {
-        ...text('algorithm', certificates.algorithm),
-        ...nested('validity', { ...number('authorities', certificates.authorities), ...number('leaves', certificates.leaves) }),
-      }
-    : {};
 
 function parentOf(draft: Draft): JsonObject {
   const [key, passphrase] = parentSecrets(draft);

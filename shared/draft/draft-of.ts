@@ -32,10 +32,11 @@ import {
   type NodeDraft,
   type RegistryDraft,
 } from './draft.ts';
+import { withFormValues } from './form-values.ts';
 
 /** The draft of an existing spec: `specOf` turns it into the same spec again. Settings without a field go into `more`. */
 export function draftOf(spec: ClusterSpec): Draft {
-  const plain = fieldsOf(spec);
+  const plain = withFormValues(editedFields(spec), spec);
   const typed = clusterSpec.parse(documentOf(plain).document);
   const { nodes, merge } = spec;
   const settings = Object.values({ ...merge, ...merge.kubeadm, kubeadm: {} }).some((map) => Object.keys(map).length > 0);
@@ -77,13 +78,13 @@ function difference(from: JsonObject, to: JsonObject): JsonObject | undefined {
 
 const unless = (usual: string | number, value: string | number): string => (value === usual ? '' : String(value));
 
-function fieldsOf(spec: ClusterSpec): Draft {
+/** The fields that have editors of their own. */
+function editedFields(spec: ClusterSpec): Draft {
   const { endpoint, network, time } = spec;
   const empty = emptyDraft(spec.name);
   return {
     ...empty,
     kubernetes: spec.kubernetes.version,
-    etcd: spec.etcd.topology,
     access: accessDraft(spec.access),
     ...(spec.access.bastion && { bastion: bastionDraft(spec.access.bastion) }),
     nodes: spec.nodes.map((node, i) => nodeDraft(node, `n${i + 1}`)),
@@ -93,35 +94,13 @@ function fieldsOf(spec: ClusterSpec): Draft {
       kind: endpoint.kind,
       address: endpoint.address,
     },
-    network: {
-      ...empty.network,
-      podSubnet: unless('10.244.0.0/16', network.podSubnet),
-      serviceSubnet: unless('10.96.0.0/12', network.serviceSubnet),
-      nodePorts: unless('30000-32767', network.nodePorts),
-      dnsDomain: unless('cluster.local', network.dnsDomain),
-      ...asTyped(choiceOf(networkChoices, network.plugin.kind), network.plugin),
-    },
+    network: { ...empty.network, ...asTyped(choiceOf(networkChoices, network.plugin.kind), network.plugin) },
     ...(network.plugin.kind === networkIds[0] ? {} : { podNetwork: network.plugin.kind }),
-    storage: {
-      root: spec.storage.root ?? '',
-      etcd: spec.storage.etcd ?? '',
-      containerd: spec.storage.containerd ?? '',
-      kubelet: spec.storage.kubelet ?? '',
-      logs: spec.storage.logs ?? '',
-    },
     time: { source: time.source, servers: time.source === 'servers' ? time.servers.join(', ') : '' },
-    extraSans: spec.apiServer.extraSans.join(', '),
-    ...certificatesDraft(spec.certificates),
     ...parentDraft(spec.certificates.parent),
-    ...(spec.etcd.extraSans.length === 0 ? {} : { etcdSans: spec.etcd.extraSans.join(', ') }),
     ...(spec.backup && { backup: { interval: spec.backup.interval, retention: unless(14, spec.backup.retention) } }),
     ...(spec.registry ? { registry: registryDraft(spec.registry) } : {}),
     ...applicationFields(spec.applications),
-    ...(spec.certificates.autoRenew === true ? { autoRenew: true } : {}),
-    ...(spec.mutualTrust ? { mutualTrust: true } : {}),
-    ...(spec.selinux === 'permissive' ? { selinux: spec.selinux } : {}),
-    ...(spec.clones === 'renew' ? { clones: spec.clones } : {}),
-    ...(spec.firewall === 'leave' ? { firewall: spec.firewall } : {}),
   };
 }
 
@@ -144,18 +123,6 @@ function registryDraft(registry: RegistrySettings): RegistryDraft {
     ...(login && { user: login.user, secret: login.secret }),
     ...(tokenHost !== undefined && { tokenHost }),
   };
-}
-
-function certificatesDraft({
-  algorithm,
-  validity: { authorities, leaves },
-}: ClusterSpec['certificates']): Pick<Draft, 'certificates'> {
-  const certificates = {
-    algorithm: unless('rsa-2048', algorithm),
-    authorities: unless(3650, authorities),
-    leaves: unless(365, leaves),
-  };
-  return Object.values(certificates).some((field) => field !== '') ? { certificates } : {};
 }
 
 function parentDraft(parent: ClusterSpec['certificates']['parent']): Pick<Draft, 'parent'> {

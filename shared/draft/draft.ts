@@ -3,6 +3,7 @@ import { nothingTyped } from '../components/fields.ts';
 import { z } from 'zod';
 import { limits } from '../model/limits.ts';
 import { digest, secretName } from '../model/scalars.ts';
+import { formFields } from '../schema/form-fields.ts';
 
 /** Text as it was typed, not checked yet. Empty if the field was not used. */
 const typed = z.string().max(4096);
@@ -113,11 +114,8 @@ export const acceptance = z.strictObject({
 });
 export type Acceptance = z.infer<typeof acceptance>;
 
-/**
- * Everything that was typed into the wizard, valid or not. It is saved as it is, so that no input is lost. `specOf` (spec.ts)
- * turns it into a spec or reports errors by field. It never contains secrets.
- */
-export const draft = z.strictObject({
+/** The fields with editors of their own, and those that the format requires or groups. */
+const namedFields = {
   schema: z.literal('barque-draft/v1'),
   name: typed,
   /** Set if the nodes are only to be probed, without a cluster. */
@@ -140,8 +138,6 @@ export const draft = z.strictObject({
   extraSans: typed,
   /** For all certificates that are created; validity in days. */
   certificates: z.strictObject({ algorithm: typed, authorities: typed, leaves: typed }).optional(),
-  /** Whether the masters renew their certificates by themselves. */
-  autoRenew: z.boolean().optional(),
   /** The company's CA that signs the cluster's CAs: its certificate, PEM. Its key is in the vault. */
   parent: z
     .strictObject({
@@ -163,23 +159,29 @@ export const draft = z.strictObject({
   addressPool: typed.optional(),
   /** The other add-ons that the cluster gets. */
   addOns: z.array(typed).max(20).optional(),
-  /** Additional names and addresses in etcd's certificates. */
-  etcdSans: typed.optional(),
-  /** Whether root on every node may log in to every other node. */
-  mutualTrust: z.boolean().optional(),
-  /** As in the spec; absent if it is the default. */
-  selinux: z.enum(['keep', 'permissive']).optional(),
-  /** As in the spec; absent if it is the default. */
-  clones: z.enum(['refuse', 'renew']).optional(),
-  /** What is done with firewalls on the hosts; absent if it is the default. */
-  firewall: z.enum(['manage', 'leave']).optional(),
   /**
    * YAML that is merged over the spec last, for settings without a field: maps are merged, lists and values replaced, null
    * deletes.
    */
   more: z.string().max(65_536),
   accepted: z.array(acceptance),
-});
+};
+
+/** Every other setting with a `form` is an optional field; form-values.ts reads and writes them. */
+const settingFields = Object.fromEntries(
+  formFields
+    .filter(({ draftField }) => !Object.hasOwn(namedFields, draftField.replace(/\..*/, '')))
+    .map(({ draftField, type, choices }) => {
+      const value = type === 'boolean' ? z.boolean() : type === 'choice' ? z.enum(choices) : typed;
+      return [draftField, value.optional()];
+    }),
+);
+
+/**
+ * Everything that was typed into the wizard, valid or not. It is saved as it is, so that no input is lost. `specOf` (spec.ts)
+ * turns it into a spec or reports errors by field. It never contains secrets.
+ */
+export const draft = z.strictObject({ ...namedFields, ...settingFields });
 export type Draft = z.infer<typeof draft>;
 
 /** No registry, with all fields empty. */

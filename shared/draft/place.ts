@@ -2,6 +2,7 @@ import { endpointChoices, networkChoices, registryChoices } from '../components/
 import { fieldsOf } from '../components/fields.ts';
 import type { Json } from '../model/scalars.ts';
 import { isObject } from '../model/merge.ts';
+import { formFields } from '../schema/form-fields.ts';
 
 /** A field of a draft: its path (`network.podSubnet`), or, with `node`, a column of the row with that key. */
 export interface Place {
@@ -14,11 +15,9 @@ const same = (...paths: readonly string[]): Table => paths.map((path) => [path, 
 
 /** Paths in the spec and the fields that they belong to; the first match counts. */
 const fields: Table = [
-  ['etcd.extraSans', 'etcdSans'],
-  ...same('nodes', 'name', 'kubernetes', 'etcd', 'access.user', 'access.become', 'time.servers'),
+  ...formFields.map(({ path, draftField }) => [path, draftField] as const),
+  ...same('nodes', 'name', 'kubernetes', 'access.user', 'access.become', 'time.servers'),
   ...endpointChoices.flatMap((choice) => same(...fieldsOf(choice).map(({ key }) => `endpoint.${key}`))),
-  ...same('network.podSubnet', 'network.serviceSubnet', 'network.nodePorts', 'network.dnsDomain'),
-  ...same('storage.root', 'storage.etcd', 'storage.containerd', 'storage.kubelet', 'storage.logs'),
   ...networkChoices.flatMap((choice) => fieldsOf(choice).map(({ key }) => [`network.plugin.${key}`, `network.${key}`] as const)),
   ['network.plugin', 'podNetwork'],
   ['access.bastion.via.address', 'bastion.via.address'],
@@ -31,12 +30,7 @@ const fields: Table = [
   ['access.bastion.login', 'bastion.login'],
   ['access.bastion', 'bastion.auth'],
   ['access', 'access.auth'],
-  ['apiServer.extraSans', 'extraSans'],
   ['time', 'time.source'],
-  ['certificates.algorithm', 'certificates.algorithm'],
-  ['certificates.validity.authorities', 'certificates.authorities'],
-  ['certificates.validity.leaves', 'certificates.leaves'],
-  ['certificates.autoRenew', 'autoRenew'],
   ['certificates.parent', 'parent'],
   ...same('backup.retention'),
   ['backup', 'backup.interval'],
@@ -47,7 +41,6 @@ const fields: Table = [
   ['applications.path', 'volumes'],
   ['applications.export', 'nfsExport'],
   ['applications.addresses', 'addressPool'],
-  ...same('mutualTrust', 'firewall', 'clones', 'selinux'),
 ];
 
 /** The same for paths within a node. */

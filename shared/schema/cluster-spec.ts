@@ -27,13 +27,28 @@ import {
   semver,
   user,
 } from '../model/scalars.ts';
+import { setting } from '../model/setting.ts';
+
+const loginSecret = setting(secretName, { about: { en: 'the password, or the private key', zh: '密码或私钥' } });
 
 /** How to log in. It has the *name* of a secret; the secret itself is in the vault or the secrets file. */
 export const authentication = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.literal('password'), secret: secretName }),
-  z.strictObject({ kind: z.literal('key'), secret: secretName, passphrase: secretName.optional() }),
+  z.strictObject({ kind: z.literal('password'), secret: loginSecret }),
+  z.strictObject({
+    kind: z.literal('key'),
+    secret: loginSecret,
+    passphrase: setting(secretName.optional(), { about: { en: 'the passphrase of the private key', zh: '私钥的口令' } }),
+  }),
   z.strictObject({ kind: z.literal('agent') }),
-  z.strictObject({ kind: z.literal('keyboard-interactive'), secret: secretName.optional() }),
+  z.strictObject({
+    kind: z.literal('keyboard-interactive'),
+    secret: setting(secretName.optional(), {
+      about: {
+        en: 'the answer to the question for a password; you are asked all others',
+        zh: '用于回答密码提问；其他问题会向您询问',
+      },
+    }),
+  }),
 ]);
 export type Authentication = z.infer<typeof authentication>;
 
@@ -43,43 +58,103 @@ export type Authentication = z.infer<typeof authentication>;
  */
 export const become = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('none') }),
-  z.strictObject({ kind: z.literal('sudo'), secret: secretName.optional() }),
-  z.strictObject({ kind: z.literal('su'), secret: secretName }),
+  z.strictObject({
+    kind: z.literal('sudo'),
+    secret: setting(secretName.optional(), {
+      about: { en: 'the password of the user, if sudo asks for it', zh: '用户的密码，仅当 sudo 需要时填写' },
+    }),
+  }),
+  z.strictObject({
+    kind: z.literal('su'),
+    secret: setting(secretName, { about: { en: 'the password of root', zh: 'root 的密码' } }),
+  }),
 ]);
 export type Become = z.infer<typeof become>;
 
-const hop = z.strictObject({ address, port: port.default(22), user, auth: authentication });
+/** @param host what the Chinese texts call it */
+const hop = (host: string) =>
+  z.strictObject({
+    address: setting(address, { about: { en: 'its address', zh: `${host}的地址` } }),
+    port: setting(port.default(22), { about: { en: 'its SSH port', zh: `${host}的 SSH 端口` } }),
+    user: setting(user, { about: { en: 'the user who logs in there', zh: `登录${host}的用户` } }),
+    auth: setting(authentication, { about: { en: 'how', zh: '登录方式' } }),
+  });
+
+/** `{bastion}` stands for the bastion's user, `{user}` and `{host}` for the account and the address of the host. */
+const bastionLogin = z
+  .string(as('bastionLogin'))
+  .regex(/^(?=.*\{host\})([\w.@/#%+=~-]|\{(host|user|bastion)\}){1,200}$/, as('bastionLogin'));
 
 /**
  * A host through which the others are reached. Most forward connections, and the hosts are logged in to through it. With `login` it does that
  * itself: it takes the host and the account from the login name, and `auth` is for the bastion alone.
  */
-export const bastion = hop.extend({
-  /** `{bastion}` stands for the bastion's user, `{user}` and `{host}` for the account and the address of the host. */
-  login: z
-    .string(as('bastionLogin'))
-    .regex(/^(?=.*\{host\})([\w.@/#%+=~-]|\{(host|user|bastion)\}){1,200}$/, as('bastionLogin'))
-    .optional(),
-  /** A host before it, which forwards connections to it. */
-  via: hop.optional(),
+export const bastion = hop('堡垒机').extend({
+  login: setting(bastionLogin.optional(), {
+    about: {
+      en: 'for a bastion that takes the host from the login name: how it wants that name',
+      zh: '用于由登录名指定目标主机的堡垒机：登录名的格式',
+    },
+  }),
+  via: setting(hop('跳板机').optional(), {
+    about: { en: 'a jump host before it, which forwards connections to it', zh: '位于堡垒机之前的跳板机，把连接转发给堡垒机' },
+  }),
 });
 export type Bastion = z.infer<typeof bastion>;
 
 export const access = z.strictObject({
-  user: user.default('root'),
-  auth: authentication,
-  become: become.default({ kind: 'none' }),
-  bastion: bastion.optional(),
+  user: setting(user.default('root'), { about: { en: 'the user who logs in to the hosts', zh: '登录主机的用户' } }),
+  auth: setting(authentication, {
+    about: {
+      en: 'how: with a password, with a private key, with the SSH agent of your computer, or by answering questions',
+      zh: '登录方式：密码、私钥、本机的 SSH agent，或回答主机的提问',
+    },
+  }),
+  become: setting(become.default({ kind: 'none' }), {
+    about: { en: 'how the user becomes root. `none`: it is root already', zh: '如何提权为 root。`none`：本身就是 root' },
+  }),
+  bastion: setting(bastion.optional(), {
+    about: {
+      en: 'a host through which the others are reached: [Sites behind a bastion](handbook/bastions.md)',
+      zh: '连接其他主机所经过的堡垒机，见 [通过堡垒机部署](handbook/bastions.zh-CN.md)',
+    },
+  }),
 });
 export type Access = z.infer<typeof access>;
 
 /** Where the cluster keeps its data: one directory for everything, or a path for each kind. */
 export const storage = z.strictObject({
-  root: path.optional(),
-  etcd: path.optional(),
-  containerd: path.optional(),
-  kubelet: path.optional(),
-  logs: path.optional(),
+  root: setting(path.optional(), {
+    about: {
+      en: 'one directory for all data of the cluster, in place of those below',
+      zh: '集群全部数据的目录，取代以下各默认目录',
+    },
+    form: {
+      label: { en: 'Data directory', zh: '数据目录' },
+      hint: {
+        en: 'One directory for all data, such as a separate disk; empty: the usual places',
+        zh: '所有数据放在同一目录下，例如独立磁盘；留空则使用默认位置',
+      },
+      panel: 'storage',
+      draftField: 'storage.root',
+    },
+  }),
+  etcd: setting(path.optional(), {
+    about: { en: 'the data of etcd', zh: 'etcd 的数据' },
+    form: { label: { en: 'Data of etcd', zh: 'etcd 数据目录' }, draftField: 'storage.etcd' },
+  }),
+  containerd: setting(path.optional(), {
+    about: { en: 'images and containers', zh: '镜像和容器' },
+    form: { label: { en: 'Data of containerd', zh: 'containerd 数据目录' }, draftField: 'storage.containerd' },
+  }),
+  kubelet: setting(path.optional(), {
+    about: { en: 'what pods keep on the node', zh: 'Pod 在节点上的数据' },
+    form: { label: { en: 'Data of kubelet', zh: 'kubelet 数据目录' }, draftField: 'storage.kubelet' },
+  }),
+  logs: setting(path.optional(), {
+    about: { en: 'the logs of pods', zh: 'Pod 的日志' },
+    form: { label: { en: "Pods' logs", zh: 'Pod 日志目录' }, draftField: 'storage.logs' },
+  }),
 });
 export type Storage = z.infer<typeof storage>;
 
@@ -89,33 +164,49 @@ const labelKey = z.string(as('labelKey')).regex(new RegExp(`^([a-z0-9][a-z0-9.-]
 const labelValue = z.string(as('labelValue')).regex(new RegExp(`^(${labelName})?$`), as('labelValue'));
 
 export const taint = z.strictObject({
-  key: labelKey,
-  value: labelValue.default(''),
-  effect: z.enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute']),
+  key: setting(labelKey, { about: { en: 'the key of the taint', zh: '污点的键' } }),
+  value: setting(labelValue.default(''), { about: { en: 'its value', zh: '污点的值' } }),
+  effect: setting(z.enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute']), {
+    about: { en: 'what it does with pods that do not tolerate it', zh: '对没有相应容忍度的 Pod 的作用' },
+  }),
 });
 
 export const role = z.enum(['master', 'worker']);
 export type Role = z.infer<typeof role>;
 
 export const nodeSpec = z.strictObject({
-  /** The node's name in this spec, which events, problems and the journal use. */
-  name: hostname,
-  /** The SSH address. */
-  address,
-  port: port.default(22),
-  /** The address inside the cluster, if it differs from `address` (another network card, NAT). */
-  nodeAddress: address.optional(),
-  /** The network card with `nodeAddress`; detected if it is not given. */
-  interface: interfaceName.optional(),
-  /** A host name to set. Without it the host keeps its own, which becomes its Kubernetes node name. */
-  hostname: hostname.optional(),
-  roles: z.array(role, as('list')).min(1, as('filledList')),
-  labels: z.record(labelKey, labelValue, as('map')).default({}),
-  taints: z.array(taint, as('list')).default([]),
-  /** Replaces the spec's `access` for this node. */
-  access: access.optional(),
+  name: setting(hostname, { about: { en: 'its name for Barque', zh: '节点在 Barque 中的名称' } }),
+  address: setting(address, { about: { en: 'where it is reached by SSH', zh: 'SSH 连接的地址' }, later: 'operators-own' }),
+  port: setting(port.default(22), { about: { en: 'its SSH port', zh: 'SSH 端口' }, later: 'operators-own' }),
+  nodeAddress: setting(address.optional(), {
+    about: { en: 'its address in the cluster, if that is another one', zh: '集群内部使用的地址，仅当与上面不同时填写' },
+  }),
+  interface: setting(interfaceName.optional(), {
+    about: { en: 'the network card with this address; Barque finds it', zh: '该地址所在的网卡，默认自动识别' },
+  }),
+  hostname: setting(hostname.optional(), {
+    about: {
+      en: 'a host name to set. Without it the host keeps its own, which is also its name in Kubernetes',
+      zh: '要设置的主机名。不填则保留主机原有的名称；它也是节点在 Kubernetes 中的名称',
+    },
+  }),
+  roles: setting(z.array(role, as('list')).min(1, as('filledList')), {
+    about: { en: 'what it does; a master can be a worker too', zh: '节点的角色；master 可以同时是 worker' },
+  }),
+  labels: setting(z.record(labelKey, labelValue, as('map')).default({}), {
+    about: { en: 'labels in Kubernetes', zh: 'Kubernetes 标签' },
+    later: 'api',
+  }),
+  taints: setting(z.array(taint, as('list')).default([]), {
+    about: { en: 'taints in Kubernetes', zh: 'Kubernetes 污点' },
+    later: 'api',
+  }),
+  access: setting(access.optional(), {
+    about: { en: 'another login for this node, in place of the common one', zh: '该节点单独的登录方式，取代共用的登录方式' },
+    later: 'operators-own',
+  }),
   /** Merged over the spec's `storage` for this node. */
-  storage: storage.optional(),
+  storage: setting(storage.optional(), { about: { en: 'other directories on this node', zh: '该节点单独的数据目录' } }),
 });
 export type NodeSpec = z.infer<typeof nodeSpec>;
 
@@ -132,12 +223,37 @@ const nodePorts = z
 /** The networks of pods and of services unless others are chosen: kubeadm's and flannel's own. */
 export const defaultNetworks = { podSubnet: '10.244.0.0/16', serviceSubnet: '10.96.0.0/12' } as const;
 
+const networkHint = { en: 'An IPv4 network that is not used at your site', zh: '现场未占用的 IPv4 网段' };
+
 export const network = z.strictObject({
-  podSubnet: cidr.default(defaultNetworks.podSubnet),
-  serviceSubnet: cidr.default(defaultNetworks.serviceSubnet),
-  nodePorts: nodePorts.default('30000-32767'),
-  dnsDomain: dnsName.default('cluster.local'),
-  plugin: networkSchema,
+  podSubnet: setting(cidr.default(defaultNetworks.podSubnet), {
+    about: { en: 'the network of pods; nothing else at the site may use it', zh: 'Pod 网段，不能与现场已有的网段重复' },
+    later: 'never',
+    form: { label: { en: 'Pods', zh: 'Pod 网段' }, hint: networkHint, panel: 'networks', draftField: 'network.podSubnet' },
+  }),
+  serviceSubnet: setting(cidr.default(defaultNetworks.serviceSubnet), {
+    about: { en: 'the network of services; nothing else at the site may use it', zh: 'Service 网段，不能与现场已有的网段重复' },
+    later: 'never',
+    form: {
+      label: { en: 'Services', zh: 'Service 网段' },
+      hint: networkHint,
+      panel: 'networks',
+      draftField: 'network.serviceSubnet',
+    },
+  }),
+  nodePorts: setting(nodePorts.default('30000-32767'), {
+    about: { en: 'the ports for services of the type NodePort', zh: 'NodePort 类型的 Service 使用的端口' },
+    later: 'reconfigure',
+    form: { label: { en: 'NodePort range', zh: 'NodePort 范围' }, draftField: 'network.nodePorts' },
+  }),
+  dnsDomain: setting(dnsName.default('cluster.local'), {
+    about: { en: 'the DNS domain of services', zh: 'Service 的 DNS 域名' },
+    later: 'never',
+    form: { label: { en: 'DNS domain', zh: 'DNS 域' }, draftField: 'network.dnsDomain' },
+  }),
+  plugin: setting(networkSchema, {
+    about: { en: 'the pod network; `manifest` is one of your own', zh: 'Pod 网络；`manifest` 为使用自己的清单' },
+  }),
 });
 
 /**
@@ -152,101 +268,362 @@ const days = z.int(as('days')).min(1, as('days')).max(36_500, as('days'));
 export const keyAlgorithm = z.enum(['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384']);
 export type KeyAlgorithm = z.infer<typeof keyAlgorithm>;
 
+const parentAuthority = z.strictObject({
+  certificate: setting(certificatePem, {
+    about: { en: 'its certificate, with those above it', zh: '企业 CA 的证书，含其上级证书' },
+  }),
+  secret: setting(secretName, {
+    about: { en: 'its private key, which is needed once', zh: '企业 CA 的私钥，只需使用一次' },
+    later: 'operators-own',
+  }),
+  passphrase: setting(secretName.optional(), {
+    about: { en: 'the passphrase of this key', zh: '该私钥的口令' },
+    later: 'operators-own',
+  }),
+});
+
 export const certificates = z.strictObject({
-  /** For every key of the cluster, whether Barque or kubeadm on the nodes makes it. */
-  algorithm: keyAlgorithm.default('rsa-2048'),
+  algorithm: setting(keyAlgorithm.default('rsa-2048'), {
+    about: {
+      en: 'the type of all keys; with rsa-2048, the short-lived key for a join is ecdsa-p256',
+      zh: '全部密钥的类型；选用 rsa-2048 时，节点加入所用的短期密钥为 ecdsa-p256',
+    },
+    later: 'never',
+    form: { label: { en: 'Key algorithm', zh: '密钥算法' }, draftField: 'certificates.algorithm' },
+  }),
   /** In days from when a certificate is made. No leaf certificate is valid longer than its CA. */
-  validity: z.strictObject({ authorities: days.default(3650), leaves: days.default(365) }).prefault({}),
-  /** Whether the masters renew their own certificates, one after the other, when a third of the time is left. */
-  autoRenew: z.boolean().optional(),
-  /** The company's CA, which signs the cluster's CAs. Its key is needed once, when they are made. */
-  parent: z
+  validity: z
     .strictObject({
-      /** The certificate of the company's CA, PEM, optionally followed by those above it. */
-      certificate: certificatePem,
-      /** The name of the secret with its private key, PEM. */
-      secret: secretName,
-      /** The name of the secret with the passphrase of an encrypted key. */
-      passphrase: secretName.optional(),
+      authorities: setting(days.default(3650), {
+        about: { en: 'how long the CAs are valid', zh: 'CA 的有效期' },
+        later: 'never',
+        form: {
+          label: { en: 'CAs are valid for (days)', zh: 'CA 有效期（天）' },
+          hint: {
+            en: 'A CA cannot be renewed: when it expires, the cluster stops working',
+            zh: 'CA 无法续期：CA 到期，集群即不可用',
+          },
+          draftField: 'certificates.authorities',
+        },
+      }),
+      leaves: setting(days.default(365), {
+        about: {
+          en: 'how long all other certificates are valid, from the next renewal on',
+          zh: '其他证书的有效期，从下一次续期起生效',
+        },
+        later: 'reconfigure',
+        form: {
+          label: { en: 'Certificates are valid for (days)', zh: '证书有效期（天）' },
+          hint: { en: 'Renewed one master at a time while the cluster is in use', zh: '逐台 master 续期，期间集群持续可用' },
+          draftField: 'certificates.leaves',
+        },
+      }),
     })
-    .optional(),
+    .prefault({}),
+  autoRenew: setting(z.boolean().optional(), {
+    about: {
+      en: 'whether the masters [renew their certificates by themselves](handbook/operations.md#certificates-that-renew-themselves)',
+      zh: 'master 是否[自动续期证书](handbook/operations.zh-CN.md#证书自动续期)',
+    },
+    later: 'deploy',
+    form: {
+      label: { en: 'The masters renew their certificates by themselves', zh: 'master 自动续期证书' },
+      hint: {
+        en: 'At night, one after the other, when a third of the time is left. For this they keep the key of etcd’s CA. Your own kubeconfig still has to be renewed here. Not with strict hardening.',
+        zh: '有效期剩余三分之一时，在夜间逐台续期。为此 master 会保存 etcd CA 的私钥。您自己的 kubeconfig 仍需在此续期。不能与严格加固同时使用。',
+      },
+      panel: 'validity',
+      draftField: 'autoRenew',
+    },
+  }),
+  parent: setting(parentAuthority.optional(), {
+    about: { en: "a company's CA that signs those of the cluster", zh: '为集群 CA 签发证书的企业 CA' },
+    later: 'never',
+  }),
 });
 export type CertificatesSpec = z.infer<typeof certificates>;
 
 /** Snapshots of etcd that the masters make by themselves, in turns. They stay on the master that made them, readable by root only. */
 export const backup = z.strictObject({
-  /** From one snapshot to the next; counted from midnight UTC. */
-  interval: z.enum(['1h', '2h', '3h', '4h', '6h', '8h', '12h', '24h']).default('6h'),
-  /** How many snapshots each master keeps; older ones are deleted. */
-  retention: z.int(as('count')).min(1, as('count')).max(1000, as('count')).default(14),
+  interval: setting(z.enum(['1h', '2h', '3h', '4h', '6h', '8h', '12h', '24h']).default('6h'), {
+    about: { en: 'the time from one to the next, counted from midnight UTC', zh: '备份间隔，从 UTC 零点起算' },
+  }),
+  retention: setting(z.int(as('count')).min(1, as('count')).max(1000, as('count')).default(14), {
+    about: { en: 'how many each master keeps', zh: '每台 master 保留的份数' },
+  }),
 });
 export type BackupSpec = z.infer<typeof backup>;
 
-const merge = z.record(z.string(), json, as('map')).default({});
+const etcd = z.strictObject({
+  topology: setting(z.enum(['external', 'stacked']).default('external'), {
+    about: {
+      en: '`external`: a service of the masters; `stacked`: a static pod of kubeadm on them',
+      zh: '`external`：作为 master 上的服务运行；`stacked`：作为 kubeadm 的静态 Pod 在 master 上运行',
+    },
+    later: 'never',
+    form: {
+      label: { en: 'etcd runs', zh: 'etcd 运行方式' },
+      choiceLabels: {
+        external: { en: 'as a service of the host', zh: '主机上的服务' },
+        stacked: { en: 'as a static pod of kubeadm', zh: 'kubeadm 的静态 Pod' },
+      },
+      draftField: 'etcd',
+    },
+  }),
+  extraSans: setting(z.array(addressOrName, as('list')).default([]), {
+    about: { en: 'more names and addresses in the certificates of its members', zh: '成员证书中额外的名称和地址' },
+    later: 'reconfigure',
+    form: {
+      label: { en: 'Additional SANs of etcd', zh: 'etcd 证书的附加 SAN' },
+      hint: {
+        en: 'Names and addresses in the certificates of its members besides their own, separated by commas',
+        zh: '除 etcd 成员自身以外写入证书的域名和 IP，以逗号分隔',
+      },
+      draftField: 'etcdSans',
+    },
+  }),
+  files: setting(z.enum(['standard', 'classic']).default('standard'), {
+    about: {
+      en: '`classic`: the files of an external etcd have the names that older programs of a site may expect, such as `/etc/kubernetes/pki/etcd/server.pem`; `kubeadm reset` deletes them',
+      zh: '`classic`：外部 etcd 的文件使用现场旧程序可能需要的名称，例如 `/etc/kubernetes/pki/etcd/server.pem`；`kubeadm reset` 会删除这些文件',
+    },
+    later: 'never',
+  }),
+  quota: setting(quota.optional(), {
+    about: {
+      en: 'the size of its database at which etcd refuses writes; without it a new cluster gets `8Gi`, and an existing one keeps its quota',
+      zh: 'etcd 数据库达到该大小后拒绝写入；未设置时新集群为 `8Gi`，已有集群保持原配额',
+    },
+    later: 'reconfigure',
+  }),
+});
 
-export const clusterSpec = z.strictObject({
-  apiVersion: z.literal('barque/v1'),
-  kind: z.literal('Cluster'),
-  name: clusterName.default('kubernetes'),
-  kubernetes: z.strictObject({ version: semver }),
-  arch: arch.default('amd64'),
-  etcd: z
+const anyMap = z.record(z.string(), json, as('map')).default({});
+
+const merge = z.strictObject({
+  containerd: setting(anyMap, {
+    about: { en: "settings of your own for containerd's configuration", zh: '合并到 containerd 配置中的自定义设置' },
+    later: 'deploy',
+    // containerd would begin without the images and containers that it has
+    laterInside: {
+      root: 'not-yet',
+      state: 'not-yet',
+      grpc: 'not-yet',
+      'plugins.io.containerd.cri.v1.images.snapshotter': 'not-yet',
+    },
+  }),
+  kubeadm: z
     .strictObject({
-      topology: z.enum(['external', 'stacked']).default('external'),
-      /** Additional names and addresses in the members' certificates. */
-      extraSans: z.array(addressOrName, as('list')).default([]),
-      /**
-       * The file names of an external etcd. `classic`: /etc/kubernetes/pki/etcd/ca.pem, server.pem, server-key.pem and so on, and
-       * /etc/etcd.env with PEER_NAME and PRIVATE_IP, for sites with programs that expect them; `kubeadm reset` deletes them.
-       */
-      files: z.enum(['standard', 'classic']).default('standard'),
-      /** The size at which a member's database takes no more writes. Without it a new cluster gets 8Gi, and an existing one keeps its own. */
-      quota: quota.optional(),
-    })
-    .prefault({}),
-  endpoint,
-  network: network.prefault({}),
-  access,
-  nodes: z.array(nodeSpec, as('list')).min(1, as('filledList')),
-  storage: storage.default({}),
-  time: time.schema,
-  registry: registry.optional(),
-  /** The container runtime; the usual one by default. */
-  runtime: runtimeSchema.optional(),
-  packages: packages.schema,
-  /** How much is taken away that an attacker could use. Without it a new cluster gets `standard`, and an existing one stays as it is. */
-  hardening: hardeningSchema.optional(),
-  apiServer: z.strictObject({ extraSans: z.array(addressOrName, as('list')).default([]) }).prefault({}),
-  certificates: certificates.prefault({}),
-  backup: backup.optional(),
-  /**
-   * What the cluster gets from the bundle once it stands, in this order: manifests and Helm charts. One that is no longer listed stays in the
-   * cluster.
-   */
-  applications: z.array(applicationSchema, as('list')).default([]),
-  /**
-   * How files get to the hosts: from the operator's machine to each, or once over the operator's line and then from node to node.
-   * `auto` transfers from node to node if that saves at least half a minute at the measured speed of the line.
-   */
-  distribution: z.enum(['auto', 'chain', 'direct']).default('auto'),
-  /**
-   * What is done with firewalls that run on the hosts. `manage`: they let the cluster's traffic through, and nothing else is changed in
-   * them. `leave`: whoever looks after them does that; `barque ports` lists what is needed.
-   */
-  firewall: z.enum(['manage', 'leave']).default('manage'),
-  /** `keep`: SELinux stays as it is, and Barque's files get the labels of the host's policy. `permissive`: it stops enforcing. */
-  selinux: z.enum(['keep', 'permissive']).default('keep'),
-  /** What is done with a new host that has the machine-id of another node. `renew`: it gets one of its own. */
-  clones: z.enum(['refuse', 'renew']).default('refuse'),
-  /** Whether root on every node may log in to every other node by SSH without a password, for manual administration. */
-  mutualTrust: z.boolean().default(false),
-  /** The site's own settings, merged last into the files that Barque writes. */
-  merge: z
-    .strictObject({
-      containerd: merge,
-      kubeadm: z.strictObject({ init: merge, cluster: merge, join: merge, kubelet: merge, kubeProxy: merge }).prefault({}),
+      init: setting(anyMap, {
+        about: {
+          en: "settings of your own for kubeadm's InitConfiguration",
+          zh: '合并到 kubeadm 的 InitConfiguration 中的自定义设置',
+        },
+      }),
+      cluster: setting(anyMap, {
+        about: {
+          en: 'the same for its ClusterConfiguration; `apiServer`, `controllerManager` and `scheduler` can be changed later',
+          zh: '合并到其 ClusterConfiguration 中；之后可以更改 `apiServer`、`controllerManager` 和 `scheduler`',
+        },
+        laterInside: {
+          apiServer: 'reconfigure',
+          controllerManager: 'reconfigure',
+          scheduler: 'reconfigure',
+          // Barque makes this certificate, from both lists
+          'apiServer.certSANs': { with: 'apiServer.extraSans' },
+          'etcd.local.extraArgs.quota-backend-bytes': { with: 'etcd.quota' },
+        },
+      }),
+      join: setting(anyMap, {
+        about: { en: 'the same for its JoinConfiguration', zh: '合并到其 JoinConfiguration 中的自定义设置' },
+      }),
+      kubelet: setting(anyMap, {
+        about: { en: 'settings of your own for the KubeletConfiguration', zh: '合并到 KubeletConfiguration 中的自定义设置' },
+        later: 'reconfigure',
+        // the kubelet does not start with what it has noted under another policy
+        laterInside: { cpuManagerPolicy: 'not-yet', memoryManagerPolicy: 'not-yet' },
+      }),
+      kubeProxy: setting(anyMap, {
+        about: { en: 'settings of your own for the KubeProxyConfiguration', zh: '合并到 KubeProxyConfiguration 中的自定义设置' },
+        later: 'reconfigure',
+      }),
     })
     .prefault({}),
 });
+
+const application = setting(applicationSchema, {
+  about: { en: 'a Helm chart, a manifest, or an add-on by its name', zh: 'Helm chart、清单，或按名称指定的附加组件' },
+});
+
+export const clusterSpec = z.strictObject({
+  apiVersion: setting(z.literal('barque/v1'), { about: { en: 'the format of this file', zh: '配置文件的格式版本' } }),
+  kind: setting(z.literal('Cluster'), { about: { en: 'what it describes', zh: '配置文件描述的对象' } }),
+  name: setting(clusterName.default('kubernetes'), {
+    about: { en: 'the name of the cluster, and of its workspace', zh: '集群名称，也是工作区的名称' },
+    later: 'never',
+  }),
+  kubernetes: z.strictObject({
+    version: setting(semver, {
+      about: { en: 'the version of Kubernetes; the bundle must have it', zh: 'Kubernetes 版本，必须与离线包一致' },
+    }),
+  }),
+  arch: setting(arch.default('amd64'), {
+    about: {
+      en: 'the architecture that is assumed while no host is known; each node gets the programs for its own',
+      zh: '尚未获知主机信息时假定的架构；各节点按自身架构获得程序',
+    },
+    later: 'never',
+  }),
+  etcd: etcd.prefault({}),
+  endpoint: setting(endpoint, {
+    about: {
+      en: 'what keeps the API reachable: a virtual address, a load balancer of yours, or one on every worker',
+      zh: 'API 的高可用方式：虚拟地址、已有的负载均衡，或每台 worker 上的负载均衡',
+    },
+  }),
+  network: network.prefault({}),
+  access,
+  nodes: setting(z.array(nodeSpec, as('list')).min(1, as('filledList')), {
+    about: {
+      en: 'the nodes. A new entry joins with the next `barque apply`; `barque node remove` removes one',
+      zh: '节点列表。新增的节点在下一次 `barque apply` 时加入；移除节点使用 `barque node remove`',
+    },
+  }),
+  storage: storage.default({}),
+  time: setting(time.schema, {
+    about: {
+      en: 'what sets the clocks: NTP servers, the first master, or whatever the hosts have already',
+      zh: '时间来源：NTP 服务器、第一台 master，或保持主机现有的设置',
+    },
+    later: 'deploy',
+  }),
+  registry: setting(registry.optional(), {
+    about: { en: 'a registry that the nodes ask first for every image', zh: '节点拉取镜像时优先访问的镜像仓库' },
+    aboutKind: {
+      en: '`cluster`: on the masters, with all images of the bundle; `external`: your own',
+      zh: '`cluster`：部署在 master 上，提供离线包中的全部镜像；`external`：已有的镜像仓库',
+    },
+    later: 'deploy',
+  }),
+  runtime: setting(runtimeSchema.optional(), {
+    about: { en: 'the container runtime', zh: '容器运行时' },
+    aboutKind: { en: 'which one', zh: '容器运行时的类型' },
+  }),
+  packages: setting(packages.schema, {
+    about: { en: 'OS packages of the bundle that every node gets', zh: '每个节点都要安装的操作系统软件包，来自离线包' },
+    later: 'deploy',
+  }),
+  /** Without it a new cluster gets `standard`, and an existing one stays as it is. */
+  hardening: setting(hardeningSchema.optional(), {
+    about: {
+      en: 'how much is taken away that an attacker could use: [Hardening](handbook/security.md#hardening)',
+      zh: '加固级别，见 [加固](handbook/security.zh-CN.md#加固)',
+    },
+    later: 'reconfigure',
+  }),
+  apiServer: z
+    .strictObject({
+      extraSans: setting(z.array(addressOrName, as('list')).default([]), {
+        about: { en: 'more names and addresses in the certificate of the API', zh: 'API 证书中额外的名称和地址' },
+        later: 'reconfigure',
+        form: {
+          label: { en: 'Additional SANs of the API server', zh: 'API server 证书的附加 SAN' },
+          hint: {
+            en: 'Names and addresses in its certificate besides those of the masters and the endpoint, separated by commas',
+            zh: '除 master 和端点以外写入证书的域名和 IP，以逗号分隔',
+          },
+          draftField: 'extraSans',
+        },
+      }),
+    })
+    .prefault({}),
+  certificates: certificates.prefault({}),
+  backup: setting(backup.optional(), {
+    about: { en: 'backups of etcd that the masters make by themselves', zh: 'master 自动进行的 etcd 备份' },
+    later: 'deploy',
+  }),
+  /** One that is no longer listed stays in the cluster. */
+  applications: setting(z.array(application, as('list')).default([]), {
+    about: {
+      en: 'what the cluster gets from the bundle, in this order: [Applications](handbook/operations.md#applications)',
+      zh: '从离线包部署到集群的应用，按所列顺序进行，见 [应用](handbook/operations.zh-CN.md#应用)',
+    },
+    later: 'deploy',
+  }),
+  /** `auto` transfers from node to node if that saves at least half a minute at the measured speed of the line. */
+  distribution: setting(z.enum(['auto', 'chain', 'direct']).default('auto'), {
+    about: {
+      en: 'how files get to the hosts: from your computer to each (`direct`), from node to node (`chain`), or whichever is faster',
+      zh: '文件的传输方式：从您的电脑直接发给每台主机（`direct`），或在节点之间依次传递（`chain`）；`auto` 自动选择较快的方式',
+    },
+    later: 'operators-own',
+  }),
+  firewall: setting(z.enum(['manage', 'leave']).default('manage'), {
+    about: {
+      en: '`manage`: firewalls on the hosts let through what the cluster needs; `leave`: you see to that, by the list of `barque ports`',
+      zh: '`manage`：在主机防火墙上放行集群所需的流量；`leave`：由您按 `barque ports` 的清单自行放行',
+    },
+    later: 'deploy',
+    form: {
+      label: { en: 'Open the firewalls of the hosts for the cluster', zh: '在主机防火墙中放行集群所需的连接' },
+      hint: {
+        en: 'Only for the connections that it needs, and without a reload. Otherwise somebody else must open them before the deployment.',
+        zh: '只放行所需的连接，不重载防火墙。如果不选，请在部署前由相关人员放行。',
+      },
+      checked: 'manage',
+    },
+  }),
+  selinux: setting(z.enum(['keep', 'permissive']).default('keep'), {
+    about: {
+      en: '`keep`: SELinux stays as it is, and files get the labels of its policy; `permissive`: it is set to permissive. Neither was tried on a host with SELinux',
+      zh: '`keep`：SELinux 保持现状，文件按其策略打标签；`permissive`：设为宽容模式。两者均未在启用 SELinux 的主机上验证',
+    },
+    later: 'deploy',
+    form: {
+      label: { en: 'Set SELinux to permissive', zh: '将 SELinux 设为宽容模式' },
+      hint: {
+        en: 'Otherwise it stays as it is, and files get the labels of its policy. Neither was tried on a host with SELinux.',
+        zh: '如果不选，SELinux 保持现状，文件按其策略打标签。两者均未在启用 SELinux 的主机上验证。',
+      },
+      checked: 'permissive',
+    },
+  }),
+  clones: setting(z.enum(['refuse', 'renew']).default('refuse'), {
+    about: {
+      en: 'a new host with the machine-id of another node: `refuse` makes it a blocker, `renew` gives it a new one',
+      zh: '新主机的 machine-id 与其他节点相同时：`refuse` 视为阻断项，`renew` 为其重新生成',
+    },
+    later: 'operators-own',
+    form: {
+      label: { en: 'Give cloned hosts a new machine-id', zh: '为克隆的主机重新生成 machine-id' },
+      hint: {
+        en: 'Addresses from DHCP, MAC addresses of bonds and licences may depend on it.',
+        zh: 'DHCP 分配的地址、bond 的 MAC 地址和软件许可可能依赖于它。',
+      },
+      checked: 'renew',
+    },
+  }),
+  mutualTrust: setting(z.boolean().default(false), {
+    about: { en: 'whether root on every node may log in to the others by SSH', zh: '是否允许各节点上的 root 通过 SSH 互相登录' },
+    later: 'deploy',
+    form: {
+      label: { en: 'Allow root to log in between nodes over SSH', zh: '节点之间配置 root SSH 互信' },
+      hint: {
+        en: 'For manual administration. Root on one node is then root on all of them. The cluster does not need it.',
+        zh: '供手工运维使用。启用后，任一节点的 root 都能登录所有节点；集群本身不需要。',
+      },
+    },
+  }),
+  /** The site's own settings, merged last into the files that Barque writes. */
+  merge: merge.prefault({}),
+});
 /** What the operator wants. It never contains secrets, only their names. */
 export type ClusterSpec = z.infer<typeof clusterSpec>;
+
+type Paths<T> = T extends readonly unknown[] | string | number | boolean | undefined
+  ? never
+  : string extends keyof T
+    ? string
+    : { [Key in keyof T & string]-?: Key | `${Key}.${Paths<T[Key]>}` }[keyof T & string];
+/** The path of a setting in the spec or in a node: `network.nodePorts`, `labels`. */
+export type SettingPath = Paths<ClusterSpec> | Paths<NodeSpec>;

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { unwrapped } from '../model/setting.ts';
 
 /** The keys that the schema allows in the map at `path`; the present value decides between alternatives. */
 export function allowedKeys(schema: z.core.$ZodType, value: unknown, path: readonly PropertyKey[]): readonly string[] {
@@ -43,9 +44,3 @@ export const valueAt = (value: unknown, path: readonly PropertyKey[]): unknown =
 
 const property = (value: unknown, key: PropertyKey): unknown =>
   typeof value === 'object' && value !== null && Object.hasOwn(value, key) ? Reflect.get(value, key) : undefined;
-
-function unwrapped(schema: z.core.$ZodType): z.core.$ZodType {
-  return schema instanceof z.ZodOptional || schema instanceof z.ZodDefault || schema instanceof z.ZodPrefault
-    ? unwrapped(schema.unwrap())
-    : schema;
-}

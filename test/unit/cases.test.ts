@@ -8,6 +8,7 @@ import { told } from '../../shared/import/told.fixture.ts';
 import type { HostFacts } from '../../shared/model/facts.ts';
 import { planSite } from '../../shared/planner/plan.ts';
 import { type Problem, ProblemError } from '../../shared/problems/problem.ts';
+import { clusterSpec } from '../../shared/schema/cluster-spec.ts';
 import { siteOf } from '../../shared/site/site.ts';
 import { card, type Change, siteWith } from '../fixtures/findings.ts';
 import { bundleOf, clusterUid, factsOf, specOf } from '../fixtures/site.ts';
@@ -15,7 +16,10 @@ import { bundleOf, clusterUid, factsOf, specOf } from '../fixtures/site.ts';
 const top = 'test/fixtures/cases';
 const casesIn = (folder: string) => readdirSync(`${top}/${folder}`).map((name) => `${folder}/${name}`);
 
-const lineOf = ({ code, host, params }: Problem) => [code, host ?? [], ...Object.values(params)].flat().join(' ');
+/** Abbreviated, so that a new setting changes no record. */
+const specKeys = Object.keys(clusterSpec.shape).join(' ');
+const lineOf = ({ code, host, params }: Problem) =>
+  [code, host ?? [], ...Object.values(params)].flat().join(' ').replace(specKeys, '(all keys of a spec)');
 function refusalOf(error: unknown): string[] {
   if (error instanceof ProblemError) return error.problems.map(lineOf);
   throw error;

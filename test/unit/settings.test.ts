@@ -26,3 +26,8 @@ test('a setting is named the way its field is labelled, in both languages', () =
   expect(Object.keys(en)).toEqual(Object.keys(zh));
   for (const { label } of [...Object.values(en), ...Object.values(zh)]) expect(label.every((part) => part !== '')).toBe(true);
 });
+
+test('a setting of etcd without a field leads to the further settings, not to the topology', () => {
+  expect(settingNamed('etcd.quota', 'en')?.field).toBe('more');
+  expect(settingNamed('etcd.topology', 'en')?.field).toBe('etcd');
+});

@@ -11,6 +11,7 @@ import { events, report } from '../../shared/report/report.fixture.ts';
 import { reportText } from '../../shared/report/report.ts';
 import { reduce } from '../../shared/run/reduce.ts';
 import { initialRunState } from '../../shared/run/state.ts';
+import { formFields } from '../../shared/schema/form-fields.ts';
 
 /** Words of the command line: its name with a command, its options, its ways to pass a secret, variables of the environment. */
 const commandLine = new RegExp(
@@ -48,7 +49,10 @@ const isDictionary = (value: unknown): value is Readonly<Record<Language, unknow
   typeof value === 'object' && value !== null && 'en' in value && 'zh' in value;
 const names = (await readdir('renderer/locales')).filter((name) => /^[a-z-]+\.ts$/.test(name)).map((name) => name.slice(0, -3));
 const modules = await Promise.all(names.map(async (name): Promise<unknown> => import(`../../renderer/locales/${name}.ts`)));
-const dictionaries = modules.flatMap((module) => Object.values(Object(module) as object).filter(isDictionary));
+const dictionaries = [
+  ...modules.flatMap((module) => Object.values(Object(module) as object).filter(isDictionary)),
+  ...formFields.flatMap(({ label, hint, choiceLabels = {} }) => [label, hint ?? [], Object.values(choiceLabels)].flat()),
+];
 
 describe('the texts of the interface', () => {
   const textsOf = (language: Language) => dictionaries.flatMap((dictionary) => textsIn(dictionary[language]));

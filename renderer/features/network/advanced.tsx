@@ -1,23 +1,36 @@
 import { choiceOf, endpointChoices, networkChoices } from '../../../shared/components/chosen.ts';
 import { ComponentFields } from './component-fields.tsx';
-import { Checkbox, Select, Textarea } from '@mantine/core';
+import { Select, Textarea } from '@mantine/core';
 import { useState } from 'react';
 import { plainPath } from '../../../shared/draft/lists.ts';
-import { keyAlgorithm } from '../../../shared/schema/cluster-spec.ts';
+import type { SettingPath } from '../../../shared/schema/cluster-spec.ts';
+import { fieldsIn, formField } from '../../../shared/schema/form-fields.ts';
 import { explainInWindow } from '../../../shared/problems/problem.ts';
-import { defaultStorage } from '../../../shared/spec/resolve.ts';
+import { resolveStorage } from '../../../shared/spec/resolve.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
 import type { DraftEditing } from './draft-editing.ts';
-import { DraftText } from './draft-text.tsx';
-import { fieldError } from './field-error.ts';
 import { isAdvanced } from './of-network.ts';
 import { ParentAuthority } from './parent-authority.tsx';
+import { isCheckbox, SettingField, SettingFields } from './setting-field.tsx';
 import { useFixed } from './use-fixed.ts';
 
-const algorithms = keyAlgorithm.options;
-const topologies = ['external', 'stacked'] as const;
-const paths = ['etcd', 'containerd', 'kubelet', 'logs'] as const;
+const fieldsAt = (...paths: readonly SettingPath[]) => paths.map(formField);
+
+// The settings that have a place of their own on the panel. All others follow in the order of the schema.
+const beforePodNetwork = fieldsAt(
+  'apiServer.extraSans',
+  'etcd.extraSans',
+  'certificates.algorithm',
+  'certificates.validity.authorities',
+  'certificates.validity.leaves',
+  'network.nodePorts',
+  'network.dnsDomain',
+);
+const afterPodNetwork = fieldsAt('etcd.topology');
+const firstCheckboxes = fieldsAt('mutualTrust');
+const others = fieldsIn().filter((field) => ![...beforePodNetwork, ...afterPodNetwork, ...firstCheckboxes].includes(field));
+const [inputs, checkboxes] = [others.filter((field) => !isCheckbox(field)), [...firstCheckboxes, ...others.filter(isCheckbox)]];
 
 /** An example setting for each file that can be merged into. */
 const mergeExample = `merge:
@@ -28,16 +41,16 @@ const mergeExample = `merge:
 /**
  * Settings that most sites do not change: names and validity of certificates, ports, paths, and settings without their own field.
  */
-export function Advanced({ draft, edit, wrong }: DraftEditing) {
+export function Advanced(editing: DraftEditing) {
+  const { draft, edit, wrong } = editing;
   const words = useWords(networkWords);
   const language = useLanguage();
-  const certificates = draft.certificates ?? { algorithm: '', authorities: '', leaves: '' };
-  const certify = (change: Partial<typeof certificates>) =>
-    edit((held) => ({ ...held, certificates: { ...certificates, ...change } }));
   const network = (change: Readonly<Record<string, string>>) =>
     edit((held) => ({ ...held, network: { ...held.network, ...change } }));
   const podNetwork = choiceOf(networkChoices, draft.podNetwork);
   const root = plainPath(draft.storage.root);
+  const usualStorage = resolveStorage({ storage: root === '' ? {} : { root } });
+  const directories = new Map(Object.entries({ ...usualStorage }).map(([key, path]) => [`storage.${key}`, path]));
   const more = wrong.get('more')?.[0];
   const fixed = useFixed();
   const amiss = [...wrong.keys()].some(isAdvanced);
@@ -52,65 +65,7 @@ export function Advanced({ draft, edit, wrong }: DraftEditing) {
     <details className="disclosure panel advanced" open={opened} onToggle={({ currentTarget: { open } }) => setOpened(open)}>
       <summary>{words.advanced}</summary>
       <div className="fields pairs">
-        <DraftText
-          label={words.extraSans}
-          hint={words.extraSansHint}
-          value={draft.extraSans}
-          wrong={wrong}
-          at="extraSans"
-          change={(extraSans) => edit((held) => ({ ...held, extraSans }))}
-        />
-        <DraftText
-          label={words.etcdSans}
-          hint={words.etcdSansHint}
-          value={draft.etcdSans ?? ''}
-          wrong={wrong}
-          at="etcdSans"
-          change={(etcdSans) => edit((held) => ({ ...held, etcdSans }))}
-        />
-        <Select
-          label={words.algorithm}
-          data-field="certificates.algorithm"
-          value={certificates.algorithm === '' ? 'rsa-2048' : certificates.algorithm}
-          data={[...algorithms]}
-          error={fieldError(wrong, 'certificates.algorithm', language)}
-          onChange={(algorithm) => certify({ algorithm: algorithm === 'rsa-2048' ? '' : (algorithm ?? '') })}
-          {...fixed('certificates.algorithm')}
-        />
-        <DraftText
-          label={words.authorities}
-          hint={words.authoritiesHint}
-          usual="3650"
-          value={certificates.authorities}
-          wrong={wrong}
-          at="certificates.authorities"
-          change={(authorities) => certify({ authorities })}
-        />
-        <DraftText
-          label={words.leaves}
-          hint={words.leavesHint}
-          usual="365"
-          value={certificates.leaves}
-          wrong={wrong}
-          at="certificates.leaves"
-          change={(leaves) => certify({ leaves })}
-        />
-        <DraftText
-          label={words.nodePorts}
-          usual="30000-32767"
-          value={draft.network.nodePorts}
-          wrong={wrong}
-          at="network.nodePorts"
-          change={(nodePorts) => network({ nodePorts })}
-        />
-        <DraftText
-          label={words.dnsDomain}
-          usual="cluster.local"
-          value={draft.network.dnsDomain}
-          wrong={wrong}
-          at="network.dnsDomain"
-          change={(dnsDomain) => network({ dnsDomain })}
-        />
+        <SettingFields fields={beforePodNetwork} {...editing} />
         {networkChoices.length > 1 && (
           <Select
             label={words.podNetwork}
@@ -132,15 +87,7 @@ export function Advanced({ draft, edit, wrong }: DraftEditing) {
             change={(key, to) => network({ [key]: to })}
           />
         ))}
-        <Select
-          label={words.etcd}
-          data-field="etcd"
-          value={draft.etcd}
-          data={topologies.map((value) => ({ value, label: words.topologies[value] }))}
-          error={fieldError(wrong, 'etcd', language)}
-          onChange={(value) => edit((held) => ({ ...held, etcd: topologies.find((t) => t === value) ?? 'external' }))}
-          {...fixed('etcd.topology')}
-        />
+        <SettingFields fields={afterPodNetwork} {...editing} />
         <ComponentFields
           component={choiceOf(endpointChoices, draft.endpoint.kind)}
           advanced
@@ -149,47 +96,12 @@ export function Advanced({ draft, edit, wrong }: DraftEditing) {
           at="endpoint"
           change={(key, to) => edit((held) => ({ ...held, endpoint: { ...held.endpoint, [key]: to } }))}
         />
-        {paths.map((path) => (
-          <DraftText
-            key={path}
-            label={words.paths[path]}
-            usual={root === '' ? defaultStorage[path] : `${root}/${path === 'logs' ? 'log/pods' : path}`}
-            value={draft.storage[path]}
-            wrong={wrong}
-            at={`storage.${path}`}
-            change={(to) => edit((held) => ({ ...held, storage: { ...held.storage, [path]: to } }))}
-          />
+        {inputs.map((field) => (
+          <SettingField key={field.path} field={field} usual={directories.get(field.path)} {...editing} />
         ))}
       </div>
       <ParentAuthority draft={draft} edit={edit} wrong={wrong} />
-      <Checkbox
-        label={words.mutualTrust}
-        data-field="mutualTrust"
-        description={words.mutualTrustHint}
-        checked={draft.mutualTrust ?? false}
-        onChange={({ currentTarget: { checked } }) => edit((held) => ({ ...held, mutualTrust: checked }))}
-      />
-      <Checkbox
-        data-field="firewall"
-        label={words.firewall}
-        description={words.firewallHint}
-        checked={draft.firewall !== 'leave'}
-        onChange={({ currentTarget: { checked } }) => edit((held) => ({ ...held, firewall: checked ? 'manage' : 'leave' }))}
-      />
-      <Checkbox
-        data-field="selinux"
-        label={words.selinux}
-        description={words.selinuxHint}
-        checked={draft.selinux === 'permissive'}
-        onChange={({ currentTarget: { checked } }) => edit((held) => ({ ...held, selinux: checked ? 'permissive' : 'keep' }))}
-      />
-      <Checkbox
-        data-field="clones"
-        label={words.clones}
-        description={words.clonesHint}
-        checked={draft.clones === 'renew'}
-        onChange={({ currentTarget: { checked } }) => edit((held) => ({ ...held, clones: checked ? 'renew' : 'refuse' }))}
-      />
+      <SettingFields fields={checkboxes} {...editing} />
       <Textarea
         label={words.more}
         data-field="more"

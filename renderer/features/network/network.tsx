@@ -11,6 +11,7 @@ import type { DraftSpec } from '../../../shared/draft/spec.ts';
 import { cidr } from '../../../shared/model/scalars.ts';
 import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
 import { defaultNetworks } from '../../../shared/schema/cluster-spec.ts';
+import { fieldsIn } from '../../../shared/schema/form-fields.ts';
 import { drawnDraft } from '../../../shared/topology/draft.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
@@ -34,6 +35,7 @@ import { isOfNetwork } from './of-network.ts';
 import { Registry } from './registry.tsx';
 import { ScheduledBackup } from './scheduled-backup.tsx';
 import { SaveRequests } from './save-requests.tsx';
+import { SettingFields } from './setting-field.tsx';
 import { Validity } from './validity.tsx';
 import { useFixed } from './use-fixed.ts';
 
@@ -52,7 +54,7 @@ export function Network() {
   const { made, wrong } = useDraftSpec();
   const lacking = useCluster(({ draft, kept, summary }) => lackingForNetwork(draft, kept, summary.stands).length);
   const fields = [...wrong.keys()].filter((field) => !field.includes('/') && isOfNetwork({ field })).length + lacking;
-  const { endpoint, network, storage, time } = draft;
+  const { endpoint, network, time } = draft;
   const language = useLanguage();
   const chosen = choiceOf(endpointChoices, endpoint.kind);
   const put = (change: Readonly<Record<string, string>>) =>
@@ -117,18 +119,7 @@ export function Network() {
       </Panel>
       <Panel title={words.networks}>
         <div className="fields pairs">
-          {(['podSubnet', 'serviceSubnet'] as const).map((key) => (
-            <DraftText
-              key={key}
-              label={words[key]}
-              hint={words.networkHint}
-              usual={defaultNetworks[key]}
-              value={network[key]}
-              wrong={wrong}
-              at={`network.${key}`}
-              change={(to) => edit((held) => ({ ...held, network: { ...held.network, [key]: to } }))}
-            />
-          ))}
+          <SettingFields fields={fieldsIn('networks')} draft={draft} edit={edit} wrong={wrong} />
         </div>
         <ProblemList problems={overlapping.filter(firstOfItsNetwork)} />
         {overlapping.length > 1 && <p className="quiet">{words.overlaps(new Set(overlapping.map(({ host }) => host)).size)}</p>}
@@ -139,14 +130,7 @@ export function Network() {
       </Panel>
       <Panel title={words.storage}>
         <div className="fields pairs">
-          <DraftText
-            label={words.root}
-            hint={words.rootHint}
-            value={storage.root}
-            wrong={wrong}
-            at="storage.root"
-            change={(root) => edit((held) => ({ ...held, storage: { ...held.storage, root } }))}
-          />
+          <SettingFields fields={fieldsIn('storage')} draft={draft} edit={edit} wrong={wrong} />
         </div>
         <FreeSpace draft={draft} hosts={hosts} />
       </Panel>
@@ -191,8 +175,8 @@ function useOverlaps(typed: Draft['network'], hosts: Hosts) {
       return meant === '' ? usual : cidr.safeParse(meant).success ? meant : none;
     };
     const network = {
-      podSubnet: sound(podSubnet, '10.244.0.0/16', '240.0.0.0/32'),
-      serviceSubnet: sound(serviceSubnet, '10.96.0.0/12', '240.0.0.0/32'),
+      podSubnet: sound(podSubnet, defaultNetworks.podSubnet, '240.0.0.0/32'),
+      serviceSubnet: sound(serviceSubnet, defaultNetworks.serviceSubnet, '240.0.0.0/32'),
     };
     return [...hosts].flatMap(([name, host]) => (host.state === 'known' ? networkOverlaps(network, name, host.facts.cards) : []));
   }, [podSubnet, serviceSubnet, hosts]);

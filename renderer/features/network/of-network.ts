@@ -1,20 +1,21 @@
 import { endpointChoices, networkChoices } from '../../../shared/components/chosen.ts';
 import { fieldsOf } from '../../../shared/components/fields.ts';
 import type { Place } from '../../../shared/draft/place.ts';
+import { fieldsIn, formFields } from '../../../shared/schema/form-fields.ts';
 
-const fields =
-  /^(endpoint|network|podNetwork|storage|time|extraSans|etcd|certificates|parent|autoRenew|backup|registry|mutualTrust|firewall|clones|selinux|volumes|nfsExport|addressPool|applications|more)/;
-const advanced =
-  /^(network\.(nodePorts|dnsDomain)|podNetwork|storage\.(?!root)|extraSans|etcd|certificates|parent|mutualTrust|firewall|clones|selinux|more)/;
+/** The fields with editors of their own. */
+const edited = /^(endpoint|network|podNetwork|time|parent|backup|registry|volumes|nfsExport|addressPool|applications|more)/;
 
 /** Whether a field belongs to the network screen. */
-export const isOfNetwork = ({ field, node }: Place): boolean => node === undefined && fields.test(field);
+export const isOfNetwork = ({ field, node }: Place): boolean =>
+  node === undefined && (edited.test(field) || formFields.some(({ draftField }) => draftField === field));
 
 /** Whether it is one of those that most sites do not change. */
-export const isAdvanced = (field: string): boolean => advanced.test(field) || ofComponents.has(field);
+export const isAdvanced = (field: string): boolean => advanced.has(field);
 
-/** The settings of components on this screen. */
-const ofComponents = new Set([
+const advanced = new Set([
+  ...['podNetwork', 'parent', 'more'],
+  ...fieldsIn().map(({ draftField }) => draftField),
   ...networkChoices.flatMap((one) => fieldsOf(one).map(({ key }) => `network.${key}`)),
   ...endpointChoices.flatMap((one) => fieldsOf(one).flatMap(({ key, words }) => (words?.advanced ? [`endpoint.${key}`] : []))),
 ]);

@@ -1,17 +1,19 @@
-import { Checkbox, SegmentedControl } from '@mantine/core';
+import { Box, SegmentedControl } from '@mantine/core';
 import { type Term, termOf, terms } from '../../../shared/certificates/validity.ts';
+import { isChecked } from '../../../shared/draft/form-values.ts';
+import { fieldsIn, formField } from '../../../shared/schema/form-fields.ts';
 import { Panel } from '../../components/panel.tsx';
-import { useLanguage, useWords } from '../../locales/language.tsx';
+import { useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
 import type { DraftEditing } from './draft-editing.ts';
-import { fieldError } from './field-error.ts';
+import { SettingField } from './setting-field.tsx';
 
 const usual = terms['year-1'];
+const autoRenew = formField('certificates.autoRenew');
 
 /** How long the certificates of the cluster are valid, and what that means; other numbers of days are entered under Advanced. */
 export function Validity({ draft, edit, wrong }: Pick<DraftEditing, 'draft' | 'edit' | 'wrong'>) {
   const words = useWords(networkWords);
-  const language = useLanguage();
   const { algorithm, authorities, leaves } = draft.certificates ?? { algorithm: '', authorities: '', leaves: '' };
   const daysOf = (typed: string, unless: number) => (typed.trim() === '' ? unless : Number(typed));
   const term = termOf({ authorities: daysOf(authorities, usual.authorities), leaves: daysOf(leaves, usual.leaves) });
@@ -27,6 +29,8 @@ export function Validity({ draft, edit, wrong }: Pick<DraftEditing, 'draft' | 'e
     }));
   const offered: readonly Term[] = ['year-1', 'years-10', 'years-100'];
   const other = { value: 'other', label: words.otherTerm };
+  const offersRenewal = term === 'year-1' || term === undefined || isChecked(draft, autoRenew);
+  const fields = fieldsIn('validity').filter((field) => field !== autoRenew || offersRenewal);
   return (
     <Panel title={words.validity}>
       <SegmentedControl
@@ -40,17 +44,11 @@ export function Validity({ draft, edit, wrong }: Pick<DraftEditing, 'draft' | 'e
       />
       <p className="quiet hint">{words.termMeans[term ?? 'other']}</p>
       {draft.parent !== undefined && <p className="quiet hint">{words.termOfParent}</p>}
-      {(term === 'year-1' || term === undefined || draft.autoRenew === true) && (
-        <Checkbox
-          mt="md"
-          data-field="autoRenew"
-          label={words.autoRenew}
-          description={words.autoRenewMeans}
-          error={fieldError(wrong, 'autoRenew', language)}
-          checked={draft.autoRenew ?? false}
-          onChange={({ currentTarget: { checked } }) => edit((held) => ({ ...held, autoRenew: checked }))}
-        />
-      )}
+      {fields.map((field) => (
+        <Box key={field.path} mt="md">
+          <SettingField field={field} draft={draft} edit={edit} wrong={wrong} />
+        </Box>
+      ))}
     </Panel>
   );
 }

@@ -1,7 +1,8 @@
-import type { z } from 'zod';
+import { z } from 'zod';
 import { findImage } from '../../bundle/find.ts';
 import { fullName } from '../../bundle/image-mentions.ts';
 import type { BundleManifest } from '../../model/bundle.ts';
+import { setting } from '../../model/setting.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { Resource } from '../../resources/resource.ts';
 import type { Choice, Place, Port, PublishedFile } from '../component.ts';
@@ -38,3 +39,19 @@ export const application = <const Id extends string, Schema extends z.ZodObject>
     readonly addOn?: { readonly manifests: readonly PublishedFile[]; readonly requires: Requirements };
   },
 ) => of;
+
+/** The setting `pull` of a manifest or a chart. */
+export const pullSetting = setting(z.boolean().optional(), {
+  about: {
+    en: 'the nodes pull its images from a registry, and do not get them from the bundle',
+    zh: '节点从镜像仓库拉取其镜像，而不是从离线包获得',
+  },
+});
+
+/** The setting `verifyKubelets` of an add-on that reads metrics from them. */
+export const verifyKubeletsSetting = setting(z.boolean().default(true), {
+  about: {
+    en: '`false` where kubelets have signed their own certificates, as on nodes that joined by hand',
+    zh: 'kubelet 使用自签证书时（例如手工加入的节点）设为 `false`',
+  },
+});

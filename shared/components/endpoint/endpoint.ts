@@ -1,4 +1,6 @@
 import type { z } from 'zod';
+import { port } from '../../model/scalars.ts';
+import { setting } from '../../model/setting.ts';
 import type { Proof } from '../../resources/proof.ts';
 import type { Resource } from '../../resources/resource.ts';
 import type { Words } from '../../steps/step-kind.ts';
@@ -58,3 +60,11 @@ export const endpoint = <const Id extends string, Schema extends z.ZodObject>(
     readonly pod?: string;
   },
 ) => of;
+
+/** The setting `port` of every endpoint. */
+export const portSetting = setting(port.default(6443), {
+  about: {
+    en: 'the port of the API there. The API servers have the same, but with `external` always 6443',
+    zh: 'API 在端点上的端口。API server 使用相同的端口，但 `external` 时固定为 6443',
+  },
+});

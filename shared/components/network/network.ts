@@ -5,6 +5,7 @@ import { type StepDraft, stepId } from '../../steps/step-draft.ts';
 import type { StepKind } from '../../steps/step-kind.ts';
 import { layout } from '../../model/layout.ts';
 import { port as anyPort } from '../../model/scalars.ts';
+import { setting } from '../../model/setting.ts';
 import type { Requirements } from '../requirements.ts';
 import type { Choice, ComponentNode, FieldWords, Place, Planned, Port, PublishedFile } from '../component.ts';
 import { type BundledManifest, manifestFor } from '../bundled-manifest.ts';
@@ -59,7 +60,13 @@ export const network = <const Id extends string, Schema extends z.ZodObject>(
 ) => of;
 
 /** The setting `port`. It has no default in the schema, so that the stored specs of existing clusters stay as they are. */
-export const portSetting = anyPort.optional();
+export const portSetting = setting(anyPort.optional(), {
+  about: {
+    en: 'the UDP port of VXLAN; by default 8472, with Calico 4789. VMware NSX may drop 8472',
+    zh: 'VXLAN 的 UDP 端口；默认为 8472，Calico 为 4789。VMware NSX 可能丢弃 8472 端口的数据包',
+  },
+  later: 'deploy',
+});
 
 export const portField = (usual: number): FieldWords => ({
   label: { en: 'VXLAN port (UDP)', zh: 'VXLAN 端口（UDP）' },

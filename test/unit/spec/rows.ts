@@ -2,6 +2,8 @@ import { z } from 'zod';
 import { changeableOf, followed, isFollowed } from '../../../shared/cluster/changeable.ts';
 import { usualHardening } from '../../../shared/components/chosen.ts';
 import type { Format } from '../../../shared/model/format.ts';
+import type { Words } from '../../../shared/model/language.ts';
+import { type Setting, settingOf, unwrapped } from '../../../shared/model/setting.ts';
 import { formatsEn } from '../../../shared/problems/formats.ts';
 import { authentication, clusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { defaultStorage } from '../../../shared/spec/resolve.ts';
@@ -21,6 +23,7 @@ export interface Row {
   readonly path: string;
   /** The values of `kind` (of `source` for the time) beside it that have this setting; empty if all have it. */
   readonly with: readonly string[];
+  readonly about: Words | undefined;
   readonly value: Value;
   readonly usual: string | undefined;
   readonly isRequired: boolean;
@@ -33,17 +36,13 @@ interface Place {
   readonly isRequired: boolean;
   /** The default, as the schema of this setting or of one above it says. */
   readonly usual?: unknown;
+  readonly setting?: Setting | undefined;
 }
 
-const inner = (schema: Schema): Schema =>
-  schema instanceof z.ZodOptional || schema instanceof z.ZodDefault || schema instanceof z.ZodPrefault
-    ? inner(schema.unwrap())
-    : schema;
-
-/** What the spec can have in several places is listed in one of them. */
-const common = new Map<Schema, string>([
-  ...Object.entries(clusterSpec.shape).map(([key, schema]) => [inner(schema), key] as const),
-  [authentication, 'access.auth'],
+/** What the spec can have in several places is listed in one of them. A setting has its own copy of a schema, with the same definition. */
+const common = new Map<z.core.$ZodTypeDef, string>([
+  ...Object.entries(clusterSpec.shape).map(([key, schema]) => [unwrapped(schema)._zod.def, key] as const),
+  [authentication.def, 'access.auth'],
 ]);
 
 /** Defaults that are not in the schema, since they are for new clusters only or depend on another setting. */
@@ -60,7 +59,7 @@ function rowsOf(schema: Schema, place: Place): Row[] {
   if (schema instanceof z.ZodDefault || schema instanceof z.ZodPrefault)
     return rowsOf(schema.unwrap(), { ...place, isRequired: false, usual: place.usual ?? schema.def.defaultValue });
   const { path } = place;
-  const other = common.get(schema);
+  const other = common.get(schema._zod.def);
   if (other !== undefined && other !== path && (schema instanceof z.ZodObject || schema instanceof z.ZodDiscriminatedUnion))
     return [row(place, { like: other })];
   // a map that may be left out has a row of its own, since what is required in it is not required without it
@@ -69,7 +68,7 @@ function rowsOf(schema: Schema, place: Place): Row[] {
   if (schema instanceof z.ZodDiscriminatedUnion) return [...own, ...alternatives(schema, place)];
   if (schema instanceof z.ZodArray) {
     const { element } = schema;
-    const many = rowsOf(element, { path: `${path}[]`, isRequired: true });
+    const many = rowsOf(element, { path: `${path}[]`, isRequired: true, setting: settingOf(element) });
     const [only] = many;
     return many.length === 1 && only ? [row(place, { listOf: only.value })] : [row(place, { format: 'list' }), ...many];
   }
@@ -78,7 +77,12 @@ function rowsOf(schema: Schema, place: Place): Row[] {
 
 const inside = (shape: Readonly<Record<string, Schema>>, { path, usual }: Place): Row[] =>
   Object.entries(shape).flatMap(([key, schema]) =>
-    rowsOf(schema, { path: path === '' ? key : `${path}.${key}`, isRequired: true, usual: property(usual, key) }),
+    rowsOf(schema, {
+      path: path === '' ? key : `${path}.${key}`,
+      isRequired: true,
+      usual: property(usual, key),
+      setting: settingOf(schema),
+    }),
   );
 
 /** The setting that chooses, and those of all choices. What several have in common is listed once. */
@@ -94,6 +98,7 @@ function alternatives({ def, options }: z.ZodDiscriminatedUnion, place: Place): 
   const chooses = row(
     { path: `${place.path}.${tag}`, isRequired: place.usual === undefined, usual: property(place.usual, tag) },
     { one: choices.map(({ name }) => name) },
+    place.setting?.aboutKind ?? place.setting?.about,
   );
   const found = new Map<string, Row>();
   for (const { name, rows } of choices)
@@ -104,11 +109,12 @@ function alternatives({ def, options }: z.ZodDiscriminatedUnion, place: Place): 
   return [chooses, ...[...found.values()].map((one) => (one.with.length === choices.length ? { ...one, with: [] } : one))];
 }
 
-function row({ path, isRequired, usual }: Place, value: Value): Row {
+function row({ path, isRequired, usual, setting }: Place, value: Value, about = setting?.about): Row {
   const isFixed = 'one' in value && value.one.length === 1;
   return {
     path,
     with: [],
+    about,
     value,
     isRequired,
     usual: written(usual) ?? usualElsewhere[path],

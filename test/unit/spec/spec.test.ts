@@ -1,20 +1,54 @@
 import { expect, test } from 'vitest';
 import type { Format } from '../../../shared/model/format.ts';
-import type { Language } from '../../../shared/model/language.ts';
+import type { Language, Words } from '../../../shared/model/language.ts';
 import { limits } from '../../../shared/model/limits.ts';
 import { formatsEn, formatsZh } from '../../../shared/problems/formats.ts';
 import { type Row, rowsOfSpec, type Value } from './rows.ts';
-import { formatNames, settingTexts } from './texts.ts';
+
+/** Short names of the formats that settings have. */
+const formatNames: Readonly<Partial<Record<Format, Words>>> = {
+  address: { en: 'address', zh: '地址' },
+  nfsExport: { en: 'server:/path', zh: '服务器:/路径' },
+  addressOrName: { en: 'address or name', zh: '地址或域名' },
+  cidr: { en: 'network', zh: '网段' },
+  port: { en: 'port', zh: '端口' },
+  portRange: { en: 'range of ports', zh: '端口范围' },
+  hostname: { en: 'host name', zh: '主机名' },
+  dnsName: { en: 'DNS name', zh: 'DNS 名称' },
+  interface: { en: 'network card', zh: '网卡' },
+  path: { en: 'path', zh: '路径' },
+  repositoryPath: { en: 'project', zh: '项目路径' },
+  packageChoice: { en: 'OS package', zh: '系统软件包' },
+  partName: { en: 'file name', zh: '文件名' },
+  namespace: { en: 'namespace', zh: '命名空间' },
+  releaseName: { en: 'release', zh: 'release 名称' },
+  secretName: { en: 'secret', zh: '凭据名称' },
+  certificate: { en: 'certificate', zh: '证书' },
+  days: { en: 'days', zh: '天数' },
+  count: { en: 'number', zh: '数量' },
+  quota: { en: 'size', zh: '大小' },
+  user: { en: 'user', zh: '用户名' },
+  bastionLogin: { en: 'login name', zh: '登录名格式' },
+  version: { en: 'version', zh: '版本' },
+  labelKey: { en: 'label key', zh: '标签键' },
+  labelValue: { en: 'label value', zh: '标签值' },
+  routerId: { en: 'router ID', zh: '路由器 ID' },
+  text: { en: 'text', zh: '文本' },
+  map: { en: 'map', zh: '映射' },
+  list: { en: 'list', zh: '列表' },
+};
 
 const figure = (limit: number): string => limit.toLocaleString('en-US');
 
 const words = {
   en: {
     title: 'Settings of a cluster',
-    about: `Every setting of the spec, \`cluster.yaml\`. \`barque spec new\` writes one after a few questions, \`barque spec example\` prints one with comments, and
+    about: `[中文](#集群的全部设置)
+
+Every setting of the spec, \`cluster.yaml\`. \`barque spec new\` writes one after a few questions, \`barque spec example\` prints one with comments, and
 \`barque spec check FILE\` lists every mistake in one.
 
-This page is made from the schema of the spec and from \`test/unit/spec/texts.ts\`: \`npx vitest run test/unit/spec -u\` writes it anew.
+This page is made from the schema of the spec, \`shared/schema/cluster-spec.ts\`: \`npx vitest run test/unit/spec -u\` writes it anew.
 
 A dot leads into a map, and \`[]\` into each entry of a list: \`nodes[].name\` is \`name\` in the entries of \`nodes\`. What is in brackets behind a setting is
 the \`kind\` that has it; for \`time\` it is the \`source\`. A **required** setting may only be missing together with the map that it is in.
@@ -43,7 +77,7 @@ A spec has at most ${figure(limits.nodes)} nodes and ${figure(limits.specCharact
     title: '集群的全部设置',
     about: `配置文件（\`cluster.yaml\`）中的全部设置。\`barque spec new\` 在回答几个问题后生成配置，\`barque spec example\` 输出带注释的示例，\`barque spec check 文件\` 列出其中的全部错误。
 
-本页由配置的 schema 和 \`test/unit/spec/texts.ts\` 生成：\`npx vitest run test/unit/spec -u\` 会重新写入。
+本页由配置的 schema（\`shared/schema/cluster-spec.ts\`）生成：\`npx vitest run test/unit/spec -u\` 会重新写入。
 
 点号表示映射中的一项，\`[]\` 表示列表中的每一项：\`nodes[].name\` 即 \`nodes\` 各项中的 \`name\`。设置后面括号中的内容，是具有该设置的 \`kind\`；对于 \`time\` 则是 \`source\`。标为 **必填** 的设置，只有在其所在的映射整体省略时才能省略。
 
@@ -72,14 +106,15 @@ A spec has at most ${figure(limits.nodes)} nodes and ${figure(limits.specCharact
 const rows = rowsOfSpec();
 const nameOf = ({ path, with: kinds }: Row) => (kinds.length === 0 ? path : `${path} (${kinds.join(', ')})`);
 
-test('every setting of the spec has a text, and no other', () => {
-  expect(Object.keys(settingTexts).sort()).toEqual(rows.map(nameOf).sort());
+test('every setting of the spec has a text', () => {
+  expect(rows.filter(({ about }) => about === undefined).map(nameOf)).toEqual([]);
 });
 
-test.each([
-  ['en', 'spec.md'],
-  ['zh', 'spec.zh-CN.md'],
-] as const)('the page lists every setting of the spec (%s)', async (language, file) => {
+test('the page lists every setting of the spec in both languages', async () => {
+  await expect(`${referenceIn('en')}\n\n${referenceIn('zh')}\n`).toMatchFileSnapshot('../../../docs/spec.md');
+});
+
+function referenceIn(language: Language): string {
   const say = words[language];
   const topOf = ({ path }: Row) => /^\w+/.exec(path)?.[0] ?? '';
   const groups = [...new Set(rows.map(topOf))].map((key) => ({ key, all: rows.filter((row) => topOf(row) === key) }));
@@ -100,8 +135,8 @@ test.each([
       .filter((format) => !['text', 'map', 'list'].includes(format))
       .map((format) => `| ${formatNames[format]?.[language] ?? format} | ${say.formats[format]} |`),
   ];
-  await expect(`${page.join('\n')}\n`).toMatchFileSnapshot(`../../../docs/${file}`);
-});
+  return page.join('\n');
+}
 
 function section(title: string, all: readonly Row[], language: Language): string[] {
   const say = words[language];
@@ -109,13 +144,7 @@ function section(title: string, all: readonly Row[], language: Language): string
     const kinds = row.with.length === 0 ? '' : say.only(row.with.map((kind) => `\`${kind}\``).join(say.and));
     const usual = row.isRequired ? say.required : row.usual === undefined ? '' : `\`${row.usual}\``;
     const later = row.later === undefined ? '' : say.later[row.later];
-    const cells = [
-      `\`${row.path}\`${kinds}`,
-      shown(row.value, language),
-      usual,
-      later,
-      settingTexts[nameOf(row)]?.[language] ?? '',
-    ];
+    const cells = [`\`${row.path}\`${kinds}`, shown(row.value, language), usual, later, row.about?.[language] ?? ''];
     return `| ${cells.join(' | ')} |`;
   });
   return [`\n## ${title}\n`, say.head, '|---|---|---|---|---|', ...lines];

@@ -3,10 +3,11 @@ import { as } from '../../../model/format.ts';
 import { layout } from '../../../model/layout.ts';
 import type { BundleManifest } from '../../../model/bundle.ts';
 import { json, namespace as namespaceName, partName, releaseName } from '../../../model/scalars.ts';
+import { setting } from '../../../model/setting.ts';
 import { problem, ProblemError, type Problem } from '../../../problems/problem.ts';
 import { revisionOf } from '../../../text/revision.ts';
 import { yaml } from '../../../text/yaml.ts';
-import { addedImages, application } from '../application.ts';
+import { addedImages, application, pullSetting } from '../application.ts';
 
 // Facts: https://helm.sh/docs/helm/helm_upgrade/, https://helm.sh/docs/helm/helm_list/
 
@@ -18,16 +19,19 @@ export const chart = application({
   id: 'chart',
   schema: z.strictObject({
     kind: z.literal('chart'),
-    /** Its name in Chart.yaml. */
-    chart: partName,
-    /** The name of the release; by default that of the chart. */
-    release: releaseName.optional(),
-    namespace: namespaceName.default('default'),
-    values: z.record(z.string(), json, as('map')).default({}),
-    /** Images that its pods run, beside those that were found when the bundle was made. */
-    images: z.array(z.string(), as('list')).default([]),
-    /** Whether the nodes pull them from a registry instead. */
-    pull: z.boolean().optional(),
+    chart: setting(partName, { about: { en: "the chart's name in `Chart.yaml`", zh: '`Chart.yaml` 中的名称' } }),
+    release: setting(releaseName.optional(), {
+      about: { en: 'the name of the release, if it is not that of the chart', zh: 'release 名称，默认与 chart 相同' },
+    }),
+    namespace: setting(namespaceName.default('default'), { about: { en: 'its namespace', zh: '命名空间' } }),
+    values: setting(z.record(z.string(), json, as('map')).default({}), { about: { en: 'its values', zh: 'values 的内容' } }),
+    images: setting(z.array(z.string(), as('list')).default([]), {
+      about: {
+        en: 'images that its pods run, beside those that were found in it',
+        zh: '除自动识别的镜像外，其 Pod 还需要的镜像',
+      },
+    }),
+    pull: pullSetting,
   }),
   name: { en: 'A Helm chart', zh: 'Helm Chart' },
   fields: {

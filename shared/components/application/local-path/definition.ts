@@ -3,6 +3,7 @@ import { findImage } from '../../../bundle/find.ts';
 import { tags } from '../../../catalog/releases.ts';
 import { repositories } from '../../../catalog/repositories.ts';
 import { path as absolutePath } from '../../../model/scalars.ts';
+import { setting } from '../../../model/setting.ts';
 import { withData, withMetadata, withPodImage } from '../../bundled-manifest.ts';
 import { application } from '../application.ts';
 import { fromManifest } from '../from-manifest.ts';
@@ -17,8 +18,12 @@ export const localPath = application({
   id: 'local-path',
   schema: z.strictObject({
     kind: z.literal('local-path'),
-    path: absolutePath.default('/var/lib/local-path'),
-    default: z.boolean().default(true),
+    path: setting(absolutePath.default('/var/lib/local-path'), {
+      about: { en: 'the directory for volumes, on every node', zh: '每个节点上存放存储卷的目录' },
+    }),
+    default: setting(z.boolean().default(true), {
+      about: { en: 'whether claims without a storage class get it', zh: '未指定存储类的 PVC 是否使用它' },
+    }),
   }),
   name: { en: 'Volumes on the nodes (Local Path Provisioner)', zh: '节点本地存储卷（Local Path Provisioner）' },
   fields: {

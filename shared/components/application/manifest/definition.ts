@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { as } from '../../../model/format.ts';
 import { partName } from '../../../model/scalars.ts';
-import { addedImages, application } from '../application.ts';
+import { setting } from '../../../model/setting.ts';
+import { addedImages, application, pullSetting } from '../application.ts';
 import { fromManifest } from '../from-manifest.ts';
 
 /** Kubernetes objects from a file in the bundle, applied as they are. */
@@ -9,10 +10,15 @@ export const manifest = application({
   id: 'manifest',
   schema: z.strictObject({
     kind: z.literal('manifest'),
-    file: partName,
-    /** Images that it needs, beside those that it names. Without a default, so that recorded specs stay equal. */
-    images: z.array(z.string(), as('list')).optional(),
-    pull: z.boolean().optional(),
+    file: setting(partName, { about: { en: 'the manifest in the bundle', zh: '离线包中的清单' } }),
+    /** Without a default, so that recorded specs stay equal. */
+    images: setting(z.array(z.string(), as('list')).optional(), {
+      about: {
+        en: 'images that its pods run, beside those that were found in it',
+        zh: '除自动识别的镜像外，其 Pod 还需要的镜像',
+      },
+    }),
+    pull: pullSetting,
   }),
   name: { en: 'A manifest', zh: '资源清单' },
   fields: {

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
 import { as } from '../../../model/format.ts';
 import { addressRange } from '../../../model/scalars.ts';
+import { setting } from '../../../model/setting.ts';
 import { withContainer } from '../../bundled-manifest.ts';
 import type { Clients } from '../../component.ts';
 import { application } from '../application.ts';
@@ -20,7 +21,12 @@ export const metallb = application({
   id: 'metallb',
   schema: z.strictObject({
     kind: z.literal('metallb'),
-    addresses: z.array(addressRange, as('filledList')).min(1, as('filledList')),
+    addresses: setting(z.array(addressRange, as('filledList')).min(1, as('filledList')), {
+      about: {
+        en: "free addresses in the nodes' network for LoadBalancer services, as ranges or networks",
+        zh: '节点所在网段中供 LoadBalancer 服务使用的空闲地址，写成范围或网段',
+      },
+    }),
   }),
   name: { en: 'Addresses for LoadBalancer services (MetalLB)', zh: 'LoadBalancer 服务的地址（MetalLB）' },
   fields: {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
-import { application } from '../application.ts';
+import { application, verifyKubeletsSetting } from '../application.ts';
 import { bound, may, reading, running, service } from '../controller.ts';
 import { applied } from '../from-manifest.ts';
 
@@ -37,7 +37,7 @@ const api = {
 /** The use of processors and memory, for `kubectl top` and for autoscalers. */
 export const metricsServer = application({
   id: name,
-  schema: z.strictObject({ kind: z.literal(name), verifyKubelets: z.boolean().default(true) }),
+  schema: z.strictObject({ kind: z.literal(name), verifyKubelets: verifyKubeletsSetting }),
   name: { en: 'Use of processors and memory (Metrics Server)', zh: 'CPU 与内存用量（Metrics Server）' },
   fields: {},
   images: [{ repository, published: { tag: tags.metricsServer, licence: 'Apache-2.0' } }],

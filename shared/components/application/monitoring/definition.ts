@@ -2,8 +2,9 @@ import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
 import { as } from '../../../model/format.ts';
 import { clusterName as objectName } from '../../../model/scalars.ts';
+import { setting } from '../../../model/setting.ts';
 import { revisionOf } from '../../../text/revision.ts';
-import { application } from '../application.ts';
+import { application, verifyKubeletsSetting } from '../application.ts';
 import { may, reading, running, service } from '../controller.ts';
 import { prometheusConfig } from './config.ts';
 
@@ -17,9 +18,16 @@ export const monitoring = application({
   id: name,
   schema: z.strictObject({
     kind: z.literal(name),
-    storageClass: objectName.optional(),
-    gigabytes: z.int(as('count')).min(1, as('count')).max(1000, as('count')).default(10),
-    verifyKubelets: z.boolean().default(true),
+    storageClass: setting(objectName.optional(), {
+      about: {
+        en: 'the storage class of its volume; without one the figures are lost with the pod',
+        zh: '其存储卷的存储类；不指定时，数据随 Pod 一起丢失',
+      },
+    }),
+    gigabytes: setting(z.int(as('count')).min(1, as('count')).max(1000, as('count')).default(10), {
+      about: { en: 'the space for its figures', zh: '监控数据可用的空间' },
+    }),
+    verifyKubelets: verifyKubeletsSetting,
   }),
   name: { en: 'Monitoring (Prometheus)', zh: '监控（Prometheus）' },
   fields: {},

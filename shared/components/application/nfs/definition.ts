@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
 import { as } from '../../../model/format.ts';
 import { addressOrName, path as absolutePath } from '../../../model/scalars.ts';
+import { setting } from '../../../model/setting.ts';
 import { application } from '../application.ts';
 import { may, reading, running } from '../controller.ts';
 
@@ -24,7 +25,13 @@ const nfsExport = z.string(as('nfsExport')).refine((text) => {
 /** Volumes as directories on the site's NFS server. Pods on any node can use them. */
 export const nfs = application({
   id: 'nfs',
-  schema: z.strictObject({ kind: z.literal('nfs'), export: nfsExport, default: z.boolean().default(false) }),
+  schema: z.strictObject({
+    kind: z.literal('nfs'),
+    export: setting(nfsExport, { about: { en: 'the directory on your NFS server', zh: 'NFS 服务器上的共享目录' } }),
+    default: setting(z.boolean().default(false), {
+      about: { en: 'whether claims without a storage class get it', zh: '未指定存储类的 PVC 是否使用它' },
+    }),
+  }),
   name: { en: 'Volumes on your NFS server (not proven on real hosts here)', zh: 'NFS 服务器上的存储卷（未在真实主机上验证）' },
   fields: {
     export: {

@@ -1,11 +1,16 @@
 import { z } from 'zod';
-import { addressOrName, port } from '../../../model/scalars.ts';
-import { endpoint } from '../endpoint.ts';
+import { addressOrName } from '../../../model/scalars.ts';
+import { setting } from '../../../model/setting.ts';
+import { endpoint, portSetting } from '../endpoint.ts';
 
 /** A load balancer of the customer. */
 export const external = endpoint({
   id: 'external',
-  schema: z.strictObject({ kind: z.literal('external'), address: addressOrName, port: port.default(6443) }),
+  schema: z.strictObject({
+    kind: z.literal('external'),
+    address: setting(addressOrName, { about: { en: 'where your load balancer is', zh: '已有负载均衡的地址' } }),
+    port: portSetting,
+  }),
   name: { en: 'A load balancer of yours', zh: '已有负载均衡' },
   addressHint: { en: 'The address or name of the load balancer', zh: '负载均衡的 IP 或域名' },
   fields: {},

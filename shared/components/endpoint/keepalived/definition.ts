@@ -3,12 +3,13 @@ import { archOf, imageOf } from '../../../bundle/resources.ts';
 import { as } from '../../../model/format.ts';
 import { layout } from '../../../model/layout.ts';
 import type { Resource } from '../../../resources/resource.ts';
-import { address, dnsName, port } from '../../../model/scalars.ts';
+import { address, dnsName } from '../../../model/scalars.ts';
+import { setting } from '../../../model/setting.ts';
 import * as core from '../../../steps/core.ts';
 import { stepId } from '../../../steps/step-draft.ts';
 import type { StepKind } from '../../../steps/step-kind.ts';
 import type { ComponentNode, Peer, Place } from '../../component.ts';
-import { endpoint } from '../endpoint.ts';
+import { endpoint, portSetting } from '../endpoint.ts';
 import { balancers } from './balancers.ts';
 import { keepalivedCheck } from './health-check.ts';
 import {
@@ -23,11 +24,32 @@ import { repository } from './repository.ts';
 
 const schema = z.strictObject({
   kind: z.literal('keepalived'),
-  address,
-  name: dnsName.optional(),
-  port: port.default(6443),
-  virtualRouterId: z.int(as('routerId')).min(1, as('routerId')).max(255, as('routerId')).default(51),
-  balancer: z.enum(['none', 'haproxy', 'nginx']).default('none'),
+  address: setting(address, {
+    about: {
+      en: "a free address of the masters' network, which moves to another master when one is lost",
+      zh: 'master 所在网段中的空闲地址；某台 master 故障时转移到其他 master',
+    },
+  }),
+  name: setting(dnsName.optional(), {
+    about: {
+      en: "a name for this address, in every node's `/etc/hosts` and in the certificate",
+      zh: '该地址的域名，写入各节点的 `/etc/hosts` 和证书',
+    },
+  }),
+  port: portSetting,
+  virtualRouterId: setting(z.int(as('routerId')).min(1, as('routerId')).max(255, as('routerId')).default(51), {
+    about: {
+      en: 'the VRRP group of the masters; nobody else in their network may have the same',
+      zh: 'master 的 VRRP 组号，所在网络中不能有其他设备使用',
+    },
+  }),
+  balancer: setting(z.enum(['none', 'haproxy', 'nginx']).default('none'), {
+    about: {
+      en: '`haproxy` or `nginx`: all masters answer, and not only the one with the virtual address',
+      zh: '`haproxy` 或 `nginx`：由所有 master 分担请求，而不只是持有虚拟地址的那一台',
+    },
+    later: 'reconfigure',
+  }),
 });
 type Settings = z.output<typeof schema>;
 

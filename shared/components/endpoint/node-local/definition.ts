@@ -1,14 +1,15 @@
 import { z } from 'zod';
 import { imageOf } from '../../../bundle/resources.ts';
 import { layout } from '../../../model/layout.ts';
-import { dnsName, port } from '../../../model/scalars.ts';
+import { dnsName } from '../../../model/scalars.ts';
+import { setting } from '../../../model/setting.ts';
 import type { Proof } from '../../../resources/proof.ts';
 import type { Resource } from '../../../resources/resource.ts';
 import { join } from '../../../steps/core.ts';
 import { stepId } from '../../../steps/step-draft.ts';
 import type { StepKind } from '../../../steps/step-kind.ts';
 import type { Peer } from '../../component.ts';
-import { endpoint } from '../endpoint.ts';
+import { endpoint, portSetting } from '../endpoint.ts';
 import { haproxyFiles, haproxyPod } from '../haproxy.ts';
 import { repository } from '../keepalived/repository.ts';
 import { balancer, balancerConfiguration, isReady } from './balancer.ts';
@@ -35,8 +36,13 @@ export const nodeLocal = endpoint({
   id: 'node-local',
   schema: z.strictObject({
     kind: z.literal('node-local'),
-    address: dnsName.default('kube-api.internal'),
-    port: port.default(6443),
+    address: setting(dnsName.default('kube-api.internal'), {
+      about: {
+        en: "the name by which the nodes know the API, in every node's `/etc/hosts`",
+        zh: '节点访问 API 所用的名称，写入各节点的 `/etc/hosts`',
+      },
+    }),
+    port: portSetting,
   }),
   name: { en: 'A load balancer on every node', zh: '各节点本地负载均衡' },
   addressHint: {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
 import { layout } from '../../../model/layout.ts';
+import { setting } from '../../../model/setting.ts';
 import type { ClearedResource } from '../../../resources/cleared.ts';
 import type { StepKind } from '../../../steps/step-kind.ts';
 import type { Place } from '../../component.ts';
@@ -33,7 +34,12 @@ export const calico = network({
   id: 'calico',
   schema: z.strictObject({
     kind: z.literal('calico'),
-    vxlan: z.enum(['always', 'between-networks']).default('always'),
+    vxlan: setting(z.enum(['always', 'between-networks']).default('always'), {
+      about: {
+        en: 'whether packets of pods are wrapped between all nodes, or only between nodes in different networks',
+        zh: '所有节点之间都使用 VXLAN，或仅在跨网段的节点之间使用',
+      },
+    }),
     port: portSetting,
   }),
   name: { en: 'Calico (network policies)', zh: 'Calico（支持网络策略）' },

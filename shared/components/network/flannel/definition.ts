@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { imageOf } from '../../../bundle/resources.ts';
 import { tags } from '../../../catalog/releases.ts';
 import { layout } from '../../../model/layout.ts';
+import { setting } from '../../../model/setting.ts';
 import type { StepKind } from '../../../steps/step-kind.ts';
 import { applied, flannelPort, network, portField, portSetting, vxlanPort } from '../network.ts';
 import { flannelManifest } from './manifest.ts';
@@ -24,7 +25,13 @@ export const flannel = network({
   id: 'flannel',
   schema: z.strictObject({
     kind: z.literal('flannel'),
-    backend: z.enum(['vxlan', 'host-gw']).default('vxlan'),
+    backend: setting(z.enum(['vxlan', 'host-gw']).default('vxlan'), {
+      about: {
+        en: 'how pods on other nodes are reached: `vxlan` in any network, `host-gw` if all nodes are in one',
+        zh: '不同节点上的 Pod 如何通信：`vxlan` 适用于任何网络，`host-gw` 要求所有节点在同一网段',
+      },
+      later: 'deploy',
+    }),
     port: portSetting,
   }),
   usual: true,

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { namespace as namespaceName, partName } from '../../../model/scalars.ts';
+import { setting } from '../../../model/setting.ts';
 import type { StepKind } from '../../../steps/step-kind.ts';
 import type { Port } from '../../component.ts';
 import { flannelPort, fromBundle, network } from '../network.ts';
@@ -25,10 +26,23 @@ export const manifest = network({
   id: 'manifest',
   schema: z.strictObject({
     kind: z.literal('manifest'),
-    file: partName,
-    configuration: partName,
-    namespace: namespaceName.default('kube-system'),
-    ports: ports.default(''),
+    file: setting(partName, { about: { en: 'the manifest in the bundle', zh: '离线包中的清单' } }),
+    configuration: setting(partName, {
+      about: {
+        en: 'the file that the manifest writes into `/etc/cni/net.d`, such as `10-weave.conflist`',
+        zh: '该清单写入 `/etc/cni/net.d` 的文件，例如 `10-weave.conflist`',
+      },
+    }),
+    namespace: setting(namespaceName.default('kube-system'), {
+      about: { en: 'the namespace of its pods', zh: '其 Pod 所在的命名空间' },
+    }),
+    ports: setting(ports.default(''), {
+      about: {
+        en: 'what it needs between nodes, for firewalls: `udp/8472, tcp/179`',
+        zh: '节点之间需要放行的端口，用于防火墙：`udp/8472, tcp/179`',
+      },
+      later: { with: 'firewall' },
+    }),
   }),
   name: { en: 'Another one, by its manifest', zh: '其他（使用自备清单）' },
   fields: {

@@ -4,6 +4,7 @@ import type { HostFacts } from '../../../model/facts.ts';
 import { layout } from '../../../model/layout.ts';
 import type { Resource } from '../../../resources/resource.ts';
 import { addressOrName } from '../../../model/scalars.ts';
+import { setting } from '../../../model/setting.ts';
 import type { ComponentNode } from '../../component.ts';
 import { preparation } from '../preparation.ts';
 
@@ -11,7 +12,12 @@ import { preparation } from '../preparation.ts';
 export const time = preparation({
   schema: z
     .discriminatedUnion('source', [
-      z.strictObject({ source: z.literal('servers'), servers: z.array(addressOrName, as('list')).min(1, as('filledList')) }),
+      z.strictObject({
+        source: z.literal('servers'),
+        servers: setting(z.array(addressOrName, as('list')).min(1, as('filledList')), {
+          about: { en: 'the NTP servers', zh: 'NTP 服务器' },
+        }),
+      }),
       z.strictObject({ source: z.literal('first-master') }),
       z.strictObject({ source: z.literal('host') }),
     ])

@@ -8,6 +8,7 @@ import { pkiNames } from '../../../model/pki-names.ts';
 import type { Proof } from '../../../resources/proof.ts';
 import type { Resource } from '../../../resources/resource.ts';
 import { port } from '../../../model/scalars.ts';
+import { setting } from '../../../model/setting.ts';
 import { nodesReady } from '../../../steps/proofs.ts';
 import { stepId } from '../../../steps/step-draft.ts';
 import { notProven, type StepKind } from '../../../steps/step-kind.ts';
@@ -42,7 +43,10 @@ const pulled = { en: 'images from the registry on the masters', zh: '从 master 
  */
 export const cluster = registry({
   id: 'cluster',
-  schema: z.strictObject({ kind: z.literal('cluster'), port: port.default(5000) }),
+  schema: z.strictObject({
+    kind: z.literal('cluster'),
+    port: setting(port.default(5000), { about: { en: 'its port on every master', zh: '在各 master 上的端口' } }),
+  }),
   name: { en: 'On the masters', zh: '部署在 master 上' },
   about: {
     en: 'Each master serves all images of the package, read-only and with a certificate of the cluster. The nodes ask it first for whatever they pull; while a master is off, they ask another one.',

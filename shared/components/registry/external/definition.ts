@@ -1,20 +1,37 @@
 import { z } from 'zod';
 import { secret } from '../../../model/content.ts';
 import { addressOrName, certificatePem, port, repositoryPath, secretName, user } from '../../../model/scalars.ts';
+import { setting } from '../../../model/setting.ts';
 import { nothingToRun, registry } from '../registry.ts';
+
+const login = z.strictObject({
+  user: setting(user, { about: { en: 'the user', zh: '用户名' } }),
+  secret: setting(secretName, { about: { en: 'the password', zh: '密码' } }),
+});
 
 const schema = z.strictObject({
   kind: z.literal('external'),
-  address: addressOrName,
-  port: port.default(443),
-  /** The path before the images' own names: with `k8s`, registry.k8s.io/pause becomes k8s/pause. */
-  project: repositoryPath,
-  /** The PEM certificate of the registry's CA, if the hosts do not trust it already. */
-  ca: certificatePem.optional(),
-  plainHttp: z.boolean().default(false),
-  login: z.strictObject({ user, secret: secretName }).optional(),
-  /** The host that issues its tokens, if that is another one, as with GitLab. It gets the login. */
-  tokenHost: addressOrName.optional(),
+  address: setting(addressOrName, { about: { en: 'where it is', zh: '镜像仓库的地址' } }),
+  port: setting(port.default(443), { about: { en: 'its port', zh: '镜像仓库的端口' } }),
+  project: setting(repositoryPath, {
+    about: {
+      en: 'what stands there before the names of images: with `k8s`, `registry.k8s.io/pause` is `k8s/pause`',
+      zh: '镜像名称之前的路径：设为 `k8s` 时，`registry.k8s.io/pause` 对应 `k8s/pause`',
+    },
+  }),
+  ca: setting(certificatePem.optional(), {
+    about: { en: 'its CA, if the hosts do not trust that already', zh: '镜像仓库的 CA 证书，仅当主机尚未信任时填写' },
+  }),
+  plainHttp: setting(z.boolean().default(false), {
+    about: { en: 'whether it is reached without TLS', zh: '是否不使用 TLS 访问' },
+  }),
+  login: setting(login.optional(), { about: { en: 'the login, if it wants one', zh: '登录信息，仅当需要登录时填写' } }),
+  tokenHost: setting(addressOrName.optional(), {
+    about: {
+      en: 'the host that issues its tokens and gets the login, if that is another one (GitLab)',
+      zh: '签发令牌并接收登录信息的主机，仅当不是镜像仓库本身时填写（如 GitLab）',
+    },
+  }),
 });
 
 /** The name of the late value with `user:password` in base64, for HTTP basic authentication. */

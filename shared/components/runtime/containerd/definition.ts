@@ -8,6 +8,7 @@ import { holdsSecret } from '../../../model/content.ts';
 import { as } from '../../../model/format.ts';
 import { layout, unitPath } from '../../../model/layout.ts';
 import { namespace, path as absolutePath } from '../../../model/scalars.ts';
+import { setting } from '../../../model/setting.ts';
 import type { Resource } from '../../../resources/resource.ts';
 import type { Serving } from '../../../resources/service.ts';
 import { systemOf, systems } from '../../../systems/all.ts';
@@ -34,7 +35,16 @@ const serves: Serving = {
 /** Barque's own containerd. It does not touch another one on the host. */
 export const containerd = runtime({
   id: 'containerd',
-  schema: z.strictObject({ kind: z.literal('containerd'), classes: z.record(namespace, absolutePath, as('map')).optional() }),
+  schema: z.strictObject({
+    kind: z.literal('containerd'),
+    classes: setting(z.record(namespace, absolutePath, as('map')).optional(), {
+      about: {
+        en: 'further runtimes that the hosts have, by the name of their RuntimeClass: `{ nvidia: /usr/bin/nvidia-container-runtime }`',
+        zh: '主机上已有的其他运行时，按 RuntimeClass 名称列出：`{ nvidia: /usr/bin/nvidia-container-runtime }`',
+      },
+      later: 'deploy',
+    }),
+  }),
   usual: true,
   name: { en: 'containerd', zh: 'containerd' },
   fields: {},

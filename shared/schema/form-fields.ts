@@ -1,0 +1,43 @@
+import { z } from 'zod';
+import { type Field, readType } from '../components/fields.ts';
+import { type SettingForm, settingsOf, unwrapped } from '../model/setting.ts';
+import { clusterSpec, type SettingPath } from './cluster-spec.ts';
+
+/** A setting of the spec as a field of the wizard and of its draft. */
+export interface FormField extends SettingForm, Pick<Field, 'usual' | 'choices'> {
+  /** Its path in the spec. */
+  readonly path: string;
+  readonly draftField: string;
+  readonly type: Field['type'] | 'boolean' | 'list';
+  /** The name of its format (model/format.ts), if it has one. */
+  readonly format: string | undefined;
+}
+
+const camelCase = (path: string): string => path.replace(/\.(.)/g, (_, first: string) => first.toUpperCase());
+
+/** The settings whose schema entries have a `form`, in the order of the schema. */
+export const formFields: readonly FormField[] = settingsOf(clusterSpec).flatMap(({ path, schema, form }) => {
+  if (form === undefined) return [];
+  const bare = unwrapped(schema);
+  const { type, usual, choices } = readType(schema);
+  return {
+    ...form,
+    path,
+    draftField: form.draftField ?? camelCase(path),
+    type: bare instanceof z.ZodBoolean ? 'boolean' : bare instanceof z.ZodArray ? 'list' : type,
+    usual,
+    choices,
+    // a schema's message is the name of its format
+    format: z.safeParse(bare, null).error?.issues[0]?.message,
+  };
+});
+
+/** The field of a setting that has one. */
+export function formField(path: SettingPath): FormField {
+  const found = formFields.find((field) => field.path === path);
+  if (found === undefined) throw new Error(`${path} has no form`);
+  return found;
+}
+
+/** The fields of a panel; without one, the advanced fields. */
+export const fieldsIn = (panel?: FormField['panel']): FormField[] => formFields.filter((field) => field.panel === panel);
