@@ -2,7 +2,7 @@ import { alarmsOf, backedUpIn, type ClusterStatus, meaningOf, type MemberStatus 
 import { awayInWords, stateWords } from '../../shared/problems/cluster-words.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { titleIn } from '../../shared/run/skipping.ts';
-import { skipCost } from '../../shared/run/step-kinds.ts';
+import { skipCost } from '../../shared/operations/step-kinds.ts';
 import { binarySizeText, sizeText } from '../../shared/text/size.ts';
 import { padTo } from './columns.ts';
 

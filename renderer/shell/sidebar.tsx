@@ -1,5 +1,5 @@
 import { useDeferredValue, useMemo } from 'react';
-import { operationTitles } from '../../shared/run/operations.ts';
+import { titlesOf } from '../../shared/operations/orders.ts';
 import { useLanguage, useWords } from '../locales/language.tsx';
 import { shell } from '../locales/shell.ts';
 import { deploymentSteps, hashOf, surveySteps, type ScreenName, type StepName } from '../router/route.ts';
@@ -53,7 +53,7 @@ export function Sidebar({ dir, current }: { readonly dir: string; readonly curre
                 </span>
                 <span>
                   {words.steps[step]}
-                  {step === 'deploy' && operation !== 'deploy' && <small>{operationTitles[language][operation].name}</small>}
+                  {step === 'deploy' && operation !== 'deploy' && <small>{titlesOf(operation, language).name}</small>}
                   {says !== '' && <small>{says}</small>}
                 </span>
               </a>

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { operationTitles } from '../../shared/run/operations.ts';
+import { titlesOf } from '../../shared/operations/orders.ts';
 import { isLost, useStream } from '../api/use-stream.ts';
 import { showInTab, showRunInTab } from '../components/tab.ts';
 import { useLanguage } from '../locales/language.tsx';
@@ -57,7 +57,7 @@ function useEndNotice(): void {
     before.current = stage;
     const { outcome, operation = 'deploy' } = run ?? {};
     if (!hasEnded || !document.hidden || outcome === undefined || outcome === 'cancelled') return undefined;
-    const title = operationTitles[language][operation][outcome];
+    const title = titlesOf(operation, language)[outcome];
     if ('Notification' in window && Notification.permission === 'granted') {
       const notice = new Notification(`${name}: ${title}`, { tag: run?.id ?? name });
       notice.onclick = () => window.focus();

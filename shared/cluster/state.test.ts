@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { bare, memberOf, observedOf, recordFor } from '../../test/fixtures/cluster.ts';
 import { clusterUid, specOf } from '../../test/fixtures/site.ts';
 import type { HostView } from '../model/observed.ts';
-import { clusterOperations, permissionOf } from './operations.ts';
 import type { ClusterRecord } from './record.ts';
 import { type ClusterState, seenIn, stateOf } from './state.ts';
 
@@ -111,21 +110,4 @@ test('remembers the highest revision of members with a quorum, exact beyond JSON
     revision: far,
   });
   expect(seenIn(observedOf(spec, onMasters(silent)))).toBeUndefined();
-});
-
-describe('allowed operations', () => {
-  test('for a split cluster only a restore is allowed, and for a foreign one nothing', () => {
-    for (const operation of clusterOperations)
-      expect([permissionOf('split', operation), permissionOf('foreign', operation)]).toEqual([
-        operation === 'restore' ? 'by-name' : 'no',
-        'no',
-      ]);
-  });
-
-  test('create only an absent cluster, and continue only an unfinished one', () => {
-    const creating = (['absent', 'begun', 'standing', 'degraded', 'locked-out', 'silent'] as const).map((s) =>
-      permissionOf(s, 'create'),
-    );
-    expect(creating).toEqual(['yes', 'goes-on', 'nothing', 'nothing', 'no', 'no']);
-  });
 });

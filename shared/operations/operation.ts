@@ -1,9 +1,14 @@
+import type { z } from 'zod';
 import type { ClusterRecord } from '../cluster/record.ts';
 import type { ClusterState, StateKind } from '../cluster/state.ts';
+import type { BundleManifest } from '../model/bundle.ts';
+import type { Language, Words } from '../model/language.ts';
 import type { Observed } from '../model/observed.ts';
 import type { StepDraft } from '../planner/step.ts';
 import type { Problem } from '../problems/problem.ts';
 import type { Site } from '../site/site.ts';
+import type { StepId } from '../steps/plan.ts';
+import type { StepKind } from '../steps/step-kind.ts';
 import type { Backup } from './back-up/backup.ts';
 
 /**
@@ -12,11 +17,13 @@ import type { Backup } from './back-up/backup.ts';
  */
 export type BackupPolicy = 'required' | 'if-etcd-answers' | 'if-possible' | 'none';
 
-/** An existing cluster as it was found now. There is no bundle, because an operation installs nothing new. */
+/** An existing cluster as it was found now. */
 export interface FoundCluster extends Omit<Site, 'bundle' | 'scope'> {
   readonly record: ClusterRecord;
   readonly state: ClusterState;
   readonly observed: Observed;
+  /** The bundle that the request names, if it names one. */
+  readonly bundle?: BundleManifest | undefined;
   /** The backups in the workspace, oldest first. */
   readonly backups: readonly Backup[];
   /** The fingerprint of the key for Secrets that the masters have, if they have one. */
@@ -39,6 +46,21 @@ export interface Answer {
   readonly errors?: string;
 }
 
+/**
+ * A step that undoes something after a run has failed or was cancelled. It does not run if Barque is killed, so what must never
+ * stay on a host also needs a timer there.
+ */
+export interface CleanupStep extends Omit<StepDraft, 'needs'> {
+  /** It runs only if this step was started. */
+  readonly after: StepId;
+  /** It does not run if this step has succeeded, which undoes the same. */
+  readonly unless?: StepId;
+  /** Nothing else ends it: a run that is cancelled still cleans up. */
+  readonly timeoutSeconds: number;
+  /** Whether a lost host is waited for. By default the step fails at once. */
+  readonly awaitsHost?: true;
+}
+
 /** What an operation will do. */
 export interface Intent {
   /** The reasons why it is not allowed; empty if it is. */
@@ -46,6 +68,10 @@ export interface Intent {
   /** What the user should know before it starts: its consequences, and what remains to be done by hand. */
   readonly warnings: readonly Problem[];
   readonly steps: readonly StepDraft[];
+  /** Those of one host run in this order, also if an earlier one fails. */
+  readonly cleanup?: readonly CleanupStep[];
+  /** What the command line prints above the steps. */
+  readonly notes?: (now: number) => readonly Words[];
   /** By default a backup is required if an irreversible step is still to be done. */
   readonly backup?: BackupPolicy;
   /** Nodes whose rows stay in the spec although they leave: other hosts take their places. */
@@ -56,16 +82,93 @@ export interface Intent {
   readonly after: (record: ClusterRecord) => ClusterRecord | undefined;
 }
 
-/** An operation on an existing cluster. It is pure: after an interruption it is planned again and compared with the hosts. */
-export interface Operation<Order> {
-  /** Nodes that are in the spec but not in the cluster, and that the operation is about. */
-  readonly alsoOn?: (order: Order) => readonly string[];
+/** Plans an operation on an existing cluster. It is pure: after an interruption it plans again, and the plan is compared with the hosts. */
+export interface Planner<Request> {
+  /** Nodes that the operation is about, also if they are in the spec but not in the cluster. They must be reachable. */
+  readonly alsoOn?: (request: Request) => readonly string[];
+  /** Those of them that are in the cluster need not be reachable. */
+  readonly nodesMayBeGone?: true;
   /** Its hosts may just be starting: those that do not answer yet are waited for. */
   readonly awaitsHosts?: true;
-  /** Whether the plan still holds if the cluster has come into this state since it was made. By default it does not. */
-  readonly mayBecome?: (state: StateKind, order: Order) => boolean;
+  /** By default a worker whose answers are unusable counts as unreachable. */
+  readonly failsOnFaultyWorker?: true;
+  /** It also works on the remaining hosts of a cluster that was deleted. */
+  readonly worksOnDeleted?: true;
+  /** The disk space that it needs in the workspace, in bytes. */
+  readonly workspaceBytes?: (cluster: FoundCluster) => number;
+  /** Whether the plan still holds if the cluster has come into this allowed state since it was made. By default it does not. */
+  readonly mayBecome?: (state: StateKind, request: Request) => boolean;
   /** What it has to know beyond what is seen of every cluster; all asked in one round trip a host. */
-  readonly asks?: (cluster: FoundCluster, order: Order) => readonly Question[];
+  readonly asks?: (cluster: FoundCluster, request: Request) => readonly Question[];
   /** @param answers to the questions, in the same order */
-  readonly plan: (cluster: FoundCluster, order: Order, answers: readonly Answer[]) => Intent;
+  readonly plan: (cluster: FoundCluster, request: Request, answers: readonly Answer[]) => Intent;
 }
+
+/** What a run is called, and its titles while it runs and at its end. */
+export type Titles = Readonly<Record<'name' | 'running' | 'success' | 'failed', string>>;
+
+/** The window's button for an operation, and the title and first sentence of its dialog. */
+export interface DialogTexts<Request> {
+  readonly offer: string;
+  readonly title: (request: Request, formatTime: (at: number) => string) => string;
+  readonly lead: (request: Request) => string;
+}
+
+/** What a successful run leaves. */
+export interface Success {
+  /** The workspace's directory with the kubeconfig. */
+  readonly exports: string;
+  readonly hasSkips: boolean;
+}
+
+/** A kind of run. */
+export interface Operation<Request> {
+  readonly titles: Readonly<Record<Language, Titles>>;
+  /** The states of the cluster in which it may start; absent if that depends on the spec. */
+  readonly allowedIn?: readonly StateKind[];
+  /** The kinds of steps that only this operation has. */
+  readonly steps?: readonly StepKind[];
+  /**
+   * How long `resume` continues a run that did not succeed. By default `until-changed`: until another run has changed the cluster,
+   * because a cluster that was started again must not be shut down. `until-used`: until any other run has succeeded. `until-done`:
+   * whatever ran since. `always`: even after its success.
+   */
+  readonly resumable?: 'never' | 'until-used' | 'until-changed' | 'until-done' | 'always';
+  /** It does not change the cluster. */
+  readonly readOnly?: true;
+  /** After its success no earlier run can be resumed, because that would undo it. */
+  readonly supersedesEarlierRuns?: true;
+  /** It can stop before any irreversible step when a maintenance window ends. */
+  readonly stopsAtWindowEnd?: true;
+  /** The request's `cluster` must be the cluster's name, typed by the user. */
+  readonly confirmByName?: {
+    readonly prompt: (name: string) => Words;
+    readonly mismatch: (typed: string, name: string) => Problem;
+  };
+  /** The command line's last line after a success; by default "Done." */
+  readonly done?: (request: Request, success: Success) => Words | undefined;
+}
+
+/** An operation whose plan follows from the observed cluster alone, so that it needs no code in the engine. */
+export interface ClusterOperation<Request> extends Operation<Request> {
+  readonly allowedIn: readonly StateKind[];
+  readonly planner: Planner<Request>;
+  readonly dialog: Readonly<Record<Language, DialogTexts<Request>>>;
+  /** A button below the cluster's status; by default it is shown in all allowed states. */
+  readonly button?: { readonly request: NoInfer<Request>; readonly shownIn?: readonly StateKind[] };
+}
+
+/** A request is stored with its run. Its `operation` is the operation's name, which must never change. */
+type RequestSchema = z.ZodObject<{ operation: z.ZodLiteral<string> }>;
+
+/** Defines an operation on an existing cluster. */
+export const clusterOperation = <S extends RequestSchema>(
+  request: S,
+  definition: ClusterOperation<z.infer<S>>,
+): ClusterOperation<z.infer<S>> & { readonly request: S } => ({ ...definition, request });
+
+/** Defines an operation that creates keys on this machine while it plans. The engine prepares it (operations/preparers.ts). */
+export const engineOperation = <S extends RequestSchema>(
+  request: S,
+  definition: Operation<z.infer<S>>,
+): Operation<z.infer<S>> & { readonly request: S } => ({ ...definition, request });

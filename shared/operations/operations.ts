@@ -1,23 +1,11 @@
-import { backUp } from './back-up/back-up.ts';
-import { defrag } from './defrag/defrag.ts';
-import { leave } from './leave/leave.ts';
-import { restore } from './restore/restore.ts';
-import type { Operation } from './operation.ts';
-import type { OperationId, OrderOf } from './orders.ts';
-import { reset } from './reset/reset.ts';
-import { shutDown } from './shut-down/shut-down.ts';
-import { start } from './start/start.ts';
-
-/** How each operation is planned: a line here. */
-const operations: { readonly [K in OperationId]: Operation<OrderOf<K>> } = {
-  'back-up': backUp,
-  defrag,
-  leave,
-  reset,
-  restore,
-  'shut-down': shutDown,
-  start,
-};
-
-/** The operation that an order belongs to. */
-export const operationOf = <K extends OperationId>(order: OrderOf<K>): Operation<OrderOf<K>> => operations[order.operation];
+// The operations: one line each, with the name that their requests have in `operation`.
+export { backUpOperation as 'back-up' } from './back-up/definition.ts';
+export { defragOperation as defrag } from './defrag/definition.ts';
+export { applyOperation as deploy } from './apply/definition.ts';
+export { leaveOperation as leave } from './leave/definition.ts';
+export { renewOperation as renew } from './renew/definition.ts';
+export { resetOperation as reset } from './reset/definition.ts';
+export { restoreOperation as restore } from './restore/definition.ts';
+export { shutDownOperation as 'shut-down' } from './shut-down/definition.ts';
+export { startOperation as start } from './start/definition.ts';
+export { verifyOperation as verify } from './verify/definition.ts';

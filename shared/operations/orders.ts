@@ -1,22 +1,58 @@
 import { z } from 'zod';
-import { backUp } from './back-up/order.ts';
-import { defrag } from './defrag/order.ts';
-import { restore } from './restore/order.ts';
-import { leave } from './leave/order.ts';
-import { reset } from './reset/order.ts';
-import { shutDown } from './shut-down/order.ts';
-import { start } from './start/order.ts';
+import type { StateKind } from '../cluster/state.ts';
+import type { Language } from '../model/language.ts';
+import type { ClusterOperation, Operation, Titles } from './operation.ts';
+import * as operations from './operations.ts';
 
-/** What can be done to a cluster that stands, each with what it is told: an operation's order is a line here. */
-export const operationOrder = z.discriminatedUnion('operation', [backUp, defrag, leave, reset, restore, shutDown, start]);
+export const allOperations = Object.values(operations);
+
+/** The operations that are planned from the observed cluster alone. */
+export const clusterOperations = allOperations.filter((operation) => 'planner' in operation);
+
+function unionOf<S extends z.ZodObject>([first, ...others]: readonly S[]): z.ZodDiscriminatedUnion<[S, ...S[]]> {
+  if (first === undefined) throw new Error('there is no operation');
+  return z.discriminatedUnion('operation', [first, ...others]);
+}
+
+/** The request of any run. */
+export const anyRequest = unionOf(allOperations.map(({ request }) => request));
+export type AnyRequest = z.infer<typeof anyRequest>;
+
+/** The name of any operation. */
+export const runOperation = z.enum(allOperations.map(({ request }) => request.shape.operation.value));
+export type RunOperation = z.infer<typeof runOperation>;
+
+/** The request of an operation on an existing cluster. */
+export const operationOrder = unionOf(clusterOperations.map(({ request }) => request));
 export type OperationOrder = z.infer<typeof operationOrder>;
 export type OperationId = OperationOrder['operation'];
 
-/** The orders of these operations, typed by their names. */
-export type OrderOf<K extends OperationId = OperationId> = {
-  [P in K]: Extract<OperationOrder, { operation: P }> & { readonly operation: P };
+/** The requests of these operations, typed by their names. */
+export type OrderOf<K extends RunOperation = OperationId> = {
+  [P in K]: Extract<AnyRequest, { operation: P }> & { readonly operation: P };
 }[K];
 
-/** The same request without the backup at its beginning, if it has to have one. */
-export const withoutBackup = <O extends { readonly operation: string }>(order: O): O =>
-  ['leave', 'reset', 'restore'].includes(order.operation) ? { ...order, skipBackup: true } : order;
+const byName: { readonly [K in RunOperation]: Operation<OrderOf<K>> } = operations;
+const clusterOperationsByName: { readonly [K in OperationId]: ClusterOperation<OrderOf<K>> } = operations;
+
+export const operationOf = <K extends RunOperation>({ operation }: { readonly operation: K }): Operation<OrderOf<K>> =>
+  byName[operation];
+
+export const clusterOperationOf = <K extends OperationId>({
+  operation,
+}: {
+  readonly operation: K;
+}): ClusterOperation<OrderOf<K>> => clusterOperationsByName[operation];
+
+export const isClusterRequest = (request: AnyRequest): request is OperationOrder => 'planner' in operationOf(request);
+
+export const titlesOf = (operation: RunOperation, language: Language): Titles => byName[operation].titles[language];
+
+/** Whether an operation may start in this state of the cluster. */
+export const mayDo = (state: StateKind, operation: RunOperation): boolean => byName[operation].allowedIn?.includes(state) ?? true;
+
+/** The same request without the backup at its beginning, if its operation allows that. */
+export const withoutBackup = <R extends { readonly operation: RunOperation }>(request: R): R =>
+  allOperations.some(({ request: { shape } }) => shape.operation.value === request.operation && 'skipBackup' in shape)
+    ? { ...request, skipBackup: true }
+    : request;

@@ -49,7 +49,7 @@ export const stateWords: Readonly<Record<'en' | 'zh', Readonly<Record<string, st
   },
 };
 
-/** What is done to a cluster that stands, in words. */
+/** For problems that earlier releases stored, which lack the title of their operation. */
 export const operationWords: Readonly<Record<'en' | 'zh', Readonly<Record<string, string>>>> = {
   en: {
     leave: 'remove nodes',

@@ -244,10 +244,10 @@ export const clusterProblems = {
       ],
     }),
   }),
-  'cluster.not-now': kind<{ operation: string; state: string }>({
+  'cluster.not-now': kind<{ operation: string; state: string; en?: string; zh?: string }>({
     retry: true,
     en: (p) => ({
-      what: `The state of the cluster does not allow this: ${operationWords.en[p.operation] ?? p.operation}`,
+      what: `The state of the cluster does not allow this: ${p.en ?? operationWords.en[p.operation] ?? p.operation}`,
       found: `its state: ${stateWords.en[p.state] ?? p.state}`,
       expected: 'a completed cluster with enough running nodes',
       remedies: [
@@ -256,7 +256,7 @@ export const clusterProblems = {
       ],
     }),
     zh: (p) => ({
-      what: `集群当前的状态不允许此操作：${operationWords.zh[p.operation] ?? p.operation}`,
+      what: `集群当前的状态不允许此操作：${p.zh ?? operationWords.zh[p.operation] ?? p.operation}`,
       found: `当前状态：${stateWords.zh[p.state] ?? p.state}`,
       expected: '集群已部署完成，且有足够的成员可用',
       remedies: [{ cli: '查看现状：barque status', window: '打开“集群状态”页面' }, '先完成已开始的操作，或恢复缺失的节点'],

@@ -36,6 +36,26 @@ export const runProblems = {
       ],
     }),
   }),
+  'run.cleanup-failed': kind<{ step: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The run stopped, and could not clean up on a host',
+      found: `the step ${p.step} did not finish`,
+      expected: 'a run that stops leaves nothing temporary on the hosts',
+      remedies: [
+        {
+          cli: 'Bring the host back, then continue: barque resume',
+          window: 'Bring the host back, then continue the run',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '运行已停止，但未能在主机上完成清理',
+      found: `步骤 ${p.step} 未完成`,
+      expected: '运行停止后，主机上不留下临时内容',
+      remedies: [{ cli: '恢复该主机后继续：barque resume', window: '恢复该主机后继续运行' }],
+    }),
+  }),
   'run.window-over': kind<{ steps: readonly string[] }>({
     retry: true,
     en: (p) => ({

@@ -8,7 +8,7 @@ import type { Language } from '../model/language.ts';
 import { isUserCertificate } from '../model/pki-names.ts';
 import { explainInWindow, type Problem } from '../problems/problem.ts';
 import type { RunState, StepState } from '../run/state.ts';
-import { wordsOf } from '../run/step-kinds.ts';
+import { wordsOf } from '../operations/step-kinds.ts';
 import { podNetwork } from '../steps/proofs.ts';
 import { sizeText } from '../text/size.ts';
 import { day, type Made, minute } from './local-time.ts';

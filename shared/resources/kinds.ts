@@ -18,6 +18,7 @@ export { machineId as 'machine-id' } from './machine-id.ts';
 export { manifest } from './manifest.ts';
 export { module } from './module.ts';
 export { moved } from './moved.ts';
+export { noCommand as 'no-command' } from './no-command.ts';
 export { noContainers as 'no-containers' } from './no-containers.ts';
 export { noService as 'no-service' } from './no-service.ts';
 export { noted } from './noted.ts';

@@ -31,6 +31,11 @@ export const runEvent: z.ZodType<RunEvent> = z.discriminatedUnion('type', [
     leftOut: problems.optional().describe('why hosts are not part of the run'),
     speed: z.number().positive().optional().describe('practice only: how many times as fast as real hosts'),
   }),
+  z.strictObject({
+    at,
+    type: z.literal('cleanup-started'),
+    steps: z.array(summary).describe('added after a failure or a cancel'),
+  }),
   z.strictObject({ at, type: z.literal('step-started'), step }),
   z.strictObject({ at, type: z.literal('step-progress'), step, sent: bytes, total: bytes }),
   z.strictObject({ at, type: z.literal('resource-changing'), step, what: z.string().describe('such as `file /etc/hosts`') }),

@@ -16,6 +16,8 @@ export type Happening =
       /** Only in practice: how many times faster than real hosts it runs. */
       readonly speed?: number | undefined;
     }
+  /** The run has failed or was cancelled, and gets these steps in addition. */
+  | { readonly type: 'cleanup-started'; readonly steps: readonly StepSummary[] }
   | { readonly type: 'step-started'; readonly step: StepId }
   /** Bytes sent of the step's total, at most a few times a second. */
   | { readonly type: 'step-progress'; readonly step: StepId; readonly sent: number; readonly total: number }

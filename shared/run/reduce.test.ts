@@ -218,3 +218,20 @@ describe('the schema of events', () => {
     expect(runEvent.safeParse({ ...finish(2, 'a'), outcome: 'great' }).success).toBe(false);
   });
 });
+
+it('clean-up steps join a run without changing what its other steps have done', () => {
+  const summary = (title: string, phase: 'etcd' | 'power', host: string) => ({ id: `${title}/${host}`, title, phase, host });
+  const work = summary('work', 'power', 'm1');
+  const added = [summary('undo', 'power', 'm1'), summary('undo', 'etcd', 'm2')];
+  const happened: RunEvent[] = [
+    { at: 1, type: 'step-started', step: work.id },
+    { at: 2, type: 'step-finished', step: work.id, outcome: 'failed', problems: [] },
+  ];
+  const start = (steps: (typeof work)[]): RunEvent => ({ at: 0, type: 'run-started', run: 'r', cluster: 'c', steps });
+  const late: RunEvent[] = [start([work]), ...happened, { at: 2, type: 'cleanup-started', steps: added }];
+  const [joined, planned] = [late, [start([work, ...added]), ...happened]].map((events) => {
+    const state = events.reduce(reduce, initialRunState);
+    return { ...state, steps: [...state.steps], cells: [...state.cells] };
+  });
+  expect(joined).toEqual(planned);
+});

@@ -5,8 +5,8 @@ import { type Cell, type Counts, initialRunState, noCounts, type RunState, type 
 import { Vector } from './vector.ts';
 
 /**
- * The state of a run after one more event. The cost of an event does not depend on the number of steps, except for `run-started`,
- * which creates the whole state. An event of an unknown step only updates the time.
+ * The state of a run after one more event. The cost of an event does not depend on the number of steps, except for the events that
+ * list steps. An event of an unknown step only updates the time.
  */
 export function reduce(state: RunState, event: RunEvent): RunState {
   const { at } = event;
@@ -22,6 +22,8 @@ export function reduce(state: RunState, event: RunEvent): RunState {
         startedAt: at,
         at,
       };
+    case 'cleanup-started':
+      return { ...withSteps(state, event.steps), at };
     case 'step-started':
       return onStep(state, at, event.step, (step) => ({ ...step, status: 'running', startedAt: at, since: at }));
     case 'step-progress': {
@@ -87,6 +89,25 @@ function laidOut(summaries: readonly StepSummary[]): RunState {
     hosts,
     cells: Vector.from(cells),
     counts: { ...noCounts, waiting: summaries.length },
+  };
+}
+
+/** Adds waiting steps to a run. */
+function withSteps(state: RunState, added: readonly StepSummary[]): RunState {
+  const { steps, stepIndex, cells, cellIndex, phases, hosts } = laidOut([...state.steps, ...added]);
+  const merged = [...cells].map((cell): Cell => {
+    const index = state.cellIndex.get(cellKey(cell.phase, cell.host));
+    const before = index === undefined ? undefined : state.cells.get(index);
+    const more = added.filter(({ phase, host }) => phase === cell.phase && host === cell.host).length;
+    if (before === undefined || more === 0) return before ?? cell;
+    return { ...before, counts: { ...before.counts, waiting: before.counts.waiting + more }, finishedAt: undefined };
+  });
+  return {
+    ...state,
+    ...{ stepIndex, cellIndex, phases, hosts },
+    steps: Vector.from([...steps].map((step, index) => state.steps.get(index) ?? step)),
+    cells: Vector.from(merged),
+    counts: { ...state.counts, waiting: state.counts.waiting + added.length },
   };
 }
 

@@ -3,7 +3,7 @@ import { type NamedCluster, practiceWords } from '../practice/words.ts';
 import type { Language } from '../model/language.ts';
 import { kindNamed } from '../resources/kind-of.ts';
 import { differenceWords, resourceWords } from '../resources/words.ts';
-import { wordsOf } from '../run/step-kinds.ts';
+import { wordsOf } from '../operations/step-kinds.ts';
 import { runbookWords } from './markdown-words.ts';
 import { commandLine } from '../text/shell-words.ts';
 

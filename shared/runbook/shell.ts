@@ -2,7 +2,7 @@ import type { PlannedStep } from '../contract/plans.ts';
 import type { Plan, Step } from '../steps/plan.ts';
 import type { Language } from '../model/language.ts';
 import { kindOf } from '../resources/kind-of.ts';
-import { wordsOf } from '../run/step-kinds.ts';
+import { wordsOf } from '../operations/step-kinds.ts';
 import { dispatch, prelude } from './script-prelude.ts';
 import { comment, commandLine, quoted } from '../text/shell-words.ts';
 

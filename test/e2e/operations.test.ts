@@ -1,7 +1,6 @@
 import type { Page } from 'playwright';
 import { describe, expect, test } from 'vitest';
-import type { OperationId } from '../../shared/operations/orders.ts';
-import { operationTitles } from '../../shared/run/operations.ts';
+import { type OperationId, titlesOf } from '../../shared/operations/orders.ts';
 import { deployed, openStep } from './deployed.ts';
 import { openFace, photograph, seriousFaults } from './face.ts';
 import { provideBrowser } from './needs.ts';
@@ -23,7 +22,7 @@ async function carryOut(page: Page, operation: OperationId, { needsName = false 
   expect(await dialog.getByRole('button', { name: 'Begin' }).isDisabled()).toBe(needsName);
   if (needsName) await dialog.getByPlaceholder("Cluster's name").fill(await page.locator('.header .name').innerText());
   await click(page, 'Begin');
-  await page.getByRole('heading', { name: operationTitles.en[operation].success }).waitFor(patience);
+  await page.getByRole('heading', { name: titlesOf(operation, 'en').success }).waitFor(patience);
   if (operation !== 'reset') await lookAtStatus(page);
 }
 

@@ -2,7 +2,7 @@ import type { Page } from 'playwright';
 import { describe, expect, test } from 'vitest';
 import { fromFace } from '../../shared/contract/wire.ts';
 import { problem } from '../../shared/problems/problem.ts';
-import { operationTitles } from '../../shared/run/operations.ts';
+import { titlesOf } from '../../shared/operations/orders.ts';
 import { openFace, photograph, savedBy, seriousFaults } from './face.ts';
 import { provideBrowser } from './needs.ts';
 import { check, choose, confirm, finish, lookAtStatus, practise } from './walk.ts';
@@ -132,7 +132,7 @@ describe.skipIf(browser === undefined)(
           await expect.poll(() => page.getByRole('article').count()).toBe(0);
 
           await button(page, 'Verify now').click();
-          await page.getByRole('heading', { name: operationTitles.en.verify.success }).waitFor(patience);
+          await page.getByRole('heading', { name: titlesOf('verify', 'en').success }).waitFor(patience);
 
           // the page can also be opened from the cluster's page, and with its address
           await page.locator('.header a.name').click();

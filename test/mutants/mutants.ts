@@ -232,7 +232,7 @@ const gates: readonly Mutant[] = [
   },
   {
     name: 'refusals-not-thrown',
-    file: 'electron/engine/operations/deployment.ts',
+    file: 'electron/engine/operations/apply/plan.ts',
     text: "if (state.kind !== 'foreign' && refused.length > 0)",
     instead: "if (state.kind === 'foreign' && refused.length > 0)",
     killers: ['electron/engine/operations/deployment.test.ts'],
@@ -253,14 +253,14 @@ const gates: readonly Mutant[] = [
   },
   {
     name: 'blockers-not-thrown',
-    file: 'electron/engine/operations/deployment.ts',
+    file: 'electron/engine/operations/apply/plan.ts',
     text: '  throwAll(blockers.map((f) => f.problem));\n',
     instead: '',
     killers: ['electron/engine/operations/deployment.test.ts'],
   },
   {
     name: 'accepted-for-any-bundle',
-    file: 'electron/engine/operations/deployment.ts',
+    file: 'electron/engine/operations/apply/plan.ts',
     text: 'const accepted = acceptedFor(bundle.digest, undertaking.accepted);',
     instead: 'const { accepted } = undertaking;',
     killers: ['electron/engine/operations/deployment.test.ts'],
@@ -281,7 +281,7 @@ const gates: readonly Mutant[] = [
   },
   {
     name: 'missing-hosts-not-told',
-    file: 'electron/engine/operations/deployment.ts',
+    file: 'electron/engine/operations/apply/plan.ts',
     text: '  throwAll(awayFrom(fleet, scope));\n',
     instead: '',
     killers: ['electron/engine/operations/deployment.test.ts'],

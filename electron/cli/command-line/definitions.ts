@@ -2,7 +2,7 @@ import { bundleDefinitions } from './bundle-definitions.ts';
 import { shells } from './completion.ts';
 import { define, hosts, toDirectory, toWorkbook, workspace } from './define.ts';
 import type { CommandDefinition } from './definition.ts';
-import { operationDefinitions } from './operation-definitions.ts';
+import { certsRenew, operationDefinitions } from './operation-definitions.ts';
 import { options } from './options.ts';
 import { workspaceDefinitions } from './workspace-definitions.ts';
 
@@ -212,20 +212,7 @@ export const definitions: readonly CommandDefinition[] = [
     },
     async () => (await import('../commands/certs.ts')).certsList,
   ),
-  define(
-    {
-      words: 'certs renew',
-      about: {
-        en: 'renew certificates, one master at a time; run it again to continue after an interruption',
-        zh: '逐台 master 更换证书；中断后再次执行即继续',
-      },
-      oneOf: ['file', 'workspace'],
-      options: [...hosts, 'node', 'only'],
-      json: ['run'],
-      examples: ['certs renew -w prod.barque', 'certs renew -w prod.barque --node m1 --only etcd'],
-    },
-    async () => (await import('../commands/certs-renew.ts')).certsRenew,
-  ),
+  certsRenew,
   ...workspaceDefinitions,
   define(
     {

@@ -1,5 +1,14 @@
+import { basename } from 'node:path';
+import { type LeafGroup, leafGroups } from '../../../shared/certificates/leaf-groups.ts';
+import { type Arguments, missing, UsageError, wrongValue } from '../arguments.ts';
+import type { Command } from '../commands/command.ts';
+import type { RequestMaker } from '../commands/operation.ts';
 import { define, hosts } from './define.ts';
 import type { CommandDefinition } from './definition.ts';
+
+/** Loads the command that runs the request that `requestOf` makes from the arguments. */
+const operation = (requestOf: RequestMaker) => async (): Promise<Command> =>
+  (await import('../commands/operation.ts')).operationCommand(requestOf);
 
 /** What is done to an existing cluster. */
 export const operationDefinitions: readonly CommandDefinition[] = [
@@ -13,7 +22,10 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run'],
       examples: ['node remove w2 -w prod.barque', 'node remove w2 --gone -f cluster.yaml'],
     },
-    async () => (await import('../commands/node.ts')).nodeRemove,
+    operation(({ operand, gone, 'lose-pods': losePods }) => {
+      if (operand === undefined) throw missing('NODE', '节点');
+      return { operation: 'leave', nodes: operand.split(','), gone, losePods };
+    }),
   ),
   define(
     {
@@ -29,7 +41,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run'],
       examples: ['node replace m2 -f cluster.yaml -b site.barque', 'node replace m2 -w prod.barque -b site.barque --yes'],
     },
-    async () => (await import('../commands/node.ts')).nodeReplace,
+    async () => (await import('../commands/operation.ts')).nodeReplace,
   ),
   define(
     {
@@ -40,7 +52,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run'],
       examples: ['backup -w prod.barque', 'backup -w prod.barque --fetch --yes'],
     },
-    async () => (await import('../commands/backup.ts')).backup,
+    operation(({ fetch }, now) => ({ operation: 'back-up', name: now, ...(fetch && { fetch }) })),
   ),
   define(
     {
@@ -52,7 +64,10 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run'],
       examples: ['restore 20260131-093005 -w prod.barque', 'restore 20260131-093005 -w prod.barque --confirm prod'],
     },
-    async () => (await import('../commands/backup.ts')).restore,
+    operation(({ operand }, now) => {
+      if (operand === undefined) throw missing('BACKUP', '备份');
+      return { operation: 'restore', backup: basename(operand), ordered: now, cluster: '' };
+    }),
   ),
   define(
     {
@@ -66,7 +81,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run'],
       examples: ['etcd defrag -w prod.barque', 'etcd defrag -f cluster.yaml --yes'],
     },
-    async () => (await import('../commands/etcd.ts')).etcdDefrag,
+    operation((_, now) => ({ operation: 'defrag', ordered: now })),
   ),
   define(
     {
@@ -80,7 +95,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run'],
       examples: ['shutdown -w prod.barque', 'shutdown -w prod.barque --power-off'],
     },
-    async () => (await import('../commands/power.ts')).shutdown,
+    operation((given) => ({ operation: 'shut-down', powerOff: given['power-off'] })),
   ),
   define(
     {
@@ -94,7 +109,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run'],
       examples: ['start -w prod.barque', 'start -f cluster.yaml --yes'],
     },
-    async () => (await import('../commands/power.ts')).start,
+    operation(() => ({ operation: 'start' })),
   ),
   define(
     {
@@ -108,6 +123,32 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run'],
       examples: ['reset --node w2 -f cluster.yaml', 'reset --all -w prod.barque'],
     },
-    async () => (await import('../commands/reset.ts')).reset,
+    operation(({ all, node }) => {
+      if (all === node.length > 0) throw new UsageError({ en: '--node NODE or --all', zh: '请指定 --node 节点 或 --all' });
+      return all ? { operation: 'reset', cluster: '' } : { operation: 'reset', nodes: node };
+    }),
   ),
 ];
+
+export const certsRenew: CommandDefinition = define(
+  {
+    words: 'certs renew',
+    about: {
+      en: 'renew certificates, one master at a time; run it again to continue after an interruption',
+      zh: '逐台 master 更换证书；中断后再次执行即继续',
+    },
+    oneOf: ['file', 'workspace'],
+    options: [...hosts, 'node', 'only'],
+    json: ['run'],
+    examples: ['certs renew -w prod.barque', 'certs renew -w prod.barque --node m1 --only etcd'],
+  },
+  operation((given) => ({ operation: 'renew', groups: groupsOf(given), nodes: given.node })),
+);
+
+function groupsOf({ only = 'all' }: Arguments): LeafGroup[] {
+  if (only === 'all') return [...leafGroups];
+  const chosen = only.split(',').map((word) => leafGroups.find((group) => group === word));
+  const known = chosen.filter((group) => group !== undefined);
+  if (known.length !== chosen.length) throw wrongValue(`--only ${only}`, [...leafGroups, 'all'].join(' | '));
+  return known;
+}

@@ -2,7 +2,7 @@ import type { Language } from '../../../shared/model/language.ts';
 import { reduce } from '../../../shared/run/reduce.ts';
 import { counts, elapsed, running } from '../../../shared/run/selectors.ts';
 import { initialRunState, type RunState, type StepState } from '../../../shared/run/state.ts';
-import { wordsOf } from '../../../shared/run/step-kinds.ts';
+import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { waitingWords } from '../../../shared/run/waiting.ts';
 import { printable } from '../../engine/transport/evidence.ts';
 import { cut } from '../columns.ts';

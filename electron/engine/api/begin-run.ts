@@ -1,11 +1,10 @@
 import type { NewOrder } from '../journal/order-schema.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { admitSpec, specIn } from '../workspace/spec-text.ts';
-import { takeLease } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { EngineState } from './engine-state.ts';
 
-/** Starts a run under the workspace's lease, which the run returns at its end. Does not wait for the run. */
+/** Starts a run for the window, and does not wait for its end. */
 export async function beginRun(
   {
     practiceHosts,
@@ -25,8 +24,6 @@ export async function beginRun(
   const speed = await practiceHosts.speedOf(workspace);
   const { language } = await file.settings();
   await previews.get(workspace.dir);
-  const run = await workspace.newRun();
-  const lease = await takeLease(workspace.dir, run);
-  runs.begin({ workspace, run, lease, spec, order, inProcess, speed, language, timeoutFactor }, questions);
+  const { run } = await runs.begin({ workspace, spec, order, inProcess, speed, language, timeoutFactor }, questions);
   return { run };
 }

@@ -34,9 +34,10 @@ export class LiveRuns {
     return run === undefined || live?.run === run ? live : undefined;
   }
 
-  /** Starts a run. The order contains the lease of its workspace. */
-  begin(order: LiveOrder, questions: Questions): LiveRun {
-    const live = new LiveRun(order, questions);
+  /** Starts a run, and does not wait for its end. @throws {ProblemError} `workspace.held` */
+  async begin(order: LiveOrder, questions: Questions): Promise<LiveRun> {
+    const live = new LiveRun(order);
+    await live.start(questions);
     this.#runs.set(live.dir, live);
     this.#tell(true);
     void live.ended.then(() => {

@@ -1,42 +1,30 @@
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
 import type { OperationPreview, operations } from '../../../shared/contract/operations.ts';
-import { operationOf } from '../../../shared/operations/operations.ts';
-import { withFleet } from '../hosts/fleet.ts';
-import { withVault } from '../hosts/reach.ts';
-import { reachableSpec } from '../operations/found-cluster.ts';
-import { prepareOperation } from '../operations/operate.ts';
-import { plannedSteps } from '../operations/planned-steps.ts';
+import { clusterOperationOf, type OperationOrder } from '../../../shared/operations/orders.ts';
+import { planRun } from '../use-cases/plans.ts';
 import { presentSpec } from '../workspace/present-spec.ts';
 import { specIn } from '../workspace/spec-text.ts';
+import type { Workspace } from '../workspace/workspace.ts';
 import { beginRun } from './begin-run.ts';
 import type { EngineState } from './engine-state.ts';
 import { telling } from './feed.ts';
 import { reachBy } from './operator.ts';
 
-export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof operations> => {
-  const { clusters } = engine;
-  return {
-    'operations.preview': ({ dir, order }, signal) =>
-      telling<OperationPreview>(async (put, abort) => {
-        const workspace = await clusters.of(dir);
-        const also = operationOf(order).alsoOn?.(order);
-        const spec = await reachableSpec(workspace, specIn(await presentSpec(workspace, also)), also);
-        const reaching = await reachBy(engine, workspace, put, abort);
-        await withVault(workspace, reaching, async () => {
-          put({ type: 'doing', what: 'reach' });
-          const { reach } = reaching;
-          await withFleet(spec, reach, abort, async (fleet) => {
-            const deployment = await prepareOperation({ workspace, spec, fleet, order, reach }, abort, (what) =>
-              put({ type: 'doing', what }),
-            );
-            put({ type: 'plan', steps: await plannedSteps(deployment, abort), warnings: [...deployment.warnings] });
-          });
-        });
-      }, signal),
-    'operations.begin': async ({ dir, order }) => {
-      const workspace = await clusters.of(dir);
-      const spec = await presentSpec(workspace, operationOf(order).alsoOn?.(order));
-      return beginRun(engine, workspace, { ...order, spec, skipped: [] });
-    },
-  };
-};
+/** The text of the applied spec, with the rows of the draft that a request is about. */
+const specFor = (workspace: Workspace, request: OperationOrder): Promise<string> =>
+  presentSpec(workspace, clusterOperationOf(request).planner.alsoOn?.(request));
+
+export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof operations> => ({
+  'operations.preview': ({ dir, order: request }, signal) =>
+    telling<OperationPreview>(async (put, abort) => {
+      const workspace = await engine.clusters.of(dir);
+      const yaml = await specFor(workspace, request);
+      const options = { ...(await reachBy(engine, workspace, put, abort)), workspace, spec: specIn(yaml), yaml, request };
+      const { steps, warnings } = await planRun(options, { stage: (what) => put({ type: 'doing', what }) }, abort);
+      put({ type: 'plan', steps, warnings: [...warnings] });
+    }, signal),
+  'operations.begin': async ({ dir, order: request }) => {
+    const workspace = await engine.clusters.of(dir);
+    return beginRun(engine, workspace, { ...request, spec: await specFor(workspace, request), skipped: [] });
+  },
+});

@@ -1,25 +1,19 @@
-import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
 import type { Followed, runs } from '../../../shared/contract/runs.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { thisPerson } from '../hosts/reach.ts';
 import { JournalFollower } from '../journal/follow.ts';
-import { latestDeployOrder, latestOrder } from '../journal/run-order.ts';
-import { decideSkips, withSkips } from '../journal/skips.ts';
 import { isInProgress, refuseHeld } from '../workspace/lease.ts';
 import { presentSpec } from '../workspace/present-spec.ts';
 import { isBegun } from '../workspace/record.ts';
 import { runIdPattern } from '../workspace/run-id.ts';
+import { resumeRequest, verifyRequest } from '../use-cases/run-requests.ts';
 import { beginRun } from './begin-run.ts';
 import { bundleOf } from './bundle-of.ts';
 import type { EngineState } from './engine-state.ts';
 import type { LiveRun } from './live-run.ts';
 import { runHistory } from './run-history.ts';
 import { StepLogs } from './step-logs.ts';
-import { withoutBackup } from '../../../shared/operations/orders.ts';
-import type { ChangingOrder } from '../journal/order-schema.ts';
-import { specIn } from '../workspace/spec-text.ts';
 
 /** The time between two batches of events, in ms: about thirty a second. */
 const pace = 33;
@@ -54,20 +48,18 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
     'runs.verify': async ({ dir, timeoutFactor }) => {
       const workspace = await clusters.of(dir);
       if (!(await isBegun(workspace.dir))) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
-      const deployed = await latestDeployOrder(workspace);
-      // a copy from a hand-over has no runs, and a bundle may have been moved and chosen again
-      const bundle = deployed !== undefined && existsSync(deployed.bundle) ? deployed.bundle : await bundleOf(workspace);
-      const accepted = [...(deployed?.accepted ?? []), ...((await workspace.readDraft())?.accepted ?? [])];
-      const spec = await presentSpec(workspace);
-      return beginRun(engine, workspace, { operation: 'verify', spec, bundle, accepted, skipped: [] }, timeoutFactor);
+      const request = await verifyRequest(workspace);
+      if (request === undefined) throw new ProblemError(problem('engine.no-package', {}));
+      return beginRun(engine, workspace, { ...request, spec: await presentSpec(workspace), skipped: [] }, timeoutFactor);
     },
-    'runs.resume': async ({ dir, skip = [], confirm = '', skipBackup, timeoutFactor }, signal) => {
+    'runs.resume': async ({ dir, skip = [], confirm = '', skipBackup = false, timeoutFactor }, signal) => {
       const workspace = await clusters.of(dir);
-      const latest = await latestOrder(workspace);
-      if (latest === undefined) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
-      const order = confirmed(skipBackup === true ? withoutBackup(latest) : latest, confirm);
-      const decided = await decideSkips(workspace, skip, thisPerson(), Date.now(), signal);
-      return beginRun(engine, workspace, { ...order, skipped: withSkips(order.skipped, decided) }, timeoutFactor);
+      const { request, yaml, skipped } = await resumeRequest(
+        workspace,
+        { skip, skipBackup, askName: () => Promise.resolve(confirm) },
+        signal,
+      );
+      return beginRun(engine, workspace, { ...request, spec: yaml, skipped }, timeoutFactor);
     },
     'runs.follow': async function* ({ dir, run }, signal) {
       const journal = await journalOf(dir, run);
@@ -93,14 +85,6 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
     },
   };
 };
-
-/** A request with the name that was typed again, if it needs that. @throws {ProblemError} before a run is begun for it */
-function confirmed(order: ChangingOrder, typed: string): ChangingOrder {
-  if ((order.operation !== 'reset' && order.operation !== 'restore') || order.cluster !== '') return order;
-  const { name } = specIn(order.spec);
-  if (typed !== name) throw new ProblemError(problem(`${order.operation}.not-named`, { typed, name }));
-  return { ...order, cluster: typed };
-}
 
 /**
  * The events of a run from its beginning, continuing while it runs. State that is not in events is sent at once and with each

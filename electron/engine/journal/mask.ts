@@ -87,6 +87,7 @@ export function maskEvent(event: RunEvent, hide: Mask): RunEvent {
       return { ...event, problems: event.problems.map((problem) => maskProblem(problem, hide)) };
     case 'run-started':
       return event.leftOut ? { ...event, leftOut: event.leftOut.map((problem) => maskProblem(problem, hide)) } : event;
+    case 'cleanup-started':
     case 'step-started':
     case 'step-skipped':
     case 'step-progress':

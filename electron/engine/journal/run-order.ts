@@ -6,8 +6,8 @@ import { hasEndedCluster, isSynced } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { earlierDeployment, earlierRunOrder, fromEarlier } from './earlier-orders.ts';
 import { journalEnds } from './journal-ends.ts';
-import { type ChangingOrder, type DeployOrder, type RunOrder, runOrderFile } from './order-schema.ts';
-import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import { type DeployOrder, type RunOrder, runOrderFile } from './order-schema.ts';
+import { type OperationOrder, operationOf } from '../../../shared/operations/orders.ts';
 import type { RunOutcome } from '../../../shared/run/event.ts';
 import { timeOfRun } from '../workspace/run-id.ts';
 
@@ -43,33 +43,27 @@ interface PastRun {
 export const confirmationLasts = 60 * 60_000;
 
 /**
- * The order that `resume` continues: that of the latest run that has a journal and was to change something. Only deployments can
- * be resumed after they succeeded, until nodes have left or another copy has changed the cluster. Undefined if there is none.
- * A reset or a restore that was cancelled or is old comes without the cluster's name, which must be typed again.
+ * The order that `resume` continues: that of the latest run that has a journal and can still be resumed, as its operation defines it.
+ * Undefined if there is none. One that was confirmed with the cluster's name, and was cancelled or is old, comes without the name.
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
-export async function latestOrder(workspace: Workspace, now: number = Date.now()): Promise<ChangingOrder | undefined> {
-  let [isSettled, wasUsed] = [false, false];
+export async function latestOrder(workspace: Workspace, now: number = Date.now()): Promise<RunOrder | undefined> {
+  let [wasChanged, wasUsed] = [false, false];
   for await (const { order, outcome, at, isOutdated } of ordersOf(workspace)) {
+    const { resumable = 'until-changed', readOnly, supersedesEarlierRuns } = operationOf(order);
     const succeeded = outcome === 'success';
-    // an earlier deployment would bring back the nodes that have left, or the settings that the other copy has changed
-    if (isOutdated || (order.operation === 'leave' && succeeded)) return undefined;
-    // a cluster that was used after a reset was cancelled is not to be deleted by a resume
-    const isOver = order.operation === 'reset' ? wasUsed : isSettled && settling.has(order.operation);
-    if (order.operation === 'deploy' || (order.operation !== 'verify' && !succeeded && !isOver)) {
+    // an outdated run would bring back the settings that another copy of the workspace has changed
+    if (isOutdated || (supersedesEarlierRuns && succeeded)) return undefined;
+    const isOpen = { never: false, 'until-used': !wasUsed, 'until-changed': !wasChanged, 'until-done': true };
+    if (resumable === 'always' || (!succeeded && isOpen[resumable])) {
       const isConfirmed = outcome !== 'cancelled' && Math.abs(now - at) < confirmationLasts;
       return 'cluster' in order && !isConfirmed ? { ...order, cluster: '' } : order;
     }
     wasUsed ||= succeeded;
-    isSettled ||= succeeded && order.operation !== 'verify' && order.operation !== 'back-up';
+    wasChanged ||= succeeded && !readOnly;
   }
   return undefined;
 }
-
-/**
- * What had failed and is over once a later operation has succeeded: a site that was started again must not be shut down, nor go back to a backup.
- */
-const settling: ReadonlySet<RunOrder['operation']> = new Set(['shut-down', 'start', 'restore', 'leave', 'defrag']);
 
 /** When the first unfinished attempt at this request was started, if nothing has succeeded since; in ms since the epoch. */
 export async function firstAttemptAt(workspace: Workspace, request: OperationOrder): Promise<number | undefined> {

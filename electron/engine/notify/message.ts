@@ -1,7 +1,7 @@
 import type { Language } from '../../../shared/model/language.ts';
 import { explain, type Problem } from '../../../shared/problems/problem.ts';
 import type { RunOutcome } from '../../../shared/run/event.ts';
-import { operationTitles, type RunOperation } from '../../../shared/run/operations.ts';
+import { titlesOf, type RunOperation } from '../../../shared/operations/orders.ts';
 
 /** The end of a run, as far as somebody elsewhere has to know it. Contains no secrets: problems are masked in the journal. */
 export interface RunNews {
@@ -47,7 +47,7 @@ const expiryText = ({ cluster, withinDays, expiring }: ExpiryNews, language: Lan
 
 function runText({ cluster, operation, outcome, startedAt, finishedAt, problems }: RunNews, language: Language): string {
   const w = words[language];
-  const titles = operationTitles[language][operation];
+  const titles = titlesOf(operation, language);
   const title = outcome === 'cancelled' ? `${titles.name}: ${w.cancelled}` : titles[outcome];
   const named = problems.slice(0, most).map((one) => {
     const { what } = explain(one, language);

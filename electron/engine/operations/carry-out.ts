@@ -9,6 +9,7 @@ import { leftForAway } from '../../../shared/planner/scope.ts';
 import { amiss } from '../../../shared/problems/amiss.ts';
 import { verifyNeeded } from '../bundle/verify-contents.ts';
 import { concurrently } from '../concurrency/concurrently.ts';
+import { type PerformCleanup, runCleanup } from './cleanup.ts';
 import { changesOf, type Deployment, isSatisfied } from './deployment.ts';
 import { needsOf } from '../distribution/needs.ts';
 import { startSupply } from '../distribution/start-supply.ts';
@@ -59,7 +60,8 @@ const limits = { perHost: 3, overall: 64, sending: 4 };
 
 /**
  * Carries out a deployment: verifies the blobs that it needs, takes the lease of every node, runs the steps, and writes the files
- * for the hand-over into the workspace. If there is nothing to change, only the tests run.
+ * for the hand-over into the workspace. If there is nothing to change, only the tests run. After a failure or a cancel the
+ * clean-up steps run.
  * @throws {ProblemError} `bundle.*`, `node.held`, `workspace.stale`, `cluster.*` before anything was changed; a failed step is part
  * of the result
  */
@@ -148,9 +150,27 @@ export async function carryOut(deployment: Deployment, order: Order, signal: Abo
         )
         .catch((error: unknown) => endedBy(error, signal));
       result = { ...result, ...ended };
-    } else if (deployment.cleanUp) {
-      const more = await deployment.cleanUp(result, signal);
-      result = { ...result, problems: [...result.problems, ...more] };
+    }
+    if (result.outcome !== 'success') {
+      const cleanUp: PerformCleanup = (step, awaitsHost, abort) => {
+        const output = boundedOutput((event) => emit({ ...event, step: step.id }));
+        const context = deployment.contextOf(step.host, output, abort);
+        const waiting = (host: string) => emit({ type: 'step-waiting', step: step.id, what: amiss('connection', host) });
+        const work = async () => {
+          // another run may have got the host while it was lost
+          await take(context.node, abort);
+          return bring(step.resources, context);
+        };
+        return awaitsHost ? reconnecting.lasting(work, waiting, abort) : work();
+      };
+      const problems = [...result.problems];
+      try {
+        problems.push(...((await deployment.salvage?.(result, signal)) ?? []));
+      } finally {
+        // without a lease the run has changed nothing
+        if (lease) problems.push(...(await runCleanup(deployment.cleanup ?? [], result, cleanUp, emit)));
+      }
+      result = { ...result, problems };
     }
     const { outcome, problems, skipped } = result;
     emit({ type: 'run-finished', outcome, problems, ...(skipped.length > 0 && { skipped }) });

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { type Practice, practise } from '../practice/practise.fixture.ts';
-import { deploy, type Undertaking } from './deploy.ts';
+import type { Acceptance } from '../../../shared/draft/draft.ts';
+import { executeOperation, type RunOptions } from './runner.ts';
 import { latestDeployOrder, readRunOrder } from '../journal/run-order.ts';
 import { openHostKeys } from '../transport/host-keys.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
@@ -26,11 +27,20 @@ afterEach(async () => {
   await practice.close();
 });
 
+interface Change extends Partial<RunOptions> {
+  readonly operation?: 'deploy' | 'verify';
+  readonly bundle?: string;
+  readonly accepted?: Acceptance[];
+}
+
 /** Starts a run as the command line and the window do. Returns the codes of the problems that prevented it. */
-async function ran(change: Partial<Undertaking> = {}, begins = true) {
+async function ran(
+  { operation = 'deploy', bundle = practice.hosts.bundle, accepted = [], ...change }: Change = {},
+  begins = true,
+) {
   const { hosts } = practice;
   const run = await workspace.newRun();
-  const undertaking: Undertaking = {
+  const options: RunOptions = {
     reach: {
       secrets: () => Promise.resolve(hosts.credentials.password),
       hostKeys: await openHostKeys(workspace.knownHosts),
@@ -46,18 +56,11 @@ async function ran(change: Partial<Undertaking> = {}, begins = true) {
     run,
     spec: practice.spec,
     yaml: `# ours\n${hosts.specYaml}`,
-    bundle: hosts.bundle,
-    accepted: [],
-    purpose: 'deploy',
+    request: { operation, bundle, accepted },
     ...change,
   };
-  const looking = {
-    doing: () => undefined,
-    decided: () => undefined,
-    event: () => undefined,
-    begin: () => Promise.resolve(begins),
-  };
-  const end = await deploy(undertaking, looking, signal).then(
+  const listener = { event: () => undefined, confirm: () => Promise.resolve(begins) };
+  const end = await executeOperation(options, listener, signal).then(
     (result) => (result === 'declined' ? result : result.outcome),
     (error: unknown) => (error instanceof ProblemError ? error.problems.map(({ code }) => code) : error),
   );
@@ -126,7 +129,7 @@ describe('a run', () => {
       accepted: [{ code: 'bundle.unsigned' }, { code: 'bundle.untrusted' }],
       skipped,
     });
-    const verified = await ran({ purpose: 'verify', allowUnsigned: true });
+    const verified = await ran({ operation: 'verify', allowUnsigned: true });
     expect(verified.end, 'a step was skipped').toEqual(['run.not-finished']);
     expect(await readRunOrder(workspace, verified.run)).toMatchObject({ operation: 'verify' });
   });

@@ -7,7 +7,7 @@ import { kindOf } from '../resources/kind-of.ts';
 import { nameOf } from '../../../shared/resources/name.ts';
 
 /** The differences between a resource and its host: one line each, and the changed lines of a document. */
-export async function differencesOf(judgement: Judgement, context: ResourceContext): Promise<string[]> {
+async function differencesOf(judgement: Judgement, context: ResourceContext): Promise<string[]> {
   const details = judgement.detail.map(({ aspect, found, wanted }) => `${aspect}: ${found} -> ${wanted}`);
   const diff = await kindOf(judgement.resource).diff?.(judgement.resource, context);
   return diff === undefined ? details : [...details, ...diff.trimEnd().split('\n')];

@@ -1,6 +1,7 @@
 import { carryOut, type Order } from './carry-out.ts';
 import { openBundle } from '../bundle/bundle.ts';
-import { type Deployment, prepareDeployment, type Undertaking } from './deployment.ts';
+import { prepareDeployment } from './apply/plan.ts';
+import type { Deployment, Undertaking } from './deployment.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import type { Ask } from '../node/ask.ts';
 import { type Lease, showLease, takeLease } from '../node/lease.ts';

@@ -5,7 +5,7 @@ import { layout } from '../../../shared/model/layout.ts';
 import { inventoryOf } from '../certificates/inventory.ts';
 import { keptMaterial } from '../material/cluster-material.ts';
 import { openBundle } from '../bundle/bundle.ts';
-import { prepareDeployment } from '../operations/deployment.ts';
+import { prepareDeployment } from '../operations/apply/plan.ts';
 import { paths } from '../node/verbs.ts';
 import { survey } from '../survey/survey.ts';
 import { type Practice, practise } from './practise.fixture.ts';

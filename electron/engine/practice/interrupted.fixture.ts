@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { RunEvent } from '../../../shared/run/event.ts';
-import type { RunEnd } from '../operations/carried-out.ts';
+import type { RunEnd } from '../operations/runner.ts';
 import type { Practised } from './practise.fixture.ts';
 
 /** Plans a run and carries it out; every call has the same order. */

@@ -4,17 +4,17 @@ import { join } from 'node:path';
 import { type ClusterSpec, clusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { practiceRegistry } from '../../../shared/practice/registry.ts';
 import type { ClusterState } from '../../../shared/cluster/state.ts';
-import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import type { AnyRequest } from '../../../shared/operations/orders.ts';
 import type { RunEvent } from '../../../shared/run/event.ts';
 import type { Skip } from '../../../shared/run/skipping.ts';
 import { carryOut } from '../operations/carry-out.ts';
 import { openBundle } from '../bundle/bundle.ts';
-import { changesOf, type Deployment, prepareDeployment } from '../operations/deployment.ts';
-import { operate } from '../operations/operate.ts';
+import { prepareDeployment } from '../operations/apply/plan.ts';
+import { changesOf, type Deployment } from '../operations/deployment.ts';
+import type { Prepare } from '../operations/prepared-run.ts';
+import { executeOperation, type RunEnd, type RunListener, type RunOptions } from '../operations/runner.ts';
 import { type Recovered, recover } from '../operations/recover/recover.ts';
-import { renew } from '../operations/renew/renew.ts';
 import { type Fleet, openFleet, type Reach } from '../hosts/fleet.ts';
-import type { RunEnd } from '../operations/carried-out.ts';
 import { openNode } from '../node/node.ts';
 import { type Ran, run } from '../node/verbs.ts';
 import type { RunResult } from '../runner/steps.ts';
@@ -41,13 +41,15 @@ export interface DeployOptions {
   readonly decided?: () => void;
 }
 
-export interface OperateOptions extends Omit<DeployOptions, 'decided'> {
+export interface OperateOptions extends Omit<DeployOptions, 'decided'>, Pick<RunOptions, 'persistence' | 'speed'> {
   readonly hide?: (text: string) => string;
   readonly decided?: (deployment: Deployment) => void;
   /** Runs between the plan and its first step. */
   readonly begin?: () => Promise<void>;
   readonly missing?: (hosts: readonly string[]) => void;
   readonly skipped?: readonly Skip[];
+  /** Plans in place of the request's operation. */
+  readonly prepare?: Prepare<AnyRequest>;
 }
 
 const never = new AbortController().signal;
@@ -89,18 +91,13 @@ export class Practice {
   }
 
   /** Renews all leaf certificates, like the command line. */
-  async renew({ spec = this.spec, signal = never, observer = () => undefined }: DeployOptions = {}): Promise<RunEnd> {
-    const { workspace } = this;
-    const order = { workspace, spec, yaml: this.hosts.specYaml, run: await workspace.newRun(), reach: await this.#reaching() };
-    const unmasked = { hide: (text: string) => text, conceal: () => undefined, who: 'ops@laptop' };
-    const end = await renew({ ...order, ...unmasked }, { begin: () => Promise.resolve(true), event: observer }, signal);
-    if (end === 'declined') throw new Error('nobody declined');
-    return end;
+  renew(options: Omit<DeployOptions, 'decided'> = {}): Promise<RunEnd> {
+    return this.operate({ operation: 'renew' }, options);
   }
 
   /** Runs an operation on the existing cluster, as the command line does. */
   async operate(
-    order: OperationOrder,
+    request: AnyRequest,
     {
       spec = this.spec,
       signal = never,
@@ -110,19 +107,26 @@ export class Practice {
       missing = () => undefined,
       skipped = [],
       hide = (text) => text,
+      prepare,
+      persistence = soon,
+      speed,
     }: OperateOptions = {},
   ): Promise<RunEnd> {
     const { workspace } = this;
     const yaml = await workspace.readSpec();
     const reach = await this.#reaching();
-    const as = { hide, conceal: () => undefined, who: 'ops@laptop', persistence: soon };
-    const undertaking = { ...as, workspace, spec, yaml, order, reach, skipped, run: await workspace.newRun() };
-    const begin = async (deployment: Deployment) => {
-      decided(deployment);
-      await meanwhile?.();
-      return true;
+    const as = { hide, conceal: () => undefined, who: 'ops@laptop', persistence, speed };
+    const options = { ...as, workspace, spec, yaml, request, reach, skipped, run: await workspace.newRun() };
+    const listener: RunListener = {
+      missing,
+      planned: ({ deployment }) => decided(deployment),
+      confirm: async () => {
+        await meanwhile?.();
+        return true;
+      },
+      event: observer,
     };
-    const end = await operate(undertaking, { doing: () => undefined, missing, begin, event: observer }, signal);
+    const end = await executeOperation(options, listener, signal, prepare);
     if (end === 'declined') throw new Error('nobody declined');
     return end;
   }

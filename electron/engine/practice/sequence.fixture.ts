@@ -9,7 +9,7 @@ import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { yaml } from '../../../shared/text/yaml.ts';
 import { listBackups } from '../backups/backups.ts';
 import { snapshotBlobs } from '../backups/snapshot-blobs.ts';
-import type { RunEnd } from '../operations/carried-out.ts';
+import type { RunEnd } from '../operations/runner.ts';
 import { specIn } from '../workspace/spec-text.ts';
 import { kubectl, shownOn } from './cluster-view.fixture.ts';
 import type { Practice } from './practise.fixture.ts';

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { type ClusterOperation, type Permission, permissionOf } from '../../../shared/cluster/operations.ts';
+import { mayDo } from '../../../shared/operations/orders.ts';
 import type { StateKind } from '../../../shared/cluster/state.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
@@ -60,13 +60,29 @@ const ways: Readonly<Record<StateKind, () => Promise<void>>> = {
   },
 };
 
+type Attempt = 'leave' | 'renew' | 'create' | 'add-worker' | 'add-master' | 'reconfigure';
+type Permission = 'yes' | 'nothing' | 'no';
+
+/** What an apply may change in each state. All else it must refuse. */
+const applies: Partial<Record<StateKind, Partial<Record<Attempt, Permission>>>> = {
+  absent: { create: 'yes' },
+  begun: { create: 'yes', 'add-worker': 'yes', reconfigure: 'yes' },
+  standing: { create: 'nothing', 'add-worker': 'yes', 'add-master': 'yes', reconfigure: 'yes' },
+  degraded: { create: 'nothing', 'add-worker': 'yes' },
+};
+
+function permissionOf(state: StateKind, attempt: Attempt): Permission {
+  if (attempt === 'leave' || attempt === 'renew') return mayDo(state, attempt) ? 'yes' : 'no';
+  return applies[state]?.[attempt] ?? 'no';
+}
+
 const applied = (wanted: ClusterSpec) => async () => (await practice.deploy({ spec: wanted })).result.problems;
 const fifth = () => practice.spec.nodes.slice(4, 5);
 /**
  * The operations that exist today, as a user would start them. An apply covers the whole spec, so everything that a spec adds to
  * a missing cluster is part of its creation.
  */
-const tries: Partial<Readonly<Record<ClusterOperation, () => Promise<readonly { readonly code: string }[]>>>> = {
+const tries: Partial<Readonly<Record<Attempt, () => Promise<readonly { readonly code: string }[]>>>> = {
   leave: () => applied({ ...spec, nodes: spec.nodes.filter(({ name }) => name !== 'master-3') })(),
   renew: async () => (await practice.renew({ spec })).problems,
   create: () => applied(spec)(),
@@ -78,7 +94,7 @@ const tries: Partial<Readonly<Record<ClusterOperation, () => Promise<readonly { 
   },
 };
 /** Operations that the table allows but that do not exist yet: the apply refuses them and says what they would need. */
-const toCome: Partial<Readonly<Record<ClusterOperation, string>>> = {
+const toCome: Partial<Readonly<Record<Attempt, string>>> = {
   leave: 'cluster.row-removed',
 };
 
@@ -92,7 +108,7 @@ const codesOf = async (attempt: () => Promise<readonly { readonly code: string }
 };
 
 /** The operation was refused with some problem, or done. If there is nothing to do, an apply may also report an offline host. */
-const expectedOf = (operation: ClusterOperation, permission: Permission): unknown => {
+const expectedOf = (operation: Attempt, permission: Permission): unknown => {
   if (permission === 'nothing') return expect.anything();
   if (permission === 'no') return expect.arrayContaining([expect.any(String)]);
   const code = toCome[operation];
@@ -105,10 +121,7 @@ describe.each(Object.entries(ways) as [StateKind, () => Promise<void>][])('a pra
     if (kind !== 'absent') expect((await practice.stateNow(spec)).kind).toBe(kind);
     const said: Record<string, unknown> = {};
     const expected: Record<string, unknown> = {};
-    for (const [operation, attempt] of Object.entries(tries) as [
-      ClusterOperation,
-      () => Promise<readonly { code: string }[]>,
-    ][]) {
+    for (const [operation, attempt] of Object.entries(tries) as [Attempt, () => Promise<readonly { code: string }[]>][]) {
       // what a spec adds to a missing cluster is part of its creation
       if (kind === 'absent' && operation !== 'create' && operation !== 'renew') continue;
       // after a success the state is different

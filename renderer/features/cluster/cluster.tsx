@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
 import type { RunSummary } from '../../../shared/contract/runs.ts';
-import { operationTitles } from '../../../shared/run/operations.ts';
+import { titlesOf } from '../../../shared/operations/orders.ts';
 import { useCall } from '../../api/use-call.ts';
 import { FilesTable, NodesTable, Standing } from '../../components/hand-over-tables.tsx';
 import { useLongList } from '../../components/long-list.tsx';
@@ -111,8 +111,7 @@ function RunTable({ dir, runs }: { readonly dir: string; readonly runs: readonly
   const latest = useCluster((state) => state.summary.run);
   const standing = (run: RunSummary): RunStanding =>
     latest?.id === run.id && latest.paused === true ? 'paused' : outcomeOf(run);
-  const nameOf = ({ operation }: RunSummary) =>
-    operation === undefined ? named.openRun : operationTitles[language][operation].name;
+  const nameOf = ({ operation }: RunSummary) => (operation === undefined ? named.openRun : titlesOf(operation, language).name);
   const { shown, filter, more } = useLongList(runs, {
     textOf: (run) => [nameOf(run), moment(run.startedAt, language), words.outcomes[standing(run)]].join(' '),
   });

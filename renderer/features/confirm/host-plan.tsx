@@ -6,7 +6,7 @@ import { differenceWords, resourceWords } from '../../../shared/resources/words.
 import { changesByHost } from '../../../shared/runbook/markdown.ts';
 import { runbookWords } from '../../../shared/runbook/markdown-words.ts';
 import { commandLine } from '../../../shared/text/shell-words.ts';
-import { wordsOf } from '../../../shared/run/step-kinds.ts';
+import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { shared } from '../../locales/shared.ts';
 import { steps as dictionary } from '../../locales/steps.ts';

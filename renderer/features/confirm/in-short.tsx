@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import type { PlannedStep } from '../../../shared/contract/plans.ts';
-import { usualTime } from '../../../shared/run/time-left.ts';
+import { usualTime } from '../../../shared/operations/time-left.ts';
 import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { Standing } from '../../components/hand-over-tables.tsx';
 import { after } from '../../locales/after.ts';

@@ -1,6 +1,6 @@
 import { elapsed, stepsOf } from '../../../shared/run/selectors.ts';
 import { phaseWords } from '../../../shared/run/phases.ts';
-import { wordsOf } from '../../../shared/run/step-kinds.ts';
+import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { span } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';

@@ -5,7 +5,7 @@ import type { Problem } from '../../../shared/problems/problem.ts';
 import { elapsed, stepsOf } from '../../../shared/run/selectors.ts';
 import type { StepState } from '../../../shared/run/state.ts';
 import { phaseWords } from '../../../shared/run/phases.ts';
-import { wordsOf } from '../../../shared/run/step-kinds.ts';
+import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { span } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';

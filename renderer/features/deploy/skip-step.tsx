@@ -1,8 +1,8 @@
 import { Button, Checkbox, Modal } from '@mantine/core';
 import { useState } from 'react';
 import type { StepState } from '../../../shared/run/state.ts';
-import { skipCost } from '../../../shared/run/step-kinds.ts';
-import { wordsOf } from '../../../shared/run/step-kinds.ts';
+import { skipCost } from '../../../shared/operations/step-kinds.ts';
+import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { shared } from '../../locales/shared.ts';

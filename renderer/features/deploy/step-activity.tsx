@@ -1,7 +1,7 @@
 import { resourceWords } from '../../../shared/resources/words.ts';
 import type { StepState } from '../../../shared/run/state.ts';
-import { wordsOf } from '../../../shared/run/step-kinds.ts';
-import { usualMsOf } from '../../../shared/run/step-kinds.ts';
+import { wordsOf } from '../../../shared/operations/step-kinds.ts';
+import { usualMsOf } from '../../../shared/operations/step-kinds.ts';
 import { waitingWords } from '../../../shared/run/waiting.ts';
 import { elapsed } from '../../../shared/run/selectors.ts';
 import { deploy } from '../../locales/deploy.ts';

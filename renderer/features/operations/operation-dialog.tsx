@@ -2,14 +2,14 @@ import { Button, Checkbox, Modal, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
 import { type OperationOrder, withoutBackup } from '../../../shared/operations/orders.ts';
-import { wordsOf } from '../../../shared/run/step-kinds.ts';
+import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { useAction } from '../../api/use-action.ts';
 import { type Streaming, useStream } from '../../api/use-stream.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { ProblemCard, ProblemList } from '../../components/problem-card.tsx';
 import { Loading } from '../../components/states.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';
-import { operationWords, wordsFor } from '../../locales/operations.ts';
+import { dialogOf, operationWords } from '../../locales/operations.ts';
 import { shared } from '../../locales/shared.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
@@ -41,14 +41,14 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
     await store.getState().refresh();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
-  const { title, lead } = wordsFor(words.of, order);
+  const { title, lead } = dialogOf(order, useLanguage());
   const open = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
   // only another restore could undo a restore
   const forever = order.operation === 'restore' || open.some(({ risk }) => risk === 'irreversible');
   return (
-    <Modal opened onClose={close} title={title(order)} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
+    <Modal opened onClose={close} title={title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
       <div className="stack">
-        <p>{lead(order)}</p>
+        <p>{lead}</p>
         {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={() => setRound(round + 1)} />}
         {order.operation === 'leave' && wouldLosePods(preview) && (
           <Button variant="default" onClick={() => setOrder({ ...order, losePods: true })}>

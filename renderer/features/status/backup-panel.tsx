@@ -1,14 +1,13 @@
 import { Button, Menu } from '@mantine/core';
-import { mayDo } from '../../../shared/cluster/operations.ts';
 import { backedUpIn, type ClusterStatus } from '../../../shared/cluster/status.ts';
 import { nameAt } from '../../../shared/operations/back-up/backup.ts';
-import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import { mayDo, type OperationOrder } from '../../../shared/operations/orders.ts';
 import { mostWithoutFilter } from '../../components/filter.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { clock, day } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
-import { operationWords } from '../../locales/operations.ts';
+import { offerOf } from '../../locales/operations.ts';
 import { statusWords } from '../../locales/status.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 
@@ -23,7 +22,6 @@ export function BackupPanel({
   const { backups, scheduled, state } = status;
   const backedUp = backedUpIn(status);
   const words = useWords(statusWords);
-  const { 'back-up': backUp, restore } = useWords(operationWords).of;
   const language = useLanguage();
   const { name } = useCluster(({ summary }) => summary);
   const now = () => nameAt(new Date());
@@ -38,7 +36,7 @@ export function BackupPanel({
             <Menu position="bottom-end">
               <Menu.Target>
                 <Button size="xs" variant="default">
-                  {restore.offer}
+                  {offerOf('restore', language)}
                 </Button>
               </Menu.Target>
               <Menu.Dropdown mah={320} style={{ overflowY: 'auto' }}>
@@ -63,7 +61,7 @@ export function BackupPanel({
           )}
           {mayDo(state.kind, 'back-up') && (
             <Button size="xs" variant="default" onClick={() => begin({ operation: 'back-up', name: now() })}>
-              {backUp.offer}
+              {offerOf('back-up', language)}
             </Button>
           )}
         </span>

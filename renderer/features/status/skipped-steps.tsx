@@ -1,6 +1,6 @@
 import { titleIn } from '../../../shared/run/skipping.ts';
-import { skipCost } from '../../../shared/run/step-kinds.ts';
-import { wordsOf } from '../../../shared/run/step-kinds.ts';
+import { skipCost } from '../../../shared/operations/step-kinds.ts';
+import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { statusWords } from '../../locales/status.ts';

@@ -1,19 +1,18 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
-import { mayDo, permissionOf } from '../../../shared/cluster/operations.ts';
 import { type ClusterStatus, etcdWarnings } from '../../../shared/cluster/status.ts';
 import { plain } from '../../../shared/draft/lists.ts';
 import { nameAt } from '../../../shared/operations/back-up/backup.ts';
-import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import { clusterOperations, mayDo, type OperationOrder } from '../../../shared/operations/orders.ts';
 import { drawnStatus } from '../../../shared/topology/cluster.ts';
 import { ProblemCard, ProblemList } from '../../components/problem-card.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { Blank } from '../../components/states.tsx';
 import { Topology } from '../../components/topology.tsx';
-import { useWords } from '../../locales/language.tsx';
+import { useLanguage, useWords } from '../../locales/language.tsx';
 import { shell } from '../../locales/shell.ts';
-import { operationWords } from '../../locales/operations.ts';
+import { offerOf } from '../../locales/operations.ts';
 import { statusWords } from '../../locales/status.ts';
 import { hashOf } from '../../router/route.ts';
 import { useCluster, useDraft } from '../../store/use-cluster.tsx';
@@ -91,7 +90,7 @@ function Parts({ status }: { readonly status: ClusterStatus }) {
   const running = useCluster(({ summary }) => summary.stage === 'running');
   const [order, setOrder] = useState<OperationOrder | undefined>(undefined);
   const { name } = useCluster(({ summary }) => summary);
-  const { of } = useWords(operationWords);
+  const language = useLanguage();
   const leave = mayDo(kind, 'leave') && !running ? setOrder : undefined;
   const defrag =
     mayDo(kind, 'defrag') && !running ? () => setOrder({ operation: 'defrag', ordered: nameAt(new Date()) }) : undefined;
@@ -113,16 +112,18 @@ function Parts({ status }: { readonly status: ClusterStatus }) {
       <SkippedSteps steps={status.skipped} />
       {kind !== 'absent' && !running && (
         <div className="buttons">
-          {(['start', 'shut-down'] as const)
-            .filter((operation) => permissionOf(kind, operation) === 'yes')
-            .map((operation) => (
-              <Button key={operation} variant="default" onClick={() => setOrder({ operation })}>
-                {of[operation].offer}
-              </Button>
-            ))}
+          {clusterOperations.map(
+            ({ button, allowedIn }) =>
+              button &&
+              (button.shownIn ?? allowedIn).includes(kind) && (
+                <Button key={button.request.operation} variant="default" onClick={() => setOrder(button.request)}>
+                  {offerOf(button.request.operation, language)}
+                </Button>
+              ),
+          )}
           {mayDo(kind, 'reset') && (
             <Button variant="outline" color="red" onClick={() => setOrder({ operation: 'reset', cluster: name })}>
-              {of.reset.offer}
+              {offerOf('reset', language)}
             </Button>
           )}
         </div>

@@ -6,7 +6,7 @@ import { Panel } from '../../components/panel.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { mebibytes } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
-import { operationWords } from '../../locales/operations.ts';
+import { dialogOf, offerOf, operationWords } from '../../locales/operations.ts';
 import { statusWords } from '../../locales/status.ts';
 import { hashOf } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
@@ -69,10 +69,10 @@ export function HostsTable({
 
 function LeaveButton({ order, leave }: { readonly order: OrderOf<'leave'>; readonly leave: (order: OrderOf<'leave'>) => void }) {
   const words = useWords(operationWords);
-  const { title, offer } = words.of.leave;
+  const language = useLanguage();
   return (
-    <button type="button" className="row-button" aria-label={title(order)} onClick={() => leave(order)}>
-      {order.gone === 'replaced' ? words.replace : offer}
+    <button type="button" className="row-button" aria-label={dialogOf(order, language).title} onClick={() => leave(order)}>
+      {order.gone === 'replaced' ? words.replace : offerOf('leave', language)}
     </button>
   );
 }
@@ -118,7 +118,7 @@ export function EtcdTable({
   defrag,
 }: Pick<ClusterStatus, 'etcd'> & Missed & { readonly defrag: (() => void) | undefined }) {
   const words = useWords(statusWords);
-  const { offer } = useWords(operationWords).of.defrag;
+  const offer = offerOf('defrag', useLanguage());
   return (
     <TablePanel
       title={words.etcd}

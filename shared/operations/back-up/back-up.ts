@@ -1,4 +1,5 @@
 import { seenIn } from '../../cluster/state.ts';
+import type { Words } from '../../model/language.ts';
 import type { EtcdView } from '../../model/observed.ts';
 import { layout } from '../../model/layout.ts';
 import { mountOf } from '../../facts/mount-of.ts';
@@ -6,27 +7,33 @@ import { etcdClientPkiOf } from '../../planner/etcd.ts';
 import type { StepDraft } from '../../planner/step.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { etcdctlAccess } from '../../proof/etcd.ts';
+import type { Resource } from '../../resources/resource.ts';
 import type { SiteNode } from '../../site/site.ts';
 import * as steps from '../../steps/backup.ts';
 import { stepId } from '../../steps/step-draft.ts';
 import { servedAside } from './aside.ts';
-import type { Answer, FoundCluster, Operation } from '../operation.ts';
-import type { OrderOf } from '../orders.ts';
+import type { Answer, CleanupStep, FoundCluster, Planner } from '../operation.ts';
+import type { BackUpRequest } from './request.ts';
 import { etcdutl } from '../restore/new-member.ts';
-import { secondsFor } from './backup.ts';
+import { secondsFor, timeOf } from './backup.ts';
 import { fetchWarnings, pathOfScheduled, scheduledOf, scheduledQuery } from './scheduled.ts';
 
 /**
  * A snapshot of etcd is taken on a master, brought into the workspace, and removed from the master; or the newest that the masters have
  * made by themselves is brought, and stays.
  */
-export const backUp: Operation<OrderOf<'back-up'>> = {
+export const backUp: Planner<BackUpRequest> = {
+  workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
   asks: ({ masters }, { fetch }) => (fetch ? masters.map(({ name }) => ({ host: name, argv: scheduledQuery })) : []),
   plan: (cluster, { name, fetch }, answers) => {
     const kept = fetch ? undefined : cluster.backups.find((one) => one.name === name);
     const planned = fetch ? fetched(cluster, answers) : kept ? cleared(cluster, kept.host) : backupOf(cluster, name);
+    const drafts = 'refused' in planned ? [] : planned;
     return {
-      ...('refused' in planned ? { refused: [planned.refused], steps: [] } : { refused: [], steps: planned }),
+      refused: 'refused' in planned ? [planned.refused] : [],
+      steps: drafts,
+      cleanup: snapshotCleanup(drafts),
+      notes: (now) => (fetch ? drafts.flatMap(backupsIn).map((one) => ageOf(one, now)) : []),
       warnings: [
         ...(fetch ? fetchWarnings(cluster, scheduledOf(cluster, answers)) : []),
         ...(kept?.tested === false ? [problem('backup.untested', { name })] : []),
@@ -35,6 +42,34 @@ export const backUp: Operation<OrderOf<'back-up'>> = {
     };
   },
 };
+
+/** The names of the backups that a step brings into the workspace. */
+const backupsIn = ({ resources }: StepDraft): string[] => resources.flatMap((one) => (one.kind === 'backup' ? [one.name] : []));
+
+function ageOf(name: string, now: number): Words {
+  const hours = (Math.max(0, now - timeOf(name)) / 3_600_000).toFixed(1);
+  return {
+    en: `The newest scheduled backup, ${name}, was made ${hours} h ago.`,
+    zh: `最新的定时备份 ${name} 生成于 ${hours} 小时前。`,
+  };
+}
+
+/** A backup that does not finish leaves no unencrypted snapshot on its master. If the master is lost, its next backup removes it. */
+export const snapshotCleanup = (drafts: readonly StepDraft[]): CleanupStep[] =>
+  drafts.flatMap((draft) =>
+    backupsIn(draft).map((name) => ({
+      phase: 'etcd',
+      kind: steps.clearSnapshot,
+      node: draft.node,
+      after: stepId(steps.takeSnapshot, draft.node),
+      unless: stepId(steps.keepBackup, draft.node),
+      timeoutSeconds: 30,
+      resources: [
+        ...[`snapshot-${name}`, 'restore-aside', 'etcd-aside'].map((unit): Resource => ({ kind: 'no-command', unit })),
+        { kind: 'absent', path: layout.snapshots },
+      ],
+    })),
+  );
 
 /** All that can be left to do for a backup that the workspace has. */
 const cleared = ({ masters }: FoundCluster, host: string): StepDraft[] =>

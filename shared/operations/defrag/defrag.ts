@@ -1,4 +1,3 @@
-import { mayDo } from '../../cluster/operations.ts';
 import { isServing } from '../../cluster/state.ts';
 import { mountOf } from '../../facts/mount-of.ts';
 import { layout } from '../../model/layout.ts';
@@ -14,8 +13,8 @@ import { etcdQuotaIn, etcdQuotaQuery } from '../../proof/etcd-space.ts';
 import type { Resource } from '../../resources/resource.ts';
 import type { SiteNode } from '../../site/site.ts';
 import * as kinds from '../../steps/etcd.ts';
-import type { FoundCluster, Operation } from '../operation.ts';
-import type { OrderOf } from '../orders.ts';
+import type { FoundCluster, Planner } from '../operation.ts';
+import type { DefragRequest } from './request.ts';
 
 /** A master that was reached, with its member. */
 interface Member {
@@ -38,9 +37,9 @@ const spare = 256 * 2 ** 20;
  * Gives the space of deleted and overwritten data back. A member answers nothing while it is defragmented, so they take turns. The
  * leader is last: then the leadership moves only once.
  */
-export const defrag: Operation<OrderOf<'defrag'>> = {
+export const defrag: Planner<DefragRequest> = {
   // under NOSPACE, API servers and nodes come and go
-  mayBecome: (state) => mayDo(state, 'defrag'),
+  mayBecome: () => true,
   asks: ({ masters }, { ordered }) =>
     masters.flatMap(({ name: host }) => [isDoneQuery(ordered), etcdQuotaQuery].map((argv) => ({ host, argv }))),
   plan: (cluster, { ordered }, answers) => {

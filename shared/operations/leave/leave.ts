@@ -12,16 +12,15 @@ import { cleaning } from '../cleaning.ts';
 import { withoutEmptied } from '../emptied.ts';
 import { following, owedToAway, stayingSite } from '../following.ts';
 import { nodeRemoved, podsRemoved } from '../node-removed.ts';
-import type { Answer, FoundCluster, Operation } from '../operation.ts';
-import type { OrderOf } from '../orders.ts';
+import type { Answer, FoundCluster, Planner } from '../operation.ts';
+import type { LeaveRequest } from './request.ts';
 import { lostQuorum, masterSteps, stillBalanced, withoutTime } from './master.ts';
 
-type Order = OrderOf<'leave'>;
-
 /** Removes nodes: moves their pods, cleans their hosts, and updates the other nodes. */
-export const leave: Operation<Order> = {
+export const leave: Planner<LeaveRequest> = {
   // those whose join was cut off may have a place in etcd, and a kubelet that runs
   alsoOn: ({ nodes }) => nodes,
+  nodesMayBeGone: true,
   asks: (cluster, order) =>
     [volumesQuery, budgetsQuery, ...leavingOf(cluster, order).map(({ hostname }) => podsQuery(hostname))].map((argv) => ({
       host: cluster.first.name,
@@ -62,13 +61,13 @@ export const leave: Operation<Order> = {
   },
 };
 
-const isGone = ({ gone = false }: Order): boolean => gone !== false;
+const isGone = ({ gone = false }: LeaveRequest): boolean => gone !== false;
 
-const leavingOf = ({ nodes, away }: FoundCluster, order: Order): NamedNode[] =>
+const leavingOf = ({ nodes, away }: FoundCluster, order: LeaveRequest): NamedNode[] =>
   [...nodes, ...away].filter(({ name }) => order.nodes.includes(name));
 
 /** Why these nodes may not leave so. */
-function unfit(cluster: FoundCluster, order: Order): Problem[] {
+function unfit(cluster: FoundCluster, order: LeaveRequest): Problem[] {
   const { away, record } = cluster;
   const known = record.nodes.map(({ name }) => name);
   return order.nodes.flatMap((node): Problem[] => {
@@ -99,7 +98,7 @@ interface Said {
 
 /** A query that failed is no proof that a removal loses nothing. */
 function unanswered(
-  order: Order,
+  order: LeaveRequest,
   { volumes, budgets, pods }: Omit<Said, 'pods'> & { readonly pods: readonly Answer[] },
 ): Problem[] {
   const asked = [
@@ -123,7 +122,7 @@ function unanswered(
 }
 
 /** What is lost with a node, and what holds its pods there. */
-function costOf({ name, hostname }: NamedNode, order: Order, { volumes, budgets, pods }: Said): Problem[] {
+function costOf({ name, hostname }: NamedNode, order: LeaveRequest, { volumes, budgets, pods }: Said): Problem[] {
   const where = { host: name };
   const claims = claimsBoundTo(hostname, volumes?.output ?? '');
   // what ran on a host that is gone is lost already
@@ -138,7 +137,7 @@ function costOf({ name, hostname }: NamedNode, order: Order, { volumes, budgets,
   ];
 }
 
-function stepsOf(cluster: FoundCluster, site: Site, order: Order, nodes: readonly NamedNode[]): StepDraft[] {
+function stepsOf(cluster: FoundCluster, site: Site, order: LeaveRequest, nodes: readonly NamedNode[]): StepDraft[] {
   let before: readonly StepId[] = [];
   const steps = nodes.flatMap((of): StepDraft[] => {
     const host = isGone(order) ? undefined : cluster.nodes.find(({ name }) => name === of.name);

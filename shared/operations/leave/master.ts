@@ -12,10 +12,10 @@ import * as leaving from '../../steps/leaving.ts';
 import { stepId } from '../../steps/step-draft.ts';
 import { memberName } from '../../templates/etcd.ts';
 import type { FoundCluster } from '../operation.ts';
-import type { OrderOf } from '../orders.ts';
+import type { LeaveRequest } from './request.ts';
 
 /** Refuses a removal after which too few masters would remain for a majority. */
-export function lostQuorum({ record, observed }: FoundCluster, { nodes }: OrderOf<'leave'>): Problem[] {
+export function lostQuorum({ record, observed }: FoundCluster, { nodes }: LeaveRequest): Problem[] {
   const memberOf = (name: string) => observed.hosts.find(({ host }) => host === name)?.etcd;
   const listed = observed.hosts.find(({ etcd }) => isServing(etcd) && etcd?.members)?.etcd?.members;
   // a restore leaves lost masters out of etcd, and one that is still to join has no vote

@@ -1,14 +1,15 @@
 import { isServing, isStranger } from '../../cluster/state.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import { cleaning } from '../cleaning.ts';
-import type { FoundCluster, Operation } from '../operation.ts';
-import type { OrderOf } from '../orders.ts';
-
-type Order = OrderOf<'reset'>;
+import type { FoundCluster, Planner } from '../operation.ts';
+import type { ResetRequest } from './request.ts';
 
 /** Undoes everything that Barque changed, on all hosts at the same time. No pods are moved to other nodes first. */
-export const reset: Operation<Order> = {
+export const reset: Planner<ResetRequest> = {
   alsoOn: ({ nodes = [] }) => nodes,
+  // hosts that were away when their cluster was deleted can be reset when they are back
+  worksOnDeleted: true,
+  failsOnFaultyWorker: true,
   // after an interruption the cluster goes on falling apart
   mayBecome: (state, { nodes }) => nodes === undefined && (state === 'degraded' || state === 'silent'),
   plan: (cluster, order) => {
@@ -28,7 +29,7 @@ export const reset: Operation<Order> = {
   },
 };
 
-const notNamed = ({ spec }: FoundCluster, { cluster: typed = '' }: Order): Problem[] =>
+const notNamed = ({ spec }: FoundCluster, { cluster: typed = '' }: ResetRequest): Problem[] =>
   typed === spec.name ? [] : [problem('reset.not-named', { typed, name: spec.name })];
 
 /**

@@ -8,8 +8,8 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import type { SiteNode } from '../../site/site.ts';
 import { type Backup, timeOf } from '../back-up/backup.ts';
 import { withoutEmptied } from '../emptied.ts';
-import type { FoundCluster, Operation } from '../operation.ts';
-import type { OrderOf } from '../orders.ts';
+import type { FoundCluster, Planner } from '../operation.ts';
+import type { RestoreRequest } from './request.ts';
 import { dataQuery, etcdutl, keptData, restoredWith, revisionAfter } from './new-member.ts';
 import { type Restoring, restoreSteps } from './steps.ts';
 import { memberQuery, stillRunning, unreadableSecrets } from './guards.ts';
@@ -19,7 +19,7 @@ import type { NodeIdentity } from '../../model/identity.ts';
  * All members of etcd begin anew with the data of one snapshot, as a cluster of their own that no old member can join. The old data is
  * kept beside the new. Pure, and made of what the masters have: a restore that was cut off anywhere goes on with those that are not restored.
  */
-export const restore: Operation<OrderOf<'restore'>> = {
+export const restore: Planner<RestoreRequest> = {
   asks: (found) => {
     const cluster = withoutEmptied(found);
     return [

@@ -8,18 +8,18 @@ import { problem } from '../../problems/problem.ts';
 import type { CommandResource } from '../../resources/command.ts';
 import type { Resource } from '../../resources/resource.ts';
 import type { SiteNode } from '../../site/site.ts';
-import * as power from '../../steps/power.ts';
+import * as power from './steps.ts';
 import { stepId } from '../../steps/step-draft.ts';
 import type { StepKind } from '../../steps/step-kind.ts';
 import { emptiedIn, withoutEmptied } from '../emptied.ts';
-import type { FoundCluster, Operation } from '../operation.ts';
-import type { OrderOf } from '../orders.ts';
+import type { FoundCluster, Planner } from '../operation.ts';
+import type { ShutDownRequest } from './request.ts';
 
 /**
  * A whole cluster stops: workloads first, then the control plane, then etcd, then the hosts. No node is cordoned or drained, and every unit stays
  * enabled, so that the cluster comes back by itself however its hosts are started (docs/decisions/shutting-down.md).
  */
-export const shutDown: Operation<OrderOf<'shut-down'>> = {
+export const shutDown: Planner<ShutDownRequest> = {
   plan: (cluster, { powerOff = false }) => ({
     refused: [],
     warnings: [...cluster.away.map(({ name }) => problem('shut-down.unreached', {}, { host: name })), ...emptiedIn(cluster)],

@@ -7,16 +7,21 @@ import type { StepDraft } from '../../planner/step.ts';
 import { problem } from '../../problems/problem.ts';
 import type { Resource } from '../../resources/resource.ts';
 import type { SiteNode } from '../../site/site.ts';
-import { startNode } from '../../steps/power.ts';
+import type { StepKind } from '../../steps/step-kind.ts';
 import { emptiedIn, withoutEmptied } from '../emptied.ts';
-import type { FoundCluster, Operation } from '../operation.ts';
-import type { OrderOf } from '../orders.ts';
+import type { FoundCluster, Planner } from '../operation.ts';
+import type { StartRequest } from './request.ts';
+
+export const startNode: StepKind = {
+  title: 'start-node',
+  words: { en: 'start Kubernetes on the host', zh: '启动主机上的 Kubernetes' },
+};
 
 /**
  * A cluster starts, or is seen to have started by itself. All hosts at once: a member of etcd waits for a majority, an API server for its member,
  * and a kubelet for an API server.
  */
-export const start: Operation<OrderOf<'start'>> = {
+export const start: Planner<StartRequest> = {
   awaitsHosts: true,
   mayBecome: () => true,
   plan: (found) => {

@@ -1,155 +1,117 @@
-import { type Leaf, type LeafGroup, leafGroups } from '../../../../shared/certificates/leaves.ts';
+import { leafGroups } from '../../../../shared/certificates/leaves.ts';
 import { identity } from '../../../../shared/checks/identity.ts';
 import type { ClusterSpec } from '../../../../shared/schema/cluster-spec.ts';
 import { type Manner, planRenewal, type Renewal, renewedLeaves } from '../../../../shared/planner/renew/renew.ts';
-import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
-import type { RunEvent } from '../../../../shared/run/event.ts';
+import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import type { ClusterState } from '../../../../shared/cluster/state.ts';
-import { mayDo } from '../../../../shared/cluster/operations.ts';
+import { mayDo, type OrderOf } from '../../../../shared/operations/orders.ts';
+import { renewalSummary } from '../../../../shared/operations/renew/summary.ts';
 import { describe } from '../../pki/inspect.ts';
-import { carriedOut, type RunEnd } from '../carried-out.ts';
-import type { Order } from '../carry-out.ts';
 import { keepMaterial, keptMaterial } from '../../material/cluster-material.ts';
 import { findCluster, type Found, reachableSpec } from '../found-cluster.ts';
 import { handOver } from '../hand-over.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
 import { contextsOf, type Deployment, judgePlan } from '../deployment.ts';
 import { withoutFaulty, workersOf } from '../../hosts/faulty-hosts.ts';
-import { openFleet } from '../../hosts/fleet.ts';
-import { type Reaching, withVault } from '../../hosts/reach.ts';
-import { keepRunOrder } from '../../journal/run-order.ts';
-import type { Workspace } from '../../workspace/workspace.ts';
+import type { Prepare } from '../prepared-run.ts';
 import { withNewLeaves } from './new-leaves.ts';
 import { dropRenewal, keepRenewal, readRenewal } from './renewal-record.ts';
 
-/** Which certificates to renew; all by default. */
-export interface RenewalOrder extends Reaching, Pick<Order, 'run' | 'pausing' | 'skipped'> {
-  readonly workspace: Workspace;
-  readonly spec: ClusterSpec;
-  /** The spec's text. */
-  readonly yaml: string;
-  readonly groups?: readonly LeafGroup[] | undefined;
-  /** The nodes' names in the spec. */
-  readonly nodes?: readonly string[] | undefined;
-}
-
-/** What a renewal will do, before it starts. */
-export interface RenewalOutline {
-  readonly leaves: readonly Leaf[];
-  /** When an interrupted renewal that is now resumed was started. */
-  readonly begun: string | undefined;
-  readonly manner: Manner;
-  /** Why some workers are left out: they were not reached. */
-  readonly unreached: readonly Problem[];
-}
-
-/** Follows a renewal, and decides whether it starts. */
-export interface RenewalOnlooker {
-  /** Called before anything is changed; returns whether to start. */
-  readonly begin: (outline: RenewalOutline) => Promise<boolean>;
-  readonly event: (event: RunEvent) => void;
-}
-
 /**
  * Renews certificates: creates them here, signed by the cluster's existing CAs, and installs them on one master after the other,
- * while the endpoint stays available. An interrupted renewal is continued, whatever the new order says: its certificates exist
- * already, and the hosts show which are installed. The caller holds the workspace's lease.
- * @throws {ProblemError} why it could not start; a failed step is part of the result
+ * while the endpoint stays available. An interrupted renewal is continued, whatever the new request says: its certificates exist
+ * already, and the hosts show which are installed.
  */
-export async function renew(order: RenewalOrder, onlooker: RenewalOnlooker, signal: AbortSignal): Promise<RunEnd | 'declined'> {
-  return await withVault(order.workspace, order, () => renewWithVault(order, onlooker, signal));
-}
-
-async function renewWithVault(order: RenewalOrder, onlooker: RenewalOnlooker, signal: AbortSignal): Promise<RunEnd | 'declined'> {
-  const { workspace, spec, reach, run, who, hide, pausing, skipped } = order;
-  await keepOrder(order);
+export const prepareRenewal: Prepare<OrderOf<'renew'>> = async (request, { workspace, spec, reach, connect, stage }, signal) => {
   const begun = await readRenewal(workspace.dir);
-  const wanted = begun?.made ? begun : renewalOf(order);
+  const wanted = begun?.made ? begun : renewalOf(request, spec);
   const kept = await keptMaterial(workspace);
   if (!kept) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   const reachable = await reachableSpec(workspace, spec);
-  const reached = await openFleet(reachable, reach, signal, 'whoever-answers');
-  try {
-    // while one master is renewed, the others must keep the majority and the endpoint; workers that are left out keep their certificates
-    const workers = workersOf(reachable);
-    throwAll(reached.unreachable.filter(({ host = '' }) => !workers.has(host)));
-    const [found, fleet] = await withoutFaulty(reached, workers, async (hosts) => {
-      const cluster = await findCluster(workspace, reachable, hosts, signal);
-      if ('record' in cluster) refuseRenamed(cluster);
-      return cluster;
-    });
-    // nodes that are left out get no new certificates, so a resumed renewal must not include them
-    const renewal = { groups: wanted.groups, nodes: wanted.nodes.filter((name) => fleet.nodes.has(name)) };
-    const { state } = found;
-    const before = begun?.made ? begun.manner : undefined;
-    // masters with new certificates and kubelets that still have the old ones run nothing
-    const mayRenew = ({ kind }: ClusterState) => mayDo(kind, 'renew') || (kind === 'silent' && before === 'together');
-    if (!('record' in found) || !mayRenew(state)) throw new ProblemError(problem('cluster.no-renewal', { state: state.kind }));
-    refuseEmptied(state);
-    const { record, site, stateIn } = found;
-    const now = new Date();
-    refuseWrongClock(found);
-    const leaves = renewedLeaves(site, renewal);
-    // those that were made with a wrong clock, or long ago, help nobody
-    const isValid = ({ names }: (typeof leaves)[number]) => {
-      const pem = kept.certificates[names.certificate];
-      const { notBefore, notAfter } = pem === undefined ? { notBefore: now, notAfter: now } : describe(pem);
-      return notBefore <= now && now < notAfter;
-    };
-    const isMade = begun?.made === true && leaves.every(isValid);
-    // certificates may have expired since a renewal in turns was begun
-    const manner = before === 'together' ? before : mannerFor(found);
-    // an apply may have to put a master right first, and it would wait for a renewal that was begun
-    if (!begun?.made && manner === 'in-turns' && hasSilentMaster(found))
-      throw new ProblemError(problem('cluster.master-silent', {}));
-    const outline = { leaves, begun: begun?.made ? begun.begun : undefined, manner, unreached: fleet.unreachable } as const;
-    if (!(await onlooker.begin(outline))) return 'declined';
+  const reached = await connect(reachable);
+  stage('survey');
+  // while one master is renewed, the others must keep the majority and the endpoint; workers that are left out keep their certificates
+  const workers = workersOf(reachable);
+  throwAll(reached.unreachable.filter(({ host = '' }) => !workers.has(host)));
+  const [found, fleet] = await withoutFaulty(reached, workers, async (hosts) => {
+    const cluster = await findCluster(workspace, reachable, hosts, signal);
+    if ('record' in cluster) refuseRenamed(cluster);
+    return cluster;
+  });
+  // nodes that are left out get no new certificates, so a resumed renewal must not include them
+  const renewal = { groups: wanted.groups, nodes: wanted.nodes.filter((name) => fleet.nodes.has(name)) };
+  const { state } = found;
+  const before = begun?.made ? begun.manner : undefined;
+  // masters with new certificates and kubelets that still have the old ones run nothing
+  const mayRenew = ({ kind }: ClusterState) => mayDo(kind, 'renew') || (kind === 'silent' && before === 'together');
+  if (!('record' in found) || !mayRenew(state)) throw new ProblemError(problem('cluster.no-renewal', { state: state.kind }));
+  refuseEmptied(state);
+  const { record, site, stateIn } = found;
+  const now = new Date();
+  refuseWrongClock(found);
+  const leaves = renewedLeaves(site, renewal);
+  // those that were made with a wrong clock, or long ago, help nobody
+  const isValid = ({ names }: (typeof leaves)[number]) => {
+    const pem = kept.certificates[names.certificate];
+    const { notBefore, notAfter } = pem === undefined ? { notBefore: now, notAfter: now } : describe(pem);
+    return notBefore <= now && now < notAfter;
+  };
+  const isMade = begun?.made === true && leaves.every(isValid);
+  // certificates may have expired since a renewal in turns was begun
+  const manner = before === 'together' ? before : mannerFor(found);
+  // an apply may have to put a master right first, and it would wait for a renewal that was begun
+  if (!begun?.made && manner === 'in-turns' && hasSilentMaster(found))
+    throw new ProblemError(problem('cluster.master-silent', {}));
 
-    let pki = kept;
-    if (!isMade) {
-      const record = { begun: new Date().toISOString(), groups: [...renewal.groups], nodes: [...renewal.nodes], manner };
-      // recorded first: an apply in between would install the certificates on all masters at once
-      await keepRenewal(workspace.dir, { ...record, made: false });
-      pki = await withNewLeaves(kept, site.spec, leaves, now, signal);
-      await keepMaterial(workspace, pki, kept);
-      await keepRenewal(workspace.dir, { ...record, made: true });
-    } else if (manner !== begun.manner) await keepRenewal(workspace.dir, { ...begun, manner });
-    const plan = planRenewal(site, renewal, manner);
-    const contextOf = contextsOf({ fleet, bundle: noBundle }, site.cluster, { pki: () => pki });
-    const judgements = await judgePlan(plan, (host) => contextOf(host, () => undefined, signal));
-    const deployment: Deployment = {
-      workspace,
-      spec,
-      fleet,
-      site,
-      state,
-      recording: {
-        found: record,
-        atBegin: { ...record, renewedAt: Date.now() },
-        atEnd: ({ seen }) => ({ ...record, renewedAt: Date.now(), ...(seen && { seen }) }),
-      },
-      plan,
-      judgements,
-      confirm: (again) => {
-        const now = stateIn(again);
-        if (!mayRenew(now) || (now.kind === 'locked-out' && manner === 'in-turns'))
-          throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: now.kind }));
-      },
-      finish: () => handOver({ workspace, plan, spec }),
-      contextOf,
-      bundle: noBundle,
-      secrets: reach.secrets,
-      accepted: [],
-      warnings: [],
-    };
-    const how = { run, who, hide, provePods: false, skipped, ...(pausing && { pausing }) };
-    const result = await carriedOut(deployment, how, onlooker.event, signal);
-    if (result.outcome === 'success') await dropRenewal(workspace.dir);
-    return result;
-  } finally {
-    await reached.close();
-  }
-}
+  stage('plan');
+  const pki = isMade ? kept : await withNewLeaves(kept, site.spec, leaves, now, signal);
+  const plan = planRenewal(site, renewal, manner);
+  const contextOf = contextsOf({ fleet, bundle: noBundle }, site.cluster, { pki: () => pki });
+  stage('compare');
+  const judgements = await judgePlan(plan, (host) => contextOf(host, () => undefined, signal));
+  const deployment: Deployment = {
+    workspace,
+    spec,
+    fleet,
+    site,
+    state,
+    recording: {
+      found: record,
+      atBegin: { ...record, renewedAt: Date.now() },
+      atEnd: ({ seen }) => ({ ...record, renewedAt: Date.now(), ...(seen && { seen }) }),
+    },
+    plan,
+    judgements,
+    confirm: (again) => {
+      const now = stateIn(again);
+      if (!mayRenew(now) || (now.kind === 'locked-out' && manner === 'in-turns'))
+        throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: now.kind }));
+    },
+    finish: () => handOver({ workspace, plan, spec }),
+    contextOf,
+    bundle: noBundle,
+    secrets: reach.secrets,
+    accepted: [],
+    warnings: [],
+  };
+  const outline = { leaves, begun: begun?.made ? begun.begun : undefined, manner, unreached: fleet.unreachable };
+  return {
+    deployment,
+    start: leaves.length > 0 ? 'if-confirmed' : 'never',
+    summary: (language) => renewalSummary(outline, language),
+    leftOut: fleet.unreachable,
+    beforeStart: async () => {
+      if (!isMade) {
+        const started = { begun: new Date().toISOString(), groups: [...renewal.groups], nodes: [...renewal.nodes], manner };
+        // recorded first: an apply in between would install the certificates on all masters at once
+        await keepRenewal(workspace.dir, { ...started, made: false });
+        await keepMaterial(workspace, pki, kept);
+        await keepRenewal(workspace.dir, { ...started, made: true });
+      } else if (manner !== begun.manner) await keepRenewal(workspace.dir, { ...begun, manner });
+    },
+    afterSuccess: () => dropRenewal(workspace.dir),
+  };
+};
 
 /** Where a certificate of any master has expired, no master can wait until the others are ready: they refuse each other. */
 const mannerFor = ({ state, look }: Found): Manner =>
@@ -180,19 +142,8 @@ function refuseRenamed({ site }: Found): void {
   throwAll(identity.run(site).flatMap((found) => (found.problem.code === 'cluster.host-renamed' ? [found.problem] : [])));
 }
 
-/** Stores the order, so that the renewal can be resumed. */
-const keepOrder = ({ workspace, run, who, yaml, groups, nodes, skipped }: RenewalOrder): Promise<void> =>
-  keepRunOrder(workspace, run, {
-    operation: 'renew',
-    by: who,
-    spec: yaml,
-    skipped: [...(skipped ?? [])],
-    ...(groups && { groups: [...groups] }),
-    ...(nodes && { nodes: [...nodes] }),
-  });
-
 /** @throws {ProblemError} `certificates.unknown-node` */
-function renewalOf({ spec, groups = leafGroups, nodes = [] }: RenewalOrder): Renewal {
+function renewalOf({ groups = [...leafGroups], nodes = [] }: OrderOf<'renew'>, spec: ClusterSpec): Renewal {
   const known = spec.nodes.map((node) => node.name);
   const strange = nodes.filter((name) => !known.includes(name));
   if (strange.length > 0) throw new ProblemError(problem('certificates.unknown-node', { nodes: strange, known }));

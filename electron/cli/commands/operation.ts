@@ -1,0 +1,38 @@
+import { nameAt } from '../../../shared/operations/back-up/backup.ts';
+import { type AnyRequest, operationOf } from '../../../shared/operations/orders.ts';
+import { replacementRuns } from '../../engine/use-cases/run-requests.ts';
+import { type Arguments, missing } from '../arguments.ts';
+import { exit } from '../exit.ts';
+import { openSession } from '../session.ts';
+import type { Command } from './command.ts';
+import { askName, runInTerminal } from './run.ts';
+
+/** Makes a request from a command's arguments. `now` is the time in the format of a backup's name. @throws {UsageError} */
+export type RequestMaker = (given: Arguments, now: string) => AnyRequest;
+
+/** The command of an operation. If its request has a `cluster`, the operator is asked for the cluster's name. */
+export const operationCommand =
+  (requestOf: RequestMaker): Command =>
+  async (invocation) => {
+    const { arguments: given, console, signal } = invocation;
+    let request = requestOf(given, nameAt(new Date()));
+    const session = await openSession(given, console, false, signal);
+    const { confirmByName } = operationOf(request);
+    if (confirmByName && 'cluster' in request)
+      request = { ...request, cluster: await askName(invocation, confirmByName.prompt(session.spec.name)) };
+    return runInTerminal(invocation, session, request);
+  };
+
+/** `barque node replace`: the lost nodes leave, then the hosts that their rows in the spec name now join. Given again, it goes on. */
+export const nodeReplace: Command = async (invocation) => {
+  const { arguments: given, console, signal } = invocation;
+  const { operand, bundle } = given;
+  if (operand === undefined) throw missing('NODE', '节点');
+  if (bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
+  const session = await openSession(given, console, false, signal);
+  for await (const { request, reach } of replacementRuns(session, operand.split(','), bundle, signal)) {
+    const end = await runInTerminal(invocation, { ...session, reach }, request);
+    if (end !== exit.success) return end;
+  }
+  return exit.success;
+};

@@ -1,0 +1,71 @@
+import { rename } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { emptyDraft } from '../../../shared/draft/draft.ts';
+import { latestDeployOrder, readRunOrder } from '../../engine/journal/run-order.ts';
+import { type Practice, practise } from '../../engine/practice/practise.fixture.ts';
+import { takeLease } from '../../engine/workspace/lease.ts';
+import { exit } from '../exit.ts';
+import { main } from '../main.ts';
+
+let practice: Practice;
+beforeEach(async () => {
+  practice = await practise(1, 0);
+  await practice.workspace.vault.set('ssh.password', practice.hosts.credentials.password);
+});
+afterEach(() => practice.close());
+
+/** Runs a command on the workspace; returns its exit code and all that it printed. */
+async function barque(...argv: string[]) {
+  let printed = '';
+  const spies = [process.stdout, process.stderr].map((stream) =>
+    vi.spyOn(stream, 'write').mockImplementation((text) => ((printed += String(text)), true)),
+  );
+  try {
+    return { code: await main([...argv, '-w', practice.workspace.dir, '--yes'], { LANG: 'C' }), printed };
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+  }
+}
+
+test("plan takes the workspace's lease, because it creates certificates", async () => {
+  const plan = () => barque('plan', '-b', practice.hosts.bundle);
+  const lease = await takeLease(practice.workspace.dir, 'somebody else');
+  expect(await plan()).toMatchObject({ code: exit.refused, printed: expect.stringContaining('workspace.held') as string });
+  await lease.release();
+  expect(await plan()).toMatchObject({
+    code: exit.success,
+    printed: expect.stringMatching(/~ file \S+.*\n {8}type: missing/) as string,
+  });
+});
+
+test('verify finds a bundle that was moved and chosen again, and accepts what the draft accepts', async () => {
+  const { workspace, hosts, folder } = practice;
+  expect((await barque('apply', '-b', hosts.bundle)).code).toBe(exit.success);
+  const manifest = (await latestDeployOrder(workspace))?.manifest;
+  const bundle = join(folder, 'moved');
+  await rename(hosts.bundle, bundle);
+  const accepted = [{ check: 'system', code: 'check.firewall', by: 'Li', reason: 'agreed', manifest }];
+  await workspace.keepDraft({ ...emptyDraft('practice'), bundle, accepted });
+  expect((await barque('verify')).code).toBe(exit.success);
+  expect(await readRunOrder(workspace, (await workspace.runs()).at(-1) ?? '')).toMatchObject({
+    operation: 'verify',
+    bundle,
+    accepted,
+  });
+});
+
+test('each operation says what it will do, and how it ended', async () => {
+  expect((await barque('apply', '-b', practice.hosts.bundle)).printed).toMatch(
+    /steps on 1 hosts have changes[^]*passed all tests/,
+  );
+  expect((await barque('certs', 'renew', '--only', 'etcd')).printed).toMatch(
+    /new certificates on 1 nodes[^]*are renewed and in use/,
+  );
+  expect((await barque('backup')).printed).toMatch(/master-1: take a snapshot of etcd[^]*Done\.\n$/);
+  expect(await barque('reset', '--all')).toMatchObject({
+    code: exit.refused,
+    printed: expect.stringContaining('reset.not-named') as string,
+  });
+  expect((await barque('reset', '--all', '--confirm', 'practice')).code).toBe(exit.success);
+});

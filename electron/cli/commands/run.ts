@@ -1,0 +1,104 @@
+import type { Language, Words } from '../../../shared/model/language.ts';
+import { type AnyRequest, operationOf, withoutBackup } from '../../../shared/operations/orders.ts';
+import { skipCost } from '../../../shared/operations/step-kinds.ts';
+import { minute } from '../../../shared/report/local-time.ts';
+import { type Skip, titleIn } from '../../../shared/run/skipping.ts';
+import { maySkip, type RunEnd, type RunListener, startRun } from '../../engine/use-cases/runs.ts';
+import { exit, type Exit } from '../exit.ts';
+import { openProgress } from '../progress/open.ts';
+import type { Session } from '../session.ts';
+import type { Invocation } from './command.ts';
+
+const texts = {
+  en: {
+    until: (time: string) => `After ${time} no step is started that cannot be undone.`,
+    connecting: (hosts: number) => `Connecting to ${hosts} hosts, checking them and comparing them with the plan …`,
+    missing: (hosts: readonly string[], minutes: number) =>
+      `Waiting for ${hosts.join(', ')}, for ${minutes} minutes at most: switch on what is off …`,
+    start: 'Start?',
+    declined: 'Nothing was started.',
+    done: 'Done.',
+    skipped: (step: string, cost: string) => `Skipped: ${step}. ${cost}`,
+    skippable: (flags: string) => `These failed steps can be skipped: ${flags}`,
+    resume: (flags: string) => `Finished steps are kept. After removing the cause, continue with: barque resume ${flags}`,
+  },
+  zh: {
+    until: (time: string) => `${time} 之后不再开始不可撤销的步骤。`,
+    connecting: (hosts: number) => `正在连接 ${hosts} 台主机，检查并与计划比对……`,
+    missing: (hosts: readonly string[], minutes: number) =>
+      `正在等待 ${hosts.join('、')}，最多 ${minutes} 分钟：请为未开机的主机开机……`,
+    start: '开始吗？',
+    declined: '没有开始任何操作。',
+    done: '已完成。',
+    skipped: (step: string, cost: string) => `已跳过：${step}。${cost}`,
+    skippable: (flags: string) => `失败的步骤中可以跳过：${flags}`,
+    resume: (flags: string) => `已完成的步骤会保留。排除故障后继续：barque resume ${flags}`,
+  },
+};
+
+/** The cluster's name as the operator confirms a request with it; empty if nobody can be asked. */
+export const askName = async ({ arguments: given, console, signal }: Invocation, prompt: Words): Promise<string> =>
+  (given.confirm ?? (console.interactive ? await console.line(prompt[console.language], signal) : '')).trim();
+
+/** Runs any request in the terminal: prints what it will do, asks for consent, and shows its progress and its end. */
+export async function runInTerminal(
+  { arguments: given, console, signal }: Invocation,
+  session: Session,
+  asked: AnyRequest,
+  { skipped, until }: { readonly skipped?: readonly Skip[]; readonly until?: Date | undefined } = {},
+): Promise<Exit> {
+  const { language } = console;
+  const say = texts[language];
+  const request = given['skip-backup'] ? withoutBackup(asked) : asked;
+  const progress = openProgress(given, console, session.hide);
+  const listener: RunListener = {
+    stage: (stage) => {
+      if (stage !== 'reach') return;
+      if (until) progress.note(say.until(minute(until.getTime(), { offset: -until.getTimezoneOffset() })));
+      progress.note(say.connecting(session.spec.nodes.length));
+    },
+    missing: (hosts, within) => progress.note(say.missing(hosts, Math.ceil(within / 60_000))),
+    planned: ({ deployment, leftOut = [], summary }) => {
+      console.warnings(deployment.warnings);
+      console.problems(leftOut);
+      for (const line of summary(language)) progress.note(line);
+    },
+    confirm: async () => given.yes || (console.interactive && (await console.confirm(say.start, signal))),
+    event: progress.event,
+  };
+  try {
+    const options = { ...session, request, skipped, language, until: until?.getTime(), allowUnsigned: given['allow-unsigned'] };
+    const { ended, announced } = await startRun({ ...options, reaching: () => Promise.resolve(session) }, listener, signal);
+    const end = await ended;
+    if (end === 'declined') {
+      progress.note(say.declined);
+      return exit.refused;
+    }
+    progress.end();
+    console.problems(end.problems);
+    console.problems(await announced);
+    for (const line of await lastLines(request, end, session, language, signal)) progress.note(line);
+    return exit[end.outcome];
+  } finally {
+    progress.end();
+  }
+}
+
+/** How to continue, and the consequences of skipped steps. */
+async function lastLines(
+  request: AnyRequest,
+  { outcome, skipped }: RunEnd,
+  { workspace, reach: { local } }: Session,
+  language: Language,
+  signal: AbortSignal,
+): Promise<string[]> {
+  const say = texts[language];
+  const { done, resumable } = operationOf(request);
+  const costs = skipped.map((step) => say.skipped(step, skipCost(titleIn(step), language) ?? ''));
+  if (outcome === 'success')
+    return [done?.(request, { exports: workspace.exports, hasSkips: skipped.length > 0 })?.[language] ?? say.done, ...costs];
+  if (resumable === 'never') return [];
+  const skips = (outcome === 'failed' ? await maySkip(workspace, signal) : []).map((step) => `--skip ${step}`);
+  const flags = `-w ${workspace.dir}${local === undefined ? '' : ` --local ${local}`}`;
+  return [say.resume(flags), ...(skips.length > 0 ? [say.skippable(skips.join(' '))] : []), ...costs];
+}

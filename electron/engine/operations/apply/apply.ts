@@ -1,0 +1,51 @@
+import { join } from 'node:path';
+import { acceptanceOf } from '../../../../shared/checks/accept.ts';
+import { changeSummary } from '../../../../shared/operations/summary.ts';
+import type { BundleFields } from '../../../../shared/operations/bundle-fields.ts';
+import { writeDurably } from '../../files/durable-file.ts';
+import { keepChecks } from '../../journal/kept-checks.ts';
+import { type Mask, maskProblem } from '../../journal/mask.ts';
+import { keepApplied } from '../../workspace/keep-applied.ts';
+import { changesOf, type Deployment } from '../deployment.ts';
+import { writeReport } from '../hand-over.ts';
+import type { Prepare } from '../prepared-run.ts';
+import { prepareDeployment } from './plan.ts';
+
+/** Reconciles the cluster with its spec. If there is nothing to change, only the tests run. */
+export const prepareApply: Prepare<BundleFields> = async (request, context, signal) => {
+  const { workspace, spec, yaml, bundle, accepted, reach, conceal, blocked, hide, stage } = context;
+  const fleet = await context.connect(spec);
+  const deployment = await prepareDeployment(
+    { workspace, spec, bundle, fleet, accepted, secrets: reach.secrets, conceal, blocked },
+    signal,
+    stage,
+  );
+  const changes = changesOf(deployment);
+  return {
+    deployment,
+    start: changes.length > 0 ? 'if-confirmed' : 'unasked',
+    summary: (language) => (changes.length > 0 ? [changeSummary(changes, language)] : []),
+    beforeStart: async (run) => {
+      if (changes.length > 0) {
+        await keepApplied(workspace, yaml, { bundle: request.bundle, accepted: request.accepted });
+        await keepAcceptances(deployment, run, hide);
+      }
+      await keepChecks(deployment, run, hide);
+    },
+    afterSuccess: async () => {
+      await writeReport(workspace, spec, signal);
+    },
+  };
+};
+
+/** Stores the findings beside the journal, with who accepted them and why, for the report. */
+async function keepAcceptances({ workspace, warnings, accepted }: Deployment, run: string, hide: Mask): Promise<void> {
+  const taken = warnings.flatMap((finding) => {
+    const acceptance = acceptanceOf(finding, accepted);
+    return finding.severity === 'blocker' && acceptance
+      ? [{ acceptance, finding: { ...finding, problem: maskProblem(finding.problem, hide) } }]
+      : [];
+  });
+  if (taken.length === 0) return;
+  await writeDurably(join(workspace.dir, 'runs', run, 'accepted.json'), `${JSON.stringify(taken, undefined, 2)}\n`, 0o600);
+}

@@ -1,0 +1,186 @@
+import { isDeepStrictEqual } from 'node:util';
+import { findBinary } from '../../../../shared/bundle/find.ts';
+import { changesBetween, type Scope } from '../../../../shared/cluster/changes.ts';
+import { withFrozenDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
+import type { ClusterRecord } from '../../../../shared/cluster/record.ts';
+import { seenIn, stateOf } from '../../../../shared/cluster/state.ts';
+import { acceptedFor, inTheWay } from '../../../../shared/checks/accept.ts';
+import { runChecks } from '../../../../shared/checks/run.ts';
+import { type Finding, warning } from '../../../../shared/checks/check.ts';
+import { etcdProgram } from '../../../../shared/catalog/programs.ts';
+import type { BundleManifest } from '../../../../shared/model/bundle.ts';
+import type { ClusterSpec } from '../../../../shared/schema/cluster-spec.ts';
+import { etcdClientPkiOf } from '../../../../shared/planner/etcd.ts';
+import { changesHardening } from '../../../../shared/planner/hardening.ts';
+import { planSite } from '../../../../shared/planner/plan.ts';
+import { type Problem, problem, throwAll } from '../../../../shared/problems/problem.ts';
+import { siteOf } from '../../../../shared/site/site.ts';
+import { xrayOf } from '../../../../shared/xray/xray.ts';
+import { signatureFindings } from '../../bundle/signature/trust.ts';
+import { firstAsked } from '../first-asked.ts';
+import { handOver } from '../hand-over.ts';
+import { dropRenewal, refuseUnfinishedRenewal } from '../renew/renewal-record.ts';
+import {
+  clusterMaterial,
+  keepMaterial,
+  materialFindings,
+  renamedMaterial,
+  whileMakingKeys,
+} from '../../material/cluster-material.ts';
+import { recordAtBegin, recordAtEnd, recordOf } from '../../cluster/record.ts';
+import { withoutFaulty, workersOf } from '../../hosts/faulty-hosts.ts';
+import type { Fleet } from '../../hosts/fleet.ts';
+import { membersWith } from '../../material/etcd-members.ts';
+import { nodeTrust } from '../../material/node-trust.ts';
+import { type Look, lookForChecks } from '../../cluster/look.ts';
+import { joining } from '../../pki/identities.ts';
+import { joinCredential } from '../../pki/join-credential.ts';
+import { objectConflicts } from '../../cluster/object-conflicts.ts';
+import { askWorkloads } from '../../cluster/workloads.ts';
+import { keyOnMasters } from '../../material/encryption-key.ts';
+import { askRegistry, externalRegistry } from '../../registry/login.ts';
+import { askNeighbours } from '../../survey/neighbours.ts';
+import { refuseForgotten } from '../../key-custody/forget.ts';
+import { keepXray } from '../../workspace/kept-xrays.ts';
+import { keepRecord, readRecord } from '../../workspace/record.ts';
+import { isClusterSecret } from '../../vault/cluster-secrets.ts';
+import { type Recording, refuseStale, refuseUnsafe } from '../current-record.ts';
+import { leftForAway } from '../../../../shared/planner/scope.ts';
+import { contextsOf, type Deployment, judgePlan, type Preparing, type Undertaking } from '../deployment.ts';
+
+/**
+ * Phases 1 and 2, and the plan. Observes the hosts and their cluster, decides what to change, runs the checks, creates missing
+ * certificates on this machine, plans, and compares every resource with its host. Changes nothing on any host.
+ * @throws {ProblemError} `cluster.*` and `spec.cannot-change` if this is not allowed for the cluster; blockers that were not
+ * accepted
+ */
+export async function prepareDeployment(
+  undertaking: Undertaking,
+  signal: AbortSignal,
+  at: (what: Preparing) => void = () => undefined,
+): Promise<Deployment> {
+  const { workspace, spec: ordered, bundle } = undertaking;
+  const { uid } = workspace.cluster;
+  const accepted = acceptedFor(bundle.digest, undertaking.accepted);
+  await refuseForgotten(workspace.dir);
+  at('survey');
+  const registry = await externalRegistry(ordered, undertaking);
+  const [{ found, fleet }, keys] = await whileMakingKeys(workspace, ordered, async () => {
+    const look = (hosts: Fleet) => lookForChecks(ordered, hosts, signal);
+    const [found, fleet] = await withoutFaulty(undertaking.fleet, workersOf(ordered), look);
+    if (registry) await askRegistry(registry, fleet, found.facts, signal);
+    await askNeighbours(ordered, fleet, found.facts, signal);
+    return { found, fleet };
+  });
+  at('check');
+  const before = await recordOf(workspace, found);
+  // one that was derived from an earlier workspace: the spec that it comes from is replaced when the run begins
+  if (before && (await readRecord(workspace.dir)) === undefined) await keepRecord(workspace.dir, before);
+  await refuseStale(workspace, before, fleet, found.observed, signal);
+  const spec = withFrozenDefaults(ordered, before);
+  if (before?.stage !== 'standing') throwAll(fleet.unreachable);
+  const decide = ({ observed }: Look, record: ClusterRecord | undefined) => {
+    const state = stateOf(uid, record, observed);
+    return { state, ...changesBetween({ spec, record, state, observed, etcdVersion: etcdVersionIn(bundle.manifest, spec) }) };
+  };
+  const { state, scope, refused } = decide(found, before);
+  // that of a cluster that is gone can never be finished
+  if (state.kind !== 'absent') await refuseUnfinishedRenewal(workspace.dir);
+  // for hosts of another cluster, the checks report each host
+  if (state.kind !== 'foreign' && refused.length > 0)
+    // the cluster may only be silent because these hosts were not reached
+    throwAll(state.kind === 'silent' ? [...fleet.unreachable, ...refused] : [...refused, ...fleet.unreachable]);
+  throwAll(awayFrom(fleet, scope));
+  const trust = await nodeTrust(workspace, spec);
+  // a cluster that is created anew has nothing of an earlier one on the same hosts
+  const record = scope.kind === 'create' && !scope.founded ? undefined : before;
+  const known = { record, scope, first: firstAsked(found.observed, before) };
+  const seen = siteOf(spec, uid, found.facts, bundle.manifest, known);
+  const timeoutFactor = fleet.nodes.get(seen.first.name)?.pace.chosen;
+  const site = { ...seen, timeoutFactor, trust: trust?.publicKeys, ...(await askWorkloads(seen, fleet, signal)) };
+  const all = [...(await signatureFindings(bundle, workspace.cluster.practice === true)), ...runChecks(site)];
+  // other findings on hosts of another cluster are irrelevant here
+  const findings = state.kind === 'foreign' ? all.filter(({ check }) => check === 'leftovers') : all;
+  const blockers = inTheWay(findings, accepted);
+  if (blockers.length > 0) undertaking.blocked?.(blockers);
+  throwAll(blockers.map((f) => f.problem));
+  throwAll(refused);
+
+  at('plan');
+  const plan = planSite(site);
+  const atBegin = { ...recordAtBegin(site, before), ...(scope.kind === 'follow' && newer(found, before)) };
+  const recording: Recording = { found: before, atBegin, atEnd: (of) => recordAtEnd(site, atBegin, of) };
+  refuseUnsafe(recording, leftForAway(site), found.observed);
+  const now = () => new Date();
+  const keyInUse = changesHardening(site) ? await keyOnMasters(site, fleet, signal) : undefined;
+  const making = { workspace, site, secrets: undertaking.secrets, keyInUse, keys };
+  const kept = await clusterMaterial(making, now(), signal);
+  const pki = await renamedMaterial(kept, making, now(), signal);
+  const late = { ...pki, secrets: { ...pki.secrets, ...trust?.secrets, ...registry?.late } };
+  const contextOf = contextsOf({ fleet, bundle }, uid, {
+    pki: () => late,
+    joinBy: async (node) => {
+      const hostname = site.nodes.find(({ name }) => name === node)?.hostname ?? node;
+      const credential = await joinCredential(pki, spec, joining(hostname), now());
+      undertaking.conceal([credential]);
+      return credential;
+    },
+    membersWith: async (member) => {
+      const master = fleet.nodes.get(site.first.name);
+      return master && membersWith(member, master, etcdClientPkiOf(spec), signal);
+    },
+  });
+
+  at('compare');
+  const judgements = await judgePlan(plan, (host) => contextOf(host, () => undefined, signal));
+  const conflicts = await objectConflicts(site, [...judgements.values()].flat(), fleet, signal);
+  if (conflicts.length > 0) undertaking.blocked?.(conflicts);
+  throwAll(conflicts.map((f) => f.problem));
+  const warnings = [...findings, ...fleet.unreachable.map(unreached), ...materialFindings(spec, pki)];
+  const xray = xrayOf(site);
+  const confirm = async (again: Look): Promise<void> => {
+    const now = decide(again, await recordOf(workspace, again));
+    if (now.refused.length > 0 || !isSameScope(now.scope, scope))
+      throwAll([problem('cluster.changed-meanwhile', { was: state.kind, is: now.state.kind }), ...now.refused]);
+    if (state.kind === 'absent') await dropRenewal(workspace.dir);
+    await keepMaterial(workspace, pki, kept);
+    if (xray) await keepXray(workspace.dir, { ...xray, at: new Date().toISOString() });
+  };
+  const finish = async () => {
+    await handOver({ workspace, plan, spec });
+    const { parent } = spec.certificates;
+    if (!parent) return;
+    // the company's key is needed once: the cluster has its own CAs now. A name may also be that of a login
+    const others = JSON.stringify({ ...spec, certificates: undefined });
+    const own = [parent.secret, parent.passphrase ?? []].flat();
+    await workspace.vault.remove(own.filter((name) => !isClusterSecret(name) && !others.includes(JSON.stringify(name))));
+  };
+  return { ...undertaking, fleet, accepted, site, state, recording, plan, warnings, judgements, confirm, finish, contextOf };
+}
+
+/** Which members of etcd and which nodes work meanwhile makes no difference: each is looked at again when its step begins. */
+function isSameScope(a: Scope, b: Scope): boolean {
+  if (a.kind === 'create' || b.kind === 'create') return a.kind === 'create' && b.kind === 'create' && a.founded === b.founded;
+  const lasting = (scope: Scope) => ({ ...scope, started: undefined, ailing: undefined });
+  return isDeepStrictEqual(lasting(a), lasting(b));
+}
+
+/** The version of the etcd program in the bundle. For an image it is unknown: a tag is only a name. */
+const etcdVersionIn = (manifest: BundleManifest, { etcd }: ClusterSpec): string | undefined =>
+  etcd.topology === 'external'
+    ? (findBinary(manifest, etcdProgram, 'amd64') ?? findBinary(manifest, etcdProgram, 'arm64'))?.version
+    : undefined;
+
+/** Unreachable hosts that prevent the deployment: all of them, but if nodes join an existing cluster, only those nodes. */
+const awayFrom = ({ unreachable }: Fleet, scope: Scope): readonly Problem[] =>
+  scope.kind === 'follow' && scope.joining.size > 0
+    ? unreachable.filter(({ host }) => host !== undefined && scope.joining.has(host))
+    : unreachable;
+
+const unreached = (found: Problem): Finding => ({ check: 'unreached', ...warning(found) });
+
+/** The latest observation of the cluster. It never goes back to an earlier one. */
+function newer({ observed }: Look, before: ClusterRecord | undefined): Pick<ClusterRecord, 'seen'> {
+  const seen = before?.stage === 'standing' ? (seenIn(observed) ?? before.seen) : before?.seen;
+  return seen === undefined ? {} : { seen };
+}

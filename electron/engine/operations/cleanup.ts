@@ -1,0 +1,43 @@
+import type { CleanupStep } from '../../../shared/operations/operation.ts';
+import { type Problem, problem } from '../../../shared/problems/problem.ts';
+import type { Step } from '../../../shared/steps/plan.ts';
+import { step as stepOf } from '../../../shared/steps/step-draft.ts';
+import { concurrently } from '../concurrency/concurrently.ts';
+import { runSteps } from '../runner/scheduler.ts';
+import { type Emit, type RunResult, summaries } from '../runner/steps.ts';
+
+/** Applies the resources of a clean-up step. */
+export type PerformCleanup = (step: Step, awaitsHost: boolean, signal: AbortSignal) => Promise<'satisfied' | 'changed'>;
+
+const alone = { perHost: 1, overall: 1, sending: 1 };
+
+/**
+ * Runs the clean-up steps that a failed or cancelled run needs. Each has its own time limit and nothing else ends it: neither the
+ * cancel of the run, nor a pause, nor the failure of another one.
+ * @returns `run.cleanup-failed` for each that did not finish; the cause is in the step's event
+ */
+export async function runCleanup(
+  cleanup: readonly CleanupStep[],
+  { steps: outcomes }: Pick<RunResult, 'steps'>,
+  perform: PerformCleanup,
+  emit: Emit,
+): Promise<Problem[]> {
+  const wasStarted = (id: string) => outcomes.has(id) && outcomes.get(id) !== 'skipped';
+  const hasSucceeded = (id = '') => outcomes.get(id) === 'changed' || outcomes.get(id) === 'satisfied';
+  const due = cleanup
+    .filter(({ after, unless }) => wasStarted(after) && !hasSucceeded(unless))
+    .map((draft) => ({ draft, step: stepOf({ ...draft, skippable: false }, 0) }));
+  if (due.length === 0) return [];
+  emit({ type: 'cleanup-started', steps: summaries({ steps: due.map(({ step }) => step) }) });
+  const hosts = [...new Set(due.map(({ step }) => step.host))];
+  const failures = await concurrently(hosts, 64, async (host) => {
+    const problems: Problem[] = [];
+    for (const { draft, step } of due.filter((one) => one.step.host === host)) {
+      const limit = AbortSignal.timeout(draft.timeoutSeconds * 1000);
+      const { outcome } = await runSteps([step], () => perform(step, draft.awaitsHost === true, limit), alone, emit, limit);
+      if (outcome !== 'success') problems.push(problem('run.cleanup-failed', { step: step.id }, { host }));
+    }
+    return problems;
+  });
+  return failures.flat();
+}

@@ -1,0 +1,189 @@
+import { identityOf } from '../../../shared/cluster/record.ts';
+import { type Finding, warning } from '../../../shared/checks/check.ts';
+import type { Answer, ClusterOperation, FoundCluster, Question } from '../../../shared/operations/operation.ts';
+import { acceptedFor, inTheWay } from '../../../shared/checks/accept.ts';
+import type { Acceptance } from '../../../shared/draft/draft.ts';
+import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
+import { changeList } from '../../../shared/operations/summary.ts';
+import { snapshotCleanup } from '../../../shared/operations/back-up/back-up.ts';
+import { backupFirst } from '../../../shared/operations/back-up/backup-first.ts';
+import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import { planOf } from '../../../shared/planner/plan.ts';
+import type { StepDraft } from '../../../shared/planner/step.ts';
+import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import { stepId } from '../../../shared/steps/step-draft.ts';
+import { resolveNode } from '../../../shared/spec/resolve.ts';
+import { listBackups } from '../backups/backups.ts';
+import { keeperOf, refuseWithoutRoom } from '../backups/keep-snapshot.ts';
+import { keepUntested } from '../backups/keep-untested.ts';
+import { signatureFindings } from '../bundle/signature/trust.ts';
+import { snapshotBlobs } from '../backups/snapshot-blobs.ts';
+import { concurrently } from '../concurrency/concurrently.ts';
+import type { Fleet } from '../hosts/fleet.ts';
+import { withoutFaulty, workersOf } from '../hosts/faulty-hosts.ts';
+import { firstAttemptAt } from '../journal/run-order.ts';
+import { forgetNodes, keptMaterial } from '../material/cluster-material.ts';
+import { nodeTrust } from '../material/node-trust.ts';
+import { run } from '../node/verbs.ts';
+import { forgetHostKey } from '../transport/host-keys.ts';
+import { dropRows } from '../workspace/drop-rows.ts';
+import { endedRecord, readRecord } from '../workspace/record.ts';
+import { changesOf, contextsOf, type Deployment, judgePlan } from './deployment.ts';
+import { handOverKubeconfig } from './hand-over.ts';
+import { findCluster, reachableSpec } from './found-cluster.ts';
+import { fingerprintOf, keyOnMasters } from '../material/encryption-key.ts';
+import { type Recording, refuseUnsafe } from './current-record.ts';
+import { deletions } from './deletions.ts';
+import type { PrepareContext, PreparedRun } from './prepared-run.ts';
+
+/** Plans an operation on an existing cluster and compares the plan with the hosts. @throws {ProblemError} why it is not allowed */
+export async function prepareClusterOperation<Request extends OperationOrder>(
+  operation: ClusterOperation<Request>,
+  request: Request,
+  context: PrepareContext,
+  signal: AbortSignal,
+): Promise<PreparedRun> {
+  const { workspace, reach, stage } = context;
+  const { planner, allowedIn, titles } = operation;
+  const also = planner.alsoOn?.(request) ?? [];
+  const spec = await reachableSpec(workspace, context.spec, also);
+  const reached = await context.connect(spec, planner);
+  stage('survey');
+  const known = planner.nodesMayBeGone ? await readRecord(workspace.dir) : undefined;
+  // a workspace of an earlier Barque has no record yet, and all rows of its spec are nodes
+  const mayBeGone = (host: string) => planner.nodesMayBeGone && (known === undefined || identityOf(known, host) !== undefined);
+  throwAll(reached.unreachable.filter(({ host = '' }) => also.includes(host) && !mayBeGone(host)));
+  const ended = planner.worksOnDeleted ? await endedRecord(workspace) : undefined;
+  const bystanders = new Set(planner.failsOnFaultyWorker ? [] : [...workersOf(spec)].filter((name) => !also.includes(name)));
+  const [found, fleet] = await withoutFaulty(reached, bystanders, (hosts) =>
+    findCluster(workspace, spec, hosts, signal, also, ended),
+  );
+  if (!('record' in found) || !allowedIn.includes(found.state.kind)) {
+    const params = { operation: request.operation, state: found.state.kind, en: titles.en.name, zh: titles.zh.name };
+    throw new ProblemError(problem('cluster.not-now', params));
+  }
+  const accepted = acceptedFor(context.bundle.digest, context.accepted);
+  const findings = needsBundle(request) ? await checkSignature(context, accepted) : [];
+  const { state, record } = found;
+  const keys = await nodeTrust(workspace, record.spec);
+  const site = { ...found.site, trust: keys?.publicKeys };
+  stage('plan');
+  const backups = await listBackups(workspace);
+  const { observed } = found.look;
+  const key = await keyOnMasters(site, fleet, signal);
+  const secretsKey = key === undefined ? undefined : fingerprintOf(key);
+  const manifest = needsBundle(request) ? context.bundle.manifest : undefined;
+  const cluster: FoundCluster = {
+    ...site,
+    bundle: manifest,
+    state,
+    record,
+    observed,
+    backups,
+    secretsKey,
+    isEnded: ended !== undefined,
+  };
+  if (planner.workspaceBytes) await refuseWithoutRoom(workspace, planner.workspaceBytes(cluster));
+  const intent = planner.plan(cluster, request, await answersTo(planner.asks?.(cluster, request) ?? [], fleet, signal));
+  throwAll(intent.refused);
+  const material = await keptMaterial(workspace);
+  const pki = () => {
+    if (!material) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
+    return { ...material, secrets: { ...material.secrets, ...keys?.secrets } };
+  };
+  const bundle = needsBundle(request) ? context.bundle : snapshotBlobs(workspace, backups);
+  const keeper = keeperOf(workspace, cluster);
+  const contextOf = contextsOf({ fleet, bundle }, site.cluster, { pki }, keeper);
+  stage('compare');
+  const judged = (steps: readonly StepDraft[]) =>
+    judgePlan(planOf(site, steps), (host) => contextOf(host, () => undefined, signal));
+  const asked = { plan: planOf(site, intent.steps), judgements: await judged(intent.steps) };
+  const changes = changesOf(asked);
+  const atBegin = intent.begun?.(record) ?? record;
+  const recording: Recording = {
+    ...{ found: record, atBegin },
+    atEnd: ({ seen }) => (ended ? undefined : intent.after({ ...atBegin, ...(seen && { seen }) })),
+  };
+  refuseUnsafe(recording, [], observed);
+  const policy = intent.backup ?? (changes.some(({ risk }) => risk === 'irreversible') ? 'required' : 'none');
+  const backup = backupFirst(cluster, {
+    policy: changes.length > 0 ? policy : 'none',
+    skipBackup: 'skipBackup' in request && request.skipBackup === true,
+    firstAttemptAt: await firstAttemptAt(workspace, request),
+    now: Date.now(),
+  });
+  throwAll(backup.refused);
+  const plan = planOf(site, after(backup.steps, intent.steps));
+  const warnings = [...intent.warnings, ...backup.warnings, ...(await deletions(asked, fleet, signal))];
+  const deployment: Deployment = {
+    ...{ workspace, spec, fleet, site, state, contextOf, plan, recording },
+    judgements: new Map([...(await judged(backup.steps)), ...asked.judgements]),
+    confirm: (again) => {
+      const now = found.stateIn(again).kind;
+      if (!allowedIn.includes(now) || (now !== state.kind && planner.mayBecome?.(now, request) !== true))
+        throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: now }));
+    },
+    cleanup: [...snapshotCleanup(backup.steps), ...(intent.cleanup ?? [])],
+    salvage: (result, abort) => keepUntested(plan.steps, result, fleet.nodes, keeper, abort),
+    finish: async () => {
+      const stay = new Set((intent.after(record) ?? record).nodes.map(({ name }) => name));
+      const left = record.nodes.map(({ name }) => name).filter((name) => !stay.has(name));
+      // whatever answers there later is another machine, or the same with a new system
+      const gone = spec.nodes.filter(({ name }) => left.includes(name) && !fleet.nodes.has(name));
+      for (const { address, port } of gone.map((row) => resolveNode(spec, row)))
+        await forgetHostKey(workspace.knownHosts, `[${address}]:${port}`);
+      await forgetNodes(workspace, left);
+      await dropRows(
+        workspace,
+        left.filter((name) => intent.replaced?.includes(name) !== true),
+      );
+      if (left.length > 0)
+        await handOverKubeconfig(workspace, { ...spec, nodes: spec.nodes.filter(({ name }) => !left.includes(name)) });
+    },
+    bundle,
+    secrets: reach.secrets,
+    accepted,
+    warnings: [...findings, ...warnings.map((one): Finding => ({ check: request.operation, ...warning(one) }))],
+  };
+  const notes = intent.notes?.(Date.now()) ?? [];
+  return {
+    deployment,
+    start: 'if-confirmed',
+    summary: (language) => [...notes.map((note) => note[language]), ...changeList(changesOf(deployment), language)],
+  };
+}
+
+/** @throws {ProblemError} if the bundle has no trusted signature, and nobody has accepted that */
+async function checkSignature(
+  { workspace, bundle, blocked }: PrepareContext,
+  accepted: readonly Acceptance[],
+): Promise<readonly Finding[]> {
+  const findings = await signatureFindings(bundle, workspace.cluster.practice === true);
+  const blockers = inTheWay(findings, accepted);
+  if (blockers.length > 0) blocked(blockers);
+  throwAll(blockers.map((blocker) => blocker.problem));
+  return findings;
+}
+
+/** The second steps, each waiting for all of the first. */
+const after = (before: readonly StepDraft[], steps: readonly StepDraft[]): StepDraft[] => [
+  ...before,
+  ...steps.map((step) => ({ ...step, needs: [...before.map(({ kind, node }) => stepId(kind, node)), ...(step.needs ?? [])] })),
+];
+
+/** In seconds. A host that takes longer counts as one that does not answer. */
+const PATIENCE = 15;
+
+async function answersTo(questions: readonly Question[], { nodes }: Fleet, signal: AbortSignal): Promise<Answer[]> {
+  const answers = new Map<Question, Answer>();
+  const hosts = [...new Set(questions.map(({ host }) => host))];
+  await concurrently(hosts, Math.max(1, hosts.length), async (host) => {
+    const own = questions.filter((question) => question.host === host);
+    const ran = await nodes.get(host)?.ask(
+      own.map(({ argv }) => run(PATIENCE, argv)),
+      signal,
+    );
+    ran?.forEach((answer, at) => own[at] && answers.set(own[at], answer));
+  });
+  return questions.map((question) => answers.get(question) ?? { status: 127, output: '' });
+}

@@ -1,0 +1,30 @@
+import {
+  clusterOperationOf,
+  isClusterRequest,
+  type AnyRequest,
+  type OperationId,
+  type OrderOf,
+  type RunOperation,
+} from '../../../shared/operations/orders.ts';
+import { prepareApply } from './apply/apply.ts';
+import { prepareClusterOperation } from './cluster-operation.ts';
+import type { Prepare } from './prepared-run.ts';
+import { prepareRenewal } from './renew/renew.ts';
+import { prepareVerify } from './verify/verify.ts';
+
+type EngineOperationId = Exclude<RunOperation, OperationId>;
+
+/** The operations that create keys on this machine while they plan. All others are pure, and need no line here. */
+const preparers: { readonly [K in EngineOperationId]: Prepare<OrderOf<K>> } = {
+  deploy: prepareApply,
+  renew: prepareRenewal,
+  verify: prepareVerify,
+};
+
+const preparerOf = <K extends EngineOperationId>(request: OrderOf<K>): Prepare<OrderOf<K>> => preparers[request.operation];
+
+/** Plans any request. */
+export const prepareRequest: Prepare<AnyRequest> = (request, context, signal) =>
+  isClusterRequest(request)
+    ? prepareClusterOperation(clusterOperationOf(request), request, context, signal)
+    : preparerOf(request)(request, context, signal);

@@ -1,0 +1,16 @@
+import type { BundleFields } from '../../../../shared/operations/bundle-fields.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { prepareApply } from '../apply/apply.ts';
+import { changesOf } from '../deployment.ts';
+import type { Prepare } from '../prepared-run.ts';
+
+/**
+ * An apply that must have nothing to change, with the tests that start pods.
+ * @throws {ProblemError} `run.not-finished` if a host differs from the plan
+ */
+export const prepareVerify: Prepare<BundleFields> = async (request, context, signal) => {
+  const apply = await prepareApply(request, context, signal);
+  const steps = changesOf(apply.deployment).map(({ id }) => id);
+  if (steps.length > 0) throw new ProblemError(problem('run.not-finished', { steps }));
+  return { ...apply, provePods: true };
+};

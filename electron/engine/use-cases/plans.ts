@@ -1,0 +1,29 @@
+import type { PlannedStep } from '../../../shared/contract/plans.ts';
+import { isClusterRequest } from '../../../shared/operations/orders.ts';
+import type { Step } from '../../../shared/steps/plan.ts';
+import { changesOf, type Deployment } from '../operations/deployment.ts';
+import { plannedSteps } from '../operations/planned-steps.ts';
+import { type PlanListener, planOperation, type PlanOptions } from '../operations/runner.ts';
+import { takeLease } from '../workspace/lease.ts';
+
+/** A plan, compared with the hosts. */
+export interface PlanResult extends Pick<Deployment, 'plan' | 'judgements' | 'warnings'> {
+  /** The differences of each step, in the order of the plan. */
+  readonly steps: PlannedStep[];
+  /** The steps that would change something. */
+  readonly changes: readonly Step[];
+}
+
+/** Plans a request of any operation. Changes nothing on any host. @throws {ProblemError} why it could not run now */
+export async function planRun(options: PlanOptions, listener: PlanListener, signal: AbortSignal): Promise<PlanResult> {
+  // the others create missing certificates in the workspace, as their runs do
+  const lease = isClusterRequest(options.request) ? undefined : await takeLease(options.workspace.dir, 'preview');
+  try {
+    return await planOperation(options, listener, signal, async ({ deployment }) => {
+      const { plan, judgements, warnings } = deployment;
+      return { plan, judgements, warnings, steps: await plannedSteps(deployment, signal), changes: changesOf(deployment) };
+    });
+  } finally {
+    await lease?.release();
+  }
+}

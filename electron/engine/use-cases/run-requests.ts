@@ -1,0 +1,100 @@
+import { existsSync } from 'node:fs';
+import type { Words } from '../../../shared/model/language.ts';
+import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
+import { stillToLeave } from '../../../shared/operations/leave/still-to-leave.ts';
+import { type AnyRequest, operationOf, type OrderOf, withoutBackup } from '../../../shared/operations/orders.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import type { Skip } from '../../../shared/run/skipping.ts';
+import { openBundle } from '../bundle/bundle.ts';
+import { type Reaching, thisPerson } from '../hosts/reach.ts';
+import { latestDeployOrder, latestOrder, removedBefore } from '../journal/run-order.ts';
+import { decideSkips, withSkips } from '../journal/skips.ts';
+import type { RunOptions } from '../operations/runner.ts';
+import { openHostKeys } from '../transport/host-keys.ts';
+import { readRecord } from '../workspace/record.ts';
+import { specIn } from '../workspace/spec-text.ts';
+import type { Workspace } from '../workspace/workspace.ts';
+
+/** The path of the bundle for a cluster: the one in the draft, or the one of its latest deployment. */
+export async function findBundle(workspace: Workspace): Promise<string | undefined> {
+  const typed = (await workspace.readDraft())?.bundle ?? '';
+  return typed === '' ? (await latestDeployOrder(workspace))?.bundle : typed;
+}
+
+/** The version of Kubernetes in a bundle. @throws {ProblemError} `bundle.*` */
+export async function kubernetesIn(path: string, signal: AbortSignal): Promise<string> {
+  const bundle = await openBundle(path, signal);
+  await bundle.close();
+  return bundle.manifest.kubernetes;
+}
+
+/** An apply that accepts what the latest one accepted, if its bundle is the same. */
+export async function applyRequest(workspace: Workspace, bundle: string): Promise<OrderOf<'deploy'>> {
+  return { operation: 'deploy', bundle, accepted: (await latestDeployOrder(workspace))?.accepted ?? [] };
+}
+
+/** A verification with the given bundle, or with the one that was deployed. Undefined if no bundle is known. */
+export async function verifyRequest(workspace: Workspace, given?: string): Promise<OrderOf<'verify'> | undefined> {
+  const deployed = await latestDeployOrder(workspace);
+  // a copy from a hand-over has no runs, and a bundle may have been moved and chosen again
+  const bundle = given ?? (deployed !== undefined && existsSync(deployed.bundle) ? deployed.bundle : await findBundle(workspace));
+  // a damaged draft must not prevent the tests
+  const draft = await workspace.readDraft().catch(() => undefined);
+  const accepted = [...(deployed?.accepted ?? []), ...(draft?.accepted ?? [])];
+  return bundle === undefined ? undefined : { operation: 'verify', bundle, accepted };
+}
+
+export interface ResumeOptions {
+  /** Steps that failed in the latest run, and are skipped from now on. */
+  readonly skip: readonly string[];
+  readonly skipBackup: boolean;
+  /** Replaces the run's bundle. */
+  readonly bundle?: string | undefined;
+  /** Asks for the cluster's name, if the run needs it again. */
+  readonly askName: (prompt: Words) => Promise<string>;
+}
+
+/**
+ * The request that continues the latest run, with the spec that it was started with.
+ * @throws {ProblemError} `engine.nothing-to-resume`, `run.cannot-skip`, `reset.not-named`, `restore.not-named`
+ */
+export async function resumeRequest(
+  workspace: Workspace,
+  { skip, skipBackup, bundle, askName }: ResumeOptions,
+  signal: AbortSignal,
+): Promise<Pick<RunOptions, 'request' | 'spec' | 'yaml'> & { readonly skipped: Skip[] }> {
+  let request = await latestOrder(workspace);
+  if (request === undefined) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
+  const skipped = withSkips(request.skipped, await decideSkips(workspace, skip, thisPerson(), Date.now(), signal));
+  const spec = specIn(request.spec);
+  const { confirmByName } = operationOf(request);
+  if (confirmByName && 'cluster' in request && request.cluster === '') {
+    const { name } = spec;
+    const typed = await askName(confirmByName.prompt(name));
+    if (typed !== name) throw new ProblemError(confirmByName.mismatch(typed, name));
+    request = { ...request, cluster: typed };
+  }
+  if (bundle !== undefined && needsBundle(request)) request = { ...request, bundle };
+  return { request: skipBackup ? withoutBackup(request) : request, spec, yaml: request.spec, skipped };
+}
+
+/**
+ * The runs that replace lost nodes: those that are still in the cluster leave, then an apply joins the hosts that their rows name
+ * now. Take the next one only after a success.
+ */
+export async function* replacementRuns(
+  { workspace, spec, reach }: Pick<RunOptions, 'workspace' | 'spec' | 'reach'>,
+  names: readonly string[],
+  bundle: string,
+  signal: AbortSignal,
+): AsyncGenerator<{ readonly request: AnyRequest; readonly reach: Reaching['reach'] }, undefined> {
+  const nodes = stillToLeave(names, spec, await readRecord(workspace.dir), await removedBefore(workspace));
+  const apply = await applyRequest(workspace, bundle);
+  if (nodes.length > 0) {
+    // a bundle that cannot be read is reported while the lost node can still come back
+    await kubernetesIn(bundle, signal);
+    yield { request: { operation: 'leave', nodes, gone: 'replaced' }, reach };
+  }
+  // the lost host's key is forgotten
+  yield { request: apply, reach: { ...reach, hostKeys: await openHostKeys(workspace.knownHosts) } };
+}

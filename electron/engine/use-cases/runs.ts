@@ -1,0 +1,91 @@
+import type { Language } from '../../../shared/model/language.ts';
+import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
+import type { Happening, RunEvent } from '../../../shared/run/event.ts';
+import type { Reaching } from '../hosts/reach.ts';
+import { type Persistence, persistence } from '../hosts/reconnect.ts';
+import { openJournal } from '../journal/journal.ts';
+import { announceRun } from '../notify/after-run.ts';
+import { executeOperation, type RunEnd, type RunListener, type RunOptions } from '../operations/runner.ts';
+import { takeLease } from '../workspace/lease.ts';
+import type { Workspace } from '../workspace/workspace.ts';
+
+export { maySkip } from '../journal/skips.ts';
+export type { RunEnd, RunListener };
+
+export interface StartOptions extends Omit<RunOptions, keyof Reaching | 'run' | 'persistence'> {
+  /** Provides the means to connect. Called within the run, so that its failure is the run's. */
+  readonly reaching: () => Promise<Reaching>;
+  /** The language of the webhook's message. */
+  readonly language: Language | undefined;
+  /** Whether a run that is refused gets a journal with the reason, for a caller that does not wait for its end. */
+  readonly journalRefusal?: true;
+}
+
+export interface StartedRun {
+  readonly run: string;
+  /** Settles when the lease is returned. @throws {ProblemError} what prevented the first step */
+  readonly ended: Promise<RunEnd | 'declined'>;
+  /** Resolves when the webhook was told of the end, with the reasons if that failed. */
+  readonly announced: Promise<readonly Problem[]>;
+}
+
+/** In practice a lost host is given up sooner. */
+const inPractice: Persistence = { ...persistence, within: 20_000, longestPause: 2_000 };
+
+/** Starts a run of any operation under the workspace's lease. Does not wait for its end. @throws {ProblemError} `workspace.held` */
+export async function startRun(options: StartOptions, listener: RunListener, signal: AbortSignal): Promise<StartedRun> {
+  const { workspace } = options;
+  const run = await workspace.newRun();
+  const lease = await takeLease(workspace.dir, run);
+  // locking the vault automatically would end the run
+  const releaseVault = workspace.vault.hold();
+  const executed = execute(options, run, listener, signal);
+  const announce = () => {
+    const announced = announceRun(workspace, run, options.language);
+    releaseVault();
+    return announced;
+  };
+  return { run, announced: executed.then(announce, announce), ended: executed.finally(() => lease.release()) };
+}
+
+async function execute(
+  options: StartOptions,
+  run: string,
+  listener: RunListener,
+  signal: AbortSignal,
+): Promise<RunEnd | 'declined'> {
+  const { workspace } = options;
+  const journal = { isStarted: false };
+  const event = (one: RunEvent) => {
+    journal.isStarted = true;
+    listener.event(one);
+  };
+  try {
+    const limits = workspace.cluster.practice === true ? inPractice : undefined;
+    return await executeOperation(
+      { ...options, ...(await options.reaching()), run, persistence: limits },
+      { ...listener, event },
+      signal,
+    );
+  } catch (error) {
+    if (options.journalRefusal) await journalEnd(workspace, run, journal.isStarted, problemsOf(error, signal));
+    throw error;
+  }
+}
+
+/** Ends the journal of a run that threw. Without problems it was cancelled. */
+async function journalEnd(workspace: Workspace, run: string, isStarted: boolean, problems: readonly Problem[]): Promise<void> {
+  const journal = await openJournal(workspace.journalOf(run), (text) => text).catch(() => undefined);
+  if (journal === undefined) return;
+  const append = (happening: Happening) => journal.append({ at: Date.now(), ...happening });
+  if (!isStarted) append({ type: 'run-started', run, cluster: workspace.cluster.name, steps: [] });
+  append({ type: 'run-finished', outcome: problems.length === 0 ? 'cancelled' : 'failed', problems });
+  await journal.close().catch(() => undefined);
+}
+
+function problemsOf(error: unknown, signal: AbortSignal): readonly Problem[] {
+  if (error instanceof ProblemError) return error.problems;
+  if (signal.aborted) return [];
+  const reason = error instanceof Error ? error.message : String(error);
+  return [problem('engine.fault', { call: 'runs.start', reason: reason.slice(0, 500) })];
+}

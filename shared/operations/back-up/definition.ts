@@ -1,0 +1,26 @@
+import { clusterOperation } from '../operation.ts';
+import { backUpRequest } from './request.ts';
+import { backUp } from './back-up.ts';
+
+export const backUpOperation = clusterOperation(backUpRequest, {
+  planner: backUp,
+  allowedIn: ['standing', 'degraded', 'locked-out', 'silent'],
+  readOnly: true,
+  resumable: 'until-done',
+  titles: {
+    en: { name: 'Backup', running: 'Backing up', success: 'Backup made', failed: 'The backup stopped' },
+    zh: { name: '备份', running: '正在备份', success: '备份完成', failed: '备份已停止' },
+  },
+  dialog: {
+    en: {
+      offer: 'Back up…',
+      title: () => 'Back up the cluster',
+      lead: () => 'Saves a snapshot of etcd on this machine, encrypted. The cluster keeps running.',
+    },
+    zh: {
+      offer: '备份…',
+      title: () => '备份集群',
+      lead: () => '生成 etcd 快照并加密保存在本机。期间集群照常运行。',
+    },
+  },
+});

@@ -1,0 +1,16 @@
+import { z } from 'zod';
+import { acceptance } from '../draft/draft.ts';
+import { digest } from '../model/scalars.ts';
+
+/** An operation needs a bundle if its request has these fields. The runner then opens the bundle, and checks its signature. */
+export const bundleFields = {
+  /** The path of the bundle. */
+  bundle: z.string(),
+  /** The digest of its manifest, which the runner adds once it has opened the bundle. */
+  manifest: digest.optional(),
+  /** The blockers that were accepted. */
+  accepted: z.array(acceptance),
+};
+export type BundleFields = z.infer<z.ZodObject<typeof bundleFields>>;
+
+export const needsBundle = <R extends object>(request: R): request is Extract<R, BundleFields> => 'bundle' in request;

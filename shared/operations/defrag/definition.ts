@@ -1,0 +1,30 @@
+import { clusterOperation } from '../operation.ts';
+import { defragRequest } from './request.ts';
+import { defrag } from './defrag.ts';
+
+export const defragOperation = clusterOperation(defragRequest, {
+  planner: defrag,
+  allowedIn: ['standing', 'degraded', 'silent'],
+  titles: {
+    en: {
+      name: 'Defragmentation',
+      running: 'Defragmenting etcd',
+      success: 'etcd defragmented',
+      failed: 'The defragmentation stopped',
+    },
+    zh: { name: '碎片整理', running: '正在整理 etcd 碎片', success: 'etcd 碎片整理完成', failed: '碎片整理已停止' },
+  },
+  dialog: {
+    en: {
+      offer: 'Defragment…',
+      title: () => 'Defragment etcd',
+      lead: () =>
+        'Discards earlier revisions and gives their space back, one member after the other. Then the alarm NOSPACE is disarmed, and the cluster is tested. No object is deleted.',
+    },
+    zh: {
+      offer: '整理碎片…',
+      title: () => '整理 etcd 碎片',
+      lead: () => '丢弃历史版本，并逐个成员回收其占用的空间。随后解除 NOSPACE 告警并验证集群。不会删除任何对象。',
+    },
+  },
+});

@@ -1,9 +1,0 @@
-import { z } from 'zod';
-import { backupName } from '../back-up/backup.ts';
-
-/** Compacts etcd, defragments its members, and disarms the alarm NOSPACE. */
-export const defrag = z.object({
-  operation: z.literal('defrag'),
-  /** When it was requested, in the format of a backup's name. A resumed run knows by it which members are done. */
-  ordered: backupName,
-});

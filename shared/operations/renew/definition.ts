@@ -1,0 +1,30 @@
+import { z } from 'zod';
+import { leafGroups } from '../../certificates/leaf-groups.ts';
+import { engineOperation } from '../operation.ts';
+
+const request = z.object({
+  operation: z.literal('renew'),
+  /** Absent for all. */
+  groups: z.array(z.enum(leafGroups)).optional(),
+  /** The nodes' names in the spec; absent or empty for all. */
+  nodes: z.array(z.string()).optional(),
+});
+
+/** Replaces leaf certificates with new ones from the cluster's CAs. */
+export const renewOperation = engineOperation(request, {
+  allowedIn: ['standing', 'degraded', 'locked-out'],
+  resumable: 'until-done',
+  titles: {
+    en: {
+      name: 'Renewal',
+      running: 'Renewing certificates',
+      success: 'Certificates renewed',
+      failed: 'The renewal stopped',
+    },
+    zh: { name: '证书续期', running: '正在续期证书', success: '证书续期完成', failed: '证书续期已停止' },
+  },
+  done: (_, { exports }) => ({
+    en: `The certificates are renewed and in use. If it was selected, the administrator's kubeconfig in ${exports} is new too.`,
+    zh: `证书已续期并已启用。如果所选范围包含管理员的 kubeconfig，${exports} 中的文件也已更新。`,
+  }),
+});

@@ -1,0 +1,72 @@
+import type { Leaf } from '../../certificates/leaves.ts';
+import type { Language } from '../../model/language.ts';
+import type { Manner } from '../../planner/renew/renew.ts';
+import type { Problem } from '../../problems/problem.ts';
+
+/** What a renewal will do, before it starts. */
+interface RenewalOutline {
+  readonly leaves: readonly Leaf[];
+  /** When an interrupted renewal that is now resumed was started. */
+  readonly begun: string | undefined;
+  readonly manner: Manner;
+  /** Why some workers are left out: they were not reached. */
+  readonly unreached: readonly Problem[];
+}
+
+interface Texts {
+  readonly what: (count: number, hosts: number) => string;
+  readonly leaf: (where: string, subject: string, names: string) => string;
+  readonly here: string;
+  readonly goesOn: (begun: string) => string;
+  readonly leftOut: (host: string) => string;
+  readonly how: Readonly<Record<Manner, string>>;
+  readonly nothing: string;
+}
+
+const texts: Readonly<Record<Language, Texts>> = {
+  en: {
+    what: (count, hosts) => `${count} new certificates on ${hosts} nodes, signed by the cluster's own CAs:`,
+    leaf: (where, subject, names) => `  ${where}: ${subject}${names === '' ? '' : `, for ${names}`}`,
+    here: 'this workspace',
+    goesOn: (begun) => `Continuing the renewal of ${begun}, whose certificates already exist.`,
+    leftOut: (host) => `  ${host} was not reached and is skipped. When it is back, run: barque certs renew --node ${host}`,
+    how: {
+      'in-turns': 'One master after the other is taken out of service, restarts with the new certificates, and returns.',
+      together:
+        'The cluster accepts no credentials any more, so all masters get their certificates and restart at the same time.',
+    },
+    nothing: 'There is nothing to renew.',
+  },
+  zh: {
+    what: (count, hosts) => `将更换 ${hosts} 个节点上的 ${count} 个证书，由集群现有的 CA 签发：`,
+    leaf: (where, subject, names) => `  ${where}：${subject}${names === '' ? '' : `，用于 ${names}`}`,
+    here: '本工作区',
+    goesOn: (begun) => `继续 ${begun} 开始的续期：新证书已经生成。`,
+    leftOut: (host) => `  ${host} 不可达，本次跳过。恢复后请执行：barque certs renew --node ${host}`,
+    how: {
+      'in-turns': '逐台 master 进行：先让出虚拟地址和 etcd 的 leader 身份，用新证书启动后再重新加入。',
+      together: '集群已不接受任何凭据，因此所有 master 同时更换证书并重新启动。',
+    },
+    nothing: '没有需要更换的证书。',
+  },
+};
+
+/** Lists the certificates that will be signed, with every name in them. */
+export function renewalSummary({ leaves, begun, manner, unreached }: RenewalOutline, language: Language): string[] {
+  const say = texts[language];
+  if (leaves.length === 0) return [say.nothing];
+  const hosts = new Set(leaves.flatMap((leaf) => (leaf.on === undefined ? [] : [leaf.on.host])));
+  const lines = leaves.map(({ on, identity: { commonName, organizations, sans } }) => {
+    const path = on === undefined ? '' : ` ${on.lies.as === 'pair' ? on.lies.certificate : on.lies.path}`;
+    const subject = [...organizations.map((group) => `O=${group}`), `CN=${commonName}`].join(', ');
+    return say.leaf(`${on?.host ?? say.here}${path}`, subject, [...sans.dns, ...sans.ip].join(' '));
+  });
+  const left = unreached.flatMap(({ host }) => (host === undefined ? [] : [say.leftOut(host)]));
+  return [
+    ...(begun === undefined ? [] : [say.goesOn(begun)]),
+    say.what(leaves.length, hosts.size),
+    ...lines,
+    ...left,
+    say.how[manner],
+  ];
+}

@@ -1,0 +1,41 @@
+import { problem } from '../../problems/problem.ts';
+import { clusterOperation } from '../operation.ts';
+import { resetRequest } from './request.ts';
+import { reset } from './reset.ts';
+
+export const resetOperation = clusterOperation(resetRequest, {
+  planner: reset,
+  // after an interrupted reset there is a record, but no cluster on the hosts
+  allowedIn: ['absent', 'begun', 'standing', 'degraded', 'locked-out', 'silent'],
+  // a cluster that was used after a reset was cancelled is not to be deleted by a resume
+  resumable: 'until-used',
+  confirmByName: {
+    prompt: (name) => ({
+      en: `This deletes the cluster ${name} with all its data. Type its name to continue: `,
+      zh: `此操作将删除集群 ${name} 及其全部数据。输入集群名称以继续：`,
+    }),
+    mismatch: (typed, name) => problem('reset.not-named', { typed, name }),
+  },
+  titles: {
+    en: { name: 'Deletion', running: 'Deleting the cluster', success: 'Cluster deleted', failed: 'The deletion stopped' },
+    zh: { name: '拆除', running: '正在拆除集群', success: '集群已拆除', failed: '拆除已停止' },
+  },
+  dialog: {
+    en: {
+      offer: 'Delete this cluster…',
+      title: ({ nodes = [] }) => (nodes.length === 0 ? 'Delete this cluster' : `Clean ${nodes.join(', ')}`),
+      lead: ({ nodes }) =>
+        nodes
+          ? 'Everything that Barque changed on the host is undone, and the cluster’s data on it is deleted. Then it can join as a new node.'
+          : 'All data of the cluster is deleted, and everything that Barque changed on the hosts is undone. A backup is made first.',
+    },
+    zh: {
+      offer: '拆除此集群…',
+      title: ({ nodes = [] }) => (nodes.length === 0 ? '拆除此集群' : `清理 ${nodes.join('、')}`),
+      lead: ({ nodes }) =>
+        nodes
+          ? '将删除该主机上的集群数据，并把它恢复到部署之前的状态。之后它可以作为新节点加入。'
+          : '将删除集群的全部数据，并把主机恢复到部署之前的状态。会先进行备份。',
+    },
+  },
+});

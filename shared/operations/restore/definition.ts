@@ -1,0 +1,34 @@
+import { problem } from '../../problems/problem.ts';
+import { timeOf } from '../back-up/backup.ts';
+import { clusterOperation } from '../operation.ts';
+import { restoreRequest } from './request.ts';
+import { restore } from './restore.ts';
+
+export const restoreOperation = clusterOperation(restoreRequest, {
+  planner: restore,
+  // if the masters disagree, a person decides which data is wanted: that of a backup may be
+  allowedIn: ['absent', 'standing', 'degraded', 'locked-out', 'silent', 'split'],
+  confirmByName: {
+    prompt: (name) => ({
+      en: `Everything that was written to the cluster ${name} since the backup will be lost. Type its name to continue: `,
+      zh: `备份之后进入集群 ${name} 的内容会丢失。输入集群名称以继续：`,
+    }),
+    mismatch: (typed, name) => problem('restore.not-named', { typed, name }),
+  },
+  titles: {
+    en: { name: 'Restore', running: 'Restoring the backup', success: 'Backup restored', failed: 'The restore stopped' },
+    zh: { name: '恢复', running: '正在恢复备份', success: '备份已恢复', failed: '恢复已停止' },
+  },
+  dialog: {
+    en: {
+      offer: 'Restore…',
+      title: ({ backup }, formatTime) => `Restore the backup of ${formatTime(timeOf(backup))}`,
+      lead: () => 'Replaces everything in Kubernetes with its state at that time.',
+    },
+    zh: {
+      offer: '恢复…',
+      title: ({ backup }, formatTime) => `恢复 ${formatTime(timeOf(backup))} 的备份`,
+      lead: () => 'Kubernetes 中的全部内容将回到当时的状态。',
+    },
+  },
+});

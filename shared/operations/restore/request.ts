@@ -1,0 +1,15 @@
+import { z } from 'zod';
+import { backupName } from '../back-up/backup.ts';
+
+/** Replaces the data of the cluster with that of a backup. */
+export const restoreRequest = z.object({
+  operation: z.literal('restore'),
+  backup: backupName,
+  /** When it was requested, in the format of a backup's name. This distinguishes several restores of the same backup. */
+  ordered: backupName,
+  /** The cluster's name as typed by the user, because everything since the backup is lost. */
+  cluster: z.string().max(300),
+  /** It begins without a fresh backup. */
+  skipBackup: z.boolean().optional(),
+});
+export type RestoreRequest = z.infer<typeof restoreRequest>;

@@ -1,0 +1,26 @@
+import { clusterOperation } from '../operation.ts';
+import { startRequest } from './request.ts';
+import { start, startNode } from './start.ts';
+
+export const startOperation = clusterOperation(startRequest, {
+  planner: start,
+  allowedIn: ['standing', 'degraded', 'silent'],
+  button: { request: { operation: 'start' }, shownIn: ['degraded', 'silent'] },
+  steps: [startNode],
+  titles: {
+    en: { name: 'Start', running: 'Starting the cluster', success: 'Cluster started', failed: 'The start stopped' },
+    zh: { name: '启动', running: '正在启动集群', success: '集群已启动', failed: '启动未完成' },
+  },
+  dialog: {
+    en: {
+      offer: 'Start…',
+      title: () => 'Start the cluster',
+      lead: () => 'Switch the hosts on first. Their services are started, and the whole cluster is tested.',
+    },
+    zh: {
+      offer: '启动…',
+      title: () => '启动集群',
+      lead: () => '请先为主机开机。随后将启动各主机上的服务，并验证整个集群。',
+    },
+  },
+});

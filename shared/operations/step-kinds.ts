@@ -1,0 +1,37 @@
+import * as addOns from '../components/add-ons.ts';
+import { endpointChoices, networkChoices, registryChoices, runtimeChoices } from '../components/chosen.ts';
+import * as preparations from '../components/preparations.ts';
+import type { Language } from '../model/language.ts';
+import * as backup from '../steps/backup.ts';
+import * as core from '../steps/core.ts';
+import * as etcd from '../steps/etcd.ts';
+import * as leaving from '../steps/leaving.ts';
+import * as proofs from '../steps/proofs.ts';
+import * as renewal from '../steps/renewal.ts';
+import * as settings from '../steps/settings.ts';
+import type { StepKind } from '../steps/step-kind.ts';
+import { allOperations } from './orders.ts';
+
+/** The kinds of steps of all components and operations. */
+export const stepKinds: readonly StepKind[] = [
+  ...Object.values(core),
+  ...[...Object.values(preparations), ...Object.values(addOns)].map(({ step }) => step),
+  ...[...endpointChoices, ...networkChoices, ...runtimeChoices, ...registryChoices].flatMap(({ steps }) => steps),
+  ...Object.values(proofs),
+  ...Object.values(renewal),
+  ...Object.values(leaving),
+  ...Object.values(backup),
+  ...Object.values(settings),
+  ...Object.values(etcd),
+  ...allOperations.flatMap(({ steps = [] }) => steps),
+];
+const byTitle = new Map(stepKinds.map((kind) => [kind.title, kind]));
+
+/** The title of a step in words; titles from other versions of Barque are shown unchanged. */
+export const wordsOf = (title: string, language: Language): string => byTitle.get(title)?.words[language] ?? title;
+
+/** How long a step with this title usually takes, in ms; undefined if it was never measured. */
+export const usualMsOf = (title: string): number | undefined => byTitle.get(title)?.usualMs;
+
+/** The consequences of skipping a step, by its title; undefined if it must not be skipped or the title is unknown. */
+export const skipCost = (title: string, language: Language): string | undefined => byTitle.get(title)?.without?.[language];

@@ -1,0 +1,34 @@
+import type { Language } from '../model/language.ts';
+import type { Step } from '../steps/plan.ts';
+import { wordsOf } from './step-kinds.ts';
+
+const texts = {
+  en: {
+    summary: (steps: number, hosts: number, irreversible: number) =>
+      `${steps} steps on ${hosts} hosts have changes; Barque cannot undo ${irreversible} of them.`,
+    step: (what: string, node: string, irreversible: boolean) =>
+      `  ${node}: ${what}${irreversible ? '  [cannot be undone]' : ''}`,
+    nothing: 'There is nothing to do.',
+  },
+  zh: {
+    summary: (steps: number, hosts: number, irreversible: number) =>
+      `${hosts} 台主机上有 ${steps} 个步骤会做更改，其中 ${irreversible} 个无法由 Barque 撤销。`,
+    step: (what: string, node: string, irreversible: boolean) => `  ${node}：${what}${irreversible ? '  [不可撤销]' : ''}`,
+    nothing: '无需执行：已是所需状态。',
+  },
+};
+
+/** The steps that would change something, counted in one line. */
+export function changeSummary(changes: readonly Step[], language: Language): string {
+  const hosts = new Set(changes.map(({ host }) => host)).size;
+  return texts[language].summary(changes.length, hosts, changes.filter(({ risk }) => risk === 'irreversible').length);
+}
+
+/** The steps that would change something, one line each. */
+export function changeList(changes: readonly Step[], language: Language): string[] {
+  const { step, nothing } = texts[language];
+  const lines = changes.map(({ id, title, risk }) =>
+    step(wordsOf(title, language), id.slice(title.length + 1), risk === 'irreversible'),
+  );
+  return lines.length === 0 ? [nothing] : lines;
+}

@@ -1,0 +1,15 @@
+import { z } from 'zod';
+import { passedAllTests } from '../apply/definition.ts';
+import { bundleFields } from '../bundle-fields.ts';
+import { engineOperation } from '../operation.ts';
+
+/** Runs every test, including those that start pods. It is refused if a host differs from the spec. */
+export const verifyOperation = engineOperation(z.object({ operation: z.literal('verify'), ...bundleFields }), {
+  readOnly: true,
+  resumable: 'never',
+  titles: {
+    en: { name: 'Verification', running: 'Verifying', success: 'Cluster verified', failed: 'The verification failed' },
+    zh: { name: '验证', running: '正在验证', success: '集群验证通过', failed: '验证未通过' },
+  },
+  done: (_, { exports }) => passedAllTests(exports),
+});
