@@ -5,11 +5,10 @@ import type { Resource } from '../resources/resource.ts';
 import type { SiteNode } from '../site/site.ts';
 import { disarm } from '../steps/etcd.ts';
 import type { StepId } from '../steps/plan.ts';
-import { stepId } from '../steps/step-draft.ts';
 import { etcdClientPkiOf } from './etcd.ts';
 import { api, proof, type RenewalSite } from './renew/parts.ts';
+import { type RollingUpdate, rollingUpdate } from './rolling-update.ts';
 import type { StepDraft } from './step.ts';
-import { type Turn, turnOf } from './turn.ts';
 
 /** The time limit for rewriting a database of this size in bytes, in seconds: a slow disk that does 5 MB a second. */
 export const rewritingSeconds = (size: number): number => 120 + Math.ceil(size / 5e6);
@@ -30,28 +29,12 @@ export const patientEtcdctl = (pki: EtcdClientPki): string[] => [
 export function etcdTurns(
   site: RenewalSite,
   masters: readonly SiteNode[],
-  turn: Required<Pick<Turn, 'kind' | 'back' | 'needs'>>,
+  update: Pick<RollingUpdate, 'kind' | 'back' | 'needs'>,
   resourcesOf: (node: SiteNode) => readonly Resource[],
 ): StepDraft[] {
-  const pki = etcdClientPkiOf(site.spec);
-  const quorum = proof({ name: 'etcd-quorum', members: masters.length, pki, despiteNospace: true }, 120);
-  const follows = masters.length > 1 ? [proof({ name: 'follows', pki }, 60)] : [];
-  // under the alarm no API server may be ready, and then no other master takes the address
-  const lenient = (resource: Resource): Resource =>
-    resource.kind === 'proof' && ['api-servers-ready', 'stands-aside'].includes(resource.proof.name)
-      ? { ...resource, unlessNospace: pki }
-      : resource;
-  return masters.flatMap((node, i) => {
-    const before = masters[i - 1];
-    const changes = resourcesOf(node);
-    const served = changes.length > 0;
-    return turnOf(site, node, {
-      ...turn,
-      ...(before && { needs: [stepId(turn.back, before)] }),
-      phase: 'etcd',
-      served,
-      resources: served ? [quorum, ...follows, ...changes, quorum] : [],
-    }).map((step) => ({ ...step, resources: step.resources.map(lenient) }));
+  return rollingUpdate(site, masters, { ...update, phase: 'etcd', despiteNospace: true }, (node) => {
+    const etcdChanges = resourcesOf(node);
+    return { releasesVip: etcdChanges.length > 0, etcdChanges };
   });
 }
 

@@ -6,13 +6,12 @@ import type { Site, SiteNode } from '../../site/site.ts';
 import type { StepId } from '../../steps/plan.ts';
 import * as renewal from '../../steps/renewal.ts';
 import * as kinds from '../../steps/settings.ts';
-import { stepId } from '../../steps/step-draft.ts';
 import { controlPlaneDocuments, flagsOf } from '../../templates/kubeadm.ts';
 import { changesHardening, hardeningFiles, wasUnhardened } from '../hardening.ts';
 import { filesOf } from '../leaf-files.ts';
-import { apiServerReady, etcdResources, of, proof, staticPods } from '../renew/parts.ts';
+import { apiServerReady, of, proof, staticPods, withEtcdRestart } from '../renew/parts.ts';
+import { rollingUpdate } from '../rolling-update.ts';
 import type { StepDraft } from '../step.ts';
-import { type Turn, turnOf } from '../turn.ts';
 import { systemPodsReady } from '../verify.ts';
 import { atFirst } from './encryption.ts';
 import { etcdFlags } from './etcd.ts';
@@ -56,44 +55,37 @@ export function changeControlPlane(site: Site, masters: readonly SiteNode[], nee
   const leaves = renamedLeaves(site);
   if (changed.length === 0 && leaves.length === 0) return [];
   const served = changed.includes(apiServer) || leaves.length > 0;
-  return inTurns(site, masters, { kind: kinds.changeControlPlane, back: renewal.takePart, needs, served }, (node) => {
-    const names = of(leaves, node, 'apiserver').flatMap(filesOf);
-    return [
-      ...etcdResources(site, node, leaves, wasUnhardened(site) ? etcdFlags(site, node) : []),
-      ...(changesHardening(site) ? hardeningFiles(site) : []),
-      ...restarted(atFirst(site), node, changed, names),
-      ...(served ? apiServerReady(site, node, leaves) : []),
-    ];
-  });
+  return rollingUpdate(
+    site,
+    masters,
+    { phase: 'control-plane', kind: kinds.changeControlPlane, back: renewal.takePart, needs },
+    (node) => {
+      const etcdSettings = [...of(leaves, node, 'etcd').flatMap(filesOf), ...(wasUnhardened(site) ? etcdFlags(site, node) : [])];
+      const changes = [
+        ...(changesHardening(site) ? hardeningFiles(site) : []),
+        ...restarted(atFirst(site), node, changed, of(leaves, node, 'apiserver').flatMap(filesOf)),
+        ...(served ? apiServerReady(site, node, leaves) : []),
+      ];
+      return { releasesVip: served, ...withEtcdRestart(site, node, etcdSettings, changes), healthChecks: healthChecks(site) };
+    },
+  );
 }
 
 /** The second turn of every master where the encryption of Secrets begins or ends (encryption.ts). */
 export const switchEncryption = (site: Site, needs: readonly StepId[]): StepDraft[] =>
-  inTurns(site, site.masters, { kind: kinds.switchEncryption, back: kinds.encryptionSwitched, needs, served: true }, (node) => [
-    ...restarted(site, node, [apiServer], []),
-    ...apiServerReady(site, node, []),
-  ]);
+  rollingUpdate(
+    site,
+    site.masters,
+    { phase: 'control-plane', kind: kinds.switchEncryption, back: kinds.encryptionSwitched, needs },
+    (node) => ({
+      releasesVip: true,
+      changes: [...restarted(site, node, [apiServer], []), ...apiServerReady(site, node, [])],
+      healthChecks: healthChecks(site),
+    }),
+  );
 
-/**
- * Changes one master after the other. A master is out of service meanwhile, and the next one has its turn only when all system pods are Ready
- * again: settings that a component cannot run with stop at the first master.
- */
-const inTurns = (
-  site: Site,
-  masters: readonly SiteNode[],
-  turn: Required<Pick<Turn, 'kind' | 'back' | 'needs' | 'served'>>,
-  resourcesOf: (node: SiteNode) => Resource[],
-): StepDraft[] =>
-  masters.flatMap((node, i) => {
-    const before = masters[i - 1];
-    return turnOf(site, node, {
-      ...turn,
-      ...(before && { needs: [stepId(turn.back, before)] }),
-      phase: 'control-plane',
-      resources: resourcesOf(node),
-      proofs: [proof(systemPodsReady(site), 240)],
-    });
-  });
+/** Stops the update at the first master if a component cannot run with the settings. */
+const healthChecks = (site: Site): Resource[] => [proof(systemPodsReady(site), 240)];
 
 /** Restarts these components with the settings of the site, and the API server with these certificates. */
 function restarted(site: Site, node: SiteNode, changed: readonly Component[], certificates: readonly FileResource[]): Resource[] {

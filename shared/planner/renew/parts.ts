@@ -50,24 +50,16 @@ export const etcdServesNew = ({ spec }: RenewalSite): ProofResource =>
 export const etcdQuorum = ({ spec, masters }: RenewalSite, seconds: number): ProofResource =>
   proof({ name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec) }, seconds);
 
-/** Restarts a master's member of etcd with new certificates or flags, if there are any. */
-export function etcdResources(
+/** The turn of a master whose etcd member restarts with new certificates or flags, if there are any, before the other changes. */
+export function withEtcdRestart(
   site: RenewalSite,
   node: SiteNode,
-  leaves: readonly Leaf[],
-  flags: readonly Resource[] = [],
-): Resource[] {
-  const { spec, masters } = site;
-  const changes = [...of(leaves, node, 'etcd').flatMap(filesOf), ...flags];
-  if (changes.length === 0) return [];
-  return [
-    etcdQuorum(site, 60),
-    ...(masters.length > 1 ? [proof({ name: 'follows', pki: etcdClientPkiOf(spec) }, 60)] : []),
-    ...changes,
-    spec.etcd.topology === 'external' ? etcdService({ spec, masters }, node) : staticPods(node, [etcdPod]),
-    etcdQuorum(site, 120),
-    etcdServesNew(site),
-  ];
+  settings: readonly Resource[],
+  changes: readonly Resource[],
+): { readonly etcdChanges: readonly Resource[]; readonly changes: readonly Resource[] } {
+  if (settings.length === 0) return { etcdChanges: [], changes };
+  const restart = site.spec.etcd.topology === 'external' ? etcdService(site, node) : staticPods(node, [etcdPod]);
+  return { etcdChanges: [...settings, restart], changes: [etcdServesNew(site), ...changes] };
 }
 
 /** The components that serve with the API server's certificates or use the kubeconfigs. */

@@ -1,19 +1,20 @@
 import * as renewalKinds from '../../steps/renewal.ts';
 import { type Leaf, type LeafCluster, type LeafGroup, leavesOf } from '../../certificates/leaves.ts';
-import type { Plan, StepId } from '../../steps/plan.ts';
+import type { Plan } from '../../steps/plan.ts';
 import type { SiteNode } from '../../site/site.ts';
 import { step, stepId } from '../../steps/step-draft.ts';
-import type { StepDraft } from '../step.ts';
+import { filesOf } from '../leaf-files.ts';
+import { rollingUpdate } from '../rolling-update.ts';
 import { standsAfter } from '../stands-after.ts';
-import { turnOf } from '../turn.ts';
 import {
   apiServerResources,
   controlPlaneLeaves,
-  etcdResources,
   isServing,
   kubeletStep,
+  of,
   registryResources,
   type RenewalSite,
+  withEtcdRestart,
 } from './parts.ts';
 import { togetherStep } from './together.ts';
 
@@ -58,10 +59,19 @@ export function planRenewal(site: RenewalSite, renewal: Renewal, manner: Manner 
   const controlPlane =
     manner === 'together'
       ? turn.map((node) => togetherStep(site, node, leaves))
-      : turn.flatMap((node, i) => {
-          const before = turn[i - 1];
-          return masterSteps(site, node, leaves, before === undefined ? [] : [stepId(renewalKinds.takePart, before)]);
-        });
+      : rollingUpdate(
+          site,
+          turn,
+          { phase: 'certificates', kind: renewalKinds.renew, back: renewalKinds.takePart, needs: [] },
+          (node) => ({
+            // kubeconfigs alone do not affect the endpoint
+            releasesVip: isServing(leaves, node),
+            ...withEtcdRestart(site, node, of(leaves, node, 'etcd').flatMap(filesOf), [
+              ...apiServerResources(site, node, leaves),
+              ...registryResources(site, node, leaves),
+            ]),
+          }),
+        );
   const last = turn.at(-1);
   const after =
     manner === 'together'
@@ -81,17 +91,3 @@ export function planRenewal(site: RenewalSite, renewal: Renewal, manner: Manner 
     steps: drafts.map((draft) => step(draft, draft.node === first ? 2 : 1)),
   };
 }
-
-/** The steps for one master. If only kubeconfigs are renewed it stays in service: they do not affect the endpoint. */
-const masterSteps = (site: RenewalSite, node: SiteNode, leaves: readonly Leaf[], needs: readonly StepId[]): StepDraft[] =>
-  turnOf(site, node, {
-    phase: 'certificates',
-    kind: renewalKinds.renew,
-    needs,
-    served: isServing(leaves, node),
-    resources: [
-      ...etcdResources(site, node, leaves),
-      ...apiServerResources(site, node, leaves),
-      ...registryResources(site, node, leaves),
-    ],
-  });
