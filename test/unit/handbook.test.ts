@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
-import { dirname, join, normalize } from 'node:path';
+import { join, normalize } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { anchorOf, chapterOf } from '../../renderer/features/handbook/sections.ts';
 import { type Block, blocksOf } from '../../shared/text/markdown.ts';
@@ -72,16 +72,6 @@ test('the chapter on installing names pages, fields and buttons as the window do
     expect(named.length).toBeGreaterThan(20);
     expect(named.filter((name) => ![`'${name}`, `\`${name}`].some((start) => words.includes(start)))).toEqual([]);
   }
-});
-
-test('links between other documents lead to a document too', async () => {
-  const documents = ['README.md', 'README.zh-CN.md', 'CONTRIBUTING.md'];
-  for (const name of await readdir('docs', { recursive: true })) if (name.endsWith('.md')) documents.push(join('docs', name));
-  const broken: string[] = [];
-  for (const document of documents)
-    for (const [, to = ''] of (await readFile(document, 'utf8')).matchAll(/\]\((?!https?:)([^()\s#]+)/g))
-      if (!existsSync(join(dirname(document), to))) broken.push(`${document}: ${to}`);
-  expect(broken).toEqual([]);
 });
 
 const spansIn = (block: Block) => {

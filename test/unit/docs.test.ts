@@ -1,0 +1,49 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { anchorOf } from '../../renderer/features/handbook/sections.ts';
+
+const documents = [
+  'README.md',
+  'README.zh-CN.md',
+  'CONTRIBUTING.md',
+  ...readdirSync('docs', { recursive: true, encoding: 'utf8' }).flatMap((name) =>
+    name.endsWith('.md') ? join('docs', name) : [],
+  ),
+];
+
+/** A document without its code blocks. */
+const proseOf = (document: string): string => readFileSync(document, 'utf8').replace(/^```[^]*?^```$/gm, '');
+
+const matchesIn = (document: string, pattern: RegExp): string[] =>
+  [...proseOf(document).matchAll(pattern)].map(([, found = '']) => found);
+
+function isBroken(document: string, link: string): boolean {
+  const [path = '', anchor] = link.split('#');
+  const target = path === '' ? document : join(dirname(document), path);
+  return (
+    !existsSync(target) ||
+    (anchor !== undefined &&
+      !matchesIn(target, /^#+ (.*)/gm)
+        .map(anchorOf)
+        .includes(anchor))
+  );
+}
+
+test('every link leads to a file, and to its heading if it names one', () => {
+  const broken = documents.flatMap((document) =>
+    matchesIn(document, /\]\((?!https?:)([^()\s]+)/g).flatMap((link) => (isBroken(document, link) ? `${document}: ${link}` : [])),
+  );
+  expect(broken).toEqual([]);
+});
+
+test('every source path that a document cites exists', () => {
+  // its examples name files that the reader is to create
+  const citing = documents.filter((document) => document !== join('docs', 'adding.md'));
+  const missing = citing.flatMap((document) =>
+    matchesIn(document, /`((?:shared|electron|renderer|build|test)\/[\w./-]*)`/g).flatMap((path) =>
+      existsSync(path) ? [] : `${document}: ${path}`,
+    ),
+  );
+  expect(missing).toEqual([]);
+});
