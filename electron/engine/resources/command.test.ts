@@ -272,3 +272,12 @@ describe('a command', () => {
     expect(node.trips.flat()).not.toContain('start');
   });
 });
+
+it('no-command stops a command that still runs, and leaves others alone', async () => {
+  for (const unit of ['snapshot', 'other'])
+    node.commands.set(unit, { argv: [unit], state: 'running', script: { output: '', status: undefined }, cluster: 'cluster-1' });
+  expect(await bring([{ kind: 'no-command', unit: 'snapshot' }], context)).toBe('changed');
+  expect([...node.commands.values()].map(({ state }) => state)).toEqual(['lost', 'running']);
+  expect(await bring([{ kind: 'no-command', unit: 'snapshot' }], context)).toBe('satisfied');
+  expect(await bring([{ kind: 'no-command', unit: 'never-started' }], context)).toBe('satisfied');
+});
