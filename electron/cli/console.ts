@@ -2,8 +2,8 @@ import { createInterface } from 'node:readline/promises';
 import type { Finding } from '../../shared/checks/check.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 import type { Language } from '../../shared/model/language.ts';
-import { printable } from '../engine/transport/evidence.ts';
-import { askSecret } from '../engine/vault/ask-secret.ts';
+import { printable } from '../runtime/printable.ts';
+import { askSecret } from './ask-secret.ts';
 import { problemLines } from './explain.ts';
 import { jsonLine } from './json-lines.ts';
 

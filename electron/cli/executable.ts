@@ -1,7 +1,7 @@
 // The entry of the single executable, which contains Node.js and every file that Barque needs (build/executable.ts).
 import { getAsset } from 'node:sea';
 import { z } from 'zod';
-import { useFilesWithin } from '../engine/process/program-files.ts';
+import { useFilesWithin } from '../runtime/program-files.ts';
 import { start } from './start.ts';
 
 useFilesWithin(z.array(z.string()).parse(JSON.parse(getAsset('names', 'utf8'))), (name) => Buffer.from(getAsset(name)));

@@ -1,28 +1,9 @@
 import { assumptions } from '../../shared/import/assumed.ts';
-import { decodeFile } from '../../shared/import/decode-file.ts';
 import { clusterFields } from '../../shared/import/found.ts';
 import { codeOfLeft, reasons, subjects } from '../../shared/import/left.ts';
-import { importText, importWorkbook, listTooLarge, refused } from '../../shared/import/nodes.ts';
 import type { Imported } from '../../shared/import/rows.ts';
 import type { Language } from '../../shared/model/language.ts';
-import { limits } from '../../shared/model/limits.ts';
-import { problem, ProblemError } from '../../shared/problems/problem.ts';
-import { readWorkbook } from '../engine/documents/read-workbook.ts';
-import { readWithin } from '../engine/files/read-within.ts';
 import { tableOf } from './columns.ts';
-
-/** Reads a file with hosts, in any format that the window imports. @throws {ProblemError} `import.*` */
-export async function readHostList(path: string, signal: AbortSignal): Promise<Imported> {
-  const content = await readWithin(path, limits.fileBytes, signal).catch((error: unknown) => {
-    signal.throwIfAborted();
-    const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);
-    throw new ProblemError(problem('import.unreadable', { at: path, reason }));
-  });
-  if ('size' in content) throw new ProblemError(listTooLarge(content.size));
-  const decoded = decodeFile(content);
-  if ('isWorkbook' in decoded) return importWorkbook(await readWorkbook(content, signal));
-  return 'refused' in decoded ? refused(decoded.refused) : importText(decoded.text);
-}
 
 const words = {
   en: { nodes: 'Nodes:', settings: 'Settings from the list:', assumed: 'Assumed, check these:', left: 'Not taken:', colon: ': ' },

@@ -4,12 +4,14 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
 import { defaultVersion } from '../../shared/catalog/releases.ts';
+import { emptyDraft } from '../../shared/draft/draft.ts';
 import { exampleSpec, presets } from '../../shared/spec/example.ts';
 import { createWorkspace } from '../engine/workspace/workspace.ts';
 import { jsonLines } from './json-lines.ts';
 import { main } from './main.ts';
 import { webhookSecret } from '../../shared/draft/secret-names.ts';
 import { service } from '../engine/notify/service.fixture.ts';
+import { keepRenewal } from '../engine/operations/renew/renewal-record.ts';
 import { practise } from '../engine/practice/practise.fixture.ts';
 
 const anyJsonLine = z.union(Object.values(jsonLines));
@@ -75,6 +77,35 @@ describe('barque', () => {
     await list('--notify', '--within', '400');
     expect(got).toEqual([expect.stringMatching(/apiserver\.crt.*"text":"Barque · practice: .* within 400 days/)]);
     expect(got[0]).not.toContain('/ca.crt');
+  });
+
+  test('scan looks at the nodes of the cluster, as the window does, even if the spec has lost a row', async () => {
+    const practice = await practise(1, 1);
+    onTestFinished(() => practice.close());
+    await practice.deploy();
+    const { spec, workspace, hosts } = practice;
+    await workspace.vault.set('ssh.password', hosts.credentials.password);
+    await workspace.keepSpec(JSON.stringify({ ...spec, nodes: spec.nodes.slice(0, 1) }));
+    const { exit, out } = await barque('scan', '-w', workspace.dir, '--json');
+    const { listeners } = z.object({ listeners: z.array(z.object({ host: z.string() })) }).parse(JSON.parse(out));
+    expect([exit, new Set(listeners.map(({ host }) => host))]).toEqual([0, new Set(spec.nodes.map(({ name }) => name))]);
+  });
+
+  test('certs list warns of an unfinished renewal, as the window does', async () => {
+    const practice = await practise(1, 0);
+    onTestFinished(() => practice.close());
+    await practice.deploy();
+    const { vault, dir: workspace } = practice.workspace;
+    await vault.set('ssh.password', practice.hosts.credentials.password);
+    await keepRenewal(workspace, { begun: '2026-01-01T00:00:00Z', groups: ['etcd'], nodes: ['master-1'], made: false });
+    const { exit, err } = await barque('certs', 'list', '-w', workspace);
+    expect([exit, err]).toEqual([0, expect.stringContaining('[certificates.renewal-unfinished]')]);
+  });
+
+  test('support works before the first deployment, as it does in the window', async () => {
+    const workspace = await createWorkspace(join(dir, 'new.barque'), 'new', { draft: emptyDraft('new') });
+    expect((await barque('support', '-w', workspace.dir)).exit).toBe(0);
+    expect(await readdir(workspace.exports)).toEqual(['new-support.zip']);
   });
 
   test('--version prints only the version', async () => {

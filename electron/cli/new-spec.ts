@@ -8,10 +8,11 @@ import type { Imported } from '../../shared/import/rows.ts';
 import { withSettings } from '../../shared/import/with-settings.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 import { throwAll } from '../../shared/problems/problem.ts';
+import { readHostList } from '../engine/use-cases/drafts.ts';
 import { tableOf } from './columns.ts';
 import type { Console } from './console.ts';
 import { warnOfEndOfLife } from './end-of-life.ts';
-import { importSummary, readHostList } from './host-list.ts';
+import { importSummary } from './host-list.ts';
 
 const words = {
   en: {

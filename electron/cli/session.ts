@@ -25,25 +25,31 @@ const questions = {
 
 /** Opens a session from the options of a command, with the terminal for its questions. `create` allows a new workspace. */
 export async function openSession(given: Arguments, console: Console, create: boolean, signal: AbortSignal): Promise<Session> {
+  return sessions.openSession(sessionOptions(given, console, create, signal), signal);
+}
+
+export function sessionOptions(
+  given: Arguments,
+  console: Console,
+  create: boolean,
+  signal: AbortSignal,
+): sessions.SessionOptions {
   const say = questions[console.language];
   const askLogin = ({ host, text, echo }: sessions.LoginQuestion, abort: AbortSignal) =>
     (echo ? console.line : console.secret)(`${say.asks(host, text)} `, abort);
-  return sessions.openSession(
-    {
-      timeoutFactor: timeoutFactorOf(given['timeout-factor']),
-      location: locationOf(given),
-      create,
-      vaultCopy: given.vault,
-      vault: vaultAccess(given, console, signal),
-      secretsFile: given.secrets,
-      // never from a file: whoever wrote the workspace could have commands run as root on this machine
-      local: given.local,
-      onFirstContact: (host, print) => trust(given, console, signal, host, print),
-      askSecret: console.interactive ? (name, abort) => console.secret(say.secret(name), abort) : undefined,
-      askLogin: console.interactive ? askLogin : undefined,
-    },
-    signal,
-  );
+  return {
+    timeoutFactor: timeoutFactorOf(given['timeout-factor']),
+    location: locationOf(given),
+    create,
+    vaultCopy: given.vault,
+    vault: vaultAccess(given, console, signal),
+    secretsFile: given.secrets,
+    // never from a file: whoever wrote the workspace could have commands run as root on this machine
+    local: given.local,
+    onFirstContact: (host, print) => trust(given, console, signal, host, print),
+    askSecret: console.interactive ? (name, abort) => console.secret(say.secret(name), abort) : undefined,
+    askLogin: console.interactive ? askLogin : undefined,
+  };
 }
 
 /** The workspace that `-w` or `-f` names. `create` allows a new one. */

@@ -1,4 +1,4 @@
-import { letHeapGrow } from '../engine/process/heap.ts';
+import { letHeapGrow } from '../runtime/heap.ts';
 import { main } from './main.ts';
 
 /** The reader of the output is gone (`| head`): running work is cancelled as by a signal, without an error message. */

@@ -4,7 +4,7 @@ import { app, type BrowserWindow, dialog, type MessageBoxOptions, powerSaveBlock
 import type { Settings } from '../../shared/contract/application.ts';
 import { facesFiles } from '../engine/api/face-files.ts';
 import { foldersOf } from '../engine/api/folders.ts';
-import { programFolder } from '../engine/process/program-files.ts';
+import { programFolder } from '../runtime/program-files.ts';
 import { EngineProcess } from './engine-process.ts';
 import { confine } from './face-protocol.ts';
 import { setApplicationMenu } from './menu.ts';

@@ -5,7 +5,7 @@ import type { Port } from '../../shared/contract/wire.ts';
 import { openEngine } from '../engine/api/engine.ts';
 import { foldersOf } from '../engine/api/folders.ts';
 import { serve } from '../engine/api/serve.ts';
-import { letHeapGrow } from '../engine/process/heap.ts';
+import { letHeapGrow } from '../runtime/heap.ts';
 import { type FromEngineProcess, toEngine } from './engine-messages.ts';
 import { SystemProtector } from './system-protector.ts';
 

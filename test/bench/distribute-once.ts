@@ -6,7 +6,7 @@ import { open, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readAhead } from '../../electron/engine/bundle/read-ahead.ts';
 import { startSupply } from '../../electron/engine/distribution/start-supply.ts';
-import { letHeapGrow } from '../../electron/engine/process/heap.ts';
+import { letHeapGrow } from '../../electron/runtime/heap.ts';
 import { blob, put } from '../../electron/engine/node/verbs.ts';
 import { askInLanes } from '../../electron/engine/resources/lanes.ts';
 import { survey } from '../../electron/engine/survey/survey.ts';

@@ -7,7 +7,7 @@ import { chromium, type Browser, type Locator, type Page } from 'playwright';
 import { expect } from 'vitest';
 import { buildFace } from '../../build/face.ts';
 import { type Engine, openEngine } from '../../electron/engine/api/engine.ts';
-import { programFolder } from '../../electron/engine/process/program-files.ts';
+import { programFolder } from '../../electron/runtime/program-files.ts';
 import { serveWeb } from '../../electron/web/server.ts';
 
 /** The directory for pictures of the screens. */

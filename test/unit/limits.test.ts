@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import writeWorkbook from 'write-excel-file/node';
 import { given } from '../../electron/cli/given.fixture.ts';
-import { readHostList } from '../../electron/cli/host-list.ts';
+import { readHostList } from '../../electron/engine/use-cases/drafts.ts';
 import { givenSpec, givenWorkspace } from '../../electron/cli/session.ts';
 import { readSpec } from '../../electron/engine/use-cases/workspaces.ts';
 import { createWorkspace } from '../../electron/engine/workspace/workspace.ts';

@@ -1,7 +1,6 @@
 import { allowlistOf, allowlistSheet } from '../../../shared/report/allowlist.ts';
-import { openBundle } from '../../engine/bundle/bundle.ts';
-import { workbookOf } from '../../engine/documents/workbook.ts';
-import { writeDurably } from '../../engine/files/durable-file.ts';
+import { inspectBundle } from '../../engine/use-cases/bundles.ts';
+import { exportSheet } from '../../engine/use-cases/export.ts';
 import { missing } from '../arguments.ts';
 import { tableOf } from '../columns.ts';
 import { exit } from '../exit.ts';
@@ -13,11 +12,10 @@ import type { Command } from './command.ts';
 export const allowlist: Command = async ({ arguments: given, console, signal }) => {
   if (given.bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
   const spec = await givenSpec(given);
-  const bundle = await openBundle(given.bundle, signal);
-  await bundle.close();
-  const allowed = allowlistOf(spec, bundle.manifest);
+  const { manifest } = await inspectBundle(given.bundle, signal);
+  const allowed = allowlistOf(spec, manifest);
   const { title, head, rows } = allowlistSheet(allowed, console.language);
-  if (given.to !== undefined) await writeDurably(given.to, await workbookOf([{ title, head, rows }]), 0o644);
+  if (given.to !== undefined) await exportSheet({ title, head, rows }, given.to);
   if (given.json) console.print(jsonLine({ type: 'allowlist', allowed }));
   else console.print(given.to === undefined ? tableOf([head, ...rows]) : `${given.to}\n`);
   return exit.success;

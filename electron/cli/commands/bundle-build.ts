@@ -1,6 +1,5 @@
 import { warning } from '../../../shared/checks/check.ts';
 import { addOnIds, networkChoices, networkIds } from '../../../shared/components/chosen.ts';
-import { ofRegistries } from '../../../shared/catalog/downloads.ts';
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { archesOf, systemsOf } from '../../../shared/doctor/inventory.ts';
 import { forKernels, packagesFor } from '../../../shared/bundle/os-packages.ts';
@@ -8,14 +7,8 @@ import { systems as known } from '../../../shared/systems/all.ts';
 import { readRepository } from '../../../shared/systems/repository.ts';
 import type { Inventory } from '../../../shared/model/inventory.ts';
 import { type Arch, arch } from '../../../shared/model/scalars.ts';
-import { createdAt, downloadsAtOnce, downloadsFolder } from '../../engine/bundle/build/build-defaults.ts';
-import { buildBundle } from '../../engine/bundle/build/build.ts';
-import { validateOrder } from '../../engine/bundle/build/validate-order.ts';
-import { readCredentials } from '../../engine/bundle/fetch/credentials.ts';
-import { readInventory } from '../../engine/bundle/inventory-file.ts';
-import { readMirrors } from '../../engine/bundle/fetch/mirrors.ts';
-import type { PackageOrder } from '../../engine/bundle/packages/provide.ts';
-import { readPrivateKey } from '../../engine/bundle/signature/keys.ts';
+import { buildBundle, type BuildRequest, prepareBuild } from '../../engine/use-cases/build-bundle.ts';
+import { readInventory } from '../../engine/use-cases/probe.ts';
 import type { Console } from '../console.ts';
 import { warnOfEndOfLife } from '../end-of-life.ts';
 import { exit, type Exit } from '../exit.ts';
@@ -61,31 +54,34 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
   const addOns = given['add-on'] ?? [];
   const unknown = addOns.find((name) => !addOnIds.some((id) => id === name));
   if (unknown !== undefined) throw wrongValue(`--add-on ${unknown}`, addOnIds.join(' | '));
-  const archs = listOf(machines).map(archOf);
-  const chosen = { kubernetes: kubernetes.replace(/^v/, ''), network, addOns, alone: given.alone };
-  validateOrder(chosen, inventory?.hosts);
+  const request: BuildRequest = {
+    kubernetes: kubernetes.replace(/^v/, ''),
+    network,
+    addOns,
+    alone: given.alone,
+    archs: listOf(machines).map(archOf),
+    hosts: inventory?.hosts,
+    images: given.image ?? [],
+    charts: given.chart ?? [],
+    files: given.file ?? [],
+    registry: given.registry,
+    packages: listOf(rest.package),
+    systems: packageSources(rest),
+    mirrors: given.mirror ?? [],
+    programSums: given['program-sha256'],
+    logins: given.credentials === undefined ? undefined : { file: given.credentials },
+    cache: given.cache,
+    parallel: given.parallel === undefined ? undefined : parallelOf(given.parallel),
+    out,
+    split: given.split === undefined ? undefined : sizeOf(given.split),
+    key: given.key,
+  };
+  const prepared = await prepareBuild(request);
   if (!given.alone) warnOfEndOfLife(console, kubernetes);
   let shown = progressLine(say.fetch, given.json, console);
   try {
     const built = await buildBundle(
-      {
-        ...chosen,
-        archs,
-        images: given.image ?? [],
-        charts: given.chart ?? [],
-        files: given.file ?? [],
-        onDemand: given.registry ? ofRegistries : [],
-        packages: packagesOf(rest, archs),
-        mirrors: readMirrors([...(given.mirror ?? []), ...standingMirrors()]),
-        programSums: given['program-sha256'],
-        logins: given.credentials === undefined ? new Map() : await readCredentials(given.credentials),
-        cache: given.cache ?? downloadsFolder(process.env),
-        parallel: parallelOf(given.parallel),
-        out,
-        split: given.split === undefined ? undefined : sizeOf(given.split),
-        key: given.key === undefined ? undefined : await readPrivateKey(given.key),
-        created: createdAt(process.env),
-      },
+      prepared,
       {
         stage: (stage) => {
           shown.end();
@@ -125,9 +121,6 @@ function completed(given: BundleArguments, inventory: Inventory | undefined): Bu
   return named === '' ? { ...site, ...given } : { ...site, os: systems, ...given, package: named };
 }
 
-/** The rules of `BARQUE_MIRRORS`, for a machine that always builds through mirrors. Of two equal rules the first one counts. */
-const standingMirrors = (): string[] => (process.env['BARQUE_MIRRORS'] ?? '').split(/[\s,]+/).filter((rule) => rule !== '');
-
 const listOf = (text: string | undefined): string[] => (text ?? '').split(',').filter((one) => one !== '');
 
 function archOf(text: string): Arch {
@@ -136,18 +129,17 @@ function archOf(text: string): Arch {
   return data;
 }
 
-function parallelOf(text: string | undefined): number {
-  const parallel = Number(text ?? downloadsAtOnce);
+function parallelOf(text: string): number {
+  const parallel = Number(text);
   if (!Number.isInteger(parallel) || parallel < 1 || parallel > 64)
-    throw wrongValue(`--parallel ${text ?? ''}`, { en: 'a number from 1 to 64', zh: '1 到 64 的数' });
+    throw wrongValue(`--parallel ${text}`, { en: 'a number from 1 to 64', zh: '1 到 64 的数' });
   return parallel;
 }
 
-/** Every package is needed for every given system and architecture. */
-function packagesOf(
+/** Where each system gets its packages. Refuses options that do not fit together. */
+function packageSources(
   given: Pick<BundleArguments, 'os' | 'package' | 'repository' | 'repository-keys' | 'iso-sha256'>,
-  archs: readonly Arch[],
-): PackageOrder[] {
+): BuildRequest['systems'] {
   const names = listOf(given.package);
   const systems = listOf(given.os);
   if (systems.length === 0 && names.length === 0) return [];
@@ -156,22 +148,20 @@ function packagesOf(
   const own = pairs(given.repository ?? []);
   const keys = new Map(pairs(given['repository-keys'] ?? []));
   return systems.flatMap((os) => {
-    const its = packagesFor(names, os);
-    if (its.length === 0) return [];
-    const named = own
-      .filter(([system]) => system === os)
-      .map(([, text]) => {
-        const repository = readRepository(text);
-        if (!repository) throw wrongValue(`--repository ${os}=${text}`, '"deb URL SUITE COMPONENT..." | "rpm URL" | FILE.iso');
-        return repository;
-      });
+    if (packagesFor(names, os).length === 0) return [];
+    const texts = own.filter(([system]) => system === os).map(([, text]) => text);
+    const named = texts.map((text) => {
+      const repository = readRepository(text);
+      if (!repository) throw wrongValue(`--repository ${os}=${text}`, '"deb URL SUITE COMPONENT..." | "rpm URL" | FILE.iso');
+      return repository;
+    });
     const repositories = named.length > 0 ? named : (known[os]?.repositories ?? []);
     const file = keys.get(os);
     if (repositories.length === 0) throw missing(`--repository ${os}=ADDRESS`, `--repository ${os}=地址`);
     // whether an ISO image is signed or has a known checksum is found out when it is read
     if (file === undefined && repositories.some(({ kind }) => kind !== 'iso'))
       throw missing(`--repository-keys ${os}=FILE`, `--repository-keys ${os}=文件`);
-    return archs.map((one) => ({ os, arch: one, names: its, repositories, keys: file, isoSums: given['iso-sha256'] }));
+    return [{ system: os, repositories: texts, keys: file, isoSums: given['iso-sha256'] }];
   });
 }
 

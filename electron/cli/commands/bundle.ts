@@ -1,12 +1,6 @@
-import { digestsIn } from '../../../shared/bundle/blobs.ts';
 import type { BundlePart } from '../../../shared/model/bundle.ts';
-import { ProblemError } from '../../../shared/problems/problem.ts';
-import { type Bundle, openBundle } from '../../engine/bundle/bundle.ts';
-import { makeKeys, readPrivateKey } from '../../engine/bundle/signature/keys.ts';
-import { signBundle } from '../../engine/bundle/signature/sign-bundle.ts';
-import { signatureFindings, trustedKeysFile, trustKeysOf } from '../../engine/bundle/signature/trust.ts';
-import { verifyWhole } from '../../engine/bundle/verify-contents.ts';
-import { copyBundle } from '../../engine/bundle/write/copy.ts';
+import { throwAll } from '../../../shared/problems/problem.ts';
+import * as bundles from '../../engine/use-cases/bundles.ts';
 import { padTo } from '../columns.ts';
 import type { Console } from '../console.ts';
 import { exit, type Exit } from '../exit.ts';
@@ -54,58 +48,46 @@ const words = {
 export const bundleCommands = {
   build: ({ given, console, signal }) => build(given, console, signal),
   keygen: async ({ operand, console }) => {
-    const { publicKey, files } = await makeKeys(operand);
+    const { publicKey, files } = await bundles.makeKeys(operand);
     console.print(`${publicKey}\n${words[console.language].keys(files)}\n`);
     return exit.success;
   },
   trust: async ({ operand, console }) => {
-    const added = await trustKeysOf(operand);
+    const { added, file } = await bundles.trustKeyFile(operand);
     for (const key of added) console.print(`${key}\n`);
-    console.print(`${words[console.language].trusted(added.length, trustedKeysFile())}\n`);
+    console.print(`${words[console.language].trusted(added.length, file)}\n`);
     return exit.success;
   },
   sign: async ({ operand, given, console, signal }) => {
-    await signBundle(operand, await readPrivateKey(given.key ?? ''), signal);
-    return await withBundle(operand, signal, (bundle) => {
-      printSigners(bundle, console);
-      return Promise.resolve(exit.success);
-    });
+    printSigners(await bundles.addSignature(operand, given.key ?? '', signal), console);
+    return exit.success;
   },
-  inspect: async ({ operand, given, console, signal }) =>
-    await withBundle(operand, signal, (bundle) => {
-      const { path, manifest, signers } = bundle;
-      if (given.json) console.print(jsonLine({ type: 'bundle', path, signers, ...manifest }));
-      else {
-        console.print(
-          `${path}\nKubernetes ${manifest.kubernetes}\n${manifest.parts.map((part) => `${partLine(part)}\n`).join('')}`,
-        );
-        printSigners(bundle, console);
-      }
-      return Promise.resolve(exit.success);
-    }),
-  verify: async ({ operand, given, console, signal }) =>
-    await withBundle(operand, signal, async (bundle) => {
-      const say = words[console.language];
-      const progress = progressLine(say.hashing, given.json, console);
-      let programs: boolean;
-      try {
-        ({ programs } = await verifyWhole(bundle, { signal, programs: given.programs, onProgress: progress.at }));
-      } finally {
-        progress.end();
-      }
-      const [finding] = await signatureFindings(bundle, false);
-      if (finding) throw new ProblemError(finding.problem);
-      const sizes = digestsIn(bundle.manifest).map((digest) => bundle.size(digest));
-      const bytes = sizes.reduce((sum, size) => sum + size, 0);
-      if (given.json) {
-        const { path, signers } = bundle;
-        console.print(jsonLine({ type: 'verified', path, blobs: sizes.length, bytes, programs, signers }));
-        return exit.success;
-      }
-      console.print(`${say.sound(sizes.length, (bytes / 1e6).toFixed(0))}\n${programs ? say.programs : say.programsVouched}\n`);
+  inspect: async ({ operand, given, console, signal }) => {
+    const bundle = await bundles.inspectBundle(operand, signal);
+    const { path, manifest, signers } = bundle;
+    if (given.json) console.print(jsonLine({ type: 'bundle', path, signers, ...manifest }));
+    else {
+      console.print(
+        `${path}\nKubernetes ${manifest.kubernetes}\n${manifest.parts.map((part) => `${partLine(part)}\n`).join('')}`,
+      );
       printSigners(bundle, console);
-      return exit.success;
-    }),
+    }
+    return exit.success;
+  },
+  verify: async ({ operand, given, console, signal }) => {
+    const say = words[console.language];
+    const progress = progressLine(say.hashing, given.json, console);
+    const options = { programs: given.programs, onProgress: progress.at };
+    const bundle = await bundles.verifyBundle(operand, options, signal).finally(progress.end);
+    throwAll(await bundles.signatureProblems(bundle));
+    const { path, blobs, bytes, programs, signers } = bundle;
+    if (given.json) console.print(jsonLine({ type: 'verified', path, blobs, bytes, programs, signers }));
+    else {
+      console.print(`${say.sound(blobs, (bytes / 1e6).toFixed(0))}\n${programs ? say.programs : say.programsVouched}\n`);
+      printSigners(bundle, console);
+    }
+    return exit.success;
+  },
   pack: async (invocation) => {
     const { given } = invocation;
     return await pack(invocation, given.out ?? '', given.split);
@@ -116,15 +98,6 @@ export const bundleCommands = {
   },
 } satisfies Readonly<Record<string, (invocation: BundleInvocation) => Promise<Exit>>>;
 
-async function withBundle(path: string, signal: AbortSignal, work: (bundle: Bundle) => Promise<Exit>): Promise<Exit> {
-  const opened = await openBundle(path, signal);
-  try {
-    return await work(opened);
-  } finally {
-    await opened.close();
-  }
-}
-
 async function pack(
   { operand, given, console, signal }: BundleInvocation,
   out: string,
@@ -132,7 +105,7 @@ async function pack(
 ): Promise<Exit> {
   const progress = progressLine(words[console.language].writing, given.json, console);
   try {
-    const files = await copyBundle(operand, out, {
+    const files = await bundles.copyBundle(operand, out, {
       signal,
       onProgress: progress.at,
       ...(split !== undefined && { split: sizeOf(split) }),
@@ -145,7 +118,7 @@ async function pack(
   }
 }
 
-function printSigners({ signers }: Bundle, { language, print }: Console): void {
+function printSigners({ signers }: bundles.BundleInfo, { language, print }: Console): void {
   const say = words[language];
   print(`${signers.length === 0 ? say.unsigned : signers.map(say.signed).join('\n')}\n`);
 }

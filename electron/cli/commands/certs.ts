@@ -6,19 +6,17 @@ import {
   type SeenCertificate,
 } from '../../../shared/certificates/inventory.ts';
 import type { Length } from '../../../shared/certificates/validity.ts';
-import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { problem } from '../../../shared/problems/problem.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import { inventoryOf } from '../../engine/certificates/inventory.ts';
-import { keptCertificates } from '../../engine/material/cluster-material.ts';
-import { withFleet } from '../../engine/hosts/fleet.ts';
+import { listCertificates } from '../../engine/use-cases/certificates.ts';
+import { notifyOfExpiry } from '../../engine/use-cases/notifications.ts';
 import { type Arguments, wrongValue } from '../arguments.ts';
 import { tableOf } from '../columns.ts';
+import { warn } from '../end-of-life.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
-import { webhookSecret } from '../../../shared/draft/secret-names.ts';
-import { sendNews } from '../../engine/notify/send.ts';
 
 interface Words {
   readonly head: readonly string[];
@@ -86,29 +84,20 @@ const words: Readonly<Record<Language, Words>> = {
 /** `barque certs list`: every certificate of the cluster, sorted by expiry. Exit code 1 if one needs attention. `--notify` tells the webhook of those that run out. */
 export const certsList: Command = async ({ arguments: given, console, signal }) => {
   const days = daysOf(given);
-  const { workspace, spec, reach } = await openSession(given, console, false, signal);
-  const kept = await keptCertificates(workspace);
-  if (Object.keys(kept).length === 0) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
-  // a missing address is noticed today, and not on the day of the first message
-  const webhook = given.notify ? await reach.secrets(webhookSecret) : undefined;
-  return withFleet(spec, reach, signal, async (fleet) => {
-    const entries = await inventoryOf(spec, kept, fleet, signal);
-    const now = Date.now();
-    const amiss = entries.filter((entry) => needsAttention(entry, now, days));
-    if (given.json) console.print(jsonLine({ type: 'certificates', certificates: entries }));
-    else {
-      console.print(certificatesTable(entries, now, days, words[console.language]));
-      const say = words[console.language];
-      console.print(`${amiss.length === 0 ? say.well(entries.length) : say.amiss(amiss.length, days)}\n`);
-    }
-    console.problems(fleet.unreachable);
-    const expiring = entries.flatMap(({ host, path, certificate }) =>
-      certificate !== undefined && daysLeft(certificate, now) < days ? [{ host, path, notAfter: certificate.notAfter }] : [],
-    );
-    if (webhook !== undefined && expiring.length > 0)
-      await sendNews(webhook, { cluster: spec.name, withinDays: days, expiring }, console.language, signal);
-    return amiss.length === 0 && fleet.unreachable.length === 0 ? exit.success : exit.failed;
-  });
+  const session = await openSession(given, console, false, signal);
+  const { certificates: entries, unreachable, unfinished } = await listCertificates(session, signal);
+  const now = Date.now();
+  const amiss = entries.filter((entry) => needsAttention(entry, now, days));
+  if (given.json) console.print(jsonLine({ type: 'certificates', certificates: entries }));
+  else {
+    console.print(certificatesTable(entries, now, days, words[console.language]));
+    const say = words[console.language];
+    console.print(`${amiss.length === 0 ? say.well(entries.length) : say.amiss(amiss.length, days)}\n`);
+  }
+  if (unfinished !== undefined) warn(console, problem('certificates.renewal-unfinished', { begun: unfinished }));
+  console.problems(unreachable);
+  if (given.notify) await notifyOfExpiry(session, entries, { withinDays: days, language: console.language }, signal);
+  return amiss.length === 0 && unreachable.length === 0 ? exit.success : exit.failed;
 };
 
 function daysOf({ within = '30' }: Arguments): number {

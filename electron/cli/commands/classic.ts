@@ -1,5 +1,5 @@
 import { notice } from '../../../shared/classic/site.ts';
-import { writeClassic } from '../../engine/export/classic.ts';
+import { exportClassic } from '../../engine/use-cases/export.ts';
 import { readSpec } from '../../engine/use-cases/workspaces.ts';
 import { missing } from '../arguments.ts';
 import { exit } from '../exit.ts';
@@ -9,7 +9,7 @@ import type { Command } from './command.ts';
 export const classic: Command = async ({ arguments: { file, to }, console }) => {
   if (file === undefined || to === undefined) throw missing('-f SPEC --to DIR', '-f 配置 --to 目录');
   const { spec } = await readSpec(file);
-  console.print(`${await writeClassic(spec, to, new Date())}\n`);
+  console.print(`${await exportClassic(spec, to)}\n`);
   console.note(notice[console.language]);
   return exit.success;
 };

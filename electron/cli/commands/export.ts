@@ -1,10 +1,8 @@
-import { exportCluster } from '../../engine/export/export.ts';
-import { readPassphrase } from '../../engine/vault/secrets-file.ts';
+import { exportArchive } from '../../engine/use-cases/export.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
-import { keepOwner } from '../../engine/workspace/kept-owner.ts';
 
 const words = {
   en: {
@@ -23,10 +21,10 @@ const words = {
 
 /** `barque export`: writes everything that the operator takes away into one zip. Contacts no host. */
 export const exportCommand: Command = async ({ arguments: given, console, signal }) => {
-  const { workspace, spec } = await openSession(given, console, false, signal);
-  const passphrase = given['new-passphrase'] === undefined ? undefined : await readPassphrase(given['new-passphrase'], signal);
-  if (given.owner !== undefined) await keepOwner(workspace.dir, given.owner);
-  const { path, size } = await exportCluster(workspace, spec, { to: given.to, keys: given.keys, passphrase }, signal);
+  const { to, keys, owner, 'new-passphrase': file } = given;
+  const passphrase = file === undefined ? undefined : { file };
+  const session = await openSession(given, console, false, signal);
+  const { path, size } = await exportArchive(session, { to, keys, owner, passphrase }, signal);
   if (given.json) {
     console.print(jsonLine({ type: 'export', path, size, keys: given.keys, encrypted: passphrase !== undefined }));
     return exit.success;

@@ -1,12 +1,7 @@
 import { readReference, referenceName } from '../../../shared/bundle/reference.ts';
 import type { ImagePart } from '../../../shared/model/bundle.ts';
 import { authority } from '../../../shared/components/registry/external/definition.ts';
-import { throwAll } from '../../../shared/problems/problem.ts';
-import { openBundle } from '../../engine/bundle/bundle.ts';
-import { signatureFindings } from '../../engine/bundle/signature/trust.ts';
-import { externalRegistry } from '../../engine/registry/login.ts';
-import { pushImages } from '../../engine/registry/push.ts';
-import { connectTcp } from '../../engine/transport/tcp.ts';
+import { pushBundleImages } from '../../engine/use-cases/images.ts';
 import { missing, wrongValue } from '../arguments.ts';
 import { exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
@@ -27,43 +22,22 @@ const words = {
   },
 };
 
-/** How long to wait for a connection to the registry, in ms. */
-const patience = 15_000;
-
 /** `barque images push`: puts the images of a bundle into the registry of the spec. */
 export const imagesPush: Command = async ({ arguments: given, console, signal }) => {
   if (given.bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
-  const { spec, reach, conceal } = await openSession(given, console, true, signal);
-  const login = await externalRegistry(spec, { secrets: reach.secrets, conceal });
-  if (!login) throw missing('registry.kind: external, in the spec', '配置中的 registry.kind: external');
-  const { registry, password } = login;
-  const bundle = await openBundle(given.bundle, signal);
+  const session = await openSession(given, console, true, signal);
   const say = words[console.language];
   const progress = progressLine(say.pushing, given.json, console);
-  try {
-    // others will run what is pushed
-    if (!given['allow-unsigned']) throwAll((await signatureFindings(bundle, false)).map((finding) => finding.problem));
-    const images = chosen(
-      bundle.manifest.parts.filter((part) => part.kind === 'image'),
-      given.image,
-    );
-    const pushed = await pushImages(bundle, images, {
-      registry,
-      login: registry.login && password !== undefined ? { user: registry.login.user, password } : undefined,
-      dial: (to, abort) => connectTcp({ name: to.address, ...to }, patience, abort),
-      signal,
-      onProgress: progress.at,
-    });
-    progress.end();
-    const megabytes = (bytes: number) => (bytes / 1e6).toFixed(1);
-    const place = `${authority(registry)}/${registry.project}`;
-    if (given.json) console.print(jsonLine({ type: 'pushed', ...pushed }));
-    else console.print(`${say.pushed(pushed.images, place, megabytes(pushed.sent), megabytes(pushed.present))}\n`);
-    return exit.success;
-  } finally {
-    progress.end();
-    await bundle.close();
-  }
+  const select = (images: readonly ImagePart[]) => chosen(images, given.image);
+  const request = { bundle: given.bundle, allowUnsigned: given['allow-unsigned'], select, onProgress: progress.at };
+  const result = await pushBundleImages(session, request, signal).finally(progress.end);
+  if (result === undefined) throw missing('registry.kind: external, in the spec', '配置中的 registry.kind: external');
+  const { registry, pushed } = result;
+  const megabytes = (bytes: number) => (bytes / 1e6).toFixed(1);
+  const place = `${authority(registry)}/${registry.project}`;
+  if (given.json) console.print(jsonLine({ type: 'pushed', ...pushed }));
+  else console.print(`${say.pushed(pushed.images, place, megabytes(pushed.sent), megabytes(pushed.present))}\n`);
+  return exit.success;
 };
 
 /** The images with these names, or all of them. @throws {ProblemError} if the bundle lacks one */

@@ -1,8 +1,4 @@
-import { parseSpec } from '../../../shared/spec/parse.ts';
-import { resolveNode } from '../../../shared/spec/resolve.ts';
-import { exportHostKeys, exportHostKeysTo, importHostKeys, listHostKeys } from '../../engine/transport/exchange-host-keys.ts';
-import { forgetHostKey } from '../../engine/transport/host-keys.ts';
-import type { Workspace } from '../../engine/workspace/workspace.ts';
+import { exportHostKeys, hostKeyLines, importHostKeys, listHostKeys, removeHostKey } from '../../engine/use-cases/host-keys.ts';
 import { missing, wrongValue } from '../arguments.ts';
 import { padTo } from '../columns.ts';
 import { exit } from '../exit.ts';
@@ -34,8 +30,7 @@ const words = {
 
 /** `barque known-hosts list`: the trusted host keys. Hashed names are shown if they belong to hosts of the spec. */
 export const knownHostsList: Command = async ({ arguments: given, console }) => {
-  const workspace = await givenWorkspace(given);
-  const keys = await listHostKeys(workspace.knownHosts, await hostsOf(workspace));
+  const keys = await listHostKeys(await givenWorkspace(given));
   if (given.json) console.print(jsonLine({ type: 'known-hosts', keys }));
   else
     for (const { host = words[console.language].hashed, type, fingerprint } of keys)
@@ -49,8 +44,8 @@ export const knownHostsImport: Command = async ({ arguments: given, console }) =
   if (from === undefined) throw missing('FILE', '文件');
   const say = words[console.language];
   // also before the first contact, so that no key has to be trusted unseen
-  const { knownHosts } = await givenWorkspace(given, true);
-  const { added, known, skipped, conflicts } = await importHostKeys(knownHosts, from);
+  const workspace = await givenWorkspace(given, true);
+  const { added, known, skipped, conflicts } = await importHostKeys(workspace, from);
   if (given.json) console.print(jsonLine({ type: 'imported', added, known, skipped, conflicts }));
   else console.print([say.imported(added, known, skipped), ...conflicts.map(say.conflict), ''].join('\n'));
   return conflicts.length === 0 ? exit.success : exit.failed;
@@ -58,9 +53,9 @@ export const knownHostsImport: Command = async ({ arguments: given, console }) =
 
 /** `barque known-hosts export [--to FILE]`: prints the host keys, or adds them to a file. */
 export const knownHostsExport: Command = async ({ arguments: given, console }) => {
-  const { knownHosts } = await givenWorkspace(given);
-  if (given.to === undefined) console.print((await exportHostKeys(knownHosts)).map((line) => `${line}\n`).join(''));
-  else console.print(`${words[console.language].exported(await exportHostKeysTo(knownHosts, given.to), given.to)}\n`);
+  const workspace = await givenWorkspace(given);
+  if (given.to === undefined) console.print((await hostKeyLines(workspace)).map((line) => `${line}\n`).join(''));
+  else console.print(`${words[console.language].exported(await exportHostKeys(workspace, given.to), given.to)}\n`);
   return exit.success;
 };
 
@@ -70,18 +65,8 @@ export const knownHostsRemove: Command = async ({ arguments: given, console }) =
   if (asked === undefined) throw missing('ADDRESS[:PORT]', '地址[:端口]');
   const [, address, port = '22'] = /^\[?([^\s:[\]]+)\]?(?::(\d{1,5}))?$/.exec(asked) ?? [];
   if (address === undefined) throw wrongValue(asked, { en: 'ADDRESS[:PORT]', zh: '地址[:端口]' });
-  const removed = await forgetHostKey((await givenWorkspace(given)).knownHosts, `[${address}]:${port}`);
+  const removed = await removeHostKey(await givenWorkspace(given), { address, port });
   const say = words[console.language];
   console.print(`${removed ? say.removed(asked) : say.unknown(asked)}\n`);
   return removed ? exit.success : exit.failed;
 };
-
-/** The hosts of the workspace's spec, as `[address]:port`; empty without a valid spec. */
-async function hostsOf(workspace: Workspace): Promise<string[]> {
-  const parsed = parseSpec(await workspace.readSpec().catch(() => ''), 'stored');
-  if (!('spec' in parsed)) return [];
-  const { spec } = parsed;
-  const nodes = spec.nodes.map((node) => resolveNode(spec, node));
-  const bastions = nodes.flatMap(({ access: { bastion } }) => [bastion ?? [], bastion?.via ?? []].flat());
-  return [...new Set([...nodes, ...bastions].map(({ address, port }) => `[${address}]:${port}`))];
-}

@@ -1,4 +1,4 @@
-import { userFindings, writeUserKubeconfig } from '../../engine/cluster/user-kubeconfig.ts';
+import { createKubeconfig } from '../../engine/use-cases/credentials.ts';
 import { missing, wrongValue } from '../arguments.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
@@ -19,10 +19,8 @@ export const kubeconfig: Command = async ({ arguments: given, console, signal })
   if (user === undefined) throw missing('--user NAME', '--user 名称');
   const days = Number(given.days ?? defaultDays);
   if (Number.isNaN(days)) throw wrongValue(`--days ${given.days ?? ''}`, { en: 'a number of days', zh: '天数' });
-  const request = { user, groups, days };
-  console.warnings(userFindings(request));
-  const { workspace, spec } = await openSession(given, console, false, signal);
-  const { path, notAfter } = await writeUserKubeconfig(workspace, spec, request, new Date());
+  const open = () => openSession(given, console, false, signal);
+  const { path, notAfter } = await createKubeconfig(open, { user, groups, days }, console.warnings);
   const until = notAfter.toISOString();
   if (given.json) console.print(jsonLine({ type: 'kubeconfig', path, user, groups, notAfter: until }));
   else console.print(`${words[console.language](path, until)}\n`);

@@ -1,6 +1,5 @@
 import { connectionsOf, connectionSheet } from '../../../shared/report/connections.ts';
-import { workbookOf } from '../../engine/documents/workbook.ts';
-import { writeDurably } from '../../engine/files/durable-file.ts';
+import { exportSheet } from '../../engine/use-cases/export.ts';
 import { tableOf } from '../columns.ts';
 import { exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
@@ -12,7 +11,7 @@ export const ports: Command = async ({ arguments: given, console }) => {
   const { language } = console;
   const spec = await givenSpec(given);
   const { title, head, rows } = connectionSheet(spec, language);
-  if (given.to !== undefined) await writeDurably(given.to, await workbookOf([{ title, head, rows }]), 0o644);
+  if (given.to !== undefined) await exportSheet({ title, head, rows }, given.to);
   if (given.json) {
     const addresses = (ends: readonly { readonly addresses: readonly string[] }[]) => ends.flatMap((end) => end.addresses);
     const connections = connectionsOf(spec).map(({ from, to, protocol, port, why }) => {

@@ -1,7 +1,6 @@
 import { warning } from '../../../shared/checks/check.ts';
 import { etcdWarnings, isWell } from '../../../shared/cluster/status.ts';
-import { withFleet } from '../../engine/hosts/fleet.ts';
-import { statusOf } from '../../engine/cluster/status.ts';
+import { clusterStatus } from '../../engine/use-cases/status.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
 import { statusLineOf } from '../status-json.ts';
@@ -11,15 +10,12 @@ import { jsonLine } from '../json-lines.ts';
 
 /** `barque status`: shows the state of the cluster, also if some hosts are offline. Exit code 1 if anything is wrong. */
 export const status: Command = async ({ arguments: given, console, signal }) => {
-  const { workspace, spec, reach } = await openSession(given, console, false, signal);
-  return withFleet(spec, reach, signal, async (fleet) => {
-    const found = await statusOf(workspace, spec, fleet, signal);
-    if (given.json) console.print(jsonLine(statusLineOf(found)));
-    else {
-      console.print(statusText(found, console.language));
-      console.warnings(etcdWarnings(found).map((one) => ({ check: 'status', ...warning(one) })));
-    }
-    console.problems(found.problems);
-    return isWell(found) ? exit.success : exit.failed;
-  });
+  const found = await clusterStatus(await openSession(given, console, false, signal), signal);
+  if (given.json) console.print(jsonLine(statusLineOf(found)));
+  else {
+    console.print(statusText(found, console.language));
+    console.warnings(etcdWarnings(found).map((one) => ({ check: 'status', ...warning(one) })));
+  }
+  console.problems(found.problems);
+  return isWell(found) ? exit.success : exit.failed;
 };

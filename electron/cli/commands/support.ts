@@ -1,9 +1,8 @@
 import { sizeText } from '../../../shared/text/size.ts';
-import { withFleet } from '../../engine/hosts/fleet.ts';
-import { writeSupportPackage } from '../../engine/support/support-package.ts';
+import { createSupportBundle, openSupportTarget } from '../../engine/use-cases/support.ts';
 import { exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
-import { openSession } from '../session.ts';
+import { sessionOptions } from '../session.ts';
 import { version } from '../version.ts';
 import type { Command } from './command.ts';
 
@@ -14,13 +13,11 @@ const words = {
 
 /** `barque support`: writes one file for somebody who helps, also if hosts do not answer. */
 export const support: Command = async ({ arguments: given, console, signal }) => {
-  const { workspace, spec, reach } = await openSession(given, console, false, signal);
-  return withFleet(spec, reach, signal, async (fleet) => {
-    const order = { to: given.to, hideAddresses: given['hide-addresses'], version };
-    const { path, size, unreachable } = await writeSupportPackage(workspace, spec, fleet, order, signal);
-    console.problems(unreachable);
-    if (given.json) console.print(jsonLine({ type: 'support', path, size }));
-    else console.print(`${words[console.language](path, sizeText(size))}\n`);
-    return exit.success;
-  });
+  const target = await openSupportTarget(sessionOptions(given, console, false, signal), signal);
+  const request = { to: given.to, hideAddresses: given['hide-addresses'], version };
+  const { path, size, unreachable } = await createSupportBundle(target, request, signal);
+  console.problems(unreachable);
+  if (given.json) console.print(jsonLine({ type: 'support', path, size }));
+  else console.print(`${words[console.language](path, sizeText(size))}\n`);
+  return exit.success;
 };

@@ -1,22 +1,15 @@
-import { pkiNames } from '../../../shared/model/pki-names.ts';
-import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import {
   type BootstrapToken,
-  createToken,
+  createJoinCommand,
   deleteToken,
-  joinCommand,
+  isTokenId,
   listTokens,
-  mastersOnly,
-  tokenId,
-} from '../../engine/cluster/bootstrap-tokens.ts';
-import { keptCertificates } from '../../engine/material/cluster-material.ts';
-import { type Fleet, withFleet } from '../../engine/hosts/fleet.ts';
-import { describe } from '../../engine/pki/inspect.ts';
+} from '../../engine/use-cases/credentials.ts';
 import { missing, wrongValue } from '../arguments.ts';
 import { padTo } from '../columns.ts';
-import { exit, type Exit } from '../exit.ts';
-import { openSession, type Session } from '../session.ts';
-import type { Command, Invocation } from './command.ts';
+import { exit } from '../exit.ts';
+import { openSession } from '../session.ts';
+import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
 const words = {
@@ -38,51 +31,38 @@ const words = {
  * `barque join-command [--ttl 24h]`: creates a token and prints the command with which a worker joins by hand. The token is
  * printed only to stdout and stored nowhere.
  */
-export const joinCommandLine: Command = (invocation) => {
-  const minutes = minutesOf(invocation.arguments.ttl ?? '24h');
-  return withMasters(invocation, async (fleet, { workspace, spec }) => {
-    const authority = (await keptCertificates(workspace))[pkiNames.kubernetesAuthority.certificate];
-    if (authority === undefined) throw new ProblemError(problem('kubeconfig.no-authority', { workspace: workspace.dir }));
-    const token = await createToken(fleet, minutes, invocation.signal);
-    const command = joinCommand(spec, token, describe(authority).publicKeyPin);
-    const { arguments: given, console } = invocation;
-    console.print(given.json ? jsonLine({ type: 'join-command', command, minutes }) : `${command}\n`);
-    return exit.success;
-  });
+export const joinCommandLine: Command = async ({ arguments: given, console, signal }) => {
+  const minutes = minutesOf(given.ttl ?? '24h');
+  const command = await createJoinCommand(await openSession(given, console, false, signal), minutes, signal);
+  console.print(given.json ? jsonLine({ type: 'join-command', command, minutes }) : `${command}\n`);
+  return exit.success;
 };
 
 /** `barque tokens list`: lists the bootstrap tokens without their secret parts. */
-export const tokensList: Command = (invocation) =>
-  withMasters(invocation, async (fleet) => {
-    const { arguments: given, console, signal } = invocation;
-    const tokens = await listTokens(fleet, signal);
-    if (given.json) console.print(jsonLine({ type: 'tokens', tokens }));
-    else console.print(`${tokens.length === 0 ? words[console.language].none : tokens.map(row).join('\n')}\n`);
-    return exit.success;
-
-    function row({ id, expires, description }: BootstrapToken): string {
-      const say = words[console.language];
-      return [id, padTo(expires === undefined ? say.never : say.until(expires), 34), description].join('  ').trimEnd();
-    }
-  });
+export const tokensList: Command = async ({ arguments: given, console, signal }) => {
+  const say = words[console.language];
+  const row = ({ id, expires, description }: BootstrapToken): string =>
+    [id, padTo(expires === undefined ? say.never : say.until(expires), 34), description].join('  ').trimEnd();
+  const tokens = await listTokens(await openSession(given, console, false, signal), signal);
+  if (given.json) console.print(jsonLine({ type: 'tokens', tokens }));
+  else console.print(`${tokens.length === 0 ? say.none : tokens.map(row).join('\n')}\n`);
+  return exit.success;
+};
 
 /** `barque tokens delete ID` */
-export const tokensDelete: Command = (invocation) => {
-  const { arguments: given, console, signal } = invocation;
-  if (given.operand === undefined) throw missing('ID');
-  const { data: id } = tokenId.safeParse(given.operand);
+export const tokensDelete: Command = async ({ arguments: given, console, signal }) => {
+  const id = given.operand;
+  if (id === undefined) throw missing('ID');
   // never repeat the value: it may be a whole token, whose second part is secret
-  if (id === undefined)
+  if (!isTokenId(id))
     throw wrongValue('ID', {
       en: 'the first six characters of the token, as `barque tokens list` shows them',
       zh: '令牌的前六个字符，见 `barque tokens list`',
     });
-  return withMasters(invocation, async (fleet) => {
-    await deleteToken(fleet, id, signal);
-    if (given.json) console.print(jsonLine({ type: 'token-deleted', id }));
-    else console.print(`${words[console.language].deleted(id)}\n`);
-    return exit.success;
-  });
+  await deleteToken(await openSession(given, console, false, signal), id, signal);
+  if (given.json) console.print(jsonLine({ type: 'token-deleted', id }));
+  else console.print(`${words[console.language].deleted(id)}\n`);
+  return exit.success;
 };
 
 const units = { m: 1, h: 60, d: 1440 };
@@ -94,13 +74,4 @@ export function minutesOf(ttl: string): number {
   if (!(minutes <= 30 * units.d))
     throw wrongValue(`--ttl ${ttl}`, { en: '90m, 24h or 7d, at most 30d', zh: '90m、24h 或 7d，最长 30d' });
   return minutes;
-}
-
-/** Does something with all masters that answer. */
-async function withMasters(
-  { arguments: given, console, signal }: Invocation,
-  work: (fleet: Fleet, session: Session) => Promise<Exit>,
-): Promise<Exit> {
-  const session = await openSession(given, console, false, signal);
-  return withFleet(mastersOnly(session.spec), session.reach, signal, (fleet) => work(fleet, session));
 }

@@ -1,11 +1,8 @@
 import { once } from 'node:events';
 import { z } from 'zod';
 import type { Language } from '../../../shared/model/language.ts';
-import { openEngine } from '../../engine/api/engine.ts';
-import { foldersOf } from '../../engine/api/folders.ts';
-import { programFolder } from '../../engine/process/program-files.ts';
-import { openBrowser } from '../../web/open-browser.ts';
-import { serveWeb } from '../../web/server.ts';
+import { programFolder } from '../../runtime/program-files.ts';
+import { launchWeb } from '../../web/launch.ts';
 import { wrongValue } from '../arguments.ts';
 import type { Given } from '../command-line/definition.ts';
 import type { Console } from '../console.ts';
@@ -27,30 +24,16 @@ The address is for you alone: whoever has it works as you. Ctrl+C ends Barque an
 export async function web({ values }: Given, console: Console, signal: AbortSignal): Promise<Exit> {
   const given = options.parse(values);
   const port = portOf(given.port);
-  const folders = foldersOf(process.env);
-  const engine = openEngine({ ...folders, host: 'web', version });
-  // the terminal of an SSH session hangs up when the connection breaks: a run goes on, and the next tunnel leads to it
-  const hangUp = () => {
-    const end = () => process.emit('SIGTERM');
-    if (!engine.busy()) end();
-    else engine.onBusy((busy) => busy || end());
-  };
-  process.on('SIGHUP', hangUp);
-  const host = await serveWeb(engine.api, { face: programFolder('face', import.meta.url), port }).catch(
-    async (error: unknown) => {
-      await engine.close();
-      throw isTaken(error)
-        ? wrongValue(given.port, { en: 'a port that is free and that you may use', zh: '未被占用且有权使用的端口' })
-        : error;
-    },
-  );
-  console.print(words[console.language](host.address));
-  const tidy = given['no-browser'] ? undefined : await openBrowser(host.address, folders.home, process.env);
+  const face = programFolder('face', import.meta.url);
+  const launched = await launchWeb({ face, port, version }).catch((error: unknown) => {
+    throw isTaken(error)
+      ? wrongValue(given.port, { en: 'a port that is free and that you may use', zh: '未被占用且有权使用的端口' })
+      : error;
+  });
+  console.print(words[console.language](launched.address));
+  if (!given['no-browser']) await launched.openBrowser();
   if (!signal.aborted) await once(signal, 'abort');
-  process.off('SIGHUP', hangUp);
-  await tidy?.();
-  await engine.close();
-  await host.close();
+  await launched.close();
   return exit.success;
 }
 

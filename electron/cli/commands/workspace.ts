@@ -1,13 +1,10 @@
 import { join } from 'node:path';
 import { warning } from '../../../shared/checks/check.ts';
-import { withVault } from '../../engine/hosts/reach.ts';
-import { recover } from '../../engine/operations/recover/recover.ts';
-import { takeLease } from '../../engine/workspace/lease.ts';
+import { recoverFromSpec, syncFromCluster } from '../../engine/use-cases/recovery.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
 import { syncedLines } from '../../../shared/cluster/synced.ts';
-import { syncWorkspace } from '../../engine/operations/recover/sync.ts';
 
 const words = {
   en: {
@@ -29,33 +26,21 @@ const words = {
 export const workspaceRecover: Command = async ({ arguments: given, console, signal }) => {
   const say = words[console.language];
   const session = await openSession(given, console, true, signal);
-  const { workspace, spec, yaml, reach } = session;
-  const lease = await takeLease(workspace.dir, 'recover');
-  try {
-    console.note(say.reaching);
-    const { record, warnings } = await withVault(workspace, session, () => recover({ workspace, spec, yaml, reach }, signal));
-    console.warnings(warnings.map((found) => ({ check: 'recover', ...warning(found) })));
-    console.note(say.done(record.spec.name, record.nodes.length, workspace.dir));
-    return exit.success;
-  } finally {
-    await lease.release();
-  }
+  console.note(say.reaching);
+  const { record, warnings } = await recoverFromSpec(session, signal);
+  console.warnings(warnings.map((found) => ({ check: 'recover', ...warning(found) })));
+  console.note(say.done(record.spec.name, record.nodes.length, session.workspace.dir));
+  return exit.success;
 };
 
 /** `barque workspace sync`: takes over what other copies of the workspace have changed. */
 export const workspaceSync: Command = async ({ arguments: given, console, signal }) => {
   const say = words[console.language];
   const session = await openSession(given, console, false, signal);
-  const { workspace } = session;
-  const lease = await takeLease(workspace.dir, 'sync');
-  try {
-    console.note(say.reaching);
-    const synced = await withVault(workspace, session, () => syncWorkspace(session, signal));
-    for (const line of syncedLines(synced, console.language)) console.note(line);
-    if (synced.added.length + synced.removed.length + synced.settings.length > 0)
-      console.note(say.specAt(join(workspace.dir, 'cluster.yaml')));
-    return exit.success;
-  } finally {
-    await lease.release();
-  }
+  console.note(say.reaching);
+  const synced = await syncFromCluster(session, signal);
+  for (const line of syncedLines(synced, console.language)) console.note(line);
+  if (synced.added.length + synced.removed.length + synced.settings.length > 0)
+    console.note(say.specAt(join(session.workspace.dir, 'cluster.yaml')));
+  return exit.success;
 };

@@ -1,10 +1,9 @@
 import type { RunEvent } from '../../../shared/run/event.ts';
-import type { Mask } from '../../engine/journal/mask.ts';
 import { asciiControls } from '../json-lines.ts';
 import type { Progress } from './progress.ts';
 
 /** Prints every event as JSON on its own line. */
-export const jsonProgress = (write: (text: string) => void, hide: Mask): Progress => ({
+export const jsonProgress = (write: (text: string) => void, hide: (text: string) => string): Progress => ({
   note: (line) => write(`${asciiControls(JSON.stringify({ type: 'note', line: hide(line) }))}\n`),
   event: (event: RunEvent) => write(`${asciiControls(JSON.stringify(event))}\n`),
   end: () => undefined,

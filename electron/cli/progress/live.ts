@@ -4,7 +4,7 @@ import { counts, elapsed, running } from '../../../shared/run/selectors.ts';
 import { initialRunState, type RunState, type StepState } from '../../../shared/run/state.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { waitingWords } from '../../../shared/run/waiting.ts';
-import { printable } from '../../engine/transport/evidence.ts';
+import { printable } from '../../runtime/printable.ts';
 import { cut } from '../columns.ts';
 import { lineProgress } from './lines.ts';
 import { type Progress, seconds } from './progress.ts';

@@ -1,4 +1,3 @@
-import type { Mask } from '../../engine/journal/mask.ts';
 import type { Arguments } from '../arguments.ts';
 import type { Console } from '../console.ts';
 import { jsonProgress } from './json.ts';
@@ -7,7 +6,7 @@ import { liveProgress } from './live.ts';
 import type { Progress } from './progress.ts';
 
 /** Chooses JSON if it was requested, a redrawn view on a terminal, and plain lines otherwise. */
-export function openProgress({ json }: Arguments, { language, print }: Console, hide: Mask): Progress {
+export function openProgress({ json }: Arguments, { language, print }: Console, hide: (text: string) => string): Progress {
   if (json) return jsonProgress(print, hide);
   return process.stdout.isTTY ? liveProgress(process.stdout, language) : lineProgress(print, language);
 }

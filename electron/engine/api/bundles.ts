@@ -1,45 +1,25 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { bundles } from '../../../shared/contract/bundles.ts';
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
-import { openBundle } from '../bundle/bundle.ts';
-import { signatureFindings, trustedKeys } from '../bundle/signature/trust.ts';
-import { verifyWhole } from '../bundle/verify-contents.ts';
+import { inspectBundle, signatureProblems, signersOf, verifyBundle } from '../use-cases/bundles.ts';
 import { Feed, telling } from './feed.ts';
 
 type Verified = Output<'bundles.verify'>;
 
 export const bundleCalls = (): Pick<EngineApi<AbortSignal>, keyof typeof bundles> => ({
   'bundles.open': async ({ path }, signal) => {
-    const bundle = await openBundle(path, signal);
-    await bundle.close();
-    return { ...bundle.manifest, manifest: bundle.manifest, digest: bundle.digest };
+    const { manifest, digest } = await inspectBundle(path, signal);
+    return { ...manifest, manifest, digest };
   },
-  'bundles.signers': async ({ path }, signal) => {
-    const bundle = await openBundle(path, signal);
-    await bundle.close();
-    const trusted = await trustedKeys();
-    return bundle.signers.map((key) => ({ key, trusted: trusted.includes(key) }));
+  'bundles.signers': async ({ path }, signal) => signersOf(await inspectBundle(path, signal)),
+  'bundles.signatureProblems': async ({ path, practice }, signal) =>
+    signatureProblems(await inspectBundle(path, signal), practice),
+  'bundles.verify': ({ path }, signal) => {
+    const verify = async (onProgress: (progress: Verified) => void, abort: AbortSignal) => {
+      await verifyBundle(path, { onProgress }, abort);
+    };
+    return paced(telling(verify, signal, Feed.ofLatest<Verified>()));
   },
-  'bundles.signatureProblems': async ({ path, practice }, signal) => {
-    const bundle = await openBundle(path, signal);
-    await bundle.close();
-    return (await signatureFindings(bundle, practice)).map(({ problem }) => problem);
-  },
-  'bundles.verify': ({ path }, signal) =>
-    paced(
-      telling<Verified>(
-        async (put, abort) => {
-          const bundle = await openBundle(path, abort);
-          try {
-            await verifyWhole(bundle, { signal: abort, onProgress: put });
-          } finally {
-            await bundle.close();
-          }
-        },
-        signal,
-        Feed.ofLatest(),
-      ),
-    ),
 });
 
 /** Progress is shown to people, for whom ten updates a second are enough. */

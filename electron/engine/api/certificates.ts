@@ -1,17 +1,12 @@
 import type { certificates } from '../../../shared/contract/certificates.ts';
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import type { InventoryEntry } from '../../../shared/certificates/inventory.ts';
-import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { inventoryOf } from '../certificates/inventory.ts';
-import { readRenewal } from '../operations/renew/renewal-record.ts';
-import { keptCertificates } from '../material/cluster-material.ts';
-import { withFleet } from '../hosts/fleet.ts';
+import { issuedCertificates, listCertificates } from '../use-cases/certificates.ts';
 import { presentSpec } from '../workspace/present-spec.ts';
-import { specIn } from '../workspace/spec-text.ts';
 import { beginRun } from './begin-run.ts';
 import type { EngineState } from './engine-state.ts';
 import { telling } from './feed.ts';
-import { reachBy } from './operator.ts';
+import { accessTo } from './operator.ts';
 
 type Looked = Output<'certificates.list'>;
 
@@ -20,20 +15,14 @@ export const certificateCalls = (engine: EngineState): Pick<EngineApi<AbortSigna
   return {
     'certificates.list': ({ dir }, signal) =>
       telling<Looked>(async (put, abort) => {
-        const workspace = await clusters.of(dir);
-        const kept = await keptCertificates(workspace);
-        if (Object.keys(kept).length === 0) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
-        const spec = specIn(await presentSpec(workspace));
-        const { reach } = await reachBy(engine, workspace, put, abort);
-        await withFleet(spec, reach, abort, async (fleet) => {
-          const found = await inventoryOf(spec, kept, fleet, abort);
-          const begun = (await readRenewal(workspace.dir))?.begun;
-          put({
-            type: 'certificates',
-            certificates: found.map(contractual),
-            unreachable: [...fleet.unreachable],
-            ...(begun === undefined ? {} : { unfinished: begun }),
-          });
+        // before the first deployment there is no spec either, which would be the less helpful answer
+        await issuedCertificates(await clusters.of(dir));
+        const list = await listCertificates(await accessTo(engine, dir, put, abort), abort);
+        put({
+          type: 'certificates',
+          ...list,
+          certificates: list.certificates.map(contractual),
+          unreachable: [...list.unreachable],
         });
       }, signal),
     'certificates.renew': async ({ dir, groups, nodes }) => {

@@ -1,15 +1,13 @@
-import { join } from 'node:path';
 import type { clusters, ClusterSummary, UnusableCluster } from '../../../shared/contract/clusters.ts';
 import type { Calls } from '../../../shared/contract/engine-api.ts';
 import { type Draft, emptyDraft } from '../../../shared/draft/draft.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
+import { createDraftWorkspace, currentDraft } from '../use-cases/drafts.ts';
 import { protectVault, secretNames, setSecret } from '../use-cases/vault.ts';
-import { whenIdle } from '../vault/idle.ts';
 import { readRecord } from '../workspace/record.ts';
-import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
+import type { Workspace } from '../workspace/workspace.ts';
 import { clusterSummary } from './run-history.ts';
 import type { EngineState } from './engine-state.ts';
-import { typedOf } from './typed.ts';
 
 export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyof typeof clusters> => {
   const { file, clusters: open, runs } = engine;
@@ -34,7 +32,7 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
     'clusters.record': async ({ dir }) => ({ record: await readRecord((await open.of(dir)).dir) }),
     'clusters.draft': async ({ dir }) => {
       // a directory that was moved has no draft either, but must not be shown as an empty cluster
-      return typedOf(await open.again(dir));
+      return currentDraft(await open.again(dir));
     },
     'clusters.saveDraft': async ({ dir, draft }) => {
       await (await open.of(dir)).keepDraft(draft);
@@ -61,54 +59,17 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
   };
 };
 
-/**
- * Creates the workspace of a new cluster with the present draft and adds it to the list: in `dir`, or in a directory below the
- * default one that is named after the cluster. Practice clusters have no name of their own and get that of their directory, so
- * that they can be distinguished.
- */
+/** Creates the workspace of a new cluster and adds it to the list. */
 export async function createCluster(
   { home, file, clusters }: EngineState,
   draft: Draft,
   dir?: string,
   practice = false,
 ): Promise<Workspace> {
-  const { name } = draft;
-  const workspace = await made(dir === undefined ? placesFor(home, name, practice) : [{ folder: dir, name }], draft, practice);
+  const workspace = await createDraftWorkspace(draft, { home, dir, practice });
   clusters.put(workspace);
   await file.remember(workspace.dir);
   return workspace;
-}
-
-/** Where a workspace may be created, and the name of its cluster there. */
-interface Place {
-  readonly folder: string;
-  readonly name: string;
-}
-
-/** Uses the first of several directories that does not exist yet. */
-async function made(places: Iterable<Place>, draft: Draft, practice: boolean): Promise<Workspace> {
-  let taken: unknown;
-  for (const { folder, name } of places) {
-    try {
-      return await createWorkspace(folder, name, { draft: { ...draft, name }, practice }, { idle: whenIdle });
-    } catch (error) {
-      if (!(error instanceof ProblemError) || error.problems[0].code !== 'workspace.exists') throw error;
-      taken = error;
-    }
-  }
-  throw taken;
-}
-
-/**
- * Directories `name`, `name-2` and so on, and the cluster's name, with the same number if `numbered` is set. Characters that a
- * file system may refuse are removed.
- */
-function* placesFor(home: string, name: string, numbered: boolean): Generator<Place, undefined> {
-  const plain = name.replace(/[^\p{L}\p{N}._-]+/gu, '-').replace(/^[.-]+|[.-]+$/g, '') || 'cluster';
-  for (let n = 1; n < 1000; n++) {
-    const number = n === 1 ? '' : `-${n}`;
-    yield { folder: join(home, `${plain}${number}`), name: numbered ? `${name}${number}` : name };
-  }
 }
 
 /** The present state of a workspace in the list. */

@@ -71,6 +71,13 @@ it('opens the finished order that a release stored as version 1', async () => {
 });
 
 describe('building a bundle', () => {
+  it('uses the mirrors of BARQUE_MIRRORS, as the command line does', async () => {
+    vi.stubEnv('BARQUE_MIRRORS', 'no-rule');
+    const maker = new Maker(join(dir, 'config'));
+    expect(await codeOf(maker.start(order))).toBe('build.mirror-invalid');
+    await maker.cancel();
+  });
+
   it('goes through all stages, signs, reads the file back, and remembers the order', async () => {
     const { publicKey, files } = await makeKeys(join(dir, 'ours'));
     const maker = new Maker(join(dir, 'config'));

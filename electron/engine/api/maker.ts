@@ -2,13 +2,12 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { type Making, making, type PackageOrder, packageOrder } from '../../../shared/contract/making.ts';
 import { problem, type Problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { buildBundle } from '../bundle/build/build.ts';
-import { openBundle } from '../bundle/bundle.ts';
+import type { BuildOrder } from '../bundle/build/build.ts';
 import type { Login } from '../bundle/fetch/credentials.ts';
 import { publicKeyOf } from '../bundle/signature/keys.ts';
-import { verifyWhole } from '../bundle/verify-contents.ts';
 import { makeDirectory, readJson, writeDurably } from '../files/durable-file.ts';
-import { buildOrderOf } from './package-order.ts';
+import { buildBundle, prepareBuild } from '../use-cases/build-bundle.ts';
+import { verifyBundle } from '../use-cases/bundles.ts';
 import { Rate } from './rate.ts';
 
 const kept = z.strictObject({
@@ -49,7 +48,7 @@ export class Maker {
     const abort = (this.#abort = new AbortController());
     this.#tell({ ...nothing, state: 'going-on', order, stage: 'resolve' });
     try {
-      const build = await buildOrderOf(order, this.logins);
+      const build = await prepareBuild({ ...order, logins: this.logins });
       await this.#keep(order, undefined);
       this.#work = this.#make(order, build, abort.signal);
     } catch (error) {
@@ -58,7 +57,7 @@ export class Maker {
     }
   }
 
-  async #make(order: PackageOrder, build: Awaited<ReturnType<typeof buildOrderOf>>, signal: AbortSignal): Promise<void> {
+  async #make(order: PackageOrder, build: BuildOrder, signal: AbortSignal): Promise<void> {
     const rate = new Rate(() => performance.now());
     const at = (stage: NonNullable<Making['stage']>) => {
       rate.begin();
@@ -70,7 +69,7 @@ export class Maker {
     try {
       const built = await buildBundle(build, { stage: at, progress }, signal);
       at('verify');
-      await verified(built.files[0] ?? order.out, progress, signal);
+      await verifyBundle(built.files[0] ?? order.out, { onProgress: progress }, signal);
       const signer = build.key && publicKeyOf(build.key);
       end = { ...nothing, state: 'finished', order, built: { ...built, files: [...built.files], ...(signer && { signer }) } };
     } catch (error) {
@@ -113,19 +112,5 @@ export class Maker {
     const { state, built, problems } = end ?? nothing;
     const content = { schema: 'barque-making/v2', order, ...(end && { end: { state, built, problems } }) };
     await writeDurably(this.#file, `${JSON.stringify(content)}\n`, 0o600);
-  }
-}
-
-/** Reads a bundle back from the disk and verifies all of it. @throws {ProblemError} `bundle.*` */
-async function verified(
-  path: string,
-  onProgress: (progress: { readonly done: number; readonly total: number }) => void,
-  signal: AbortSignal,
-): Promise<void> {
-  const bundle = await openBundle(path, signal);
-  try {
-    await verifyWhole(bundle, { signal, onProgress });
-  } finally {
-    await bundle.close();
   }
 }

@@ -1,10 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
 import type { Making, packageMaking } from '../../../shared/contract/making.ts';
-import { openBundle } from '../bundle/bundle.ts';
-import { makeKeys, readPrivateKey } from '../bundle/signature/keys.ts';
-import { signBundle } from '../bundle/signature/sign-bundle.ts';
-import { distrustKey, trustedKeys, trustedKeysFile, trustKeys, trustKeysOf } from '../bundle/signature/trust.ts';
+import { distrustKey, trustedKeys, trustedKeysFile, trustKeys } from '../bundle/signature/trust.ts';
+import { addSignature, makeKeys, trustKeyFile } from '../use-cases/bundles.ts';
 import type { EngineState } from './engine-state.ts';
 import { Feed } from './feed.ts';
 import { Maker } from './maker.ts';
@@ -39,14 +37,9 @@ export function makingCalls({ config, closing, runs }: EngineState): Pick<Engine
       const { publicKey, files } = await makeKeys(path);
       return { publicKey, files: [...files] };
     },
-    'keys.sign': async ({ path, key }, signal) => {
-      await signBundle(path, await readPrivateKey(key), signal);
-      const signed = await openBundle(path, signal);
-      await signed.close();
-      return { signers: [...signed.signers] };
-    },
+    'keys.sign': async ({ path, key }, signal) => ({ signers: [...(await addSignature(path, key, signal)).signers] }),
     'keys.list': async () => ({ file: trustedKeysFile(), keys: [...(await trustedKeys())] }),
-    'keys.trust': async ({ path }) => ({ added: [...(await trustKeysOf(path))] }),
+    'keys.trust': async ({ path }) => ({ added: [...(await trustKeyFile(path)).added] }),
     'keys.trustKey': async ({ key }) => {
       await trustKeys([key]);
       return {};

@@ -1,8 +1,22 @@
 import type { Question } from '../../../shared/contract/hosts.ts';
 import { openReach, type Operator, type Reaching } from '../hosts/reach.ts';
+import type { ClusterAccess } from '../use-cases/session.ts';
+import { presentCluster } from '../use-cases/workspaces.ts';
 import type { Workspace } from '../workspace/workspace.ts';
+import type { OpenClusters } from './open-clusters.ts';
 import type { PracticeHostsOfWorkspaces } from './practice-hosts.ts';
 import type { Questions } from './questions.ts';
+
+/** The cluster of a workspace with the means to connect to its hosts, whose questions are items of a stream. */
+export async function accessTo(
+  engine: { readonly clusters: OpenClusters } & Parameters<typeof reachBy>[0],
+  dir: string,
+  put: (item: { type: 'question'; question: Question }) => void,
+  signal: AbortSignal,
+): Promise<ClusterAccess> {
+  const cluster = await presentCluster(await engine.clusters.of(dir));
+  return { ...cluster, ...(await reachBy(engine, cluster.workspace, put, signal)) };
+}
 
 /** How to connect to the hosts of a workspace, whose questions are items of a stream. */
 export async function reachBy(

@@ -3,15 +3,10 @@ import type { status } from '../../../shared/contract/status.ts';
 import { differing } from '../../../shared/scan/scan.ts';
 import { eyesOn } from '../cluster/eyes.ts';
 import { Watch } from '../cluster/watch.ts';
-import { withFleet } from '../hosts/fleet.ts';
-import { reachableSpec } from '../operations/found-cluster.ts';
-import { scanCluster } from '../scan/scan-cluster.ts';
-import { keepScan } from '../workspace/kept-scan.ts';
-import { presentSpec } from '../workspace/present-spec.ts';
-import { specIn } from '../workspace/spec-text.ts';
+import { scanNodes } from '../use-cases/scan.ts';
 import type { EngineState } from './engine-state.ts';
 import { telling } from './feed.ts';
-import { reachBy } from './operator.ts';
+import { accessTo } from './operator.ts';
 
 type Seen = Output<'status.look'>;
 
@@ -20,10 +15,7 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
   const begin = (dir: string) =>
     new Watch<Seen>(
       async (tell, signal) => {
-        const workspace = await engine.clusters.of(dir);
-        // there is no status without a valid spec, and nothing is asked for one
-        specIn(await presentSpec(workspace));
-        const { reach } = await reachBy(engine, workspace, tell, signal);
+        const { workspace, reach } = await accessTo(engine, dir, tell, signal);
         return eyesOn(workspace, reach, () => engine.runs.of(workspace.dir) !== undefined);
       },
       (seen) => ({ type: 'status', status: seen }),
@@ -42,21 +34,15 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
       }, signal),
     'status.scan': ({ dir }, signal) =>
       telling<Output<'status.scan'>>(async (put, abort) => {
-        const workspace = await engine.clusters.of(dir);
-        const spec = await reachableSpec(workspace, specIn(await presentSpec(workspace)));
-        const { reach } = await reachBy(engine, workspace, put, abort);
-        await withFleet(spec, reach, abort, async (fleet) => {
-          const found = await scanCluster(spec, fleet, abort);
-          const { items, listeners } = found;
-          if (items.length > 0) await keepScan(workspace.dir, found);
-          put({
-            type: 'scan',
-            all: items.length,
-            recommended: items.filter(({ state }) => state === 'recommended').length,
-            differing: differing(items).map((one) => ({ ...one, hosts: [...one.hosts] })),
-            listeners,
-            unreachable: [...fleet.unreachable],
-          });
+        const { scan, unreachable } = await scanNodes(await accessTo(engine, dir, put, abort), abort);
+        const { items, listeners } = scan;
+        put({
+          type: 'scan',
+          all: items.length,
+          recommended: items.filter(({ state }) => state === 'recommended').length,
+          differing: differing(items).map((one) => ({ ...one, hosts: [...one.hosts] })),
+          listeners,
+          unreachable: [...unreachable],
         });
       }, signal),
   };

@@ -1,4 +1,4 @@
-import { programFile } from '../process/program-files.ts';
+import { programFile } from '../../runtime/program-files.ts';
 
 /**
  * The files of `helper/`, in the order in which a host reads them. Only the last one starts anything, so a truncated script does

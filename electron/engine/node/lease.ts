@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { renewalLease } from '../../../shared/templates/auto-renewal.ts';
-import { printable } from '../transport/evidence.ts';
+import { printable } from '../../runtime/printable.ts';
 import { okay, type Answer, type Ask } from './ask.ts';
 import type { Node } from './node.ts';
 

@@ -1,5 +1,5 @@
 import { read } from '../node/verbs.ts';
-import { printable } from '../transport/evidence.ts';
+import { printable } from '../../runtime/printable.ts';
 import type { ResourceContext } from './context.ts';
 
 const LARGEST = 1024 * 1024;

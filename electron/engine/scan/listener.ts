@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { Duplex } from 'node:stream';
 import { connect } from 'node:tls';
 import type { ScannedListener } from '../../../shared/scan/scan.ts';
-import { printable } from '../transport/evidence.ts';
+import { printable } from '../../runtime/printable.ts';
 import type { Dial } from '../transport/transport.ts';
 import { accepts, type Offer } from './client-hello.ts';
 

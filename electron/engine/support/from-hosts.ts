@@ -10,7 +10,7 @@ import type { Node } from '../node/node.ts';
 import { run } from '../node/verbs.ts';
 import { kubectl } from '../proof/kubernetes.ts';
 import { probeQueryOf } from '../survey/survey.ts';
-import { printable } from '../transport/evidence.ts';
+import { printable } from '../../runtime/printable.ts';
 import type { Part } from './fit.ts';
 
 const units = [layout.kubeletUnit, layout.containerdUnit, layout.etcdUnit, layout.registryUnit];

@@ -1,14 +1,9 @@
-import { stripVTControlCharacters } from 'node:util';
+import { printable } from '../../runtime/printable.ts';
 
 /** How many bytes are kept of a host's output; the end of it. */
 const KEPT = 64 * 1024;
 /** Of a longer text only the end is read, in characters. */
 const READ = 256 * 1024;
-
-/** The output of a host, made safe to show: without terminal sequences and control characters, but with its line breaks. */
-export const printable = (text: string): string =>
-  // Cc are control characters, Cf invisible ones, such as those that change the direction of text.
-  stripVTControlCharacters(text.replace(/\r\n?/g, '\n')).replace(/(?!\n|\t)[\p{Cc}\p{Cf}]/gu, '');
 
 /** At the end of a line that was cut. A secret may have been cut with it (`maskCut`). */
 export const cutMark = '…';

@@ -1,6 +1,7 @@
 import { problem, ProblemError, type Problem } from '../../../shared/problems/problem.ts';
 import { onAbort } from './abort.ts';
-import { evidenceOf, printable, Tail } from './evidence.ts';
+import { printable } from '../../runtime/printable.ts';
+import { evidenceOf, Tail } from './evidence.ts';
 import type { Exit, HostProcess } from './host-process.ts';
 import type { RootScript } from './transport.ts';
 

@@ -4,7 +4,7 @@ import type { Authentication as Spec } from '../../../shared/schema/cluster-spec
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { KeyFault } from '../../../shared/problems/ssh.ts';
 import type { Attempt, CredentialGate, Outcome } from './credential-gate.ts';
-import { printable } from './evidence.ts';
+import { printable } from '../../runtime/printable.ts';
 import { oneLine, type Secrets } from './secrets.ts';
 
 /** Asks a person a host's questions, such as for a one-time code; returns one answer for each prompt. */

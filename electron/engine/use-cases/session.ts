@@ -7,10 +7,13 @@ import { cutLine } from '../transport/evidence.ts';
 import { readSecrets } from '../vault/secrets-file.ts';
 import { takeCopy } from '../vault/take-copy.ts';
 import { openVault, type VaultAccess } from './vault.ts';
-import { type Cluster, clusterAt, type ClusterLocation } from './workspaces.ts';
+import { type Cluster, clusterAt, type ClusterLocation, type Workspace } from './workspaces.ts';
 
 /** A cluster, and the means to connect to its hosts. Every use case that contacts hosts takes one. */
-export interface Session extends Cluster, Reaching {
+export interface ClusterAccess extends Cluster, Reaching {}
+
+/** What a run needs in addition. */
+export interface Session extends ClusterAccess {
   /** The request of the latest deployment. Its acceptances are valid only for its bundle. */
   readonly deployed: DeployOrder | undefined;
 }
@@ -47,11 +50,16 @@ export interface LoginQuestion {
  * @throws {ProblemError} `spec.*`, `workspace.*`, `vault.*`, `secrets.*`
  */
 export async function openSession(options: SessionOptions, signal: AbortSignal): Promise<Session> {
-  const { location, create, vaultCopy, secretsFile, askLogin, askSecret, local, timeoutFactor } = options;
-  const cluster = await clusterAt(location, create);
-  if (vaultCopy !== undefined) await takeCopy(vaultCopy, join(cluster.workspace.dir, 'vault.json'));
-  await openVault(cluster.workspace, options.vault, signal);
-  const operator: Operator = {
+  const cluster = await clusterAt(options.location, options.create);
+  return startSession(cluster, await prepareOperator(cluster.workspace, options, signal), signal);
+}
+
+/** Opens the vault and reads the given secrets. @throws {ProblemError} `vault.*`, `secrets.*` */
+export async function prepareOperator(workspace: Workspace, options: SessionOptions, signal: AbortSignal): Promise<Operator> {
+  const { vaultCopy, secretsFile, askLogin, askSecret, local, timeoutFactor } = options;
+  if (vaultCopy !== undefined) await takeCopy(vaultCopy, join(workspace.dir, 'vault.json'));
+  await openVault(workspace, options.vault, signal);
+  return {
     given: secretsFile === undefined ? new Map() : await readSecrets(secretsFile, signal),
     askSecret,
     local,
@@ -68,7 +76,6 @@ export async function openSession(options: SessionOptions, signal: AbortSignal):
       return answers;
     }),
   };
-  return startSession(cluster, operator, signal);
 }
 
 function oneAtATime<A extends readonly unknown[], R>(question: (...args: A) => R | Promise<R>): (...args: A) => Promise<R> {

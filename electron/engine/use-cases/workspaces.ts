@@ -4,6 +4,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
 import { type SpecOrigin, specYaml } from '../../../shared/spec/parse.ts';
 import { readWithin } from '../files/read-within.ts';
+import { presentSpec } from '../workspace/present-spec.ts';
 import { admitSpec, specIn } from '../workspace/spec-text.ts';
 import { createWorkspace, defaultWorkspace, openWorkspace, type Workspace } from '../workspace/workspace.ts';
 
@@ -76,5 +77,11 @@ export async function clusterAt({ file, dir }: ClusterLocation, create: boolean)
 /** A workspace with the spec of its latest apply. @throws {ProblemError} `workspace.broken`, `spec.*` */
 export async function storedCluster(workspace: Workspace): Promise<Cluster> {
   const yaml = await workspace.readSpec();
+  return { workspace, spec: specIn(yaml), yaml };
+}
+
+/** The same, with the addresses and logins that were typed in the window since. */
+export async function presentCluster(workspace: Workspace): Promise<Cluster> {
+  const yaml = await presentSpec(workspace);
   return { workspace, spec: specIn(yaml), yaml };
 }

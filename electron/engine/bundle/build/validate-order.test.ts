@@ -6,7 +6,7 @@ import { packageOrder } from '../../../../shared/contract/making.ts';
 import { build } from '../../../cli/commands/bundle-build.ts';
 import { type BundleArguments, bundleArguments } from '../../../cli/commands/bundle-arguments.ts';
 import type { Console } from '../../../cli/console.ts';
-import { buildOrderOf } from '../../api/package-order.ts';
+import { prepareBuild } from '../../use-cases/build-bundle.ts';
 import { validateOrder } from './validate-order.ts';
 
 const unused = (): never => {

@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { promisify } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { z } from 'zod';
-import { programFile } from '../../process/program-files.ts';
+import { programFile } from '../../../runtime/program-files.ts';
 import type { Extent } from '../store/store.ts';
 
 /** Hashes parts of open files; large amounts on separate threads, so that the main thread is not blocked. */

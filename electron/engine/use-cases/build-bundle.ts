@@ -1,0 +1,60 @@
+import { packagesFor } from '../../../shared/bundle/os-packages.ts';
+import { ofRegistries } from '../../../shared/catalog/downloads.ts';
+import type { PackageOrder } from '../../../shared/contract/making.ts';
+import type { KnownHost } from '../../../shared/needs/requirements.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { systems as knownSystems } from '../../../shared/systems/all.ts';
+import { readRepository } from '../../../shared/systems/repository.ts';
+import { createdAt, downloadsAtOnce, downloadsFolder } from '../bundle/build/build-defaults.ts';
+import type { BuildOrder } from '../bundle/build/build.ts';
+import { validateOrder } from '../bundle/build/validate-order.ts';
+import { type Login, readCredentials } from '../bundle/fetch/credentials.ts';
+import { readMirrors } from '../bundle/fetch/mirrors.ts';
+import { readPrivateKey } from '../bundle/signature/keys.ts';
+
+export { buildBundle } from '../bundle/build/build.ts';
+
+/** What the window can ask for, and the options that only the command line has. */
+export interface BuildRequest extends Omit<PackageOrder, 'addOns'>, Pick<BuildOrder, 'addOns' | 'alone'> {
+  /** Logins by host, or the file that has them. */
+  readonly logins: ReadonlyMap<string, Login> | { readonly file: string } | undefined;
+  /** The hosts of the site's inventory, whose properties are checked against the components. */
+  readonly hosts?: readonly KnownHost[] | undefined;
+  readonly cache?: string | undefined;
+  readonly parallel?: number | undefined;
+}
+
+/**
+ * Checks a request and completes it with defaults, logins and the signing key, for `buildBundle`. Downloads nothing.
+ * @throws {ProblemError} `build.*`, `bundle.key-unusable`, `secrets.*`, an unmet requirement of a component
+ */
+export async function prepareBuild(request: BuildRequest, env: NodeJS.ProcessEnv = process.env): Promise<BuildOrder> {
+  const { hosts, systems, packages, registry, mirrors, logins, cache, parallel, split, key, ...contents } = request;
+  validateOrder(contents, hosts);
+  // of two equal rules the first one counts
+  const standingMirrors = (env['BARQUE_MIRRORS'] ?? '').split(/[\s,]+/).filter((rule) => rule !== '');
+  return {
+    ...contents,
+    onDemand: registry ? ofRegistries : [],
+    packages: systems.flatMap(({ system: os, repositories, keys, isoSums }) => {
+      const names = packagesFor(packages, os);
+      const sources = repositories.length > 0 ? repositories.map(repositoryOf) : (knownSystems[os]?.repositories ?? []);
+      if (names.length === 0) return [];
+      if (sources.length === 0) throw new ProblemError(problem('build.no-repository', { system: os }));
+      return contents.archs.map((arch) => ({ os, arch, names, repositories: sources, keys, isoSums }));
+    }),
+    mirrors: readMirrors([...mirrors, ...standingMirrors]),
+    logins: logins !== undefined && 'file' in logins ? await readCredentials(logins.file) : new Map(logins),
+    cache: cache ?? downloadsFolder(env),
+    parallel: parallel ?? downloadsAtOnce,
+    split,
+    key: key === undefined ? undefined : await readPrivateKey(key),
+    created: createdAt(env),
+  };
+}
+
+function repositoryOf(text: string): NonNullable<ReturnType<typeof readRepository>> {
+  const repository = readRepository(text);
+  if (!repository) throw new ProblemError(problem('build.repository-unclear', { text }));
+  return repository;
+}

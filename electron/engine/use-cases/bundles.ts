@@ -1,0 +1,75 @@
+import { digestsIn } from '../../../shared/bundle/blobs.ts';
+import type { Problem } from '../../../shared/problems/problem.ts';
+import { type Bundle, openBundle, type VerifyProgress } from '../bundle/bundle.ts';
+import { readPrivateKey } from '../bundle/signature/keys.ts';
+import { signBundle } from '../bundle/signature/sign-bundle.ts';
+import { signatureFindings, trustedKeys, trustedKeysFile, trustKeysOf } from '../bundle/signature/trust.ts';
+import { verifyWhole } from '../bundle/verify-contents.ts';
+
+// these engine functions are whole use cases already
+export { makeKeys } from '../bundle/signature/keys.ts';
+export { copyBundle } from '../bundle/write/copy.ts';
+
+/** Receives bytes done and bytes in all. */
+export type ProgressListener = (progress: VerifyProgress) => void;
+
+export type BundleInfo = Pick<Bundle, 'path' | 'manifest' | 'digest' | 'signers'>;
+
+/** Opens a bundle for the duration of some work. @throws {ProblemError} `bundle.*` */
+export async function withBundle<T>(path: string, signal: AbortSignal, work: (bundle: Bundle) => T | Promise<T>): Promise<T> {
+  const bundle = await openBundle(path, signal);
+  try {
+    return await work(bundle);
+  } finally {
+    await bundle.close();
+  }
+}
+
+const infoOf = ({ path, manifest, digest, signers }: Bundle): BundleInfo => ({ path, manifest, digest, signers });
+
+/** Reads a bundle's manifest and signatures, but none of its blobs. @throws {ProblemError} `bundle.*` */
+export const inspectBundle = (path: string, signal: AbortSignal): Promise<BundleInfo> => withBundle(path, signal, infoOf);
+
+export interface VerifiedBundle extends BundleInfo {
+  readonly blobs: number;
+  readonly bytes: number;
+  /** Whether programs were decompressed and compared with the manifest. */
+  readonly programs: boolean;
+}
+
+/**
+ * Verifies every blob of a bundle. Whether its signer is trusted is another question: `signatureProblems`.
+ * @param options `programs` decompresses programs even if a trusted key signed them
+ * @throws {ProblemError} `bundle.*`
+ */
+export const verifyBundle = (
+  path: string,
+  options: { readonly programs?: boolean; readonly onProgress: ProgressListener },
+  signal: AbortSignal,
+): Promise<VerifiedBundle> =>
+  withBundle(path, signal, async (bundle) => {
+    const { programs } = await verifyWhole(bundle, { ...options, signal });
+    const sizes = digestsIn(bundle.manifest).map((digest) => bundle.size(digest));
+    return { ...infoOf(bundle), blobs: sizes.length, bytes: sizes.reduce((sum, size) => sum + size, 0), programs };
+  });
+
+/** Empty if a trusted key signed the bundle. @param practice whether it is meant for a practice cluster */
+export const signatureProblems = async (bundle: BundleInfo, practice = false): Promise<Problem[]> =>
+  (await signatureFindings(bundle, practice)).map(({ problem }) => problem);
+
+/** The keys that signed a bundle, and whether the operator trusts each. */
+export async function signersOf({ signers }: BundleInfo): Promise<{ key: string; trusted: boolean }[]> {
+  const trusted = await trustedKeys();
+  return signers.map((key) => ({ key, trusted: trusted.includes(key) }));
+}
+
+/** Verifies a bundle and signs it in place. @throws {ProblemError} `bundle.*` */
+export async function addSignature(path: string, keyFile: string, signal: AbortSignal): Promise<BundleInfo> {
+  await signBundle(path, await readPrivateKey(keyFile), signal);
+  return inspectBundle(path, signal);
+}
+
+/** Trusts the public keys in a file. Returns the new ones, and the file that lists all trusted keys. */
+export async function trustKeyFile(path: string): Promise<{ readonly added: readonly string[]; readonly file: string }> {
+  return { added: await trustKeysOf(path), file: trustedKeysFile() };
+}

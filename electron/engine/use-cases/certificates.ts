@@ -1,0 +1,32 @@
+import type { InventoryEntry } from '../../../shared/certificates/inventory.ts';
+import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { inventoryOf } from '../certificates/inventory.ts';
+import { withFleet } from '../hosts/fleet.ts';
+import { keptCertificates } from '../material/cluster-material.ts';
+import { readRenewal } from '../operations/renew/renewal-record.ts';
+import type { ClusterAccess } from './session.ts';
+import type { Workspace } from './workspaces.ts';
+
+export interface CertificateList {
+  readonly certificates: readonly InventoryEntry[];
+  readonly unreachable: readonly Problem[];
+  /** When a renewal was begun that has not finished. */
+  readonly unfinished?: string;
+}
+
+/** The certificates in a workspace, by name. @throws {ProblemError} `certificates.none` before the first deployment */
+export async function issuedCertificates(workspace: Workspace): Promise<Readonly<Record<string, string>>> {
+  const issued = await keptCertificates(workspace);
+  if (Object.keys(issued).length === 0) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
+  return issued;
+}
+
+/** Every certificate in the workspace and on the hosts that answer. @throws {ProblemError} `certificates.none` */
+export async function listCertificates({ workspace, spec, reach }: ClusterAccess, signal: AbortSignal): Promise<CertificateList> {
+  const issued = await issuedCertificates(workspace);
+  return withFleet(spec, reach, signal, async (fleet) => {
+    const certificates = await inventoryOf(spec, issued, fleet, signal);
+    const renewal = await readRenewal(workspace.dir);
+    return { certificates, unreachable: fleet.unreachable, ...(renewal && { unfinished: renewal.begun }) };
+  });
+}

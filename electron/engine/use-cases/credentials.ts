@@ -1,0 +1,53 @@
+import type { Finding } from '../../../shared/checks/check.ts';
+import { pkiNames } from '../../../shared/model/pki-names.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import * as tokens from '../cluster/bootstrap-tokens.ts';
+import { userFindings, type UserKubeconfig, type UserRequest, writeUserKubeconfig } from '../cluster/user-kubeconfig.ts';
+import { type Fleet, withFleet } from '../hosts/fleet.ts';
+import { keptCertificates } from '../material/cluster-material.ts';
+import { describe } from '../pki/inspect.ts';
+import type { ClusterAccess } from './session.ts';
+import type { Cluster } from './workspaces.ts';
+
+export type BootstrapToken = tokens.BootstrapToken;
+
+/** Whether a text is the public part of a bootstrap token. */
+export const isTokenId = (text: string): boolean => tokens.tokenId.safeParse(text).success;
+
+/**
+ * Creates a bootstrap token, and returns the command with which a worker joins by hand. The token is stored nowhere.
+ * @throws {ProblemError} `kubeconfig.no-authority`, `token.failed`
+ */
+export async function createJoinCommand(access: ClusterAccess, minutes: number, signal: AbortSignal): Promise<string> {
+  const { workspace, spec } = access;
+  const authority = (await keptCertificates(workspace))[pkiNames.kubernetesAuthority.certificate];
+  if (authority === undefined) throw new ProblemError(problem('kubeconfig.no-authority', { workspace: workspace.dir }));
+  const token = await withMasters(access, signal, (fleet) => tokens.createToken(fleet, minutes, signal));
+  return tokens.joinCommand(spec, token, describe(authority).publicKeyPin);
+}
+
+/** The bootstrap tokens, without their secret parts. @throws {ProblemError} `token.failed` */
+export const listTokens = (access: ClusterAccess, signal: AbortSignal): Promise<BootstrapToken[]> =>
+  withMasters(access, signal, (fleet) => tokens.listTokens(fleet, signal));
+
+/** @throws {ProblemError} `token.unknown`, `token.failed` */
+export const deleteToken = (access: ClusterAccess, id: string, signal: AbortSignal): Promise<void> =>
+  withMasters(access, signal, (fleet) => tokens.deleteToken(fleet, id, signal));
+
+const withMasters = <T>({ spec, reach }: ClusterAccess, signal: AbortSignal, work: (fleet: Fleet) => Promise<T>): Promise<T> =>
+  withFleet(tokens.mastersOnly(spec), reach, signal, work);
+
+/**
+ * Creates a kubeconfig for a user. Contacts no host.
+ * @param open called after the request was checked, since it may ask for a passphrase
+ * @throws {ProblemError} `kubeconfig.*`, `vault.*`
+ */
+export async function createKubeconfig(
+  open: () => Promise<Cluster>,
+  request: UserRequest,
+  onWarnings: (warnings: readonly Finding[]) => void,
+): Promise<UserKubeconfig> {
+  onWarnings(userFindings(request));
+  const { workspace, spec } = await open();
+  return writeUserKubeconfig(workspace, spec, request, new Date());
+}

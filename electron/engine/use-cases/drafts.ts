@@ -1,0 +1,97 @@
+import { join } from 'node:path';
+import { draftOf } from '../../../shared/draft/draft-of.ts';
+import { type Draft, emptyDraft } from '../../../shared/draft/draft.ts';
+import { decodeFile } from '../../../shared/import/decode-file.ts';
+import { importText, importWorkbook, listTooLarge, refused } from '../../../shared/import/nodes.ts';
+import type { Imported } from '../../../shared/import/rows.ts';
+import { limits } from '../../../shared/model/limits.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { readWorkbook } from '../documents/read-workbook.ts';
+import { readWithin } from '../files/read-within.ts';
+import { latestDeployOrder } from '../journal/run-order.ts';
+import { whenIdle } from '../vault/idle.ts';
+import { specIn } from '../workspace/spec-text.ts';
+import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
+
+/**
+ * The draft of a cluster. A cluster that was created by the command line or handed over has none: its draft is derived from its
+ * spec, with the bundle and the acceptances of its latest deployment.
+ * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
+ */
+export async function currentDraft(workspace: Workspace): Promise<Draft> {
+  const typed = await workspace.readDraft();
+  if (typed !== undefined) return typed;
+  const spec = await soundSpec(workspace);
+  if (spec === undefined) return emptyDraft(workspace.cluster.name);
+  const order = await latestDeployOrder(workspace);
+  return { ...draftOf(spec), bundle: order?.bundle ?? '', accepted: [...(order?.accepted ?? [])] };
+}
+
+/** The stored spec; undefined if there is none or it is invalid, since it could not be shown in fields. */
+async function soundSpec(workspace: Workspace): Promise<ClusterSpec | undefined> {
+  try {
+    return specIn(await workspace.readSpec());
+  } catch (error) {
+    const isMissing = (code: string) => code === 'workspace.broken' || code.startsWith('spec.');
+    if (error instanceof ProblemError && error.problems.every(({ code }) => isMissing(code))) return undefined;
+    throw error;
+  }
+}
+
+/** Reads a file with hosts, in any format that the window imports. @throws {ProblemError} `import.*` */
+export async function readHostList(path: string, signal: AbortSignal): Promise<Imported> {
+  const content = await readWithin(path, limits.fileBytes, signal).catch((error: unknown) => {
+    signal.throwIfAborted();
+    const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);
+    throw new ProblemError(problem('import.unreadable', { at: path, reason }));
+  });
+  if ('size' in content) throw new ProblemError(listTooLarge(content.size));
+  const decoded = decodeFile(content);
+  if ('isWorkbook' in decoded) return importWorkbook(await readWorkbook(content, signal));
+  return 'refused' in decoded ? refused(decoded.refused) : importText(decoded.text);
+}
+
+/**
+ * Creates the workspace of a new draft: in `dir`, or in a directory below `home` that is named after the cluster. Practice
+ * clusters have no name of their own and get that of their directory, so that they can be distinguished.
+ */
+export function createDraftWorkspace(
+  draft: Draft,
+  { home, dir, practice }: { readonly home: string; readonly dir: string | undefined; readonly practice: boolean },
+): Promise<Workspace> {
+  const { name } = draft;
+  return createAtFirstFree(dir === undefined ? placesFor(home, name, practice) : [{ folder: dir, name }], draft, practice);
+}
+
+/** Where a workspace may be created, and the name of its cluster there. */
+interface Place {
+  readonly folder: string;
+  readonly name: string;
+}
+
+/** Uses the first of several directories that does not exist yet. */
+async function createAtFirstFree(places: Iterable<Place>, draft: Draft, practice: boolean): Promise<Workspace> {
+  let taken: unknown;
+  for (const { folder, name } of places) {
+    try {
+      return await createWorkspace(folder, name, { draft: { ...draft, name }, practice }, { idle: whenIdle });
+    } catch (error) {
+      if (!(error instanceof ProblemError) || error.problems[0].code !== 'workspace.exists') throw error;
+      taken = error;
+    }
+  }
+  throw taken;
+}
+
+/**
+ * Directories `name`, `name-2` and so on, and the cluster's name, with the same number if `numbered` is set. Characters that a
+ * file system may refuse are removed.
+ */
+function* placesFor(home: string, name: string, numbered: boolean): Generator<Place, undefined> {
+  const plain = name.replace(/[^\p{L}\p{N}._-]+/gu, '-').replace(/^[.-]+|[.-]+$/g, '') || 'cluster';
+  for (let n = 1; n < 1000; n++) {
+    const number = n === 1 ? '' : `-${n}`;
+    yield { folder: join(home, `${plain}${number}`), name: numbered ? `${name}${number}` : name };
+  }
+}

@@ -1,0 +1,60 @@
+import { join } from 'node:path';
+import type { Language } from '../../../shared/model/language.ts';
+import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { deliveryDocument } from '../documents/delivery.ts';
+import { readTemplate } from '../documents/own-template.ts';
+import { workbookOf } from '../documents/workbook.ts';
+import { writeClassic } from '../export/classic.ts';
+import { exportCluster, type ExportOrder } from '../export/export.ts';
+import { gatherReport } from '../export/report.ts';
+import { writeOut } from '../export/write-out.ts';
+import { writeDurably } from '../files/durable-file.ts';
+import { keepOwner } from '../workspace/kept-owner.ts';
+import { type Passphrase, passphraseText } from './vault.ts';
+import type { Cluster } from './workspaces.ts';
+
+export interface ExportedFile {
+  readonly path: string;
+  readonly size: number;
+}
+
+export interface ArchiveRequest extends Omit<ExportOrder, 'passphrase'> {
+  readonly passphrase: Passphrase | undefined;
+  /** Who is to renew the certificates. It is recorded, and named in the report. */
+  readonly owner?: string | undefined;
+}
+
+/** Writes everything that the operator takes away into one zip. Contacts no host. @throws {ProblemError} `export.*`, `vault.*` */
+export async function exportArchive(
+  { workspace, spec }: Cluster,
+  { owner, ...request }: ArchiveRequest,
+  signal: AbortSignal,
+): Promise<ExportedFile> {
+  const passphrase = request.passphrase === undefined ? undefined : await passphraseText(request.passphrase, signal);
+  if (owner !== undefined) await keepOwner(workspace.dir, owner);
+  return exportCluster(workspace, spec, { ...request, passphrase }, signal);
+}
+
+/** Writes the delivery report as a Word document, by default into the workspace's exports. */
+export async function exportDeliveryDocument(
+  { workspace, spec }: Cluster,
+  {
+    to,
+    template,
+    language,
+  }: { readonly to: string | undefined; readonly template: string | undefined; readonly language: Language },
+  signal: AbortSignal,
+): Promise<ExportedFile> {
+  const own = template === undefined ? undefined : await readTemplate(template, signal);
+  const document = deliveryDocument(await gatherReport(workspace, spec, signal), language, own);
+  const path = await writeOut(to, join(workspace.exports, `${spec.name}-delivery.docx`), document);
+  return { path, size: document.length };
+}
+
+/** Writes one table as an Excel workbook. */
+export async function exportSheet(sheet: Parameters<typeof workbookOf>[0][number], to: string): Promise<void> {
+  await writeDurably(to, await workbookOf([sheet]), 0o644);
+}
+
+/** Writes the procedure of 2018 for the nodes of a spec, and returns its directory. @throws {ProblemError} `export.unwritable` */
+export const exportClassic = (spec: ClusterSpec, to: string): Promise<string> => writeClassic(spec, to, new Date());

@@ -1,0 +1,41 @@
+import { parseSpec } from '../../../shared/spec/parse.ts';
+import { resolveNode } from '../../../shared/spec/resolve.ts';
+import * as knownHosts from '../transport/exchange-host-keys.ts';
+import { forgetHostKey } from '../transport/host-keys.ts';
+import type { Workspace } from './workspaces.ts';
+
+interface Endpoint {
+  readonly address: string;
+  readonly port: number | string;
+}
+
+const knownAs = ({ address, port }: Endpoint): string => `[${address}]:${port}`;
+
+/** The trusted host keys. Hashed names are resolved if they belong to nodes or bastions of the spec. */
+export async function listHostKeys(workspace: Workspace): ReturnType<typeof knownHosts.listHostKeys> {
+  return knownHosts.listHostKeys(workspace.knownHosts, [...new Set((await endpointsOf(workspace)).map(knownAs))]);
+}
+
+/** Trusts the keys in an OpenSSH known_hosts file. A key that is known already is never replaced. */
+export const importHostKeys = (workspace: Workspace, from: string): Promise<knownHosts.Imported> =>
+  knownHosts.importHostKeys(workspace.knownHosts, from);
+
+/** The trusted keys, as lines of an OpenSSH known_hosts file. */
+export const hostKeyLines = (workspace: Workspace): Promise<readonly string[]> => knownHosts.exportHostKeys(workspace.knownHosts);
+
+/** Adds the trusted keys to an OpenSSH known_hosts file, and returns how many it lacked. */
+export const exportHostKeys = (workspace: Workspace, to: string): Promise<number> =>
+  knownHosts.exportHostKeysTo(workspace.knownHosts, to);
+
+/** Makes the next connection to a host a first contact. False if no key of it was known. */
+export const removeHostKey = (workspace: Workspace, host: Endpoint): Promise<boolean> =>
+  forgetHostKey(workspace.knownHosts, knownAs(host));
+
+/** Empty without a valid spec. */
+async function endpointsOf(workspace: Workspace): Promise<Endpoint[]> {
+  const parsed = parseSpec(await workspace.readSpec().catch(() => ''), 'stored');
+  if (!('spec' in parsed)) return [];
+  const { spec } = parsed;
+  const nodes = spec.nodes.map((node) => resolveNode(spec, node));
+  return [...nodes, ...nodes.flatMap(({ access: { bastion } }) => [bastion ?? [], bastion?.via ?? []].flat())];
+}

@@ -1,0 +1,46 @@
+import type { ImagePart } from '../../../shared/model/bundle.ts';
+import { throwAll } from '../../../shared/problems/problem.ts';
+import { signatureFindings } from '../bundle/signature/trust.ts';
+import { externalRegistry } from '../registry/login.ts';
+import { type Pushed, pushImages } from '../registry/push.ts';
+import type { ExternalRegistry } from '../registry/talk.ts';
+import { connectTcp } from '../transport/tcp.ts';
+import { type ProgressListener, withBundle } from './bundles.ts';
+import type { ClusterAccess } from './session.ts';
+
+export interface PushRequest {
+  /** The path of the bundle. */
+  readonly bundle: string;
+  readonly allowUnsigned: boolean;
+  /** Chooses among the bundle's images. */
+  readonly select: (images: readonly ImagePart[]) => readonly ImagePart[];
+  readonly onProgress: ProgressListener;
+}
+
+const connectTimeoutMs = 15_000;
+
+/**
+ * Pushes images of a bundle to the spec's external registry; undefined if the spec has none.
+ * @throws {ProblemError} `bundle.*`, `secrets.missing`, `check.registry`
+ */
+export async function pushBundleImages(
+  { spec, reach, conceal }: ClusterAccess,
+  { bundle: path, allowUnsigned, select, onProgress }: PushRequest,
+  signal: AbortSignal,
+): Promise<{ readonly registry: ExternalRegistry; readonly pushed: Pushed } | undefined> {
+  const external = await externalRegistry(spec, { secrets: reach.secrets, conceal });
+  if (external === undefined) return undefined;
+  const { registry, password } = external;
+  return withBundle(path, signal, async (bundle) => {
+    // others will run what is pushed
+    if (!allowUnsigned) throwAll((await signatureFindings(bundle, false)).map((finding) => finding.problem));
+    const pushed = await pushImages(bundle, select(bundle.manifest.parts.filter((part) => part.kind === 'image')), {
+      registry,
+      login: registry.login && password !== undefined ? { user: registry.login.user, password } : undefined,
+      dial: (to, abort) => connectTcp({ name: to.address, ...to }, connectTimeoutMs, abort),
+      signal,
+      onProgress,
+    });
+    return { registry, pushed };
+  });
+}

@@ -1,0 +1,85 @@
+import type { SeenHost } from '../../../shared/contract/hosts.ts';
+import { diagnose, remedyOf } from '../../../shared/doctor/doctor.ts';
+import { inventoryOf, inventoryText } from '../../../shared/doctor/inventory.ts';
+import { documentOf } from '../../../shared/draft/document.ts';
+import type { Inventory } from '../../../shared/model/inventory.ts';
+import type { Problem } from '../../../shared/problems/problem.ts';
+import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { hostsOf } from '../../../shared/spec/hosts.ts';
+import { parseSpec } from '../../../shared/spec/parse.ts';
+import { commandLine } from '../../../shared/text/shell-words.ts';
+import { writeDurably } from '../files/durable-file.ts';
+import { openFleet } from '../hosts/fleet.ts';
+import type { Reaching } from '../hosts/reach.ts';
+import { type HostSurveyed, survey, surveyEach } from '../survey/survey.ts';
+import { keepSeenHosts } from '../workspace/seen-hosts.ts';
+import { inspectBundle } from './bundles.ts';
+import { currentDraft } from './drafts.ts';
+import type { ClusterAccess } from './session.ts';
+import type { Workspace } from './workspaces.ts';
+
+export { readInventory } from '../bundle/inventory-file.ts';
+
+/**
+ * Collects what a bundle has to know about the hosts, and writes it to the file `to` if there is one. Changes nothing on them.
+ * @throws {ProblemError} `ssh.*` and `root.*`, for every host that was not reached
+ */
+export async function probeHosts(
+  { spec, reach }: ClusterAccess,
+  to: string | undefined,
+  signal: AbortSignal,
+): Promise<Inventory> {
+  const fleet = await openFleet(spec, reach, signal);
+  try {
+    const inventory = inventoryOf(spec, await survey(spec, fleet, signal));
+    if (to !== undefined) await writeDurably(to, inventoryText(inventory), 0o644);
+    return inventory;
+  } finally {
+    await fleet.close();
+  }
+}
+
+/** What a bundle lacks to install a spec on these hosts, and the command that builds a complete one. */
+export async function diagnoseBundle(
+  path: string,
+  { spec, inventory }: { readonly spec: ClusterSpec; readonly inventory: Inventory },
+  signal: AbortSignal,
+): Promise<{ readonly problems: readonly Problem[]; readonly remedy: string }> {
+  const { manifest } = await inspectBundle(path, signal);
+  return { problems: diagnose(manifest, spec, inventory.hosts), remedy: commandLine(remedyOf(manifest, inventory, spec)) };
+}
+
+export interface SurveyRequest {
+  /** The text of a spec, of which only the hosts must be complete; empty for the saved draft. */
+  readonly spec: string;
+  /** The names of the hosts; undefined for all. */
+  readonly hosts: readonly string[] | undefined;
+}
+
+/** Probes each host as soon as it is connected. A host that fails does not stop the others. @throws {ProblemError} `spec.*` */
+export async function surveyHosts(
+  access: Reaching & { readonly workspace: Workspace },
+  { spec, hosts }: SurveyRequest,
+  listener: (event: HostSurveyed) => void,
+  signal: AbortSignal,
+): Promise<void> {
+  const { workspace } = access;
+  // JSON is valid YAML
+  const all = hostsOf(spec === '' ? JSON.stringify(documentOf(await currentDraft(workspace)).document) : spec);
+  const nodes = all.nodes.filter(({ name }) => hosts?.includes(name) ?? true);
+  const addresses = new Map(nodes.map(({ name, address }) => [name, address]));
+  const seen: SeenHost[] = [];
+  const record = (event: HostSurveyed) => {
+    if (event.type === 'facts') seen.push({ host: event.host, address: addresses.get(event.host) ?? '', facts: event.facts });
+    listener(event);
+  };
+  const parsed = parseSpec(spec);
+  const whole = 'spec' in parsed && nodes.length === all.nodes.length ? parsed.spec : undefined;
+  try {
+    await surveyEach({ ...all, nodes }, access, record, signal, whole);
+  } finally {
+    // for a survey without a cluster, the facts are the only result
+    if (seen.length > 0 && (await workspace.readDraft())?.purpose === 'survey')
+      await keepSeenHosts(workspace.dir, seen, new Set(all.nodes.map(({ name }) => name)));
+  }
+}

@@ -1,0 +1,36 @@
+import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { type Reach, withFleet } from '../hosts/fleet.ts';
+import { openReach } from '../hosts/reach.ts';
+import { type SupportOrder, type SupportPackage, writeSupportPackage } from '../support/support-package.ts';
+import { specIn } from '../workspace/spec-text.ts';
+import { prepareOperator, type SessionOptions } from './session.ts';
+import { clusterAt, type Workspace, workspaceAt } from './workspaces.ts';
+
+/** Help may be needed before the first deployment, when a workspace has no spec yet. */
+export interface SupportTarget {
+  readonly workspace: Workspace;
+  readonly spec: ClusterSpec | undefined;
+  readonly reach: Reach;
+}
+
+/** The spec in a text; undefined if the text cannot be read. @throws {ProblemError} `spec.*` */
+export const optionalSpec = (text: Promise<string>): Promise<ClusterSpec | undefined> => text.then(specIn, () => undefined);
+
+/** Like `openSession`, but accepts a workspace without a spec. */
+export async function openSupportTarget(options: SessionOptions, signal: AbortSignal): Promise<SupportTarget> {
+  const { location } = options;
+  const workspace = await workspaceAt(location);
+  const spec = location.file === undefined ? await optionalSpec(workspace.readSpec()) : (await clusterAt(location, false)).spec;
+  const { reach } = await openReach(workspace, await prepareOperator(workspace, options, signal), signal);
+  return { workspace, spec, reach };
+}
+
+/** Writes a support bundle from the workspace and the hosts that answer. @throws {ProblemError} `vault.locked`, `export.unwritable` */
+export function createSupportBundle(
+  { workspace, spec, reach }: SupportTarget,
+  request: SupportOrder,
+  signal: AbortSignal,
+): Promise<SupportPackage> {
+  if (spec === undefined) return writeSupportPackage(workspace, undefined, undefined, request, signal);
+  return withFleet(spec, reach, signal, (fleet) => writeSupportPackage(workspace, spec, fleet, request, signal));
+}
