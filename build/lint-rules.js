@@ -7,23 +7,29 @@ const forbid = (selector, message) => ({
   create: (context) => ({ [selector]: (node) => context.report({ node, message }) }),
 });
 
-/** A folder imports only from those before it in build/rooms.js, types included. */
-const importOrder = {
+/** A rule over relative imports, types included. `faultOf` gets both paths from the top of the repository. */
+const importRule = (faultOf) => ({
   create(context) {
     const fromTop = (path) => relative(context.cwd, path).replaceAll(sep, '/');
     const check = ({ source }) => {
       if (typeof source?.value !== 'string' || !source.value.startsWith('.')) return;
-      const message = misplaced(fromTop(context.filename), fromTop(resolve(dirname(context.filename), source.value)));
+      const message = faultOf(fromTop(context.filename), fromTop(resolve(dirname(context.filename), source.value)));
       if (message) context.report({ node: source, message });
     };
     return { ImportDeclaration: check, ExportNamedDeclaration: check, ExportAllDeclaration: check, ImportExpression: check };
   },
-};
+});
+
+const pastUseCases = (_, imported) =>
+  /^electron\/engine\/(?!use-cases\/)/.test(imported)
+    ? 'The command line reaches the engine only through electron/engine/use-cases.'
+    : undefined;
 
 export default {
   meta: { name: 'barque' },
   rules: {
-    'import-order': importOrder,
+    'import-order': importRule(misplaced),
+    'use-cases-only': importRule(pastUseCases),
     'no-current-date': forbid("NewExpression[callee.name='Date'][arguments.length=0]", 'shared/ has no clock.'),
     'no-unwaited-page-query': forbid(
       "CallExpression[callee.name='expect'] > AwaitExpression > CallExpression[callee.property.name=/^(all(InnerTexts|TextContents)|all|count|is(Visible|Hidden))$/]",

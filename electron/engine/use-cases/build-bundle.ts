@@ -4,7 +4,7 @@ import type { PackageOrder } from '../../../shared/contract/making.ts';
 import type { KnownHost } from '../../../shared/needs/requirements.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { systems as knownSystems } from '../../../shared/systems/all.ts';
-import { readRepository } from '../../../shared/systems/repository.ts';
+import { readRepository, type RepositorySource } from '../../../shared/systems/repository.ts';
 import { createdAt, downloadsAtOnce, downloadsFolder } from '../bundle/build/build-defaults.ts';
 import type { BuildOrder } from '../bundle/build/build.ts';
 import { validateOrder } from '../bundle/build/validate-order.ts';
@@ -53,7 +53,7 @@ export async function prepareBuild(request: BuildRequest, env: NodeJS.ProcessEnv
   };
 }
 
-function repositoryOf(text: string): NonNullable<ReturnType<typeof readRepository>> {
+function repositoryOf(text: string): RepositorySource {
   const repository = readRepository(text);
   if (!repository) throw new ProblemError(problem('build.repository-unclear', { text }));
   return repository;

@@ -58,7 +58,7 @@ test.each([
     archs: ['amd64'],
     out: dir,
   });
-  await expect(buildOrderOf(order, new Map())).rejects.toMatchObject(refusal);
+  await expect(prepareBuild({ ...order, logins: undefined })).rejects.toMatchObject(refusal);
 });
 
 test('the kernels of an inventory count too', async () => {
