@@ -62,6 +62,21 @@ describe('networks', () => {
     expect(toNumber('255.255.255.255')).toBe(2 ** 32 - 1);
   });
 
+  test.each(['010.0.0.1', '0x0a.0.0.1', '10.1', '167772161', '10.0.0.256', 'node', ''])(
+    '"%s" is no address, and in no network',
+    (text) => {
+      expect(toNumber(text)).toBeNaN();
+      expect(contains('0.0.0.0/0', text)).toBe(false);
+    },
+  );
+
+  test.each(['10.0.0.0/', '10.0.0.0/33', '10/8', '10.0.0.1-'])(
+    'the unfinished or wrong network "%s" overlaps nothing',
+    (text) => {
+      expect(overlaps(text, '0.0.0.0/0')).toBe(false);
+    },
+  );
+
   test('neighbours share no address', () => {
     expect(overlaps('10.244.0.0/16', '10.245.0.0/16')).toBe(false);
     expect(overlaps('10.0.0.0/25', '10.0.0.128/25')).toBe(false);

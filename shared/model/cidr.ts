@@ -1,16 +1,23 @@
-/** The first and the last address of a network in CIDR form, or of a range such as `10.0.0.200-10.0.0.220`. */
+import ipaddr from 'ipaddr.js';
+
+// ipaddr.js also parses octal, hexadecimal and short forms such as 010.0.0.1 and 10.1. Here they are no addresses.
+
+/** The first and the last address of a network in CIDR form, or of a range such as `10.0.0.200-10.0.0.220`; NaN for other text. */
 function range(cidr: string): readonly [number, number] {
   const [from = '', to] = cidr.split('-');
   if (to !== undefined) return [toNumber(from), toNumber(to)];
-  const [address = '', prefix] = cidr.split('/');
-  const size = 2 ** (32 - Number(prefix));
-  const inside = toNumber(address);
-  const first = inside - (inside % size);
+  if (!ipaddr.IPv4.isValidCIDRFourPartDecimal(cidr)) return [NaN, NaN];
+  const [address, prefix] = ipaddr.IPv4.parseCIDR(cidr);
+  const size = 2 ** (32 - prefix);
+  const first = Math.floor(numberOf(address) / size) * size;
   return [first, first + size - 1];
 }
 
-/** An IPv4 address in dotted form, as a number, for comparing. */
-export const toNumber = (address: string): number => address.split('.').reduce((n, octet) => n * 256 + Number(octet), 0);
+const numberOf = ({ octets }: ipaddr.IPv4): number => octets.reduce((n, octet) => n * 256 + octet, 0);
+
+/** An IPv4 address in dotted form, as a number, for comparing; NaN for other text. */
+export const toNumber = (address: string): number =>
+  ipaddr.IPv4.isValidFourPartDecimal(address) ? numberOf(ipaddr.IPv4.parse(address)) : NaN;
 
 /** The address of such a number. */
 export const toAddress = (n: number): string => [24, 16, 8, 0].map((bits) => Math.floor(n / 2 ** bits) % 256).join('.');
@@ -32,7 +39,11 @@ export function overlaps(a: string, b: string): boolean {
 }
 
 /** Whether an address lies in a network in CIDR form. */
-export const contains = (cidr: string, address: string): boolean => overlaps(cidr, `${address}/32`);
+export function contains(cidr: string, address: string): boolean {
+  const [first, last] = range(cidr);
+  const n = toNumber(address);
+  return first <= n && n <= last;
+}
 
 /** The fewest networks that have exactly these addresses: `10.0.0.12/31` for 10.0.0.12 and 10.0.0.13. */
 export function networksOf(addresses: readonly string[]): string[] {
