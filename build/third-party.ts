@@ -39,10 +39,20 @@ async function thirdPartyOf(sources: readonly string[]): Promise<ThirdParty[]> {
     [...folders].map(async (folder) => {
       const files = (await readdir(folder)).filter((name) => /^(licen[cs]e|copying|notice)/i.test(name)).sort();
       const texts = await Promise.all(files.map((name) => readFile(join(folder, name), 'utf8')));
-      return { ...manifest.parse(JSON.parse(await readFile(join(folder, 'package.json'), 'utf8'))), texts };
+      const own = sources.filter((path) => path.startsWith(`${folder}/`));
+      return {
+        ...manifest.parse(JSON.parse(await readFile(join(folder, 'package.json'), 'utf8'))),
+        texts: texts.length > 0 ? texts : await legalComments(own),
+      };
     }),
   );
   return found.sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : a.version < b.version ? -1 : 1));
+}
+
+/** The `/*!` comments of source files: a package without a licence file has its copyright notices there. */
+async function legalComments(paths: readonly string[]): Promise<string[]> {
+  const sources = await Promise.all(paths.map((path) => readFile(path, 'utf8')));
+  return [...new Set(sources.flatMap((source) => source.match(/^\/\*![^]*?\*\//gm) ?? []))];
 }
 
 /** The licences as one text. */

@@ -1,3 +1,4 @@
+import { structuredPatch } from 'diff';
 import { read } from '../node/verbs.ts';
 import { printable } from '../../runtime/printable.ts';
 import type { ResourceContext } from './context.ts';
@@ -15,21 +16,28 @@ export async function textAt(path: string, { node, signal }: ResourceContext): P
   return printable(content?.toString('utf8') ?? '').replace(login, '$1********');
 }
 
-/** The lines from the first difference to the last, with a few around them; undefined if there is none. */
+/** The search for the shortest diff takes quadratic time, and a host's file can hold anything. The timeout is in ms. */
+const searchLimits = { maxEditLength: 2000, timeout: 1000 };
+
+/**
+ * The changed lines with a few around them, in hunks that name their first changed line; undefined if there is none. Texts that
+ * differ too much for the search are shown as replaced completely.
+ */
 export function lineDiff(before: string, after: string): string | undefined {
-  const old = before === '' ? [] : before.replace(/\n$/, '').split('\n');
-  const now = after === '' ? [] : after.replace(/\n$/, '').split('\n');
-  let head = 0;
-  while (head < Math.min(old.length, now.length) && old[head] === now[head]) head++;
-  let tail = 0;
-  while (tail < Math.min(old.length, now.length) - head && old.at(-1 - tail) === now.at(-1 - tail)) tail++;
-  if (head === old.length && head === now.length) return undefined;
-  const prefixed = (sign: string, lines: readonly string[]) => lines.map((line) => `${sign}${line}`);
-  return [
-    `@@ line ${head + 1} @@`,
-    ...prefixed(' ', old.slice(Math.max(0, head - CONTEXT), head)),
-    ...prefixed('-', old.slice(head, old.length - tail)),
-    ...prefixed('+', now.slice(head, now.length - tail)),
-    ...prefixed(' ', old.slice(old.length - tail, old.length - tail + CONTEXT)),
-  ].join('\n');
+  const [old, now] = [terminated(before), terminated(after)];
+  if (old === now) return undefined;
+  const patch = structuredPatch('', '', old, now, undefined, undefined, { context: CONTEXT, ...searchLimits });
+  const hunks = patch?.hunks ?? [{ newStart: 1, lines: [...prefixed('-', old), ...prefixed('+', now)] }];
+  return hunks
+    .flatMap(({ newStart, lines }) => [`@@ line ${newStart + lines.findIndex((line) => !line.startsWith(' '))} @@`, ...lines])
+    .join('\n');
 }
+
+/** A missing line break at the end is no difference. */
+const terminated = (text: string): string => (text === '' || text.endsWith('\n') ? text : `${text}\n`);
+
+const prefixed = (sign: string, text: string): string[] =>
+  text
+    .split('\n')
+    .slice(0, -1)
+    .map((line) => `${sign}${line}`);

@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers';
-import { unxz } from '../../../../shared/bundle/packages/xz.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { untar } from './untar.ts';
+import { unxz } from './xz.ts';
 
 // Facts: deb(5), ar(5)
 
@@ -40,7 +40,7 @@ function memberOf(archive: Buffer, wanted: string): Buffer | undefined {
 
 async function* decompressed(data: Buffer, where: string): AsyncGenerator<Buffer, undefined> {
   try {
-    yield await Promise.resolve(Buffer.from(unxz(data, largest)));
+    yield await unxz(data, largest);
   } catch (error) {
     throw error instanceof SyntaxError ? malformed(where, error.message) : error;
   }

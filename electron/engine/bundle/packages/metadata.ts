@@ -12,11 +12,11 @@ import {
 } from '../../../../shared/bundle/packages/debian.ts';
 import type { RepositoryPackage } from '../../../../shared/bundle/packages/resolve.ts';
 import { primaryOf, rpmPackageReader } from '../../../../shared/bundle/packages/rpm.ts';
-import { unxz } from '../../../../shared/bundle/packages/xz.ts';
 import type { Arch } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { endOfSupport } from '../../../../shared/systems/debian.ts';
 import { gunzipped } from '../build/gzip.ts';
+import { unxz } from '../build/xz.ts';
 import type { Cache, OnBytes } from '../fetch/cache.ts';
 import { shown } from '../fetch/client.ts';
 import type { Origin } from './origin.ts';
@@ -153,7 +153,7 @@ function parsed<T>(parse: () => T, where: string): T {
 /** A document, decompressed according to its file name. @throws {ProblemError} `build.malformed` */
 async function* decompressed(path: string, content: AsyncIterable<Buffer>, where: string, limit: number): AsyncIterable<Buffer> {
   if (path.endsWith('.xz')) {
-    yield unxzed(await buffer(decompressed('', content, where, largest)), where);
+    yield await unxzed(await buffer(decompressed('', content, where, largest)), where);
     return;
   }
   const source = path.endsWith('.gz') ? gunzipped(content, where) : path.endsWith('.zst') ? unzstd(content, where) : content;
@@ -165,9 +165,9 @@ async function* decompressed(path: string, content: AsyncIterable<Buffer>, where
   }
 }
 
-function unxzed(content: Buffer, where: string): Buffer {
+async function unxzed(content: Buffer, where: string): Promise<Buffer> {
   try {
-    return Buffer.from(unxz(content, largest));
+    return await unxz(content, largest);
   } catch (error) {
     throw malformed(where, error instanceof SyntaxError ? error.message : 'not xz, or damaged');
   }

@@ -31,35 +31,73 @@ const file = bytesOf(compressed);
 const asText = (bytes: Uint8Array) => String.fromCharCode(...bytes);
 
 describe('an .xz file', () => {
-  it('is decompressed', () => {
-    expect(asText(unxz(file, 1 << 20))).toBe(text);
+  it('is decompressed', async () => {
+    expect(asText(await unxz(file, 1 << 20))).toBe(text);
   });
 
-  it('that is empty or incompressible is decompressed too', () => {
+  it('that is empty or incompressible is decompressed too', async () => {
     // `printf '' | xz`, `printf a | xz`
-    expect(unxz(bytesOf('fd377a585a000004e6d6b446000000001cdf44211fb6f37d010000000004595a'), 10)).toHaveLength(0);
+    expect(await unxz(bytesOf('fd377a585a000004e6d6b446000000001cdf44211fb6f37d010000000004595a'), 10)).toHaveLength(0);
     const one = bytesOf(
+      'fd377a585a000004e6d6b4460200210116000000742fe5a30100006100000000052b652e7784023300011901a52c81cc1fb6f37d010000000004595a',
+    );
+    expect(asText(await unxz(one, 10))).toBe('a');
+  });
+
+  it('is decompressed with the checksums of createrepo and the largest preset', async () => {
+    // `printf a | xz -9 -C crc32`
+    expect(
+      asText(
+        await unxz(
+          bytesOf(
+            'fd377a585a0000016922de36020021011c00000010cf58cc010000610000000043beb7e800011501a96334609042990d010000000001595a',
+          ),
+          10,
+        ),
+      ),
+    ).toBe('a');
+  });
+
+  it('with wrong checksums is refused', async () => {
+    const wrong = bytesOf(
       'fd377a585a000004e6d6b44604c00101210116000000000000000000a4486bec0100006100000000c700c92464c41ce100011901de925e7c1fb6f37d010000000004595a',
     );
-    expect(asText(unxz(one, 10))).toBe('a');
+    await expect(unxz(wrong, 10)).rejects.toThrow('damaged');
   });
 
-  it('is refused if its content is larger than the limit', () => {
-    expect(() => unxz(file, text.length - 1)).toThrow('more than');
-    expect(unxz(file, text.length)).toHaveLength(text.length);
+  it('with SHA-256 checksums is refused with that reason', async () => {
+    // `printf a | xz -C sha256`
+    await expect(
+      unxz(
+        bytesOf(
+          'fd377a585a00000ae1fb0ca10200210116000000742fe5a30100006100000000ca978112ca1bbdcafac231b39a23dc4da786eff8147c4e72b9807785afee48bb000131010f82dc91189b4b9a01000000000a595a',
+        ),
+        10,
+      ),
+    ).rejects.toThrow('SHA-256');
   });
 
-  it('that is truncated anywhere is refused', () => {
-    for (let length = 0; length < file.length - 40; length++)
-      expect(() => unxz(file.subarray(0, length), 1 << 20)).toThrow(SyntaxError);
+  it('is decompressed while others are refused', async () => {
+    const results = await Promise.allSettled([unxz(file, 1), unxz(file.subarray(0, 99), 1 << 20), unxz(file, 1 << 20)]);
+    expect(results.map((one) => one.status === 'fulfilled' && asText(one.value))).toEqual([false, false, text]);
   });
 
-  it('that is damaged is refused or gives something within the limit', () => {
-    fc.assert(
-      fc.property(fc.nat(file.length - 1), fc.integer({ min: 1, max: 255 }), (at, mask) => {
+  it('is refused if its content is larger than the limit', async () => {
+    await expect(unxz(file, text.length - 1)).rejects.toThrow('more than');
+    expect(await unxz(file, text.length)).toHaveLength(text.length);
+  });
+
+  it('that is truncated anywhere is refused', async () => {
+    for (let length = 0; length < file.length; length++)
+      await expect(unxz(file.subarray(0, length), 1 << 20)).rejects.toThrow(SyntaxError);
+  });
+
+  it('that is damaged is refused or gives something within the limit', async () => {
+    await fc.assert(
+      fc.asyncProperty(fc.nat(file.length - 1), fc.integer({ min: 1, max: 255 }), async (at, mask) => {
         const damaged = Uint8Array.from(file, (byte, i) => (i === at ? byte ^ mask : byte));
         try {
-          expect(unxz(damaged, 1 << 16).length).toBeLessThanOrEqual(1 << 16);
+          expect((await unxz(damaged, 1 << 16)).length).toBeLessThanOrEqual(1 << 16);
         } catch (error) {
           expect(error).toBeInstanceOf(SyntaxError);
         }
