@@ -44,8 +44,8 @@ active() {
 # DIRECTORY PATH: the unit's process. Its end, whatever it is, ends the waiting on the fifo `ended`.
 supervise() {
   cd "$1" && IFS= read -r line <argv || exit
-  PATH=$2 HOME=/root
-  export PATH HOME
+  PATH=$2 HOME=/root KUBECACHEDIR=$1/cache # kubectl and Helm would leave their cache in /root
+  export PATH HOME KUBECACHEDIR
   set --
   for encoded in $line; do
     decode "$encoded"

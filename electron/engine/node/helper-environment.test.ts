@@ -7,7 +7,7 @@ import { parseFacts } from '../../../shared/facts/parse.ts';
 import { splitSections } from '../../../shared/facts/sections.ts';
 import { helperText } from './helper-text.ts';
 
-describe.skipIf(process.platform !== 'linux')('the helper on a host with a proxy', () => {
+describe.skipIf(process.platform !== 'linux')("the environment of the helper's commands", () => {
   const directory = mkdtempSync(join(tmpdir(), 'barque-proxy-'));
   afterAll(() => rmSync(directory, { recursive: true }));
   const helper = join(directory, 'helper');
@@ -33,7 +33,7 @@ describe.skipIf(process.platform !== 'linux')('the helper on a host with a proxy
     return Buffer.from(lines.join(''), 'base64').toString('utf8');
   };
 
-  it('reports it without the credentials', () => {
+  it('reports a proxy without the credentials', () => {
     const answer = answerTo('facts MARK');
     expect(answer).not.toContain('s3cret');
     const query = { programs: [], paths: [], addresses: [] };
@@ -45,12 +45,18 @@ describe.skipIf(process.platform !== 'linux')('the helper on a host with a proxy
     );
   });
 
-  it('keeps it from short commands and from supervised ones', () => {
+  it('keeps a proxy from short commands and from supervised ones', () => {
     writeFileSync(join(directory, 'argv'), 'env\n');
     run('', 'supervise', directory, PATH);
     for (const environment of [answerTo('run 10 env'), answerTo(`read ${directory}/output 65536`)]) {
       expect(environment).toContain('PATH=');
       expect(environment).not.toMatch(/_proxy=/i);
     }
+  });
+
+  it("keeps kubectl's cache out of root's home", () => {
+    writeFileSync(join(directory, 'argv'), 'printenv KUBECACHEDIR\n');
+    run('', 'supervise', directory, PATH);
+    expect(answerTo(`read ${directory}/output 65536`)).toBe(`${directory}/cache\n`);
   });
 });
