@@ -20,12 +20,14 @@ export interface SpecOptions {
 
 type Spec = z.input<typeof clusterSpec>;
 
+export const containerdInContainer = { plugins: { 'io.containerd.cri.v1.runtime': { restrict_oom_score_adj: true } } };
+
 /** The settings that system containers force; README.md explains each. None of them switches a preflight check off. */
 function containerSettings(kubernetes: string, cgroups: 1 | 2): NonNullable<Spec['merge']> {
   // what Barque advises every user whose hosts have cgroup v1
   const kubelet = cgroups === 1 && releaseOf(kubernetes)?.cgroup === 'v2' && { kubelet: { failCgroupV1: false } };
   return {
-    containerd: { plugins: { 'io.containerd.cri.v1.runtime': { restrict_oom_score_adj: true } } },
+    containerd: containerdInContainer,
     kubeadm: { ...kubelet, kubeProxy: { conntrack: { maxPerCore: 0 } } },
   };
 }

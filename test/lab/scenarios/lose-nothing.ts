@@ -3,7 +3,7 @@ import { cp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { listBackups } from '../../../electron/engine/backups/backups.ts';
 import { explain } from '../../../shared/problems/problem.ts';
-import { inLab, labSpec, off, onNode, password } from '../lab.ts';
+import { inLab, labSpec, off, onNode } from '../lab.ts';
 import { type Ended, lastWords, program, startBarque } from './barque.ts';
 import { prepare, succeeded } from './deploy.ts';
 import { etcdctl, etcdSays } from './etcd.ts';
@@ -98,7 +98,7 @@ export const loseNothing: Scenario = {
     const restore = ['restore', backup?.name ?? '', '--confirm', 'lab'];
     await check('SSH fails to two healthy masters: the restore is refused, and etcd is the same', async () => {
       const before = await etcdSays(lab, 'm1', 'external');
-      for (const master of ['m2', 'm3']) await on(master, 'echo ops:changed | chpasswd');
+      for (const master of ['m2', 'm3']) await on(master, 'chsh -s /bin/false ops');
       try {
         await refused(b.operate(restore).ended, 'restore.still-running', 'restore.still-running');
         assert.equal((await etcdSays(lab, 'm1', 'external')).cluster, before.cluster);
@@ -107,7 +107,7 @@ export const loseNothing: Scenario = {
         await refused(b.operate(restore).ended, 'restore.still-running', 'restore.still-running');
       } finally {
         await on('m1', 'systemctl start barque-etcd');
-        for (const master of ['m2', 'm3']) await on(master, `echo ops:${password} | chpasswd`);
+        for (const master of ['m2', 'm3']) await on(master, 'chsh -s /bin/bash ops');
       }
     });
     await check('a master that is off does not prevent it', async () => {

@@ -4,12 +4,14 @@ import { join } from 'node:path';
 import { load } from 'js-yaml';
 import { z } from 'zod';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
+import { merge } from '../../../../shared/model/merge.ts';
 import { type Kit, programsOf, sourcesOf } from '../../kit/kit.ts';
 import { e2eRecipe } from '../../kit/recipes.ts';
-import { inLab, kit, programIn } from '../../lab.ts';
-import { deploy } from '../deploy.ts';
+import { inLab, kit, labSpec, programIn } from '../../lab.ts';
+import { containerdInContainer } from '../../spec.ts';
+import { prepare, succeeded } from '../deploy.ts';
 import type { Scenario, Stage } from '../stage.ts';
-import { testImages, withImages } from './images.ts';
+import { readsMirror, testImages, withImages } from './images.ts';
 
 /** Where the suite's log and report stay. */
 const reports = join(import.meta.dirname, '../../../../coverage/lab-conformance');
@@ -32,7 +34,13 @@ export const conformance: Scenario = {
     ]);
     const sources = await sourcesOf(`k8s.io/kubernetes@v${version}`, signal);
     const images = await step('stand-ins for the test images', () => testImages(stage, programs, sources));
-    const { operator, nodes } = await deploy(stage, { version, masters: 1, workers: 2, etcd: 'stacked' });
+    const { operator, nodes } = await prepare(stage, { version, masters: 1, workers: 2, etcd: 'stacked' });
+    const plain = labSpec(nodes, { kubernetes: version, etcd: 'stacked' });
+    await operator.writeSpec({
+      ...plain,
+      merge: { ...plain.merge, containerd: merge(containerdInContainer, readsMirror) },
+    });
+    await step(`apply: three nodes, stacked etcd, ${version}`, () => succeeded(operator.run('apply')));
     const focus = process.env['BARQUE_LAB_CASES'];
     const tests = await withImages(stage, nodes, images, () =>
       step(`the suite ran; its log is in ${reports}`, () => ran(stage, programs, operator.adminConf, focus)),

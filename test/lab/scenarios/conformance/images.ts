@@ -73,6 +73,10 @@ export async function testImages(stage: Stage, programs: Kit, sources: string): 
 }
 
 const registry = `${networks[0]}.1:15000`;
+const mirrors = '/etc/containerd/certs.d';
+
+/** Without a registry in the spec, Barque's containerd reads no `hosts.toml` unless `merge.containerd` names their directory. */
+export const readsMirror = { plugins: { 'io.containerd.cri.v1.images': { registry: { config_path: mirrors } } } };
 
 /** Runs `work` while the nodes have the images. Some tests always pull theirs, so a registry in the lab's network has them too. */
 export async function withImages<T>(
@@ -92,8 +96,8 @@ export async function withImages<T>(
     await step('the images are on every node, and in a mirror of registry.k8s.io', async () => {
       await archive(directory, layout, parts);
       const command = [
-        'mkdir -p /etc/containerd/certs.d/registry.k8s.io',
-        `echo 'server = "http://${registry}"' >/etc/containerd/certs.d/registry.k8s.io/hosts.toml`,
+        `mkdir -p ${mirrors}/registry.k8s.io`,
+        `echo 'server = "http://${registry}"' >${mirrors}/registry.k8s.io/hosts.toml`,
         '/opt/barque/bin/ctr -a /run/barque/containerd/containerd.sock -n k8s.io images import --local -',
       ].join(' && ');
       const piped = ['sh', '-c', 'exec "$@" <"$0"', join(directory, 'images.tar')];
