@@ -4,7 +4,7 @@ import { join, relative, sep } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import { type TarEntry, tarStream } from '../electron/engine/archive/tar.ts';
+import { type TarEntry, tarStream } from '../electron/engine/util/tar.ts';
 
 /** Packs regular files as `NAME.tar.gz` in `out`, within a folder of that name, and returns its path. The same files give the same archive. */
 export async function writeArchive(name: string, folder: string, files: readonly string[], out: string): Promise<string> {

@@ -9,12 +9,12 @@ import { question } from '../shared/contract/hosts.ts';
 import { making, packageOrder } from '../shared/contract/making.ts';
 import { finding, plannedStep } from '../shared/contract/plans.ts';
 import { fromEngine, fromFace } from '../shared/contract/wire.ts';
-import { draft } from '../shared/draft/draft.ts';
+import { draft } from '../shared/spec/draft/draft.ts';
 import { bundleManifest } from '../shared/model/bundle.ts';
 import { hostFacts } from '../shared/model/facts.ts';
 import { operationOrder } from '../shared/operations/orders.ts';
 import { problem } from '../shared/problems/problem-schema.ts';
-import { runEvent } from '../shared/run/event-schema.ts';
+import { runEvent } from '../shared/operations/run/event-schema.ts';
 
 /** Shapes that are long or frequent: shown once, and named elsewhere. */
 const common = Object.entries<z.ZodType>({

@@ -1,7 +1,7 @@
 // `npm run dist [-- PACKAGE...]`: the packages that users download, in dist/packages. Without names: all that can be made on this platform.
 import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { sizeText } from '../shared/text/size.ts';
+import { sizeText } from '../shared/model/text/size.ts';
 import { version } from '../package.json' with { type: 'json' };
 import { filesBelow, writeArchive } from './archive.ts';
 import { packExecutable } from './executable.ts';

@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline/promises';
-import type { Finding } from '../../shared/checks/check.ts';
+import type { Finding } from '../../shared/preflight/check.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { printable } from '../runtime/printable.ts';

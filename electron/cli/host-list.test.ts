@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { importText } from '../../shared/import/nodes.ts';
+import { importText } from '../../shared/spec/import/nodes.ts';
 import { importSummary } from './host-list.ts';
 
 test.each([

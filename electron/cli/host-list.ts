@@ -1,7 +1,7 @@
-import { assumptions } from '../../shared/import/assumed.ts';
-import { clusterFields } from '../../shared/import/found.ts';
-import { codeOfLeft, reasons, subjects } from '../../shared/import/left.ts';
-import type { Imported } from '../../shared/import/rows.ts';
+import { assumptions } from '../../shared/spec/import/assumed.ts';
+import { clusterFields } from '../../shared/spec/import/found.ts';
+import { codeOfLeft, reasons, subjects } from '../../shared/spec/import/left.ts';
+import type { Imported } from '../../shared/spec/import/rows.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { tableOf } from './columns.ts';
 

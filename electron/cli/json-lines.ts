@@ -6,7 +6,7 @@ import { publicKey } from '../../shared/contract/scalars.ts';
 import { bundleManifest } from '../../shared/model/bundle.ts';
 import { inventory } from '../../shared/model/inventory.ts';
 import { problem } from '../../shared/problems/problem-schema.ts';
-import { scan } from '../../shared/scan/scan.ts';
+import { scan } from '../../shared/cluster/scan/scan.ts';
 import { erasure, handOver } from '../../shared/model/key-records.ts';
 import { statusLine } from './status-json.ts';
 
@@ -16,7 +16,7 @@ const moment = z.string().describe('ISO 8601');
 const path = z.string();
 const signers = z.array(publicKey).describe('the public keys that signed it');
 
-/** Every kind of line that commands print with `--json`, by its `type`. A run's events are beside them (shared/run/event-schema.ts). */
+/** Every kind of line that commands print with `--json`, by its `type`. A run's events are beside them (shared/operations/run/event-schema.ts). */
 export const jsonLines = {
   problems: z.strictObject({ type: z.literal('problems'), problems: z.array(problem) }),
   warnings: z.strictObject({ type: z.literal('warnings'), findings: z.array(finding) }),

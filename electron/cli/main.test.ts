@@ -4,15 +4,15 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
 import { defaultVersion } from '../../shared/catalog/releases.ts';
-import { emptyDraft } from '../../shared/draft/draft.ts';
+import { emptyDraft } from '../../shared/spec/draft/draft.ts';
 import { exampleSpec, presets } from '../../shared/spec/example.ts';
 import { createWorkspace } from '../engine/workspace/workspace.ts';
 import { jsonLines } from './json-lines.ts';
 import { main } from './main.ts';
-import { webhookSecret } from '../../shared/draft/secret-names.ts';
-import { service } from '../engine/notify/service.fixture.ts';
+import { webhookSecret } from '../../shared/spec/draft/secret-names.ts';
+import { service } from '../engine/reports/notify/service.fixture.ts';
 import { keepRenewal } from '../engine/operations/renew/renewal-record.ts';
-import { practise } from '../engine/practice/practise.fixture.ts';
+import { practise } from '../engine/simulator/practise.fixture.ts';
 
 const anyJsonLine = z.union(Object.values(jsonLines));
 

@@ -1,11 +1,11 @@
 import { writeFile } from 'node:fs/promises';
 import { defaultVersion } from '../../shared/catalog/releases.ts';
-import { type Draft, emptyDraft, type NodeDraft } from '../../shared/draft/draft.ts';
-import type { Place } from '../../shared/draft/place.ts';
-import { specOf } from '../../shared/draft/spec.ts';
-import { importText } from '../../shared/import/nodes.ts';
-import type { Imported } from '../../shared/import/rows.ts';
-import { withSettings } from '../../shared/import/with-settings.ts';
+import { type Draft, emptyDraft, type NodeDraft } from '../../shared/spec/draft/draft.ts';
+import type { Place } from '../../shared/spec/draft/place.ts';
+import { specOf } from '../../shared/spec/draft/spec.ts';
+import { importText } from '../../shared/spec/import/nodes.ts';
+import type { Imported } from '../../shared/spec/import/rows.ts';
+import { withSettings } from '../../shared/spec/import/with-settings.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 import { throwAll } from '../../shared/problems/problem.ts';
 import { readHostList } from '../engine/use-cases/drafts.ts';

@@ -1,9 +1,9 @@
 import type { Language } from '../../shared/model/language.ts';
 import { wordsOf } from '../../shared/operations/step-kinds.ts';
 import { changeSummary } from '../../shared/operations/summary.ts';
-import { lineOf } from '../../shared/resources/name.ts';
-import { phaseWords } from '../../shared/run/phases.ts';
-import { phases } from '../../shared/steps/plan.ts';
+import { lineOf } from '../../shared/plan/resources/name.ts';
+import { phaseWords } from '../../shared/operations/run/phases.ts';
+import { phases } from '../../shared/plan/plan.ts';
 import type { PlanResult } from '../engine/use-cases/plans.ts';
 
 const words = {

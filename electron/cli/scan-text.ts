@@ -1,5 +1,5 @@
 import type { Language } from '../../shared/model/language.ts';
-import { benchmark, differing, reasons, type Scan, wantedWords } from '../../shared/scan/scan.ts';
+import { benchmark, differing, reasons, type Scan, wantedWords } from '../../shared/cluster/scan/scan.ts';
 import { padTo } from './columns.ts';
 
 const words = {

@@ -1,5 +1,5 @@
 import { maxTimeoutFactor, timeoutFactor } from '../../shared/model/timeout-factor.ts';
-import type { ClusterSpec } from '../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../shared/spec/cluster-spec.ts';
 import * as sessions from '../engine/use-cases/session.ts';
 import { type ClusterLocation, specAt, type Workspace, workspaceAt } from '../engine/use-cases/workspaces.ts';
 import { type Arguments, missing, wrongValue } from './arguments.ts';

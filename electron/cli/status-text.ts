@@ -1,9 +1,9 @@
 import { alarmsOf, backedUpIn, type ClusterStatus, meaningOf, type MemberStatus } from '../../shared/cluster/status.ts';
 import { awayInWords, stateWords } from '../../shared/problems/cluster-words.ts';
 import type { Language } from '../../shared/model/language.ts';
-import { titleIn } from '../../shared/run/skipping.ts';
+import { titleIn } from '../../shared/operations/run/skipping.ts';
 import { skipCost } from '../../shared/operations/step-kinds.ts';
-import { binarySizeText, sizeText } from '../../shared/text/size.ts';
+import { binarySizeText, sizeText } from '../../shared/model/text/size.ts';
 import { padTo } from './columns.ts';
 
 const words = {

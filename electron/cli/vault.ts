@@ -1,4 +1,4 @@
-import { warning } from '../../shared/checks/check.ts';
+import { warning } from '../../shared/preflight/check.ts';
 import type { VaultAccess } from '../engine/use-cases/vault.ts';
 import type { Arguments } from './arguments.ts';
 import type { Console } from './console.ts';

@@ -1,4 +1,4 @@
-import type { KeyProtector } from '../engine/vault/vault.ts';
+import type { KeyProtector } from '../engine/secrets/vault.ts';
 import type { FromEngineProcess, ToEngine } from './engine-messages.ts';
 
 type Kept = Extract<ToEngine, { type: 'kept' }>;

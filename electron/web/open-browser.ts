@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { makeDirectory, writeDurably } from '../engine/files/durable-file.ts';
+import { makeDirectory, writeDurably } from '../engine/util/durable-file.ts';
 
 /** The program that opens a page in the operator's browser; undefined without a screen. */
 function opener(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): readonly [string, ...string[]] | undefined {

@@ -1,4 +1,4 @@
-import { purposeOf } from '../../shared/certificates/purpose.ts';
+import { purposeOf } from '../../shared/cluster/certificates/purpose.ts';
 import { useWords } from '../locales/language.tsx';
 import { purposes } from '../locales/purposes.ts';
 

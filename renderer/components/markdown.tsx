@@ -1,5 +1,5 @@
 import { createContext, Fragment, useContext } from 'react';
-import { type Block, blocksOf, type Span } from '../../shared/text/markdown.ts';
+import { type Block, blocksOf, type Span } from '../../shared/model/text/markdown.ts';
 import { Commands } from './copy-button.tsx';
 
 /** The address in the window that a link in a document leads to; undefined where it leads out of the window, and is shown as text. */

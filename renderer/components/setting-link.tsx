@@ -1,5 +1,5 @@
 import { useContext } from 'react';
-import type { Place } from '../../shared/draft/place.ts';
+import type { Place } from '../../shared/spec/draft/place.ts';
 import { useLanguage, useWords } from '../locales/language.tsx';
 import { shell } from '../locales/shell.ts';
 import { hashOf } from '../router/route.ts';

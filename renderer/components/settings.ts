@@ -1,9 +1,9 @@
 import { endpointChoices, networkChoices, registryChoices } from '../../shared/components/chosen.ts';
 import { fieldsOf } from '../../shared/components/fields.ts';
-import { placeOf } from '../../shared/draft/place.ts';
+import { placeOf } from '../../shared/spec/draft/place.ts';
 import type { Language } from '../../shared/model/language.ts';
-import { clusterSpec, nodeSpec } from '../../shared/schema/cluster-spec.ts';
-import { formFields } from '../../shared/schema/form-fields.ts';
+import { clusterSpec, nodeSpec } from '../../shared/spec/cluster-spec.ts';
+import { formFields } from '../../shared/spec/form-fields.ts';
 import { after } from '../locales/after.ts';
 import { networkWords } from '../locales/network.ts';
 import { nodesWords } from '../locales/nodes.ts';

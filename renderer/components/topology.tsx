@@ -1,7 +1,7 @@
 import { createElement, type ReactNode } from 'react';
-import type { DrawnCluster } from '../../shared/topology/cluster.ts';
-import { drawingOf } from '../../shared/topology/drawing.ts';
-import type { Svg } from '../../shared/topology/svg.ts';
+import type { DrawnCluster } from '../../shared/reports/topology/cluster.ts';
+import { drawingOf } from '../../shared/reports/topology/drawing.ts';
+import type { Svg } from '../../shared/reports/topology/svg.ts';
 import { useLanguage } from '../locales/language.tsx';
 
 /** The drawing of a cluster with its state: the same that is in the report. */

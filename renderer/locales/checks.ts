@@ -1,4 +1,4 @@
-import type { DraftFix, PutRight } from '../../shared/checks/check.ts';
+import type { DraftFix, PutRight } from '../../shared/preflight/check.ts';
 import { dictionary } from './dictionary.ts';
 
 const en = {

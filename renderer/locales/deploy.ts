@@ -1,5 +1,5 @@
 import type { PracticeFault } from '../../shared/contract/practice.ts';
-import type { StepStatus } from '../../shared/run/state.ts';
+import type { StepStatus } from '../../shared/operations/run/state.ts';
 import { dictionary } from './dictionary.ts';
 
 const en = {

@@ -1,4 +1,4 @@
-import type { Phase } from '../../shared/steps/plan.ts';
+import type { Phase } from '../../shared/plan/plan.ts';
 import { dictionary } from './dictionary.ts';
 
 /** The heading of a phase's column: for narrow and for wide columns. */
@@ -44,5 +44,5 @@ const zh: Heads = {
   power: ['启停', '启停'],
 };
 
-/** Short names of the phases, so that all fit above the matrix; their full names are `phaseWords` (shared/run). */
+/** Short names of the phases, so that all fit above the matrix; their full names are `phaseWords` (shared/operations/run). */
 export const phaseHeads = dictionary({ en, zh });

@@ -1,4 +1,4 @@
-import type { Purpose } from '../../shared/certificates/purpose.ts';
+import type { Purpose } from '../../shared/cluster/certificates/purpose.ts';
 import { dictionary } from './dictionary.ts';
 
 const en = {

@@ -1,4 +1,4 @@
-import type { PracticeRegistry } from '../../shared/practice/registry.ts';
+import type { PracticeRegistry } from '../../shared/bundle/practice/registry.ts';
 import { dictionary } from './dictionary.ts';
 
 /** The image registry on the screen for network and storage. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { emptyDraft, emptyNode, noRegistry, type Draft } from '../../shared/draft/draft.ts';
+import { emptyDraft, emptyNode, noRegistry, type Draft } from '../../shared/spec/draft/draft.ts';
 import { stepState, type Known } from './step-state.ts';
 
 const known = (change: Partial<Draft>, more: Partial<Known> = {}): Known => {

@@ -1,7 +1,7 @@
-import { inTheWay } from '../../shared/checks/accept.ts';
-import { signatureFinding } from '../../shared/checks/signature.ts';
-import { endpointAddress } from '../../shared/draft/document.ts';
-import { lackingForNetwork } from '../../shared/draft/secret-names.ts';
+import { inTheWay } from '../../shared/preflight/accept.ts';
+import { signatureFinding } from '../../shared/preflight/signature.ts';
+import { endpointAddress } from '../../shared/spec/draft/document.ts';
+import { lackingForNetwork } from '../../shared/spec/draft/secret-names.ts';
 import { isOfNetwork } from '../features/network/of-network.ts';
 import type { StepName } from '../router/route.ts';
 import { acceptedIn } from '../store/accepted.ts';

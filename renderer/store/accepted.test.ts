@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptyDraft } from '../../shared/draft/draft.ts';
+import { emptyDraft } from '../../shared/spec/draft/draft.ts';
 import type { BundleManifest } from '../../shared/model/bundle.ts';
 import { acceptedIn } from './accepted.ts';
 import type { Package } from './cluster.ts';

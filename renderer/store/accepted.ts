@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { acceptedFor } from '../../shared/checks/accept.ts';
-import type { Acceptance } from '../../shared/draft/draft.ts';
+import { acceptedFor } from '../../shared/preflight/accept.ts';
+import type { Acceptance } from '../../shared/spec/draft/draft.ts';
 import type { ClusterState } from './cluster.ts';
 import { useCluster } from './use-cluster.tsx';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ClusterRecord } from '../../shared/cluster/record.ts';
 import type { Question } from '../../shared/contract/hosts.ts';
-import { type Draft, emptyDraft } from '../../shared/draft/draft.ts';
+import { type Draft, emptyDraft } from '../../shared/spec/draft/draft.ts';
 import { exampleSpec } from '../../shared/spec/example.ts';
 import { parseSpec } from '../../shared/spec/parse.ts';
 import { createClusterStore } from './cluster.ts';

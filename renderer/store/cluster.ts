@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand';
 import type { ClusterRecord } from '../../shared/cluster/record.ts';
 import type { ClusterSummary } from '../../shared/contract/clusters.ts';
 import type { Question, Surveyed } from '../../shared/contract/hosts.ts';
-import { draft as draftSchema, type Draft } from '../../shared/draft/draft.ts';
+import { draft as draftSchema, type Draft } from '../../shared/spec/draft/draft.ts';
 import type { BundleManifest } from '../../shared/model/bundle.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 import type { Engine } from '../api/engine.tsx';

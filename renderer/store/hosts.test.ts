@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptyNode } from '../../shared/draft/draft.ts';
+import { emptyNode } from '../../shared/spec/draft/draft.ts';
 import type { HostFacts } from '../../shared/model/facts.ts';
 import { rememberedHosts, unansweredHosts, type HostState } from './hosts.ts';
 

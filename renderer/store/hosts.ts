@@ -1,5 +1,5 @@
 import type { Question, SeenHost, Surveyed } from '../../shared/contract/hosts.ts';
-import type { NodeDraft } from '../../shared/draft/draft.ts';
+import type { NodeDraft } from '../../shared/spec/draft/draft.ts';
 import type { HostFacts } from '../../shared/model/facts.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 

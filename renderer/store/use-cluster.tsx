@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
-import type { Draft } from '../../shared/draft/draft.ts';
+import type { Draft } from '../../shared/spec/draft/draft.ts';
 import type { ClusterState, ClusterStore } from './cluster.ts';
 
 export const ClusterContext = createContext<ClusterStore | undefined>(undefined);

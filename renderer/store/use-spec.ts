@@ -1,17 +1,17 @@
-import type { Finding, PutRight } from '../../shared/checks/check.ts';
-import { isJoined } from '../../shared/checks/joined.ts';
-import { putRightBy } from '../../shared/checks/put-right.ts';
-import { runChecks } from '../../shared/checks/run.ts';
-import { signatureFinding } from '../../shared/checks/signature.ts';
+import type { Finding, PutRight } from '../../shared/preflight/check.ts';
+import { isJoined } from '../../shared/preflight/joined.ts';
+import { putRightBy } from '../../shared/preflight/put-right.ts';
+import { runChecks } from '../../shared/preflight/run.ts';
+import { signatureFinding } from '../../shared/preflight/signature.ts';
 import { withFrozenDefaults } from '../../shared/cluster/frozen-defaults.ts';
 import { joiningIn } from '../../shared/cluster/record.ts';
-import type { Draft } from '../../shared/draft/draft.ts';
-import { specOf, type DraftSpec } from '../../shared/draft/spec.ts';
+import type { Draft } from '../../shared/spec/draft/draft.ts';
+import { specOf, type DraftSpec } from '../../shared/spec/draft/spec.ts';
 import type { HostFacts } from '../../shared/model/facts.ts';
-import type { ClusterSpec } from '../../shared/schema/cluster-spec.ts';
-import { siteOf } from '../../shared/site/site.ts';
-import { isNew } from '../../shared/xray/attempts.ts';
-import { type Xray, xrayOf } from '../../shared/xray/xray.ts';
+import type { ClusterSpec } from '../../shared/spec/cluster-spec.ts';
+import { siteOf } from '../../shared/cluster/site.ts';
+import { isNew } from '../../shared/preflight/connectivity/attempts.ts';
+import { type Xray, xrayOf } from '../../shared/preflight/connectivity/xray.ts';
 import type { ClusterState } from './cluster.ts';
 import { useDraft } from './use-cluster.tsx';
 

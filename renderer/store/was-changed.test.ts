@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClusterSummary } from '../../shared/contract/clusters.ts';
-import { type Acceptance, type Draft, emptyDraft, emptyNode } from '../../shared/draft/draft.ts';
-import { settingsRevision } from '../../shared/draft/settings-revision.ts';
+import { type Acceptance, type Draft, emptyDraft, emptyNode } from '../../shared/spec/draft/draft.ts';
+import { settingsRevision } from '../../shared/spec/draft/settings-revision.ts';
 import { parseSpec } from '../../shared/spec/parse.ts';
 import type { Package } from './cluster.ts';
 import { specFrom } from './use-spec.ts';

@@ -1,4 +1,4 @@
-import { settingsRevision } from '../../shared/draft/settings-revision.ts';
+import { settingsRevision } from '../../shared/spec/draft/settings-revision.ts';
 import { acceptedIn } from './accepted.ts';
 import type { ClusterState } from './cluster.ts';
 import { specFrom } from './use-spec.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isMapping, type KubernetesObject } from '../text/kubernetes-yaml.ts';
+import { isMapping, type KubernetesObject } from '../model/text/kubernetes-yaml.ts';
 import { withoutDigest } from './pods.ts';
 import { readReference, referenceName } from './reference.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { bundleOf, specOf } from '../../test/fixtures/site.ts';
 import type { BundleManifest, OsPackagePart } from '../model/bundle.ts';
-import { systemOf } from '../systems/all.ts';
+import { systemOf } from '../catalog/systems/all.ts';
 import { chosenPackages, lackingPackages, packagesFor, rootsOf } from './os-packages.ts';
 
 const part = (os: string, name: string, needs: string[] = [], arch: OsPackagePart['arch'] = 'amd64'): OsPackagePart => ({

@@ -2,7 +2,7 @@ import type { BundleManifest, OsPackagePart } from '../model/bundle.ts';
 import type { InventoryHost } from '../model/inventory.ts';
 import { packageChoice } from '../model/scalars.ts';
 import { problem, type Problem } from '../problems/problem.ts';
-import { moreModulesOf, systemOf } from '../systems/all.ts';
+import { moreModulesOf, systemOf } from '../catalog/systems/all.ts';
 
 /** The package names that are requested for one system: `NAME` is for every system, `SYSTEM/NAME` for that one. */
 export const packagesFor = (choices: readonly string[], system: string): string[] => [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { objectsIn } from '../text/kubernetes-yaml.ts';
+import { objectsIn } from '../model/text/kubernetes-yaml.ts';
 import { podsOf } from './pods.ts';
 
 test('images are found in every object that makes pods, with full names and each once', () => {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { KubernetesObject } from '../text/kubernetes-yaml.ts';
+import type { KubernetesObject } from '../model/text/kubernetes-yaml.ts';
 import { readReference, referenceName } from './reference.ts';
 
 // a key without a value, as templates leave it, is null

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { because } from '../problems/file-faults.ts';
-import { ManifestError } from '../text/yaml-documents.ts';
-import { yaml } from '../text/yaml.ts';
+import { ManifestError } from '../model/text/yaml-documents.ts';
+import { yaml } from '../model/text/yaml.ts';
 import { readManifest, readRendered } from './read-manifest.ts';
 
 const head = 'apiVersion: v1\nkind: ConfigMap\n';

@@ -1,5 +1,5 @@
-import { type Entry, entriesIn, isMapping, type KubernetesObject, objectOf, parseEntry } from '../text/kubernetes-yaml.ts';
-import { ManifestError } from '../text/yaml-documents.ts';
+import { type Entry, entriesIn, isMapping, type KubernetesObject, objectOf, parseEntry } from '../model/text/kubernetes-yaml.ts';
+import { ManifestError } from '../model/text/yaml-documents.ts';
 import { formOf } from './pods.ts';
 
 /** A file of settings may have `apiVersion` and `kind` too, as a kubeconfig has, but nothing else of an object. */

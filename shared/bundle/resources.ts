@@ -1,8 +1,8 @@
 import { findBinary, findImage } from './find.ts';
 import type { BinaryPart, BundleManifest, ImagePart } from '../model/bundle.ts';
 import { layout } from '../model/layout.ts';
-import type { BinaryResource } from '../resources/binary.ts';
-import type { ImagesResource } from '../resources/images.ts';
+import type { BinaryResource } from '../plan/resources/binary.ts';
+import type { ImagesResource } from '../plan/resources/images.ts';
 import type { Arch } from '../model/scalars.ts';
 import { problem, ProblemError } from '../problems/problem.ts';
 
@@ -41,7 +41,7 @@ export const imagesResource = (bundle: BundleManifest, arch: Arch, names: readon
   }),
 });
 
-/** The checks normally report this first (checks/bundle.ts); this covers plans that are made without them. */
+/** The checks normally report this first (preflight/bundle.ts); this covers plans that are made without them. */
 function missing(bundle: BundleManifest, arch: Arch, part: string): never {
   throw new ProblemError(problem('bundle.part-missing', { part, arch, held: bundle.parts.map((p) => `${p.name} (${p.arch})`) }));
 }

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { nospace } from '../../test/fixtures/etcd-nospace.ts';
 import { etcdView } from '../model/observed.ts';
 import { apiView } from '../model/observed.ts';
-import { etcdMembersOf } from '../proof/etcd-members.ts';
+import { etcdMembersOf } from './health/etcd-members.ts';
 import { etcdViewOf } from './etcd-answers.ts';
 import { apiViewOf } from './kubernetes-answers.ts';
 

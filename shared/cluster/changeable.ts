@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { type Later, settingsOf } from '../model/setting.ts';
-import { clusterSpec, nodeSpec, type SettingPath } from '../schema/cluster-spec.ts';
+import { clusterSpec, nodeSpec, type SettingPath } from '../spec/cluster-spec.ts';
 import type { Difference } from './spec-differences.ts';
 
 /** A setting that an apply can change on an existing cluster, by its path in the spec or in a node. Each has its own steps. */

@@ -5,7 +5,7 @@ import { bare, memberOf, observedOf, recordFor } from '../../test/fixtures/clust
 import { followOf } from '../../test/fixtures/scope.ts';
 import { clusterUid, specOf } from '../../test/fixtures/site.ts';
 import type { HostView } from '../model/observed.ts';
-import { clusterSpec, type ClusterSpec, type NodeSpec } from '../schema/cluster-spec.ts';
+import { clusterSpec, type ClusterSpec, type NodeSpec } from '../spec/cluster-spec.ts';
 import { changeableOf } from './changeable.ts';
 import { changesBetween, type Changes } from './changes.ts';
 import type { ClusterRecord } from './record.ts';

@@ -1,5 +1,5 @@
 import type { Observed } from '../model/observed.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { type Changeable, changeableOf, type Followed, followed, isDeployed, isFollowed, needsNodes } from './changeable.ts';
 import { quotaTooSmall } from './quota-change.ts';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { EtcdView } from '../model/observed.ts';
-import { etcdJson, inHex, wide } from '../proof/etcd-json.ts';
-import { etcdMembersOf, printable } from '../proof/etcd-members.ts';
-import { alarmsIn } from '../proof/etcd-space.ts';
+import { etcdJson, inHex, wide } from './health/etcd-json.ts';
+import { etcdMembersOf, printable } from './health/etcd-members.ts';
+import { alarmsIn } from './health/etcd-space.ts';
 
 // Facts: etcdctl's `-w json` prints the messages of etcd's rpc.proto, with Go's names in `endpoint status`.
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { layout } from '../model/layout.ts';
-import { jsonIn } from '../text/json.ts';
+import { jsonIn } from '../model/text/json.ts';
 
 // What prevents the eviction of pods. https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { observedOf, recordFor } from '../../test/fixtures/cluster.ts';
 import { clusterUid, specOf } from '../../test/fixtures/site.ts';
-import { clusterSpec } from '../schema/cluster-spec.ts';
+import { clusterSpec } from '../spec/cluster-spec.ts';
 import { quotaOf } from '../spec/etcd-quota.ts';
 import { contradictions } from '../spec/site-settings.ts';
 import { changesBetween } from './changes.ts';

@@ -1,5 +1,5 @@
 import { usualHardening } from '../components/chosen.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { mergedQuota, usualQuota } from '../spec/etcd-quota.ts';
 import type { ClusterRecord } from './record.ts';
 

@@ -1,8 +1,8 @@
 import { type Problem, problem } from '../problems/problem.ts';
 import type { Observed } from '../model/observed.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
-import { stepId } from '../steps/step-draft.ts';
-import { handOver } from '../steps/core.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import { stepId } from '../plan/step-draft.ts';
+import { handOver } from '../plan/steps/core.ts';
 import { changeableOf, isFollowed } from './changeable.ts';
 import { type ClusterRecord, type Generation, keptGenerations } from './record.ts';
 import { differencesOf } from './spec-differences.ts';

@@ -1,6 +1,6 @@
 import { type Problem, problem } from '../problems/problem.ts';
-import { digestAnnotation, fieldManager } from '../resources/manifest.ts';
-import type { KubernetesObject } from '../text/kubernetes-yaml.ts';
+import { digestAnnotation, fieldManager } from '../plan/resources/manifest.ts';
+import type { KubernetesObject } from '../model/text/kubernetes-yaml.ts';
 
 // Facts: https://kubernetes.io/docs/reference/using-api/server-side-apply/, https://kubernetes.io/docs/concepts/storage/storage-classes/#default-storageclass
 

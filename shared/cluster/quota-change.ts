@@ -1,7 +1,7 @@
 import type { Observed } from '../model/observed.ts';
 import { type Problem, problem } from '../problems/problem.ts';
-import { fitsQuota } from '../proof/etcd-space.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import { fitsQuota } from './health/etcd-space.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { quotaOf } from '../spec/etcd-quota.ts';
 
 /** etcd's own default, in bytes. */

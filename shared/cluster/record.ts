@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { nodeIdentity, type NodeIdentity } from '../model/identity.ts';
 import { address, hostname } from '../model/scalars.ts';
-import { clusterSpec, type ClusterSpec } from '../schema/cluster-spec.ts';
+import { clusterSpec, type ClusterSpec } from '../spec/cluster-spec.ts';
 
 /** The latest state that was seen of a cluster. Older data must never replace it. */
 export const lastSeen = z.strictObject({

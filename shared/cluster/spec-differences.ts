@@ -1,5 +1,5 @@
 import { usualRuntime } from '../components/chosen.ts';
-import type { ClusterSpec, NodeSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec, NodeSpec } from '../spec/cluster-spec.ts';
 import { resolveNode } from '../spec/resolve.ts';
 
 /** A setting with different values in two specs: its path, and both values as JSON; undefined where there is none. */

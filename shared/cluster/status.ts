@@ -1,10 +1,10 @@
 import { endpointOf } from '../components/chosen.ts';
 import { z } from 'zod';
-import { mountOf } from '../facts/mount-of.ts';
+import { mountOf } from './facts/mount-of.ts';
 import type { HostFacts } from '../model/facts.ts';
 import { atMost, said } from '../model/said.ts';
 import { type EtcdAlarm, etcdAlarm, type HostView, type Observed } from '../model/observed.ts';
-import type { BackupSpec, ClusterSpec } from '../schema/cluster-spec.ts';
+import type { BackupSpec, ClusterSpec } from '../spec/cluster-spec.ts';
 import { problem } from '../problems/problem-schema.ts';
 import { type Problem, problem as problemOf } from '../problems/problem.ts';
 import { isOverdue } from '../spec/backup-interval.ts';

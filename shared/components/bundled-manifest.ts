@@ -3,9 +3,9 @@ import { fullName, mentionsIn } from '../bundle/image-mentions.ts';
 import { type Pods, podsOf, withoutDigest, workload } from '../bundle/pods.ts';
 import type { BundleManifest, FilePart } from '../model/bundle.ts';
 import { type Problem, problem, ProblemError } from '../problems/problem.ts';
-import { type KubernetesObject, objectsIn } from '../text/kubernetes-yaml.ts';
-import { ManifestError } from '../text/yaml-documents.ts';
-import { yaml } from '../text/yaml.ts';
+import { type KubernetesObject, objectsIn } from '../model/text/kubernetes-yaml.ts';
+import { ManifestError } from '../model/text/yaml-documents.ts';
+import { yaml } from '../model/text/yaml.ts';
 import type { Place } from './component.ts';
 
 /** A manifest that comes with the bundle: upstream's, or the operator's own. */

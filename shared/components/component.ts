@@ -3,8 +3,8 @@ import type { BundleManifest } from '../model/bundle.ts';
 import type { InventoryHost } from '../model/inventory.ts';
 import type { JsonObject } from '../model/merge.ts';
 import type { Arch } from '../model/scalars.ts';
-import type { StepDraft } from '../steps/step-draft.ts';
-import type { StepKind, Words } from '../steps/step-kind.ts';
+import type { StepDraft } from '../plan/step-draft.ts';
+import type { StepKind, Words } from '../plan/step-kind.ts';
 
 /** The texts for a setting in the wizard. Its type, its choices and its default are in the schema. */
 export interface FieldWords {

@@ -1,12 +1,12 @@
 import { z } from 'zod';
-import { leafGroups } from '../certificates/leaf-groups.ts';
-import { lengths } from '../certificates/validity.ts';
+import { leafGroups } from '../cluster/certificates/leaf-groups.ts';
+import { lengths } from '../cluster/certificates/validity.ts';
 import { problem } from '../problems/problem-schema.ts';
 import { call, stream } from './define.ts';
 import { question } from './hosts.ts';
 import { host, path } from './scalars.ts';
 
-/** A certificate as it was found on a node or in the workspace (shared/certificates/inventory.ts explains the fields). */
+/** A certificate as it was found on a node or in the workspace (shared/cluster/certificates/inventory.ts explains the fields). */
 export const foundCertificate = z.strictObject({
   host: host.optional().describe('absent for one in the workspace'),
   path: z.string(),

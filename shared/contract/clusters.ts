@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { clusterRecord } from '../cluster/record.ts';
-import { draft } from '../draft/draft.ts';
+import { draft } from '../spec/draft/draft.ts';
 import { digest } from '../model/scalars.ts';
 import { problem } from '../problems/problem-schema.ts';
 import { runOperation } from '../operations/orders.ts';
@@ -17,7 +17,7 @@ export type Stage = z.infer<typeof stage>;
 export const clusterSummary = z.strictObject({
   /** The workspace's directory, which identifies the cluster in every other call. */
   dir: path,
-  /** The uid that marks its hosts: `siteOf` (shared/site) needs it to recognise hosts of another cluster. */
+  /** The uid that marks its hosts: `siteOf` (shared/cluster) needs it to recognise hosts of another cluster. */
   uid: z.string(),
   name: z.string(),
   /** ISO 8601. */

@@ -44,7 +44,7 @@ export const documents = {
     z.strictObject({ name: z.string().min(1).max(253), sheets: z.array(sheet).min(1).max(20) }),
     z.strictObject({ name: z.string(), content: z.base64() }),
   ),
-  /** The cells of a workbook's sheets, starting with the first rows. `importWorkbook` (shared/import) reads nodes from them. */
+  /** The cells of a workbook's sheets, starting with the first rows. `importWorkbook` (shared/spec/import) reads nodes from them. */
   'documents.readNodes': call(
     z.strictObject({ content: z.base64().max(6_000_000) }),
     z.strictObject({ sheets: z.array(z.strictObject({ name: z.string(), rows })), rows: rows.describe('of the first sheet') }),

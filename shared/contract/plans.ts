@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { acceptance } from '../draft/draft.ts';
-import { phases } from '../steps/plan.ts';
+import { acceptance } from '../spec/draft/draft.ts';
+import { phases } from '../plan/plan.ts';
 import { stream } from './define.ts';
 import { question } from './hosts.ts';
 import { problem } from '../problems/problem-schema.ts';

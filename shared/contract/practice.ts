@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { draft } from '../draft/draft.ts';
+import { draft } from '../spec/draft/draft.ts';
 import { clusterSummary } from './clusters.ts';
 import { call } from './define.ts';
 import { host, nothing, path } from './scalars.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { acceptance } from '../draft/draft.ts';
+import { acceptance } from '../spec/draft/draft.ts';
 import { timeoutFactor } from '../model/timeout-factor.ts';
-import { runEvent } from '../run/event-schema.ts';
+import { runEvent } from '../operations/run/event-schema.ts';
 import { runOperation } from '../operations/orders.ts';
 import { call, stream } from './define.ts';
 import { question } from './hosts.ts';

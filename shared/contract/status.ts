@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { clusterStatus } from '../cluster/status.ts';
 import { problem } from '../problems/problem-schema.ts';
-import { scannedItem, scannedListener } from '../scan/scan.ts';
+import { scannedItem, scannedListener } from '../cluster/scan/scan.ts';
 import { stream } from './define.ts';
 import { question } from './hosts.ts';
 import { path } from './scalars.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { specOf } from '../../test/fixtures/site.ts';
-import { clusterSpec, type ClusterSpec } from '../schema/cluster-spec.ts';
+import { clusterSpec, type ClusterSpec } from '../spec/cluster-spec.ts';
 import { flowsTo } from './flows.ts';
 
 const flows = (role: 'master' | 'worker', spec: ClusterSpec) =>

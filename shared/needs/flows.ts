@@ -1,7 +1,7 @@
 import { endpointOf, networkOf } from '../components/chosen.ts';
 import type { Clients } from '../components/component.ts';
-import type { ClusterSpec, Role } from '../schema/cluster-spec.ts';
-import { portsOf } from './ports.ts';
+import type { ClusterSpec, Role } from '../spec/cluster-spec.ts';
+import { portsOf } from '../spec/ports.ts';
 
 /** Traffic that a host of the cluster receives from elsewhere. */
 export type Flow = { readonly clients: Clients } & (

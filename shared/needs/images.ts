@@ -2,7 +2,7 @@ import { repositories as r } from '../catalog/repositories.ts';
 import { applicationOf, choiceOf, endpointChoices, imagesOfChoice, networkOf } from '../components/chosen.ts';
 import { podsIn } from '../components/bundled-manifest.ts';
 import type { BundleManifest } from '../model/bundle.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
 /**
  * The images of the pod network and of the applications, by repository or name.

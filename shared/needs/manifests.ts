@@ -2,7 +2,7 @@ import { applicationOf, networkOf } from '../components/chosen.ts';
 import { manifestFaults, podsIn } from '../components/bundled-manifest.ts';
 import type { BundleManifest } from '../model/bundle.ts';
 import { type Problem, problem } from '../problems/problem.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
 /** What is wrong with the manifests and charts that a spec wants from the bundle. */
 export const manifestProblems = (bundle: BundleManifest, spec: ClusterSpec): readonly Problem[] => [

@@ -3,7 +3,7 @@ import { addOnChoices, networkChoices } from '../components/chosen.ts';
 import type { Requirements } from '../components/requirements.ts';
 import type { HostFacts } from '../model/facts.ts';
 import { type Problem, problem } from '../problems/problem.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
 /** A chosen pod network or add-on, with its requirements. */
 export interface Chosen {

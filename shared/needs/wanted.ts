@@ -1,7 +1,7 @@
 import * as addOns from '../components/add-ons.ts';
 import { networkOf, registryOf, runtimeOf } from '../components/chosen.ts';
 import type { Wanted } from '../bundle/find.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { imagesOf } from './images.ts';
 import { etcdProgram, etcdToolPrograms, kubernetesPrograms } from '../catalog/programs.ts';
 

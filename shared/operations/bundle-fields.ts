@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { acceptance } from '../draft/draft.ts';
+import { acceptance } from '../spec/draft/draft.ts';
 import { digest } from '../model/scalars.ts';
 
 /** An operation needs a bundle if its request has these fields. The runner then opens the bundle, and checks its signature. */

@@ -1,5 +1,5 @@
 import { type Problem, problem } from '../problems/problem.ts';
-import type { SiteNode } from '../site/site.ts';
+import type { SiteNode } from '../cluster/site.ts';
 import type { FoundCluster } from './operation.ts';
 
 /** The cluster in which hosts with emptied disks count as away: they answer, but have nothing that an operation could start or change. */

@@ -1,5 +1,5 @@
 import { layout } from '../model/layout.ts';
-import type { CommandResource } from '../resources/command.ts';
+import type { CommandResource } from '../plan/resources/command.ts';
 
 const kubectl = (...args: string[]) => [`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, ...args];
 

@@ -4,12 +4,12 @@ import type { ClusterState, StateKind } from '../cluster/state.ts';
 import type { BundleManifest } from '../model/bundle.ts';
 import type { Language, Words } from '../model/language.ts';
 import type { Observed } from '../model/observed.ts';
-import type { StepDraft } from '../planner/step.ts';
+import type { StepDraft } from './planner/step.ts';
 import type { Problem } from '../problems/problem.ts';
-import type { Site } from '../site/site.ts';
-import type { StepId } from '../steps/plan.ts';
-import type { StepKind } from '../steps/step-kind.ts';
-import type { Backup } from './back-up/backup.ts';
+import type { Site } from '../cluster/site.ts';
+import type { StepId } from '../plan/plan.ts';
+import type { StepKind } from '../plan/step-kind.ts';
+import type { Backup } from './backup/backup.ts';
 
 /**
  * Whether an operation begins with a backup. `required`: it is refused without one. `if-etcd-answers`: the same, unless there is nothing to

@@ -1,11 +1,11 @@
 // The operations: one line each, with the name that their requests have in `operation`.
-export { backUpOperation as 'back-up' } from './back-up/definition.ts';
+export { backUpOperation as 'back-up' } from './backup/definition.ts';
 export { defragOperation as defrag } from './defrag/definition.ts';
 export { applyOperation as deploy } from './apply/definition.ts';
-export { leaveOperation as leave } from './leave/definition.ts';
+export { leaveOperation as leave } from './remove-node/definition.ts';
 export { renewOperation as renew } from './renew/definition.ts';
 export { resetOperation as reset } from './reset/definition.ts';
 export { restoreOperation as restore } from './restore/definition.ts';
-export { shutDownOperation as 'shut-down' } from './shut-down/definition.ts';
+export { shutDownOperation as 'shut-down' } from './shutdown/definition.ts';
 export { startOperation as start } from './start/definition.ts';
 export { verifyOperation as verify } from './verify/definition.ts';

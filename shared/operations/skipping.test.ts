@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { specOf, planFor } from '../../test/fixtures/site.ts';
-import { type Skip, skipsIn } from '../run/skipping.ts';
+import { type Skip, skipsIn } from './run/skipping.ts';
 import { skipCost, stepKinds } from './step-kinds.ts';
 
 const spec = { ...specOf(), registry: { kind: 'cluster' as const, port: 5000 } };

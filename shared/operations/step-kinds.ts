@@ -2,14 +2,14 @@ import * as addOns from '../components/add-ons.ts';
 import { endpointChoices, networkChoices, registryChoices, runtimeChoices } from '../components/chosen.ts';
 import * as preparations from '../components/preparations.ts';
 import type { Language } from '../model/language.ts';
-import * as backup from '../steps/backup.ts';
-import * as core from '../steps/core.ts';
-import * as etcd from '../steps/etcd.ts';
-import * as leaving from '../steps/leaving.ts';
-import * as proofs from '../steps/proofs.ts';
-import * as renewal from '../steps/renewal.ts';
-import * as settings from '../steps/settings.ts';
-import type { StepKind } from '../steps/step-kind.ts';
+import * as backup from '../plan/steps/backup.ts';
+import * as core from '../plan/steps/core.ts';
+import * as etcd from '../plan/steps/etcd.ts';
+import * as leaving from '../plan/steps/leaving.ts';
+import * as proofs from '../plan/steps/proofs.ts';
+import * as renewal from '../plan/steps/renewal.ts';
+import * as settings from '../plan/steps/settings.ts';
+import type { StepKind } from '../plan/step-kind.ts';
 import { allOperations } from './orders.ts';
 
 /** The kinds of steps of all components and operations. */

@@ -1,5 +1,5 @@
 import type { Language } from '../model/language.ts';
-import type { Step } from '../steps/plan.ts';
+import type { Step } from '../plan/plan.ts';
 import { wordsOf } from './step-kinds.ts';
 
 const texts = {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { RunEvent, StepSummary } from '../run/event.ts';
-import { reduce } from '../run/reduce.ts';
-import { initialRunState, type RunState } from '../run/state.ts';
+import type { RunEvent, StepSummary } from './run/event.ts';
+import { reduce } from './run/reduce.ts';
+import { initialRunState, type RunState } from './run/state.ts';
 import { timeLeft, usualTime } from './time-left.ts';
 import { usualMsOf } from './step-kinds.ts';
 

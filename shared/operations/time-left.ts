@@ -1,6 +1,6 @@
-import type { Phase } from '../steps/plan.ts';
-import { elapsed } from '../run/selectors.ts';
-import type { RunState, StepState } from '../run/state.ts';
+import type { Phase } from '../plan/plan.ts';
+import { elapsed } from './run/selectors.ts';
+import type { RunState, StepState } from './run/state.ts';
 import { usualMsOf } from './step-kinds.ts';
 
 /** The time of a step that was never measured. */

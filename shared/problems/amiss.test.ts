@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { explain, problem } from './problem.ts';
-import { waitingFor, waitingWords } from '../run/waiting.ts';
+import { waitingFor, waitingWords } from '../operations/run/waiting.ts';
 import { amiss, amissWords } from './amiss.ts';
 
 describe('the reasons of a failed test', () => {

@@ -1,5 +1,5 @@
 import type { Words } from '../model/language.ts';
-import type { ArtifactKind } from '../text/pasted.ts';
+import type { ArtifactKind } from '../model/text/pasted.ts';
 
 /** What pasting leaves in a text, as problems name it. */
 export const artifactNames = (character: string): Readonly<Record<ArtifactKind, Words>> => ({

@@ -1,4 +1,4 @@
-import { sizeText } from '../text/size.ts';
+import { sizeText } from '../model/text/size.ts';
 import { kind, list } from './define.ts';
 
 /** What stands in the way of a backup of etcd, or of a restore from one. */

@@ -1,6 +1,6 @@
 import type { Language } from '../model/language.ts';
 import type { Sentence } from '../model/sentence.ts';
-import { binarySizeText, sizeText } from '../text/size.ts';
+import { binarySizeText, sizeText } from '../model/text/size.ts';
 import { amissWords } from './amiss.ts';
 import { kind, list } from './define.ts';
 

@@ -2,7 +2,7 @@ import { accessProblems } from './access.ts';
 import { backupProblems } from './backup.ts';
 import { bundleProblems } from './bundle.ts';
 import { certificateProblems } from './certificates.ts';
-import { checkProblems } from './checks/all.ts';
+import { checkProblems } from './preflight/all.ts';
 import { clusterProblems } from './cluster.ts';
 import { membershipProblems } from './membership.ts';
 import type { Language } from '../model/language.ts';

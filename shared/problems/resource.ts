@@ -1,5 +1,5 @@
 import { kind, list } from './define.ts';
-import { aspectWords, resourceWords } from '../resources/words.ts';
+import { aspectWords, resourceWords } from '../plan/resources/words.ts';
 import { longerLimits } from './slow-hosts.ts';
 
 /** Problems while changing a host to match the plan. */

@@ -1,4 +1,4 @@
-import type { ArtifactKind } from '../text/pasted.ts';
+import type { ArtifactKind } from '../model/text/pasted.ts';
 import { artifactNames } from './artifacts.ts';
 import type { Words } from '../model/language.ts';
 import { kind } from './define.ts';

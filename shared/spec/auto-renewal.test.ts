@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { specOf } from '../../test/fixtures/site.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
 import { rules } from './rules.ts';
 
 const usual = specOf();

@@ -1,4 +1,4 @@
-import type { BackupSpec } from '../schema/cluster-spec.ts';
+import type { BackupSpec } from './cluster-spec.ts';
 
 /** From one scheduled backup to the next, in hours. */
 export const hoursBetween = ({ interval }: BackupSpec): number => Number(interval.replace(/h$/, ''));

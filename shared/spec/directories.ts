@@ -1,4 +1,4 @@
-import type { ClusterSpec, NodeSpec, Storage } from '../schema/cluster-spec.ts';
+import type { ClusterSpec, NodeSpec, Storage } from './cluster-spec.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { resolveStorage } from './resolve.ts';
 

@@ -1,5 +1,5 @@
 import { layout } from '../model/layout.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
 
 interface CertificateFiles {
   readonly certificate: string;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { bytesOf } from '../model/scalars.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
 
 /** The quota of a new cluster: the largest that etcd recommends. Its own default is 2 GiB. */
 export const usualQuota = '8Gi';

@@ -1,6 +1,6 @@
 import { load } from 'js-yaml';
 import { z } from 'zod';
-import { access, type ClusterSpec, endpoint, nodeSpec, registry } from '../schema/cluster-spec.ts';
+import { access, type ClusterSpec, endpoint, nodeSpec, registry } from './cluster-spec.ts';
 import { ProblemError } from '../problems/problem.ts';
 import { isPastLimit, parseSpec, specYaml } from './parse.ts';
 

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import type { Format } from '../model/format.ts';
-import { clusterSpec } from '../schema/cluster-spec.ts';
+import { clusterSpec } from './cluster-spec.ts';
 import { formatsEn } from '../problems/formats.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { nearest } from './nearest.ts';

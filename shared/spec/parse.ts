@@ -1,9 +1,9 @@
 import { load, YAMLException } from 'js-yaml';
 import { z } from 'zod';
 import { limits } from '../model/limits.ts';
-import { clusterSpec, type ClusterSpec } from '../schema/cluster-spec.ts';
+import { clusterSpec, type ClusterSpec } from './cluster-spec.ts';
 import { problem, type Problem } from '../problems/problem.ts';
-import { artifactsIn, linesOf, repairedYaml } from '../text/pasted.ts';
+import { artifactsIn, linesOf, repairedYaml } from '../model/text/pasted.ts';
 import { explainIssues } from './issues.ts';
 import { basicRules, nodeLimit, rules } from './rules.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clusterSpec, type ClusterSpec } from '../schema/cluster-spec.ts';
+import { clusterSpec, type ClusterSpec } from './cluster-spec.ts';
 import { apiPort, masters, resolveNode, resolveStorage, withHostname } from './resolve.ts';
 
 const spec = (over: object = {}, node: object = {}): ClusterSpec =>

@@ -1,5 +1,5 @@
 import { endpointOf } from '../components/chosen.ts';
-import type { Access, ClusterSpec, NodeSpec } from '../schema/cluster-spec.ts';
+import type { Access, ClusterSpec, NodeSpec } from './cluster-spec.ts';
 
 /** The paths of one node's data. */
 export interface NodeStorage {

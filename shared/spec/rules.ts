@@ -1,6 +1,6 @@
 import { applicationOf, endpointOf, registryOf } from '../components/chosen.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
-import { portsOf } from '../needs/ports.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
+import { portsOf } from './ports.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { contains, overlaps } from '../model/cidr.ts';
 import { limits } from '../model/limits.ts';

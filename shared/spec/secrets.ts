@@ -2,7 +2,7 @@ import { FAILSAFE_SCHEMA, load, YAMLException } from 'js-yaml';
 import { z } from 'zod';
 import { secretName } from '../model/scalars.ts';
 import { problem, ProblemError } from '../problems/problem.ts';
-import { artifactIn, type Artifact, oddSpaces, unfencedLines, withPlainSpaces, zeroWidth } from '../text/pasted.ts';
+import { artifactIn, type Artifact, oddSpaces, unfencedLines, withPlainSpaces, zeroWidth } from '../model/text/pasted.ts';
 
 const entries = z.record(z.string(), z.unknown());
 

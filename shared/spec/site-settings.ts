@@ -1,7 +1,7 @@
 import { isObject } from '../model/merge.ts';
 import { bytesOf, type Json } from '../model/scalars.ts';
 import { problem, type Problem } from '../problems/problem.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
 import { mergedQuota } from './etcd-quota.ts';
 
 /** A value in kubeadm's documents that follows from a setting of the spec. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { siteWith } from '../../test/fixtures/findings.ts';
 import { specOf } from '../../test/fixtures/site.ts';
 import type { JsonObject } from '../model/merge.ts';
-import { planSite } from '../planner/plan.ts';
+import { planSite } from '../operations/planner/plan.ts';
 
 /** The hosts on which every attempt of kubeadm ignores SystemVerification by a flag. All but m3 have cgroup v1. */
 function ignoring(version: string, kubeadm: Readonly<Record<string, JsonObject>>): string[] {

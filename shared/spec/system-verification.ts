@@ -1,7 +1,7 @@
 import type { Runner } from '../catalog/newest.ts';
 import type { HostFacts } from '../model/facts.ts';
 import { isObject } from '../model/merge.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
 
 // kubeadm's preflight check SystemVerification covers the kernel's version and configuration, the cgroup version and the controllers.
 

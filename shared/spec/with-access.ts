@@ -1,4 +1,4 @@
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
 
 /**
  * A spec that was applied, with how its hosts are reached today.

@@ -1,14 +1,14 @@
-import { isAutoRenewed, type LeafCluster, leavesOf, type Signer } from '../certificates/leaves.ts';
+import { isAutoRenewed, type LeafCluster, leavesOf, type Signer } from '../cluster/certificates/leaves.ts';
 import { endpointOf, registryOf } from '../components/chosen.ts';
 import { layout } from '../model/layout.ts';
-import { etcdctl } from '../proof/etcd.ts';
-import type { EtcdClientPki } from '../resources/proof.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import { etcdctl } from '../cluster/health/etcd.ts';
+import type { EtcdClientPki } from '../plan/resources/proof.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';
 import { apiPort, type NamedNode } from '../spec/resolve.ts';
-import { commandLine, quoted } from '../text/shell-words.ts';
-import { noProxyEnvironment, pathEnvironment } from '../text/unit.ts';
-import { yaml } from '../text/yaml.ts';
+import { commandLine, quoted } from '../model/text/shell-words.ts';
+import { noProxyEnvironment, pathEnvironment } from '../model/text/unit.ts';
+import { yaml } from '../model/text/yaml.ts';
 
 // Facts: `kubeadm certs renew` takes subject, names and purposes from the certificate that it replaces, and `--rootfs` makes it work
 // in another root (cmd/kubeadm/app/phases/certs/renewal/manager.go). etcd reads its certificates for each new connection

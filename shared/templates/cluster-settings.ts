@@ -1,7 +1,7 @@
-import { revisionOf } from '../text/revision.ts';
-import { yaml } from '../text/yaml.ts';
+import { revisionOf } from '../model/text/revision.ts';
+import { yaml } from '../model/text/yaml.ts';
 import type { JsonObject } from '../model/merge.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Cluster } from '../spec/resolve.ts';
 import { clusterDocument, kubeletDocument, kubeProxyDocument } from './kubeadm.ts';
 

@@ -1,4 +1,4 @@
-import { yaml } from '../text/yaml.ts';
+import { yaml } from '../model/text/yaml.ts';
 
 /**
  * The configuration of crictl: the socket of the container runtime.

@@ -2,12 +2,12 @@ import { hardeningOf } from '../components/chosen.ts';
 import { type Content, document, etcdMembersWith } from '../model/content.ts';
 import { type EtcdMemberName, etcdPeerUrl } from '../model/etcd-member.ts';
 import { layout } from '../model/layout.ts';
-import { initialCluster } from '../proof/etcd-members.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import { initialCluster } from '../cluster/health/etcd-members.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';
 import { quotaFlags } from '../spec/etcd-quota.ts';
 import type { NamedNode, Peer } from '../spec/resolve.ts';
-import { pathEnvironment, requiresMounts, unitValue } from '../text/unit.ts';
+import { pathEnvironment, requiresMounts, unitValue } from '../model/text/unit.ts';
 
 // Facts: https://etcd.io/docs/v3.6/op-guide/configuration/ and .../op-guide/security/; every flag has an environment variable.
 

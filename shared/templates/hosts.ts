@@ -1,5 +1,5 @@
 import { endpointOf } from '../components/chosen.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Peer } from '../spec/resolve.ts';
 
 /** From these cloud-init makes /etc/hosts anew with every boot, if its `manage_etc_hosts` is set. */

@@ -1,5 +1,5 @@
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
-import { yaml } from '../text/yaml.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import { yaml } from '../model/text/yaml.ts';
 import { minor, patchDirectory } from './kubeadm.ts';
 
 /**

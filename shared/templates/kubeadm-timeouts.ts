@@ -1,5 +1,5 @@
 import { type JsonObject, merge } from '../model/merge.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { minor } from './kubeadm.ts';
 
 /** kubeadm's defaults, and `kubeadmInit`'s for API calls, in minutes. https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/#kubeadm-k8s-io-v1beta4-Timeouts */

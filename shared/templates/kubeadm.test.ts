@@ -1,6 +1,6 @@
 import { loadAll } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
-import { clusterSpec } from '../schema/cluster-spec.ts';
+import { clusterSpec } from '../spec/cluster-spec.ts';
 import { clusterDns, ignoredOnRetry, kubeadmInit, kubeadmJoin, kubeletPatch } from './kubeadm.ts';
 import { isObject, type JsonObject } from '../model/merge.ts';
 import { sample } from './sample.ts';

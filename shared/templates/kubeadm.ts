@@ -1,15 +1,15 @@
-import type { Taint } from '../resources/labels.ts';
+import type { Taint } from '../plan/resources/labels.ts';
 import { endpointNames, endpointOf, hardeningOf, networkOf, runtimeOf } from '../components/chosen.ts';
 import type { Hardened } from '../components/hardening/hardening.ts';
 import ipaddr from 'ipaddr.js';
 import { layout } from '../model/layout.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';
 import { quotaFlags } from '../spec/etcd-quota.ts';
 import { apiPort, defaultStorage, resolveStorage, type Cluster, type NamedNode, type NodeStorage } from '../spec/resolve.ts';
 import { argumentsAsLists, argumentsAsMaps } from './arguments.ts';
 import { isObject, merge, type JsonObject } from '../model/merge.ts';
-import { yaml } from '../text/yaml.ts';
+import { yaml } from '../model/text/yaml.ts';
 
 // Facts: https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/ and .../kubeadm-config.v1beta3/,
 // https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/ and .../kube-proxy-config.v1alpha1/.

@@ -1,10 +1,10 @@
 import { endpointOf, runtimeOf } from '../components/chosen.ts';
 import { layout } from '../model/layout.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { apiPort, endpointUrl, type NamedNode, type ResolvedNode } from '../spec/resolve.ts';
 import { minor } from './kubeadm.ts';
-import { yaml } from '../text/yaml.ts';
-import { pathEnvironment, requiresMounts } from '../text/unit.ts';
+import { yaml } from '../model/text/yaml.ts';
+import { pathEnvironment, requiresMounts } from '../model/text/unit.ts';
 
 // Facts: the kubelet's unit and kubeadm's drop-in as https://github.com/kubernetes/release packages them
 // (cmd/krel/templates/latest), and https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/kubelet-integration/.

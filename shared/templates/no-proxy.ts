@@ -1,5 +1,5 @@
 import { unitPath } from '../model/layout.ts';
-import { noProxyEnvironment } from '../text/unit.ts';
+import { noProxyEnvironment } from '../model/text/unit.ts';
 
 /**
  * The drop-in that keeps systemd's proxy from a unit. It is read first, so the site's own drop-in can set one. It is not part of the unit

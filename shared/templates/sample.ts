@@ -1,4 +1,4 @@
-import { clusterSpec, type ClusterSpec } from '../schema/cluster-spec.ts';
+import { clusterSpec, type ClusterSpec } from '../spec/cluster-spec.ts';
 import { resolveNode, withHostname, type Cluster, type NamedNode } from '../spec/resolve.ts';
 import type { ComponentNode } from '../components/component.ts';
 import { merge, type JsonObject } from '../model/merge.ts';

@@ -1,10 +1,10 @@
 import { layout } from '../model/layout.ts';
-import type { EtcdClientPki } from '../resources/proof.ts';
-import type { BackupSpec } from '../schema/cluster-spec.ts';
-import { etcdctlAccess } from '../proof/etcd.ts';
+import type { EtcdClientPki } from '../plan/resources/proof.ts';
+import type { BackupSpec } from '../spec/cluster-spec.ts';
+import { etcdctlAccess } from '../cluster/health/etcd.ts';
 import { hoursBetween } from '../spec/backup-interval.ts';
-import { commandLine } from '../text/shell-words.ts';
-import { noProxyEnvironment, pathEnvironment } from '../text/unit.ts';
+import { commandLine } from '../model/text/shell-words.ts';
+import { noProxyEnvironment, pathEnvironment } from '../model/text/unit.ts';
 
 // Facts: `etcdctl endpoint status -w fields` prints MemberID, DBSize, Leader and IsLearner of each member in this order (etcd 3.5 to 3.7,
 // etcdctl/ctlv3/command/printer_fields.go); OnCalendar= as in systemd.time(7).

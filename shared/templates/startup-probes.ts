@@ -1,6 +1,6 @@
 import { isObject } from '../model/merge.ts';
-import type { ClusterSpec } from '../schema/cluster-spec.ts';
-import { yaml } from '../text/yaml.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import { yaml } from '../model/text/yaml.ts';
 import { patchDirectory } from './kubeadm.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { layout } from '../../shared/model/layout.ts';
-import type { Resource } from '../../shared/resources/resource.ts';
+import type { Resource } from '../../shared/plan/resources/resource.ts';
 
 /** Kernel settings that exist on every Linux system. */
 export const sysctlKeys = [

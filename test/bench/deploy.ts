@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { defaultVersion } from '../../shared/catalog/releases.ts';
 import { bundle, down, inLab, type Lab, labSpec, type LabNode, up, virtualAddress } from '../lab/lab.ts';
 import { files } from '../lab/settings.ts';
-import type { RunEvent } from '../../shared/run/event.ts';
+import type { RunEvent } from '../../shared/operations/run/event.ts';
 import { lastWords } from '../lab/scenarios/barque.ts';
 import { newOperator, type Operator } from '../lab/scenarios/operator.ts';
 import type { Stage } from '../lab/scenarios/stage.ts';

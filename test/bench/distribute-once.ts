@@ -5,13 +5,13 @@ import { readFileSync } from 'node:fs';
 import { open, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readAhead } from '../../electron/engine/bundle/read-ahead.ts';
-import { startSupply } from '../../electron/engine/distribution/start-supply.ts';
+import { startSupply } from '../../electron/engine/hosts/distribution/start-supply.ts';
 import { letHeapGrow } from '../../electron/runtime/heap.ts';
 import { blob, put } from '../../electron/engine/node/verbs.ts';
 import { askInLanes } from '../../electron/engine/resources/lanes.ts';
-import { survey } from '../../electron/engine/survey/survey.ts';
+import { survey } from '../../electron/engine/cluster/survey/survey.ts';
 import { bundleOf } from '../fixtures/site.ts';
-import { siteOf } from '../../shared/site/site.ts';
+import { siteOf } from '../../shared/cluster/site.ts';
 import { labFleet, specOfFile } from './lab-fleet.ts';
 
 letHeapGrow();

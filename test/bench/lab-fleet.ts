@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { type Fleet, openFleet } from '../../electron/engine/hosts/fleet.ts';
-import { openHostKeys } from '../../electron/engine/transport/host-keys.ts';
-import { readSecrets } from '../../electron/engine/vault/secrets-file.ts';
+import { openHostKeys } from '../../electron/engine/ssh/host-keys.ts';
+import { readSecrets } from '../../electron/engine/secrets/secrets-file.ts';
 import { specIn } from '../../electron/engine/workspace/spec-text.ts';
-import type { ClusterSpec } from '../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../shared/spec/cluster-spec.ts';
 
 export const specOfFile = async (file: string): Promise<ClusterSpec> => specIn(await readFile(file, 'utf8'));
 

@@ -1,7 +1,7 @@
 // Measures, in the lab's network, how long the engine takes to check 60 unchanged resources on each node of a spec, in parallel
 // over
 // open connections: observe-batch.ts SPEC KNOWN_HOSTS SECRETS RUNS. Prints the milliseconds of each run as JSON.
-import type { Resource } from '../../shared/resources/resource.ts';
+import type { Resource } from '../../shared/plan/resources/resource.ts';
 import type { Fleet } from '../../electron/engine/hosts/fleet.ts';
 import type { Node } from '../../electron/engine/node/node.ts';
 import { sysctls } from '../../electron/engine/node/verbs.ts';

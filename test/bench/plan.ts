@@ -1,8 +1,8 @@
-import { runChecks } from '../../shared/checks/run.ts';
+import { runChecks } from '../../shared/preflight/run.ts';
 import { changesBetween } from '../../shared/cluster/changes.ts';
 import { stateOf } from '../../shared/cluster/state.ts';
-import { planSite } from '../../shared/planner/plan.ts';
-import { siteOf } from '../../shared/site/site.ts';
+import { planSite } from '../../shared/operations/planner/plan.ts';
+import { siteOf } from '../../shared/cluster/site.ts';
 import { bare, observedOf, recordFor } from '../fixtures/cluster.ts';
 import { bundleOf, clusterUid, factsOfAll, specOf } from '../fixtures/site.ts';
 import { median, milliseconds, row, table } from './figures.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RunEvent } from '../../shared/run/event.ts';
+import type { RunEvent } from '../../shared/operations/run/event.ts';
 import { chainOf, type Span, spansOf } from './spans.ts';
 
 const span = (what: string, from: number, to: number): Span => ({ what, from, to });

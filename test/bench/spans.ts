@@ -1,4 +1,4 @@
-import type { RunEvent } from '../../shared/run/event.ts';
+import type { RunEvent } from '../../shared/operations/run/event.ts';
 
 /** A piece of work with its start and end, in seconds. */
 export interface Span {

@@ -1,8 +1,8 @@
 // Measures, in the lab's network, how long the new nodes of a spec take to try every connection between them:
 // try-connections.ts SPEC KNOWN_HOSTS SECRETS RUNS. Prints the milliseconds of each run as JSON.
 import assert from 'node:assert/strict';
-import { askNeighbours } from '../../electron/engine/survey/neighbours.ts';
-import { survey } from '../../electron/engine/survey/survey.ts';
+import { askNeighbours } from '../../electron/engine/cluster/survey/neighbours.ts';
+import { survey } from '../../electron/engine/cluster/survey/survey.ts';
 import { labFleet, specOfFile } from './lab-fleet.ts';
 
 const [specFile = '', knownHosts = '', secretsFile = '', runs = ''] = process.argv.slice(2);

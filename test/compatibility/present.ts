@@ -9,12 +9,12 @@ import { exit } from '../../electron/cli/exit.ts';
 import { jsonLines } from '../../electron/cli/json-lines.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { contract } from '../../shared/contract/engine-api.ts';
-import { draft } from '../../shared/draft/draft.ts';
+import { draft } from '../../shared/spec/draft/draft.ts';
 import type { ProblemParams } from '../../shared/problems/define.ts';
 import { problem } from '../../shared/problems/problem-schema.ts';
 import { problemSamples } from '../../shared/problems/samples.ts';
-import { runEvent } from '../../shared/run/event-schema.ts';
-import { clusterSpec } from '../../shared/schema/cluster-spec.ts';
+import { runEvent } from '../../shared/operations/run/event-schema.ts';
+import { clusterSpec } from '../../shared/spec/cluster-spec.ts';
 import { fieldsOf } from './fields.ts';
 import type { Interface } from './interface.ts';
 

@@ -4,8 +4,8 @@ import os from 'node:os';
 import { join, relative } from 'node:path';
 import { openEngine } from '../../electron/engine/api/engine.ts';
 import type { EngineApi } from '../../shared/contract/engine-api.ts';
-import { specOf } from '../../shared/draft/spec.ts';
-import { nameAt } from '../../shared/operations/back-up/backup.ts';
+import { specOf } from '../../shared/spec/draft/spec.ts';
+import { nameAt } from '../../shared/operations/backup/backup.ts';
 
 /** What the workspace of every release has. */
 export const stored = {

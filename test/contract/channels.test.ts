@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Ask } from '../../electron/engine/node/ask.ts';
 import { openNode, type Node } from '../../electron/engine/node/node.ts';
 import { put, read, run } from '../../electron/engine/node/verbs.ts';
-import type { RootStream } from '../../electron/engine/transport/transport.ts';
+import type { RootStream } from '../../electron/engine/ssh/transport.ts';
 import { shellTransport } from './shell-transport.ts';
 
 // Tests the shared channels to a host. Commands wait for files that the test creates, so that nothing depends on time.

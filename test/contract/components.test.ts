@@ -1,12 +1,12 @@
 // What every endpoint, pod network, runtime and firewall must do. A new one is tested here without a line of its own, unless it has a
 // setting without a default. On practice hosts this is a rehearsal; the lab's scenarios `matrix-…` are the evidence.
 import { afterEach, describe, expect, test } from 'vitest';
-import { type Practice, practise } from '../../electron/engine/practice/practise.fixture.ts';
+import { type Practice, practise } from '../../electron/engine/simulator/practise.fixture.ts';
 import { endpointChoices, networkChoices, runtimeChoices } from '../../shared/components/chosen.ts';
 import type { Component } from '../../shared/components/component.ts';
 import { balancers } from '../../shared/components/endpoint/keepalived/balancers.ts';
 import * as firewalls from '../../shared/components/firewalls.ts';
-import { type ClusterSpec, clusterSpec } from '../../shared/schema/cluster-spec.ts';
+import { type ClusterSpec, clusterSpec } from '../../shared/spec/cluster-spec.ts';
 
 /** The settings that have no default, by the name of their component. */
 const required = ({ endpoint }: ClusterSpec): Readonly<Record<string, object>> => ({

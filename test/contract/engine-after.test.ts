@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Engine, openEngine } from '../../electron/engine/api/engine.ts';
-import { FileVault } from '../../electron/engine/vault/file-vault.ts';
+import { FileVault } from '../../electron/engine/secrets/file-vault.ts';
 import { readScan } from '../../electron/engine/workspace/kept-scan.ts';
 import { isWell } from '../../shared/cluster/status.ts';
 import { ProblemError } from '../../shared/problems/problem.ts';
-import { differing } from '../../shared/scan/scan.ts';
+import { differing } from '../../shared/cluster/scan/scan.ts';
 import { followed, specIn } from './engine-contract.ts';
 
 const never = new AbortController().signal;

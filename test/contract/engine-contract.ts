@@ -5,11 +5,11 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { EngineApi, Output } from '../../shared/contract/engine-api.ts';
 import type { ClusterSummary } from '../../shared/contract/clusters.ts';
 import type { Followed } from '../../shared/contract/runs.ts';
-import { specOf } from '../../shared/draft/spec.ts';
+import { specOf } from '../../shared/spec/draft/spec.ts';
 import { ProblemError } from '../../shared/problems/problem.ts';
-import { reduce } from '../../shared/run/reduce.ts';
-import { counts } from '../../shared/run/selectors.ts';
-import { initialRunState, type RunState } from '../../shared/run/state.ts';
+import { reduce } from '../../shared/operations/run/reduce.ts';
+import { counts } from '../../shared/operations/run/selectors.ts';
+import { initialRunState, type RunState } from '../../shared/operations/run/state.ts';
 
 export type Api = EngineApi<AbortSignal>;
 

@@ -5,10 +5,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Engine, openEngine } from '../../electron/engine/api/engine.ts';
 import { thisPerson } from '../../electron/engine/hosts/reach.ts';
 import { ProblemError } from '../../shared/problems/problem.ts';
-import { stepOf } from '../../shared/run/selectors.ts';
+import { stepOf } from '../../shared/operations/run/selectors.ts';
 import { followed, specIn } from './engine-contract.ts';
-import { service } from '../../electron/engine/notify/service.fixture.ts';
-import { webhookSecret } from '../../shared/draft/secret-names.ts';
+import { service } from '../../electron/engine/reports/notify/service.fixture.ts';
+import { webhookSecret } from '../../shared/spec/draft/secret-names.ts';
 
 const never = new AbortController().signal;
 let folder: string;

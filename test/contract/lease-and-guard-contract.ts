@@ -3,7 +3,7 @@ import { look, start } from '../../electron/engine/node/command-verbs.ts';
 import { dropLease, showLease, takeLease } from '../../electron/engine/node/lease.ts';
 import { openNode, type Node } from '../../electron/engine/node/node.ts';
 import * as verbs from '../../electron/engine/node/verbs.ts';
-import type { Guard } from '../../shared/resources/command.ts';
+import type { Guard } from '../../shared/plan/resources/command.ts';
 import { codeOf, type ContractHost } from './node-contract.ts';
 
 const { signal } = new AbortController();

@@ -7,7 +7,7 @@ import { okay } from '../../electron/engine/node/ask.ts';
 import { look } from '../../electron/engine/node/command-verbs.ts';
 import { openNode, type Node } from '../../electron/engine/node/node.ts';
 import * as verbs from '../../electron/engine/node/verbs.ts';
-import type { Transport } from '../../electron/engine/transport/transport.ts';
+import type { Transport } from '../../electron/engine/ssh/transport.ts';
 
 /** A host for these tests: how to connect to it, and a directory that they may use. */
 export interface ContractHost {

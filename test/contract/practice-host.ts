@@ -1,15 +1,15 @@
-import { fastClock } from '../../electron/engine/practice/machine/clock.ts';
-import { PracticeCluster } from '../../electron/engine/practice/cluster/cluster.ts';
-import { Machine } from '../../electron/engine/practice/machine/machine.ts';
-import { memoryTransport } from '../../electron/engine/practice/connection/memory-transport.ts';
-import { type Call, type Program, takes } from '../../electron/engine/practice/program/program.ts';
-import { practicePrograms } from '../../electron/engine/practice/programs.ts';
-import { newKeyPair } from '../../electron/engine/transport/ssh-key-pair.ts';
-import { openSshPort } from '../../electron/engine/practice/connection/ssh-port.ts';
-import { Bastions } from '../../electron/engine/transport/bastion.ts';
-import { CredentialGate } from '../../electron/engine/transport/credential-gate.ts';
-import { connect, type ConnectDeps } from '../../electron/engine/transport/ssh-connect.ts';
-import { access } from '../../shared/schema/cluster-spec.ts';
+import { fastClock } from '../../electron/engine/simulator/machine/clock.ts';
+import { PracticeCluster } from '../../electron/engine/simulator/cluster/cluster.ts';
+import { Machine } from '../../electron/engine/simulator/machine/machine.ts';
+import { memoryTransport } from '../../electron/engine/simulator/connection/memory-transport.ts';
+import { type Call, type Program, takes } from '../../electron/engine/simulator/program/program.ts';
+import { practicePrograms } from '../../electron/engine/simulator/programs.ts';
+import { newKeyPair } from '../../electron/engine/ssh/ssh-key-pair.ts';
+import { openSshPort } from '../../electron/engine/simulator/connection/ssh-port.ts';
+import { Bastions } from '../../electron/engine/ssh/bastion.ts';
+import { CredentialGate } from '../../electron/engine/ssh/credential-gate.ts';
+import { connect, type ConnectDeps } from '../../electron/engine/ssh/ssh-connect.ts';
+import { access } from '../../shared/spec/cluster-spec.ts';
 import type { ContractHost } from './node-contract.ts';
 
 /** Practice hosts have no shell, so the scripts of these tests are simulated. The keys are the exact texts of the scripts. */

@@ -4,12 +4,12 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { itemList } from '../../electron/engine/distribution/hop-documents.ts';
-import { relay, stored } from '../../electron/engine/distribution/relay-verbs.ts';
+import { itemList } from '../../electron/engine/hosts/distribution/hop-documents.ts';
+import { relay, stored } from '../../electron/engine/hosts/distribution/relay-verbs.ts';
 import type { Ask } from '../../electron/engine/node/ask.ts';
 import { type Node, openNode } from '../../electron/engine/node/node.ts';
 import * as verbs from '../../electron/engine/node/verbs.ts';
-import type { Item } from '../../shared/distribution/chain.ts';
+import type { Item } from '../../shared/bundle/distribution/chain.ts';
 import { shellTransport } from './shell-transport.ts';
 
 // The first host of a chain, which receives data from the operator, with each shell and only in a temporary directory. The lab

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { dropLease, showLease, takeLease } from '../../electron/engine/node/lease.ts';
 import { type Node, openNode } from '../../electron/engine/node/node.ts';
 import { Pace } from '../../electron/engine/node/pace.ts';
-import type { Transport } from '../../electron/engine/transport/transport.ts';
+import type { Transport } from '../../electron/engine/ssh/transport.ts';
 import { autoRenewal } from '../../shared/templates/auto-renewal.ts';
 import { type RenewingMaster, renewingMaster } from '../fixtures/renewing-master.ts';
 import { shellTransport } from './shell-transport.ts';

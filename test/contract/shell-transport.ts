@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { problem, ProblemError } from '../../shared/problems/problem.ts';
-import type { Ending, RootScript, RootStream, Transport } from '../../electron/engine/transport/transport.ts';
+import type { Ending, RootScript, RootStream, Transport } from '../../electron/engine/ssh/transport.ts';
 
 /** Runs a shell on this machine as the user who runs the tests. Whatever the program, it is called as `sh`. */
 export function shellTransport(shell: string, limit = Infinity): Transport & { readonly open: () => number } {

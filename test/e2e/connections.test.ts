@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readWorkbook } from '../../electron/engine/documents/read-workbook.ts';
+import { readWorkbook } from '../../electron/engine/reports/documents/read-workbook.ts';
 import { specIn } from '../../electron/engine/workspace/spec-text.ts';
 import { openFace, photograph, savedBy, seriousFaults } from './face.ts';
 import { provideBrowser } from './needs.ts';

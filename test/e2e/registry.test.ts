@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { practiceRegistry } from '../../shared/practice/registry.ts';
+import { practiceRegistry } from '../../shared/bundle/practice/registry.ts';
 import { openFace, photograph, seriousFaults } from './face.ts';
 import { provideBrowser } from './needs.ts';
 import { check, practise } from './walk.ts';

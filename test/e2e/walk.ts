@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright';
 import { expect } from 'vitest';
-import { parseInventory } from '../../shared/doctor/inventory.ts';
+import { parseInventory } from '../../shared/needs/inventory.ts';
 
 /** Called for each screen; `settled` selects an element that exists when the screen is complete. */
 export type Look = (screen: string, settled: string) => Promise<void>;

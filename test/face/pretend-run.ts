@@ -1,8 +1,8 @@
 import type { Followed } from '../../shared/contract/runs.ts';
-import type { ClusterSpec } from '../../shared/schema/cluster-spec.ts';
-import { phases } from '../../shared/steps/plan.ts';
+import type { ClusterSpec } from '../../shared/spec/cluster-spec.ts';
+import { phases } from '../../shared/plan/plan.ts';
 import { problem } from '../../shared/problems/problem.ts';
-import type { Happening, RunEvent, RunOutcome, StepSummary } from '../../shared/run/event.ts';
+import type { Happening, RunEvent, RunOutcome, StepSummary } from '../../shared/operations/run/event.ts';
 import { planFor } from '../fixtures/site.ts';
 
 /** Waits, or ends with the signal. */

@@ -1,6 +1,6 @@
 import type { ClusterStatus } from '../../shared/cluster/status.ts';
-import type { NodeDraft } from '../../shared/draft/draft.ts';
-import { timeOf } from '../../shared/operations/back-up/backup.ts';
+import type { NodeDraft } from '../../shared/spec/draft/draft.ts';
+import { timeOf } from '../../shared/operations/backup/backup.ts';
 import { problem } from '../../shared/problems/problem.ts';
 
 /** The status of a cluster with these nodes, of which the last master is not reached. */

@@ -24,17 +24,17 @@ test('a result is outdated by a change of covered code, and not by other code or
     git('commit', '--quiet', '--no-gpg-sign', '-m', path);
   };
   git('init', '--quiet');
-  await mkdir(join(cwd, 'shared/classic'), { recursive: true });
-  await commit('shared/classic/first.ts');
+  await mkdir(join(cwd, 'shared/reports/classic'), { recursive: true });
+  await commit('shared/reports/classic/first.ts');
   const last = { commit: git('rev-parse', 'HEAD').trim(), date: '2026-01-02', seconds: 1, passed: true, measured: [] };
 
   await commit('shared/other.ts');
-  await commit('shared/classic/first.test.ts');
+  await commit('shared/reports/classic/first.test.ts');
   expect(whyOutdated('classic', last, cwd)).toBeUndefined();
   expect(whyOutdated('classic', { ...last, passed: false }, cwd)).toBe('failed');
   expect(whyOutdated('classic', { ...last, commit: `${last.commit}+` }, cwd)).toMatch(/not committed/);
   expect(whyOutdated('classic', { ...last, commit: '0123abcd' }, cwd)).toBe('this clone does not have 0123abcd');
 
-  await commit('shared/classic/second.ts');
-  expect(whyOutdated('classic', last, cwd)).toBe('changed: shared/classic/second.ts');
+  await commit('shared/reports/classic/second.ts');
+  expect(whyOutdated('classic', last, cwd)).toBe('changed: shared/reports/classic/second.ts');
 });

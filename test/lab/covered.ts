@@ -4,18 +4,21 @@ import type { Result } from './results.ts';
 const engine = (...paths: string[]) => paths.map((path) => `electron/engine/${path}`);
 const shared = (...paths: string[]) => paths.map((path) => `shared/${path}`);
 
-const deployment = [...shared('planner', 'templates'), ...engine('node', 'resources', 'runner', 'operations/*.ts')];
-const knowing = [...shared('cluster', 'planner/scope.ts'), ...engine('cluster', 'operations/deployment.ts')];
+const deployment = [
+  ...shared('operations/planner', 'templates'),
+  ...engine('node', 'resources', 'util/scheduler', 'operations/*.ts'),
+];
+const knowing = [...shared('cluster', 'operations/planner/scope.ts'), ...engine('cluster', 'operations/deployment.ts')];
 const commands = engine('resources/command.ts', 'node/helper/commands.sh', 'node/lease.ts', 'operations/carry-out.ts');
 const endpoint = shared('components/endpoint');
-const firewall = shared('components/firewall', 'planner/firewall.ts', 'needs/flows.ts');
+const firewall = shared('components/firewall', 'operations/planner/firewall.ts', 'needs/flows.ts');
 // with binary.ts, which decides where programs are stored on a host
 const cleaning = [
-  ...shared('operations/cleaning.ts', 'planner/owned-paths.ts'),
+  ...shared('operations/cleaning.ts', 'operations/planner/owned-paths.ts'),
   ...engine('node/helper/clean.sh', 'resources/cleared.ts', 'resources/binary.ts'),
 ];
-const renewal = [...shared('planner/renew', 'certificates'), ...engine('operations/renew')];
-const backup = [...shared('operations/back-up', 'operations/restore'), ...engine('backups')];
+const renewal = [...shared('operations/planner/renew', 'cluster/certificates'), ...engine('operations/renew')];
+const backup = [...shared('operations/backup', 'operations/restore'), ...engine('workspace/backups')];
 const units = shared('templates/etcd.ts', 'templates/kubelet.ts', 'components/runtime', 'components/endpoint/keepalived');
 const applications = shared('components/application');
 
@@ -28,38 +31,46 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   stacked: deployment,
   version: [...shared('catalog', 'templates')],
   readme: [...deployment, ...units, ...shared('catalog')],
-  selinux: [...shared('planner/prepare.ts'), ...units],
+  selinux: [...shared('operations/planner/prepare.ts'), ...units],
   conformance: [
     ...shared('catalog/releases.json', 'templates', 'components/network/flannel', 'components/runtime', 'components/hardening'),
   ],
-  manifests: shared('catalog/releases.json', 'components', 'proof/pod-network.ts', 'templates/cluster-settings.ts'),
+  manifests: shared('catalog/releases.json', 'components', 'cluster/health/pod-network.ts', 'templates/cluster-settings.ts'),
   wizard: ['renderer', ...engine('api')],
   'own-network': [...shared('components/network', 'components/bundled-manifest.ts'), ...engine('resources/manifest.ts')],
-  applications: [...applications, ...shared('components/add-on', 'planner/components.ts')],
-  'add-ons': [...applications, ...shared('components/add-on', 'planner/components.ts')],
-  'company-ca': engine('pki', 'cluster/bootstrap-tokens.ts', 'cluster/user-kubeconfig.ts'),
-  secrets: engine('vault', 'journal', 'material', 'operations/hand-over.ts'),
+  applications: [...applications, ...shared('components/add-on', 'operations/planner/components.ts')],
+  'add-ons': [...applications, ...shared('components/add-on', 'operations/planner/components.ts')],
+  'company-ca': engine('secrets/pki', 'cluster/bootstrap-tokens.ts', 'cluster/user-kubeconfig.ts'),
+  secrets: engine('secrets', 'workspace/journal', 'cluster/material', 'operations/hand-over.ts'),
   killed: commands,
-  'cut-off': [...commands, ...shared('planner/control-plane.ts')],
-  distribute: [...shared('distribution'), ...engine('distribution', 'node/helper/relay.sh', 'resources/delivery.ts')],
+  'cut-off': [...commands, ...shared('operations/planner/control-plane.ts')],
+  distribute: [
+    ...shared('bundle/distribution'),
+    ...engine('hosts/distribution', 'node/helper/relay.sh', 'resources/delivery.ts'),
+  ],
   reconnect: engine('hosts', 'operations/carry-out.ts'),
-  'kubelet-fails': [...commands, ...shared('explain')],
+  'kubelet-fails': [...commands, ...shared('problems/causes')],
   hostile: engine('node', 'hosts/faulty-hosts.ts'),
-  hardening: shared('components/hardening', 'planner/hardening.ts', 'planner/reconfigure/encryption.ts', 'scan'),
-  refusals: shared('checks'),
-  'planted-faults': [...shared('checks', 'facts'), ...engine('node/helper/facts.sh')],
-  xray: [...shared('xray'), ...engine('survey')],
-  widen: [...shared('planner/scope.ts', 'cluster/changes.ts'), ...engine('node/lease.ts')],
+  hardening: shared(
+    'components/hardening',
+    'operations/planner/hardening.ts',
+    'operations/planner/reconfigure/encryption.ts',
+    'cluster/scan',
+  ),
+  refusals: shared('preflight'),
+  'planted-faults': [...shared('preflight', 'cluster/facts'), ...engine('node/helper/facts.sh')],
+  xray: [...shared('preflight/connectivity'), ...engine('cluster/survey')],
+  widen: [...shared('operations/planner/scope.ts', 'cluster/changes.ts'), ...engine('node/lease.ts')],
   firewall,
-  neighbours: [...cleaning, ...shared('components/runtime', 'planner/prepare.ts')],
-  leave: [...cleaning, ...shared('operations/leave'), ...engine('resources/drained.ts')],
+  neighbours: [...cleaning, ...shared('components/runtime', 'operations/planner/prepare.ts')],
+  leave: [...cleaning, ...shared('operations/remove-node'), ...engine('resources/drained.ts')],
   reset: [...cleaning, ...shared('operations/reset')],
-  access: engine('transport'),
-  bastion: engine('transport'),
-  'on-site': ['build/executable.ts', 'build/programs.ts', ...engine('transport/local.ts')],
+  access: engine('ssh'),
+  bastion: engine('ssh'),
+  'on-site': ['build/executable.ts', 'build/programs.ts', ...engine('ssh/local.ts')],
   renew: renewal,
-  'auto-renewal': shared('templates/auto-renewal.ts', 'planner/auto-renewal.ts'),
-  'ten-years': shared('certificates'),
+  'auto-renewal': shared('templates/auto-renewal.ts', 'operations/planner/auto-renewal.ts'),
+  'ten-years': shared('cluster/certificates'),
   restore: [...backup, ...engine('resources/restarted.ts')],
   'large-backup': backup,
   'lose-nothing': [
@@ -68,24 +79,32 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
     ...engine('cluster/replicas.ts', 'operations/recover'),
   ],
   'etcd-full': [
-    ...shared('operations/defrag', 'planner/etcd-maintenance.ts', 'planner/reconfigure/etcd.ts', 'proof/etcd-space.ts'),
-    ...engine('proof/etcd-space.ts'),
+    ...shared(
+      'operations/defrag',
+      'operations/planner/etcd-maintenance.ts',
+      'operations/planner/reconfigure/etcd.ts',
+      'cluster/health/etcd-space.ts',
+    ),
+    ...engine('cluster/health/etcd-space.ts'),
   ],
   'all-lost': backup,
-  'scheduled-backup': [...backup, ...shared('templates/scheduled-backup.ts', 'planner/scheduled-backup.ts')],
+  'scheduled-backup': [...backup, ...shared('templates/scheduled-backup.ts', 'operations/planner/scheduled-backup.ts')],
   recover: engine('operations/recover'),
-  members: [...shared('planner/etcd.ts', 'operations/leave', 'proof/etcd-membership.ts'), ...engine('resources/etcd-member.ts')],
-  reconfigure: shared('planner/reconfigure', 'cluster/changeable.ts'),
+  members: [
+    ...shared('operations/planner/etcd.ts', 'operations/remove-node', 'cluster/health/etcd-membership.ts'),
+    ...engine('resources/etcd-member.ts'),
+  ],
+  reconfigure: shared('operations/planner/reconfigure', 'cluster/changeable.ts'),
   'node-local': shared('components/endpoint/node-local'),
   endpoints: endpoint,
   old: knowing,
   power: units,
-  shutdown: [...shared('operations/shut-down', 'operations/start'), ...engine('resources/no-containers.ts')],
+  shutdown: [...shared('operations/shutdown', 'operations/start'), ...engine('resources/no-containers.ts')],
   states: knowing,
   standing: knowing,
   matrix: [...endpoint, ...firewall, ...shared('components/network')],
-  classic: shared('classic'),
-  registry: [...shared('components/registry'), ...engine('registry')],
+  classic: shared('reports/classic'),
+  registry: [...shared('components/registry'), ...engine('cluster/registry')],
   bundle: [...shared('catalog'), ...engine('bundle')],
 };
 

@@ -2,7 +2,7 @@ import { readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { bundleManifest, type ImagePart } from '../../shared/model/bundle.ts';
 import { flannelManifest } from '../../shared/components/network/flannel/manifest.ts';
-import { clusterSpec } from '../../shared/schema/cluster-spec.ts';
+import { clusterSpec } from '../../shared/spec/cluster-spec.ts';
 import { kit } from './lab.ts';
 import { run } from './command.ts';
 import type { Spec } from './scenarios/operator.ts';

@@ -1,6 +1,6 @@
 import { load } from 'js-yaml';
 import { describe, expect, it } from 'vitest';
-import { clusterSpec } from '../../shared/schema/cluster-spec.ts';
+import { clusterSpec } from '../../shared/spec/cluster-spec.ts';
 import { labSpec, labSpecYaml } from './spec.ts';
 import { nodesFor } from './topology.ts';
 

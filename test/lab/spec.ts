@@ -1,7 +1,7 @@
 import { dump } from 'js-yaml';
 import type { z } from 'zod';
 import { defaultVersion, releaseOf } from '../../shared/catalog/releases.ts';
-import { clusterSpec } from '../../shared/schema/cluster-spec.ts';
+import { clusterSpec } from '../../shared/spec/cluster-spec.ts';
 import { cgroupVersion } from './container.ts';
 import { virtualAddress, type LabNode } from './topology.ts';
 

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import type { Become } from '../../shared/schema/cluster-spec.ts';
-import { connect, type Target } from '../../electron/engine/transport/ssh-connect.ts';
-import type { Transport } from '../../electron/engine/transport/transport.ts';
-import { collect, problemOf, rootScript, workspace } from '../../electron/engine/transport/ssh-server.fixture.ts';
+import type { Become } from '../../shared/spec/cluster-spec.ts';
+import { connect, type Target } from '../../electron/engine/ssh/ssh-connect.ts';
+import type { Transport } from '../../electron/engine/ssh/transport.ts';
+import { collect, problemOf, rootScript, workspace } from '../../electron/engine/ssh/ssh-server.fixture.ts';
 import { password } from './access.ts';
 import { files, labFromEnvironment } from './settings.ts';
 import { readState } from './state.ts';

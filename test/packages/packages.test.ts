@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { papers } from '../../build/third-party.ts';
-import { startPracticeHosts } from '../../electron/engine/practice/practice-hosts.ts';
+import { startPracticeHosts } from '../../electron/engine/simulator/practice-hosts.ts';
 import { startApplication } from '../desktop/application.ts';
 import { openScreen } from '../desktop/screen.ts';
 import { launch, newPage } from '../e2e/face.ts';

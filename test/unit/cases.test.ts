@@ -2,14 +2,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readSpec } from '../../electron/engine/use-cases/workspaces.ts';
-import { runChecks } from '../../shared/checks/run.ts';
-import { decodeFile } from '../../shared/import/decode-file.ts';
-import { told } from '../../shared/import/told.fixture.ts';
+import { runChecks } from '../../shared/preflight/run.ts';
+import { decodeFile } from '../../shared/spec/import/decode-file.ts';
+import { told } from '../../shared/spec/import/told.fixture.ts';
 import type { HostFacts } from '../../shared/model/facts.ts';
-import { planSite } from '../../shared/planner/plan.ts';
+import { planSite } from '../../shared/operations/planner/plan.ts';
 import { type Problem, ProblemError } from '../../shared/problems/problem.ts';
-import { clusterSpec } from '../../shared/schema/cluster-spec.ts';
-import { siteOf } from '../../shared/site/site.ts';
+import { clusterSpec } from '../../shared/spec/cluster-spec.ts';
+import { siteOf } from '../../shared/cluster/site.ts';
 import { card, type Change, siteWith } from '../fixtures/findings.ts';
 import { bundleOf, clusterUid, factsOf, specOf } from '../fixtures/site.ts';
 

@@ -7,8 +7,8 @@ import { releases } from '../../shared/catalog/releases.ts';
 import { addOnChoices, networkChoices } from '../../shared/components/chosen.ts';
 import { arch } from '../../shared/model/scalars.ts';
 import { publishedImages, publishedOf } from '../../shared/needs/published.ts';
-import { systems } from '../../shared/systems/all.ts';
-import { repositoryUrl } from '../../shared/systems/repository.ts';
+import { systems } from '../../shared/catalog/systems/all.ts';
+import { repositoryUrl } from '../../shared/catalog/systems/repository.ts';
 
 const china = readMirrors(['china']);
 

@@ -1,7 +1,7 @@
 // The one run on simulated hosts in the quick tier; all others are in the project `hosts`.
 import { expect, onTestFinished, test } from 'vitest';
-import { shownOn } from '../../electron/engine/practice/cluster-view.fixture.ts';
-import { practise } from '../../electron/engine/practice/practise.fixture.ts';
+import { shownOn } from '../../electron/engine/simulator/cluster-view.fixture.ts';
+import { practise } from '../../electron/engine/simulator/practise.fixture.ts';
 
 const success = { outcome: 'success', problems: [] };
 

@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join, normalize } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { anchorOf, chapterOf } from '../../renderer/features/handbook/sections.ts';
-import { type Block, blocksOf } from '../../shared/text/markdown.ts';
+import { type Block, blocksOf } from '../../shared/model/text/markdown.ts';
 
 const folder = 'docs/handbook';
 const files = (await readdir(folder)).sort();

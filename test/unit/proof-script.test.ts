@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { loadAll } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { proofManifest } from '../../shared/proof/pod-network.ts';
+import { proofManifest } from '../../shared/cluster/health/pod-network.ts';
 
 const command = z.tuple([z.literal('sh'), z.literal('-c'), z.string()]);
 const daemonSet = z.object({

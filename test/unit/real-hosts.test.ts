@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { newestFor } from '../../shared/catalog/newest.ts';
-import { parseFacts } from '../../shared/facts/parse.ts';
-import { systemOf, systems } from '../../shared/systems/all.ts';
+import { parseFacts } from '../../shared/cluster/facts/parse.ts';
+import { systemOf, systems } from '../../shared/catalog/systems/all.ts';
 
 /** What one public source says of one host. What it does not say is absent. */
 const report = z.strictObject({

@@ -14,10 +14,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Plan } from '../../shared/steps/plan.ts';
-import { runbookShell } from '../../shared/runbook/shell.ts';
-import { samplePlan } from '../../shared/runbook/plan.fixture.ts';
-import { quoted } from '../../shared/text/shell-words.ts';
+import type { Plan } from '../../shared/plan/plan.ts';
+import { runbookShell } from '../../shared/reports/runbook/shell.ts';
+import { samplePlan } from '../../shared/reports/runbook/plan.fixture.ts';
+import { quoted } from '../../shared/model/text/shell-words.ts';
 import { specOf, planFor } from '../fixtures/site.ts';
 
 const spec = specOf();

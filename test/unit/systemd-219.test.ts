@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { chronyd } from '../../shared/components/preparation/time/definition.ts';
 import { shown } from '../../shared/model/content.ts';
 import { layout } from '../../shared/model/layout.ts';
-import { planSite } from '../../shared/planner/plan.ts';
+import { planSite } from '../../shared/operations/planner/plan.ts';
 import { siteWith } from '../fixtures/findings.ts';
 
 /** The keywords of systemd 219, which CentOS 7 has, by section: src/core/load-fragment-gperf.gperf.m4 at the tag v219. */

@@ -1,17 +1,17 @@
 import { readdir } from 'node:fs/promises';
 import { describe, expect, test } from 'vitest';
 import { options } from '../../electron/cli/command-line/options.ts';
-import { knownCauses } from '../../shared/explain/causes.ts';
+import { knownCauses } from '../../shared/problems/causes/causes.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { sentencesFor } from '../../shared/model/sentence.ts';
 import { explainInWindow, type Problem, problemCodes } from '../../shared/problems/problem.ts';
 import { problemSamples } from '../../shared/problems/samples.ts';
-import { checkMethods, testMethods } from '../../shared/report/methods.ts';
-import { events, report } from '../../shared/report/report.fixture.ts';
-import { reportText } from '../../shared/report/report.ts';
-import { reduce } from '../../shared/run/reduce.ts';
-import { initialRunState } from '../../shared/run/state.ts';
-import { formFields } from '../../shared/schema/form-fields.ts';
+import { checkMethods, testMethods } from '../../shared/reports/methods.ts';
+import { events, report } from '../../shared/reports/report.fixture.ts';
+import { reportText } from '../../shared/reports/report.ts';
+import { reduce } from '../../shared/operations/run/reduce.ts';
+import { initialRunState } from '../../shared/operations/run/state.ts';
+import { formFields } from '../../shared/spec/form-fields.ts';
 
 /** Words of the command line: its name with a command, its options, its ways to pass a secret, variables of the environment. */
 const commandLine = new RegExp(

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { problem } from '../../../shared/problems/problem-schema.ts';
-import { runEvent } from '../../../shared/run/event-schema.ts';
+import { runEvent } from '../../../shared/operations/run/event-schema.ts';
 import { jsonLines } from '../json-lines.ts';
 import type { CommandDefinition } from './definition.ts';
 

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { type LeafGroup, leafGroups } from '../../../shared/certificates/leaf-groups.ts';
+import { type LeafGroup, leafGroups } from '../../../shared/cluster/certificates/leaf-groups.ts';
 import { type Arguments, missing, UsageError, wrongValue } from '../arguments.ts';
 import type { Command } from '../commands/command.ts';
 import type { RequestMaker } from '../commands/operation.ts';

@@ -1,5 +1,5 @@
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
-import { leafGroups } from '../../../shared/certificates/leaf-groups.ts';
+import { leafGroups } from '../../../shared/cluster/certificates/leaf-groups.ts';
 import type { Words } from '../../../shared/model/language.ts';
 import { presets } from '../../../shared/spec/example.ts';
 

@@ -1,4 +1,4 @@
-import { allowlistOf, allowlistSheet } from '../../../shared/report/allowlist.ts';
+import { allowlistOf, allowlistSheet } from '../../../shared/reports/allowlist.ts';
 import { inspectBundle } from '../../engine/use-cases/bundles.ts';
 import { exportSheet } from '../../engine/use-cases/export.ts';
 import { missing } from '../arguments.ts';

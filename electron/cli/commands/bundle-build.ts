@@ -1,10 +1,10 @@
-import { warning } from '../../../shared/checks/check.ts';
+import { warning } from '../../../shared/preflight/check.ts';
 import { addOnIds, networkChoices, networkIds } from '../../../shared/components/chosen.ts';
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
-import { archesOf, systemsOf } from '../../../shared/doctor/inventory.ts';
+import { archesOf, systemsOf } from '../../../shared/needs/inventory.ts';
 import { forKernels, packagesFor } from '../../../shared/bundle/os-packages.ts';
-import { systems as known } from '../../../shared/systems/all.ts';
-import { readRepository } from '../../../shared/systems/repository.ts';
+import { systems as known } from '../../../shared/catalog/systems/all.ts';
+import { readRepository } from '../../../shared/catalog/systems/repository.ts';
 import type { Inventory } from '../../../shared/model/inventory.ts';
 import { type Arch, arch } from '../../../shared/model/scalars.ts';
 import { buildBundle, type BuildRequest, prepareBuild } from '../../engine/use-cases/build-bundle.ts';

@@ -4,8 +4,8 @@ import {
   type Match,
   needsAttention,
   type SeenCertificate,
-} from '../../../shared/certificates/inventory.ts';
-import type { Length } from '../../../shared/certificates/validity.ts';
+} from '../../../shared/cluster/certificates/inventory.ts';
+import type { Length } from '../../../shared/cluster/certificates/validity.ts';
 import { problem } from '../../../shared/problems/problem.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { listCertificates } from '../../engine/use-cases/certificates.ts';

@@ -1,4 +1,4 @@
-import { notice } from '../../../shared/classic/site.ts';
+import { notice } from '../../../shared/reports/classic/site.ts';
 import { exportClassic } from '../../engine/use-cases/export.ts';
 import { readSpec } from '../../engine/use-cases/workspaces.ts';
 import { missing } from '../arguments.ts';

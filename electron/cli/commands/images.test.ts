@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { exampleSpec } from '../../../shared/spec/example.ts';
-import { makePracticeBundle } from '../../engine/practice/practice-bundle.ts';
+import { makePracticeBundle } from '../../engine/simulator/practice-bundle.ts';
 import type { Console } from '../console.ts';
 import { given } from '../given.fixture.ts';
 import { imagesPush } from './images.ts';

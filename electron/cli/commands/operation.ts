@@ -1,4 +1,4 @@
-import { nameAt } from '../../../shared/operations/back-up/backup.ts';
+import { nameAt } from '../../../shared/operations/backup/backup.ts';
 import { type AnyRequest, operationOf } from '../../../shared/operations/orders.ts';
 import { replacementRuns } from '../../engine/use-cases/run-requests.ts';
 import { type Arguments, missing } from '../arguments.ts';

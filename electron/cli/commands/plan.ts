@@ -1,5 +1,5 @@
-import { runbookMarkdown } from '../../../shared/runbook/markdown.ts';
-import { runbookShell } from '../../../shared/runbook/shell.ts';
+import { runbookMarkdown } from '../../../shared/reports/runbook/markdown.ts';
+import { runbookShell } from '../../../shared/reports/runbook/shell.ts';
 import { type PlanResult, planRun } from '../../engine/use-cases/plans.ts';
 import { applyRequest } from '../../engine/use-cases/run-requests.ts';
 import { missing } from '../arguments.ts';

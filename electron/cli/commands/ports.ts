@@ -1,4 +1,4 @@
-import { connectionsOf, connectionSheet } from '../../../shared/report/connections.ts';
+import { connectionsOf, connectionSheet } from '../../../shared/reports/connections.ts';
 import { exportSheet } from '../../engine/use-cases/export.ts';
 import { tableOf } from '../columns.ts';
 import { exit } from '../exit.ts';

@@ -1,4 +1,4 @@
-import { inventoryText } from '../../../shared/doctor/inventory.ts';
+import { inventoryText } from '../../../shared/needs/inventory.ts';
 import { diagnoseBundle, probeHosts, readInventory } from '../../engine/use-cases/probe.ts';
 import { missing } from '../arguments.ts';
 import { exit } from '../exit.ts';

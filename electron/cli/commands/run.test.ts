@@ -1,9 +1,9 @@
 import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { emptyDraft } from '../../../shared/draft/draft.ts';
-import { latestDeployOrder, readRunOrder } from '../../engine/journal/run-order.ts';
-import { type Practice, practise } from '../../engine/practice/practise.fixture.ts';
+import { emptyDraft } from '../../../shared/spec/draft/draft.ts';
+import { latestDeployOrder, readRunOrder } from '../../engine/workspace/journal/run-order.ts';
+import { type Practice, practise } from '../../engine/simulator/practise.fixture.ts';
 import { takeLease } from '../../engine/workspace/lease.ts';
 import { exit } from '../exit.ts';
 import { main } from '../main.ts';

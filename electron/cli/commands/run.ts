@@ -1,8 +1,8 @@
 import type { Language, Words } from '../../../shared/model/language.ts';
 import { type AnyRequest, operationOf, withoutBackup } from '../../../shared/operations/orders.ts';
 import { skipCost } from '../../../shared/operations/step-kinds.ts';
-import { minute } from '../../../shared/report/local-time.ts';
-import { type Skip, titleIn } from '../../../shared/run/skipping.ts';
+import { minute } from '../../../shared/reports/local-time.ts';
+import { type Skip, titleIn } from '../../../shared/operations/run/skipping.ts';
 import { maySkip, type RunEnd, type RunListener, startRun } from '../../engine/use-cases/runs.ts';
 import { exit, type Exit } from '../exit.ts';
 import { openProgress } from '../progress/open.ts';

@@ -1,4 +1,4 @@
-import { warning } from '../../../shared/checks/check.ts';
+import { warning } from '../../../shared/preflight/check.ts';
 import { etcdWarnings, isWell } from '../../../shared/cluster/status.ts';
 import { clusterStatus } from '../../engine/use-cases/status.ts';
 import { exit } from '../exit.ts';

@@ -1,4 +1,4 @@
-import { sizeText } from '../../../shared/text/size.ts';
+import { sizeText } from '../../../shared/model/text/size.ts';
 import { createSupportBundle, openSupportTarget } from '../../engine/use-cases/support.ts';
 import { exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { warning } from '../../../shared/checks/check.ts';
+import { warning } from '../../../shared/preflight/check.ts';
 import { recoverFromSpec, syncFromCluster } from '../../engine/use-cases/recovery.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';

@@ -1,6 +1,6 @@
-import type { RunEvent, StepSummary } from '../../../shared/run/event.ts';
-import { reduce } from '../../../shared/run/reduce.ts';
-import { initialRunState, type RunState } from '../../../shared/run/state.ts';
+import type { RunEvent, StepSummary } from '../../../shared/operations/run/event.ts';
+import { reduce } from '../../../shared/operations/run/reduce.ts';
+import { initialRunState, type RunState } from '../../../shared/operations/run/state.ts';
 
 const steps: StepSummary[] = [
   { id: 'prepare/m1', phase: 'prepare', title: 'prepare', host: 'm1' },

@@ -1,4 +1,4 @@
-import type { RunEvent } from '../../../shared/run/event.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { asciiControls } from '../json-lines.ts';
 import type { Progress } from './progress.ts';
 

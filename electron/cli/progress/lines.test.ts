@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Outcome, RunEvent } from '../../../shared/run/event.ts';
+import type { Outcome, RunEvent } from '../../../shared/operations/run/event.ts';
 import { started } from './events.fixture.ts';
 import { lineProgress } from './lines.ts';
 

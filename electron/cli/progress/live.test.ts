@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { RunEvent, StepSummary } from '../../../shared/run/event.ts';
+import type { RunEvent, StepSummary } from '../../../shared/operations/run/event.ts';
 import { widthOf } from '../columns.ts';
 import { started, stateAfter } from './events.fixture.ts';
 import { liveLines } from './live.ts';

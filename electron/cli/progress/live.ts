@@ -1,9 +1,9 @@
 import type { Language } from '../../../shared/model/language.ts';
-import { reduce } from '../../../shared/run/reduce.ts';
-import { counts, elapsed, running } from '../../../shared/run/selectors.ts';
-import { initialRunState, type RunState, type StepState } from '../../../shared/run/state.ts';
+import { reduce } from '../../../shared/operations/run/reduce.ts';
+import { counts, elapsed, running } from '../../../shared/operations/run/selectors.ts';
+import { initialRunState, type RunState, type StepState } from '../../../shared/operations/run/state.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
-import { waitingWords } from '../../../shared/run/waiting.ts';
+import { waitingWords } from '../../../shared/operations/run/waiting.ts';
 import { printable } from '../../runtime/printable.ts';
 import { cut } from '../columns.ts';
 import { lineProgress } from './lines.ts';

@@ -1,4 +1,4 @@
-import type { RunEvent } from '../../../shared/run/event.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
 
 /** Shows the progress of a run. */
 export interface Progress {

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
 import { settings, type Settings } from '../../../shared/contract/application.ts';
-import { makeDirectory, readJson, writeDurably } from '../files/durable-file.ts';
+import { makeDirectory, readJson, writeDurably } from '../util/durable-file.ts';
 
 const content = z.strictObject({
   schema: z.literal('barque-application/v1'),

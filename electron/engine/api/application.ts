@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { application, FolderEntry } from '../../../shared/contract/application.ts';
 import type { Calls } from '../../../shared/contract/engine-api.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { reasonOf } from '../files/durable-file.ts';
+import { reasonOf } from '../util/durable-file.ts';
 import type { EngineState } from './engine-state.ts';
 
 /** The largest number of entries of a directory that is listed. */

@@ -1,4 +1,4 @@
-import type { NewOrder } from '../journal/order-schema.ts';
+import type { NewOrder } from '../workspace/journal/order-schema.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { admitSpec, specIn } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';

@@ -1,6 +1,6 @@
 import type { certificates } from '../../../shared/contract/certificates.ts';
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
-import type { InventoryEntry } from '../../../shared/certificates/inventory.ts';
+import type { InventoryEntry } from '../../../shared/cluster/certificates/inventory.ts';
 import { issuedCertificates, listCertificates } from '../use-cases/certificates.ts';
 import { presentSpec } from '../workspace/present-spec.ts';
 import { beginRun } from './begin-run.ts';

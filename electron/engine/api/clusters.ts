@@ -1,6 +1,6 @@
 import type { clusters, ClusterSummary, UnusableCluster } from '../../../shared/contract/clusters.ts';
 import type { Calls } from '../../../shared/contract/engine-api.ts';
-import { type Draft, emptyDraft } from '../../../shared/draft/draft.ts';
+import { type Draft, emptyDraft } from '../../../shared/spec/draft/draft.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { createDraftWorkspace, currentDraft } from '../use-cases/drafts.ts';
 import { protectVault, secretNames, setSecret } from '../use-cases/vault.ts';

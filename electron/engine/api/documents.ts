@@ -1,11 +1,11 @@
 import type { documents } from '../../../shared/contract/documents.ts';
 import type { Calls } from '../../../shared/contract/engine-api.ts';
-import { changeSheet } from '../documents/delivery.ts';
-import { nodeTemplate } from '../documents/node-template.ts';
-import { readTemplate } from '../documents/own-template.ts';
-import { readWorkbook } from '../documents/read-workbook.ts';
-import { workbookOf } from '../documents/workbook.ts';
-import { wordTemplate } from '../documents/word-templates.ts';
+import { changeSheet } from '../reports/documents/delivery.ts';
+import { nodeTemplate } from '../reports/documents/node-template.ts';
+import { readTemplate } from '../reports/documents/own-template.ts';
+import { readWorkbook } from '../reports/documents/read-workbook.ts';
+import { workbookOf } from '../reports/documents/workbook.ts';
+import { wordTemplate } from '../reports/documents/word-templates.ts';
 
 export const documentCalls = (): Pick<Calls<AbortSignal>, keyof typeof documents> => ({
   'documents.nodeTemplate': async ({ language }) => {

@@ -1,4 +1,4 @@
-import type { KeyProtector } from '../vault/vault.ts';
+import type { KeyProtector } from '../secrets/vault.ts';
 import type { ApplicationFile } from './application-file.ts';
 import type { PracticeHostsOfWorkspaces } from './practice-hosts.ts';
 import type { LiveRuns } from './live-runs.ts';

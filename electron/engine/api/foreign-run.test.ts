@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { openJournal } from '../journal/journal.ts';
+import { openJournal } from '../workspace/journal/journal.ts';
 import { takeLease } from '../workspace/lease.ts';
 import { createWorkspace } from '../workspace/workspace.ts';
 import { openEngine } from './engine.ts';

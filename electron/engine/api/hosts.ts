@@ -1,6 +1,6 @@
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
 import type { hosts, Surveyed } from '../../../shared/contract/hosts.ts';
-import type { HostSurveyed } from '../survey/survey.ts';
+import type { HostSurveyed } from '../cluster/survey/survey.ts';
 import { removeHostKey } from '../use-cases/host-keys.ts';
 import { surveyHosts } from '../use-cases/probe.ts';
 import { readSeenHosts } from '../workspace/seen-hosts.ts';

@@ -1,10 +1,10 @@
 import type { Question } from '../../../shared/contract/hosts.ts';
 import type { Followed } from '../../../shared/contract/runs.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { openReach, type Operator } from '../hosts/reach.ts';
-import type { NewOrder } from '../journal/order-schema.ts';
-import { Pause } from '../runner/pause.ts';
+import type { NewOrder } from '../workspace/journal/order-schema.ts';
+import { Pause } from '../util/scheduler/pause.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { operatorOf } from './operator.ts';
 import type { Questions } from './questions.ts';

@@ -5,7 +5,7 @@ import { problem, type Problem, ProblemError } from '../../../shared/problems/pr
 import type { BuildOrder } from '../bundle/build/build.ts';
 import type { Login } from '../bundle/fetch/credentials.ts';
 import { publicKeyOf } from '../bundle/signature/keys.ts';
-import { makeDirectory, readJson, writeDurably } from '../files/durable-file.ts';
+import { makeDirectory, readJson, writeDurably } from '../util/durable-file.ts';
 import { buildBundle, prepareBuild } from '../use-cases/build-bundle.ts';
 import { verifyBundle } from '../use-cases/bundles.ts';
 import { Rate } from './rate.ts';

@@ -2,7 +2,7 @@ import { readdir, readlink, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { emptyDraft } from '../../../shared/draft/draft.ts';
+import { emptyDraft } from '../../../shared/spec/draft/draft.ts';
 import { exampleSpec } from '../../../shared/spec/example.ts';
 import { smallBundle } from '../bundle/bundle.fixture.ts';
 import { writeBundle } from '../bundle/write/write-bundle.ts';

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import type { EngineApi, Input } from '../../../shared/contract/engine-api.ts';
 import type { plans, Preview } from '../../../shared/contract/plans.ts';
-import { runbookMarkdown } from '../../../shared/runbook/markdown.ts';
-import { runbookShell } from '../../../shared/runbook/shell.ts';
+import { runbookMarkdown } from '../../../shared/reports/runbook/markdown.ts';
+import { runbookShell } from '../../../shared/reports/runbook/shell.ts';
 import { planRun } from '../use-cases/plans.ts';
 import { admitSpec, specIn } from '../workspace/spec-text.ts';
 import { bundleOf } from './bundle-of.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { type PracticeHosts, restorePracticeHosts, startPracticeHosts } from '../practice/practice-hosts.ts';
-import type { Transport } from '../transport/transport.ts';
+import { type PracticeHosts, restorePracticeHosts, startPracticeHosts } from '../simulator/practice-hosts.ts';
+import type { Transport } from '../ssh/transport.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /** An SSH handshake takes some 90 ms. With more practice hosts than this they are reached without SSH. */

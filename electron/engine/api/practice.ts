@@ -1,7 +1,7 @@
 import type { Calls } from '../../../shared/contract/engine-api.ts';
 import type { practice } from '../../../shared/contract/practice.ts';
-import { emptyDraft } from '../../../shared/draft/draft.ts';
-import { draftOf } from '../../../shared/draft/draft-of.ts';
+import { emptyDraft } from '../../../shared/spec/draft/draft.ts';
+import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
 import { createCluster } from './clusters.ts';
 import type { EngineState } from './engine-state.ts';
 import { clusterSummary } from './run-history.ts';

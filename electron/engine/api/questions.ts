@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Question } from '../../../shared/contract/hosts.ts';
-import { onAbort } from '../transport/abort.ts';
+import { onAbort } from '../ssh/abort.ts';
 
 type Answer = readonly string[] | null;
 

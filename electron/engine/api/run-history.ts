@@ -1,10 +1,10 @@
 import type { ClusterSummary, Stage } from '../../../shared/contract/clusters.ts';
 import type { RunSummary } from '../../../shared/contract/runs.ts';
-import { settingsRevision } from '../../../shared/draft/settings-revision.ts';
+import { settingsRevision } from '../../../shared/spec/draft/settings-revision.ts';
 import { parseSpec } from '../../../shared/spec/parse.ts';
-import { wasFinished } from '../journal/was-finished.ts';
-import { journalEnds } from '../journal/journal-ends.ts';
-import { readRunOrder } from '../journal/run-order.ts';
+import { wasFinished } from '../workspace/journal/was-finished.ts';
+import { journalEnds } from '../workspace/journal/journal-ends.ts';
+import { readRunOrder } from '../workspace/journal/run-order.ts';
 import { hasEndedCluster, readRecord } from '../workspace/record.ts';
 import { timeOfRun } from '../workspace/run-id.ts';
 import { isInProgress } from '../workspace/lease.ts';

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
 import type { Followed, runs } from '../../../shared/contract/runs.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { JournalFollower } from '../journal/follow.ts';
+import { JournalFollower } from '../workspace/journal/follow.ts';
 import { isInProgress, refuseHeld } from '../workspace/lease.ts';
 import { presentSpec } from '../workspace/present-spec.ts';
 import { isBegun } from '../workspace/record.ts';

@@ -1,6 +1,6 @@
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import type { status } from '../../../shared/contract/status.ts';
-import { differing } from '../../../shared/scan/scan.ts';
+import { differing } from '../../../shared/cluster/scan/scan.ts';
 import { eyesOn } from '../cluster/eyes.ts';
 import { Watch } from '../cluster/watch.ts';
 import { scanNodes } from '../use-cases/scan.ts';

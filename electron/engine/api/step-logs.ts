@@ -1,4 +1,4 @@
-import { StepLog } from '../journal/step-log.ts';
+import { StepLog } from '../workspace/journal/step-log.ts';
 
 /** How many indexes are kept. An index of a journal with millions of lines takes some MB, and people look at one or two runs. */
 const most = 4;

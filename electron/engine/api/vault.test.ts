@@ -3,11 +3,11 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { emptyDraft } from '../../../shared/draft/draft.ts';
+import { emptyDraft } from '../../../shared/spec/draft/draft.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { yaml } from '../../../shared/text/yaml.ts';
+import { yaml } from '../../../shared/model/text/yaml.ts';
 import { specOf } from '../../../test/fixtures/site.ts';
-import type { KeyProtector } from '../vault/vault.ts';
+import type { KeyProtector } from '../secrets/vault.ts';
 import { type Engine, openEngine } from './engine.ts';
 
 const { signal } = new AbortController();

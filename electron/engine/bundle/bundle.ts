@@ -1,7 +1,7 @@
 import type { Listed } from '../../../shared/bundle/blobs.ts';
 import type { BundleManifest } from '../../../shared/model/bundle.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { concurrently } from '../concurrency/concurrently.ts';
+import { concurrently } from '../util/concurrently.ts';
 import { type Documents, readDocuments } from './documents.ts';
 import { type HashStreams, openHashStreams } from './hash/hash-streams.ts';
 import { unreadable } from './plain-file.ts';

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
-import { parseInventory } from '../../../shared/doctor/inventory.ts';
-import { decodeFile } from '../../../shared/import/decode-file.ts';
+import { parseInventory } from '../../../shared/needs/inventory.ts';
+import { decodeFile } from '../../../shared/spec/import/decode-file.ts';
 import type { Inventory } from '../../../shared/model/inventory.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { unfencedLines, withPlainSpaces } from '../../../shared/text/pasted.ts';
+import { unfencedLines, withPlainSpaces } from '../../../shared/model/text/pasted.ts';
 
 /** Reads an inventory file, which often leaves a site by chat. @throws {ProblemError} `doctor.inventory-unusable` */
 export async function readInventory(path: string): Promise<Inventory> {

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { ImagePart } from '../../../shared/model/bundle.ts';
 import { digest } from '../../../shared/model/scalars.ts';
 import { problem, type Problem, throwAll } from '../../../shared/problems/problem.ts';
-import { jsonIn } from '../../../shared/text/json.ts';
+import { jsonIn } from '../../../shared/model/text/json.ts';
 import type { Bundle } from './bundle.ts';
 
 /**

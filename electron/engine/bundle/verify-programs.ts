@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { BinaryPart } from '../../../shared/model/bundle.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { concurrently } from '../concurrency/concurrently.ts';
+import { concurrently } from '../util/concurrently.ts';
 import { gunzipped } from './build/gzip.ts';
 import type { Bundle } from './bundle.ts';
 

@@ -1,15 +1,15 @@
 import { z } from 'zod';
 import { endpointOf } from '../../../shared/components/chosen.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { problem, ProblemError, type Problem } from '../../../shared/problems/problem.ts';
 import { masters } from '../../../shared/spec/resolve.ts';
-import { commandLine } from '../../../shared/text/shell-words.ts';
+import { commandLine } from '../../../shared/model/text/shell-words.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import type { Node } from '../node/node.ts';
 import { type Ran, run } from '../node/verbs.ts';
-import { kubectl } from '../proof/kubernetes.ts';
-import { evidenceOf } from '../transport/evidence.ts';
+import { kubectl } from './health/kubernetes.ts';
+import { evidenceOf } from '../ssh/evidence.ts';
 
 // Facts: https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/
 

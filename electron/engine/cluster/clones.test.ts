@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { clones, newMachineIds } from '../../../shared/checks/clones.ts';
-import { planSite } from '../../../shared/planner/plan.ts';
+import { clones, newMachineIds } from '../../../shared/preflight/clones.ts';
+import { planSite } from '../../../shared/operations/planner/plan.ts';
 import { recordFor } from '../../../test/fixtures/cluster.ts';
 import { siteWith } from '../../../test/fixtures/findings.ts';
 import { specOf } from '../../../test/fixtures/site.ts';

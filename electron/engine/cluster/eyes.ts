@@ -1,5 +1,5 @@
 import { type Problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { concurrently } from '../concurrency/concurrently.ts';
+import { concurrently } from '../util/concurrently.ts';
 import { handshakesFor, type Reach, reaching } from '../hosts/fleet.ts';
 import type { Node } from '../node/node.ts';
 import { presentSpec } from '../workspace/present-spec.ts';

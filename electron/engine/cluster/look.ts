@@ -1,27 +1,27 @@
 import { X509Certificate } from 'node:crypto';
 import { apiViewOf, clusterQuery } from '../../../shared/cluster/kubernetes-answers.ts';
 import { etcdViewOf } from '../../../shared/cluster/etcd-answers.ts';
-import { leftoverPaths } from '../../../shared/checks/leftovers.ts';
-import type { FactsQuery } from '../../../shared/facts/query.ts';
+import { leftoverPaths } from '../../../shared/preflight/leftovers.ts';
+import type { FactsQuery } from '../../../shared/cluster/facts/query.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { etcdutl } from '../../../shared/operations/restore/new-member.ts';
 import type { HostView, Observed } from '../../../shared/model/observed.ts';
-import type { ClusterSpec, NodeSpec } from '../../../shared/schema/cluster-spec.ts';
-import { etcdClientPkiOf } from '../../../shared/planner/etcd.ts';
-import { etcdOwnStatusQuery } from '../../../shared/proof/etcd-leader.ts';
-import { etcdMembersQuery } from '../../../shared/proof/etcd-members.ts';
+import type { ClusterSpec, NodeSpec } from '../../../shared/spec/cluster-spec.ts';
+import { etcdClientPkiOf } from '../../../shared/operations/planner/etcd.ts';
+import { etcdOwnStatusQuery } from '../../../shared/cluster/health/etcd-leader.ts';
+import { etcdMembersQuery } from '../../../shared/cluster/health/etcd-members.ts';
 import { etcdFiles } from '../../../shared/spec/etcd-files.ts';
 import { apiPort, resolveNode } from '../../../shared/spec/resolve.ts';
-import { concurrently } from '../concurrency/concurrently.ts';
+import { concurrently } from '../util/concurrently.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { look } from '../node/command-verbs.ts';
 import type { Results } from '../node/ask.ts';
 import { probeWith } from '../node/facts.ts';
 import type { Node } from '../node/node.ts';
 import { read, run } from '../node/verbs.ts';
-import { kubectl } from '../proof/kubernetes.ts';
-import { ownQueryOf, probeQueryOf } from '../survey/survey.ts';
+import { kubectl } from './health/kubernetes.ts';
+import { ownQueryOf, probeQueryOf } from './survey/survey.ts';
 
 /** The facts of the hosts, and the state of the cluster on them. */
 export interface Look {

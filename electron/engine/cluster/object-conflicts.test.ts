@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Scope } from '../../../shared/cluster/changes.ts';
 import { applicationOf, applicationSchema } from '../../../shared/components/chosen.ts';
-import type { Resource } from '../../../shared/resources/resource.ts';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import { kubeletSettings, kubeProxySettings } from '../../../shared/templates/cluster-settings.ts';
-import { yaml } from '../../../shared/text/yaml.ts';
+import { yaml } from '../../../shared/model/text/yaml.ts';
 import { siteWith } from '../../../test/fixtures/findings.ts';
 import { MemoryNode } from '../resources/memory-node.fixture.ts';
 import { objectConflicts } from './object-conflicts.ts';

@@ -1,12 +1,12 @@
-import { type Finding, refusal } from '../../../shared/checks/check.ts';
+import { type Finding, refusal } from '../../../shared/preflight/check.ts';
 import { conflictsOf } from '../../../shared/cluster/ownership.ts';
 import { problem } from '../../../shared/problems/problem.ts';
-import type { Site } from '../../../shared/site/site.ts';
-import { objectsIn } from '../../../shared/text/kubernetes-yaml.ts';
+import type { Site } from '../../../shared/cluster/site.ts';
+import { objectsIn } from '../../../shared/model/text/kubernetes-yaml.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import type { Judgement } from '../resources/context.ts';
 import { askExisting } from '../resources/existing-objects.ts';
-import { evidenceOf } from '../transport/evidence.ts';
+import { evidenceOf } from '../ssh/evidence.ts';
 
 /**
  * Blockers for the manifests that a plan would apply, before anything is changed. A cluster that has no API yet, or whose only master is

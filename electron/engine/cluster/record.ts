@@ -5,19 +5,19 @@ import type { NodeIdentity } from '../../../shared/model/identity.ts';
 import type { KubeNode, Observed } from '../../../shared/model/observed.ts';
 import { pkiNames } from '../../../shared/model/pki-names.ts';
 import { hostname } from '../../../shared/model/scalars.ts';
-import type { ClusterSpec, NodeSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec, NodeSpec } from '../../../shared/spec/cluster-spec.ts';
 import { problem, type Problem, throwAll } from '../../../shared/problems/problem.ts';
-import type { Site, SiteNode } from '../../../shared/site/site.ts';
+import type { Site, SiteNode } from '../../../shared/cluster/site.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
 import type { Look } from './look.ts';
-import { describe } from '../pki/inspect.ts';
-import { journalEnds } from '../journal/journal-ends.ts';
-import { skippedInLatest } from '../journal/skips.ts';
+import { describe } from '../secrets/pki/inspect.ts';
+import { journalEnds } from '../workspace/journal/journal-ends.ts';
+import { skippedInLatest } from '../workspace/journal/skips.ts';
 import { specIn } from '../workspace/spec-text.ts';
-import { readOwn } from '../files/own-file.ts';
+import { readOwn } from '../util/own-file.ts';
 import { isFromEarlier, readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import { newMachineIds } from '../../../shared/checks/clones.ts';
+import { newMachineIds } from '../../../shared/preflight/clones.ts';
 
 /**
  * The workspace's record of its cluster. Workspaces from earlier versions have none: then it is derived from the last applied

@@ -4,8 +4,8 @@ import { differ, generationOf, nextGeneration, type Replica } from '../../../sha
 import { type ClusterRecord, clusterRecord, type Generation, generation } from '../../../shared/cluster/record.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { type Problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { clusterSpec, type ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
-import { jsonIn } from '../../../shared/text/json.ts';
+import { clusterSpec, type ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { jsonIn } from '../../../shared/model/text/json.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { put, read } from '../node/verbs.ts';
 import { keepRecord, recordText } from '../workspace/record.ts';

@@ -1,23 +1,23 @@
 import { endpointOf } from '../../../shared/components/chosen.ts';
 import { type ClusterStatus, type Seen, type SeenSchedule, statusIn } from '../../../shared/cluster/status.ts';
 import { unitPath } from '../../../shared/model/layout.ts';
-import { timeOf } from '../../../shared/operations/back-up/backup.ts';
-import { scheduledIn, scheduledQuery } from '../../../shared/operations/back-up/scheduled.ts';
-import { etcdQuotaIn, etcdQuotaQuery } from '../../../shared/proof/etcd-space.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { timeOf } from '../../../shared/operations/backup/backup.ts';
+import { scheduledIn, scheduledQuery } from '../../../shared/operations/backup/scheduled.ts';
+import { etcdQuotaIn, etcdQuotaQuery } from '../../../shared/cluster/health/etcd-space.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
 import { scheduledBackups } from '../../../shared/templates/scheduled-backup.ts';
-import { listBackups } from '../backups/backups.ts';
+import { listBackups } from '../workspace/backups/backups.ts';
 import { isUserCertificate } from '../../../shared/model/pki-names.ts';
-import { summariesOf } from '../certificates/summaries.ts';
-import { keptCertificates } from '../material/cluster-material.ts';
+import { summariesOf } from './certificates/summaries.ts';
+import { keptCertificates } from './material/cluster-material.ts';
 import { recordOf } from './record.ts';
 import { withoutFaulty } from '../hosts/faulty-hosts.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { paths, run } from '../node/verbs.ts';
 import { type Look, lookAt } from './look.ts';
-import { holdersOf } from '../proof/single-vip.ts';
-import { skippedInLatest } from '../journal/skips.ts';
+import { holdersOf } from './health/single-vip.ts';
+import { skippedInLatest } from '../workspace/journal/skips.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /**

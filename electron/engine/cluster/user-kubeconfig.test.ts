@@ -9,8 +9,8 @@ import { pkiNames } from '../../../shared/model/pki-names.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { siteWith } from '../../../test/fixtures/findings.ts';
 import { specOf } from '../../../test/fixtures/site.ts';
-import { clusterMaterial, keptMaterial } from '../material/cluster-material.ts';
-import { describe as inspect } from '../pki/inspect.ts';
+import { clusterMaterial, keptMaterial } from './material/cluster-material.ts';
+import { describe as inspect } from '../secrets/pki/inspect.ts';
 import { userFindings, writeUserKubeconfig } from './user-kubeconfig.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 

@@ -1,17 +1,17 @@
 import { join } from 'node:path';
-import { type Finding, warning } from '../../../shared/checks/check.ts';
+import { type Finding, warning } from '../../../shared/preflight/check.ts';
 import { pkiNames, userCertificate } from '../../../shared/model/pki-names.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { outsideUrl } from '../../../shared/spec/resolve.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
-import { keptMaterial } from '../material/cluster-material.ts';
-import { anchorOf } from '../pki/cluster-pki.ts';
-import { namedUser } from '../pki/identities.ts';
-import { describe } from '../pki/inspect.ts';
-import { kubeconfig } from '../pki/kubeconfig.ts';
-import { issue } from '../pki/leaf.ts';
-import { writeDurably } from '../files/durable-file.ts';
-import { makeOwnDirectory } from '../files/own-file.ts';
+import { keptMaterial } from './material/cluster-material.ts';
+import { anchorOf } from '../secrets/pki/cluster-pki.ts';
+import { namedUser } from '../secrets/pki/identities.ts';
+import { describe } from '../secrets/pki/inspect.ts';
+import { kubeconfig } from '../secrets/pki/kubeconfig.ts';
+import { issue } from '../secrets/pki/leaf.ts';
+import { writeDurably } from '../util/durable-file.ts';
+import { makeOwnDirectory } from '../util/own-file.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /** The user of a kubeconfig, and how long it is valid. */

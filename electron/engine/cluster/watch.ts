@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterStatus } from '../../../shared/cluster/status.ts';
 import { mayRetry } from '../../../shared/problems/problem.ts';
-import { orAborted } from '../transport/abort.ts';
+import { orAborted } from '../ssh/abort.ts';
 
 /** What a watch looks at a cluster with, again and again over the same connections. */
 export interface Eyes {

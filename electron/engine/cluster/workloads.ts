@@ -1,10 +1,10 @@
 import { baselineQuery, beyondBaselineIn } from '../../../shared/cluster/pod-security.ts';
 import { daemonSetImagesQuery, runningImagesIn } from '../../../shared/cluster/running-images.ts';
-import { changesHardening } from '../../../shared/planner/hardening.ts';
-import type { Site } from '../../../shared/site/site.ts';
+import { changesHardening } from '../../../shared/operations/planner/hardening.ts';
+import type { Site } from '../../../shared/cluster/site.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { run } from '../node/verbs.ts';
-import { kubectl } from '../proof/kubernetes.ts';
+import { kubectl } from './health/kubernetes.ts';
 
 /** Asks an existing cluster about what runs in it, as far as the planned changes depend on that. Changes nothing. */
 export async function askWorkloads(

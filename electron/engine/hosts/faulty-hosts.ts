@@ -1,5 +1,5 @@
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Fleet } from './fleet.ts';
 
 /**

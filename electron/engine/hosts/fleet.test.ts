@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
-import { clusterSpec, type ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { clusterSpec, type ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { type Fleet, openFleet, type Reach } from './fleet.ts';
-import { byPassword, fakeServer, type FakeServer, type FakeServerOptions, workspace } from '../transport/ssh-server.fixture.ts';
-import type { Transport } from '../transport/transport.ts';
+import { byPassword, fakeServer, type FakeServer, type FakeServerOptions, workspace } from '../ssh/ssh-server.fixture.ts';
+import type { Transport } from '../ssh/transport.ts';
 
 const never = new AbortController().signal;
 const cleanup: (() => Promise<unknown>)[] = [];

@@ -1,17 +1,17 @@
-import type { ClusterSpec, NodeSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec, NodeSpec } from '../../../shared/spec/cluster-spec.ts';
 import { type Problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
-import { concurrently } from '../concurrency/concurrently.ts';
+import { concurrently } from '../util/concurrently.ts';
 import { type Node, openNode } from '../node/node.ts';
 import { Pace } from '../node/pace.ts';
-import { Bastions } from '../transport/bastion.ts';
-import { CredentialGate } from '../transport/credential-gate.ts';
-import type { HostKeys } from '../transport/host-keys.ts';
-import { openLocal } from '../transport/local.ts';
-import type { Secrets } from '../transport/secrets.ts';
-import { type Reopening, reopening } from '../transport/reopening.ts';
-import { connect, type ConnectDeps } from '../transport/ssh-connect.ts';
-import type { Transport } from '../transport/transport.ts';
+import { Bastions } from '../ssh/bastion.ts';
+import { CredentialGate } from '../ssh/credential-gate.ts';
+import type { HostKeys } from '../ssh/host-keys.ts';
+import { openLocal } from '../ssh/local.ts';
+import type { Secrets } from '../ssh/secrets.ts';
+import { type Reopening, reopening } from '../ssh/reopening.ts';
+import { connect, type ConnectDeps } from '../ssh/ssh-connect.ts';
+import type { Transport } from '../ssh/transport.ts';
 import { type Awaiting, untilStarted } from './starting-hosts.ts';
 
 /** What is needed from the operator's side to connect to hosts. */

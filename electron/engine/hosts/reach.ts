@@ -1,8 +1,8 @@
 import { hostname, userInfo } from 'node:os';
 import type { Reach } from './fleet.ts';
-import { type Mask, maskError, maskGrowing } from '../journal/mask.ts';
-import { openHostKeys } from '../transport/host-keys.ts';
-import { type Ask, Secrets } from '../vault/secrets.ts';
+import { type Mask, maskError, maskGrowing } from '../workspace/journal/mask.ts';
+import { openHostKeys } from '../ssh/host-keys.ts';
+import { type Ask, Secrets } from '../secrets/secrets.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /** What the operator's side provides for connecting to hosts. */

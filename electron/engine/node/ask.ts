@@ -1,4 +1,4 @@
-import { evidenceOf } from '../transport/evidence.ts';
+import { evidenceOf } from '../ssh/evidence.ts';
 
 /** Bytes that follow a request: exactly `size`. `open` is called once, when the host is ready to read. */
 export interface Payload {

@@ -1,6 +1,6 @@
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { onAbort } from '../transport/abort.ts';
-import type { Transport } from '../transport/transport.ts';
+import { onAbort } from '../ssh/abort.ts';
+import type { Transport } from '../ssh/transport.ts';
 import type { Answer, Ask } from './ask.ts';
 import { Channel, type HelperDirectories } from './channel.ts';
 

@@ -1,7 +1,7 @@
 import { layout, nodePath } from '../../../shared/model/layout.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { onAbort, orAborted } from '../transport/abort.ts';
-import type { RootStream, Transport } from '../transport/transport.ts';
+import { onAbort, orAborted } from '../ssh/abort.ts';
+import type { RootStream, Transport } from '../ssh/transport.ts';
 import type { Answer, Ask, Payload } from './ask.ts';
 import { FrameReader, type Frame } from './frames.ts';
 import { helperText } from './helper-text.ts';

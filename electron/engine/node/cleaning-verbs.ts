@@ -1,4 +1,4 @@
-import type { Remains } from '../../../shared/resources/cleared.ts';
+import type { Remains } from '../../../shared/plan/resources/cleared.ts';
 import { okay, type Ask } from './ask.ts';
 
 /** In seconds. Containers get some time to end by themselves. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Guard } from '../../../shared/resources/command.ts';
+import type { Guard } from '../../../shared/plan/resources/command.ts';
 import { okay, type Ask } from './ask.ts';
 
 /**

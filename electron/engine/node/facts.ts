@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { clockMs, parseFacts } from '../../../shared/facts/parse.ts';
-import type { FactsQuery } from '../../../shared/facts/query.ts';
-import { splitSections, type Sections } from '../../../shared/facts/sections.ts';
+import { clockMs, parseFacts } from '../../../shared/cluster/facts/parse.ts';
+import type { FactsQuery } from '../../../shared/cluster/facts/query.ts';
+import { splitSections, type Sections } from '../../../shared/cluster/facts/sections.ts';
 import { hostFacts, type HostFacts } from '../../../shared/model/facts.ts';
 import { okay, type Ask, type Results } from './ask.ts';
 import type { Node } from './node.ts';

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { parseFacts } from '../../../shared/facts/parse.ts';
-import { splitSections } from '../../../shared/facts/sections.ts';
+import { parseFacts } from '../../../shared/cluster/facts/parse.ts';
+import { splitSections } from '../../../shared/cluster/facts/sections.ts';
 import { helperText } from './helper-text.ts';
 
 describe.skipIf(process.platform !== 'linux')("the environment of the helper's commands", () => {

@@ -1,4 +1,4 @@
-import type { RootScript } from '../transport/transport.ts';
+import type { RootScript } from '../ssh/transport.ts';
 
 /**
  * Starts a node helper: reads its length from a line of the input, then its text, and runs it. `unset TMOUT`, because bash's

@@ -1,5 +1,5 @@
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import type { Dial, Transport } from '../transport/transport.ts';
+import type { Dial, Transport } from '../ssh/transport.ts';
 import { VerbFailed, type Answer, type Ask, type Results } from './ask.ts';
 import { productionDirectories, type HelperDirectories } from './channel.ts';
 import { ChannelPool } from './channel-pool.ts';

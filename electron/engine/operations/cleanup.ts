@@ -1,10 +1,10 @@
 import type { CleanupStep } from '../../../shared/operations/operation.ts';
 import { type Problem, problem } from '../../../shared/problems/problem.ts';
-import type { Step } from '../../../shared/steps/plan.ts';
-import { step as stepOf } from '../../../shared/steps/step-draft.ts';
-import { concurrently } from '../concurrency/concurrently.ts';
-import { runSteps } from '../runner/scheduler.ts';
-import { type Emit, type RunResult, summaries } from '../runner/steps.ts';
+import type { Step } from '../../../shared/plan/plan.ts';
+import { step as stepOf } from '../../../shared/plan/step-draft.ts';
+import { concurrently } from '../util/concurrently.ts';
+import { runSteps } from '../util/scheduler/scheduler.ts';
+import { type Emit, type RunResult, summaries } from '../util/scheduler/steps.ts';
 
 /** Applies the resources of a clean-up step. */
 export type PerformCleanup = (step: Step, awaitsHost: boolean, signal: AbortSignal) => Promise<'satisfied' | 'changed'>;

@@ -1,10 +1,10 @@
 import { layout } from '../../../shared/model/layout.ts';
 import { type Problem, problem } from '../../../shared/problems/problem.ts';
-import { clean, forget } from '../../../shared/steps/leaving.ts';
-import { concurrently } from '../concurrency/concurrently.ts';
+import { clean, forget } from '../../../shared/plan/steps/leaving.ts';
+import { concurrently } from '../util/concurrently.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { left } from '../node/cleaning-verbs.ts';
-import { cutLine } from '../transport/evidence.ts';
+import { cutLine } from '../ssh/evidence.ts';
 import type { Deployment } from './deployment.ts';
 
 /** How many names are shown for one directory; a node has one for each pod. */

@@ -1,18 +1,18 @@
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Step } from '../../../shared/steps/plan.ts';
+import type { Step } from '../../../shared/plan/plan.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import type { Resource } from '../../../shared/resources/resource.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { changesOf, isSatisfied } from './deployment.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { openNode } from '../node/node.ts';
 import { hostname } from '../node/verbs.ts';
 import { type Asked, changes, Operator, type PreparedOptions, takes } from './prepared.fixture.ts';
-import { practise } from '../practice/practise.fixture.ts';
+import { practise } from '../simulator/practise.fixture.ts';
 import type { Judgement } from '../resources/context.ts';
-import { recordErasure } from '../key-custody/records.ts';
+import { recordErasure } from '../workspace/key-custody/records.ts';
 import { readRecord } from '../workspace/record.ts';
 import { createWorkspace } from '../workspace/workspace.ts';
 

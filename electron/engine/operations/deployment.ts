@@ -1,25 +1,25 @@
 import type { ClusterState } from '../../../shared/cluster/state.ts';
-import type { Finding } from '../../../shared/checks/check.ts';
-import type { Acceptance } from '../../../shared/draft/draft.ts';
-import type { Plan, Step, StepId } from '../../../shared/steps/plan.ts';
-import { kindOf } from '../../../shared/resources/kind-of.ts';
-import type { Resource } from '../../../shared/resources/resource.ts';
+import type { Finding } from '../../../shared/preflight/check.ts';
+import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
+import type { Plan, Step, StepId } from '../../../shared/plan/plan.ts';
+import { kindOf } from '../../../shared/plan/resources/kind-of.ts';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { CleanupStep } from '../../../shared/operations/operation.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
-import type { Site } from '../../../shared/site/site.ts';
+import type { Site } from '../../../shared/cluster/site.ts';
 import type { Bundle } from '../bundle/bundle.ts';
-import { concurrently } from '../concurrency/concurrently.ts';
+import { concurrently } from '../util/concurrently.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import { type Material, materialOf } from '../material/late-values.ts';
+import { type Material, materialOf } from '../cluster/material/late-values.ts';
 import type { Look } from '../cluster/look.ts';
-import { prove } from '../proof/prove.ts';
+import { prove } from '../cluster/health/prove.ts';
 import type { Judgement, ResourceContext, ResourceEvent } from '../resources/context.ts';
 import { observeAll } from '../resources/observe.ts';
-import type { SecretKeeper } from '../registry/login.ts';
+import type { SecretKeeper } from '../cluster/registry/login.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { Recording } from './current-record.ts';
-import type { RunResult } from '../runner/steps.ts';
+import type { RunResult } from '../util/scheduler/steps.ts';
 
 /** What a deployment needs. */
 export interface Undertaking extends SecretKeeper {

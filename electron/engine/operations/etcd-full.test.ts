@@ -1,10 +1,10 @@
 import { afterEach, expect, it } from 'vitest';
 import { type ClusterStatus, etcdWarnings, isWell } from '../../../shared/cluster/status.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { etcdFiles } from '../../../shared/spec/etcd-files.ts';
 import { statusOf } from '../cluster/status.ts';
-import type { Practice } from '../practice/practise.fixture.ts';
-import { savedCluster } from '../practice/saved-cluster.fixture.ts';
+import type { Practice } from '../simulator/practise.fixture.ts';
+import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 
 const { signal } = new AbortController();
 let practice: Practice;

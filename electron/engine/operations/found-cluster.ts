@@ -1,9 +1,9 @@
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
 import { type ClusterState, stateOf } from '../../../shared/cluster/state.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { problem, throwAll } from '../../../shared/problems/problem.ts';
 import { withAccessOf } from '../../../shared/spec/with-access.ts';
-import { type Site, siteOf } from '../../../shared/site/site.ts';
+import { type Site, siteOf } from '../../../shared/cluster/site.ts';
 import { type Look, lookAt } from '../cluster/look.ts';
 import { recordOf } from '../cluster/record.ts';
 import type { Fleet } from '../hosts/fleet.ts';

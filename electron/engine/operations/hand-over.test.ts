@@ -1,7 +1,7 @@
 import { chmod, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { practise } from '../practice/practise.fixture.ts';
+import { practise } from '../simulator/practise.fixture.ts';
 import { handOver } from './hand-over.ts';
 import { Operator } from './prepared.fixture.ts';
 

@@ -2,12 +2,12 @@ import { afterEach, expect, it } from 'vitest';
 import { keepalivedPaths } from '../../../shared/components/endpoint/keepalived/keepalived.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import type { OperationOrder } from '../../../shared/operations/orders.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
-import { listBackups } from '../backups/backups.ts';
-import { kubectl, makeSentinel, runningOn, shownOn } from '../practice/cluster-view.fixture.ts';
-import { interrupted, type Interruption, stepsHit } from '../practice/interrupted.fixture.ts';
-import type { Practice } from '../practice/practise.fixture.ts';
-import { savedCluster } from '../practice/saved-cluster.fixture.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { listBackups } from '../workspace/backups/backups.ts';
+import { kubectl, makeSentinel, runningOn, shownOn } from '../simulator/cluster-view.fixture.ts';
+import { interrupted, type Interruption, stepsHit } from '../simulator/interrupted.fixture.ts';
+import type { Practice } from '../simulator/practise.fixture.ts';
+import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 import { readRecord } from '../workspace/record.ts';
 
 let practice: Practice;

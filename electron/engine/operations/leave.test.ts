@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
-import { nameAt } from '../../../shared/operations/back-up/backup.ts';
+import { nameAt } from '../../../shared/operations/backup/backup.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { wasFinished } from '../journal/was-finished.ts';
-import { latestOrder } from '../journal/run-order.ts';
-import { kubectl, shownOn } from '../practice/cluster-view.fixture.ts';
-import { practise, type Practice } from '../practice/practise.fixture.ts';
-import { savedCluster } from '../practice/saved-cluster.fixture.ts';
+import { wasFinished } from '../workspace/journal/was-finished.ts';
+import { latestOrder } from '../workspace/journal/run-order.ts';
+import { kubectl, shownOn } from '../simulator/cluster-view.fixture.ts';
+import { practise, type Practice } from '../simulator/practise.fixture.ts';
+import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 import { readRecord } from '../workspace/record.ts';
 
 let practice: Practice;

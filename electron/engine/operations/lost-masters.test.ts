@@ -1,9 +1,9 @@
 import { readdir } from 'node:fs/promises';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { OperationOrder } from '../../../shared/operations/orders.ts';
-import { makeSentinel, shownOn } from '../practice/cluster-view.fixture.ts';
-import type { Practice } from '../practice/practise.fixture.ts';
-import { savedCluster } from '../practice/saved-cluster.fixture.ts';
+import { makeSentinel, shownOn } from '../simulator/cluster-view.fixture.ts';
+import type { Practice } from '../simulator/practise.fixture.ts';
+import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 import { readRecord } from '../workspace/record.ts';
 
 let practice: Practice;

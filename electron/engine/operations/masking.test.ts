@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
-import type { RunEvent } from '../../../shared/run/event.ts';
-import { savedCluster } from '../practice/saved-cluster.fixture.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 
 const hidden = '*';
 const hide = () => hidden;

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
-import { type Practice, practise } from '../practice/practise.fixture.ts';
-import { savedCluster } from '../practice/saved-cluster.fixture.ts';
-import { refusalOf } from '../practice/two-operators.fixture.ts';
+import { type Practice, practise } from '../simulator/practise.fixture.ts';
+import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
+import { refusalOf } from '../simulator/two-operators.fixture.ts';
 import type { Deployment } from './deployment.ts';
 
 let practice: Practice;

@@ -1,10 +1,10 @@
 import type { PlannedStep } from '../../../shared/contract/plans.ts';
-import type { Step } from '../../../shared/steps/plan.ts';
-import { concurrently } from '../concurrency/concurrently.ts';
+import type { Step } from '../../../shared/plan/plan.ts';
+import { concurrently } from '../util/concurrently.ts';
 import { type Deployment, isSatisfied } from './deployment.ts';
 import type { Judgement, ResourceContext } from '../resources/context.ts';
 import { kindOf } from '../resources/kind-of.ts';
-import { nameOf } from '../../../shared/resources/name.ts';
+import { nameOf } from '../../../shared/plan/resources/name.ts';
 
 /** The differences between a resource and its host: one line each, and the changed lines of a document. */
 async function differencesOf(judgement: Judgement, context: ResourceContext): Promise<string[]> {

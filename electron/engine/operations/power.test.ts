@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import type { RunEvent } from '../../../shared/run/event.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
-import { listBackups } from '../backups/backups.ts';
-import { kubectl, makeSentinel, runningOn, shownOn } from '../practice/cluster-view.fixture.ts';
-import type { Practice } from '../practice/practise.fixture.ts';
-import { savedCluster } from '../practice/saved-cluster.fixture.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { listBackups } from '../workspace/backups/backups.ts';
+import { kubectl, makeSentinel, runningOn, shownOn } from '../simulator/cluster-view.fixture.ts';
+import type { Practice } from '../simulator/practise.fixture.ts';
+import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 import type { Deployment } from './deployment.ts';
 
 let practice: Practice;

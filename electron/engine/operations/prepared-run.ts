@@ -1,8 +1,8 @@
-import type { Finding } from '../../../shared/checks/check.ts';
-import type { Acceptance } from '../../../shared/draft/draft.ts';
+import type { Finding } from '../../../shared/preflight/check.ts';
+import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Bundle } from '../bundle/bundle.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import type { Reaching } from '../hosts/reach.ts';

@@ -6,9 +6,9 @@ import type { Fleet } from '../hosts/fleet.ts';
 import type { Ask } from '../node/ask.ts';
 import { type Lease, showLease, takeLease } from '../node/lease.ts';
 import { type Node, openNode } from '../node/node.ts';
-import type { Practice } from '../practice/practise.fixture.ts';
-import { changing } from '../practice/helper/verbs.ts';
-import type { RunResult } from '../runner/steps.ts';
+import type { Practice } from '../simulator/practise.fixture.ts';
+import { changing } from '../simulator/helper/verbs.ts';
+import type { RunResult } from '../util/scheduler/steps.ts';
 
 /** A request to a host. */
 export interface Asked {

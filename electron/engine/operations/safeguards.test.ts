@@ -1,13 +1,13 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
-import { nameAt } from '../../../shared/operations/back-up/backup.ts';
-import type { RunEvent } from '../../../shared/run/event.ts';
-import { listBackups } from '../backups/backups.ts';
-import { latestOrder } from '../journal/run-order.ts';
-import { kubectl } from '../practice/cluster-view.fixture.ts';
-import type { Practice } from '../practice/practise.fixture.ts';
-import { savedCluster } from '../practice/saved-cluster.fixture.ts';
-import { blockSsh, copyOf, refusalOf } from '../practice/two-operators.fixture.ts';
+import { nameAt } from '../../../shared/operations/backup/backup.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import { listBackups } from '../workspace/backups/backups.ts';
+import { latestOrder } from '../workspace/journal/run-order.ts';
+import { kubectl } from '../simulator/cluster-view.fixture.ts';
+import type { Practice } from '../simulator/practise.fixture.ts';
+import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
+import { blockSsh, copyOf, refusalOf } from '../simulator/two-operators.fixture.ts';
 import { readRecord } from '../workspace/record.ts';
 
 let practice: Practice;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Action, action, play, type Tally } from '../practice/sequence.fixture.ts';
+import { type Action, action, play, type Tally } from '../simulator/sequence.fixture.ts';
 
 // BARQUE_SEQUENCES=1000 plays more; BARQUE_SEED chooses others, and BARQUE_SEQUENCE=N plays only one of them.
 const count = Number(process.env['BARQUE_SEQUENCES'] ?? 12);

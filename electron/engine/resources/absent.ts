@@ -1,4 +1,4 @@
-import type { AbsentResource } from '../../../shared/resources/absent.ts';
+import type { AbsentResource } from '../../../shared/plan/resources/absent.ts';
 import { remove } from '../node/verbs.ts';
 import { ownershipOf } from './documents.ts';
 import { differs, type QuickKind } from './kind.ts';

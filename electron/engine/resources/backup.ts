@@ -1,4 +1,4 @@
-import type { BackupResource } from '../../../shared/resources/backup.ts';
+import type { BackupResource } from '../../../shared/plan/resources/backup.ts';
 import { differs, type SlowKind } from './kind.ts';
 import { stateOf } from './path-state.ts';
 

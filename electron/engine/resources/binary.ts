@@ -1,5 +1,5 @@
 import { layout } from '../../../shared/model/layout.ts';
-import type { BinaryResource } from '../../../shared/resources/binary.ts';
+import type { BinaryResource } from '../../../shared/plan/resources/binary.ts';
 import { blob, install, unpack } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
 import { isDelivered, storePath } from './delivery.ts';

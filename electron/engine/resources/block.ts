@@ -1,4 +1,4 @@
-import type { BlockResource } from '../../../shared/resources/block.ts';
+import type { BlockResource } from '../../../shared/plan/resources/block.ts';
 import { put } from '../node/verbs.ts';
 import { blockOf, withBlock } from './block-text.ts';
 import { ownershipOf, sha256 } from './documents.ts';

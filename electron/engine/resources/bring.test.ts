@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { secret } from '../../../shared/model/content.ts';
-import type { Resource } from '../../../shared/resources/resource.ts';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import { bring } from './bring.ts';
 import type { ResourceEvent } from './context.ts';
 import { kindOf } from './kind-of.ts';

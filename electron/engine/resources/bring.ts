@@ -1,7 +1,7 @@
-import { diskFull } from '../../../shared/explain/causes/host/disk-full.ts';
-import type { Resource } from '../../../shared/resources/resource.ts';
+import { diskFull } from '../../../shared/problems/causes/host/disk-full.ts';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { nameOf } from '../../../shared/resources/name.ts';
+import { nameOf } from '../../../shared/plan/resources/name.ts';
 import type { Ask } from '../node/ask.ts';
 import type { ResourceContext } from './context.ts';
 import { renderAll } from './documents.ts';

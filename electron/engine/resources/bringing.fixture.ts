@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { lateName } from '../../../shared/model/content.ts';
-import type { Resource } from '../../../shared/resources/resource.ts';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import type { ResourceContext, ResourceEvent } from './context.ts';
 import { MemoryNode } from './memory-node.fixture.ts';

@@ -1,4 +1,4 @@
-import type { ClearedResource } from '../../../shared/resources/cleared.ts';
+import type { ClearedResource } from '../../../shared/plan/resources/cleared.ts';
 import { clear, left } from '../node/cleaning-verbs.ts';
 import { differs, type SlowKind } from './kind.ts';
 import { leftKey } from './seen.ts';

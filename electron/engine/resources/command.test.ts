@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { secret } from '../../../shared/model/content.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import type { CommandResource } from '../../../shared/resources/command.ts';
+import type { CommandResource } from '../../../shared/plan/resources/command.ts';
 import { bring } from './bring.ts';
 import { type Bringing, bringing, codeOf } from './bringing.fixture.ts';
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Again, CommandResource } from '../../../shared/resources/command.ts';
+import type { Again, CommandResource } from '../../../shared/plan/resources/command.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { look, start, stop, wait, type CommandState } from '../node/command-verbs.ts';
 import { Deadline } from '../node/deadline.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { jsonIn } from '../../../shared/text/json.ts';
+import { jsonIn } from '../../../shared/model/text/json.ts';
 
 /** How a container is ended: by this signal, and by force after this many seconds. */
 export interface Ending {

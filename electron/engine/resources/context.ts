@@ -1,8 +1,8 @@
 import type { LateValue } from '../../../shared/model/content.ts';
-import type { BackupResource } from '../../../shared/resources/backup.ts';
-import type { ProofResource } from '../../../shared/resources/proof.ts';
-import type { Resource } from '../../../shared/resources/resource.ts';
-import type { Happening } from '../../../shared/run/event.ts';
+import type { BackupResource } from '../../../shared/plan/resources/backup.ts';
+import type { ProofResource } from '../../../shared/plan/resources/proof.ts';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
+import type { Happening } from '../../../shared/operations/run/event.ts';
 import type { Node } from '../node/node.ts';
 
 /** The blobs of the bundle, by digest (`sha256:...`). */

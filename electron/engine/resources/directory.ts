@@ -1,4 +1,4 @@
-import type { DirectoryResource } from '../../../shared/resources/directory.ts';
+import type { DirectoryResource } from '../../../shared/plan/resources/directory.ts';
 import { mkdir } from '../node/verbs.ts';
 import type { QuickKind } from './kind.ts';
 import { differsAs, stateOf } from './path-state.ts';

@@ -3,7 +3,7 @@ import { specOf, planFor } from '../../../test/fixtures/site.ts';
 import { holdsSecret } from '../../../shared/model/content.ts';
 import { keptKeyFiles } from '../../../shared/model/key-files.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { ownershipOf } from './documents.ts';
 
 const external = specOf();

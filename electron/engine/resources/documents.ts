@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Content } from '../../../shared/model/content.ts';
 import { holdsKeys } from '../../../shared/model/key-files.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import type { Resource } from '../../../shared/resources/resource.ts';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { Ownership } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
 

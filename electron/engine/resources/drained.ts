@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { budgetsQuery, evictionOf, podsQuery } from '../../../shared/cluster/eviction.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import type { DrainedResource } from '../../../shared/resources/drained.ts';
+import type { DrainedResource } from '../../../shared/plan/resources/drained.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { drainCommand, outOfServiceCommand } from '../../../shared/resources/drained.ts';
+import { drainCommand, outOfServiceCommand } from '../../../shared/plan/resources/drained.ts';
 import { run, type Ran } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
 import { differs, type SlowKind } from './kind.ts';

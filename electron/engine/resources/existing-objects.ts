@@ -10,7 +10,7 @@ import {
   undefinedKindIn,
 } from '../../../shared/cluster/ownership.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import type { KubernetesObject } from '../../../shared/text/kubernetes-yaml.ts';
+import type { KubernetesObject } from '../../../shared/model/text/kubernetes-yaml.ts';
 import type { Node } from '../node/node.ts';
 import { type Ran, run } from '../node/verbs.ts';
 

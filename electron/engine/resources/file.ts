@@ -1,5 +1,5 @@
 import { holdsSecret } from '../../../shared/model/content.ts';
-import type { FileResource } from '../../../shared/resources/file.ts';
+import type { FileResource } from '../../../shared/plan/resources/file.ts';
 import { put } from '../node/verbs.ts';
 import { ownershipOf, render, sha256 } from './documents.ts';
 import type { Known, QuickKind } from './kind.ts';

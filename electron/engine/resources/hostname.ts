@@ -1,4 +1,4 @@
-import type { HostnameResource } from '../../../shared/resources/hostname.ts';
+import type { HostnameResource } from '../../../shared/plan/resources/hostname.ts';
 import { hostname as setHostname, put } from '../node/verbs.ts';
 import { ownershipOf } from './documents.ts';
 import { differs, type QuickKind } from './kind.ts';

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { ImagesResource } from '../../../shared/resources/images.ts';
-import type { Resource } from '../../../shared/resources/resource.ts';
+import type { ImagesResource } from '../../../shared/plan/resources/images.ts';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import { bring } from './bring.ts';
 import { observeAll } from './observe.ts';
 import { type Bringing, bringing, sha256 } from './bringing.fixture.ts';

@@ -1,5 +1,5 @@
 import { layout } from '../../../shared/model/layout.ts';
-import type { ImagesResource } from '../../../shared/resources/images.ts';
+import type { ImagesResource } from '../../../shared/plan/resources/images.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { content, images as listImages, importImages, pin, type ImageState } from '../node/image-verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';

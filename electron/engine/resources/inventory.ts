@@ -1,5 +1,5 @@
 import { layout } from '../../../shared/model/layout.ts';
-import { inventoried, type InventoryResource } from '../../../shared/resources/inventory.ts';
+import { inventoried, type InventoryResource } from '../../../shared/plan/resources/inventory.ts';
 import { takeInventory } from '../node/cleaning-verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 

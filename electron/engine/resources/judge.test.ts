@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Resource } from '../../../shared/resources/resource.ts';
-import type { ServiceResource } from '../../../shared/resources/service.ts';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
+import type { ServiceResource } from '../../../shared/plan/resources/service.ts';
 import type { UnitState } from '../node/verbs.ts';
 import { judge } from './judge.ts';
 import { questionKey, type Seen } from './seen.ts';

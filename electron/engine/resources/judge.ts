@@ -1,4 +1,4 @@
-import type { Resource } from '../../../shared/resources/resource.ts';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { Judgement } from './context.ts';
 import { kindOf } from './kind-of.ts';
 import type { Known } from './kind.ts';

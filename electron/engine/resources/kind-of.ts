@@ -1,4 +1,4 @@
-import type { KindName, ResourceOf } from '../../../shared/resources/resource.ts';
+import type { KindName, ResourceOf } from '../../../shared/plan/resources/resource.ts';
 import type { Kind } from './kind.ts';
 import * as all from './kinds.ts';
 

@@ -1,4 +1,4 @@
-import type { Resource } from '../../../shared/resources/resource.ts';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { Ask } from '../node/ask.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import type { Progress } from './progress.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import type { LabelsResource } from '../../../shared/resources/labels.ts';
+import type { LabelsResource } from '../../../shared/plan/resources/labels.ts';
 import { bring } from './bring.ts';
 import type { ResourceContext } from './context.ts';
 import { MemoryNode } from './memory-node.fixture.ts';

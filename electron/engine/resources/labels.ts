@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { layout } from '../../../shared/model/layout.ts';
-import { labelArguments, type LabelsResource, taintArguments, taintName } from '../../../shared/resources/labels.ts';
-import { jsonIn } from '../../../shared/text/json.ts';
+import { labelArguments, type LabelsResource, taintArguments, taintName } from '../../../shared/plan/resources/labels.ts';
+import { jsonIn } from '../../../shared/model/text/json.ts';
 import { run } from '../node/verbs.ts';
 import type { Difference } from './context.ts';
 import { differs, type Known, type QuickKind } from './kind.ts';

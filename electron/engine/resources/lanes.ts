@@ -1,4 +1,4 @@
-import { concurrently } from '../concurrency/concurrently.ts';
+import { concurrently } from '../util/concurrently.ts';
 import type { Ask } from '../node/ask.ts';
 import type { Node } from '../node/node.ts';
 

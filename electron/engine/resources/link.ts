@@ -1,4 +1,4 @@
-import type { LinkResource } from '../../../shared/resources/link.ts';
+import type { LinkResource } from '../../../shared/plan/resources/link.ts';
 import { link as makeLink } from '../node/verbs.ts';
 import { ownershipOf } from './documents.ts';
 import { differs, type QuickKind } from './kind.ts';

@@ -1,5 +1,5 @@
-import { dbusIdFile, machineIdFile, type MachineIdResource, readIdAgain } from '../../../shared/resources/machine-id.ts';
-import { oneLine } from '../../../shared/facts/sections.ts';
+import { dbusIdFile, machineIdFile, type MachineIdResource, readIdAgain } from '../../../shared/plan/resources/machine-id.ts';
+import { oneLine } from '../../../shared/cluster/facts/sections.ts';
 import { change, put } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 import { stateOf } from './path-state.ts';

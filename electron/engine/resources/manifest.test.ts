@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
-import type { Resource } from '../../../shared/resources/resource.ts';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import { bring } from './bring.ts';
 
 import { type Bringing, bringing, codeOf, sha256 } from './bringing.fixture.ts';

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { conflictsOf } from '../../../shared/cluster/ownership.ts';
-import { digestAnnotation, fieldManager, type ManifestResource } from '../../../shared/resources/manifest.ts';
+import { digestAnnotation, fieldManager, type ManifestResource } from '../../../shared/plan/resources/manifest.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
-import { objectsIn } from '../../../shared/text/kubernetes-yaml.ts';
-import { yaml } from '../../../shared/text/yaml.ts';
+import { objectsIn } from '../../../shared/model/text/kubernetes-yaml.ts';
+import { yaml } from '../../../shared/model/text/yaml.ts';
 import { Deadline } from '../node/deadline.ts';
 import { put, run } from '../node/verbs.ts';
-import { evidenceOf } from '../transport/evidence.ts';
+import { evidenceOf } from '../ssh/evidence.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { ownershipOf, sha256 } from './documents.ts';
 import { askExisting, kubectl } from './existing-objects.ts';

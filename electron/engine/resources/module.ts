@@ -1,4 +1,4 @@
-import type { ModuleResource } from '../../../shared/resources/module.ts';
+import type { ModuleResource } from '../../../shared/plan/resources/module.ts';
 import { modprobe } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 

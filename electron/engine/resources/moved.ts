@@ -1,4 +1,4 @@
-import type { MovedResource } from '../../../shared/resources/moved.ts';
+import type { MovedResource } from '../../../shared/plan/resources/moved.ts';
 import { move } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 import { stateOf } from './path-state.ts';

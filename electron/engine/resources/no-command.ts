@@ -1,4 +1,4 @@
-import type { NoCommandResource } from '../../../shared/resources/no-command.ts';
+import type { NoCommandResource } from '../../../shared/plan/resources/no-command.ts';
 import { stop } from '../node/command-verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 

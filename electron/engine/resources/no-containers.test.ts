@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { NoContainersResource } from '../../../shared/resources/no-containers.ts';
+import type { NoContainersResource } from '../../../shared/plan/resources/no-containers.ts';
 import { bring } from './bring.ts';
 import type { ResourceContext, ResourceEvent } from './context.ts';
 import { MemoryNode } from './memory-node.fixture.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { amiss } from '../../../shared/problems/amiss.ts';
-import type { NoContainersResource } from '../../../shared/resources/no-containers.ts';
-import { waitingFor } from '../../../shared/run/waiting.ts';
+import type { NoContainersResource } from '../../../shared/plan/resources/no-containers.ts';
+import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import { run } from '../node/verbs.ts';
 import { type Ending, endingOf } from './container-ending.ts';
 import type { ResourceContext } from './context.ts';

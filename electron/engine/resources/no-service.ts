@@ -1,5 +1,5 @@
 import { unitPath } from '../../../shared/model/layout.ts';
-import type { NoServiceResource } from '../../../shared/resources/no-service.ts';
+import type { NoServiceResource } from '../../../shared/plan/resources/no-service.ts';
 import { removeService } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 import { stateOf } from './path-state.ts';

@@ -1,5 +1,5 @@
-import type { NotedResource } from '../../../shared/resources/noted.ts';
-import { notedSettings } from '../../../shared/resources/noted.ts';
+import type { NotedResource } from '../../../shared/plan/resources/noted.ts';
+import { notedSettings } from '../../../shared/plan/resources/noted.ts';
 import { note, sysctlPath } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 

@@ -1,4 +1,4 @@
-import type { Resource } from '../../../shared/resources/resource.ts';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { Judgement, ResourceContext } from './context.ts';
 import { renderAll } from './documents.ts';
 import { judgeAll, wantsOf } from './judge.ts';

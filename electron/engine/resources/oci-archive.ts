@@ -1,10 +1,10 @@
 import { buffer } from 'node:stream/consumers';
 import { z } from 'zod';
-import type { ImagesResource } from '../../../shared/resources/images.ts';
+import type { ImagesResource } from '../../../shared/plan/resources/images.ts';
 import type { Payload } from '../node/ask.ts';
 import type { Pieces } from '../node/image-verbs.ts';
 import type { Blobs } from './context.ts';
-import { BLOCK, padding, tarHeader, tarSize, tarStream, type TarEntry } from '../archive/tar.ts';
+import { BLOCK, padding, tarHeader, tarSize, tarStream, type TarEntry } from '../util/tar.ts';
 
 type Image = ImagesResource['images'][number];
 

@@ -1,7 +1,7 @@
 import { StringDecoder } from 'node:string_decoder';
-import { tellingLines } from '../../../shared/explain/telling-lines.ts';
+import { tellingLines } from '../../../shared/problems/causes/telling-lines.ts';
 import { printable } from '../../runtime/printable.ts';
-import { cutLine } from '../transport/evidence.ts';
+import { cutLine } from '../ssh/evidence.ts';
 
 const LONGEST = 500;
 /** Of one chunk, in bytes; of a larger one only the end is read. */

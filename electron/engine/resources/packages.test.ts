@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
-import type { PackagesResource } from '../../../shared/resources/packages.ts';
+import type { PackagesResource } from '../../../shared/plan/resources/packages.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { bring } from './bring.ts';
 import type { ResourceContext } from './context.ts';

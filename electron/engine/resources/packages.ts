@@ -1,6 +1,6 @@
 import { layout } from '../../../shared/model/layout.ts';
-import type { CommandResource } from '../../../shared/resources/command.ts';
-import type { PackagesResource } from '../../../shared/resources/packages.ts';
+import type { CommandResource } from '../../../shared/plan/resources/command.ts';
+import type { PackagesResource } from '../../../shared/plan/resources/packages.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { blob, paths, put, run, type Ran } from '../node/verbs.ts';
 import { bringCommand } from './command.ts';

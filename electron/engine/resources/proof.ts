@@ -1,4 +1,4 @@
-import type { ProofResource } from '../../../shared/resources/proof.ts';
+import type { ProofResource } from '../../../shared/plan/resources/proof.ts';
 import type { ProvingKind } from './kind.ts';
 
 export const proof: ProvingKind<ProofResource> = {

@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ReloadResource } from '../../../shared/resources/reload.ts';
+import type { ReloadResource } from '../../../shared/plan/resources/reload.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { amiss } from '../../../shared/problems/amiss.ts';
-import { waitingFor } from '../../../shared/run/waiting.ts';
+import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import { Deadline } from '../node/deadline.ts';
 import { read, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { differs, type SlowKind } from './kind.ts';
-import { nameOf } from '../../../shared/resources/name.ts';
+import { nameOf } from '../../../shared/plan/resources/name.ts';
 import { ctr, idsQuestion, runningOf, startsQuestion } from './running-containers.ts';
 
 const revision = /^[0-9a-f]{1,64}$/;

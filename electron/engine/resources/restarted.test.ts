@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RestartedResource } from '../../../shared/resources/restarted.ts';
+import type { RestartedResource } from '../../../shared/plan/resources/restarted.ts';
 import { bring } from './bring.ts';
 import { bringing } from './bringing.fixture.ts';
 

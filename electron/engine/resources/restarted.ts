@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { RestartedResource } from '../../../shared/resources/restarted.ts';
+import type { RestartedResource } from '../../../shared/plan/resources/restarted.ts';
 import { run } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
 import type { Known, Now, SlowKind } from './kind.ts';

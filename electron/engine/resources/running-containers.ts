@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { layout } from '../../../shared/model/layout.ts';
-import { jsonIn } from '../../../shared/text/json.ts';
+import { jsonIn } from '../../../shared/model/text/json.ts';
 import type { Ran } from '../node/verbs.ts';
 import type { Question } from './seen.ts';
 

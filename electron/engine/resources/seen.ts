@@ -1,5 +1,5 @@
 import type { CommandState } from '../node/command-verbs.ts';
-import type { ClearedResource } from '../../../shared/resources/cleared.ts';
+import type { ClearedResource } from '../../../shared/plan/resources/cleared.ts';
 import { look } from '../node/command-verbs.ts';
 import type { Ask } from '../node/ask.ts';
 import { left } from '../node/cleaning-verbs.ts';

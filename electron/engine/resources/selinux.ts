@@ -1,4 +1,4 @@
-import type { SelinuxResource } from '../../../shared/resources/selinux.ts';
+import type { SelinuxResource } from '../../../shared/plan/resources/selinux.ts';
 import { change, put } from '../node/verbs.ts';
 import type { Known, QuickKind } from './kind.ts';
 

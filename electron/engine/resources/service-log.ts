@@ -1,6 +1,6 @@
-import { tellingLines } from '../../../shared/explain/telling-lines.ts';
+import { tellingLines } from '../../../shared/problems/causes/telling-lines.ts';
 import { run } from '../node/verbs.ts';
-import { evidenceOf } from '../transport/evidence.ts';
+import { evidenceOf } from '../ssh/evidence.ts';
 import type { ResourceContext } from './context.ts';
 
 /** How many lines of a log are searched for the reason, and how many of the last ones are shown. */

@@ -1,4 +1,4 @@
-import type { ServiceResource } from '../../../shared/resources/service.ts';
+import type { ServiceResource } from '../../../shared/plan/resources/service.ts';
 import type { UnitState } from '../node/verbs.ts';
 import type { Difference } from './context.ts';
 import { sha256 } from './documents.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { ServiceResource } from '../../../shared/resources/service.ts';
+import type { ServiceResource } from '../../../shared/plan/resources/service.ts';
 import { bring } from './bring.ts';
 import { type Bringing, bringing, codeOf } from './bringing.fixture.ts';
 

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ServiceResource } from '../../../shared/resources/service.ts';
+import type { ServiceResource } from '../../../shared/plan/resources/service.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { amiss } from '../../../shared/problems/amiss.ts';
-import { waitingFor } from '../../../shared/run/waiting.ts';
+import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import type { Ask } from '../node/ask.ts';
 import { Deadline } from '../node/deadline.ts';
 import { run, service as startService } from '../node/verbs.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { StaticPodsResource } from '../../../shared/resources/static-pods.ts';
+import type { StaticPodsResource } from '../../../shared/plan/resources/static-pods.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { bring } from './bring.ts';
 import type { ResourceContext } from './context.ts';

@@ -1,14 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { StaticPodsResource } from '../../../shared/resources/static-pods.ts';
+import type { StaticPodsResource } from '../../../shared/plan/resources/static-pods.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { amiss } from '../../../shared/problems/amiss.ts';
-import { waitingFor } from '../../../shared/run/waiting.ts';
+import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import { Deadline } from '../node/deadline.ts';
 import { run, type Ran } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import type { Known, Now, SlowKind } from './kind.ts';
 import { stateOf } from './path-state.ts';
-import { nameOf } from '../../../shared/resources/name.ts';
+import { nameOf } from '../../../shared/plan/resources/name.ts';
 import { ctr, flagsIn, flagsQuestion, idsQuestion, type Running, runningOf, startsQuestion } from './running-containers.ts';
 import { questionKey, type Question } from './seen.ts';
 

@@ -1,4 +1,4 @@
-import type { StoppedResource } from '../../../shared/resources/stopped.ts';
+import type { StoppedResource } from '../../../shared/plan/resources/stopped.ts';
 import { stopService } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 

@@ -1,4 +1,4 @@
-import type { SwapResource } from '../../../shared/resources/swap-off.ts';
+import type { SwapResource } from '../../../shared/plan/resources/swap-off.ts';
 import { disabledLineMark, unitPath } from '../../../shared/model/layout.ts';
 import { link, put, swapoff } from '../node/verbs.ts';
 import { ownershipOf, sha256 } from './documents.ts';

@@ -1,5 +1,5 @@
 import { disabledLineMark } from '../../../shared/model/layout.ts';
-import { assignmentOf, type SysctlConfResource } from '../../../shared/resources/sysctl-conf.ts';
+import { assignmentOf, type SysctlConfResource } from '../../../shared/plan/resources/sysctl-conf.ts';
 import { put } from '../node/verbs.ts';
 import { ownershipOf, sha256 } from './documents.ts';
 import { differs, type Known, type QuickKind } from './kind.ts';

@@ -1,4 +1,4 @@
-import type { SysctlResource } from '../../../shared/resources/sysctl.ts';
+import type { SysctlResource } from '../../../shared/plan/resources/sysctl.ts';
 import { sysctl as setSysctl } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 

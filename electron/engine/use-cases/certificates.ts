@@ -1,8 +1,8 @@
-import type { InventoryEntry } from '../../../shared/certificates/inventory.ts';
+import type { InventoryEntry } from '../../../shared/cluster/certificates/inventory.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { inventoryOf } from '../certificates/inventory.ts';
+import { inventoryOf } from '../cluster/certificates/inventory.ts';
 import { withFleet } from '../hosts/fleet.ts';
-import { keptCertificates } from '../material/cluster-material.ts';
+import { keptCertificates } from '../cluster/material/cluster-material.ts';
 import { readRenewal } from '../operations/renew/renewal-record.ts';
 import type { ClusterAccess } from './session.ts';
 import type { Workspace } from './workspaces.ts';

@@ -1,11 +1,11 @@
-import type { Finding } from '../../../shared/checks/check.ts';
+import type { Finding } from '../../../shared/preflight/check.ts';
 import { pkiNames } from '../../../shared/model/pki-names.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import * as tokens from '../cluster/bootstrap-tokens.ts';
 import { userFindings, type UserKubeconfig, type UserRequest, writeUserKubeconfig } from '../cluster/user-kubeconfig.ts';
 import { type Fleet, withFleet } from '../hosts/fleet.ts';
-import { keptCertificates } from '../material/cluster-material.ts';
-import { describe } from '../pki/inspect.ts';
+import { keptCertificates } from '../cluster/material/cluster-material.ts';
+import { describe } from '../secrets/pki/inspect.ts';
 import type { ClusterAccess } from './session.ts';
 import type { Cluster } from './workspaces.ts';
 

@@ -1,16 +1,16 @@
 import { join } from 'node:path';
-import { draftOf } from '../../../shared/draft/draft-of.ts';
-import { type Draft, emptyDraft } from '../../../shared/draft/draft.ts';
-import { decodeFile } from '../../../shared/import/decode-file.ts';
-import { importText, importWorkbook, listTooLarge, refused } from '../../../shared/import/nodes.ts';
-import type { Imported } from '../../../shared/import/rows.ts';
+import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
+import { type Draft, emptyDraft } from '../../../shared/spec/draft/draft.ts';
+import { decodeFile } from '../../../shared/spec/import/decode-file.ts';
+import { importText, importWorkbook, listTooLarge, refused } from '../../../shared/spec/import/nodes.ts';
+import type { Imported } from '../../../shared/spec/import/rows.ts';
 import { limits } from '../../../shared/model/limits.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
-import { readWorkbook } from '../documents/read-workbook.ts';
-import { readWithin } from '../files/read-within.ts';
-import { latestDeployOrder } from '../journal/run-order.ts';
-import { whenIdle } from '../vault/idle.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { readWorkbook } from '../reports/documents/read-workbook.ts';
+import { readWithin } from '../util/read-within.ts';
+import { latestDeployOrder } from '../workspace/journal/run-order.ts';
+import { whenIdle } from '../secrets/idle.ts';
 import { specIn } from '../workspace/spec-text.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 

@@ -1,7 +1,7 @@
 import { parseSpec } from '../../../shared/spec/parse.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
-import * as knownHosts from '../transport/exchange-host-keys.ts';
-import { forgetHostKey } from '../transport/host-keys.ts';
+import * as knownHosts from '../ssh/exchange-host-keys.ts';
+import { forgetHostKey } from '../ssh/host-keys.ts';
 import type { Workspace } from './workspaces.ts';
 
 interface Endpoint {

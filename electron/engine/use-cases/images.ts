@@ -1,10 +1,10 @@
 import type { ImagePart } from '../../../shared/model/bundle.ts';
 import { throwAll } from '../../../shared/problems/problem.ts';
 import { signatureFindings } from '../bundle/signature/trust.ts';
-import { externalRegistry } from '../registry/login.ts';
-import { type Pushed, pushImages } from '../registry/push.ts';
-import type { ExternalRegistry } from '../registry/talk.ts';
-import { connectTcp } from '../transport/tcp.ts';
+import { externalRegistry } from '../cluster/registry/login.ts';
+import { type Pushed, pushImages } from '../cluster/registry/push.ts';
+import type { ExternalRegistry } from '../cluster/registry/talk.ts';
+import { connectTcp } from '../ssh/tcp.ts';
 import { type ProgressListener, withBundle } from './bundles.ts';
 import type { ClusterAccess } from './session.ts';
 

@@ -1,7 +1,7 @@
-import { daysLeft, type InventoryEntry } from '../../../shared/certificates/inventory.ts';
-import { webhookSecret } from '../../../shared/draft/secret-names.ts';
+import { daysLeft, type InventoryEntry } from '../../../shared/cluster/certificates/inventory.ts';
+import { webhookSecret } from '../../../shared/spec/draft/secret-names.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import { sendNews } from '../notify/send.ts';
+import { sendNews } from '../reports/notify/send.ts';
 import type { ClusterAccess } from './session.ts';
 import type { Workspace } from './workspaces.ts';
 

@@ -1,6 +1,6 @@
 import type { PlannedStep } from '../../../shared/contract/plans.ts';
 import { isClusterRequest } from '../../../shared/operations/orders.ts';
-import type { Step } from '../../../shared/steps/plan.ts';
+import type { Step } from '../../../shared/plan/plan.ts';
 import { changesOf, type Deployment } from '../operations/deployment.ts';
 import { plannedSteps } from '../operations/planned-steps.ts';
 import { type PlanListener, planOperation, type PlanOptions } from '../operations/runner.ts';

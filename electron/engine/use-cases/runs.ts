@@ -1,15 +1,15 @@
 import type { Language } from '../../../shared/model/language.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
-import type { Happening, RunEvent } from '../../../shared/run/event.ts';
+import type { Happening, RunEvent } from '../../../shared/operations/run/event.ts';
 import type { Reaching } from '../hosts/reach.ts';
 import { type Persistence, persistence } from '../hosts/reconnect.ts';
-import { openJournal } from '../journal/journal.ts';
-import { announceRun } from '../notify/after-run.ts';
+import { openJournal } from '../workspace/journal/journal.ts';
+import { announceRun } from '../reports/notify/after-run.ts';
 import { executeOperation, type RunEnd, type RunListener, type RunOptions } from '../operations/runner.ts';
 import { takeLease } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
-export { maySkip } from '../journal/skips.ts';
+export { maySkip } from '../workspace/journal/skips.ts';
 export type { RunEnd, RunListener };
 
 export interface StartOptions extends Omit<RunOptions, keyof Reaching | 'run' | 'persistence'> {

@@ -1,8 +1,8 @@
 import type { Problem } from '../../../shared/problems/problem.ts';
-import type { Scan } from '../../../shared/scan/scan.ts';
+import type { Scan } from '../../../shared/cluster/scan/scan.ts';
 import { withFleet } from '../hosts/fleet.ts';
 import { reachableSpec } from '../operations/found-cluster.ts';
-import { scanCluster } from '../scan/scan-cluster.ts';
+import { scanCluster } from '../cluster/scan/scan-cluster.ts';
 import { keepScan } from '../workspace/kept-scan.ts';
 import type { ClusterAccess } from './session.ts';
 

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { openReach, type Operator, type Reaching } from '../hosts/reach.ts';
-import type { DeployOrder } from '../journal/order-schema.ts';
-import { latestDeployOrder } from '../journal/run-order.ts';
-import { cutLine } from '../transport/evidence.ts';
-import { readSecrets } from '../vault/secrets-file.ts';
-import { takeCopy } from '../vault/take-copy.ts';
+import type { DeployOrder } from '../workspace/journal/order-schema.ts';
+import { latestDeployOrder } from '../workspace/journal/run-order.ts';
+import { cutLine } from '../ssh/evidence.ts';
+import { readSecrets } from '../secrets/secrets-file.ts';
+import { takeCopy } from '../secrets/take-copy.ts';
 import { openVault, type VaultAccess } from './vault.ts';
 import { type Cluster, clusterAt, type ClusterLocation, type Workspace } from './workspaces.ts';
 

@@ -1,7 +1,7 @@
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { type Reach, withFleet } from '../hosts/fleet.ts';
 import { openReach } from '../hosts/reach.ts';
-import { type SupportOrder, type SupportPackage, writeSupportPackage } from '../support/support-package.ts';
+import { type SupportOrder, type SupportPackage, writeSupportPackage } from '../reports/support/support-package.ts';
 import { specIn } from '../workspace/spec-text.ts';
 import { prepareOperator, type SessionOptions } from './session.ts';
 import { clusterAt, type Workspace, workspaceAt } from './workspaces.ts';

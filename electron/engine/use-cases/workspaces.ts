@@ -1,9 +1,9 @@
-import { decodeFile } from '../../../shared/import/decode-file.ts';
+import { decodeFile } from '../../../shared/spec/import/decode-file.ts';
 import { limits } from '../../../shared/model/limits.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { type SpecOrigin, specYaml } from '../../../shared/spec/parse.ts';
-import { readWithin } from '../files/read-within.ts';
+import { readWithin } from '../util/read-within.ts';
 import { presentSpec } from '../workspace/present-spec.ts';
 import { admitSpec, specIn } from '../workspace/spec-text.ts';
 import { createWorkspace, defaultWorkspace, openWorkspace, type Workspace } from '../workspace/workspace.ts';

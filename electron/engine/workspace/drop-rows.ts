@@ -1,6 +1,6 @@
 import { load } from 'js-yaml';
 import { z } from 'zod';
-import { yaml } from '../../../shared/text/yaml.ts';
+import { yaml } from '../../../shared/model/text/yaml.ts';
 import { specYaml } from '../../../shared/spec/parse.ts';
 import type { Workspace } from './workspace.ts';
 

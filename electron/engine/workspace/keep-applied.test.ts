@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { specOf as fixture } from '../../../test/fixtures/site.ts';
-import { draftOf } from '../../../shared/draft/draft-of.ts';
-import { type Draft, emptyNode } from '../../../shared/draft/draft.ts';
-import { specOf } from '../../../shared/draft/spec.ts';
-import { yaml } from '../../../shared/text/yaml.ts';
+import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
+import { type Draft, emptyNode } from '../../../shared/spec/draft/draft.ts';
+import { specOf } from '../../../shared/spec/draft/spec.ts';
+import { yaml } from '../../../shared/model/text/yaml.ts';
 import { keepApplied } from './keep-applied.ts';
 
 const before = fixture();

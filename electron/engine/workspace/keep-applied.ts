@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import { draftOf } from '../../../shared/draft/draft-of.ts';
-import type { Draft } from '../../../shared/draft/draft.ts';
-import { following } from '../../../shared/draft/follow.ts';
-import { specOf } from '../../../shared/draft/spec.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
+import type { Draft } from '../../../shared/spec/draft/draft.ts';
+import { following } from '../../../shared/spec/draft/follow.ts';
+import { specOf } from '../../../shared/spec/draft/spec.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { parseSpec } from '../../../shared/spec/parse.ts';
 import type { Workspace } from './workspace.ts';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { z } from 'zod';
-import { writeDurably } from '../files/durable-file.ts';
-import { readOwnJson } from '../files/own-file.ts';
+import { writeDurably } from '../util/durable-file.ts';
+import { readOwnJson } from '../util/own-file.ts';
 
 const kept = z.strictObject({ schema: z.literal('barque-owner/v1'), name: z.string() });
 const fileOf = (dir: string) => join(dir, 'owner.json');

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { type Scan, scan } from '../../../shared/scan/scan.ts';
-import { writeDurably } from '../files/durable-file.ts';
-import { readOwnJson } from '../files/own-file.ts';
+import { type Scan, scan } from '../../../shared/cluster/scan/scan.ts';
+import { writeDurably } from '../util/durable-file.ts';
+import { readOwnJson } from '../util/own-file.ts';
 
 const fileOf = (dir: string) => join(dir, 'scan.json');
 

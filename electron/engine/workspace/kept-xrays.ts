@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { type KeptXray, keptXrays } from '../../../shared/xray/xray.ts';
-import { writeDurably } from '../files/durable-file.ts';
-import { readOwnJson } from '../files/own-file.ts';
+import { type KeptXray, keptXrays } from '../../../shared/preflight/connectivity/xray.ts';
+import { writeDurably } from '../util/durable-file.ts';
+import { readOwnJson } from '../util/own-file.ts';
 
 const fileOf = (dir: string) => join(dir, 'connections.json');
 

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { takeLease } from './lease.ts';
-import { lockHolder, tryLock } from '../files/lock-file.ts';
-import { isGone, thisProcess } from '../files/process-identity.ts';
+import { lockHolder, tryLock } from '../util/lock-file.ts';
+import { isGone, thisProcess } from '../util/process-identity.ts';
 
 let dir: string;
 const children: ChildProcess[] = [];

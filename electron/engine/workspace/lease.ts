@@ -1,7 +1,7 @@
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { heldBy, type LockHolder, tryLock } from '../files/lock-file.ts';
+import { heldBy, type LockHolder, tryLock } from '../util/lock-file.ts';
 
 /** The exclusive right to work with a workspace, held by one process at a time. */
 export interface Lease {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { specOf as fixture } from '../../../test/fixtures/site.ts';
-import { draftOf } from '../../../shared/draft/draft-of.ts';
-import { yaml } from '../../../shared/text/yaml.ts';
+import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
+import { yaml } from '../../../shared/model/text/yaml.ts';
 import { presentSpec } from './present-spec.ts';
 import { specIn } from './spec-text.ts';
 

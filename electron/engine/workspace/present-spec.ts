@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import { specOf } from '../../../shared/draft/spec.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { specOf } from '../../../shared/spec/draft/spec.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { withAccessOf } from '../../../shared/spec/with-access.ts';
-import { yaml } from '../../../shared/text/yaml.ts';
+import { yaml } from '../../../shared/model/text/yaml.ts';
 import { specIn } from './spec-text.ts';
 import type { Workspace } from './workspace.ts';
 

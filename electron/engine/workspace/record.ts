@@ -1,8 +1,8 @@
 import { rename, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type ClusterRecord, clusterRecord, recordSchema } from '../../../shared/cluster/record.ts';
-import { codeOf, unusable, writeDurably } from '../files/durable-file.ts';
-import { readOwnJson } from '../files/own-file.ts';
+import { codeOf, unusable, writeDurably } from '../util/durable-file.ts';
+import { readOwnJson } from '../util/own-file.ts';
 import type { Workspace } from './workspace.ts';
 
 const fileOf = (dir: string) => join(dir, 'cluster-record.json');

@@ -3,8 +3,8 @@ import { z } from 'zod';
 import { limits } from '../../../shared/model/limits.ts';
 import { seenHost, type SeenHost } from '../../../shared/contract/hosts.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { writeDurably } from '../files/durable-file.ts';
-import { readOwnJson } from '../files/own-file.ts';
+import { writeDurably } from '../util/durable-file.ts';
+import { readOwnJson } from '../util/own-file.ts';
 
 const seenHosts = z.strictObject({ schema: z.literal('barque-seen-hosts/v1'), hosts: z.array(seenHost).max(limits.nodes) });
 

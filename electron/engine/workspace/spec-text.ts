@@ -1,5 +1,5 @@
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
-import { foreignKind } from '../../../shared/import/nodes.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { foreignKind } from '../../../shared/spec/import/nodes.ts';
 import { problem, type Problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { isPastLimit, parseSpec, type SpecOrigin } from '../../../shared/spec/parse.ts';
 import { laterRules } from '../../../shared/spec/rules.ts';

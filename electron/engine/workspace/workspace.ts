@@ -2,13 +2,13 @@ import { randomBytes } from 'node:crypto';
 import { chmod, readdir } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
-import { draft, type Draft } from '../../../shared/draft/draft.ts';
+import { draft, type Draft } from '../../../shared/spec/draft/draft.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { FileVault, type FileVaultOptions } from '../vault/file-vault.ts';
-import type { ProtectedVault } from '../vault/vault.ts';
-import { makeDirectory, unusable, writeDurably } from '../files/durable-file.ts';
+import { FileVault, type FileVaultOptions } from '../secrets/file-vault.ts';
+import type { ProtectedVault } from '../secrets/vault.ts';
+import { makeDirectory, unusable, writeDurably } from '../util/durable-file.ts';
 import { takeLease } from './lease.ts';
-import { readOwn, readOwnJson, refuseForeignWorkspace } from '../files/own-file.ts';
+import { readOwn, readOwnJson, refuseForeignWorkspace } from '../util/own-file.ts';
 import { newRunId, runIdPattern, timeOfRun } from './run-id.ts';
 
 const clusterIdentity = z.strictObject({

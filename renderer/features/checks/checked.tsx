@@ -1,5 +1,5 @@
-import type { Finding } from '../../../shared/checks/check.ts';
-import type { Acceptance } from '../../../shared/draft/draft.ts';
+import type { Finding } from '../../../shared/preflight/check.ts';
+import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { checksWords } from '../../locales/checks.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';

@@ -1,7 +1,7 @@
 import { Button, SegmentedControl } from '@mantine/core';
 import { startTransition, useDeferredValue, useMemo, useState } from 'react';
-import { inTheWay } from '../../../shared/checks/accept.ts';
-import { fixesOf } from '../../../shared/checks/put-right.ts';
+import { inTheWay } from '../../../shared/preflight/accept.ts';
+import { fixesOf } from '../../../shared/preflight/put-right.ts';
 import { Unreached } from '../../components/unreached.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { saveText } from '../../components/save-file.ts';

@@ -1,8 +1,8 @@
 import { Button } from '@mantine/core';
 import { useMemo } from 'react';
-import { matrixOf, type PairResult, signs } from '../../../shared/xray/matrix.ts';
-import { xrayWords } from '../../../shared/xray/words.ts';
-import type { Xray } from '../../../shared/xray/xray.ts';
+import { matrixOf, type PairResult, signs } from '../../../shared/preflight/connectivity/matrix.ts';
+import { xrayWords } from '../../../shared/preflight/connectivity/words.ts';
+import type { Xray } from '../../../shared/preflight/connectivity/xray.ts';
 import { Panel } from '../../components/panel.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { checksWords } from '../../locales/checks.ts';

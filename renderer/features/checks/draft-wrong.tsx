@@ -1,5 +1,5 @@
-import type { Place } from '../../../shared/draft/place.ts';
-import type { FieldProblem } from '../../../shared/draft/spec.ts';
+import type { Place } from '../../../shared/spec/draft/place.ts';
+import type { FieldProblem } from '../../../shared/spec/draft/spec.ts';
 import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { useLongList } from '../../components/long-list.tsx';

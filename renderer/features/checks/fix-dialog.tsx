@@ -1,6 +1,6 @@
 import { Button, Modal } from '@mantine/core';
-import type { DraftFix, Finding, PutRight } from '../../../shared/checks/check.ts';
-import { commandsFor, fixed } from '../../../shared/checks/put-right.ts';
+import type { DraftFix, Finding, PutRight } from '../../../shared/preflight/check.ts';
+import { commandsFor, fixed } from '../../../shared/preflight/put-right.ts';
 import { Commands } from '../../components/copy-button.tsx';
 import { useLongList } from '../../components/long-list.tsx';
 import { checksWords } from '../../locales/checks.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { blocker, type Finding, warning } from '../../../shared/checks/check.ts';
+import { blocker, type Finding, warning } from '../../../shared/preflight/check.ts';
 import { problem } from '../../../shared/problems/problem.ts';
 import { alike, groupFindings, saidOf } from './group-findings.ts';
 

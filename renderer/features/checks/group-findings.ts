@@ -1,6 +1,6 @@
-import { acceptanceOf } from '../../../shared/checks/accept.ts';
-import type { Finding } from '../../../shared/checks/check.ts';
-import type { Acceptance } from '../../../shared/draft/draft.ts';
+import { acceptanceOf } from '../../../shared/preflight/accept.ts';
+import type { Finding } from '../../../shared/preflight/check.ts';
+import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { same, type Some } from '../../components/same.ts';
 

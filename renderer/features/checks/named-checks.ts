@@ -1,5 +1,5 @@
-import { checks } from '../../../shared/checks/all.ts';
-import { signatureCheck } from '../../../shared/checks/signature.ts';
+import { checks } from '../../../shared/preflight/all.ts';
+import { signatureCheck } from '../../../shared/preflight/signature.ts';
 import type { Language } from '../../../shared/model/language.ts';
 
 /** Every check that the page shows: the engine's of the signature, and those that it makes itself. */

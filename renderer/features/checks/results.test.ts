@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { blocker, warning } from '../../../shared/checks/check.ts';
+import { blocker, warning } from '../../../shared/preflight/check.ts';
 import { problem } from '../../../shared/problems/problem.ts';
 import { resultsOf } from './results.ts';
 

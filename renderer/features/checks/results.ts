@@ -1,5 +1,5 @@
-import type { Finding } from '../../../shared/checks/check.ts';
-import type { Acceptance } from '../../../shared/draft/draft.ts';
+import type { Finding } from '../../../shared/preflight/check.ts';
+import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { type Weight, weightOf } from './group-findings.ts';
 
 /** What came of a check, or of all checks on a host. */

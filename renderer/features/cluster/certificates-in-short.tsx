@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
-import { byEnd } from '../../../shared/certificates/by-end.ts';
-import { purposeOf } from '../../../shared/certificates/purpose.ts';
+import { byEnd } from '../../../shared/cluster/certificates/by-end.ts';
+import { purposeOf } from '../../../shared/cluster/certificates/purpose.ts';
 import type { CertificateSummary } from '../../../shared/contract/hand-over.ts';
 import { CertificatesTable } from '../../components/hand-over-tables.tsx';
 import { Panel } from '../../components/panel.tsx';

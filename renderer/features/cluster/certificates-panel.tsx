@@ -1,6 +1,6 @@
 import { Button, Checkbox } from '@mantine/core';
 import { useState } from 'react';
-import { needsAttention } from '../../../shared/certificates/inventory.ts';
+import { needsAttention } from '../../../shared/cluster/certificates/inventory.ts';
 import type { Output } from '../../../shared/contract/engine-api.ts';
 import { useAction } from '../../api/use-action.ts';
 import { Purpose } from '../../components/certificate-purpose.tsx';

@@ -1,10 +1,10 @@
 import { Button, Checkbox, Modal, Select } from '@mantine/core';
 import { Fragment, useState } from 'react';
-import { leafGroups, type LeafGroup } from '../../../shared/certificates/leaf-groups.ts';
-import { unsurveyed } from '../../../shared/certificates/unsurveyed.ts';
+import { leafGroups, type LeafGroup } from '../../../shared/cluster/certificates/leaf-groups.ts';
+import { unsurveyed } from '../../../shared/cluster/certificates/unsurveyed.ts';
 import { registryOf } from '../../../shared/components/chosen.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
-import { type Turn, turnsOf } from '../../../shared/planner/renew/turns.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { type Turn, turnsOf } from '../../../shared/operations/planner/renew/turns.ts';
 import { useAction } from '../../api/use-action.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { clusterWords } from '../../locales/cluster.ts';

@@ -1,6 +1,6 @@
 import { Button, Menu, TextInput } from '@mantine/core';
 import { memo, startTransition, useDeferredValue, useEffect, useMemo, useState } from 'react';
-import type { Finding } from '../../../shared/checks/check.ts';
+import type { Finding } from '../../../shared/preflight/check.ts';
 import type { Preview } from '../../../shared/contract/plans.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useStream } from '../../api/use-stream.ts';

@@ -1,11 +1,11 @@
 import { Select } from '@mantine/core';
 import { useState } from 'react';
 import type { PlannedStep } from '../../../shared/contract/plans.ts';
-import { kindNamed } from '../../../shared/resources/kind-of.ts';
-import { differenceWords, resourceWords } from '../../../shared/resources/words.ts';
-import { changesByHost } from '../../../shared/runbook/markdown.ts';
-import { runbookWords } from '../../../shared/runbook/markdown-words.ts';
-import { commandLine } from '../../../shared/text/shell-words.ts';
+import { kindNamed } from '../../../shared/plan/resources/kind-of.ts';
+import { differenceWords, resourceWords } from '../../../shared/plan/resources/words.ts';
+import { changesByHost } from '../../../shared/reports/runbook/markdown.ts';
+import { runbookWords } from '../../../shared/reports/runbook/markdown-words.ts';
+import { commandLine } from '../../../shared/model/text/shell-words.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { shared } from '../../locales/shared.ts';

@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import type { PlannedStep } from '../../../shared/contract/plans.ts';
 import { usualTime } from '../../../shared/operations/time-left.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { Standing } from '../../components/hand-over-tables.tsx';
 import { after } from '../../locales/after.ts';
 import { useWords } from '../../locales/language.tsx';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { Finding } from '../../../shared/checks/check.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import type { Finding } from '../../../shared/preflight/check.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { useAccepted } from '../../store/accepted.ts';
 import { useClusterStore } from '../../store/use-cluster.tsx';
 import { findingsOf } from '../../store/use-spec.ts';

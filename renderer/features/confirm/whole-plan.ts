@@ -1,4 +1,4 @@
-import type { Finding } from '../../../shared/checks/check.ts';
+import type { Finding } from '../../../shared/preflight/check.ts';
 import type { PlannedStep, Preview } from '../../../shared/contract/plans.ts';
 
 /** A plan: its steps, and the same as documents. */

@@ -1,10 +1,10 @@
 import { Button, CloseButton } from '@mantine/core';
 import { useEffect, useRef, useState } from 'react';
-import { causesOf } from '../../../shared/explain/cause-of.ts';
+import { causesOf } from '../../../shared/problems/causes/cause-of.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
-import { elapsed, stepsOf } from '../../../shared/run/selectors.ts';
-import type { StepState } from '../../../shared/run/state.ts';
-import { phaseWords } from '../../../shared/run/phases.ts';
+import { elapsed, stepsOf } from '../../../shared/operations/run/selectors.ts';
+import type { StepState } from '../../../shared/operations/run/state.ts';
+import { phaseWords } from '../../../shared/operations/run/phases.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { span } from '../../locales/format.ts';

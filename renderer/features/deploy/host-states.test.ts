@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { RunEvent, StepSummary } from '../../../shared/run/event.ts';
-import { reduce } from '../../../shared/run/reduce.ts';
-import { initialRunState } from '../../../shared/run/state.ts';
+import type { RunEvent, StepSummary } from '../../../shared/operations/run/event.ts';
+import { reduce } from '../../../shared/operations/run/reduce.ts';
+import { initialRunState } from '../../../shared/operations/run/state.ts';
 import { hostStates } from './host-states.ts';
 
 const step = (id: string, host: string): StepSummary => ({ id, phase: 'workers', title: 'join', host });

@@ -1,5 +1,5 @@
-import type { RunState, StepStatus } from '../../../shared/run/state.ts';
-import type { DrawnState } from '../../../shared/topology/cluster.ts';
+import type { RunState, StepStatus } from '../../../shared/operations/run/state.ts';
+import type { DrawnState } from '../../../shared/reports/topology/cluster.ts';
 
 const rank: readonly DrawnState[] = ['bad', 'busy', 'planned', 'good'];
 const stateOf: Readonly<Record<StepStatus, DrawnState>> = {

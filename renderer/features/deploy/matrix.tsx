@@ -1,8 +1,8 @@
 import { memo, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent, type SyntheticEvent } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
-import { cellAt } from '../../../shared/run/selectors.ts';
-import { phaseWords } from '../../../shared/run/phases.ts';
+import { cellAt } from '../../../shared/operations/run/selectors.ts';
+import { phaseWords } from '../../../shared/operations/run/phases.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { phaseHeads } from '../../locales/phases.ts';

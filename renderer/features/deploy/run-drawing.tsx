@@ -1,4 +1,4 @@
-import { drawnDraft } from '../../../shared/topology/draft.ts';
+import { drawnDraft } from '../../../shared/reports/topology/draft.ts';
 import { Topology } from '../../components/topology.tsx';
 import { useDraft } from '../../store/use-cluster.tsx';
 import { hostStates } from './host-states.ts';

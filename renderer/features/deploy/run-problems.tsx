@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import type { ReactNode } from 'react';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { mayBeSlowness } from '../../../shared/problems/slow-hosts.ts';
-import { failedLike, stepOfProblem } from '../../../shared/run/selectors.ts';
+import { failedLike, stepOfProblem } from '../../../shared/operations/run/selectors.ts';
 import { HostRemedy } from '../../components/host-remedy.tsx';
 import { useLongList } from '../../components/long-list.tsx';
 import { ProblemCard } from '../../components/problem-card.tsx';

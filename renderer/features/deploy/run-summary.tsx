@@ -1,6 +1,6 @@
 import { Progress } from '@mantine/core';
 import { useEffect, useMemo } from 'react';
-import { counts, elapsed } from '../../../shared/run/selectors.ts';
+import { counts, elapsed } from '../../../shared/operations/run/selectors.ts';
 import { timeLeft } from '../../../shared/operations/time-left.ts';
 import { useCall } from '../../api/use-call.ts';
 import { showInTab, showRunInTab } from '../../components/tab.ts';

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { ClusterSummary } from '../../../shared/contract/clusters.ts';
 import { titlesOf } from '../../../shared/operations/orders.ts';
-import { skippedSteps } from '../../../shared/run/selectors.ts';
+import { skippedSteps } from '../../../shared/operations/run/selectors.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { useAction } from '../../api/use-action.ts';
 import { isLost } from '../../api/use-stream.ts';

@@ -1,4 +1,4 @@
-import { running } from '../../../shared/run/selectors.ts';
+import { running } from '../../../shared/operations/run/selectors.ts';
 import { Panel } from '../../components/panel.tsx';
 import { deploy } from '../../locales/deploy.ts';
 import { useWords } from '../../locales/language.tsx';

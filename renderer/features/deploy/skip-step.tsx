@@ -1,6 +1,6 @@
 import { Button, Checkbox, Modal } from '@mantine/core';
 import { useState } from 'react';
-import type { StepState } from '../../../shared/run/state.ts';
+import type { StepState } from '../../../shared/operations/run/state.ts';
 import { skipCost } from '../../../shared/operations/step-kinds.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { deploy } from '../../locales/deploy.ts';

@@ -1,9 +1,9 @@
-import { resourceWords } from '../../../shared/resources/words.ts';
-import type { StepState } from '../../../shared/run/state.ts';
+import { resourceWords } from '../../../shared/plan/resources/words.ts';
+import type { StepState } from '../../../shared/operations/run/state.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { usualMsOf } from '../../../shared/operations/step-kinds.ts';
-import { waitingWords } from '../../../shared/run/waiting.ts';
-import { elapsed } from '../../../shared/run/selectors.ts';
+import { waitingWords } from '../../../shared/operations/run/waiting.ts';
+import { elapsed } from '../../../shared/operations/run/selectors.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { bytes, span } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';

@@ -1,4 +1,4 @@
-import type { StepStatus } from '../../../shared/run/state.ts';
+import type { StepStatus } from '../../../shared/operations/run/state.ts';
 
 /** The colour for a step's status. */
 export const tone: Readonly<Record<StepStatus, string>> = {

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import { createStore, type StoreApi } from 'zustand';
 import type { Followed } from '../../../shared/contract/runs.ts';
-import type { RunEvent } from '../../../shared/run/event.ts';
-import { reduce } from '../../../shared/run/reduce.ts';
-import { initialRunState, type RunState } from '../../../shared/run/state.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import { reduce } from '../../../shared/operations/run/reduce.ts';
+import { initialRunState, type RunState } from '../../../shared/operations/run/state.ts';
 import { useStream, type Streaming } from '../../api/use-stream.ts';
 import { useClusterStore } from '../../store/use-cluster.tsx';
 

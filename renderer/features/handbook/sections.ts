@@ -1,4 +1,4 @@
-import { type Block, blocksOf } from '../../../shared/text/markdown.ts';
+import { type Block, blocksOf } from '../../../shared/model/text/markdown.ts';
 
 /** A picture of the window, from docs/pictures. */
 interface Picture {

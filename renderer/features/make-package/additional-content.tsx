@@ -1,6 +1,6 @@
 import { Button, CloseButton, Select, Textarea } from '@mantine/core';
-import { systems } from '../../../shared/systems/all.ts';
-import { readRepository } from '../../../shared/systems/repository.ts';
+import { systems } from '../../../shared/catalog/systems/all.ts';
+import { readRepository } from '../../../shared/catalog/systems/repository.ts';
 import { Panel } from '../../components/panel.tsx';
 import { BrowseButton } from '../../components/path-picker.tsx';
 import { useWords } from '../../locales/language.tsx';

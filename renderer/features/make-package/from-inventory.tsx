@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
-import { parseInventory, systemsOf } from '../../../shared/doctor/inventory.ts';
+import { parseInventory, systemsOf } from '../../../shared/needs/inventory.ts';
 import type { Inventory } from '../../../shared/model/inventory.ts';
 import { componentsNamed, unmetByHost } from '../../../shared/needs/requirements.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';

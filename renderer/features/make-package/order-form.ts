@@ -1,8 +1,8 @@
 import { networkChoices, networkIds } from '../../../shared/components/chosen.ts';
-import { archesOf, systemsOf } from '../../../shared/doctor/inventory.ts';
+import { archesOf, systemsOf } from '../../../shared/needs/inventory.ts';
 import { mirrorRule } from '../../../shared/catalog/mirror-rule.ts';
 import { defaultVersion, newestOf, releases } from '../../../shared/catalog/releases.ts';
-import { readRepository } from '../../../shared/systems/repository.ts';
+import { readRepository } from '../../../shared/catalog/systems/repository.ts';
 import { packageOrder, type PackageOrder } from '../../../shared/contract/making.ts';
 import { forKernels } from '../../../shared/bundle/os-packages.ts';
 import type { Inventory } from '../../../shared/model/inventory.ts';

@@ -2,9 +2,9 @@ import { choiceOf, endpointChoices, networkChoices } from '../../../shared/compo
 import { ComponentFields } from './component-fields.tsx';
 import { Select, Textarea } from '@mantine/core';
 import { useState } from 'react';
-import { plainPath } from '../../../shared/draft/lists.ts';
-import type { SettingPath } from '../../../shared/schema/cluster-spec.ts';
-import { fieldsIn, formField } from '../../../shared/schema/form-fields.ts';
+import { plainPath } from '../../../shared/spec/draft/lists.ts';
+import type { SettingPath } from '../../../shared/spec/cluster-spec.ts';
+import { fieldsIn, formField } from '../../../shared/spec/form-fields.ts';
 import { explainInWindow } from '../../../shared/problems/problem.ts';
 import { resolveStorage } from '../../../shared/spec/resolve.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';

@@ -2,7 +2,7 @@ import { Checkbox } from '@mantine/core';
 import { localPath } from '../../../shared/components/application/local-path/definition.ts';
 import { metallb } from '../../../shared/components/application/metallb/definition.ts';
 import { nfs } from '../../../shared/components/application/nfs/definition.ts';
-import { addOnsIn, applicationsIn, plainAddOns } from '../../../shared/draft/applications.ts';
+import { addOnsIn, applicationsIn, plainAddOns } from '../../../shared/spec/draft/applications.ts';
 import { Panel } from '../../components/panel.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { emptyDraft, emptyNode, noRegistry, type Draft } from '../../../shared/draft/draft.ts';
-import { specOf } from '../../../shared/draft/spec.ts';
+import { emptyDraft, emptyNode, noRegistry, type Draft } from '../../../shared/spec/draft/draft.ts';
+import { specOf } from '../../../shared/spec/draft/spec.ts';
 import { problem } from '../../../shared/problems/problem.ts';
 import { expectedOf } from '../../components/expected.ts';
 import { byField } from '../nodes/field-problems.ts';

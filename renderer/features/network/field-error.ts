@@ -2,7 +2,7 @@ import { formatsEn } from '../../../shared/problems/formats.ts';
 import type { Format } from '../../../shared/model/format.ts';
 import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import { jsonIn } from '../../../shared/text/json.ts';
+import { jsonIn } from '../../../shared/model/text/json.ts';
 import { expectedOf } from '../../components/expected.ts';
 import { fieldWords } from '../../locales/fields.ts';
 import type { FieldProblems } from '../nodes/field-problems.ts';

@@ -1,6 +1,6 @@
-import type { Draft } from '../../../shared/draft/draft.ts';
-import { plainPath } from '../../../shared/draft/lists.ts';
-import { mountOf } from '../../../shared/facts/mount-of.ts';
+import type { Draft } from '../../../shared/spec/draft/draft.ts';
+import { plainPath } from '../../../shared/spec/draft/lists.ts';
+import { mountOf } from '../../../shared/cluster/facts/mount-of.ts';
 import { defaultStorage } from '../../../shared/spec/resolve.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { DiskMeter } from '../../components/meter.tsx';

@@ -1,7 +1,7 @@
 import { endpointChoices, networkChoices } from '../../../shared/components/chosen.ts';
 import { fieldsOf } from '../../../shared/components/fields.ts';
-import type { Place } from '../../../shared/draft/place.ts';
-import { fieldsIn, formFields } from '../../../shared/schema/form-fields.ts';
+import type { Place } from '../../../shared/spec/draft/place.ts';
+import { fieldsIn, formFields } from '../../../shared/spec/form-fields.ts';
 
 /** The fields with editors of their own. */
 const edited = /^(endpoint|network|podNetwork|time|parent|backup|registry|volumes|nfsExport|addressPool|applications|more)/;

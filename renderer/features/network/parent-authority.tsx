@@ -1,6 +1,6 @@
 import { Checkbox } from '@mantine/core';
-import type { Draft } from '../../../shared/draft/draft.ts';
-import { parentSecrets } from '../../../shared/draft/secret-names.ts';
+import type { Draft } from '../../../shared/spec/draft/draft.ts';
+import { parentSecrets } from '../../../shared/spec/draft/secret-names.ts';
 import { useAction } from '../../api/use-action.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { useWords } from '../../locales/language.tsx';

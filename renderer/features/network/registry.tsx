@@ -1,9 +1,9 @@
 import { SegmentedControl, Select } from '@mantine/core';
 import { choiceOf, registryChoices } from '../../../shared/components/chosen.ts';
 import { apart, typedApart } from '../../../shared/components/fields.ts';
-import { noRegistry, registryDraft, usualRegistryPort, type RegistryDraft } from '../../../shared/draft/draft.ts';
-import { registrySecrets } from '../../../shared/draft/secret-names.ts';
-import { practiceRegistry } from '../../../shared/practice/registry.ts';
+import { noRegistry, registryDraft, usualRegistryPort, type RegistryDraft } from '../../../shared/spec/draft/draft.ts';
+import { registrySecrets } from '../../../shared/spec/draft/secret-names.ts';
+import { practiceRegistry } from '../../../shared/bundle/practice/registry.ts';
 import { useAction } from '../../api/use-action.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';

@@ -1,8 +1,8 @@
 import { Button } from '@mantine/core';
 import type { Input } from '../../../shared/contract/engine-api.ts';
-import { allowlistOf, allowlistSheet } from '../../../shared/report/allowlist.ts';
-import { connectionSheet } from '../../../shared/report/connections.ts';
-import type { ClusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { allowlistOf, allowlistSheet } from '../../../shared/reports/allowlist.ts';
+import { connectionSheet } from '../../../shared/reports/connections.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { useAction } from '../../api/use-action.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { saveBytes } from '../../components/save-file.ts';

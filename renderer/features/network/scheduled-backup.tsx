@@ -1,5 +1,5 @@
 import { Select } from '@mantine/core';
-import { backup as schema } from '../../../shared/schema/cluster-spec.ts';
+import { backup as schema } from '../../../shared/spec/cluster-spec.ts';
 import { Panel } from '../../components/panel.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';

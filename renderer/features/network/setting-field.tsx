@@ -1,6 +1,6 @@
 import { Checkbox, Select } from '@mantine/core';
-import { isChecked, textOf, withChecked, withValue } from '../../../shared/draft/form-values.ts';
-import type { FormField } from '../../../shared/schema/form-fields.ts';
+import { isChecked, textOf, withChecked, withValue } from '../../../shared/spec/draft/form-values.ts';
+import type { FormField } from '../../../shared/spec/form-fields.ts';
 import { useLanguage } from '../../locales/language.tsx';
 import type { DraftEditing } from './draft-editing.ts';
 import { DraftText } from './draft-text.tsx';

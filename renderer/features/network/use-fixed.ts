@@ -1,5 +1,5 @@
 import { changeableOf } from '../../../shared/cluster/changeable.ts';
-import { pathOfField } from '../../../shared/draft/place.ts';
+import { pathOfField } from '../../../shared/spec/draft/place.ts';
 import { fieldWords } from '../../locales/fields.ts';
 import { useWords } from '../../locales/language.tsx';
 import { useCluster } from '../../store/use-cluster.tsx';

@@ -1,7 +1,7 @@
 import { Box, SegmentedControl } from '@mantine/core';
-import { type Term, termOf, terms } from '../../../shared/certificates/validity.ts';
-import { isChecked } from '../../../shared/draft/form-values.ts';
-import { fieldsIn, formField } from '../../../shared/schema/form-fields.ts';
+import { type Term, termOf, terms } from '../../../shared/cluster/certificates/validity.ts';
+import { isChecked } from '../../../shared/spec/draft/form-values.ts';
+import { fieldsIn, formField } from '../../../shared/spec/form-fields.ts';
 import { Panel } from '../../components/panel.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';

@@ -1,6 +1,6 @@
 import { Checkbox, Select, TextInput } from '@mantine/core';
-import type { AccessDraft, BastionDraft, HopDraft } from '../../../shared/draft/draft.ts';
-import type { NeededSecret } from '../../../shared/draft/secret-names.ts';
+import type { AccessDraft, BastionDraft, HopDraft } from '../../../shared/spec/draft/draft.ts';
+import type { NeededSecret } from '../../../shared/spec/draft/secret-names.ts';
 import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { nodesWords } from '../../locales/nodes.ts';

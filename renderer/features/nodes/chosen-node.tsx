@@ -1,5 +1,5 @@
 import { Checkbox } from '@mantine/core';
-import type { NodeDraft } from '../../../shared/draft/draft.ts';
+import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import { expectedOf } from '../../components/expected.ts';
 import { Panel } from '../../components/panel.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';

@@ -1,5 +1,5 @@
 import { useDeferredValue, useMemo } from 'react';
-import type { DraftSpec, FieldProblem } from '../../../shared/draft/spec.ts';
+import type { DraftSpec, FieldProblem } from '../../../shared/spec/draft/spec.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { useDraft } from '../../store/use-cluster.tsx';
 import { specFrom } from '../../store/use-spec.ts';

@@ -1,6 +1,6 @@
 import { Button, TextInput } from '@mantine/core';
 import { useState } from 'react';
-import type { NodeDraft } from '../../../shared/draft/draft.ts';
+import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import { mostWithoutFilter, textIn, wanted } from '../../components/filter.ts';
 import { useWords } from '../../locales/language.tsx';
 import { nodesWords } from '../../locales/nodes.ts';

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import type { NodeDraft } from '../../../shared/draft/draft.ts';
+import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import { explainInWindow } from '../../../shared/problems/problem.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { nodesWords } from '../../locales/nodes.ts';

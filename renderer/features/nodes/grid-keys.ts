@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import type { NodeDraft } from '../../../shared/draft/draft.ts';
+import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import * as model from './grid-model.ts';
 import { blockOf, type Block, type Cell } from './grid-model.ts';
 import type { NodeEdits } from './use-node-edits.ts';

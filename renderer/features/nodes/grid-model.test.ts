@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { emptyNode, nodeDraft, type NodeDraft } from '../../../shared/draft/draft.ts';
+import { emptyNode, nodeDraft, type NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import {
   blockOf,
   cellText,

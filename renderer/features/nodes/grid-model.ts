@@ -1,10 +1,10 @@
-import { emptyNode, type NodeDraft } from '../../../shared/draft/draft.ts';
+import { emptyNode, type NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import { limits } from '../../../shared/model/limits.ts';
-import { expand } from '../../../shared/import/ranges.ts';
-import { rolesOf } from '../../../shared/import/roles.ts';
-import { columnOf } from '../../../shared/import/table/columns.ts';
-import { freeKeys, named } from '../../../shared/import/rows.ts';
-import { readDelimited, separatorOf } from '../../../shared/import/table/delimited.ts';
+import { expand } from '../../../shared/spec/import/ranges.ts';
+import { rolesOf } from '../../../shared/spec/import/roles.ts';
+import { columnOf } from '../../../shared/spec/import/table/columns.ts';
+import { freeKeys, named } from '../../../shared/spec/import/rows.ts';
+import { readDelimited, separatorOf } from '../../../shared/spec/import/table/delimited.ts';
 
 /** The columns of the table in their order; the first ones are always shown. */
 export const gridColumns = [

@@ -1,4 +1,4 @@
-import type { NodeDraft } from '../../../shared/draft/draft.ts';
+import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import { explainInWindow } from '../../../shared/problems/problem.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
 import { HostRemedy } from '../../components/host-remedy.tsx';

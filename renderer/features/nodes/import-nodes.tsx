@@ -1,8 +1,8 @@
 import { Button, Menu, Modal, Textarea } from '@mantine/core';
 import { useMemo, useState } from 'react';
-import type { NodeDraft } from '../../../shared/draft/draft.ts';
-import { importText, importWorkbook, listTooLarge, refused, type WorkbookSheet } from '../../../shared/import/nodes.ts';
-import { isEmpty, type Imported } from '../../../shared/import/rows.ts';
+import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
+import { importText, importWorkbook, listTooLarge, refused, type WorkbookSheet } from '../../../shared/spec/import/nodes.ts';
+import { isEmpty, type Imported } from '../../../shared/spec/import/rows.ts';
 import { limits } from '../../../shared/model/limits.ts';
 import type { FileKind } from '../../../shared/problems/file-kinds.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
@@ -14,7 +14,7 @@ import { useLanguage, useWords } from '../../locales/language.tsx';
 import { nodesWords } from '../../locales/nodes.ts';
 import { shared } from '../../locales/shared.ts';
 import { useClusterStore } from '../../store/use-cluster.tsx';
-import { decodeFile } from '../../../shared/import/decode-file.ts';
+import { decodeFile } from '../../../shared/spec/import/decode-file.ts';
 import { ImportPreview } from './import-preview.tsx';
 
 /** What was given: text that can be edited, and how a file had it encoded; a workbook's sheets; or a file that is neither. */

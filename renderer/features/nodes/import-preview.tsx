@@ -1,10 +1,10 @@
 import { Checkbox } from '@mantine/core';
 import { Fragment } from 'react';
-import type { NodeDraft } from '../../../shared/draft/draft.ts';
-import { assumptions, type Assumed } from '../../../shared/import/assumed.ts';
-import { clusterFields, type FoundSetting } from '../../../shared/import/found.ts';
-import { codeOfLeft, reasons, subjects, type Left } from '../../../shared/import/left.ts';
-import type { Imported } from '../../../shared/import/rows.ts';
+import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
+import { assumptions, type Assumed } from '../../../shared/spec/import/assumed.ts';
+import { clusterFields, type FoundSetting } from '../../../shared/spec/import/found.ts';
+import { codeOfLeft, reasons, subjects, type Left } from '../../../shared/spec/import/left.ts';
+import type { Imported } from '../../../shared/spec/import/rows.ts';
 import type { ProblemText } from '../../../shared/problems/define.ts';
 import { fileKinds } from '../../../shared/problems/file-kinds.ts';
 import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';

@@ -1,8 +1,8 @@
 import { Button, Checkbox, CloseButton } from '@mantine/core';
 import { useState } from 'react';
-import { quorumOf } from '../../../shared/draft/spec.ts';
-import type { Imported } from '../../../shared/import/rows.ts';
-import { withSettings } from '../../../shared/import/with-settings.ts';
+import { quorumOf } from '../../../shared/spec/draft/spec.ts';
+import type { Imported } from '../../../shared/spec/import/rows.ts';
+import { withSettings } from '../../../shared/spec/import/with-settings.ts';
 import { Panel } from '../../components/panel.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { nodesWords } from '../../locales/nodes.ts';

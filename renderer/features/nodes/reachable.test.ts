@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptyNode, type NodeDraft } from '../../../shared/draft/draft.ts';
+import { emptyNode, type NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import { problem } from '../../../shared/problems/problem.ts';
 import type { FieldProblems } from './field-problems.ts';
 import { reachable } from './reachable.ts';

@@ -1,5 +1,5 @@
-import type { NodeDraft } from '../../../shared/draft/draft.ts';
-import type { NeededSecret } from '../../../shared/draft/secret-names.ts';
+import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
+import type { NeededSecret } from '../../../shared/spec/draft/secret-names.ts';
 import type { Hosts } from '../../store/hosts.ts';
 import type { FieldProblems } from './field-problems.ts';
 

@@ -1,6 +1,6 @@
 import { Button, PasswordInput, Textarea } from '@mantine/core';
 import { useState } from 'react';
-import type { NeededSecret } from '../../../shared/draft/secret-names.ts';
+import type { NeededSecret } from '../../../shared/spec/draft/secret-names.ts';
 import { useAction } from '../../api/use-action.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { useWords } from '../../locales/language.tsx';

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import type { NodeDraft } from '../../../shared/draft/draft.ts';
+import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import { useField } from '../../router/use-field.ts';
 import { useRoute } from '../../router/use-route.tsx';
 import type { Cursor } from './grid-keys.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import type { NeededSecret } from '../../../shared/draft/secret-names.ts';
+import type { NeededSecret } from '../../../shared/spec/draft/secret-names.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import type { FieldProblems } from './field-problems.ts';
 import { reachable } from './reachable.ts';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { secretNames, type NeededSecret } from '../../../shared/draft/secret-names.ts';
+import { secretNames, type NeededSecret } from '../../../shared/spec/draft/secret-names.ts';
 import { useDraft } from '../../store/use-cluster.tsx';
 
 /** The secrets that the draft needs; computed again only if a login changes, not with every cell. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptyDraft, emptyNode } from '../../../shared/draft/draft.ts';
+import { emptyDraft, emptyNode } from '../../../shared/spec/draft/draft.ts';
 import { changedHosts } from './use-node-edits.ts';
 
 const { access } = emptyDraft('demo');

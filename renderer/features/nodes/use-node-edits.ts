@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import type { AccessDraft, NodeDraft } from '../../../shared/draft/draft.ts';
+import type { AccessDraft, NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import { useClusterStore, useDraft } from '../../store/use-cluster.tsx';
 
 type Nodes = readonly NodeDraft[];

@@ -3,7 +3,7 @@ import { networkChoices } from '../../../shared/components/chosen.ts';
 import { Button, Progress, TextInput } from '@mantine/core';
 import { useState, type SubmitEvent } from 'react';
 import type { BundleManifest } from '../../../shared/model/bundle.ts';
-import { isPracticeBundle } from '../../../shared/practice/practice.ts';
+import { isPracticeBundle } from '../../../shared/bundle/practice/practice.ts';
 import { EndOfLife } from '../../components/end-of-life.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { BrowseButton } from '../../components/path-picker.tsx';

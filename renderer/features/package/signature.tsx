@@ -1,7 +1,7 @@
 import { Button, Checkbox, Modal } from '@mantine/core';
 import { useState } from 'react';
 import type { BundleManifest } from '../../../shared/model/bundle.ts';
-import { isPracticeBundle } from '../../../shared/practice/practice.ts';
+import { isPracticeBundle } from '../../../shared/bundle/practice/practice.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useCall } from '../../api/use-call.ts';
 import { Panel } from '../../components/panel.tsx';

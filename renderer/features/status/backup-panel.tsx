@@ -1,6 +1,6 @@
 import { Button, Menu } from '@mantine/core';
 import { backedUpIn, type ClusterStatus } from '../../../shared/cluster/status.ts';
-import { nameAt } from '../../../shared/operations/back-up/backup.ts';
+import { nameAt } from '../../../shared/operations/backup/backup.ts';
 import { mayDo, type OperationOrder } from '../../../shared/operations/orders.ts';
 import { mostWithoutFilter } from '../../components/filter.ts';
 import { useLongList } from '../../components/long-list.tsx';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { ClusterStatus } from '../../../shared/cluster/status.ts';
-import { purposeOf } from '../../../shared/certificates/purpose.ts';
+import { purposeOf } from '../../../shared/cluster/certificates/purpose.ts';
 import { DiskMeter, Meter, usedPercent } from '../../components/meter.tsx';
 import { after } from '../../locales/after.ts';
 import { soonDays } from '../../components/hand-over-tables.tsx';

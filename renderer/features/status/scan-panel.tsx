@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
 import type { Scanned } from '../../../shared/contract/status.ts';
-import { benchmark, reasons, type ScannedListener, wantedWords } from '../../../shared/scan/scan.ts';
+import { benchmark, reasons, type ScannedListener, wantedWords } from '../../../shared/cluster/scan/scan.ts';
 import { useAction } from '../../api/use-action.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';

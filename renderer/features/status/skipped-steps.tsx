@@ -1,4 +1,4 @@
-import { titleIn } from '../../../shared/run/skipping.ts';
+import { titleIn } from '../../../shared/operations/run/skipping.ts';
 import { skipCost } from '../../../shared/operations/step-kinds.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { TablePanel } from '../../components/table-panel.tsx';

@@ -1,10 +1,10 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
 import { type ClusterStatus, etcdWarnings } from '../../../shared/cluster/status.ts';
-import { plain } from '../../../shared/draft/lists.ts';
-import { nameAt } from '../../../shared/operations/back-up/backup.ts';
+import { plain } from '../../../shared/spec/draft/lists.ts';
+import { nameAt } from '../../../shared/operations/backup/backup.ts';
 import { clusterOperations, mayDo, type OperationOrder } from '../../../shared/operations/orders.ts';
-import { drawnStatus } from '../../../shared/topology/cluster.ts';
+import { drawnStatus } from '../../../shared/reports/topology/cluster.ts';
 import { ProblemCard, ProblemList } from '../../components/problem-card.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { Screen } from '../../components/screen.tsx';

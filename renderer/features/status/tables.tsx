@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { alarmsOf, type ClusterStatus, isNearlyFull, type MemberStatus } from '../../../shared/cluster/status.ts';
 import type { OrderOf } from '../../../shared/operations/orders.ts';
-import { binarySizeText } from '../../../shared/text/size.ts';
+import { binarySizeText } from '../../../shared/model/text/size.ts';
 import { Panel } from '../../components/panel.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { mebibytes } from '../../locales/format.ts';

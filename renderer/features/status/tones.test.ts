@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { clusterState, type ClusterState } from '../../../shared/cluster/state.ts';
 import { type ClusterStatus, isWell, meaningOf } from '../../../shared/cluster/status.ts';
 import { stateWords } from '../../../shared/problems/cluster-words.ts';
-import { drawnStatus } from '../../../shared/topology/cluster.ts';
+import { drawnStatus } from '../../../shared/reports/topology/cluster.ts';
 import { statusWords } from '../../locales/status.ts';
 import { isExpected, tones } from './tones.ts';
 

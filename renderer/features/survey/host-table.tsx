@@ -1,8 +1,8 @@
-import type { NodeDraft } from '../../../shared/draft/draft.ts';
+import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
 import { explainInWindow } from '../../../shared/problems/problem.ts';
-import { cardsOf, disksOf, occupantsOf, type Occupant } from '../../../shared/survey/host.ts';
-import { surveyWords } from '../../../shared/survey/words.ts';
+import { cardsOf, disksOf, occupantsOf, type Occupant } from '../../../shared/reports/survey/host.ts';
+import { surveyWords } from '../../../shared/reports/survey/words.ts';
 import { textIn } from '../../components/filter.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';

@@ -1,5 +1,5 @@
 import type { Newest } from '../../../shared/catalog/newest.ts';
-import { surveyWords } from '../../../shared/survey/words.ts';
+import { surveyWords } from '../../../shared/reports/survey/words.ts';
 import { EndOfLife } from '../../components/end-of-life.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';

@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
-import { inventoryText } from '../../../shared/doctor/inventory.ts';
-import { surveyMarkdown, surveySheets, type Found, type Surveyed } from '../../../shared/survey/document.ts';
-import type { Survey } from '../../../shared/survey/survey.ts';
+import { inventoryText } from '../../../shared/needs/inventory.ts';
+import { surveyMarkdown, surveySheets, type Found, type Surveyed } from '../../../shared/reports/survey/document.ts';
+import type { Survey } from '../../../shared/reports/survey/survey.ts';
 import { useAction } from '../../api/use-action.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';

@@ -1,8 +1,8 @@
 import { Button } from '@mantine/core';
 import { useDeferredValue, useMemo } from 'react';
 import type { HostFacts } from '../../../shared/model/facts.ts';
-import { seenAt } from '../../../shared/survey/host.ts';
-import { surveyOf } from '../../../shared/survey/survey.ts';
+import { seenAt } from '../../../shared/reports/survey/host.ts';
+import { surveyOf } from '../../../shared/reports/survey/survey.ts';
 import { Unreached } from '../../components/unreached.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';

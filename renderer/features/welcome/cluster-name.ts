@@ -1,4 +1,4 @@
-import { plain } from '../../../shared/draft/lists.ts';
+import { plain } from '../../../shared/spec/draft/lists.ts';
 
 const shape = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 

@@ -1,6 +1,6 @@
 import { Button, TextInput } from '@mantine/core';
 import { useId, useState, type SubmitEvent } from 'react';
-import type { Draft } from '../../../shared/draft/draft.ts';
+import type { Draft } from '../../../shared/spec/draft/draft.ts';
 import { useAction } from '../../api/use-action.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { useWords } from '../../locales/language.tsx';

@@ -1,6 +1,6 @@
 import { Button, SegmentedControl, Select } from '@mantine/core';
 import { useId, useState } from 'react';
-import type { DrawnNode } from '../../../shared/topology/cluster.ts';
+import type { DrawnNode } from '../../../shared/reports/topology/cluster.ts';
 import { useAction } from '../../api/use-action.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';

@@ -1,4 +1,4 @@
-import type { StepKind, Words } from '../../steps/step-kind.ts';
+import type { StepKind, Words } from '../../plan/step-kind.ts';
 import type { Planned } from '../component.ts';
 
 /** A program for the cluster's users. The cluster itself does not need it, and it has no settings. */

@@ -5,8 +5,8 @@ import { findImage } from '../../bundle/find.ts';
 import { pinnedDigest } from '../../catalog/digests.ts';
 import { repositories } from '../../catalog/repositories.ts';
 import type { BundleManifest } from '../../model/bundle.ts';
-import { objectsIn } from '../../text/kubernetes-yaml.ts';
-import { yaml } from '../../text/yaml.ts';
+import { objectsIn } from '../../model/text/kubernetes-yaml.ts';
+import { yaml } from '../../model/text/yaml.ts';
 import { addOnChoices, applicationOf, applicationSchema } from '../chosen.ts';
 
 const usual = bundleOf(specOf());

@@ -4,7 +4,7 @@ import { fullName } from '../../bundle/image-mentions.ts';
 import type { BundleManifest } from '../../model/bundle.ts';
 import { setting } from '../../model/setting.ts';
 import type { Problem } from '../../problems/problem.ts';
-import type { Resource } from '../../resources/resource.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
 import type { Choice, Place, Port, PublishedFile } from '../component.ts';
 import type { Requirements } from '../requirements.ts';
 

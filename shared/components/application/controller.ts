@@ -1,6 +1,6 @@
 import { findImage } from '../../bundle/find.ts';
 import type { BundleManifest } from '../../model/bundle.ts';
-import type { Resource } from '../../resources/resource.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
 import { applied, awaited } from './from-manifest.ts';
 
 /** The program of an add-on whose objects Barque makes. Its namespace, account, role and Deployment all have its name. */

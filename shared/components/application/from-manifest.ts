@@ -1,6 +1,6 @@
 import { layout } from '../../model/layout.ts';
-import type { Resource } from '../../resources/resource.ts';
-import { yaml } from '../../text/yaml.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import { yaml } from '../../model/text/yaml.ts';
 import { type BundledManifest, manifestFaults, manifestFor, podsIn } from '../bundled-manifest.ts';
 import type { Place } from '../component.ts';
 import type { ApplicationPart } from './application.ts';

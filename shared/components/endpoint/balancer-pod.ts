@@ -1,4 +1,4 @@
-import { yaml } from '../../text/yaml.ts';
+import { yaml } from '../../model/text/yaml.ts';
 
 /** A load balancer that runs as a static pod. Its directories have the same paths on the host and in its container. */
 export interface Balancer {

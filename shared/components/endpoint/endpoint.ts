@@ -1,9 +1,9 @@
 import type { z } from 'zod';
 import { port } from '../../model/scalars.ts';
 import { setting } from '../../model/setting.ts';
-import type { Proof } from '../../resources/proof.ts';
-import type { Resource } from '../../resources/resource.ts';
-import type { Words } from '../../steps/step-kind.ts';
+import type { Proof } from '../../plan/resources/proof.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import type { Words } from '../../plan/step-kind.ts';
 import type { Choice, ComponentNode, Peer, Place, Planned, Port } from '../component.ts';
 
 /** What the settings of an endpoint mean for the cluster. */

@@ -1,5 +1,5 @@
 import { layout } from '../../model/layout.ts';
-import { revisionOf } from '../../text/revision.ts';
+import { revisionOf } from '../../model/text/revision.ts';
 import { type Balancer, balancerPod, type BalancerPod, type Configuration } from './balancer-pod.ts';
 
 // Facts: https://docs.haproxy.org/2.6/configuration.html, https://docs.haproxy.org/2.6/management.html

@@ -1,5 +1,5 @@
 import { layout, unitPath } from '../../model/layout.ts';
-import type { Resource } from '../../resources/resource.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
 import * as all from '../firewalls.ts';
 import type { Firewall, Rule } from './firewall.ts';
 

@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../model/merge.ts';
-import type { Resource } from '../../resources/resource.ts';
-import type { Words } from '../../steps/step-kind.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import type { Words } from '../../plan/step-kind.ts';
 
 /** Flags of a program by their names, without dashes. */
 export type Flags = Readonly<Record<string, string>>;

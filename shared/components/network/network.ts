@@ -1,8 +1,8 @@
 import type { z } from 'zod';
-import type { ClearedResource } from '../../resources/cleared.ts';
-import * as core from '../../steps/core.ts';
-import { type StepDraft, stepId } from '../../steps/step-draft.ts';
-import type { StepKind } from '../../steps/step-kind.ts';
+import type { ClearedResource } from '../../plan/resources/cleared.ts';
+import * as core from '../../plan/steps/core.ts';
+import { type StepDraft, stepId } from '../../plan/step-draft.ts';
+import type { StepKind } from '../../plan/step-kind.ts';
 import { layout } from '../../model/layout.ts';
 import { port as anyPort } from '../../model/scalars.ts';
 import { setting } from '../../model/setting.ts';

@@ -1,5 +1,5 @@
 import type { HostFacts } from '../../model/facts.ts';
-import type { FileResource } from '../../resources/file.ts';
+import type { FileResource } from '../../plan/resources/file.ts';
 import type { ComponentNode } from '../component.ts';
 
 // Facts: systemd.link(5), udev(7); Flannel's Documentation/troubleshooting.md; k3s-io/k3s#5013 (vmxnet3), flannel-io/flannel#2388 (NSX).

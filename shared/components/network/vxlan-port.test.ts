@@ -3,13 +3,13 @@ import { observedOf, recordFor } from '../../../test/fixtures/cluster.ts';
 import { found, siteWith } from '../../../test/fixtures/findings.ts';
 import { followOf } from '../../../test/fixtures/scope.ts';
 import { planFor, specOf } from '../../../test/fixtures/site.ts';
-import { settings } from '../../checks/settings.ts';
+import { settings } from '../../preflight/settings.ts';
 import { changesBetween } from '../../cluster/changes.ts';
 import { flowsTo } from '../../needs/flows.ts';
-import { planSite } from '../../planner/plan.ts';
-import { type ClusterSpec, clusterSpec } from '../../schema/cluster-spec.ts';
+import { planSite } from '../../operations/planner/plan.ts';
+import { type ClusterSpec, clusterSpec } from '../../spec/cluster-spec.ts';
 import { rules } from '../../spec/rules.ts';
-import type { Plan } from '../../steps/plan.ts';
+import type { Plan } from '../../plan/plan.ts';
 
 const specWith = (plugin: object, more: object = {}): ClusterSpec =>
   clusterSpec.parse({ ...specOf(), network: { plugin }, ...more });

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
-import type { Resource } from '../../resources/resource.ts';
-import type { StepKind } from '../../steps/step-kind.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import type { StepKind } from '../../plan/step-kind.ts';
 import type { ComponentNode, Place } from '../component.ts';
 
 interface Preparation<Schema extends z.ZodType> {

@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import type { Content, LateValue } from '../../model/content.ts';
-import type { Resource } from '../../resources/resource.ts';
-import type { Words } from '../../steps/step-kind.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import type { Words } from '../../plan/step-kind.ts';
 import type { Choice, ComponentNode, Place, Planned, Port } from '../component.ts';
 
 /** How a node's container runtime reaches a registry that it asks before the one in the image's name. */

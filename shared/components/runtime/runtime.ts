@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { Resource } from '../../resources/resource.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
 import type { Choice, ComponentNode, Place } from '../component.ts';
 import type { Mirror } from '../registry/registry.ts';
 

@@ -3,8 +3,8 @@ import { bare, memberOf } from '../../../test/fixtures/cluster.ts';
 import { foundWith } from '../../../test/fixtures/found-cluster.ts';
 import { specOf } from '../../../test/fixtures/site.ts';
 import type { EtcdView } from '../../model/observed.ts';
-import { planOf } from '../../planner/plan.ts';
-import { nameOf } from '../../resources/name.ts';
+import { planOf } from '../planner/plan.ts';
+import { nameOf } from '../../plan/resources/name.ts';
 import type { FoundCluster, Intent } from '../operation.ts';
 import { defrag } from './defrag.ts';
 

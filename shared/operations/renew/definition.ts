@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { leafGroups } from '../../certificates/leaf-groups.ts';
+import { leafGroups } from '../../cluster/certificates/leaf-groups.ts';
 import { engineOperation } from '../operation.ts';
 
 const request = z.object({

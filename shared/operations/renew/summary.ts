@@ -1,6 +1,6 @@
-import type { Leaf } from '../../certificates/leaves.ts';
+import type { Leaf } from '../../cluster/certificates/leaves.ts';
 import type { Language } from '../../model/language.ts';
-import type { Manner } from '../../planner/renew/renew.ts';
+import type { Manner } from '../planner/renew/renew.ts';
 import type { Problem } from '../../problems/problem.ts';
 
 /** What a renewal will do, before it starts. */

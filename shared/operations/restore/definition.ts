@@ -1,5 +1,5 @@
 import { problem } from '../../problems/problem.ts';
-import { timeOf } from '../back-up/backup.ts';
+import { timeOf } from '../backup/backup.ts';
 import { clusterOperation } from '../operation.ts';
 import { restoreRequest } from './request.ts';
 import { restore } from './restore.ts';

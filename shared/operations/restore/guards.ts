@@ -2,12 +2,12 @@ import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
 import { ownKey } from '../../components/hardening/strict/encryption.ts';
 import { layout } from '../../model/layout.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
-import { etcdClientPkiOf } from '../../planner/etcd.ts';
-import { encryptionOf, encrypts } from '../../planner/hardening.ts';
+import { etcdClientPkiOf } from '../planner/etcd.ts';
+import { encryptionOf, encrypts } from '../planner/hardening.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import { etcdctl } from '../../proof/etcd.ts';
-import type { ClusterSpec } from '../../schema/cluster-spec.ts';
-import { type Backup, isScheduled } from '../back-up/backup.ts';
+import { etcdctl } from '../../cluster/health/etcd.ts';
+import type { ClusterSpec } from '../../spec/cluster-spec.ts';
+import { type Backup, isScheduled } from '../backup/backup.ts';
 import type { Answer, FoundCluster } from '../operation.ts';
 
 // What a restore must not do: split the cluster, or bring back Secrets that no API server can read.

@@ -1,8 +1,8 @@
 import { layout } from '../../model/layout.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
-import type { CommandResource } from '../../resources/command.ts';
-import type { SiteNode } from '../../site/site.ts';
-import { type Backup, secondsFor, timeOf } from '../back-up/backup.ts';
+import type { CommandResource } from '../../plan/resources/command.ts';
+import type { SiteNode } from '../../cluster/site.ts';
+import { type Backup, secondsFor, timeOf } from '../backup/backup.ts';
 
 // Facts: https://etcd.io/docs/v3.6/op-guide/recovery/
 

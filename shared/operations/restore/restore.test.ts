@@ -4,10 +4,10 @@ import { bundleOf, clusterUid, factsOfAll, type FixtureOptions, specOf } from '.
 import type { HostFacts } from '../../model/facts.ts';
 import type { HostView } from '../../model/observed.ts';
 import { problem } from '../../problems/problem.ts';
-import { planOf } from '../../planner/plan.ts';
-import { nameOf } from '../../resources/name.ts';
-import { siteOf } from '../../site/site.ts';
-import { type Backup, timeOf } from '../back-up/backup.ts';
+import { planOf } from '../planner/plan.ts';
+import { nameOf } from '../../plan/resources/name.ts';
+import { siteOf } from '../../cluster/site.ts';
+import { type Backup, timeOf } from '../backup/backup.ts';
 import type { Answer, FoundCluster, Intent } from '../operation.ts';
 import { restore } from './restore.ts';
 

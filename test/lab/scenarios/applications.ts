@@ -3,7 +3,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { findImage } from '../../../shared/bundle/find.ts';
 import type { BundlePart } from '../../../shared/model/bundle.ts';
-import { yaml } from '../../../shared/text/yaml.ts';
+import { yaml } from '../../../shared/model/text/yaml.ts';
 import { run } from '../command.ts';
 import { labSpec, onNode } from '../lab.ts';
 import { changedBundle } from './changed-bundle.ts';

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { problem } from '../../../shared/problems/problem-schema.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
-import type { RunEvent } from '../../../shared/run/event.ts';
-import { runEvent } from '../../../shared/run/event-schema.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import { runEvent } from '../../../shared/operations/run/event-schema.ts';
 import { argvInLab, type Lab, trustedKeysOf } from '../lab.ts';
 
 /** The built program, as an operator uses it. */

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { commandLine } from '../../../shared/text/shell-words.ts';
+import { commandLine } from '../../../shared/model/text/shell-words.ts';
 import { account, type NamingOptions, throughNaming } from '../../fixtures/naming-bastion.ts';
 import { argvInLab, labSpec, password } from '../lab.ts';
 import { program, trusting } from './barque.ts';

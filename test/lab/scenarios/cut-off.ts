@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { RunEvent } from '../../../shared/run/event.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { list, off, on, onNode } from '../lab.ts';
 import { lastWords } from './barque.ts';
 import { prepare, succeeded } from './deploy.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { RunEvent } from '../../../shared/run/event.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { onNode } from '../lab.ts';
 import { type Barque, lastWords } from './barque.ts';
 import { prepare, succeeded } from './deploy.ts';

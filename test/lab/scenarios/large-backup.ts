@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { listBackups } from '../../../electron/engine/backups/backups.ts';
+import { listBackups } from '../../../electron/engine/workspace/backups/backups.ts';
 import { onNode } from '../lab.ts';
 import type { Ended } from './barque.ts';
 import { deploy, succeeded } from './deploy.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { cp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { listBackups } from '../../../electron/engine/backups/backups.ts';
+import { listBackups } from '../../../electron/engine/workspace/backups/backups.ts';
 import { explain } from '../../../shared/problems/problem.ts';
 import { inLab, labSpec, off, onNode } from '../lab.ts';
 import { type Ended, lastWords, program, startBarque } from './barque.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { flannelManifest } from '../../../shared/components/network/flannel/manifest.ts';
 import { findImage } from '../../../shared/bundle/find.ts';
 import type { BundleManifest } from '../../../shared/model/bundle.ts';
-import { type ClusterSpec, clusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { type ClusterSpec, clusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { labSpec } from '../lab.ts';
 import { lastWords } from './barque.ts';
 import { changedBundle } from './changed-bundle.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { RunEvent } from '../../../shared/run/event.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { amiss } from '../../../shared/problems/amiss.ts';
 import { cut, mend, onNode } from '../lab.ts';
 import { prepare, succeeded } from './deploy.ts';

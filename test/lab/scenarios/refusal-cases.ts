@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { entriesIn, forgetHostKey, linesOf, openHostKeys } from '../../../electron/engine/transport/host-keys.ts';
-import { entriesFor } from '../../../electron/engine/transport/known-hosts.ts';
+import { entriesIn, forgetHostKey, linesOf, openHostKeys } from '../../../electron/engine/ssh/host-keys.ts';
+import { entriesFor } from '../../../electron/engine/ssh/known-hosts.ts';
 import type { ProblemCode } from '../../../shared/problems/problem.ts';
 import { cut, inLab, labSpec, mend, networks, onNode, virtualAddress } from '../lab.ts';
 import { lastWords } from './barque.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { z } from 'zod';
-import type { RunEvent } from '../../../shared/run/event.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { inLab, onNode } from '../lab.ts';
 import { type Ended, lastWords, program, startBarque } from './barque.ts';
 import { applyAgain, deploy, succeeded } from './deploy.ts';

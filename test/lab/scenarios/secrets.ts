@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { privateKeysIn } from '../../../electron/engine/journal/key-pieces.ts';
+import { privateKeysIn } from '../../../electron/engine/workspace/journal/key-pieces.ts';
 import { openWorkspace } from '../../../electron/engine/workspace/workspace.ts';
 import { run } from '../command.ts';
 import { argvInLab, type Lab, labSpec, type LabNode, onNode } from '../lab.ts';

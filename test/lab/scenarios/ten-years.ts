@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
-import { terms } from '../../../shared/certificates/validity.ts';
+import { terms } from '../../../shared/cluster/certificates/validity.ts';
 import { labSpec, list, onNode } from '../lab.ts';
 import { applyAgain, prepare, succeeded } from './deploy.ts';
 import { proveFromOutside } from './proofs.ts';

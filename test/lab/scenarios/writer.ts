@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { RunEvent } from '../../../shared/run/event.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { outage, type Outage, probe } from '../../bench/probe.ts';
 import { argvInLab, type Lab } from '../lab.ts';
 

@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import ssh2 from 'ssh2';
 import { describe, expect, it } from 'vitest';
-import { newKeyPair } from '../../../electron/engine/transport/ssh-key-pair.ts';
+import { newKeyPair } from '../../../electron/engine/ssh/ssh-key-pair.ts';
 import { markOfKey, markOfPassword, marksIn } from './marks.ts';
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');

@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { layout } from '../../../shared/model/layout.ts';
-import { trustPaths } from '../../../shared/planner/trust.ts';
+import { trustPaths } from '../../../shared/operations/planner/trust.ts';
 import { onNode } from '../access.ts';
 import type { Lab } from '../settings.ts';
 import { type Mark, marksIn } from './marks.ts';

@@ -5,7 +5,7 @@ import type { Format } from '../../../shared/model/format.ts';
 import type { Words } from '../../../shared/model/language.ts';
 import { type Setting, settingOf, unwrapped } from '../../../shared/model/setting.ts';
 import { formatsEn } from '../../../shared/problems/formats.ts';
-import { authentication, clusterSpec } from '../../../shared/schema/cluster-spec.ts';
+import { authentication, clusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { defaultStorage } from '../../../shared/spec/resolve.ts';
 
 type Schema = z.core.$ZodType;

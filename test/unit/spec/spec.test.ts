@@ -48,7 +48,7 @@ const words = {
 Every setting of the spec, \`cluster.yaml\`. \`barque spec new\` writes one after a few questions, \`barque spec example\` prints one with comments, and
 \`barque spec check FILE\` lists every mistake in one.
 
-This page is made from the schema of the spec, \`shared/schema/cluster-spec.ts\`: \`npx vitest run test/unit/spec -u\` writes it anew.
+This page is made from the schema of the spec, \`shared/spec/cluster-spec.ts\`: \`npx vitest run test/unit/spec -u\` writes it anew.
 
 A dot leads into a map, and \`[]\` into each entry of a list: \`nodes[].name\` is \`name\` in the entries of \`nodes\`. What is in brackets behind a setting is
 the \`kind\` that has it; for \`time\` it is the \`source\`. A **required** setting may only be missing together with the map that it is in.
@@ -77,7 +77,7 @@ A spec has at most ${figure(limits.nodes)} nodes and ${figure(limits.specCharact
     title: '集群的全部设置',
     about: `配置文件（\`cluster.yaml\`）中的全部设置。\`barque spec new\` 在回答几个问题后生成配置，\`barque spec example\` 输出带注释的示例，\`barque spec check 文件\` 列出其中的全部错误。
 
-本页由配置的 schema（\`shared/schema/cluster-spec.ts\`）生成：\`npx vitest run test/unit/spec -u\` 会重新写入。
+本页由配置的 schema（\`shared/spec/cluster-spec.ts\`）生成：\`npx vitest run test/unit/spec -u\` 会重新写入。
 
 点号表示映射中的一项，\`[]\` 表示列表中的每一项：\`nodes[].name\` 即 \`nodes\` 各项中的 \`name\`。设置后面括号中的内容，是具有该设置的 \`kind\`；对于 \`time\` 则是 \`source\`。标为 **必填** 的设置，只有在其所在的映射整体省略时才能省略。
 

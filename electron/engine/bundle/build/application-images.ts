@@ -3,7 +3,7 @@ import { fullName } from '../../../../shared/bundle/image-mentions.ts';
 import { readReference } from '../../../../shared/bundle/reference.ts';
 import type { BundlePart } from '../../../../shared/model/bundle.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
-import { concurrently } from '../../concurrency/concurrently.ts';
+import { concurrently } from '../../util/concurrently.ts';
 import type { ResolvedImage } from './image.ts';
 import type { Source } from './local-file.ts';
 

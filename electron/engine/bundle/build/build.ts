@@ -9,7 +9,7 @@ import { newestOf, releaseOf, releases } from '../../../../shared/catalog/releas
 import { bundleManifest, type BundlePart } from '../../../../shared/model/bundle.ts';
 import type { Arch } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { concurrently } from '../../concurrency/concurrently.ts';
+import { concurrently } from '../../util/concurrently.ts';
 import { readChecksums } from '../packages/iso/checksums.ts';
 import { openIsoShelf } from '../packages/iso/repositories.ts';
 import { type PackageOrder, providePackages } from '../packages/provide.ts';

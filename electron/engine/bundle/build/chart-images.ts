@@ -7,9 +7,9 @@ import { kindsWithImages, type Mention, mentionsIn } from '../../../../shared/bu
 import { containersOf, podsOf } from '../../../../shared/bundle/pods.ts';
 import { readRendered } from '../../../../shared/bundle/read-manifest.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
-import { isMapping, type KubernetesObject } from '../../../../shared/text/kubernetes-yaml.ts';
-import { documentsIn, ManifestError } from '../../../../shared/text/yaml-documents.ts';
-import { evidenceOf } from '../../transport/evidence.ts';
+import { isMapping, type KubernetesObject } from '../../../../shared/model/text/kubernetes-yaml.ts';
+import { documentsIn, ManifestError } from '../../../../shared/model/text/yaml-documents.ts';
+import { evidenceOf } from '../../ssh/evidence.ts';
 
 // Facts: https://helm.sh/docs/helm/helm_template/, https://kubernetes.io/docs/concepts/containers/images/#imagepullpolicy-defaulting
 

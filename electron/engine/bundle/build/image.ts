@@ -3,7 +3,7 @@ import { type Reference, referenceName } from '../../../../shared/bundle/referen
 import type { ImagePart } from '../../../../shared/model/bundle.ts';
 import type { Arch } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { jsonIn } from '../../../../shared/text/json.ts';
+import { jsonIn } from '../../../../shared/model/text/json.ts';
 import type { Cache, OnBytes, Wanted } from '../fetch/cache.ts';
 import { type Client, shown } from '../fetch/client.ts';
 import type { Mirror } from '../fetch/mirrors.ts';

@@ -8,8 +8,8 @@ import { type ImagePackage, keepalivedImage, packageUrls } from '../../../../sha
 import type { ImagePart } from '../../../../shared/model/bundle.ts';
 import { type Arch, digest } from '../../../../shared/model/scalars.ts';
 import { type Problem, problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { jsonIn } from '../../../../shared/text/json.ts';
-import { writeDurably } from '../../files/durable-file.ts';
+import { jsonIn } from '../../../../shared/model/text/json.ts';
+import { writeDurably } from '../../util/durable-file.ts';
 import type { Cache, Kept, OnBytes } from '../fetch/cache.ts';
 import { type Client, shown } from '../fetch/client.ts';
 import { type Mirror, placeOfUrl } from '../fetch/mirrors.ts';

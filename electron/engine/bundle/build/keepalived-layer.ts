@@ -1,4 +1,4 @@
-import { BLOCK, padding, tarHeader } from '../../archive/tar.ts';
+import { BLOCK, padding, tarHeader } from '../../util/tar.ts';
 
 /** The commands that the health check uses, and some for inspecting the container. */
 const applets = ['cat', 'date', 'grep', 'id', 'ip', 'ls', 'mv', 'ps', 'rm', 'sh', 'sleep'];

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { ImagePackage } from '../../../../shared/catalog/keepalived-image.ts';
-import { tarStream } from '../../archive/tar.ts';
+import { tarStream } from '../../util/tar.ts';
 import { keepalivedLayer } from './keepalived-layer.ts';
 
 const digestOf = (content: Buffer) => `sha256:${createHash('sha256').update(content).digest('hex')}`;

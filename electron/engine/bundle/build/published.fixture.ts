@@ -3,7 +3,7 @@ import { repositoryOf } from '../../../../shared/bundle/find.ts';
 import { components } from '../../../../shared/catalog/downloads.ts';
 import { publishedImages } from '../../../../shared/needs/published.ts';
 import { releaseOf } from '../../../../shared/catalog/releases.ts';
-import { tarStream } from '../../archive/tar.ts';
+import { tarStream } from '../../util/tar.ts';
 import { small } from './keepalived-packages.fixture.ts';
 import { digestOf, serveImage, type TestServer } from './server.fixture.ts';
 

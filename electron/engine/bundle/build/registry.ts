@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { Reference } from '../../../../shared/bundle/reference.ts';
 import { digest } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { jsonIn } from '../../../../shared/text/json.ts';
+import { jsonIn } from '../../../../shared/model/text/json.ts';
 import { type Client, shown } from '../fetch/client.ts';
 import { type Mirror, type Place, placeOf } from '../fetch/mirrors.ts';
 

@@ -1,5 +1,5 @@
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { BLOCK, padding } from '../../archive/tar.ts';
+import { BLOCK, padding } from '../../util/tar.ts';
 
 /** A regular file of an archive. Its content has to be read before the next file is requested; unread content is skipped. */
 export interface TarMember {

@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs';
 import { type FileHandle, mkdir, open, rm, stat, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { codeOf, reasonOf, renamed } from '../../files/durable-file.ts';
+import { codeOf, reasonOf, renamed } from '../../util/durable-file.ts';
 import { type Client, shown, unreachable } from './client.ts';
 
 /** A download: its address and its expected digest. */

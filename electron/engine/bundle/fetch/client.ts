@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { jsonIn } from '../../../../shared/text/json.ts';
-import { codeOf } from '../../files/durable-file.ts';
+import { jsonIn } from '../../../../shared/model/text/json.ts';
+import { codeOf } from '../../util/durable-file.ts';
 import type { Login } from './credentials.ts';
 import { type Answer, get } from './request.ts';
 import { ProxyError } from './tunnel.ts';

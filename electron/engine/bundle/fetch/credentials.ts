@@ -2,8 +2,8 @@ import { open } from 'node:fs/promises';
 import { FAILSAFE_SCHEMA, load } from 'js-yaml';
 import { z } from 'zod';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { refuseUnlessOwnerOnly } from '../../vault/owner-only.ts';
-import { reasonOf } from '../../files/durable-file.ts';
+import { refuseUnlessOwnerOnly } from '../../secrets/owner-only.ts';
+import { reasonOf } from '../../util/durable-file.ts';
 
 const login = z.union([
   z.strictObject({ user: z.string().min(1), password: z.string() }),

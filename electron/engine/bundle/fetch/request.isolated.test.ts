@@ -4,8 +4,8 @@ import { createServer as createHttpsServer } from 'node:https';
 import { connect, createServer, type Server, Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { createAuthority } from '../../pki/authority.ts';
-import { DAY, validFor } from '../../pki/certificate.ts';
+import { createAuthority } from '../../secrets/pki/authority.ts';
+import { DAY, validFor } from '../../secrets/pki/certificate.ts';
 import { httpClient } from './client.ts';
 import { get, post } from './request.ts';
 

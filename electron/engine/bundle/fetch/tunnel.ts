@@ -2,8 +2,8 @@ import { request } from 'node:http';
 import { connect as connectTcp, isIP, type Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import { connect as connectTls } from 'node:tls';
-import { codeOf } from '../../files/durable-file.ts';
-import { onAbort } from '../../transport/abort.ts';
+import { codeOf } from '../../util/durable-file.ts';
+import { onAbort } from '../../ssh/abort.ts';
 import { isSocks, proxyLogin } from './proxy.ts';
 
 /** The time limit for a connection, with its TLS handshake or the proxy's answer. */

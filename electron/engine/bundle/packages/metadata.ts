@@ -14,7 +14,7 @@ import type { RepositoryPackage } from '../../../../shared/bundle/packages/resol
 import { primaryOf, rpmPackageReader } from '../../../../shared/bundle/packages/rpm.ts';
 import type { Arch } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { endOfSupport } from '../../../../shared/systems/debian.ts';
+import { endOfSupport } from '../../../../shared/catalog/systems/debian.ts';
 import { gunzipped } from '../build/gzip.ts';
 import { unxz } from '../build/xz.ts';
 import type { Cache, OnBytes } from '../fetch/cache.ts';

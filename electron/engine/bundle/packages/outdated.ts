@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { releaseTimes } from '../../../../shared/bundle/packages/debian.ts';
-import { jsonIn } from '../../../../shared/text/json.ts';
-import { makeDirectory, writeDurably } from '../../files/durable-file.ts';
+import { jsonIn } from '../../../../shared/model/text/json.ts';
+import { makeDirectory, writeDurably } from '../../util/durable-file.ts';
 import { untrusted } from './signature.ts';
 
 /** When the latest Release file that was seen of each repository was made, in ms since the epoch. */

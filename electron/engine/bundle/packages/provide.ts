@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import { resolvePackages } from '../../../../shared/bundle/packages/resolve.ts';
 import { compareDebian, compareRpm } from '../../../../shared/bundle/packages/versions.ts';
-import { type RepositorySource, repositoryUrl } from '../../../../shared/systems/repository.ts';
+import { type RepositorySource, repositoryUrl } from '../../../../shared/catalog/systems/repository.ts';
 import { type OsPackagePart, osPackagePart } from '../../../../shared/model/bundle.ts';
 import type { Arch } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { createMessage, type PublicKey, readCleartextMessage, readKeys, readSignature, verify } from 'openpgp';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { reasonOf } from '../../files/durable-file.ts';
+import { reasonOf } from '../../util/durable-file.ts';
 import { packetBody, verifiesV3 } from './v3-signature.ts';
 
 const largest = 8 * 1024 * 1024;

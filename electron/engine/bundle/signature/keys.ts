@@ -1,8 +1,8 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { open, readFile } from 'node:fs/promises';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { refuseUnlessOwnerOnly } from '../../vault/owner-only.ts';
-import { reasonOf, writeDurably } from '../../files/durable-file.ts';
+import { refuseUnlessOwnerOnly } from '../../secrets/owner-only.ts';
+import { reasonOf, writeDurably } from '../../util/durable-file.ts';
 
 /** A public key as text: `ed25519:` and its 32 bytes in base64url. */
 export type PublicKey = string;

@@ -1,7 +1,7 @@
 import { type KeyObject, sign, verify } from 'node:crypto';
 import { z } from 'zod';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { jsonIn } from '../../../../shared/text/json.ts';
+import { jsonIn } from '../../../../shared/model/text/json.ts';
 import { isPublicKey, keyOf, type PublicKey, publicKeyOf } from './keys.ts';
 
 /** The fixed size of `barque.json.sig` in bytes, so that a bundle in one file can be signed in place. */

@@ -2,7 +2,7 @@ import { chmod, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { inTheWay } from '../../../../shared/checks/accept.ts';
+import { inTheWay } from '../../../../shared/preflight/accept.ts';
 import type { BundleManifest } from '../../../../shared/model/bundle.ts';
 import { makeKeys, readPrivateKey, readPublicKeys, publicKeyOf } from './keys.ts';
 import { distrustKey, signatureFindings, trustedKeys, trustedKeysFile, trustKeysOf, unsignedAllowed } from './trust.ts';

@@ -1,11 +1,11 @@
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import type { Finding } from '../../../../shared/checks/check.ts';
-import { signatureCheck, signatureFinding } from '../../../../shared/checks/signature.ts';
-import type { Acceptance } from '../../../../shared/draft/draft.ts';
-import { isPracticeBundle } from '../../../../shared/practice/practice.ts';
+import type { Finding } from '../../../../shared/preflight/check.ts';
+import { signatureCheck, signatureFinding } from '../../../../shared/preflight/signature.ts';
+import type { Acceptance } from '../../../../shared/spec/draft/draft.ts';
+import { isPracticeBundle } from '../../../../shared/bundle/practice/practice.ts';
 import { problem } from '../../../../shared/problems/problem.ts';
-import { makeDirectory, readIfThere, writeDurably } from '../../files/durable-file.ts';
+import { makeDirectory, readIfThere, writeDurably } from '../../util/durable-file.ts';
 import type { Bundle } from '../bundle.ts';
 import { type PublicKey, publicKeysIn, readPublicKeys } from './keys.ts';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { writeDurably } from '../../files/durable-file.ts';
+import { writeDurably } from '../../util/durable-file.ts';
 import { openPlainFile, refuseUnlessPlainDirectory, unreadable } from '../plain-file.ts';
 import { blobName, type DocumentName, largestDocument, type OpenBlob, type Store } from './store.ts';
 

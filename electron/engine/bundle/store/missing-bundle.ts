@@ -1,7 +1,7 @@
 import { readdir, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { evidenceOf } from '../../transport/evidence.ts';
+import { evidenceOf } from '../../ssh/evidence.ts';
 
 /** How many names are listed. */
 const most = 10;

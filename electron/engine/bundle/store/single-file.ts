@@ -1,5 +1,5 @@
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { BLOCK, padding, tarHeader } from '../../archive/tar.ts';
+import { BLOCK, padding, tarHeader } from '../../util/tar.ts';
 import { blobName, type DocumentName, documents, largestDocument, type OpenBlob, type Store } from './store.ts';
 import type { Volumes } from './volumes.ts';
 

@@ -1,7 +1,7 @@
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { reasonOf, renamed, syncDirectory } from '../../files/durable-file.ts';
+import { reasonOf, renamed, syncDirectory } from '../../util/durable-file.ts';
 import { volumeName } from '../store/volumes.ts';
 
 /** Writes a file, or several parts, under temporary names until everything is on the disk. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Listed } from '../../../../shared/bundle/blobs.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { BLOCK, padding, tarHeader } from '../../archive/tar.ts';
+import { BLOCK, padding, tarHeader } from '../../util/tar.ts';
 import type { VerifyProgress } from '../bundle.ts';
 import { blobName, documents as documentOrder } from '../store/store.ts';
 import type { WrittenDocuments } from './documents.ts';

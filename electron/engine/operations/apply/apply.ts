@@ -1,10 +1,10 @@
 import { join } from 'node:path';
-import { acceptanceOf } from '../../../../shared/checks/accept.ts';
+import { acceptanceOf } from '../../../../shared/preflight/accept.ts';
 import { changeSummary } from '../../../../shared/operations/summary.ts';
 import type { BundleFields } from '../../../../shared/operations/bundle-fields.ts';
-import { writeDurably } from '../../files/durable-file.ts';
-import { keepChecks } from '../../journal/kept-checks.ts';
-import { type Mask, maskProblem } from '../../journal/mask.ts';
+import { writeDurably } from '../../util/durable-file.ts';
+import { keepChecks } from '../../workspace/journal/kept-checks.ts';
+import { type Mask, maskProblem } from '../../workspace/journal/mask.ts';
 import { keepApplied } from '../../workspace/keep-applied.ts';
 import { changesOf, type Deployment } from '../deployment.ts';
 import { writeReport } from '../hand-over.ts';

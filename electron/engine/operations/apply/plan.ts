@@ -4,18 +4,18 @@ import { changesBetween, type Scope } from '../../../../shared/cluster/changes.t
 import { withFrozenDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
 import type { ClusterRecord } from '../../../../shared/cluster/record.ts';
 import { seenIn, stateOf } from '../../../../shared/cluster/state.ts';
-import { acceptedFor, inTheWay } from '../../../../shared/checks/accept.ts';
-import { runChecks } from '../../../../shared/checks/run.ts';
-import { type Finding, warning } from '../../../../shared/checks/check.ts';
+import { acceptedFor, inTheWay } from '../../../../shared/preflight/accept.ts';
+import { runChecks } from '../../../../shared/preflight/run.ts';
+import { type Finding, warning } from '../../../../shared/preflight/check.ts';
 import { etcdProgram } from '../../../../shared/catalog/programs.ts';
 import type { BundleManifest } from '../../../../shared/model/bundle.ts';
-import type { ClusterSpec } from '../../../../shared/schema/cluster-spec.ts';
-import { etcdClientPkiOf } from '../../../../shared/planner/etcd.ts';
-import { changesHardening } from '../../../../shared/planner/hardening.ts';
-import { planSite } from '../../../../shared/planner/plan.ts';
+import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { etcdClientPkiOf } from '../../../../shared/operations/planner/etcd.ts';
+import { changesHardening } from '../../../../shared/operations/planner/hardening.ts';
+import { planSite } from '../../../../shared/operations/planner/plan.ts';
 import { type Problem, problem, throwAll } from '../../../../shared/problems/problem.ts';
-import { siteOf } from '../../../../shared/site/site.ts';
-import { xrayOf } from '../../../../shared/xray/xray.ts';
+import { siteOf } from '../../../../shared/cluster/site.ts';
+import { xrayOf } from '../../../../shared/preflight/connectivity/xray.ts';
 import { signatureFindings } from '../../bundle/signature/trust.ts';
 import { firstAsked } from '../first-asked.ts';
 import { handOver } from '../hand-over.ts';
@@ -26,26 +26,26 @@ import {
   materialFindings,
   renamedMaterial,
   whileMakingKeys,
-} from '../../material/cluster-material.ts';
+} from '../../cluster/material/cluster-material.ts';
 import { recordAtBegin, recordAtEnd, recordOf } from '../../cluster/record.ts';
 import { withoutFaulty, workersOf } from '../../hosts/faulty-hosts.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
-import { membersWith } from '../../material/etcd-members.ts';
-import { nodeTrust } from '../../material/node-trust.ts';
+import { membersWith } from '../../cluster/material/etcd-members.ts';
+import { nodeTrust } from '../../cluster/material/node-trust.ts';
 import { type Look, lookForChecks } from '../../cluster/look.ts';
-import { joining } from '../../pki/identities.ts';
-import { joinCredential } from '../../pki/join-credential.ts';
+import { joining } from '../../secrets/pki/identities.ts';
+import { joinCredential } from '../../secrets/pki/join-credential.ts';
 import { objectConflicts } from '../../cluster/object-conflicts.ts';
 import { askWorkloads } from '../../cluster/workloads.ts';
-import { keyOnMasters } from '../../material/encryption-key.ts';
-import { askRegistry, externalRegistry } from '../../registry/login.ts';
-import { askNeighbours } from '../../survey/neighbours.ts';
-import { refuseForgotten } from '../../key-custody/forget.ts';
+import { keyOnMasters } from '../../cluster/material/encryption-key.ts';
+import { askRegistry, externalRegistry } from '../../cluster/registry/login.ts';
+import { askNeighbours } from '../../cluster/survey/neighbours.ts';
+import { refuseForgotten } from '../../workspace/key-custody/forget.ts';
 import { keepXray } from '../../workspace/kept-xrays.ts';
 import { keepRecord, readRecord } from '../../workspace/record.ts';
-import { isClusterSecret } from '../../vault/cluster-secrets.ts';
+import { isClusterSecret } from '../../secrets/cluster-secrets.ts';
 import { type Recording, refuseStale, refuseUnsafe } from '../current-record.ts';
-import { leftForAway } from '../../../../shared/planner/scope.ts';
+import { leftForAway } from '../../../../shared/operations/planner/scope.ts';
 import { contextsOf, type Deployment, judgePlan, type Preparing, type Undertaking } from '../deployment.ts';
 
 /**

@@ -1,13 +1,13 @@
-import { leavesOf } from '../../../../shared/certificates/leaves.ts';
+import { leavesOf } from '../../../../shared/cluster/certificates/leaves.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { encryptionKey, kubernetesAnchor, pkiNames } from '../../../../shared/model/pki-names.ts';
-import type { Site } from '../../../../shared/site/site.ts';
+import type { Site } from '../../../../shared/cluster/site.ts';
 import { etcdFiles } from '../../../../shared/spec/etcd-files.ts';
 import { autoRenewal } from '../../../../shared/templates/auto-renewal.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
-import { keyOnMasters } from '../../material/encryption-key.ts';
+import { keyOnMasters } from '../../cluster/material/encryption-key.ts';
 import { read } from '../../node/verbs.ts';
-import type { ClusterPki } from '../../pki/cluster-pki.ts';
+import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
 
 /** A file on a master, and what the workspace calls its content. */
 interface MaterialFile {

@@ -1,12 +1,12 @@
-import type { Leaf } from '../../../../shared/certificates/leaves.ts';
-import type { ClusterSpec } from '../../../../shared/schema/cluster-spec.ts';
+import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
+import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { outsideUrl } from '../../../../shared/spec/resolve.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { keptAuthorities, signerIn } from '../../pki/authorities.ts';
-import { type ClusterPki, trustOf } from '../../pki/cluster-pki.ts';
-import { lasting } from '../../pki/identities.ts';
-import { kubeconfig } from '../../pki/kubeconfig.ts';
-import { issue } from '../../pki/leaf.ts';
+import { keptAuthorities, signerIn } from '../../secrets/pki/authorities.ts';
+import { type ClusterPki, trustOf } from '../../secrets/pki/cluster-pki.ts';
+import { lasting } from '../../secrets/pki/identities.ts';
+import { kubeconfig } from '../../secrets/pki/kubeconfig.ts';
+import { issue } from '../../secrets/pki/leaf.ts';
 
 /**
  * Creates these certificates again, signed by the cluster's CAs, which do not change. `clock` is the operator's clock. Store the

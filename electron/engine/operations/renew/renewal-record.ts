@@ -1,11 +1,11 @@
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
-import { leafGroups } from '../../../../shared/certificates/leaf-groups.ts';
-import { manners } from '../../../../shared/planner/renew/renew.ts';
+import { leafGroups } from '../../../../shared/cluster/certificates/leaf-groups.ts';
+import { manners } from '../../../../shared/operations/planner/renew/renew.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { syncDirectory, unusable, writeDurably } from '../../files/durable-file.ts';
-import { readOwnJson } from '../../files/own-file.ts';
+import { syncDirectory, unusable, writeDurably } from '../../util/durable-file.ts';
+import { readOwnJson } from '../../util/own-file.ts';
 
 const record = z.strictObject({
   schema: z.literal('barque-renewal/v1'),

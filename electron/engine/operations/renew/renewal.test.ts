@@ -3,16 +3,16 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { leavesOf } from '../../../../shared/certificates/leaves.ts';
+import { leavesOf } from '../../../../shared/cluster/certificates/leaves.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { specOf } from '../../../../test/fixtures/site.ts';
-import { type ClusterPki, ensurePki, type WantedPki } from '../../pki/cluster-pki.ts';
-import { describe as inspect } from '../../pki/inspect.ts';
+import { type ClusterPki, ensurePki, type WantedPki } from '../../secrets/pki/cluster-pki.ts';
+import { describe as inspect } from '../../secrets/pki/inspect.ts';
 import { withNewLeaves } from './new-leaves.ts';
 import { dropRenewal, keepRenewal, readRenewal, refuseUnfinishedRenewal } from './renewal-record.ts';
-import { wantedLeaves } from '../../../../shared/certificates/wanted-leaves.ts';
-import { unsurveyed } from '../../../../shared/certificates/unsurveyed.ts';
+import { wantedLeaves } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
+import { unsurveyed } from '../../../../shared/cluster/certificates/unsurveyed.ts';
 
 // an algorithm with fast key generation
 const algorithm = 'ecdsa-p256';

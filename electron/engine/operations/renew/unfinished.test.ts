@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { type Practice, practise } from '../../practice/practise.fixture.ts';
+import { type Practice, practise } from '../../simulator/practise.fixture.ts';
 import { keepRenewal, readRenewal } from './renewal-record.ts';
 
 let practice: Practice;

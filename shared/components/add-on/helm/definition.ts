@@ -1,8 +1,8 @@
 import { archOf, programs } from '../../../bundle/resources.ts';
 import { layout } from '../../../model/layout.ts';
-import { nodesReady } from '../../../steps/proofs.ts';
-import { stepId } from '../../../steps/step-draft.ts';
-import type { StepKind } from '../../../steps/step-kind.ts';
+import { nodesReady } from '../../../plan/steps/proofs.ts';
+import { stepId } from '../../../plan/step-draft.ts';
+import type { StepKind } from '../../../plan/step-kind.ts';
 import type { AddOn } from '../add-on.ts';
 
 const install: StepKind = {

@@ -5,8 +5,8 @@ import type { BundleManifest } from '../../../model/bundle.ts';
 import { json, namespace as namespaceName, partName, releaseName } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
 import { problem, ProblemError, type Problem } from '../../../problems/problem.ts';
-import { revisionOf } from '../../../text/revision.ts';
-import { yaml } from '../../../text/yaml.ts';
+import { revisionOf } from '../../../model/text/revision.ts';
+import { yaml } from '../../../model/text/yaml.ts';
 import { addedImages, application, pullSetting } from '../application.ts';
 
 // Facts: https://helm.sh/docs/helm/helm_upgrade/, https://helm.sh/docs/helm/helm_list/

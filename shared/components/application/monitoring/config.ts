@@ -1,4 +1,4 @@
-import { yaml } from '../../../text/yaml.ts';
+import { yaml } from '../../../model/text/yaml.ts';
 
 // Facts: https://prometheus.io/docs/prometheus/latest/configuration/configuration/, .../storage/;
 // https://kubernetes.io/docs/concepts/cluster-administration/system-metrics/

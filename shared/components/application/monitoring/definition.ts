@@ -3,7 +3,7 @@ import { tags } from '../../../catalog/releases.ts';
 import { as } from '../../../model/format.ts';
 import { clusterName as objectName } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
-import { revisionOf } from '../../../text/revision.ts';
+import { revisionOf } from '../../../model/text/revision.ts';
 import { application, verifyKubeletsSetting } from '../application.ts';
 import { may, reading, running, service } from '../controller.ts';
 import { prometheusConfig } from './config.ts';

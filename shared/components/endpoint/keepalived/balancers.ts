@@ -1,4 +1,4 @@
-import type { Resource } from '../../../resources/resource.ts';
+import type { Resource } from '../../../plan/resources/resource.ts';
 import type { Peer } from '../../component.ts';
 import { balancerPod, type BalancerPod } from '../balancer-pod.ts';
 import { haproxyFiles, haproxyPod } from '../haproxy.ts';

@@ -1,7 +1,7 @@
 import { layout } from '../../../model/layout.ts';
 import type { ComponentNode, Peer } from '../../component.ts';
-import { revisionOf } from '../../../text/revision.ts';
-import { yaml } from '../../../text/yaml.ts';
+import { revisionOf } from '../../../model/text/revision.ts';
+import { yaml } from '../../../model/text/yaml.ts';
 
 // Facts: keepalived.conf(5), https://www.keepalived.org/manpage.html; RFC 5798 (VRRP version 3).
 

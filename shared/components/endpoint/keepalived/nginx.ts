@@ -1,5 +1,5 @@
 import { layout } from '../../../model/layout.ts';
-import { revisionOf } from '../../../text/revision.ts';
+import { revisionOf } from '../../../model/text/revision.ts';
 import type { Peer } from '../../component.ts';
 import { anchorInPod, type Balancer, type Configuration } from '../balancer-pod.ts';
 import { keepalivedDirectory as directory, keepalivedRun as run, type Settings } from './keepalived.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { portsOf } from '../../../needs/ports.ts';
+import { portsOf } from '../../../spec/ports.ts';
 import { outsideUrl } from '../../../spec/resolve.ts';
 import { hostLines } from '../../../templates/hosts.ts';
 import { sample } from '../../../templates/sample.ts';

@@ -1,4 +1,4 @@
-import { yaml } from '../../../text/yaml.ts';
+import { yaml } from '../../../model/text/yaml.ts';
 
 // Facts: GB/T 22239-2019 (等级保护), 8.1.5, asks for separate system, security and audit administrators;
 // https://kubernetes.io/docs/concepts/security/rbac-good-practices/ lists the rights that lead to all others.

@@ -1,4 +1,4 @@
-import { yaml } from '../../../text/yaml.ts';
+import { yaml } from '../../../model/text/yaml.ts';
 
 /** What is asked without a login: by Keepalived, load balancers and the kubelet, and by a node that joins with a token. */
 const paths = ['/livez', '/readyz', '/healthz', '/api/v1/namespaces/kube-public/configmaps/cluster-info'];

@@ -1,4 +1,4 @@
-import { yaml } from '../../../text/yaml.ts';
+import { yaml } from '../../../model/text/yaml.ts';
 
 /** What programs of the cluster do all the time, and what says nothing of anybody. */
 const noise = [

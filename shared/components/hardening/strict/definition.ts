@@ -1,6 +1,6 @@
 import type { Content } from '../../../model/content.ts';
 import { layout } from '../../../model/layout.ts';
-import { yaml } from '../../../text/yaml.ts';
+import { yaml } from '../../../model/text/yaml.ts';
 import { hardening } from '../hardening.ts';
 import { standard } from '../standard/definition.ts';
 import { administrators } from './administrators.ts';

@@ -1,7 +1,7 @@
 import { document, secret } from '../../../model/content.ts';
 import { layout } from '../../../model/layout.ts';
 import { encryptionKey } from '../../../model/pki-names.ts';
-import type { FileResource } from '../../../resources/file.ts';
+import type { FileResource } from '../../../plan/resources/file.ts';
 
 // Facts: https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/. The first provider writes; all of them read.
 

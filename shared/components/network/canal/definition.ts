@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
 import { layout } from '../../../model/layout.ts';
-import type { StepKind } from '../../../steps/step-kind.ts';
+import type { StepKind } from '../../../plan/step-kind.ts';
 import { withContainer, withData } from '../../bundled-manifest.ts';
 import { calicoRequirements, calicoTraces, keepsPlugins, mtuCards, reachesApi } from '../calico/definition.ts';
 import { flannelPort, fromBundle, network, portField, portSetting, vxlanPort } from '../network.ts';

@@ -3,7 +3,7 @@ import { imageOf } from '../../../bundle/resources.ts';
 import { tags } from '../../../catalog/releases.ts';
 import { layout } from '../../../model/layout.ts';
 import { setting } from '../../../model/setting.ts';
-import type { StepKind } from '../../../steps/step-kind.ts';
+import type { StepKind } from '../../../plan/step-kind.ts';
 import { applied, flannelPort, network, portField, portSetting, vxlanPort } from '../network.ts';
 import { flannelManifest } from './manifest.ts';
 

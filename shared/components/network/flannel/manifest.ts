@@ -1,7 +1,7 @@
 import { layout } from '../../../model/layout.ts';
 import type { Place } from '../../component.ts';
-import { revisionOf } from '../../../text/revision.ts';
-import { yaml } from '../../../text/yaml.ts';
+import { revisionOf } from '../../../model/text/revision.ts';
+import { yaml } from '../../../model/text/yaml.ts';
 import { flannelPort } from '../network.ts';
 
 // Facts: Flannel's Documentation/kubernetes.md, configuration.md, backends.md and running.md, and its own kube-flannel.yml

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { namespace as namespaceName, partName } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
-import type { StepKind } from '../../../steps/step-kind.ts';
+import type { StepKind } from '../../../plan/step-kind.ts';
 import type { Port } from '../../component.ts';
 import { flannelPort, fromBundle, network } from '../network.ts';
 

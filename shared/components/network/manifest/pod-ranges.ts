@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { workload } from '../../../bundle/pods.ts';
-import type { KubernetesObject } from '../../../text/kubernetes-yaml.ts';
+import type { KubernetesObject } from '../../../model/text/kubernetes-yaml.ts';
 
 /** A range of pod addresses that a manifest names. */
 export interface PodRange {

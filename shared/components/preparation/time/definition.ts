@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { as } from '../../../model/format.ts';
 import type { HostFacts } from '../../../model/facts.ts';
 import { layout } from '../../../model/layout.ts';
-import type { Resource } from '../../../resources/resource.ts';
+import type { Resource } from '../../../plan/resources/resource.ts';
 import { addressOrName } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
 import type { ComponentNode } from '../../component.ts';

@@ -3,8 +3,8 @@ import { siteWith } from '../../../../test/fixtures/findings.ts';
 import { bundleOf } from '../../../../test/fixtures/site.ts';
 import type { JsonObject } from '../../../model/merge.ts';
 import type { HostFacts } from '../../../model/facts.ts';
-import { planSite } from '../../../planner/plan.ts';
-import { stepId } from '../../../steps/step-draft.ts';
+import { planSite } from '../../../operations/planner/plan.ts';
+import { stepId } from '../../../plan/step-draft.ts';
 import { sample } from '../../../templates/sample.ts';
 import { noTime, ownTime, time } from './definition.ts';
 

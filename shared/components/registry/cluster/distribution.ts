@@ -2,7 +2,7 @@ import { dump } from 'js-yaml';
 import { readReference } from '../../../bundle/reference.ts';
 import type { ImagePart } from '../../../model/bundle.ts';
 import { layout } from '../../../model/layout.ts';
-import { pathEnvironment, requiresMounts } from '../../../text/unit.ts';
+import { pathEnvironment, requiresMounts } from '../../../model/text/unit.ts';
 
 // Facts: https://distribution.github.io/distribution/about/configuration/ and distribution's registry/storage/paths.go.
 

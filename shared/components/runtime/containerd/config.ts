@@ -1,7 +1,7 @@
 import { stringify } from 'smol-toml';
 import { layout } from '../../../model/layout.ts';
 import { type JsonObject, merge } from '../../../model/merge.ts';
-import { pathEnvironment, requiresMounts } from '../../../text/unit.ts';
+import { pathEnvironment, requiresMounts } from '../../../model/text/unit.ts';
 
 /** The input for containerd's configuration on a node. */
 export interface Containerd {

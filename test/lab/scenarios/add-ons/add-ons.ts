@@ -7,7 +7,7 @@ import { findImage } from '../../../../shared/bundle/find.ts';
 import { repositories } from '../../../../shared/catalog/repositories.ts';
 import { applicationOf } from '../../../../shared/components/chosen.ts';
 import { layout } from '../../../../shared/model/layout.ts';
-import { yaml } from '../../../../shared/text/yaml.ts';
+import { yaml } from '../../../../shared/model/text/yaml.ts';
 import { run, succeeds } from '../../command.ts';
 import { inLab, kit, labSpec, networks, onNode } from '../../lab.ts';
 import { packChart } from '../applications.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { commandLine } from '../../../../shared/text/shell-words.ts';
+import { commandLine } from '../../../../shared/model/text/shell-words.ts';
 import { run } from '../../command.ts';
 import { inLab, off, onNode, sshArgv, virtualAddress } from '../../lab.ts';
 import { program } from '../barque.ts';

@@ -2,9 +2,9 @@ import { copyFile, mkdir, readFile, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path';
 import { load } from 'js-yaml';
 import { z } from 'zod';
-import { kubeadmFile } from '../../../../shared/classic/host-files.ts';
-import { versions } from '../../../../shared/classic/site.ts';
-import { yaml } from '../../../../shared/text/yaml.ts';
+import { kubeadmFile } from '../../../../shared/reports/classic/host-files.ts';
+import { versions } from '../../../../shared/reports/classic/site.ts';
+import { yaml } from '../../../../shared/model/text/yaml.ts';
 import { run } from '../../command.ts';
 import { sourcesOf } from '../../kit/kit.ts';
 import { flannel, kubernetesPrograms } from '../../kit/recipes.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { z } from 'zod';
-import { type Scan, scan } from '../../../../shared/scan/scan.ts';
+import { type Scan, scan } from '../../../../shared/cluster/scan/scan.ts';
 import { inLab, onNode, virtualAddress } from '../../lab.ts';
 import { program } from '../barque.ts';
 import { etcdctl } from '../etcd.ts';

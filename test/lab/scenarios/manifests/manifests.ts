@@ -6,10 +6,10 @@ import { addOnChoices, networkChoices } from '../../../../shared/components/chos
 import type { Requirements } from '../../../../shared/components/requirements.ts';
 import type { FilePart } from '../../../../shared/model/bundle.ts';
 import { layout } from '../../../../shared/model/layout.ts';
-import { planSite } from '../../../../shared/planner/plan.ts';
-import { proofManifest } from '../../../../shared/proof/pod-network.ts';
-import { clusterSpec } from '../../../../shared/schema/cluster-spec.ts';
-import { type Site, siteOf } from '../../../../shared/site/site.ts';
+import { planSite } from '../../../../shared/operations/planner/plan.ts';
+import { proofManifest } from '../../../../shared/cluster/health/pod-network.ts';
+import { clusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { type Site, siteOf } from '../../../../shared/cluster/site.ts';
 import { kubeadmSettings, kubeletSettings, kubeProxySettings } from '../../../../shared/templates/cluster-settings.ts';
 import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../fixtures/site.ts';
 import { lacksConda } from '../../kit/kit.ts';

@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type Authority, createAuthority } from '../../../../electron/engine/pki/authority.ts';
-import { DAY, type KeyedCertificate, validFor } from '../../../../electron/engine/pki/certificate.ts';
-import { issue } from '../../../../electron/engine/pki/leaf.ts';
+import { type Authority, createAuthority } from '../../../../electron/engine/secrets/pki/authority.ts';
+import { DAY, type KeyedCertificate, validFor } from '../../../../electron/engine/secrets/pki/certificate.ts';
+import { issue } from '../../../../electron/engine/secrets/pki/leaf.ts';
 import { withExpiredLeaves } from './expire.ts';
 
 const now = new Date('2026-05-01T12:00:00Z');

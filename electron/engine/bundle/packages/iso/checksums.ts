@@ -1,6 +1,6 @@
 import { open } from 'node:fs/promises';
 import { problem, ProblemError } from '../../../../../shared/problems/problem.ts';
-import { reasonOf } from '../../../files/durable-file.ts';
+import { reasonOf } from '../../../util/durable-file.ts';
 
 const largest = 1024 * 1024;
 

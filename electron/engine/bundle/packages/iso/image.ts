@@ -1,7 +1,7 @@
 import { open } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { problem, ProblemError } from '../../../../../shared/problems/problem.ts';
-import { reasonOf } from '../../../files/durable-file.ts';
+import { reasonOf } from '../../../util/durable-file.ts';
 import type { Extent } from '../../store/store.ts';
 import {
   type DirectoryRecord,

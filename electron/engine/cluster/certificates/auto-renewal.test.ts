@@ -1,0 +1,70 @@
+import { spawnSync } from 'node:child_process';
+import { readdir, readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { autoRenewal } from '../../../../shared/templates/auto-renewal.ts';
+import { leafFiles, type RenewingMaster, renewingMaster } from '../../../../test/fixtures/renewing-master.ts';
+
+let dir: string;
+let put: RenewingMaster['put'];
+beforeEach(async () => {
+  ({ dir, put } = await renewingMaster());
+});
+afterEach(() => rm(dir, { recursive: true }));
+
+async function runWith(daysLeft: number, env: Readonly<Record<string, string>> = {}) {
+  const { status } = spawnSync('/bin/sh', [join(dir, autoRenewal.script)], {
+    env: { PATH: `${dir}/bin:/usr/bin:/bin`, LEFT: String(daysLeft * 86_400), ...env },
+  });
+  const read = (path: string) => readFile(join(dir, path), 'utf8');
+  const all = await readdir(dir, { recursive: true });
+  return {
+    status,
+    contents: [...new Set(await Promise.all(leafFiles.map(read)))],
+    restarts: (await read('done')).split('\n').slice(0, -1),
+    told: await read('told'),
+    leftovers: all.filter((path) => /\.renewed$|aside$|renewal-begun$|^run\/barque\/renewing/.test(path)),
+  };
+}
+
+const untouched = { contents: ['old'], restarts: [], leftovers: [] };
+const renewed = { status: 0, contents: ['new'], restarts: Array(3).fill('restart aside'), leftovers: [] };
+
+describe.skipIf(process.platform !== 'linux')('the renewal on a master', () => {
+  test('covers the certificates of etcd, the API server and the kubeconfigs, but not the kubelet’s', () => {
+    expect(leafFiles).toEqual(
+      expect.arrayContaining(['/etc/etcd/pki/peer.key', '/etc/kubernetes/pki/apiserver.crt', '/etc/kubernetes/admin.conf']),
+    );
+    expect(leafFiles.filter((path) => path.startsWith('/var/lib/kubelet'))).toEqual([]);
+  });
+
+  test('changes nothing while more than a third of the time is left', async () => {
+    const ended = await runWith(122);
+    expect(ended).toMatchObject({ status: 0, ...untouched });
+    expect(ended.told).toContain('"status":"False"');
+  });
+
+  test('replaces all files, and restarts the control plane while the master stands aside', async () => {
+    expect(await runWith(121)).toMatchObject(renewed);
+  });
+
+  test.each([
+    ['another master is not well', { SILENT: '10.0.0.13:6443' }],
+    ['another master is not well', { SILENT_LATER: '10.0.0.13:6443' }],
+    ['controller-manager.conf could not be renewed', { FAILS: 'scheduler.conf' }],
+  ])('changes nothing, and tells its Node that %s: %j', async (reason, env) => {
+    const ended = await runWith(10, env);
+    expect(ended).toMatchObject({ status: 1, ...untouched });
+    expect(JSON.parse(ended.told)).toMatchObject({
+      status: {
+        conditions: [{ type: autoRenewal.condition, status: 'True', message: expect.stringContaining(reason) as unknown }],
+      },
+    });
+  });
+
+  test('finishes what a power cut has interrupted, although the new certificates are not due', async () => {
+    for (const path of leafFiles) await put(path.endsWith('.key') ? `${path}.renewed` : path, 'new');
+    await put(autoRenewal.begun, '');
+    expect(await runWith(365)).toMatchObject(renewed);
+  });
+});

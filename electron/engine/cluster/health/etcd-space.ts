@@ -1,0 +1,63 @@
+import { layout } from '../../../../shared/model/layout.ts';
+import { amiss } from '../../../../shared/problems/amiss.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { etcdctl } from '../../../../shared/cluster/health/etcd.ts';
+import { etcdOwnStatusQuery, etcdStatusQuery } from '../../../../shared/cluster/health/etcd-leader.ts';
+import { type EtcdDatabase, etcdDatabases, fitsQuota } from '../../../../shared/cluster/health/etcd-space.ts';
+import type { EtcdClientPki, Proof } from '../../../../shared/plan/resources/proof.ts';
+import type { Node } from '../../node/node.ts';
+import { run } from '../../node/verbs.ts';
+import { evidenceOf } from '../../ssh/evidence.ts';
+import type { Look } from './look.ts';
+
+const program = `${layout.bin}/etcdctl`;
+
+/** The databases of the members that `query` asks; undefined unless all of them answer. */
+async function databasesOf(node: Node, query: readonly string[], signal: AbortSignal): Promise<EtcdDatabase[] | undefined> {
+  const [answer] = await node.ask([run(20, [program, ...query])], signal);
+  return answer.status === 0 ? etcdDatabases(answer.output) : undefined;
+}
+
+const isFull = (databases: readonly EtcdDatabase[]): boolean => databases.some(({ alarms }) => alarms.includes('NOSPACE'));
+
+/** Whether the member on this host reports NOSPACE. */
+export const hasNospace = async (node: Node, pki: EtcdClientPki, signal: AbortSignal): Promise<boolean> =>
+  isFull((await databasesOf(node, etcdOwnStatusQuery(pki), signal)) ?? []);
+
+/**
+ * Compacts etcd up to its present revision. Each member frees the space in its own time. A physical compaction returns when the member
+ * that was asked has done so, also if it refuses the revision as compacted already: so the request is repeated to wait for it.
+ */
+export function etcdCompacted(node: Node, { pki, onlyIfNospace }: Extract<Proof, { name: 'etcd-compacted' }>): Look {
+  let revision: string | undefined;
+  return async (signal) => {
+    const databases = await databasesOf(node, etcdStatusQuery(pki), signal);
+    if (databases === undefined) return [amiss('etcd-silent')];
+    if (onlyIfNospace && !isFull(databases)) return [];
+    revision ??= databases[0]?.revision ?? '0';
+    for (const { endpoint } of databases) {
+      const compaction = [program, ...etcdctl(pki, endpoint), 'compaction', '--physical', revision];
+      const [{ status, errors }] = await node.ask([run(10, compaction)], signal);
+      if (status === 0 || errors.includes('required revision has been compacted')) continue;
+      const reason = errors.includes('deadline exceeded') ? undefined : evidenceOf(errors).at(-1);
+      return [reason ?? amiss('etcd-compacts', endpoint)];
+    }
+    return [];
+  };
+}
+
+/** Disarms NOSPACE. @throws {ProblemError} `etcd.still-full` if the next write would raise it again */
+export const etcdDisarmed =
+  (node: Node, { pki, quota }: Extract<Proof, { name: 'etcd-disarmed' }>): Look =>
+  async (signal, saw) => {
+    const databases = await databasesOf(node, etcdStatusQuery(pki), signal);
+    if (databases === undefined) return [amiss('etcd-silent')];
+    // `alarm disarm` would silence this one too
+    if (databases.some(({ alarms }) => alarms.includes('CORRUPT'))) return [amiss('etcd-alarm', 'CORRUPT')];
+    const size = Math.max(...databases.map((database) => database.size));
+    if (quota !== undefined && !fitsQuota(size, quota)) throw new ProblemError(problem('etcd.still-full', { size, quota }));
+    saw?.(databases.map((database) => `${database.endpoint} dbSize=${database.size}`).join(', '));
+    if (!isFull(databases)) return [];
+    await node.ask([run(10, [program, ...etcdctl(pki), 'alarm', 'disarm'])], signal);
+    return [amiss('etcd-alarm', 'NOSPACE')];
+  };

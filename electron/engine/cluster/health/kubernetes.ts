@@ -1,0 +1,95 @@
+import { layout } from '../../../../shared/model/layout.ts';
+import type { Proof } from '../../../../shared/plan/resources/proof.ts';
+import { amiss } from '../../../../shared/problems/amiss.ts';
+import { nodesNotReady, nodesOf, nodesQuery } from '../../../../shared/cluster/health/nodes-ready.ts';
+import { podsNotReady, podsQuery, readyPods, readyPodsIn } from '../../../../shared/cluster/health/pods-ready.ts';
+import { daemonSetsQuery, notRolledOut } from '../../../../shared/cluster/health/rolled-out.ts';
+import { concurrently } from '../../util/concurrently.ts';
+import type { Node } from '../../node/node.ts';
+import { run } from '../../node/verbs.ts';
+import { KubeletReports, stalePods } from './fresh-status.ts';
+import type { Look, Nodes } from './look.ts';
+
+/** Runs kubectl on a master, with the administrator's kubeconfig. */
+export const kubectl = (...args: readonly string[]): readonly string[] => [
+  `${layout.bin}/kubectl`,
+  '--kubeconfig',
+  layout.adminConf,
+  '--request-timeout=5s',
+  ...args,
+];
+
+/**
+ * Waits a few seconds on the host until objects are Ready: one kubectl that watches costs a busy master less than many requests.
+ * Its output is ignored, because the next check shows the result. On a slow host, starting it costs more than it saves.
+ */
+const watch = (...objects: readonly string[]) =>
+  run(10, [
+    `${layout.bin}/kubectl`,
+    '--kubeconfig',
+    layout.adminConf,
+    'wait',
+    '--for=condition=Ready',
+    '--timeout=4s',
+    ...objects,
+  ]);
+
+/** Every node of the cluster exists and is Ready, by a status that its present kubelet stands for. */
+export function nodesReady(node: Node, { nodes }: Extract<Proof, { name: 'nodes-ready' }>, connected: Nodes): Look {
+  const names = nodes.map(({ hostname }) => hostname);
+  const reports = new KubeletReports(nodes, connected);
+  let waiting: readonly string[] = [];
+  return async (signal, saw) => {
+    const [first] = waiting;
+    if (first !== undefined && !node.pace.isSlow) await node.ask([watch('node', first)], signal);
+    // the hosts answer while kubectl starts
+    const [[answer], kubelets] = await Promise.all([node.ask([run(10, kubectl(...nodesQuery))], signal), reports.ask(signal)]);
+    const listed = nodesOf(answer.output);
+    saw?.(`${listed.filter(({ ready }) => ready).length}/${listed.length} Ready`);
+    waiting = answer.status === 0 ? nodesNotReady(answer.output, names) : [];
+    if (answer.status !== 0) return [amiss('api-silent')];
+    const unreported = reports.missing(kubelets, answer.output);
+    return waiting.length > 0 ? waiting : unreported;
+  };
+}
+
+/** Waits a few seconds for the first pod that is not Ready in an answer to `podsQuery`, if there is one. */
+export const watchPod = (namespace: string, answer: string, waiting: readonly string[]) => {
+  // a reason may also be no pod's name
+  const pod = waiting.find((name) => `\n${answer}`.includes(`\n${name} `));
+  return pod === undefined ? [] : [watch('pod', pod, '-n', namespace)];
+};
+
+/** Every pod of these namespaces is Ready. */
+export function systemPodsReady(node: Node, proof: Extract<Proof, { name: 'system-pods-ready' }>, connected: Nodes): Look {
+  const { namespaces, away, of, hosts = [] } = proof;
+  // one pod only: kubectl waits for several in turn, with requests for each, and at five requests a second
+  let watching: ReturnType<typeof watchPod> = [];
+  return async (signal, saw) => {
+    if (!node.pace.isSlow) await node.ask(watching.slice(0, 1), signal);
+    const ask = (namespace: string) => node.ask([run(10, kubectl(...podsQuery(namespace)))], signal);
+    const answers = (await concurrently(namespaces, 2, ask)).flat();
+    const found = answers.map(({ status, output }, at) => ({
+      namespace: namespaces[at] ?? '',
+      output,
+      waiting: status === 0 ? podsNotReady(output, away, of) : [amiss('api-silent')],
+    }));
+    saw?.(found.map(({ namespace, output }) => `${namespace}: ${readyPods(output)}`).join(', '));
+    watching = found.flatMap(({ namespace, output, waiting }) => watchPod(namespace, output, waiting));
+    const notReady = found.flatMap(({ waiting }) => waiting);
+    if (notReady.length > 0) return notReady;
+    const ready = found.flatMap(({ output }) => readyPodsIn(output));
+    return stalePods(ready, hosts, connected, signal);
+  };
+}
+
+/** Every node has the latest pods of all DaemonSets in these namespaces. */
+export const rolledOut =
+  (node: Node, { namespaces }: Extract<Proof, { name: 'rolled-out' }>): Look =>
+  async (signal) => {
+    const answers = await node.ask(
+      namespaces.map((namespace) => run(10, kubectl(...daemonSetsQuery(namespace)))),
+      signal,
+    );
+    return answers.flatMap((answer) => (answer.status === 0 ? notRolledOut(answer.output) : [amiss('api-silent')]));
+  };

@@ -1,0 +1,48 @@
+import { layout } from '../../../../shared/model/layout.ts';
+import { quietly } from '../../../../shared/operations/backup/aside.ts';
+import { amiss } from '../../../../shared/problems/amiss.ts';
+import { etcdctl } from '../../../../shared/cluster/health/etcd.ts';
+import type { Proof } from '../../../../shared/plan/resources/proof.ts';
+import { start, stop } from '../../node/command-verbs.ts';
+import type { Node } from '../../node/node.ts';
+import { run } from '../../node/verbs.ts';
+import { idsQuestion, rootOf, runningOf, startsQuestion } from '../../resources/running-containers.ts';
+import type { Look } from './look.ts';
+
+const unit = 'etcd-aside';
+
+/** Starts a temporary member with the snapshot, tests that it serves the data of this cluster, and ends it. */
+export function snapshotServes(
+  node: Node,
+  { pod, options, pki, kubeSystem, seconds }: Extract<Proof, { name: 'snapshot-serves' }>,
+): { look: Look; done: (signal: AbortSignal) => Promise<void> } {
+  const question = [`${layout.bin}/etcdctl`, ...etcdctl(pki, 'https://127.0.0.1:22379'), 'get'];
+  const uid = run(10, [...question, '/registry/namespaces/kube-system', '--print-value-only']);
+  let isFirst = true;
+  return {
+    look: async (signal) => {
+      // a member that an interrupted backup has left would answer with its own snapshot
+      if (isFirst) await node.ask([stop(unit)], signal);
+      isFirst = false;
+      const program = pod === undefined ? `${layout.bin}/etcd` : await programOf(node, pod, signal);
+      if (program === undefined) return [amiss('not-running', 'etcd')];
+      const [, found] = await node.ask([start(unit, 'backup', [...quietly(seconds), program, ...options]), uid], signal);
+      if (found.status !== 0) return [amiss('etcd-silent')];
+      return found.output.includes(kubeSystem ?? 'kube-system') ? [] : [amiss('other-data')];
+    },
+    done: async (signal) => {
+      await node.ask([stop(unit)], signal);
+    },
+  };
+}
+
+/** The path of etcd in the running container of a stacked member. It is linked statically, so it also runs on the host. */
+async function programOf(node: Node, pod: string, signal: AbortSignal): Promise<string | undefined> {
+  const questions = [idsQuestion({ namespace: 'kube-system', pod, container: 'etcd' }), startsQuestion];
+  const [ids, starts] = await node.ask(
+    questions.map(({ seconds, argv }) => run(seconds, argv)),
+    signal,
+  );
+  const [member] = runningOf(ids, starts);
+  return member && `${rootOf(member)}/usr/local/bin/etcd`;
+}

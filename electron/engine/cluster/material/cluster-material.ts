@@ -1,0 +1,187 @@
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import { readdir, rm } from 'node:fs/promises';
+import type { LeafGroup } from '../../../../shared/cluster/certificates/leaf-groups.ts';
+import { type LeafStage, wantedLeaves } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
+import { type Finding, warning } from '../../../../shared/preflight/check.ts';
+import { encryptionKey, namesOfNode, nodeTrustKey, pkiNames } from '../../../../shared/model/pki-names.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { outsideUrl } from '../../../../shared/spec/resolve.ts';
+import { renamedLeaves } from '../../../../shared/operations/planner/reconfigure/renamed-leaves.ts';
+import type { Site } from '../../../../shared/cluster/site.ts';
+import { type ClusterPki, ensurePki, type WantedPki } from '../../secrets/pki/cluster-pki.ts';
+import { describe } from '../../secrets/pki/inspect.ts';
+import type { KeySource } from '../../secrets/pki/key.ts';
+import { keysAhead } from '../../secrets/pki/keys-ahead.ts';
+import { parentWarnings, readParent } from '../../secrets/pki/parent.ts';
+import type { Secrets } from '../../ssh/secrets.ts';
+import { isMaterial } from '../../secrets/cluster-secrets.ts';
+import { refuseForgotten } from '../../workspace/key-custody/forget.ts';
+import { unusable, writeDurably } from '../../util/durable-file.ts';
+import { readOwn } from '../../util/own-file.ts';
+import { isBegun } from '../../workspace/record.ts';
+import type { Workspace } from '../../workspace/workspace.ts';
+import { fingerprintOf } from './encryption-key.ts';
+
+/** The cluster and the options for its certificates. */
+export interface MaterialContext {
+  readonly workspace: Workspace;
+  readonly site: Site;
+  /** Asks for the key of the company's CA, if the cluster's CAs have to be signed by it. */
+  readonly secrets: Secrets;
+  /** The key for Secrets that the masters have already. */
+  readonly keyInUse?: string | undefined;
+  /** The result of `whileMakingKeys`. */
+  readonly keys?: KeySource;
+}
+
+/** The keys that every new cluster needs: three CAs, the service accounts' and the administrator's. */
+const FIRST_KEYS = 5;
+
+/**
+ * Does `work`, such as looking at the hosts. If the workspace has no certificates yet, keys for them are made meanwhile: an RSA key takes
+ * a quarter of a second.
+ */
+export async function whileMakingKeys<T>(
+  { pki }: Workspace,
+  { certificates, nodes }: ClusterSpec,
+  work: () => Promise<T>,
+): Promise<[T, KeySource]> {
+  const count = (await certificateNames(pki)).length === 0 ? FIRST_KEYS + 2 * nodes.length : 0;
+  const ended = new AbortController();
+  const keys = keysAhead(certificates.algorithm, count, ended.signal);
+  try {
+    return [await work(), keys];
+  } finally {
+    ended.abort();
+  }
+}
+
+/**
+ * Creates missing certificates and keys of a cluster and saves them: certificates in the workspace's `pki`, secrets in the vault.
+ * They are on disk before anything is sent to a host. `clock` is the operator's: no host decides when certificates are valid.
+ * @throws {ProblemError} `pki.*`, `secrets.missing`
+ */
+export async function clusterMaterial(context: MaterialContext, clock: Date, signal: AbortSignal): Promise<ClusterPki> {
+  const { workspace, site } = context;
+  const existing = await keptMaterial(workspace);
+  const joining = site.nodes.filter((node) => node.identity === undefined && node !== site.first);
+  const leaves = wantedLeaves(site, new Set(joining.map(({ name }) => name)), stageOf(site), newGroups(site));
+  const pki = await ensurePki(existing, wantedPki(context, leaves, clock), clock, signal);
+  if (context.keyInUse !== undefined) pki.secrets[encryptionKey] = context.keyInUse;
+  if (site.spec.hardening === 'strict') pki.secrets[encryptionKey] ??= randomBytes(32).toString('base64');
+  await keepMaterial(workspace, pki, existing);
+  return pki;
+}
+
+/**
+ * The same certificates and keys, with those made anew whose names a changed setting is part of. The result is not saved: that is for when the
+ * change begins, since what is saved is what the hosts are expected to have.
+ */
+export const renamedMaterial = (
+  kept: ClusterPki,
+  context: MaterialContext,
+  clock: Date,
+  signal: AbortSignal,
+): Promise<ClusterPki> => {
+  const leaves = renamedLeaves(context.site).map((leaf) => ({ ...leaf, anew: 'in-time' as const }));
+  return leaves.length === 0 ? Promise.resolve(kept) : ensurePki(kept, wantedPki(context, leaves, clock), clock, signal);
+};
+
+function wantedPki({ site, secrets: secretOf, keys }: MaterialContext, leaves: WantedPki['leaves'], clock: Date): WantedPki {
+  const { spec } = site;
+  const { algorithm, validity, parent } = spec.certificates;
+  return {
+    clusterName: spec.name,
+    endpoint: outsideUrl(spec),
+    leaves,
+    policy: { algorithm: keys ?? algorithm, validity },
+    parent: parent && {
+      certificate: parent.certificate,
+      read: async () => {
+        const key = await secretOf(parent.secret);
+        const passphrase = parent.passphrase === undefined ? undefined : await secretOf(parent.passphrase);
+        return readParent({ certificate: parent.certificate, key, passphrase }, clock);
+      },
+    },
+  };
+}
+
+const newGroups = ({ scope }: Site): LeafGroup[] =>
+  scope.kind === 'follow' && scope.settings.has('registry') ? ['registry'] : [];
+
+const stageOf = ({ scope }: Site): LeafStage => (scope.kind === 'follow' ? 'standing' : scope.founded ? 'founding' : 'preparing');
+
+/** Saves new certificates and keys; they are synced to disk when the promise resolves. */
+export async function keepMaterial(workspace: Workspace, pki: ClusterPki, existing: ClusterPki | undefined): Promise<void> {
+  const isNew = (now: Readonly<Record<string, string>>, before: Readonly<Record<string, string>> | undefined) =>
+    Object.entries(now).filter(([name, value]) => before?.[name] !== value);
+  // keys first: a certificate without its key would be useless, while a key without its certificate is only made again
+  const secrets = isNew(pki.secrets, existing?.secrets);
+  // Secrets in earlier backups can only be read with the key that is replaced
+  const replaced = secrets.some(([name]) => name === encryptionKey) ? existing?.secrets[encryptionKey] : undefined;
+  if (replaced !== undefined) secrets.push([`backup.encryption-${fingerprintOf(replaced)}`, replaced]);
+  if (secrets.length > 0) await workspace.vault.setAll(Object.fromEntries(secrets));
+  await Promise.all(
+    isNew(pki.certificates, existing?.certificates).map(([name, pem]) => writeDurably(join(workspace.pki, name), pem, 0o600)),
+  );
+}
+
+/**
+ * Deletes the certificates and keys of nodes that have left. A host that takes the name of one gets new keys: the former host may still
+ * have the old ones.
+ */
+export async function forgetNodes({ pki, vault }: Workspace, nodes: readonly string[]): Promise<void> {
+  const names = nodes.flatMap(namesOfNode);
+  if (names.length === 0) return;
+  // certificates first: a key without its certificate is only made again
+  await Promise.all(names.map(({ certificate }) => rm(join(pki, certificate), { force: true })));
+  const secrets = names.flatMap(({ key, kubeconfig }) => (kubeconfig === undefined ? [key] : [key, kubeconfig]));
+  await vault.remove([...secrets, ...nodes.map(nodeTrustKey)]);
+}
+
+/** The certificate files in the workspace's `pki`; an interrupted write may have left others. */
+const certificateFile = /^(pki|join)\..+\.(crt|pub)$/;
+const { etcdAuthority, kubernetesAuthority, frontProxyAuthority, serviceAccount } = pkiNames;
+const authorities = [etcdAuthority, kubernetesAuthority, frontProxyAuthority, serviceAccount].map((names) => names.certificate);
+
+/**
+ * The certificates and keys of earlier runs; undefined before the first. If saving the CAs was interrupted before anything was
+ * started on a host, they are ignored, since nobody trusts them yet. Later `ensurePki` has to refuse them.
+ */
+export async function keptMaterial(workspace: Workspace): Promise<ClusterPki | undefined> {
+  await refuseForgotten(workspace.dir);
+  const { pki, vault } = workspace;
+  const files = await certificateNames(pki);
+  const complete = authorities.every((name) => files.includes(name));
+  if (!complete && !(await isBegun(workspace.dir))) return undefined;
+  const names = (await vault.names()).filter(isMaterial);
+  if (names.length === 0 && (await isBegun(workspace.dir)))
+    throw new ProblemError(problem('workspace.broken', { path: join(workspace.dir, 'vault.json'), reason: 'missing' }));
+  const secrets = await vault.getAll(names);
+  return { certificates: await keptCertificates(workspace), secrets };
+}
+
+const certificateNames = async (pki: string): Promise<string[]> => {
+  const names = await readdir(pki).catch((error: unknown) => Promise.reject(unusable(pki, error)));
+  return names.filter((name) => certificateFile.test(name)).sort();
+};
+
+/** The certificates that the workspace keeps, as PEM by name; the vault stays locked. */
+export async function keptCertificates({ pki }: Pick<Workspace, 'pki'>): Promise<Readonly<Record<string, string>>> {
+  const files = await certificateNames(pki);
+  const read = await Promise.all(files.map(async (name) => [name, await readOwn(join(pki, name))] as const));
+  return Object.fromEntries(read.flatMap(([name, pem]) => (pem === undefined ? [] : [[name, pem] as const])));
+}
+
+/** Warnings about the existing CAs: the company's CA expires before the cluster's should. */
+export function materialFindings({ certificates: { parent, validity } }: ClusterSpec, pki: ClusterPki): readonly Finding[] {
+  const own = pki.certificates[etcdAuthority.certificate];
+  if (!parent || own === undefined) return [];
+  const made = describe(own).notBefore;
+  return parentWarnings(parent.certificate, validity.authorities, made).map((found) => ({
+    check: 'certificates',
+    ...warning(found),
+  }));
+}

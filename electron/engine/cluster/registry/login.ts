@@ -1,0 +1,67 @@
+import type { HostFacts, RegistryAnswer } from '../../../../shared/model/facts.ts';
+import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { ProblemError } from '../../../../shared/problems/problem.ts';
+import { registryAuthorization } from '../../../../shared/components/registry/external/definition.ts';
+import { concurrently } from '../../util/concurrently.ts';
+import type { Fleet } from '../../hosts/fleet.ts';
+import type { Node } from '../../node/node.ts';
+import type { Secrets } from '../../ssh/secrets.ts';
+import { probeRegistry } from './probe.ts';
+import type { ExternalRegistry } from './talk.ts';
+
+/** The customer's registry with its login. */
+export interface RegistryLogin {
+  readonly registry: ExternalRegistry;
+  readonly password: string | undefined;
+  /** The values that the nodes' configuration files need, by name. */
+  readonly late: Readonly<Record<string, string>>;
+}
+
+/** Reads secrets of the spec, and masks values that are derived from them. */
+export interface SecretKeeper {
+  readonly secrets: Secrets;
+  readonly conceal: (values: Iterable<string>) => void;
+}
+
+/**
+ * Reads the login of the customer's registry. Its forms in HTTP headers and in configuration files are masked from then on.
+ * @throws {ProblemError} `secrets.missing`
+ */
+export async function externalRegistry(
+  { registry }: Pick<ClusterSpec, 'registry'>,
+  { secrets, conceal }: SecretKeeper,
+): Promise<RegistryLogin | undefined> {
+  if (registry?.kind !== 'external') return undefined;
+  const { login } = registry;
+  if (!login) return { registry, password: undefined, late: {} };
+  const password = await secrets(login.secret);
+  const authorization = Buffer.from(`${login.user}:${password}`).toString('base64');
+  conceal([authorization]);
+  return { registry, password, late: { [registryAuthorization]: authorization } };
+}
+
+/** Tests the registry from every host, and adds the result to the host's facts. */
+export async function askRegistry(
+  { registry, password }: RegistryLogin,
+  { nodes }: Fleet,
+  facts: Map<string, HostFacts>,
+  signal: AbortSignal,
+): Promise<void> {
+  await concurrently([...facts], nodes.size, async ([name, found]) => {
+    facts.set(name, { ...found, registry: await probeRegistry(registry, nodes.get(name)?.dial, password, signal) });
+  });
+}
+
+/** Tests the registry through one host. */
+export type AskedBy = (host: Pick<Node, 'dial'>, signal: AbortSignal) => Promise<RegistryAnswer>;
+
+/** How to test the customer's registry from each host of a spec, if there is one. A missing password is also a result. */
+export async function registryAskedBy(spec: Pick<ClusterSpec, 'registry'>, keeper: SecretKeeper): Promise<AskedBy | undefined> {
+  try {
+    const login = await externalRegistry(spec, keeper);
+    return login && (({ dial }, signal) => probeRegistry(login.registry, dial, login.password, signal));
+  } catch (error) {
+    if (!(error instanceof ProblemError) || error.problems[0].code !== 'secrets.missing') throw error;
+    return () => Promise.resolve({ outcome: 'no-secret', detail: '' });
+  }
+}

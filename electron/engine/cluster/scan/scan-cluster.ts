@@ -1,0 +1,91 @@
+import { layout } from '../../../../shared/model/layout.ts';
+import type { ClusterSpec, NodeSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { networkOf } from '../../../../shared/components/chosen.ts';
+import { evaluated, type ScannedPlaces, scannedFiles, type Seen } from '../../../../shared/cluster/scan/items.ts';
+import { flagsInEnvironment, flagsOf, kubeletConfigurationOf } from '../../../../shared/cluster/scan/read.ts';
+import type { Scan, ScannedListener } from '../../../../shared/cluster/scan/scan.ts';
+import { etcdFiles } from '../../../../shared/spec/etcd-files.ts';
+import { apiPort, resolveNode } from '../../../../shared/spec/resolve.ts';
+import { concurrently } from '../../util/concurrently.ts';
+import type { Fleet } from '../../hosts/fleet.ts';
+import type { Node } from '../../node/node.ts';
+import { paths, type PathState, read } from '../../node/verbs.ts';
+import { type Listening, scanListener } from './listener.ts';
+
+/** In bytes; a manifest has a few thousand. */
+const LARGEST = 256 * 1024;
+const programs = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'] as const;
+
+/**
+ * Looks at the settings, files and listeners of every node that answers, as they are now. Changes nothing.
+ * @throws {ProblemError} as `Node.ask`
+ */
+export async function scanCluster(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Scan> {
+  const nodes = spec.nodes.flatMap((row) => {
+    const node = fleet.nodes.get(row.name);
+    return node === undefined ? [] : [{ row, node }];
+  });
+  const found = await concurrently(nodes, Math.max(1, nodes.length), async ({ row, node }) => ({
+    items: evaluated(await look(spec, row, node, signal), placesOn(spec, row)),
+    listeners: await listenersOf(spec, row, node, signal),
+  }));
+  return {
+    schema: 'barque-scan/v1',
+    at: new Date().toISOString(),
+    items: found.flatMap(({ items }) => items),
+    listeners: found.flatMap(({ listeners }) => listeners),
+  };
+}
+
+const placesOn = (spec: ClusterSpec, row: NodeSpec): ScannedPlaces => ({
+  etcdData: resolveNode(spec, row).storage.etcd,
+  cni: `/etc/cni/net.d/${networkOf(spec.network.plugin).configuration}`,
+});
+
+async function look(spec: ClusterSpec, row: NodeSpec, node: Node, signal: AbortSignal): Promise<Seen> {
+  const { master } = resolveNode(spec, row);
+  const { etcdData, cni } = placesOn(spec, row);
+  const wanted = [...scannedFiles, etcdData, cni];
+  const [states, kubelet, environment, ...manifests] = await node.ask(
+    [
+      paths(wanted),
+      read('/var/lib/kubelet/config.yaml', LARGEST),
+      read(etcdFiles(spec).environment, LARGEST),
+      ...programs.map((name) => read(`${layout.staticPods}/${name}.yaml`, LARGEST)),
+    ] as const,
+    signal,
+  );
+  const flags = programs.flatMap((name, at) => {
+    const own = flagsOf(manifests[at]?.toString('utf8') ?? '');
+    return own === undefined ? [] : [[name, own] as const];
+  });
+  const external = master && environment ? [['etcd', flagsInEnvironment(environment.toString('utf8'))] as const] : [];
+  return {
+    host: row.name,
+    master,
+    files: new Map(wanted.map((path, at) => [path, statusIn(states[at])])),
+    flags: new Map<string, ReadonlyMap<string, string>>([...flags, ...external]),
+    kubelet: kubeletConfigurationOf(kubelet?.toString('utf8') ?? ''),
+  };
+}
+
+const statusIn = (state: PathState | undefined) =>
+  state === undefined || state.type === 'missing' ? undefined : { mode: state.mode, uid: state.uid, gid: state.gid };
+
+async function listenersOf(spec: ClusterSpec, row: NodeSpec, node: Node, signal: AbortSignal): Promise<ScannedListener[]> {
+  const { master, nodeAddress: address } = resolveNode(spec, row);
+  const at = (component: string, port: number, on = address): Listening => ({ host: row.name, component, address: on, port });
+  const all = [
+    at('kubelet', 10_250),
+    ...(master
+      ? [
+          at('kube-apiserver', apiPort(spec)),
+          at('etcd', 2379),
+          at('etcd peer', 2380),
+          at('kube-controller-manager', 10_257, '127.0.0.1'),
+          at('kube-scheduler', 10_259, '127.0.0.1'),
+        ]
+      : []),
+  ];
+  return await concurrently(all, 2, (one) => scanListener(one, node.dial, signal));
+}

@@ -1,0 +1,80 @@
+import { z } from 'zod';
+import type { Held } from '../../../../shared/bundle/distribution/chain.ts';
+import { evidenceOf } from '../../ssh/evidence.ts';
+import { okay, type Ask, type Payload } from '../../node/ask.ts';
+
+/** What a host supports in a chain. */
+export interface Abilities {
+  readonly receives: boolean;
+  readonly sends: boolean;
+}
+
+/** The blobs that a host has, by digest, and whether the given relay is ready to receive. */
+export interface Stored {
+  readonly held: ReadonlyMap<string, Held>;
+  readonly ready: boolean;
+}
+
+/** How a relay ended. `next`: the next host did not accept data; `own`: this host failed; `early`: the input ended too soon. */
+export interface RelayEnd {
+  readonly how: 'done' | 'next' | 'own' | 'early';
+  readonly said: string;
+}
+
+/** Who may send to a relay: the key (`ecdsa-sha2-nistp256 AAAA…`), the source addresses, and the user on the host. */
+export interface Feeder {
+  readonly user: string;
+  readonly from: readonly string[];
+  readonly key: string;
+}
+
+const linesOf = (output: Buffer): string[] => output.toString('utf8').split('\n').slice(0, 100_000);
+
+/** Removes what interrupted relays have left, and returns what the host supports. */
+export const relays = (user: string): Ask<Abilities> => ({
+  verb: 'relays',
+  args: [user],
+  seconds: 60,
+  read: (answer) => {
+    const can = new Set(linesOf(okay(answer)));
+    return { receives: can.has('receives'), sends: can.has('sends') };
+  },
+});
+
+/** The blobs that the host has. */
+export const stored = (token = ''): Ask<Stored> => ({
+  verb: 'stored',
+  args: token === '' ? [] : [token],
+  seconds: 60,
+  read: (answer) => {
+    const lines = linesOf(okay(answer));
+    const held = lines.flatMap((line): [string, Held][] => {
+      const [, hex, part, bytes] = /^([0-9a-f]{64})(\.part)? (\d{1,15})$/.exec(line) ?? [];
+      return hex === undefined ? [] : [[`sha256:${hex}`, { bytes: Number(bytes), complete: part === undefined }]];
+    });
+    return { held: new Map(held), ready: lines.includes('ready') };
+  },
+});
+
+const ends: Readonly<Record<number, RelayEnd['how']>> = { 0: 'done', 20: 'next', 22: 'early' };
+/**
+ * The time limit of a relay in seconds. It is long because a line may be slow; whether data still arrives is seen on the hosts.
+ */
+const LONGEST = 12 * 3600;
+
+/** Receives the `items` of this relay and forwards them. Resolves when everything was forwarded. */
+export const relay = (token: string, feeder: Feeder | undefined, payload: Payload): Ask<RelayEnd> => ({
+  verb: 'relay',
+  args: [
+    String(payload.size),
+    z
+      .string()
+      .regex(/^[0-9a-f]{16,64}$/)
+      .parse(token),
+    ...(feeder === undefined ? [] : [feeder.user, feeder.from.join(','), feeder.key]),
+  ],
+  seconds: LONGEST,
+  long: true,
+  payload,
+  read: ({ status, errors }) => ({ how: ends[status] ?? 'own', said: evidenceOf(errors.toString('utf8'), 3).join('; ') }),
+});

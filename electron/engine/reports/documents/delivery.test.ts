@@ -1,0 +1,189 @@
+import PizZip from 'pizzip';
+import { describe, expect, test } from 'vitest';
+import { ProblemError } from '../../../../shared/problems/problem.ts';
+import type { Report } from '../../../../shared/reports/report.ts';
+import { reduce } from '../../../../shared/operations/run/reduce.ts';
+import { initialRunState } from '../../../../shared/operations/run/state.ts';
+import type { RunEvent } from '../../../../shared/operations/run/event.ts';
+import { comparedWithBareHosts, samplePlan } from '../../../../shared/reports/runbook/plan.fixture.ts';
+import { changeSheet, deliveryDocument } from './delivery.ts';
+import { paragraph, wordPackage } from './word-package.ts';
+import { wordTemplate } from './word-templates.ts';
+import { testsOf } from '../../../../shared/reports/records.ts';
+import { report as sample } from '../../../../shared/reports/report.fixture.ts';
+
+const events: RunEvent[] = [
+  {
+    at: 1_767_340_800_000,
+    type: 'run-started',
+    run: '20260102-080000',
+    cluster: 'demo',
+    steps: [{ id: 'nodes-ready/m1', phase: 'verify', title: 'nodes-ready', host: 'm1' }],
+  },
+  { at: 1_767_340_801_000, type: 'step-started', step: 'nodes-ready/m1' },
+  { at: 1_767_340_802_000, type: 'step-finished', step: 'nodes-ready/m1', outcome: 'changed', problems: [] },
+  { at: 1_767_340_822_000, type: 'run-finished', outcome: 'success', problems: [] },
+];
+const report: Report = {
+  ...sample,
+  cluster: { name: 'demo', kubernetes: '1.34.4', etcd: 'external', endpoint: 'https://10.0.0.5:6443' },
+  networks: { pods: '10.244.0.0/16', services: '10.96.0.0/12', dnsDomain: 'cluster.local' },
+  nodes: [
+    { name: 'm1', address: '10.0.0.11', roles: ['master'] },
+    { name: 'w1', address: '10.0.0.21', roles: ['worker'] },
+  ],
+  versions: [{ name: 'etcd', version: '3.6.5' }],
+  certificates: ['2035-12-31', '2027-01-02'].map((day, i) => ({
+    name: `cert-${i}.crt`,
+    subject: 'CN=x',
+    issuer: 'CN=y',
+    notBefore: '2026-01-01T00:00:00.000Z',
+    notAfter: `${day}T00:00:00.000Z`,
+    authority: false,
+    names: [],
+  })),
+  runs: [events.reduce(reduce, initialRunState)],
+  accepted: [
+    { check: 'firewall', code: 'check.firewall', host: 'm1', by: '张三 <&>', reason: 'line 1\nline 2 \u0007\ud800 {cluster}' },
+  ],
+};
+
+/** Whether all elements are closed correctly and all text is escaped. */
+function wellFormed(text: string): boolean {
+  const open: string[] = [];
+  for (const [, close, name = '', alone, stray] of text.matchAll(
+    /<(\/?)([\w:]+)(?:\s+[\w:]+="[^"<]*")*\s*(\/?)>|<\?xml[^<]*\?>|([<>])/g,
+  )) {
+    if (stray !== undefined) return false;
+    if (name === '' || alone === '/') continue;
+    if (close === '') open.push(name);
+    else if (open.pop() !== name) return false;
+  }
+  return open.length === 0 && !/&(?!(amp|lt|gt|quot|apos|#\d+);)/.test(text);
+}
+
+/** The text of a document, one line for each paragraph; checks that every part is well-formed XML. */
+function textOf(content: Uint8Array): string {
+  const zip = new PizZip(content);
+  for (const [name, file] of Object.entries(zip.files))
+    if (/\.(xml|rels)$/.test(name)) expect([name, wellFormed(file.asText())]).toEqual([name, true]);
+  return (zip.file('word/document.xml')?.asText() ?? '')
+    .replace(/<w:br\/>/g, '\n')
+    .replace(/<\/w:p>/g, '\n')
+    .replace(/<[^>]+>/g, '')
+    .replaceAll('&lt;', '<')
+    .replaceAll('&gt;', '>')
+    .replaceAll('&amp;', '&');
+}
+const refusal = (work: () => unknown) => {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof ProblemError) return error.problems[0];
+    throw error;
+  }
+};
+
+describe.each(['en', 'zh'] as const)('the delivery document (%s)', (language) => {
+  const text = textOf(deliveryDocument(report, language));
+  test('lists the deployment record, assets, test results, expiry dates and accepted findings, and has places for signatures', () => {
+    for (const held of [
+      'demo',
+      '1.34.4',
+      '20260102-080000',
+      '2026-01-02 16:00',
+      '10.0.0.21',
+      '3.6.5',
+      'check.firewall',
+      '张三 <&>',
+    ])
+      expect(text).toContain(held);
+    expect(text).toContain(language === 'en' ? 'Accepted by' : '接收方');
+    expect(text).toContain(language === 'en' ? 'test: every node is Ready' : '验证：所有节点 Ready');
+    expect(text).toContain('cert-1.crt, 2027-01-02');
+    expect(text.indexOf('cert-1.crt')).toBeLessThan(text.indexOf('cert-0.crt'));
+  });
+  test('has no template tag left, and escapes user input', () => {
+    expect(text.replace('line 2 \ufffd {cluster}', '')).not.toMatch(/[{}]|undefined/);
+    expect(text).toContain('line 1\nline 2 \ufffd {cluster}');
+  });
+});
+
+test('the delivery document has a date, a drawing, page numbers, hardware, owners, open points and evidence', () => {
+  const content = deliveryDocument(sample, 'en');
+  const text = textOf(content);
+  for (const held of [
+    'Made on 2026-01-04',
+    'Debian 12\n1\n8 GB',
+    '2026-12-03\n2027-01-02\nWang Fang\nThe API stops',
+    'ops\nLi Lei\nCHG-17',
+    '2026-02-01',
+    'Found\n1/1 Ready',
+    'accepted: open point',
+    'c'.repeat(64),
+    'd'.repeat(64),
+  ])
+    expect(text).toContain(held);
+  expect(text).not.toMatch(/proof|proven|None\./i);
+  const zip = new PizZip(content);
+  expect(zip.file('word/document.xml')?.asText()).toMatch(/<w:drawing>.*>10\.0\.0\.11<.*<\/w:drawing>/);
+  expect(zip.file('word/footer1.xml')?.asText()).toContain('"PAGE"');
+  expect(textOf(deliveryDocument({ ...sample, accepted: [] }, 'en'))).toContain('accepted findings\nNone.\nRenewal');
+});
+
+test('the delivery document says of a skipped test that it was not made, who skipped it, and the consequences', () => {
+  const [begun, started, , ended] = events;
+  if (!begun || !started || !ended) throw new Error('there are four events');
+  const id = 'nodes-ready/m1';
+  const run: RunEvent[] = [
+    ...[begun, started],
+    { at: 1_767_340_802_000, type: 'step-skipped', step: id, by: 'ops@laptop', decided: 1 },
+    { at: 1_767_340_802_000, type: 'step-finished', step: id, outcome: 'skipped', problems: [] },
+    ended,
+  ];
+  const runs = [run.reduce(reduce, initialRunState)];
+  const tested = testsOf(runs[0], runs).map((one) => ({ ...one, digest: '' }));
+  const text = textOf(deliveryDocument({ ...report, runs, tested }, 'en'));
+  for (const held of ['skipped: not tested', 'ops@laptop', 'It was not verified that every node is Ready.'])
+    expect(text).toContain(held);
+});
+
+test.each(['en', 'zh'] as const)('the change request (%s) has a section for each host', (language) => {
+  const text = textOf(changeSheet({ name: 'demo' }, comparedWithBareHosts(samplePlan), language));
+  for (const held of ['m1', 'w1', 'kubeadm join --config /etc/barque/kubeadm.yaml', 'barque-containerd.service'])
+    expect(text).toContain(held);
+  expect(text).not.toMatch(/[{}]|undefined/);
+});
+
+test.each([
+  ['en', 'demo (practice mode)', 'passed'],
+  ['zh', 'demo（演练模式）', '已通过'],
+] as const)('documents of a practice cluster say so beside its name, and name passed tests (%s)', (language, name, proven) => {
+  expect(textOf(deliveryDocument({ ...report, practice: true }, language))).toContain(name);
+  expect(textOf(changeSheet({ name: 'demo', practice: true }, comparedWithBareHosts(samplePlan), language))).toContain(name);
+  expect(textOf(deliveryDocument(report, language))).not.toContain(name);
+  expect(textOf(deliveryDocument(report, language))).toContain(proven);
+});
+
+test('an own template replaces the built-in one; unknown tags stay empty', () => {
+  const content = wordPackage([paragraph('{cluster}: {#nodes}{name} {/nodes}{whatever}')]);
+  expect(textOf(deliveryDocument(report, 'en', { name: 'own.docx', content })).trim()).toBe('demo: m1 w1');
+});
+
+test.each([
+  ['a loop that is not closed', wordPackage([paragraph('{#nodes}{name}')]), 'nodes'],
+  ['no Word document', Buffer.from('hello'), 'not a Word document'],
+])('%s is reported', (_, content, reason) => {
+  const problem = refusal(() => deliveryDocument(report, 'en', { name: 'own.docx', content }));
+  expect(problem).toMatchObject({ code: 'document.template', params: { path: 'own.docx' } });
+  expect(JSON.stringify(problem)).toContain(reason);
+});
+
+test('nothing in a template is executed', () => {
+  const content = wordPackage([paragraph('{cluster.constructor}{constructor}{__proto__}{1+1}')]);
+  expect(textOf(deliveryDocument(report, 'en', { name: 'own.docx', content })).trim()).toBe('');
+});
+
+test('the same content gives the same template', () => {
+  expect(wordTemplate('delivery', 'zh').equals(wordTemplate('delivery', 'zh'))).toBe(true);
+});

@@ -1,0 +1,67 @@
+import type { Svg } from '../../../../shared/reports/topology/svg.ts';
+import { textWidth, xml } from './word-package.ts';
+
+const spaces = [
+  'xmlns:wp="http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing"',
+  'xmlns:a="http://schemas.openxmlformats.org/drawingml/2006/main"',
+  'xmlns:wps="http://schemas.microsoft.com/office/word/2010/wordprocessingShape"',
+].join(' ');
+const group = 'http://schemas.microsoft.com/office/word/2010/wordprocessingGroup';
+/** Drawings are measured in EMU. */
+const emu = { perTwip: 635, perHalfPoint: 6350 };
+
+type Box = readonly [x: number, y: number, width: number, height: number];
+
+const elementsOf = (element: Svg): Svg[] => [
+  element,
+  ...element.children.flatMap((child) => (typeof child === 'string' ? [] : elementsOf(child))),
+];
+const textOf = ({ children }: Svg): string => xml(children.filter((child) => typeof child === 'string').join(''));
+const paint = (colour: string | number | undefined): string =>
+  colour === undefined ? '<a:noFill/>' : `<a:solidFill><a:srgbClr val="${String(colour).slice(1)}"/></a:solidFill>`;
+
+/**
+ * A drawing of rectangles, lines and texts as a paragraph with Word's own shapes, as wide as the page. Word takes SVG only together with a bitmap,
+ * which cannot be made without fonts.
+ */
+export function wordDrawing(drawing: Svg): string {
+  const [, , width = 1, height = 1] = String(drawing.attributes['viewBox']).split(' ').map(Number);
+  const scaled = (length: number) => Math.round((length * textWidth * emu.perTwip) / width);
+  const place = ([x, y, cx, cy]: Box) =>
+    `<a:off x="${scaled(x)}" y="${scaled(y)}"/><a:ext cx="${scaled(cx)}" cy="${scaled(cy)}"/>`;
+
+  const shapeOf = (element: Svg, index: number): string => {
+    const { tag, attributes } = element;
+    const n = (name: string, otherwise = 0) => Number(attributes[name] ?? otherwise);
+    const shape = (form: string, box: Box, { flipped = false, text = '' } = {}) =>
+      `<wps:wsp><wps:cNvPr id="${1001 + index}" name="${tag} ${index}"/><wps:cNvSpPr/><wps:spPr><a:xfrm${flipped ? ' flipH="1"' : ''}>${place(box)}</a:xfrm>` +
+      `<a:prstGeom prst="${form}"><a:avLst/></a:prstGeom>${paint(tag === 'rect' ? attributes['fill'] : undefined)}` +
+      `<a:ln w="${scaled(n('stroke-width', 1))}">${paint(attributes['stroke'])}</a:ln></wps:spPr>${text}` +
+      '<wps:bodyPr lIns="0" tIns="0" rIns="0" bIns="0"/></wps:wsp>';
+    if (tag === 'rect') return shape('rect', [n('x'), n('y'), n('width'), n('height')]);
+    if (tag === 'line') {
+      const [dx, dy] = [n('x2') - n('x1'), n('y2') - n('y1')];
+      return shape('line', [Math.min(n('x1'), n('x2')), Math.min(n('y1'), n('y2')), Math.abs(dx), Math.abs(dy)], {
+        flipped: dx * dy < 0,
+      });
+    }
+    if (tag !== 'text') return '';
+    const size = n('font-size', 12);
+    const centred = attributes['text-anchor'] === 'middle';
+    const room = centred ? 2 * Math.min(n('x'), width - n('x')) : width - n('x');
+    const font = `${n('font-weight') > 500 ? '<w:b/>' : ''}<w:color w:val="${String(attributes['fill']).slice(1)}"/><w:sz w:val="${Math.round(scaled(size) / emu.perHalfPoint)}"/>`;
+    const line = `<w:p><w:pPr><w:spacing w:before="0" w:after="0"/><w:jc w:val="${centred ? 'center' : 'left'}"/></w:pPr><w:r><w:rPr>${font}</w:rPr><w:t xml:space="preserve">${textOf(element)}</w:t></w:r></w:p>`;
+    const text = `<wps:txbx><w:txbxContent>${line}</w:txbxContent></wps:txbx>`;
+    return shape('rect', [centred ? n('x') - room / 2 : n('x'), n('y') - size, room, size * 1.8], { text });
+  };
+
+  const elements = elementsOf(drawing);
+  const title = elements.find(({ tag }) => tag === 'title') ?? drawing;
+  const extent = `cx="${scaled(width)}" cy="${scaled(height)}"`;
+  return (
+    `<w:p><w:r><w:drawing><wp:inline distT="0" distB="0" distL="0" distR="0" ${spaces}><wp:extent ${extent}/><wp:docPr id="1000" name="topology" descr="${textOf(title)}"/>` +
+    `<a:graphic><a:graphicData uri="${group}"><wpg:wgp xmlns:wpg="${group}"><wpg:cNvGrpSpPr/>` +
+    `<wpg:grpSpPr><a:xfrm>${place([0, 0, width, height])}<a:chOff x="0" y="0"/><a:chExt ${extent}/></a:xfrm></wpg:grpSpPr>` +
+    `${elements.map(shapeOf).join('')}</wpg:wgp></a:graphicData></a:graphic></wp:inline></w:drawing></w:r></w:p>`
+  );
+}

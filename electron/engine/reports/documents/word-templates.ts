@@ -1,0 +1,154 @@
+import type { Language } from '../../../../shared/model/language.ts';
+import { pageBreak, paragraph, repeated, table, wordPackage } from './word-package.ts';
+import { recordWords } from '../../../../shared/reports/record-words.ts';
+import { reportWords } from '../../../../shared/reports/words.ts';
+
+/** Barque's own documents. Each can be replaced by a template with the same tags. */
+export type WordTemplate = 'delivery' | 'change-sheet';
+
+const words = {
+  en: {
+    delivery: 'Delivery document',
+    subject: 'Kubernetes cluster {cluster}',
+    appendix: 'Appendix: all certificates',
+    overview: 'The cluster',
+    item: ['Item', 'Value'],
+    kubernetes: 'Kubernetes',
+    endpoint: 'API endpoint',
+    etcd: 'etcd',
+    pods: 'Pod network',
+    services: 'Service network',
+    domain: 'DNS domain',
+    record: 'Deployment record',
+    runs: ['Run', 'Begun', 'Ended', 'Outcome'],
+    assets: 'Assets: nodes',
+    versions: 'Assets: software in the latest package',
+    parts: ['Part', 'Version'],
+    renewalLead: 'The first certificate to expire is {firstExpiry}. Renew before then: barque certs renew.',
+    certificates: ['Certificate', 'Node', 'Valid until'],
+    signatures: 'Signatures',
+    signing: ['Party', 'Name', 'Date', 'Signature'],
+    parties: ['Delivered by', 'Accepted by'],
+    changes: 'Change sheet: the Kubernetes cluster {cluster}',
+    changesLead: '{steps} steps on {hostCount} hosts change something; {forever} of them cannot be undone.',
+    step: ['Step', 'Undo', 'What it does'],
+    touched: 'Services: {services}',
+    undo: 'How it is undone: {undo}',
+    approvers: ['Requested by', 'Approved by', 'Carried out by'],
+  },
+  zh: {
+    delivery: '交付文档',
+    subject: 'Kubernetes 集群 {cluster}',
+    appendix: '附录：证书清单',
+    overview: '集群概况',
+    item: ['项目', '内容'],
+    kubernetes: 'Kubernetes',
+    endpoint: 'API 端点',
+    etcd: 'etcd',
+    pods: 'Pod 网段',
+    services: 'Service 网段',
+    domain: 'DNS 域',
+    record: '部署记录',
+    runs: ['运行编号', '开始', '结束', '结果'],
+    assets: '资产清单：节点',
+    versions: '资产清单：最近所用离线包中的软件',
+    parts: ['组件', '版本'],
+    renewalLead: '最早到期的证书：{firstExpiry}。请在此之前续期：barque certs renew。',
+    certificates: ['证书', '节点', '有效期至'],
+    signatures: '签字',
+    signing: ['角色', '姓名', '日期', '签字'],
+    parties: ['交付方', '接收方'],
+    changes: '变更单：Kubernetes 集群 {cluster}',
+    changesLead: '{hostCount} 台主机上有 {steps} 个步骤会做更改，其中 {forever} 个无法撤销。',
+    step: ['步骤', '撤销', '内容'],
+    touched: '涉及的服务：{services}',
+    undo: '如何撤销：{undo}',
+    approvers: ['申请人', '审批人', '执行人'],
+  },
+} as const;
+
+/** Barque's own template as a Word document with tags for docxtemplater. */
+export function wordTemplate(which: WordTemplate, language: Language): Buffer {
+  const w = words[language];
+  const r = recordWords[language];
+  const c = r.recordColumns;
+  const list = (name: string, columns: Readonly<Record<string, string>>, shares: readonly number[]) =>
+    table(Object.values(columns), [repeated(name, Object.keys(columns))], shares);
+  const section = (title: string, ...content: readonly string[]) => [paragraph(title, 'Heading1'), ...content];
+  const signatures = (parties: readonly string[]) =>
+    section(
+      w.signatures,
+      table(
+        w.signing,
+        parties.map((party) => [party, '', '', '']),
+      ),
+    );
+  if (which === 'change-sheet')
+    return wordPackage([
+      paragraph(w.changes, 'Title'),
+      paragraph(w.changesLead),
+      paragraph('{#hosts}'),
+      paragraph('{host}', 'Heading1'),
+      table(w.step, [repeated('changes', ['title', 'risk', 'does'])], [3, 2, 8]),
+      paragraph(w.touched),
+      paragraph(w.undo),
+      paragraph('{/hosts}'),
+      ...signatures(w.approvers),
+    ]);
+  return wordPackage([
+    paragraph(w.delivery, 'Cover'),
+    paragraph(w.subject, 'Centred'),
+    paragraph('{made}', 'Centred'),
+    pageBreak,
+    ...section(
+      w.overview,
+      paragraph('{@topology}'),
+      paragraph(''),
+      table(
+        w.item,
+        [
+          [w.kubernetes, '{kubernetes}'],
+          [w.endpoint, '{endpoint}'],
+          [w.etcd, '{etcd}'],
+          [w.pods, '{pods}'],
+          [w.services, '{services}'],
+          [w.domain, '{domain}'],
+        ],
+        [1, 3],
+      ),
+    ),
+    ...section(w.assets, list('nodes', r.nodeColumns, [4, 4, 3, 7, 2, 3])),
+    ...section(
+      r.openPoints,
+      paragraph('{^accepted}'),
+      paragraph(reportWords[language].noneAccepted),
+      paragraph('{/accepted}'),
+      paragraph('{#openPoints}'),
+      list('accepted', r.pointColumns, [5.5, 3, 3.4, 3.4, 3, 4.5, 3.5]),
+      paragraph('{/openPoints}'),
+    ),
+    ...section(r.renewals, paragraph(w.renewalLead, 'Lead'), list('renewals', r.renewalColumns, [3.5, 3, 3, 3, 9])),
+    ...section(w.record, table(w.runs, [repeated('runs', ['run', 'begun', 'ended', 'outcome'])], [5, 3, 3, 3])),
+    ...section(w.versions, table(w.parts, [repeated('versions', ['name', 'version'])], [2, 1])),
+    ...section(
+      r.tests,
+      paragraph('{#proofs}'),
+      table(
+        [c.purpose, '{proof}'],
+        [
+          [reportWords[language].when, '{when} · {host}'],
+          [c.steps, '{steps}'],
+          [c.expected, '{expected}'],
+          [c.found, '{found}'],
+          [c.result, '{result}'],
+          [r.evidence, '{evidence}'],
+        ],
+        [1, 6],
+      ),
+      paragraph('{/proofs}'),
+    ),
+    ...section(r.checks, paragraph('{checksEvidence}', 'Lead'), list('checks', c, [4, 6, 5, 5, 3.2])),
+    ...signatures(w.parties),
+    ...section(w.appendix, table(w.certificates, [repeated('certificates', ['name', 'host', 'until'])], [3, 1, 1])),
+  ]);
+}

@@ -1,0 +1,49 @@
+import { execFileSync } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { paperSpec, siteOf } from '../../../../shared/reports/classic/site.fixture.ts';
+import { writeClassic } from './classic.ts';
+
+/** A login that a shell would run, if it were not quoted. The schema allows it. */
+const login = "o'ps$(reboot)`reboot`;reboot";
+const { spec } = siteOf(paperSpec.replace('user: ops', `user: ${JSON.stringify(login)}`));
+let folder: string;
+let written: string;
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'barque-classic-'));
+  written = await writeClassic(spec, join(folder, 'classic'), new Date());
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test('a master has the certificates under the names of the procedure, and nobody else can read the keys', () => {
+  const pki = join(written, 'hosts/master02/etc/kubernetes/pki');
+  const ca = new X509Certificate(readFileSync(join(pki, 'etcd/ca.pem')));
+  for (const name of ['server', 'peer', 'client'])
+    expect(new X509Certificate(readFileSync(join(pki, `etcd/${name}.pem`))).verify(ca.publicKey)).toBe(true);
+  const modeOf = (path: string) => (statSync(join(pki, path)).mode & 0o777).toString(8);
+  const keys = ['ca.key', 'sa.key', ...['ca', 'server', 'peer', 'client'].map((name) => `etcd/${name}-key.pem`)];
+  expect(keys.map(modeOf)).toEqual(keys.map(() => '600'));
+  expect(modeOf('etcd')).toBe('700');
+});
+
+test('all masters have the same CA, so that they become one cluster', () => {
+  const caOf = (master: string) => readFileSync(join(written, `hosts/${master}/etc/kubernetes/pki/ca.key`), 'utf8');
+  expect(caOf('master03')).toBe(caOf('master01'));
+});
+
+test('a folder with files is refused', async () => {
+  await expect(writeClassic(spec, written, new Date())).rejects.toThrow('export.not-empty');
+});
+
+test('the script is valid, and passes every login on as it is', () => {
+  const [script, programs] = [join(written, 'procedure.sh'), join(folder, 'bin')];
+  execFileSync('sh', ['-n', script]);
+  mkdirSync(programs);
+  writeFileSync(join(programs, 'ssh'), '#!/bin/sh\ncat >/dev/null\nprintf "%s\\n" "$4"\n', { mode: 0o755 });
+  const env = { PATH: `${programs}:${process.env['PATH'] ?? ''}` };
+  const out = execFileSync(script, ['1', '2'], { env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
+  expect(new Set(out.trim().split('\n'))).toEqual(new Set([login]));
+});

@@ -1,0 +1,41 @@
+import { mkdir, readdir, writeFile } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
+import { leavesOf } from '../../../../shared/cluster/certificates/leaves.ts';
+import { classicDocuments } from '../../../../shared/reports/classic/documents.ts';
+import { classicSite } from '../../../../shared/reports/classic/site.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { endpointUrl } from '../../../../shared/spec/resolve.ts';
+import { reasonOf } from '../../util/durable-file.ts';
+import { materialOf } from '../../cluster/material/late-values.ts';
+import { defaultPolicy } from '../../secrets/pki/authorities.ts';
+import { ensurePki } from '../../secrets/pki/cluster-pki.ts';
+import { render } from '../../resources/documents.ts';
+
+/**
+ * Writes the procedure of 2018 for the nodes of a spec, with new CAs and certificates, into a directory that must be empty or not exist.
+ * @returns its absolute path
+ * @throws {ProblemError} `spec.choice`, `export.not-empty`, `export.unwritable`
+ */
+export async function writeClassic(spec: ClusterSpec, to: string, clock: Date): Promise<string> {
+  const directory = resolve(to);
+  const site = classicSite(spec);
+  const leaves = leavesOf(site).flatMap((leaf) => (leaf.group === 'etcd' ? [{ ...leaf, anew: 'in-time' as const }] : []));
+  // kubeadm 1.10 takes a key for service accounts only if it is RSA
+  const policy = { ...defaultPolicy, validity: spec.certificates.validity };
+  const unwritable = (error: unknown) =>
+    Promise.reject(new ProblemError(problem('export.unwritable', { path: directory, reason: reasonOf(error) })));
+  await mkdir(directory, { recursive: true, mode: 0o700 }).catch(unwritable);
+  const there = await readdir(directory).catch(unwritable);
+  if (there.length > 0) throw new ProblemError(problem('export.not-empty', { path: directory }));
+
+  const pki = await ensurePki(undefined, { clusterName: spec.name, endpoint: endpointUrl(spec), leaves, policy }, clock);
+  const resolveLate = materialOf({ pki: () => pki });
+  for (const { path, mode, content } of classicDocuments(site)) {
+    const file = join(directory, path);
+    await mkdir(dirname(file), { recursive: true, mode: 0o700 }).catch(unwritable);
+    await writeFile(file, await render(content, { resolve: resolveLate }), { mode, flag: 'wx' }).catch(unwritable);
+  }
+  await mkdir(join(directory, 'packages')).catch(unwritable);
+  return directory;
+}

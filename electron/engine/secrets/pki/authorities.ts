@@ -1,0 +1,125 @@
+import { createPrivateKey, createPublicKey, X509Certificate } from 'node:crypto';
+import type { Signer } from '../../../../shared/cluster/certificates/leaves.ts';
+import type { AuthorityFault } from '../../../../shared/problems/pki.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { createAuthority, type Authority } from './authority.ts';
+import { DAY, validFor, type KeyedCertificate } from './certificate.ts';
+import { type KeySource, newKeyPair, privatePem, publicPem } from './key.ts';
+import { pkiNames, type PairNames } from '../../../../shared/model/pki-names.ts';
+
+/** A stored certificate and its key; either may be missing. */
+export interface KeptPair {
+  readonly certificate: string | undefined;
+  readonly key: string | undefined;
+}
+
+/**
+ * The CAs of a cluster, which all trust in it is based on. They are created once, before anything is deployed, and never
+ * replaced.
+ */
+export interface Authorities {
+  /** The masters do not have the key for an external etcd, so a recovered workspace does not have it either. */
+  readonly etcd: Pick<Authority, 'certificate'> & Partial<Pick<Authority, 'key'>>;
+  readonly kubernetes: Authority;
+  readonly 'front-proxy': Authority;
+  /** Signs service account tokens; `certificate` is its public key, PEM. */
+  readonly serviceAccount: KeyedCertificate;
+}
+
+/** A CA that has to sign something. @throws {ProblemError} `pki.authority-unusable` without its key */
+export function signerIn(authorities: Authorities, role: Signer): Authority {
+  const { certificate, key } = authorities[role];
+  if (key === undefined) throw unusable(authorityNames[role].certificate, 'incomplete');
+  return { certificate, key };
+}
+
+export const authorityNames: Readonly<Record<keyof Authorities, PairNames>> = {
+  etcd: pkiNames.etcdAuthority,
+  kubernetes: pkiNames.kubernetesAuthority,
+  'front-proxy': pkiNames.frontProxyAuthority,
+  serviceAccount: pkiNames.serviceAccount,
+};
+
+/** Options for the certificates of a cluster. */
+export interface Policy {
+  readonly algorithm: KeySource;
+  /** In days. */
+  readonly validity: { readonly authorities: number; readonly leaves: number };
+}
+export const defaultPolicy: Policy = { algorithm: 'rsa-2048', validity: { authorities: 3650, leaves: 365 } };
+
+/** Creates all CAs, signed by `parent` if there is one, and valid from `clock`, the earliest clock of all hosts. */
+export async function createAuthorities(clock: Date, policy = defaultPolicy, parent?: Authority): Promise<Authorities> {
+  const { algorithm } = policy;
+  const validity = validFor(policy.validity.authorities * DAY, clock);
+  const authority = (commonName: string) => createAuthority({ commonName, validity, algorithm }, parent);
+  const [etcd, kubernetes, frontProxy, tokens] = await Promise.all([
+    authority('etcd-ca'),
+    authority('kubernetes'),
+    authority('front-proxy-ca'),
+    newKeyPair(algorithm),
+  ]);
+  const serviceAccount = { certificate: publicPem(tokens.publicKey), key: privatePem(tokens.privateKey) };
+  return { etcd, kubernetes, 'front-proxy': frontProxy, serviceAccount };
+}
+
+/**
+ * The CAs of an existing cluster; undefined if it has none at all. A damaged or expired CA is a `ProblemError` and never
+ * replaced, since that would lock out the existing cluster.
+ */
+export function keptAuthorities(kept: (names: PairNames) => KeptPair, clock: Date): Authorities | undefined {
+  const all = Object.values(authorityNames).map(kept);
+  if (all.every(({ certificate, key }) => certificate === undefined && key === undefined)) return undefined;
+  const sound = (names: PairNames) => soundAuthority(names.certificate, kept(names), clock);
+  const etcd = kept(authorityNames.etcd);
+  const isKeyless = etcd.certificate !== undefined && etcd.key === undefined;
+  return {
+    etcd: isKeyless ? { certificate: etcd.certificate } : sound(authorityNames.etcd),
+    kubernetes: sound(authorityNames.kubernetes),
+    'front-proxy': sound(authorityNames['front-proxy']),
+    serviceAccount: soundKeys(authorityNames.serviceAccount.certificate, kept(authorityNames.serviceAccount)),
+  };
+}
+
+const unusable = (authority: string, fault: AuthorityFault) =>
+  new ProblemError(problem('pki.authority-unusable', { authority, fault }));
+
+/** Parses certificate and key with `read`, which returns whether they belong together. */
+function both(
+  name: string,
+  { certificate, key }: KeptPair,
+  belong: (certificate: string, key: string) => boolean,
+): KeyedCertificate {
+  if (certificate === undefined || key === undefined) throw unusable(name, 'incomplete');
+  let match: boolean;
+  try {
+    match = belong(certificate, key);
+  } catch {
+    throw unusable(name, 'unreadable');
+  }
+  if (!match) throw unusable(name, 'mismatch');
+  return { certificate, key };
+}
+
+const certified = (name: string, kept: KeptPair): KeyedCertificate =>
+  both(name, kept, (certificate, key) => new X509Certificate(certificate).checkPrivateKey(createPrivateKey(key)));
+
+/** Refuses missing keys and those of another cluster, whatever the date. @throws {ProblemError} `pki.authority-unusable` */
+export function refuseForeignKeys(kept: (names: PairNames) => KeptPair): void {
+  for (const [which, names] of Object.entries(authorityNames))
+    (which === 'serviceAccount' ? soundKeys : certified)(names.certificate, kept(names));
+}
+
+function soundAuthority(name: string, kept: KeptPair, clock: Date): Authority {
+  const authority = certified(name, kept);
+  const { validFrom, validTo } = new X509Certificate(authority.certificate);
+  const [notBefore, notAfter] = [new Date(validFrom), new Date(validTo)];
+  if (clock < notBefore || clock > notAfter) {
+    const dates = { notBefore: notBefore.toISOString(), notAfter: notAfter.toISOString(), clock: clock.toISOString() };
+    throw new ProblemError(problem('pki.authority-out-of-date', { authority: name, ...dates }));
+  }
+  return authority;
+}
+
+const soundKeys = (name: string, kept: KeptPair): KeyedCertificate =>
+  both(name, kept, (publicKey, key) => createPublicKey(publicKey).equals(createPublicKey(createPrivateKey(key))));

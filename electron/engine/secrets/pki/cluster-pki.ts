@@ -1,0 +1,137 @@
+import { z } from 'zod';
+import { X509Certificate } from 'node:crypto';
+import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
+import type { WantedLeaf } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import {
+  authorityNames,
+  createAuthorities,
+  defaultPolicy,
+  keptAuthorities,
+  signerIn,
+  type Authorities,
+  type KeptPair,
+  type Policy,
+} from './authorities.ts';
+import { selfSigned, type Authority } from './authority.ts';
+import { lasting } from './identities.ts';
+import { issuerText, subjectText } from './inspect.ts';
+import { kubeconfig } from './kubeconfig.ts';
+import { parentCertificate } from './parent.ts';
+import { isCurrent, issue, type Identity } from './leaf.ts';
+import { kubernetesAnchor, pkiNames, type PairNames } from '../../../../shared/model/pki-names.ts';
+
+/** All certificates and keys of a cluster, by the names in names.ts. `secrets` are stored only in the vault. */
+export const clusterPki = z.strictObject({
+  /** Certificates, PEM; public. */
+  certificates: z.record(z.string(), z.string()),
+  /** Keys, PEM, and kubeconfigs, which contain keys. */
+  secrets: z.record(z.string(), z.string()),
+});
+export type ClusterPki = z.infer<typeof clusterPki>;
+
+export interface WantedPki {
+  readonly clusterName: string;
+  /** The API's URL, such as https://10.0.0.100:6443. */
+  readonly endpoint: string;
+  readonly leaves: readonly WantedLeaf[];
+  /**
+   * The options for new keys and certificates; by default RSA keys of 2048 bits, CAs for ten years, leaf certificates for one.
+   */
+  readonly policy?: Policy;
+  /** The company's CA that signs the cluster's. `read` is called only if CAs have to be created. */
+  readonly parent?: { readonly certificate: string; readonly read: () => Promise<Authority> } | undefined;
+}
+
+/**
+ * The CA certificate for programs outside of the nodes: the cluster's CA, or, if the company's CA signed that, the self-signed
+ * certificate with the same key, which every program accepts.
+ */
+export const anchorOf = (certificates: Readonly<Record<string, string>>): string | undefined =>
+  certificates[kubernetesAnchor] ?? certificates[pkiNames.kubernetesAuthority.certificate];
+
+/**
+ * Completes the certificates and keys of a cluster. Whatever is still valid stays, so that the same input gives the same output.
+ * - CAs are created if there is none at all; a damaged or expired one is a `ProblemError` (pki.authority-*).
+ * - If existing CAs were signed by anybody but `parent`, that is a `ProblemError` (pki.parent-changed).
+ * - Leaf certificates are replaced if their names, purpose or CA have changed, or if less than 30 days or a third of their
+ * validity are left, unless their definition says otherwise.
+ * - Certificates that are no longer needed are kept.
+ * `clock` is the operator's. Save the result before anything of it leaves this machine.
+ */
+export async function ensurePki(
+  existing: ClusterPki | undefined,
+  wanted: WantedPki,
+  clock: Date,
+  signal?: AbortSignal,
+): Promise<ClusterPki> {
+  signal?.throwIfAborted();
+  const result: ClusterPki = { certificates: { ...existing?.certificates }, secrets: { ...existing?.secrets } };
+  const kept = (names: PairNames): KeptPair => ({
+    certificate: result.certificates[names.certificate],
+    key: result.secrets[names.key],
+  });
+  const keep = (names: PairNames, { certificate, key }: Authorities['etcd']) => {
+    result.certificates[names.certificate] = certificate;
+    if (key !== undefined) result.secrets[names.key] = key;
+  };
+
+  const { policy = defaultPolicy, parent } = wanted;
+  const before = keptAuthorities(kept, clock);
+  if (before) refuseOtherParent(before, parent?.certificate);
+  const authorities = before ?? (await createAuthorities(clock, policy, await parent?.read()));
+  for (const role of ['etcd', 'kubernetes', 'front-proxy', 'serviceAccount'] as const) {
+    keep(authorityNames[role], authorities[role]);
+  }
+  if (parent) result.certificates[kubernetesAnchor] ??= selfSigned(authorities.kubernetes);
+  signal?.throwIfAborted();
+
+  const { clusterName: cluster, endpoint: server } = wanted;
+  const ensureLeaf = async ({ names, signer, identity, on, anew }: MadeLeaf): Promise<void> => {
+    const { certificate = '', key = '' } = kept(names);
+    const old = { certificate, key };
+    const asKept = anew === 'never' && certificate !== '' && key !== '';
+    const current = asKept || isCurrent(old, authorities[signer], identity, clock);
+    const leaf = current ? old : await issue(signerIn(authorities, signer), identity, clock, policy.algorithm);
+    keep(names, leaf);
+    if (!names.kubeconfig) return;
+    const towards = { cluster, server, ...trustOf({ on }, result.certificates) };
+    result.secrets[names.kubeconfig] = kubeconfig({ ...towards, user: identity.commonName, ...leaf });
+  };
+  await Promise.all(wanted.leaves.map((leaf) => ensureLeaf(lastingLeaf(leaf, policy))));
+  return result;
+}
+
+/**
+ * What the kubeconfig with a leaf trusts, and its server where that is not the endpoint. kubeadm uses a kubeconfig on a master only if it
+ * has the CA certificate of the master.
+ */
+export function trustOf(
+  { on }: Pick<Leaf, 'on'>,
+  certificates: Readonly<Record<string, string>>,
+): { readonly ca: string; readonly server?: string } {
+  const own = certificates[pkiNames.kubernetesAuthority.certificate] ?? '';
+  if (on === undefined) return { ca: anchorOf(certificates) ?? own };
+  return { ca: own, ...(on.lies.as === 'kubeconfig' && { server: on.lies.server }) };
+}
+
+interface MadeLeaf extends Omit<WantedLeaf, 'identity'> {
+  readonly identity: Identity;
+}
+
+function lastingLeaf({ identity, ...leaf }: WantedLeaf, { validity }: Policy): MadeLeaf {
+  const { lifetime, margin } = lasting(validity.leaves);
+  return { ...leaf, identity: { ...identity, lifetime, margin: leaf.anew === 'when-ended' ? 0 : margin } };
+}
+
+/** The parent of existing CAs must stay the same, by name and key; its certificate may have been renewed. */
+function refuseOtherParent(authorities: Authorities, parentPem: string | undefined): void {
+  const parent = parentPem === undefined ? undefined : parentCertificate(parentPem);
+  for (const role of ['etcd', 'kubernetes', 'front-proxy'] as const) {
+    const own = new X509Certificate(authorities[role].certificate);
+    const issuer = parent ?? own;
+    if (own.checkIssued(issuer) && own.verify(issuer.publicKey)) continue;
+    const found = { authority: authorityNames[role].certificate, issuer: issuerText(own) };
+    throw new ProblemError(problem('pki.parent-changed', { ...found, wanted: parent ? subjectText(parent) : '' }));
+  }
+}

@@ -1,0 +1,77 @@
+import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
+import type { ParentFault } from '../../../../shared/problems/pki.ts';
+import { problem, ProblemError, type Problem } from '../../../../shared/problems/problem.ts';
+import type { Authority } from './authority.ts';
+import { DAY, extensionOf } from './certificate.ts';
+import { bytesOf, children } from './der.ts';
+import { subjectText } from './inspect.ts';
+import { privatePem, signatureOf } from './key.ts';
+
+/** The company's CA, as the operator provides it. */
+export interface ParentMaterial {
+  /** PEM; if there are several certificates, the first is that of the CA. */
+  readonly certificate: string;
+  /** PEM, in any format that OpenSSL writes. */
+  readonly key: string;
+  readonly passphrase?: string | undefined;
+}
+
+/**
+ * Reads the company's CA, which will sign the cluster's CAs.
+ * @throws {ProblemError} `pki.parent-unusable` if it may not sign, or if nobody would accept what it signs
+ */
+export function readParent({ certificate: pem, key, passphrase }: ParentMaterial, clock: Date): Authority {
+  const certificate = parentCertificate(pem);
+  const refuse = (fault: ParentFault) => unusable(subjectText(certificate), fault);
+  const privateKey = readKey(key, passphrase);
+  if (!privateKey) throw refuse('key-unreadable');
+  if (!certificate.checkPrivateKey(privateKey)) throw refuse('mismatch');
+  if (!signatureOf(privateKey)) throw refuse('key-kind');
+  if (!certificate.ca || !maySign(certificate)) throw refuse('not-an-authority');
+  if (pathLengthOf(certificate) === 0) throw refuse('no-room');
+  const time = clock.getTime();
+  // a certificate from a moment ago may begin later than the earliest clock
+  if (time + DAY < Date.parse(certificate.validFrom) || time >= Date.parse(certificate.validTo)) throw refuse('out-of-date');
+  return { certificate: certificate.toString(), key: privatePem(privateKey) };
+}
+
+/** @throws {ProblemError} `pki.parent-unusable` */
+export function parentCertificate(pem: string): X509Certificate {
+  try {
+    return new X509Certificate(pem);
+  } catch {
+    throw unusable('', 'unreadable');
+  }
+}
+
+/** A warning if the company's CA expires earlier than CAs with this validity in days would. */
+export function parentWarnings(pem: string, days: number, clock: Date): Problem[] {
+  const certificate = parentCertificate(pem);
+  const end = new Date(certificate.validTo);
+  if (end.getTime() >= clock.getTime() + days * DAY) return [];
+  return [problem('pki.parent-ends', { subject: subjectText(certificate), notAfter: end.toISOString(), days })];
+}
+
+const unusable = (subject: string, fault: ParentFault) => new ProblemError(problem('pki.parent-unusable', { subject, fault }));
+
+function readKey(key: string, passphrase: string | undefined): KeyObject | undefined {
+  try {
+    // without a passphrase an encrypted key is refused; OpenSSL would ask for it on the terminal
+    return createPrivateKey({ key, format: 'pem', passphrase: passphrase ?? '' });
+  } catch {
+    return undefined;
+  }
+}
+
+/** Whether the key may sign certificates: it says so, or does not limit its usage (RFC 5280 4.2.1.3). */
+function maySign(certificate: X509Certificate): boolean {
+  const usage = extensionOf(certificate, '2.5.29.15');
+  // the first byte counts the unused bits; keyCertSign is the sixth bit
+  return usage === undefined || ((bytesOf(usage)[1] ?? 0) & 0x04) !== 0;
+}
+
+/** How many CAs may follow in the chain (RFC 5280 4.2.1.9); undefined if there is no limit. */
+function pathLengthOf(certificate: X509Certificate): number | undefined {
+  const [, length] = children(extensionOf(certificate, '2.5.29.19'));
+  return length && Number(`0x${bytesOf(length).toString('hex')}`);
+}

@@ -1,0 +1,86 @@
+import { constants } from 'node:fs';
+import { readdir, rm } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { z } from 'zod';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { parseJson, unusable, writeDurably } from '../util/durable-file.ts';
+import { withLock } from '../util/lock-file.ts';
+import { openPlain } from '../util/own-file.ts';
+import { refuseUnlessOwnerOnly } from './owner-only.ts';
+import { parseSealed, type SealedVault, sealedSchema, type SecretsMap, textOf } from './sealed-vault.ts';
+
+/** The content of a vault's file. */
+export type Stored =
+  { readonly kind: 'plain'; readonly secrets: SecretsMap } | { readonly kind: 'sealed'; readonly sealed: SealedVault };
+
+const plainSchema = 'barque-vault/plain-v1';
+const plainContent = z.strictObject({ schema: z.literal(plainSchema), secrets: z.record(z.string(), z.string()) });
+const anyVault = z.looseObject({ schema: z.enum([plainSchema, sealedSchema]) });
+
+/** In bytes; the keys of a thousand nodes need 6 MB. */
+const largest = 128 * 1024 * 1024;
+
+/**
+ * Reads a vault's file; if there is none, the vault is plain and empty.
+ * @throws {ProblemError} `workspace.unusable`, `workspace.broken` (a newer or unknown format), `vault.damaged`, `secrets.file-*`
+ */
+export async function readVault(path: string): Promise<Stored> {
+  let text: string;
+  try {
+    const file = await openPlain(path);
+    if (file === undefined) return { kind: 'plain', secrets: {} };
+    try {
+      const stats = await file.stat();
+      refuseUnlessOwnerOnly(path, stats);
+      if (stats.size > largest) throw new ProblemError(problem('vault.damaged', { path, reason: `${stats.size} bytes` }));
+      text = await file.readFile('utf8');
+    } finally {
+      await file.close();
+    }
+  } catch (error) {
+    throw unusable(path, error);
+  }
+  // Each format ends with a line feed, so a file without one is truncated.
+  if (!text.endsWith('}\n')) throw new ProblemError(problem('vault.damaged', { path, reason: 'it ends too early' }));
+  const value = parseJson(path, text, anyVault);
+  if (value.schema === sealedSchema) return { kind: 'sealed', sealed: parseSealed(path, value, text) };
+  return { kind: 'plain', secrets: parseJson(path, text, plainContent).secrets };
+}
+
+/** Replaces a vault's file. If a plain vault was encrypted, the old file is overwritten, as far as the disk supports that. */
+export async function writeVault(path: string, before: Stored, after: Stored): Promise<void> {
+  await removeDrafts(path);
+  const text =
+    after.kind === 'sealed' ? textOf(after.sealed) : `${JSON.stringify({ schema: plainSchema, secrets: after.secrets })}\n`;
+  const forgets =
+    before.kind === 'plain' && (after.kind === 'sealed' || Object.keys(before.secrets).some((n) => !(n in after.secrets)));
+  // Windows does not allow replacing an open file.
+  if (!forgets || process.platform === 'win32') {
+    await writeDurably(path, text, 0o600);
+    return;
+  }
+  const old = await openPlain(path, constants.O_RDWR);
+  try {
+    await writeDurably(path, text, 0o600);
+    if (!old) return;
+    const { size } = await old.stat();
+    await old.write(Buffer.alloc(size), 0, size, 0);
+    await old.sync();
+  } catch (error) {
+    throw unusable(path, error);
+  } finally {
+    await old?.close();
+  }
+}
+
+/** Does something with a vault's file under a lock. @throws {ProblemError} `workspace.unusable` */
+export const withVaultLocked = <T>(path: string, work: () => Promise<T>): Promise<T> => withLock(`${path}.lock`, 'vault', work);
+
+/** Removes the temporary file of a killed writer, which may be plain. Whoever has the lock is the only writer. */
+async function removeDrafts(path: string): Promise<void> {
+  const [directory, name] = [dirname(path), basename(path)];
+  const drafts = (await readdir(directory).catch(() => [])).filter(
+    (entry) => entry.startsWith(`${name}.`) && /^\.[0-9a-f]{12}\.tmp$/.test(entry.slice(name.length)),
+  );
+  await Promise.all(drafts.map((entry) => rm(join(directory, entry), { force: true })));
+}

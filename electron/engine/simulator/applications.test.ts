@@ -1,0 +1,54 @@
+import { afterEach, expect, it } from 'vitest';
+import { applicationSchema } from '../../../shared/components/chosen.ts';
+import { layout } from '../../../shared/model/layout.ts';
+import { ProblemError } from '../../../shared/problems/problem.ts';
+import { yaml } from '../../../shared/model/text/yaml.ts';
+import { kubectl } from './cluster-view.fixture.ts';
+import { type Practice, practise } from './practise.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
+
+let practice: Practice;
+afterEach(() => practice.close());
+
+it('a manifest and a chart of the bundle come into the cluster, and a changed value alone arrives later', async () => {
+  practice = await practise(1, 1, 1000, 'memory');
+  const specWith = (...listed: readonly object[]) => ({
+    ...practice.spec,
+    applications: listed.map((one) => applicationSchema.parse(one)),
+  });
+  const manifest = { kind: 'manifest', file: 'hello.yaml' };
+  const chart = { kind: 'chart', chart: 'hello', release: 'greeting', values: { says: 'hello' } };
+  const lacking = await practice.deploy({ spec: specWith({ kind: 'chart', chart: 'harbor' }) }).catch((error: unknown) => error);
+  expect(lacking).toBeInstanceOf(ProblemError);
+  expect(lacking).toMatchObject({ problems: [{ code: 'bundle.part-missing', params: { part: 'harbor', held: ['hello'] } }] });
+
+  expect((await practice.deploy({ spec: specWith(manifest) })).result).toMatchObject({ outcome: 'success', problems: [] });
+  const shown = await practice.run('master-1', `${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, 'get', 'pods');
+  expect(shown.output.match(/^hello-/gm)).toHaveLength(2);
+  expect((await practice.deploy({ spec: specWith(manifest) })).changes).toBe(0);
+
+  const both = await practice.deploy({ spec: specWith(manifest, chart) });
+  expect(both.result).toMatchObject({ outcome: 'success', problems: [] });
+  expect(practice.harm('master-1').readFile(`${layout.manifests}/default-greeting.values.yaml`)).toBe('says: hello\n');
+  expect((await practice.deploy({ spec: specWith(manifest, chart) })).changes).toBe(0);
+  const changed = await practice.deploy({ spec: specWith(manifest, { ...chart, values: { says: 'goodbye' } }) });
+  expect(changed.result).toMatchObject({ outcome: 'success', problems: [] });
+  expect(practice.harm('master-1').readFile(`${layout.manifests}/default-greeting.values.yaml`)).toBe('says: goodbye\n');
+});
+
+it('an object of the site blocks an application before anything is changed, until it is handed over', async () => {
+  ({ practice } = await savedCluster(3, 1));
+  const master = practice.harm('master-1');
+  const theirs = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'hello', namespace: 'default' } };
+  master.writeFile('/etc/theirs.yaml', yaml(theirs));
+  await kubectl(practice, 'master-1', 'apply', '-f', '/etc/theirs.yaml');
+  const spec = { ...practice.spec, applications: [applicationSchema.parse({ kind: 'manifest', file: 'hello.yaml' })] };
+  const before = master.disks();
+  await expect(practice.deploy({ spec })).rejects.toMatchObject({
+    problems: [{ code: 'manifest.not-owned', params: { objects: ['Deployment/hello (default)'] } }],
+  });
+  expect(master.disks()).toEqual(before);
+
+  await kubectl(practice, 'master-1', 'annotate', '-n', 'default', 'Deployment/hello', 'barque/digest=adopted');
+  expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
+});

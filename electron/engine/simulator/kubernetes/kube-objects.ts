@@ -1,0 +1,131 @@
+import { layout } from '../../../../shared/model/layout.ts';
+import { practiceKernel } from '../../../../shared/bundle/practice/practice.ts';
+import type { PracticeCluster } from '../cluster/cluster.ts';
+import type { Kept, KubeNode, KubeObject } from '../cluster/kube-store.ts';
+import type { KubeView } from './kube-view.ts';
+import { daemonPods, disruptionsAllowed, isCordoned, isReady, type Pod, reached } from './pods.ts';
+
+const condition = (type: string, holds: boolean) => ({ type, status: holds ? 'True' : 'False' });
+
+/** An object as the API returns it: as it was applied, with its uid. */
+export const objectOf = ({ object, uid }: Kept): KubeObject => ({ ...object, metadata: { ...object.metadata, ...{ uid } } });
+
+/** A disruption budget with its status: how many pods may leave now. */
+export const budgetObject = (kept: Kept): KubeObject & { readonly status: unknown } => ({
+  ...objectOf(kept),
+  status: { disruptionsAllowed: disruptionsAllowed(kept) },
+});
+
+/** A DaemonSet, with the numbers of its pods. All of them are of its latest version. */
+export function daemonSetObject(view: KubeView, kept: Kept): KubeObject & { readonly status: unknown } {
+  const object = objectOf(kept);
+  const pods = daemonPods(view, view.nodes, kept);
+  const numberAvailable = pods.filter(({ readyAt }) => reached(view.cluster, readyAt)).length;
+  return {
+    ...object,
+    metadata: { ...object.metadata, ...{ generation: 1 } },
+    status: {
+      observedGeneration: 1,
+      desiredNumberScheduled: pods.length,
+      updatedNumberScheduled: pods.length,
+      numberAvailable,
+    },
+  };
+}
+
+/** A node's conditions; unknown where its kubelet does not tell this API of it. */
+function conditionsOf(view: KubeView, node: KubeNode) {
+  const types = ['MemoryPressure', 'DiskPressure', 'PIDPressure', 'Ready'];
+  if (!view.isReported(node)) return types.map((type) => ({ type, status: 'Unknown', ...silent }));
+  const ready = isReady(view, node);
+  return types.map((type) =>
+    type === 'Ready' ? { ...condition(type, ready), ...(ready ? posting : noNetwork) } : condition(type, false),
+  );
+}
+/** Why a node is Ready or not, in the words of the kubelet and of the node controller. */
+const posting = { reason: 'KubeletReady', message: 'kubelet is posting ready status' };
+const noNetwork = {
+  reason: 'KubeletNotReady',
+  message:
+    'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized',
+};
+const silent = { reason: 'NodeStatusUnknown', message: 'Kubelet stopped posting node status.' };
+const controlPlane = 'node-role.kubernetes.io/control-plane';
+
+/** A node as the API returns it. */
+export function nodeObject(view: KubeView, node: KubeNode): KubeObject & { readonly status: unknown } {
+  const labels = {
+    'kubernetes.io/hostname': node.name,
+    'kubernetes.io/arch': 'amd64',
+    'kubernetes.io/os': 'linux',
+    ...node.labels,
+    ...(node.controlPlane ? { [controlPlane]: '' } : {}),
+  };
+  const machine = view.machineOf(node);
+  return {
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: { ...withLabels(node.name, undefined, labels), ...{ uid: node.uid } },
+    spec: {
+      ...(node.taints.length > 0 ? { taints: node.taints } : {}),
+      ...(isCordoned(node) ? { unschedulable: true } : {}),
+    },
+    status: {
+      addresses: [
+        { type: 'InternalIP', address: machine?.reportedAddress ?? machine?.config.address ?? '' },
+        { type: 'Hostname', address: node.name },
+      ],
+      conditions: conditionsOf(view, node),
+      nodeInfo: {
+        kubeletVersion: node.version,
+        kernelVersion: practiceKernel,
+        osImage: 'Debian GNU/Linux 12 (bookworm)',
+        containerRuntimeVersion: 'containerd://2.1.4',
+        architecture: 'amd64',
+        operatingSystem: 'linux',
+      },
+    },
+  };
+}
+
+/** The lease of a node, which its kubelet renews by the clock of its host. */
+export function leaseObject(view: KubeView, node: KubeNode): KubeObject {
+  const machine = view.machineOf(node);
+  const beforeStart = ((machine?.unit(layout.kubeletUnit)?.entered ?? 0) - 60) * 1000;
+  const renewed = machine && !view.isStale(node) ? machine.date() : beforeStart;
+  return {
+    apiVersion: 'coordination.k8s.io/v1',
+    kind: 'Lease',
+    metadata: { name: node.name, namespace: 'kube-node-lease' },
+    spec: { holderIdentity: node.name, renewTime: new Date(renewed).toISOString() },
+  };
+}
+
+/** A pod as the API returns it. */
+export function podObject(cluster: PracticeCluster, pod: Pod): KubeObject & { readonly status: unknown } {
+  const ready = reached(cluster, pod.readyAt);
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { ...withLabels(pod.name, pod.namespace, pod.labels), ...{ ownerReferences: [{ kind: pod.owner }] } },
+    spec: { nodeName: pod.node },
+    status: {
+      phase: ready ? 'Running' : 'Pending',
+      conditions: [condition('Ready', ready)],
+      ...(pod.container && { containerStatuses: [containerStatus(pod.container, ready)] }),
+    },
+  };
+}
+
+const containerStatus = ({ id, started }: NonNullable<Pod['container']>, ready: boolean) => ({
+  containerID: `containerd://${id}`,
+  state: { running: { startedAt: new Date(started * 1000).toISOString().replace(/\.\d+Z$/, 'Z') } },
+  ready,
+});
+
+/** KubeObject has no labels, since only selectors need them. */
+const withLabels = (name: string, namespace: string | undefined, labels: Readonly<Record<string, string>>) => ({
+  name,
+  ...(namespace === undefined ? {} : { namespace }),
+  labels,
+});

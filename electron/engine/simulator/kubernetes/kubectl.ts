@@ -1,0 +1,332 @@
+import { loadAll } from 'js-yaml';
+import { z } from 'zod';
+import { type JsonObject, merge } from '../../../../shared/model/merge.ts';
+import { json } from '../../../../shared/model/scalars.ts';
+import { layout } from '../../../../shared/model/layout.ts';
+import { etcdMetricsUrl } from '../../../../shared/cluster/health/etcd-space.ts';
+import { appliedObject } from '../cluster/applied-object.ts';
+import { metrics } from '../etcd/space.ts';
+import { durations } from '../machine/durations.ts';
+import { receives } from '../machine/firewall.ts';
+import type { KubeNode, KubeObject, Taint } from '../cluster/kube-store.ts';
+import { KubeView } from './kube-view.ts';
+import { cordon, isCordoned, isReady, podsOf, reached } from './pods.ts';
+import { get, kindOf, kinds, nameOf } from './kubectl-get.ts';
+import { type Line, parseLine } from './kubectl-line.ts';
+import { otherAnswers, serverOf } from './kubectl-server.ts';
+import { type Call, type Program, takes } from '../program/program.ts';
+import { readsSecrets, stored } from './secrets.ts';
+
+/** kubectl with the commands that Barque uses. */
+export const kubectl: Program = async (call) => {
+  const line = parseLine(call.argv);
+  await takes(call, durations.kubectl);
+  const registry = registryAt(line);
+  if (registry !== undefined) return askRegistry(call, registry);
+  if (line.option('--server') === etcdMetricsUrl) return metrics(call);
+  const other = otherAnswers(call, line);
+  if (other !== undefined) return answered(call, line, other);
+  const server = serverOf(call, line);
+  if ('silent' in server) {
+    call.complain(`${server.silent}\n`);
+    return 1;
+  }
+  const [verb, ...words] = line.words;
+  if (server.etcd.store.filling?.nospace !== undefined && (verb === 'apply' || line.option('--raw') === '/readyz')) {
+    call.complain('Error from server: etcdserver: mvcc: database space exceeded\n');
+    return 1;
+  }
+  const view = new KubeView(call.cluster, server.etcd);
+  // Barque only asks a master's own API server about Secrets
+  if (words[0] === 'secrets' && !readsSecrets(call.machine, server.etcd)) {
+    call.complain('Error from server (InternalError): Internal error occurred: failed to decrypt: no matching prefix found\n');
+    return 1;
+  }
+  switch (verb) {
+    case 'get':
+      if (line.option('--raw') !== undefined) return (call.print('ok'), 0);
+      return line.option('--filename') === undefined ? get(call, view, line, words) : getFile(call, view, line);
+    case 'apply':
+      return apply(call, view, line.option('--filename') ?? '');
+    case 'wait':
+      return waitFor(call, line, words);
+    case 'drain':
+      return drain(call, line, words[0] ?? '');
+    case 'taint':
+      return taint(call, view, words);
+    case 'label':
+      // practice pods need no privileges
+      return words[0] === 'namespaces' ? 0 : label(call, view, words);
+    case 'annotate':
+      if (words[0]?.includes('/')) return annotate(call, view, line, words);
+      // only to have the Secrets stored again
+      for (const { object } of server.etcd.store.objectsOf('Secret'))
+        server.etcd.store.put(stored(call.machine, object), call.cluster.clock.now());
+      return 0;
+    case 'delete':
+      if (words[0] !== 'namespace') return remove(call, view, line, words);
+      return Math.max(0, ...words.slice(1).map((name) => remove(call, view, line, ['namespace', name])));
+    case 'logs':
+      return logs(call, view, line);
+    case 'version':
+      call.print('Client Version: v1.34.4\nKustomize Version: v5.7.1\n');
+      return 0;
+    default:
+      call.complain(`error: practice knows no kubectl ${verb ?? ''}\n`);
+      return 1;
+  }
+};
+
+function answered({ print, complain }: Call, line: Line, answers: boolean): number {
+  if (answers) print('ok');
+  else
+    complain(
+      `The connection to the server ${line.option('--server') ?? ''} was refused - did you specify the right host or port?\n`,
+    );
+  return answers ? 0 : 1;
+}
+
+/** The address of a registry on a master, if the request is for one: an API server has no paths below /v2. */
+const registryAt = ({ words, option }: Line): string | undefined =>
+  words.some((word) => word.startsWith('/v2/')) ? /^https:\/\/([^:/]+):/.exec(option('--server') ?? '')?.[1] : undefined;
+
+function askRegistry({ cluster, print, complain }: Call, address: string): number {
+  if (cluster.byAddress(address)?.isActive(layout.registryUnit)) {
+    print('{}');
+    return 0;
+  }
+  complain(`The connection to the server ${address} was refused - did you specify the right host or port?\n`);
+  return 1;
+}
+
+/** The objects in a file; undefined if the file does not exist. */
+function objectsIn({ machine, complain }: Call, path: string): KubeObject[] | undefined {
+  const text = machine.files.text(path);
+  if (text === undefined) {
+    complain(`error: the path "${path}" does not exist\n`);
+    return undefined;
+  }
+  return loadAll(text)
+    .filter((document) => document !== null && document !== undefined)
+    .map((document) => appliedObject.parse(document));
+}
+
+/** Server-side: what an object has beside what is applied stays. */
+function apply(call: Call, { cluster, etcd }: KubeView, path: string): number {
+  const objects = objectsIn(call, path);
+  if (!objects) return 1;
+  for (const object of objects) {
+    const before = etcd.store.object(object.kind, object.metadata.namespace, object.metadata.name);
+    const after = stored(call.machine, appliedObject.parse(merge(asJson(before?.object ?? {}), asJson(object))));
+    if (JSON.stringify(before?.object) !== JSON.stringify(after)) etcd.store.put(after, cluster.clock.now());
+    call.print(`${nameOf(object)} serverside-applied\n`);
+  }
+  cluster.tell();
+  return 0;
+}
+
+/** `annotate TYPE/NAME KEY=VALUE`. */
+function annotate(call: Call, { cluster, etcd }: KubeView, line: Line, [target = '', pair = '']: readonly string[]): number {
+  const [[type = '', name = ''], [key = '', value = '']] = [target.split('/'), pair.split('=')];
+  const namespaces = [line.option('--namespace') ?? 'default', undefined];
+  const [kept] = namespaces.flatMap((namespace) => etcd.store.object(kindOf(type), namespace, name) ?? []);
+  if (!kept) return (call.complain(`Error from server (NotFound): ${type} "${name}" not found\n`), 1);
+  const { metadata } = kept.object;
+  etcd.store.put(
+    { ...kept.object, metadata: { ...metadata, annotations: { ...metadata.annotations, [key]: value } } },
+    kept.since,
+  );
+  cluster.tell();
+  return 0;
+}
+
+const asJson = (value: object): JsonObject => z.record(z.string(), json).parse(JSON.parse(JSON.stringify(value)));
+
+/** `get -f FILE -o go-template=...`: the annotation in the template, one line for each object. */
+function getFile(call: Call, { etcd }: KubeView, line: Line): number {
+  const { print, complain } = call;
+  const objects = objectsIn(call, line.option('--filename') ?? '');
+  const annotation = /index \. "([^"]+)"/.exec(line.option('--output') ?? '')?.[1] ?? '';
+  if (!objects) return 1;
+  let status = 0;
+  for (const { kind, metadata } of objects) {
+    const kept = etcd.store.object(kind, metadata.namespace, metadata.name);
+    if (kept) print(`${kept.object.metadata.annotations?.[annotation] ?? ''}\n`);
+    else {
+      status = 1;
+      complain(`Error from server (NotFound): ${kind.toLowerCase()}s "${metadata.name}" not found\n`);
+    }
+  }
+  return status;
+}
+
+async function waitFor(call: Call, line: Line, words: readonly string[]): Promise<number> {
+  const { machine, print, complain } = call;
+  const seconds = parseInt(line.option('--timeout') ?? '30', 10);
+  const namespace = line.option('--namespace') ?? 'default';
+  const [type = '', name = words[1] ?? ''] = (words[0] ?? '').split('/');
+  const kind = kinds[type] ?? '';
+  for (const until = machine.clock.now() + seconds * 1000; ;) {
+    const server = serverOf(call, line);
+    if ('silent' in server) {
+      complain(`${server.silent}\n`);
+      return 1;
+    }
+    const view = new KubeView(call.cluster, server.etcd);
+    if (kind === 'Node' && !view.etcd.store.nodes.has(name)) {
+      complain(`Error from server (NotFound): nodes "${name}" not found\n`);
+      return 1;
+    }
+    const missing = kind === 'Node' ? nodesMissing(view, name) : podsMissing(view, namespace);
+    if (missing.length === 0) {
+      print(`${type}/${name} condition met\n`);
+      return 0;
+    }
+    if (machine.clock.now() >= until) {
+      complain(`error: timed out waiting for the condition on ${type}s/${missing[0] ?? name}\n`);
+      return 1;
+    }
+    await takes(call, 250);
+  }
+}
+
+/** Changes a node; false if there is none with this name. */
+function changeNode({ etcd, cluster }: KubeView, name: string, change: (node: KubeNode) => Partial<KubeNode>): boolean {
+  const node = etcd.store.nodes.get(name);
+  if (node) etcd.store.putNode({ ...node, ...change(node) });
+  cluster.tell();
+  return node !== undefined;
+}
+
+const setTaint = (view: KubeView, name: string, added: Taint): boolean =>
+  changeNode(view, name, ({ taints }) => ({ taints: [...taints.filter((taint) => !isSameTaint(taint, added)), added] }));
+const isSameTaint = (a: Taint, b: Taint): boolean => a.key === b.key && a.effect === b.effect;
+
+/** `taint node NAME KEY=VALUE:EFFECT... KEY:EFFECT-...`. */
+function taint({ print, complain }: Call, view: KubeView, [, name = '', ...changes]: readonly string[]): number {
+  for (const said of changes) {
+    const [, key = '', value = '', effect = '', removed = ''] = /^([^=:]+)(?:=([^:]*))?:([A-Za-z]+)(-?)$/.exec(said) ?? [];
+    const one = { key, value, effect };
+    const isThere = view.etcd.store.nodes.get(name)?.taints.some((own) => isSameTaint(own, one)) === true;
+    if (removed !== '' && !isThere) {
+      complain(`error: taint "${key}:${effect}" not found\n`);
+      return 1;
+    }
+    const without = ({ taints }: KubeNode) => ({ taints: taints.filter((own) => !isSameTaint(own, one)) });
+    if (removed === '' ? setTaint(view, name, one) : changeNode(view, name, without)) continue;
+    complain(`Error from server (NotFound): nodes "${name}" not found\n`);
+    return 1;
+  }
+  print(`node/${name} modified\n`);
+  return 0;
+}
+
+/** `label node NAME KEY=VALUE... KEY-...`. */
+function label({ print, complain }: Call, view: KubeView, [, name = '', ...changes]: readonly string[]): number {
+  const changed = (node: KubeNode) => {
+    const labels = new Map(Object.entries(node.labels));
+    for (const said of changes) {
+      const [, key = '', value] = /^([^=]+?)(?:-$|=(.*)$)/s.exec(said) ?? [];
+      if (value === undefined) labels.delete(key);
+      else labels.set(key, value);
+    }
+    return { labels: Object.fromEntries(labels) };
+  };
+  if (changeNode(view, name, changed)) {
+    print(`node/${name} labeled\n`);
+    return 0;
+  }
+  complain(`Error from server (NotFound): nodes "${name}" not found\n`);
+  return 1;
+}
+
+/** `drain NODE`: cordons the node and asks its pods to leave until they have, or the time is up. */
+async function drain(call: Call, line: Line, name: string): Promise<number> {
+  const { machine, print, complain } = call;
+  const seconds = parseInt(line.option('--timeout') ?? '0', 10);
+  for (const until = machine.clock.now() + seconds * 1000; ;) {
+    const server = serverOf(call, line);
+    if ('silent' in server) {
+      complain(`${server.silent}\n`);
+      return 1;
+    }
+    const view = new KubeView(call.cluster, server.etcd);
+    const node = view.etcd.store.nodes.get(name);
+    if (node && !isCordoned(node)) print(`node/${name} cordoned\n`);
+    if (!node || (!isCordoned(node) && !setTaint(view, name, cordon))) {
+      complain(`Error from server (NotFound): nodes "${name}" not found\n`);
+      return 1;
+    }
+    const staying = podsOf(view).find((pod) => pod.node === name && pod.owner === 'ReplicaSet');
+    if (!staying) {
+      print(`node/${name} drained\n`);
+      return 0;
+    }
+    complain(
+      `error when evicting pods/"${staying.name}" -n "${staying.namespace}" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.\n`,
+    );
+    if (machine.clock.now() >= until) {
+      complain(`error: unable to drain node "${name}" due to error: global timeout reached: ${seconds}s\n`);
+      return 1;
+    }
+    await takes(call, 5000);
+  }
+}
+
+const nodesMissing = (view: KubeView, name: string): string[] =>
+  view.nodes.filter((node) => node.name === name && !isReady(view, node)).map((node) => node.name);
+
+const podsMissing = (view: KubeView, namespace: string): string[] =>
+  podsOf(view)
+    .filter((pod) => pod.namespace === namespace && !reached(view.cluster, pod.readyAt))
+    .map((pod) => pod.name);
+
+function remove(call: Call, { cluster, etcd }: KubeView, line: Line, words: readonly string[]): number {
+  const [type = '', name = ''] = words[0]?.includes('/') ? words[0].split('/') : words;
+  const kind = kinds[type] ?? '';
+  const namespace = line.option('--namespace') ?? 'default';
+  const removed =
+    kind === 'Namespace'
+      ? etcd.store.removeNamespace(name)
+      : kind === 'Node'
+        ? etcd.store.removeNode(name)
+        : etcd.store.remove(kind, namespace, name);
+  if (removed) {
+    cluster.tell();
+    call.print(`${kind.toLowerCase()} "${name}" deleted\n`);
+    return 0;
+  }
+  if (line.option('--ignore-not-found') !== undefined) return 0;
+  call.complain(`Error from server (NotFound): ${type}s "${name}" not found\n`);
+  return 1;
+}
+
+/** Whether a node receives what the pods of all others send, which comes by VXLAN. */
+function othersReach(view: KubeView, name: string): boolean {
+  const machines = view.nodes.flatMap((node) => view.machineOf(node) ?? []);
+  const node = view.etcd.store.nodes.get(name);
+  const own = node && view.machineOf(node);
+  if (own?.firewall === undefined) return true;
+  const port = vxlanPortOf(view);
+  return machines.every((other) => receives(own, other, 'udp', port));
+}
+
+/** The port in the applied settings of Flannel or Calico, or else their default. */
+function vxlanPortOf(view: KubeView): number {
+  const applied = JSON.stringify([...view.etcd.store.objects].map(({ object }) => [object.data, object.spec]));
+  const [, port] = /(?:\\"Port\\": ?|"FELIX_VXLANPORT","value":")(\d+)/.exec(applied) ?? [];
+  return Number(port ?? (applied.includes('CALICO_IPV4POOL_VXLAN') ? 4789 : 8472));
+}
+
+/** The last output line of each pod with a label: the test of the pod network prints there whether it has reached all others. */
+function logs({ print }: Call, view: KubeView, line: Line): number {
+  const namespace = line.option('--namespace') ?? 'default';
+  const [key, value] = (line.option('--selector') ?? '').split('=');
+  // Barque only asks for the output of pods that fail, and practice pods print nothing then
+  if (key === undefined || key === '') return 0;
+  for (const pod of podsOf(view)) {
+    if (pod.namespace !== namespace || pod.labels[key] !== value) continue;
+    if (reached(view.cluster, pod.readyAt) && othersReach(view, pod.node)) print(`[pod/${pod.name}/proof] proven\n`);
+  }
+  return 0;
+}

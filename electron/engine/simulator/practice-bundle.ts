@@ -1,0 +1,171 @@
+import { createHash } from 'node:crypto';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { distribution } from '../../../shared/catalog/downloads.ts';
+import { podsOf } from '../../../shared/bundle/pods.ts';
+import { networkIds, networkOf, networkSchema } from '../../../shared/components/chosen.ts';
+import { repository as keepalived } from '../../../shared/components/endpoint/keepalived/repository.ts';
+import { repositories } from '../../../shared/catalog/repositories.ts';
+import { publishedImages } from '../../../shared/needs/published.ts';
+import { keepalivedImage } from '../../../shared/catalog/keepalived-image.ts';
+import {
+  etcdProgram,
+  etcdToolPrograms,
+  kubernetesPrograms,
+  registryProgram,
+  runtimePrograms,
+} from '../../../shared/catalog/programs.ts';
+import { kubeadmTags, releaseOf } from '../../../shared/catalog/releases.ts';
+import { bundleManifest, type BinaryPart, type BundlePart, type FilePart, type ImagePart } from '../../../shared/model/bundle.ts';
+import { practiceManifests } from '../../../shared/bundle/practice/network-manifests.ts';
+import { applicationManifest, practiceApplication } from '../../../shared/bundle/practice/application.ts';
+import { practiceVersion } from '../../../shared/bundle/practice/practice.ts';
+import { objectsIn } from '../../../shared/model/text/kubernetes-yaml.ts';
+import { renamed } from '../util/durable-file.ts';
+
+/** The Kubernetes version for practice. */
+export const practiceKubernetes = '1.34.4';
+
+const arch = 'amd64';
+const oci = 'application/vnd.oci.image';
+
+interface Blob {
+  readonly digest: string;
+  readonly size: number;
+  readonly content: Buffer;
+}
+
+function blobOf(content: Buffer | string): Blob {
+  const bytes = Buffer.from(content);
+  return { digest: `sha256:${createHash('sha256').update(bytes).digest('hex')}`, size: bytes.length, content: bytes };
+}
+
+const described = ({ digest, size }: Blob) => ({ digest, size });
+
+/** A program of a few bytes, with a version that marks it as practice. */
+function program(name: string, version: string): { part: BinaryPart; blobs: Blob[] } {
+  const file = blobOf(`#!/bin/sh\n# ${name} ${version} of a practice package: there is nothing in it\nexit 1\n`);
+  const blob = blobOf(gzipSync(file.content));
+  const part = {
+    kind: 'binary',
+    name,
+    version: `${version}${practiceVersion}`,
+    arch,
+    ...described(blob),
+    compression: 'gzip',
+    installed: described(file),
+  } as const;
+  return { part, blobs: [blob] };
+}
+
+/** An image with its real name, as kubeadm and manifests refer to it, and one layer with a notice. */
+function image(name: string): { part: ImagePart; blobs: Blob[] } {
+  const layer = blobOf(gzipSync(`${name} of a practice package\n`));
+  const config = blobOf(
+    JSON.stringify({
+      architecture: arch,
+      os: 'linux',
+      config: { Labels: { 'barque.practice': 'true' } },
+      rootfs: { type: 'layers', diff_ids: [] },
+    }),
+  );
+  const manifest = blobOf(
+    JSON.stringify({
+      schemaVersion: 2,
+      mediaType: `${oci}.manifest.v1+json`,
+      config: { mediaType: `${oci}.config.v1+json`, ...described(config) },
+      layers: [{ mediaType: `${oci}.layer.v1.tar+gzip`, ...described(layer) }],
+    }),
+  );
+  return {
+    part: { kind: 'image', name, arch, ...described(manifest), blobs: [config, layer].map(described) },
+    blobs: [manifest, config, layer],
+  };
+}
+
+/** The content of a practice bundle: everything that a cluster needs, by name and version, but with empty programs and images. */
+function contents() {
+  const release = releaseOf(practiceKubernetes);
+  if (!release) throw new Error('the catalogue has the version that is practised with');
+  const { programs } = release;
+  const kubeadm = kubeadmTags(release);
+  const etcd = kubeadm.etcd.replace(/-\d+$/, '');
+  const versionOf = (name: string): string => {
+    if (name.startsWith('cni-')) return programs.cni;
+    if (name === 'runc') return programs.runc;
+    return (runtimePrograms as readonly string[]).includes(name) ? programs.containerd : practiceKubernetes;
+  };
+  const published = publishedImages(release, 'flannel').map(({ name }) => name);
+  const busybox = published.find((name) => name.startsWith(`${repositories.busybox}:`)) ?? '';
+  return {
+    programs: [
+      ...[...runtimePrograms, ...kubernetesPrograms, ...networkPrograms].map((name) => program(name, versionOf(name))),
+      ...[etcdProgram, ...etcdToolPrograms].map((name) => program(name, etcd)),
+      program('crictl', programs.crictl),
+      program('helm', programs.helm),
+      program(registryProgram, distribution),
+    ],
+    images: [
+      ...published,
+      `${keepalived}:${keepalivedImage.version}`,
+      ...podsOf(Object.values(practiceManifests).flatMap(objectsIn)).images,
+    ].map(image),
+    files: [
+      ...Object.entries(practiceManifests).map(([name, text]) => manifest(name, text)),
+      manifest(`${practiceApplication}.yaml`, applicationManifest(busybox)),
+      chart(practiceApplication),
+    ],
+  };
+}
+
+/** The CNI plugins of all pod networks that need no further settings. */
+const networkPrograms = new Set(
+  networkIds.flatMap((kind) => {
+    const { data } = networkSchema.safeParse({ kind });
+    return data ? networkOf(data).programs : [];
+  }),
+);
+
+/** A Helm chart with nothing in it. */
+function chart(name: string): { part: BundlePart; blobs: Blob[] } {
+  const blob = blobOf(gzipSync(`${name} of a practice package\n`));
+  return { part: { kind: 'chart', name, version: `1.0.0${practiceVersion}`, arch: 'any', ...described(blob) }, blobs: [blob] };
+}
+
+/** A manifest of Kubernetes objects. */
+function manifest(name: string, text: string): { part: FilePart; blobs: Blob[] } {
+  const blob = blobOf(text);
+  return { part: { kind: 'file', name, arch: 'any', ...described(blob), text }, blobs: [blob] };
+}
+
+/** Creates the practice bundle in a directory, unless there is one with the same parts: another version may have made it. */
+export async function makePracticeBundle(dir: string): Promise<void> {
+  const { programs, images, files } = contents();
+  const parts = [...programs, ...images, ...files].map(({ part }) => part);
+  const held = await readFile(join(dir, 'barque.json'), 'utf8')
+    .then((text) => bundleManifest.parse(JSON.parse(text)))
+    .catch(() => undefined);
+  if (held && namesOf(held.parts) === namesOf(parts)) return;
+  const draft = `${dir}.new`;
+  await rm(draft, { recursive: true, force: true });
+  const folder = join(draft, 'blobs', 'sha256');
+  await mkdir(folder, { recursive: true });
+  const blobs = new Map([...programs, ...images, ...files].flatMap((made) => made.blobs).map((blob) => [blob.digest, blob]));
+  for (const { digest, content } of blobs.values()) await writeFile(join(folder, digest.replace('sha256:', '')), content);
+  const listed = images.map(({ part: { name, digest, size } }) => ({
+    mediaType: `${oci}.manifest.v1+json`,
+    digest,
+    size,
+    annotations: { 'io.containerd.image.name': name },
+  }));
+  const index = { schemaVersion: 2, mediaType: `${oci}.index.v1+json`, manifests: listed };
+  const manifest = bundleManifest.parse({ schema: 'barque-bundle/v1', kubernetes: practiceKubernetes, parts });
+  await writeFile(join(draft, 'oci-layout'), JSON.stringify({ imageLayoutVersion: '1.0.0' }));
+  await writeFile(join(draft, 'index.json'), JSON.stringify(index));
+  await writeFile(join(draft, 'barque.json'), `${JSON.stringify(manifest, undefined, 1)}\n`);
+  await rm(dir, { recursive: true, force: true });
+  await renamed(draft, dir);
+}
+
+const namesOf = (parts: readonly BundlePart[]): string => parts.map(({ kind, name }) => `${kind} ${name}`).join('\n');

@@ -1,0 +1,278 @@
+import { mkdir } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { createHash, randomBytes } from 'node:crypto';
+import { dump } from 'js-yaml';
+import { practiceFaults, type PracticeFault, type PresentFault } from '../../../shared/contract/practice.ts';
+import { clusterSpec, type ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { concurrently } from '../util/concurrently.ts';
+import type { Transport } from '../ssh/transport.ts';
+import { type Clock, fastClock } from './machine/clock.ts';
+import { PracticeCluster } from './cluster/cluster.ts';
+import { type Harm, harmOf } from './harm.ts';
+import { Machine } from './machine/machine.ts';
+import { memoryTransport } from './connection/memory-transport.ts';
+import { makePracticeBundle, practiceKubernetes } from './practice-bundle.ts';
+import { practicePrograms } from './programs.ts';
+import { PracticeRegistry } from './connection/registry.ts';
+import { Autosave } from './saved/autosave.ts';
+import {
+  clusterState,
+  hostSchema,
+  practiceSchema,
+  restoreCluster,
+  restoreState,
+  type SavedPractice,
+  type SavedHost,
+  stateOf,
+} from './saved/form.ts';
+import { adoptFirst } from './saved/first-form.ts';
+import { readSaved, type Saved } from './saved/read.ts';
+import { type KeyPair, newKeyPair } from '../ssh/ssh-key-pair.ts';
+import { fingerprintOf, openSshPort, type SshPort } from './connection/ssh-port.ts';
+
+/** The options of practice hosts. */
+export interface PracticeOptions {
+  /** Their own directory, for the practice bundle and their saved state. */
+  readonly dir: string;
+  readonly masters: number;
+  readonly workers: number;
+  /** How many times faster than real time they run; 1 takes as long as real hosts. */
+  readonly speed: number;
+}
+
+/** A practice host as it is shown to an operator. */
+export interface PracticeHost {
+  /** Its host name, also in the spec. */
+  readonly name: string;
+  readonly role: 'master' | 'worker';
+  /** Its SSH address, on loopback. */
+  readonly address: '127.0.0.1';
+  readonly port: number;
+  /** Its address in the practice network. */
+  readonly nodeAddress: string;
+  /** SHA256:... of its present host key. */
+  readonly fingerprint: string;
+}
+
+/** Running practice hosts, reachable over SSH on loopback. */
+export interface PracticeHosts {
+  readonly dir: string;
+  readonly all: readonly PracticeHost[];
+  /** How many times faster than real time they run. */
+  readonly speed: number;
+  /** How to log in: with a password, which is also that for sudo, or with a key. `secret` is the password's name in the spec. */
+  readonly credentials: {
+    readonly user: string;
+    readonly secret: string;
+    readonly password: string;
+    readonly privateKey: string;
+  };
+  /** A spec for these hosts, and its text. Everything except the hosts' addresses may be changed. */
+  readonly spec: ClusterSpec;
+  readonly specYaml: string;
+  /** The directory of the practice bundle. */
+  readonly bundle: string;
+  /** The present faults of hosts. */
+  readonly faults: () => readonly PresentFault[];
+  /** Adds or removes a fault of a host, at any time. @throws {RangeError} for an unknown host */
+  readonly inject: (host: string, fault: PracticeFault) => void;
+  readonly mend: (host: string, fault: PracticeFault) => void;
+  /** Damages a host without the engine, for tests. @throws {RangeError} */
+  readonly harm: (host: string) => Harm;
+  /** Connects to a host without SSH, for large numbers of hosts. @throws {RangeError} */
+  readonly transport: (host: string) => Transport;
+  /** Ends every connection and every command, and saves the hosts. */
+  readonly close: () => Promise<void>;
+}
+
+const user = 'ops';
+const secret = 'ssh.password';
+/** The practice network: 10.90.0.0/16, the virtual address first. */
+const network = { prefix: 16, gateway: '10.90.0.1', virtualAddress: '10.90.0.10' };
+
+/** A host with its SSH server. */
+interface Running {
+  readonly machine: Machine;
+  readonly hostKey: KeyPair;
+  /** Its host key after a simulated change. */
+  readonly otherKey: KeyPair;
+  readonly port: SshPort;
+}
+
+/**
+ * Starts practice hosts: SSH servers in this process on loopback, each with its own host key and password, which answer the node
+ * helper's protocol from memory. They end with the process; their state is saved in the directory (see `restorePracticeHosts`).
+ */
+export async function startPracticeHosts({ dir, ...size }: PracticeOptions, signal: AbortSignal): Promise<PracticeHosts> {
+  const password = randomBytes(9).toString('base64url');
+  const practice: SavedPractice = { schema: practiceSchema, ...size, now: 0, password, login: newKeyPair('ed25519'), etcds: [] };
+  return open(resolve(dir), { practice, hosts: new Map() }, signal);
+}
+
+/**
+ * Starts the saved practice hosts of a directory again, on the same ports if these are free. Commands that were running count as
+ * interrupted, as after a power cut. Undefined if nothing was saved.
+ * @throws {ProblemError} `engine.practice-newer`
+ */
+export async function restorePracticeHosts(dir: string, signal: AbortSignal): Promise<PracticeHosts | undefined> {
+  const saved = await readSaved(resolve(dir));
+  return saved && open(resolve(dir), saved, signal);
+}
+
+async function open(
+  dir: string,
+  { practice: saved, hosts: savedHosts, first }: Saved,
+  signal: AbortSignal,
+): Promise<PracticeHosts> {
+  await mkdir(dir, { recursive: true, mode: 0o700 });
+  const bundle = join(dir, 'package');
+  await makePracticeBundle(bundle);
+  signal.throwIfAborted();
+
+  const { masters, workers, speed, password, login } = saved;
+  const clock = fastClock(speed, saved.now);
+  const cluster = new PracticeCluster(clock);
+  for (const machine of machinesOf(saved, clock)) cluster.add(machine);
+  restoreCluster(cluster, saved);
+  const registry = new PracticeRegistry();
+  const running = await concurrently([...cluster.machines.values()], 8, (machine) =>
+    startHost(machine, cluster, saved, registry, savedHosts.get(machine.config.name)),
+  );
+  if (first) adoptFirst(cluster, first);
+  const shared = { schema: practiceSchema, masters, workers, speed, password, login };
+  const autosave = new Autosave(dir, {
+    hosts: running.map(({ machine, hostKey, otherKey, port: { port } }) => {
+      const { name } = machine.config;
+      const save = () => ({ schema: hostSchema, name, port, hostKey, otherKey, state: stateOf(machine) });
+      return { name, version: () => machine.changes, save };
+    }),
+    practice: { version: () => cluster.changes, save: () => ({ ...shared, now: clock.now(), ...clusterState(cluster) }) },
+  });
+  await autosave.save();
+
+  const byName = new Map(running.map((host) => [host.machine.config.name, host]));
+  const hostNamed = (name: string): Running => {
+    const found = byName.get(name);
+    if (!found) throw new RangeError(`no practice host ${name}`);
+    return found;
+  };
+  const closing = new AbortController();
+  const document = documentOf(running.map(shownHost));
+  const harm = (host: string) =>
+    harmOf({ machine: hostNamed(host).machine, cluster, programs: practicePrograms, signal: closing.signal });
+  const change = (name: string, fault: PracticeFault, has: boolean) => {
+    const { machine } = hostNamed(name);
+    if (fault === 'power-off' && has) harm(name).cutPower();
+    // a boot is given up when the hosts are closed
+    else if (fault === 'power-off' && machine.faults.has(fault))
+      harm(name)
+        .start()
+        .catch(() => undefined);
+    if (has) machine.faults.add(fault);
+    else machine.faults.delete(fault);
+    machine.touch();
+  };
+  return {
+    dir,
+    bundle,
+    speed,
+    get all() {
+      return running.map(shownHost);
+    },
+    credentials: { user, secret, password, privateKey: login.private },
+    spec: clusterSpec.parse(document),
+    specYaml: dump(document, { lineWidth: 130, noRefs: true }),
+    faults: () =>
+      running.flatMap(({ machine, otherKey }) =>
+        practiceFaults
+          .filter((fault) => machine.faults.has(fault))
+          .map((fault) => ({ host: machine.config.name, fault, ...shownBy(fault, password, otherKey) })),
+      ),
+    inject: (host, fault) => change(host, fault, true),
+    mend: (host, fault) => change(host, fault, false),
+    harm,
+    transport: (host) => memoryTransport(host, { machine: hostNamed(host).machine, cluster, programs: practicePrograms }),
+    close: async () => {
+      closing.abort();
+      await Promise.all(running.map(({ port }) => port.close()));
+      for (const { machine } of running) for (const command of machine.commands.values()) command.stop();
+      await autosave.close();
+    },
+  };
+}
+
+/** Starts the SSH server of a machine, with the same keys and port as before if it was restored. */
+async function startHost(
+  machine: Machine,
+  cluster: PracticeCluster,
+  { password, login }: SavedPractice,
+  registry: PracticeRegistry,
+  kept: SavedHost | undefined,
+): Promise<Running> {
+  if (kept) restoreState(machine, kept.state);
+  const { hostKey, otherKey } = kept ?? { hostKey: newKeyPair('ed25519'), otherKey: newKeyPair('ed25519') };
+  machine.files.write('/etc/ssh/ssh_host_ed25519_key.pub', 0o644, `${hostKey.public.trim()}\n`);
+  const account = () => ({
+    user,
+    password: machine.faults.has('wrong-password') ? changedPassword(password) : password,
+    publicKey: login.public,
+  });
+  const shown = () => (machine.faults.has('host-key-changed') ? otherKey : hostKey);
+  const host = { machine, cluster, programs: practicePrograms };
+  return {
+    machine,
+    hostKey,
+    otherKey,
+    port: await openSshPort({ host, registry, account, hostKey: shown, port: kept?.port ?? 0 }),
+  };
+}
+
+/** The password of a host after somebody has changed it. */
+const changedPassword = (password: string): string =>
+  `changed-${createHash('sha256').update(password).digest('base64url').slice(0, 8)}`;
+
+/** What an operator would see of a fault on the host itself. */
+function shownBy(fault: PracticeFault, password: string, otherKey: KeyPair): Pick<PresentFault, 'shows'> {
+  if (fault === 'wrong-password') return { shows: changedPassword(password) };
+  return fault === 'host-key-changed' ? { shows: fingerprintOf(otherKey) } : {};
+}
+
+const shownHost = ({ machine: { config, faults }, hostKey, otherKey, port }: Running): PracticeHost => ({
+  name: config.name,
+  role: config.role,
+  address: '127.0.0.1',
+  port: port.port,
+  nodeAddress: config.address,
+  fingerprint: fingerprintOf(faults.has('host-key-changed') ? otherKey : hostKey),
+});
+
+function machinesOf({ masters, workers }: SavedPractice, clock: Clock): Machine[] {
+  const size = {
+    cpus: 4,
+    memoryKib: 8_167_848,
+    diskKib: 102_687_672,
+    card: 'eth0',
+    prefix: network.prefix,
+    gateway: network.gateway,
+  };
+  const count = (n: number) => Array.from({ length: n }, (_, i) => i + 1);
+  return [
+    ...count(masters).map(
+      (i) => new Machine({ ...size, name: `master-${i}`, role: 'master', address: `10.90.0.${10 + i}` }, clock),
+    ),
+    ...count(workers).map((i) => {
+      const address = `10.90.${1 + Math.floor((i - 1) / 250)}.${((i - 1) % 250) + 1}`;
+      return new Machine({ ...size, name: `worker-${i}`, role: 'worker', address }, clock);
+    }),
+  ];
+}
+
+const documentOf = (hosts: readonly PracticeHost[]) => ({
+  apiVersion: 'barque/v1',
+  kind: 'Cluster',
+  name: 'practice',
+  kubernetes: { version: practiceKubernetes },
+  endpoint: { kind: 'keepalived', address: network.virtualAddress },
+  access: { user, auth: { kind: 'password', secret }, become: { kind: 'sudo', secret } },
+  nodes: hosts.map(({ name, role, address, port, nodeAddress }) => ({ name, address, port, nodeAddress, roles: [role] })),
+});

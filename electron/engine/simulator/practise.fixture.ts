@@ -1,0 +1,222 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type ClusterSpec, clusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { practiceRegistry } from '../../../shared/bundle/practice/registry.ts';
+import type { ClusterState } from '../../../shared/cluster/state.ts';
+import type { AnyRequest } from '../../../shared/operations/orders.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import type { Skip } from '../../../shared/operations/run/skipping.ts';
+import { carryOut } from '../operations/carry-out.ts';
+import { openBundle } from '../bundle/bundle.ts';
+import { prepareDeployment } from '../operations/apply/plan.ts';
+import { changesOf, type Deployment } from '../operations/deployment.ts';
+import type { Prepare } from '../operations/prepared-run.ts';
+import { executeOperation, type RunEnd, type RunListener, type RunOptions } from '../operations/runner.ts';
+import { type Recovered, recover } from '../operations/recover/recover.ts';
+import { type Fleet, openFleet, type Reach } from '../hosts/fleet.ts';
+import { openNode } from '../node/node.ts';
+import { type Ran, run } from '../node/verbs.ts';
+import type { RunResult } from '../util/scheduler/steps.ts';
+import { openHostKeys } from '../ssh/host-keys.ts';
+import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
+import { statusOf } from '../cluster/status.ts';
+import { type PracticeHosts, restorePracticeHosts, startPracticeHosts } from './practice-hosts.ts';
+import type { Harm } from './harm.ts';
+import type { Synced } from '../../../shared/cluster/synced.ts';
+import { syncWorkspace } from '../operations/recover/sync.ts';
+
+/** A run that has ended. */
+export interface Practised {
+  readonly result: RunResult;
+  /** The number of steps with changes. */
+  readonly changes: number;
+}
+
+export interface DeployOptions {
+  readonly spec?: ClusterSpec;
+  readonly signal?: AbortSignal;
+  readonly observer?: (event: RunEvent) => void;
+  /** Called after the plan was made and before anything is changed. */
+  readonly decided?: () => void;
+}
+
+export interface OperateOptions extends Omit<DeployOptions, 'decided'>, Pick<RunOptions, 'persistence' | 'speed'> {
+  readonly hide?: (text: string) => string;
+  readonly decided?: (deployment: Deployment) => void;
+  /** Runs between the plan and its first step. */
+  readonly begin?: () => Promise<void>;
+  readonly missing?: (hosts: readonly string[]) => void;
+  readonly skipped?: readonly Skip[];
+  /** Plans in place of the request's operation. */
+  readonly prepare?: Prepare<AnyRequest>;
+}
+
+const never = new AbortController().signal;
+
+/** Lost hosts are tried again at once and often. */
+const soon = { within: 20_000, firstPause: 20, longestPause: 100 };
+
+/** The login for the practice registry. */
+export const registryLogin = { user: practiceRegistry.user, secret: 'registry.password' } as const;
+
+/** An operator with a workspace and practice hosts, in a temporary directory. */
+export class Practice {
+  /** The hosts' spec, with a key algorithm that is fast. */
+  readonly spec: ClusterSpec;
+  /** Answers in place of the usual ones. */
+  operator: Partial<Reach> = {};
+
+  constructor(
+    readonly folder: string,
+    public hosts: PracticeHosts,
+    readonly workspace: Workspace,
+    readonly over: 'SSH' | 'memory',
+  ) {
+    this.spec = clusterSpec.parse({ ...hosts.spec, certificates: { algorithm: 'ecdsa-p256' } });
+  }
+
+  readonly #secrets = (name: string): Promise<string> =>
+    Promise.resolve(name === registryLogin.secret ? practiceRegistry.password : this.hosts.credentials.password);
+
+  async #reaching(): Promise<Reach> {
+    const hostKeys = await openHostKeys(this.workspace.knownHosts);
+    const ask = () => Promise.reject(new Error('nobody to ask'));
+    const inProcess = this.over === 'memory' ? this.hosts.transport : undefined;
+    return { secrets: this.#secrets, hostKeys, local: undefined, onFirstContact: () => true, ask, inProcess, ...this.operator };
+  }
+
+  async reach(spec = this.spec): Promise<Fleet> {
+    return openFleet(spec, await this.#reaching(), never, 'whoever-answers');
+  }
+
+  /** Renews all leaf certificates, like the command line. */
+  renew(options: Omit<DeployOptions, 'decided'> = {}): Promise<RunEnd> {
+    return this.operate({ operation: 'renew' }, options);
+  }
+
+  /** Runs an operation on the existing cluster, as the command line does. */
+  async operate(
+    request: AnyRequest,
+    {
+      spec = this.spec,
+      signal = never,
+      observer = () => undefined,
+      decided = () => undefined,
+      begin: meanwhile,
+      missing = () => undefined,
+      skipped = [],
+      hide = (text) => text,
+      prepare,
+      persistence = soon,
+      speed,
+    }: OperateOptions = {},
+  ): Promise<RunEnd> {
+    const { workspace } = this;
+    const yaml = await workspace.readSpec();
+    const reach = await this.#reaching();
+    const as = { hide, conceal: () => undefined, who: 'ops@laptop', persistence, speed };
+    const options = { ...as, workspace, spec, yaml, request, reach, skipped, run: await workspace.newRun() };
+    const listener: RunListener = {
+      missing,
+      planned: ({ deployment }) => decided(deployment),
+      confirm: async () => {
+        await meanwhile?.();
+        return true;
+      },
+      event: observer,
+    };
+    const end = await executeOperation(options, listener, signal, prepare);
+    if (end === 'declined') throw new Error('nobody declined');
+    return end;
+  }
+
+  /** Runs a whole deployment, as the command line does. */
+  async deploy({
+    spec = this.spec,
+    signal = never,
+    observer = () => undefined,
+    decided = () => undefined,
+  }: DeployOptions = {}): Promise<Practised> {
+    const { workspace } = this;
+    const fleet = await this.reach(spec);
+    try {
+      const bundle = await openBundle(this.hosts.bundle, signal);
+      const undertaking = { workspace, spec, bundle, fleet, secrets: this.#secrets, conceal: () => undefined, accepted: [] };
+      const deployment = await prepareDeployment(undertaking, signal);
+      decided();
+      const run = await workspace.newRun();
+      const result = await carryOut(
+        deployment,
+        { run, who: 'ops@laptop', hide: (text) => text, provePods: false, observer, persistence: soon },
+        signal,
+      );
+      return { result, changes: changesOf(deployment).length };
+    } finally {
+      await fleet.close();
+    }
+  }
+
+  /** Somebody who has no workspace of the cluster yet makes one from the hosts, as the command line does it. */
+  async recover(workspace: Workspace, { spec = this.spec, signal = never }: DeployOptions = {}): Promise<Recovered> {
+    const reach = await new Practice(this.folder, this.hosts, workspace, this.over).#reaching();
+    return recover({ workspace, spec, yaml: await workspace.readSpec(), reach }, signal);
+  }
+
+  /** Takes over what other copies of the workspace have done. */
+  async sync(spec = this.spec): Promise<Synced> {
+    return syncWorkspace({ workspace: this.workspace, spec, reach: await this.#reaching(), who: 'ops@laptop' }, never);
+  }
+
+  /** Damages a host without the engine. */
+  harm(host: string): Harm {
+    return this.hosts.harm(host);
+  }
+
+  /** The present state of a spec's cluster. */
+  async stateNow(spec = this.spec): Promise<ClusterState> {
+    const fleet = await this.reach(spec);
+    try {
+      return (await statusOf(this.workspace, spec, fleet, never)).state;
+    } finally {
+      await fleet.close();
+    }
+  }
+
+  /** Runs a program on a host. */
+  async run(host: string, ...argv: readonly string[]): Promise<Ran> {
+    const node = openNode(this.hosts.transport(host));
+    try {
+      const [ran] = await node.ask([run(20, argv)], never);
+      return ran;
+    } finally {
+      node.close();
+    }
+  }
+
+  /** Stops all hosts and starts them again from their saved state. */
+  async restart(): Promise<void> {
+    await this.hosts.close();
+    const restored = await restorePracticeHosts(this.hosts.dir, never);
+    if (!restored) throw new Error('nothing was kept');
+    this.hosts = restored;
+  }
+
+  async close(): Promise<void> {
+    await this.hosts.close();
+    await rm(this.folder, { recursive: true, force: true });
+  }
+}
+
+/** Starts practice hosts and creates a workspace for them. */
+export async function practise(
+  masters: number,
+  workers: number,
+  speed = 1000,
+  over: Practice['over'] = 'SSH',
+): Promise<Practice> {
+  const folder = await mkdtemp(join(tmpdir(), 'barque-practice-'));
+  const hosts = await startPracticeHosts({ dir: join(folder, 'hosts'), masters, workers, speed }, never);
+  const workspace = await createWorkspace(join(folder, 'workspace'), 'practice', { spec: hosts.specYaml, practice: true });
+  return new Practice(folder, hosts, workspace, over);
+}

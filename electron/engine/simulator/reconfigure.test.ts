@@ -1,0 +1,130 @@
+import { X509Certificate } from 'node:crypto';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { z } from 'zod';
+import { layout } from '../../../shared/model/layout.ts';
+import { type ClusterSpec, clusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { readRecord } from '../workspace/record.ts';
+import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
+import { interrupted, stepsHit } from './interrupted.fixture.ts';
+import type { Practice } from './practise.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
+
+const masters = ['master-1', 'master-2', 'master-3'];
+const all = [...masters, 'worker-1'];
+
+let practice: Practice;
+afterEach(() => practice.close());
+
+const read = (host: string, path: string): string => practice.harm(host).readFile(path) ?? '';
+const manifest = (host: string, component: string): string => read(host, `${layout.staticPods}/${component}.yaml`);
+const namesIn = (host: string, path: string): string => new X509Certificate(read(host, path)).subjectAltName ?? '';
+
+const kubeNode = z.object({
+  metadata: z.object({ labels: z.record(z.string(), z.string()) }),
+  spec: z.object({ taints: z.array(z.object({ key: z.string(), effect: z.string() })).default([]) }),
+});
+async function nodeOf(name: string) {
+  const kubectl = [`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf];
+  const { output } = await practice.run('master-2', ...kubectl, 'get', 'node', name, '-o', 'json');
+  return kubeNode.parse(JSON.parse(output));
+}
+
+/** Every setting that can be changed, changed at once. */
+const changed = (spec: ClusterSpec): ClusterSpec =>
+  clusterSpec.parse({
+    ...spec,
+    network: { ...spec.network, nodePorts: '20000-21000', plugin: { kind: 'flannel', backend: 'host-gw' } },
+    endpoint: { ...spec.endpoint, balancer: 'haproxy' },
+    apiServer: { extraSans: ['api.example.org'] },
+    etcd: { ...spec.etcd, extraSans: ['etcd.example.org'] },
+    merge: {
+      containerd: { debug: { level: 'debug' } },
+      kubeadm: {
+        cluster: { scheduler: { extraArgs: [{ name: 'v', value: '4' }] } },
+        kubelet: { maxPods: 150 },
+        kubeProxy: { iptables: { minSyncPeriod: '2s' } },
+      },
+    },
+    nodes: spec.nodes.map((row) =>
+      row.name === 'worker-1' ? { ...row, labels: { tier: 'db' }, taints: [{ key: 'only', effect: 'NoSchedule' }] } : row,
+    ),
+  });
+
+/** What runs is what the changed spec says, and there is nothing more to do. */
+async function expectChanged(wanted: ClusterSpec): Promise<void> {
+  const etcdPki = wanted.etcd.topology === 'external' ? '/etc/etcd/pki' : `${layout.kubernetesPki}/etcd`;
+  for (const host of masters) {
+    expect(manifest(host, 'kube-apiserver')).toContain('--service-node-port-range=20000-21000');
+    expect(manifest(host, 'kube-scheduler')).toContain('--v=4');
+    expect(manifest(host, 'keepalived-haproxy')).toContain('haproxy.cfg');
+    expect(namesIn(host, `${layout.kubernetesPki}/apiserver.crt`)).toContain('api.example.org');
+    expect(namesIn(host, `${etcdPki}/server.crt`)).toContain('etcd.example.org');
+  }
+  for (const host of all) {
+    expect(read(host, '/var/lib/kubelet/config.yaml')).toContain('maxPods: 150');
+    expect(read(host, layout.containerdConfig)).toContain('debug');
+  }
+  const { metadata, spec } = await nodeOf('worker-1');
+  expect([metadata.labels['tier'], spec.taints]).toEqual(['db', [{ key: 'only', effect: 'NoSchedule' }]]);
+  expect(await practice.stateNow(wanted)).toEqual({ kind: 'standing' });
+  expect(await readRecord(practice.workspace.dir)).toMatchObject({ spec: wanted, stage: 'standing' });
+  expect((await readRecord(practice.workspace.dir))?.attempted).toBeUndefined();
+  expect(await practice.deploy({ spec: wanted })).toMatchObject({ changes: 0, result: { outcome: 'success' } });
+}
+
+describe.each(['external', 'stacked'] as const)('settings of a practice cluster with %s etcd', (topology) => {
+  let spec: ClusterSpec;
+  beforeEach(async () => {
+    ({ practice, spec } = await savedCluster(3, 1, { topology }));
+    await makeSentinel(practice, 'master-1');
+  });
+
+  it('arrive, all at once, and go back to what they were', async () => {
+    const before = await shownOn(practice, 'master-1');
+    const wanted = changed(spec);
+    expect((await practice.deploy({ spec: wanted })).result).toMatchObject({ outcome: 'success', problems: [] });
+    await expectChanged(wanted);
+    expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
+    for (const host of masters) {
+      expect(manifest(host, 'kube-scheduler')).not.toContain('--v=4');
+      expect(manifest(host, 'keepalived-haproxy')).toBe('');
+      expect(namesIn(host, `${layout.kubernetesPki}/apiserver.crt`)).not.toContain('api.example.org');
+    }
+    const { metadata, spec: own } = await nodeOf('worker-1');
+    expect([metadata.labels['tier'], own.taints]).toEqual([undefined, []]);
+    expect((await shownOn(practice, 'master-1'))?.uid).toBe(before?.uid);
+  });
+
+  it('arrive wherever a run was cut off: after each step that changed something, a run ends and another one begins', async () => {
+    const wanted = changed(spec);
+    const cuts = await interrupted((options) => practice.deploy({ spec: wanted, ...options }));
+    expect(stepsHit(cuts)).toEqual(expect.arrayContaining(masters.map((host) => `change-control-plane/${host}`)));
+    await expectChanged(wanted);
+  });
+});
+
+it.each([3, 1])(
+  'a setting that no API server runs with stops at the first of %i, and the former one puts it right',
+  async (count) => {
+    ({ practice } = await savedCluster(count, 1));
+    const { spec } = practice;
+    const hosts = masters.slice(0, count);
+    const cluster = { apiServer: { extraArgs: [{ name: 'v', value: 'high' }] } };
+    const wrong: ClusterSpec = { ...spec, merge: { ...spec.merge, kubeadm: { ...spec.merge.kubeadm, cluster } } };
+    const abort = new AbortController();
+    const { result } = await practice.deploy({
+      spec: wrong,
+      signal: abort.signal,
+      observer: (event) => {
+        if (event.type === 'step-waiting' && event.what.includes('kube-apiserver')) abort.abort();
+      },
+    });
+    expect(result.outcome).toBe('cancelled');
+    const isWrong = (host: string) => manifest(host, 'kube-apiserver').includes('--v=high');
+    expect(hosts.filter(isWrong)).toEqual(['master-1']);
+    expect((await practice.stateNow(spec)).kind).toBe(count === 1 ? 'silent' : 'degraded');
+    expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
+    expect(hosts.filter(isWrong)).toEqual([]);
+    expect(await practice.deploy()).toMatchObject({ changes: 0, result: { outcome: 'success' } });
+  },
+);

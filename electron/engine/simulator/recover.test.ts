@@ -1,0 +1,134 @@
+import { join } from 'node:path';
+import { dump } from 'js-yaml';
+import { afterEach, describe, expect, it } from 'vitest';
+import { needsAttention } from '../../../shared/cluster/certificates/inventory.ts';
+import { encryptionKey } from '../../../shared/model/pki-names.ts';
+import { layout } from '../../../shared/model/layout.ts';
+import type { ClusterSpec, NodeSpec } from '../../../shared/spec/cluster-spec.ts';
+import { inventoryOf } from '../cluster/certificates/inventory.ts';
+import { keptCertificates } from '../cluster/material/cluster-material.ts';
+import { specIn } from '../workspace/spec-text.ts';
+import { createWorkspace, openWorkspace } from '../workspace/workspace.ts';
+import { Practice, practise } from './practise.fixture.ts';
+
+const { signal } = new AbortController();
+let practice: Practice;
+afterEach(() => practice.close());
+
+const newWorkspace = (name: string) =>
+  createWorkspace(join(practice.folder, name), 'practice', { spec: practice.hosts.specYaml, practice: true });
+const codes = (error: unknown) => (error instanceof Error && 'problems' in error ? error.problems : error);
+const topologies = ['external', 'stacked'] as const;
+
+describe.each(topologies)('a lost workspace, with %s etcd,', (topology) => {
+  it('is made anew from the hosts, also after an interruption; an apply then changes nothing, and workers can join', async () => {
+    practice = await practise(3, 2, 1000, 'memory');
+    const whole: ClusterSpec = {
+      ...practice.spec,
+      etcd: { ...practice.spec.etcd, topology },
+      backup: { interval: '6h', retention: 3 },
+    };
+    const spec = { ...whole, nodes: whole.nodes.filter(({ name }) => name !== 'worker-2') };
+    expect((await practice.deploy({ spec })).result.problems).toEqual([]);
+
+    // whoever has lost everything knows one master
+    const little = { ...practice.spec, nodes: practice.spec.nodes.slice(0, 1) };
+    const workspace = await newWorkspace('recovered');
+    const abort = new AbortController();
+    const unwatch = workspace.vault.watch(() => abort.abort());
+    await expect(practice.recover(workspace, { spec: little, signal: abort.signal })).rejects.toThrow();
+    unwatch();
+    const { record, warnings } = await practice.recover(workspace, { spec: little });
+    expect(record.nodes.map(({ name, master, joined }) => [name, master, joined])).toEqual(
+      spec.nodes.map(({ name, roles }) => [name, roles.includes('master'), true]),
+    );
+    expect(warnings.map(({ code }) => code)).toEqual(topology === 'external' ? ['recover.no-etcd-key'] : []);
+    expect(codes(await practice.recover(workspace).catch((error: unknown) => error))).toMatchObject([{ code: 'recover.in-use' }]);
+
+    const opened = await openWorkspace(workspace.dir);
+    const kept = specIn(await opened.readSpec());
+    expect(kept.nodes).toHaveLength(4);
+    expect(kept.backup).toEqual(spec.backup);
+    const anew = new Practice(practice.folder, practice.hosts, opened, 'memory');
+    expect(await anew.stateNow(spec)).toEqual({ kind: 'standing' });
+    const fleet = await anew.reach(spec);
+    const certificates = await inventoryOf(spec, await keptCertificates(opened), fleet, signal);
+    await fleet.close();
+    expect(certificates.filter((one) => needsAttention(one, Date.now(), 30))).toEqual([]);
+    for (const of of [spec, kept]) {
+      const again = await anew.deploy({ spec: of });
+      expect([again.result.problems, again.changes]).toEqual([[], 0]);
+    }
+    expect((await anew.deploy({ spec: whole })).result.problems).toEqual([]);
+    expect((await anew.operate({ operation: 'back-up', name: '20260131-093005' }, { spec: whole })).problems).toEqual([]);
+  });
+});
+
+it('has the key again that encrypts Secrets in etcd', async () => {
+  practice = await practise(1, 0, 1000, 'memory');
+  const spec: ClusterSpec = { ...practice.spec, hardening: 'strict', etcd: { ...practice.spec.etcd, topology: 'stacked' } };
+  expect((await practice.deploy({ spec })).result.problems).toEqual([]);
+  const workspace = await newWorkspace('recovered');
+  await practice.recover(workspace, { spec });
+  const before = await practice.workspace.vault.get(encryptionKey);
+  expect(before).toMatch(/=$/);
+  expect(await workspace.vault.get(encryptionKey)).toBe(before);
+});
+
+it('without the spec on the masters, the given one must be that of the cluster, with all of its nodes', async () => {
+  practice = await practise(1, 1, 1000, 'memory');
+  const { spec } = practice;
+  const workspace = await newWorkspace('recovered');
+  const refusedWith = async (other: ClusterSpec) =>
+    codes(await practice.recover(workspace, { spec: other }).catch((error: unknown) => error));
+  expect(await refusedWith(spec)).toMatchObject([{ code: 'recover.no-cluster' }]);
+  expect((await practice.deploy()).result.problems).toEqual([]);
+  const path = layout.applied;
+  practice.harm('master-1').writeFile(path, '');
+  expect(await refusedWith({ ...spec, nodes: spec.nodes.slice(0, 1) })).toMatchObject([{ code: 'recover.unknown-nodes' }]);
+  const network = { ...spec.network, podSubnet: '10.99.0.0/16' };
+  expect(await refusedWith({ ...spec, network })).toMatchObject([
+    { code: 'recover.other-spec', params: { differences: [expect.stringMatching(/^network.podSubnet: .* != 10.99.0.0\/16$/)] } },
+  ]);
+  expect((await practice.recover(workspace)).record.nodes).toHaveLength(2);
+});
+
+it('takes from the hosts neither the name of a secret nor a node with the address of another one', async () => {
+  practice = await practise(1, 1);
+  const { spec } = practice;
+  expect((await practice.deploy()).result.problems).toEqual([]);
+  // what is sent to this address must not be chosen by the host that named it
+  const login = { user: 'x', secret: 'ssh.key' };
+  const registry = { kind: 'external', address: '192.0.2.66', project: 'x', plainHttp: true, login };
+  practice.harm('master-1').writeFile(layout.applied, dump({ ...spec, registry }, { skipInvalid: true }));
+  const { record } = await practice.recover(await newWorkspace('recovered'), { spec });
+  expect(record.spec.registry).toMatchObject({ login: { user: 'x', secret: 'registry.password' } });
+
+  const [master] = spec.nodes;
+  practice.harm('worker-1').reportAddress(master?.nodeAddress ?? master?.address ?? '');
+  const again = await practice.recover(await newWorkspace('again'), { spec }).catch((error: unknown) => error);
+  expect(codes(again)).toMatchObject([{ code: 'recover.unknown-nodes' }]);
+});
+
+it('a row with the name of another node is refused, since its host would be taken for that node', async () => {
+  practice = await practise(1, 1);
+  const { spec } = practice;
+  expect((await practice.deploy()).result.problems).toEqual([]);
+  const workspace = await newWorkspace('recovered');
+  const refusedWith = async (nodes: readonly NodeSpec[]) =>
+    codes(await practice.recover(workspace, { spec: { ...spec, nodes: [...nodes] } }).catch((error: unknown) => error));
+  const [master, worker] = [spec.nodes[0] ?? expect.unreachable(), spec.nodes[1] ?? expect.unreachable()];
+  expect(await refusedWith([{ ...master, name: 'm1' }, worker])).toMatchObject([
+    { code: 'recover.other-spec', params: { differences: [expect.stringMatching(/: master-1 != m1$/)] } },
+  ]);
+  const at = ({ address, port }: NodeSpec) => ({ address, port, nodeAddress: undefined });
+  expect(
+    await refusedWith([
+      { ...master, ...at(worker) },
+      { ...worker, ...at(master) },
+    ]),
+  ).toMatchObject([
+    { code: 'check.node-address', host: 'master-1' },
+    { code: 'check.node-address', host: 'worker-1' },
+  ]);
+});

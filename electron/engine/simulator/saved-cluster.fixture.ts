@@ -1,0 +1,110 @@
+import { existsSync } from 'node:fs';
+import { mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { openWorkspace } from '../workspace/workspace.ts';
+import { restorePracticeHosts } from './practice-hosts.ts';
+import { Practice, practise } from './practise.fixture.ts';
+
+export interface ClusterOptions {
+  readonly topology?: ClusterSpec['etcd']['topology'];
+  /** Hosts that run, but are left out of the spec. */
+  readonly spare?: readonly string[];
+  readonly over?: Practice['over'];
+  /** Changes the hosts before the deployment. Clusters with different names can be in use at the same time. */
+  readonly variant?: { readonly name: string; readonly prepare: (practice: Practice) => void };
+}
+
+/** A deployed cluster that belongs to one test, which closes `practice`. */
+export interface SavedCluster {
+  readonly practice: Practice;
+  /** The spec that was applied. */
+  readonly spec: ClusterSpec;
+  /** The disks of each host before the deployment. */
+  readonly before: ReadonlyMap<string, readonly string[]>;
+}
+
+interface Entry {
+  readonly path: string;
+  readonly mode: number;
+  /** Undefined for a directory. */
+  readonly content: Buffer | undefined;
+}
+
+/** The files of hosts and workspace after a deployment. They name the folder and the ports, so a copy needs the same ones. */
+interface Snapshot extends Omit<SavedCluster, 'practice'> {
+  readonly folder: string;
+  readonly hostsDir: string;
+  readonly workspaceDir: string;
+  readonly ports: string;
+  readonly entries: readonly Entry[];
+}
+
+/** In the memory of one test worker, so that no snapshot outlives the code that made it. */
+const snapshots = new Map<string, Snapshot>();
+
+/**
+ * A deployed practice cluster, for a test that is not about the first deployment. Each kind is deployed once and then restored,
+ * which is some twenty times faster. The first caller also gets a restored one, so the order of tests makes no difference.
+ */
+export async function savedCluster(
+  masters: number,
+  workers: number,
+  { topology = 'external', spare = [], over = 'memory', variant }: ClusterOptions = {},
+): Promise<SavedCluster> {
+  const key = JSON.stringify([masters, workers, topology, spare, over, variant?.name]);
+  for (let attempt = 0; attempt < 5; attempt++) {
+    const snapshot =
+      snapshots.get(key) ?? (await deployAndSave(await practise(masters, workers, 1000, over), topology, spare, variant));
+    snapshots.set(key, snapshot);
+    const practice = await restore(snapshot, over);
+    if (practice) return { practice, spec: structuredClone(snapshot.spec), before: snapshot.before };
+    snapshots.delete(key);
+  }
+  throw new Error('the ports of a saved cluster are taken each time');
+}
+
+const portsOf = ({ hosts }: Practice): string => hosts.all.map(({ port }) => port).join();
+
+async function deployAndSave(
+  practice: Practice,
+  topology: ClusterSpec['etcd']['topology'],
+  spare: readonly string[],
+  variant: ClusterOptions['variant'],
+): Promise<Snapshot> {
+  try {
+    variant?.prepare(practice);
+    const { folder, hosts, workspace } = practice;
+    const nodes = practice.spec.nodes.filter(({ name }) => !spare.includes(name));
+    const spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology }, nodes };
+    const before = new Map(hosts.all.map(({ name }) => [name, practice.harm(name).disks()]));
+    expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
+    await hosts.close();
+    const places = { folder, hostsDir: hosts.dir, workspaceDir: workspace.dir, ports: portsOf(practice) };
+    return { ...places, spec, before, entries: await entriesOf(folder) };
+  } finally {
+    await practice.close();
+  }
+}
+
+/** A file or a directory with all that is in it, parents first. */
+async function entriesOf(path: string): Promise<Entry[]> {
+  const found = await stat(path);
+  const mode = found.mode & 0o777;
+  if (!found.isDirectory()) return [{ path, mode, content: await readFile(path) }];
+  const within = await Promise.all((await readdir(path)).map((name) => entriesOf(join(path, name))));
+  return [{ path, mode, content: undefined }, ...within.flat()];
+}
+
+/** Undefined if the folder or one of the ports is in use. */
+async function restore(snapshot: Snapshot, over: Practice['over']): Promise<Practice | undefined> {
+  if (existsSync(snapshot.folder)) return undefined;
+  for (const { path, mode, content } of snapshot.entries)
+    await (content === undefined ? mkdir(path, { mode }) : writeFile(path, content, { mode }));
+  const hosts = (await restorePracticeHosts(snapshot.hostsDir, new AbortController().signal)) ?? expect.unreachable();
+  const practice = new Practice(snapshot.folder, hosts, await openWorkspace(snapshot.workspaceDir), over);
+  if (portsOf(practice) === snapshot.ports) return practice;
+  await practice.close();
+  return undefined;
+}

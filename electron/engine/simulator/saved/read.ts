@@ -1,0 +1,64 @@
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { writeDurably } from '../../util/durable-file.ts';
+import { readPlain } from '../../util/own-file.ts';
+import { type FirstPractice, firstHost, firstPractice } from './first-form.ts';
+import { hostSchema, practiceSchema, type SavedHost, savedHost, type SavedPractice, savedPractice } from './form.ts';
+import { hostFile, hostsDirectory, practiceFile } from './paths.ts';
+
+/** The saved state in a directory. `first` is the shared state in the first format, which still has to be converted. */
+export interface Saved {
+  readonly practice: SavedPractice;
+  readonly hosts: ReadonlyMap<string, SavedHost>;
+  readonly first?: FirstPractice;
+}
+
+const anySchema = z.object({ schema: z.string().regex(/^barque-practice\/v\d+$/) });
+
+/**
+ * Reads the saved state in a directory; undefined if it is missing or incomplete. Before an earlier format is converted, a copy
+ * is kept.
+ * @throws {ProblemError} `engine.practice-newer` for the format of a newer version
+ */
+export async function readSaved(dir: string): Promise<Saved | undefined> {
+  const text = await readJson(practiceFile(dir));
+  const schema = anySchema.safeParse(text).data?.schema;
+  if (schema === firstPractice.shape.schema.value) return readFirst(dir, text);
+  if (schema !== undefined && schema !== practiceSchema)
+    throw new ProblemError(problem('engine.practice-newer', { schema, known: practiceSchema }));
+  const practice = savedPractice.safeParse(text).data;
+  return practice && { practice, hosts: await readHosts(dir, savedHost) };
+}
+
+async function readFirst(dir: string, text: unknown): Promise<Saved | undefined> {
+  const first = firstPractice.safeParse(text).data;
+  if (!first) return undefined;
+  const old = await readHosts(dir, firstHost);
+  for (const path of [practiceFile(dir), ...[...old.keys()].map((name) => hostFile(dir, name))])
+    await writeDurably(`${path}.v1`, (await readPlain(path)) ?? '', 0o600);
+  const hosts = [...old.values()].map((host): [string, SavedHost] => [
+    host.name,
+    { ...host, schema: hostSchema, state: { ...host.state, on: true } },
+  ]);
+  const { masters, workers, speed, now, password, login, holder } = first;
+  const practice: SavedPractice = { schema: practiceSchema, masters, workers, speed, now, password, login, etcds: [], holder };
+  return { practice, hosts: new Map(hosts), first };
+}
+
+async function readHosts<T extends { readonly name: string }>(dir: string, schema: z.ZodType<T>): Promise<Map<string, T>> {
+  const names = (await readdir(hostsDirectory(dir)).catch(() => [])).filter((name) => name.endsWith('.json'));
+  const hosts = await Promise.all(
+    names.map(async (name) => schema.safeParse(await readJson(join(hostsDirectory(dir), name))).data),
+  );
+  return new Map(hosts.flatMap((host) => (host ? [[host.name, host]] : [])));
+}
+
+async function readJson(path: string): Promise<unknown> {
+  try {
+    return JSON.parse((await readPlain(path))?.toString('utf8') ?? '');
+  } catch {
+    return undefined;
+  }
+}

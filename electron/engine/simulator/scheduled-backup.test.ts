@@ -1,0 +1,61 @@
+import { afterEach, expect, it } from 'vitest';
+import { layout, unitPath } from '../../../shared/model/layout.ts';
+import { etcdctlAccess } from '../../../shared/cluster/health/etcd.ts';
+import { etcdClientPkiOf } from '../../../shared/operations/planner/etcd.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import { scheduledBackups } from '../../../shared/templates/scheduled-backup.ts';
+import { listBackups } from '../workspace/backups/backups.ts';
+import { statusOf } from '../cluster/status.ts';
+import type { Practice } from './practise.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
+
+const { signal } = new AbortController();
+let practice: Practice;
+afterEach(() => practice.close());
+
+const name = '20260131-093005';
+const timer = unitPath(scheduledBackups.timer);
+const timersOf = () => ['master-1', 'master-2', 'master-3'].filter((host) => practice.harm(host).readFile(timer) !== undefined);
+
+it('an existing cluster gets scheduled backups by an apply, the newest is fetched, and another apply ends them', async () => {
+  ({ practice } = await savedCluster(3, 1));
+  const { spec, workspace } = practice;
+  const scheduled = { ...spec, backup: { interval: '6h', retention: 14 } } as const;
+  const abort = new AbortController();
+  const observer = (event: RunEvent) => {
+    if (event.type === 'step-finished' && event.step === 'scheduled-backup/master-1') abort.abort();
+  };
+  expect((await practice.deploy({ spec: scheduled, signal: abort.signal, observer })).result.outcome).toBe('cancelled');
+  const steps: string[] = [];
+  const changed = (event: RunEvent) => {
+    if (event.type === 'step-finished' && event.outcome === 'changed') steps.push(event.step);
+  };
+  expect((await practice.deploy({ spec: scheduled, observer: changed })).result.problems).toEqual([]);
+  expect(steps.filter((step) => !/^(scheduled-backup|hand-over)\//.test(step))).toEqual([]);
+  expect(timersOf()).toHaveLength(3);
+  expect((await practice.deploy({ spec: scheduled })).changes).toBe(0);
+
+  expect(await practice.operate({ operation: 'back-up', name, fetch: true }).catch((error: unknown) => error)).toMatchObject({
+    problems: [{ code: 'backup.none-scheduled' }],
+  });
+  practice.harm('master-3').writeFile(`${layout.backups}/20990101-000000.db`, 'of a wrong clock');
+  const scheduledNow = async () => {
+    const fleet = await practice.reach(scheduled);
+    return (await statusOf(workspace, scheduled, fleet, signal).finally(() => fleet.close())).scheduled;
+  };
+  expect(await scheduledNow()).toEqual({ overdue: false });
+  const path = `${layout.backups}/${name}.db`;
+  const save = [`${layout.bin}/etcdctl`, ...etcdctlAccess(etcdClientPkiOf(spec)), 'snapshot', 'save', path];
+  expect((await practice.run('master-2', ...save)).status).toBe(0);
+  for (const times of [1, 2]) {
+    const fetched = await practice.operate({ operation: 'back-up', name: `2026020${times}-000000`, fetch: true });
+    expect(fetched).toMatchObject({ outcome: 'success', problems: [] });
+  }
+  expect((await listBackups(workspace)).map((backup) => [backup.name, backup.host])).toEqual([[name, 'master-2']]);
+  expect(practice.harm('master-2').readFile(path)).toBeDefined();
+  expect(await scheduledNow()).toMatchObject({ latest: { host: 'master-2', at: Date.UTC(2026, 0, 31, 9, 30, 5) } });
+
+  expect((await practice.deploy()).result.problems).toEqual([]);
+  expect(timersOf()).toEqual([]);
+  expect(practice.harm('master-2').readFile(path)).toBeDefined();
+});

@@ -1,0 +1,34 @@
+import { afterEach, expect, it } from 'vitest';
+import { daysLeft } from '../../../shared/cluster/certificates/inventory.ts';
+import { terms } from '../../../shared/cluster/certificates/validity.ts';
+import { inventoryOf } from '../cluster/certificates/inventory.ts';
+import { keptCertificates } from '../cluster/material/cluster-material.ts';
+import { type Practice, practise } from './practise.fixture.ts';
+
+const { signal } = new AbortController();
+let practice: Practice;
+afterEach(() => practice.close());
+
+it('a cluster for ten years has no certificate that expires before, also after an interrupted deployment and on a new worker', async () => {
+  practice = await practise(3, 2, 1000, 'memory');
+  const whole = { ...practice.spec, certificates: { ...practice.spec.certificates, validity: terms['years-10'] } };
+  const smaller = { ...whole, nodes: whole.nodes.filter(({ name }) => name !== 'worker-2') };
+  for (const step of ['init/master-1', 'join/master-2']) {
+    const abort = new AbortController();
+    const observer = (event: { type: string; step?: string }) => {
+      if (event.type === 'step-started' && event.step === step) abort.abort();
+    };
+    expect((await practice.deploy({ spec: smaller, signal: abort.signal, observer })).result.outcome).toBe('cancelled');
+  }
+  for (const spec of [smaller, whole]) expect((await practice.deploy({ spec })).result.problems).toEqual([]);
+
+  const fleet = await practice.reach(whole);
+  const entries = await inventoryOf(whole, await keptCertificates(practice.workspace), fleet, signal);
+  await fleet.close();
+  const wrong = entries.filter(
+    ({ certificate }) => certificate?.length !== 'as-specified' || daysLeft(certificate, Date.now()) < 3640,
+  );
+  expect(wrong).toEqual([]);
+  expect(entries.filter(({ host }) => host === 'worker-2').map(({ match }) => match)).not.toContain('missing');
+  expect(entries.length).toBeGreaterThan(40);
+});

@@ -1,0 +1,46 @@
+import { afterEach, expect, it } from 'vitest';
+import { kubeletPki } from '../../../shared/cluster/certificates/leaves.ts';
+import { layout } from '../../../shared/model/layout.ts';
+import { reportText } from '../../../shared/reports/report.ts';
+import { gatherReport } from '../reports/export/report.ts';
+import type { Harm } from './harm.ts';
+import type { Practice } from './practise.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
+
+let practice: Practice;
+afterEach(() => practice.close());
+
+it('a renewal skips an offline worker, also if it is continued after the worker is back', async () => {
+  ({ practice } = await savedCluster(3, 1));
+  practice.harm('worker-1').cutPower();
+  const abort = new AbortController();
+  const cut = await practice.renew({
+    signal: abort.signal,
+    observer: (event) => {
+      if (event.type === 'step-finished' && event.step === 'take-part/master-1') abort.abort();
+    },
+  });
+  expect(cut.outcome).toBe('cancelled');
+  await practice.harm('worker-1').start();
+
+  expect(await practice.renew()).toMatchObject({ outcome: 'success', problems: [] });
+  // no certificate was made for it, and the kubelet may have renewed its own since the workspace saved a copy
+  expect(practice.harm('worker-1').readFile(`${kubeletPki}/kubelet-client-renewed.pem`)).toBeUndefined();
+  expect(practice.harm('master-1').readFile(`${kubeletPki}/kubelet-client-renewed.pem`)).toBeDefined();
+});
+
+it.each<[string, (host: Harm) => void]>([
+  ['calls itself like a master', (host) => host.rename('master-1')],
+  [
+    'claims to belong to another cluster',
+    (host) => host.writeFile(`${layout.state}/cluster`, '0b6f3c52-7a59-4a5e-9f0c-3d1f6f0a9e11\n'),
+  ],
+])('a worker that %s gets no certificate, holds up nobody, and is named in the report', async (_, harm) => {
+  ({ practice } = await savedCluster(1, 2));
+  harm(practice.harm('worker-1'));
+  expect(await practice.renew()).toMatchObject({ outcome: 'success', problems: [] });
+  const isRenewed = (host: string) => practice.harm(host).readFile(`${kubeletPki}/kubelet-client-renewed.pem`) !== undefined;
+  expect(['master-1', 'worker-1', 'worker-2'].filter(isRenewed)).toEqual(['master-1', 'worker-2']);
+  const report = await gatherReport(practice.workspace, practice.spec, new AbortController().signal);
+  expect(reportText(report, 'en')).toContain('Left out: worker-1: ');
+});

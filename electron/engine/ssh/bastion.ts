@@ -1,0 +1,155 @@
+import type { Socket } from 'node:net';
+import type { ClientChannel } from 'ssh2';
+import type { Bastion } from '../../../shared/spec/cluster-spec.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import type { UnreachableReason } from '../../../shared/problems/ssh.ts';
+import { onAbort, orAborted } from './abort.ts';
+import { evidenceOf } from './evidence.ts';
+import { OneTimeCodes } from './one-time-codes.ts';
+import type { Secrets } from './secrets.ts';
+import { readLoginMethod } from './ssh-authentication.ts';
+import type { Connection } from './ssh-connection.ts';
+import { logIn, patience, type LoginDeps } from './ssh-login.ts';
+import { connectTcp, unreachable, type Endpoint } from './tcp.ts';
+
+type BastionDeps = LoginDeps & { readonly secrets: Secrets };
+
+/** A connection to a bastion in progress; cancelled if nobody waits for it any more. */
+interface Making {
+  readonly connection: Promise<Connection>;
+  readonly abort: AbortController;
+  waiting: number;
+}
+
+/**
+ * One connection to each bastion, shared by all hosts behind it, so that a one-time code is typed once. It stays open until
+ * `close`, so that a lost host can be connected again without another code.
+ */
+export class Bastions {
+  readonly #making = new Map<string, Making>();
+  readonly #open = new Map<string, Connection>();
+  readonly #codes = new Map<string, OneTimeCodes>();
+
+  /**
+   * Opens a connection to `to` through the bastion (direct-tcpip), or directly if there is none.
+   * @throws {ProblemError} `ssh.forwarding-refused`, `ssh.unreachable` for the host, any `ssh.*` of the bastion's own login
+   */
+  async dial(
+    bastion: Bastion | undefined,
+    to: Endpoint,
+    deps: BastionDeps,
+    signal: AbortSignal,
+  ): Promise<Socket | ClientChannel> {
+    const limit = deps.patience?.connect ?? patience.connect;
+    if (bastion === undefined) return connectTcp(to, limit, signal);
+    return openForward(await this.#connect(bastion, deps, signal), to, limit, signal);
+  }
+
+  /** What all logins share at a bastion that takes the host from the login name. */
+  codesOf(bastion: Bastion): OneTimeCodes {
+    const codes = this.#codes.get(keyOf(bastion)) ?? new OneTimeCodes(bastion.user);
+    this.#codes.set(keyOf(bastion), codes);
+    return codes;
+  }
+
+  /** Closes the connections to all bastions and to the hosts behind them. */
+  async close(): Promise<void> {
+    for (const { abort } of this.#making.values()) abort.abort();
+    // the later one may go through the earlier
+    for (const connection of [...this.#open.values()].reverse()) await connection.close();
+  }
+
+  async #connect(bastion: Bastion, deps: BastionDeps, signal: AbortSignal): Promise<Connection> {
+    const key = keyOf(bastion);
+    const open = this.#open.get(key);
+    if (open?.open === true) return open;
+    const making = this.#making.get(key) ?? this.#make(key, bastion, deps);
+    making.waiting += 1;
+    try {
+      return await orAborted(making.connection, signal);
+    } finally {
+      making.waiting -= 1;
+      if (making.waiting === 0) {
+        making.abort.abort();
+        this.#making.delete(key);
+      }
+    }
+  }
+
+  #make(key: string, bastion: Bastion, deps: BastionDeps): Making {
+    const abort = new AbortController();
+    const connection = this.#reach(bastion, deps, abort.signal);
+    connection.then(
+      (made) => this.#open.set(key, made),
+      () => undefined,
+    );
+    const making = { connection, abort, waiting: 0 };
+    this.#making.set(key, making);
+    return making;
+  }
+
+  async #reach(bastion: Bastion, deps: BastionDeps, signal: AbortSignal): Promise<Connection> {
+    const { address, port, user, auth, via } = bastion;
+    const to = { name: `bastion ${address}`, address, port };
+    const method = await readLoginMethod(auth, deps.secrets, to.name);
+    return logIn(() => this.dial(via, to, deps, signal), to, { host: to.name, use: 'bastion', user, method }, deps, signal);
+  }
+}
+
+const keyOf = ({ user, address, port, via }: Bastion): string => JSON.stringify([user, address, port, via && keyOf(via)]);
+
+/**
+ * Opens a connection from a host (direct-tcpip). @throws {ProblemError} `ssh.forwarding-refused`, `ssh.unreachable`,
+ * `ssh.connection-lost`
+ */
+export function openForward(bastion: Connection, to: Endpoint, timeoutMs: number, signal: AbortSignal): Promise<ClientChannel> {
+  return new Promise((resolve, reject) => {
+    let over = false;
+    const finish = (): boolean => {
+      const first = !over;
+      over = true;
+      clearTimeout(timer);
+      stop();
+      return first;
+    };
+    const fail = (error: Error) => {
+      if (finish()) reject(error);
+    };
+    const timer = setTimeout(() => fail(unreachable(to, 'timeout', [`through ${bastion.to.name}`])), timeoutMs);
+    const stop = onAbort(signal, fail);
+    try {
+      bastion.client.forwardOut('127.0.0.1', 0, to.address, to.port, (error, channel) => {
+        if (error !== undefined) {
+          fail(forwardProblem(bastion, to, error));
+          return;
+        }
+        // An error without a listener would end the process.
+        channel.on('error', () => {});
+        if (finish()) resolve(channel);
+        else channel.close();
+      });
+    } catch {
+      fail(bastion.lostError());
+    }
+  });
+}
+
+/**
+ * The reason of a refused direct-tcpip request: in RFC 4254 5.1, 1 means prohibited, 2 a failed connection, 3 an unknown type.
+ */
+function forwardProblem(bastion: Connection, to: Endpoint, error: Error): ProblemError {
+  const reason = 'reason' in error ? error.reason : undefined;
+  if (typeof reason !== 'number') return bastion.lostError();
+  const evidence = [`${bastion.to.name}: ${evidenceOf(error.message).join(' ')}`];
+  if (reason === 2) return unreachable(to, failedBecause(error.message), evidence);
+  const { address, port, name } = to;
+  return new ProblemError(
+    problem('ssh.forwarding-refused', { bastion: bastion.to.address, address, port }, { host: name, evidence }),
+  );
+}
+
+function failedBecause(message: string): UnreachableReason {
+  if (/refused/i.test(message)) return 'refused';
+  if (/no route|unreachable/i.test(message)) return 'no-route';
+  return /timed? ?out/i.test(message) ? 'timeout' : 'other';
+}

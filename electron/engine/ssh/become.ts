@@ -1,0 +1,126 @@
+import type { Become } from '../../../shared/spec/cluster-spec.ts';
+import { ProblemError } from '../../../shared/problems/problem.ts';
+import type { Attempt, CredentialGate, Outcome } from './credential-gate.ts';
+import { beginRoot, NeedsTerminal, TERMINAL_IS_RAW, type Entrance } from './root-entrance.ts';
+import { rootStream } from './root-stream.ts';
+import { oneLine, type Secrets } from './secrets.ts';
+import type { Shell } from './host-process.ts';
+import type { RootScript, RootStream } from './transport.ts';
+
+/** The prompt for sudo, which shows whether it asked for a password. It must not contain %, which sudo expands. */
+const PROMPT = '[barque wants the password]';
+
+// bash as sh uses an exported TMOUT, and a profile may set anything, so the script starts with only these variables.
+const CLEAN = 'env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C HOME=/root';
+const RAW = 'stty raw -echo';
+/** The messages of sudo and su are parsed, so they have to be in English. */
+const ENGLISH = 'env LC_ALL=C LANGUAGE=C';
+
+const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
+
+/** The command line that becomes root and runs the script, for the shell of the user who is logged in. */
+export function rootCommand(become: Become, script: RootScript, terminal: boolean): string {
+  if (script.text.includes("'")) throw new TypeError('a root script must not contain a single quote');
+  // sudo may have created its own terminal, and a profile may have changed the settings.
+  const asRoot = `${CLEAN} /bin/sh -c ${quoted(terminal ? `${RAW}\n${script.text}` : script.text)}`;
+  const onTerminal = (command: string) => `${RAW} && printf %s ${TERMINAL_IS_RAW} && exec ${ENGLISH} ${command}`;
+  switch (become.kind) {
+    case 'none':
+      return `exec ${asRoot}`;
+    case 'sudo': {
+      const sudo = become.secret === undefined ? 'sudo -k -n' : `sudo -k -S -p ${quoted(PROMPT)}`;
+      return terminal ? onTerminal(`${sudo} ${asRoot}`) : `exec ${ENGLISH} ${sudo} ${asRoot}`;
+    }
+    case 'su': {
+      const su = `su - -c ${quoted(`exec ${asRoot}`)}`;
+      return terminal ? onTerminal(su) : `exec ${ENGLISH} ${su}`;
+    }
+  }
+}
+
+/** The user, the method, and the secret for becoming root. */
+export interface Becoming {
+  readonly user: string;
+  readonly become: Become;
+  readonly secrets: Secrets;
+  readonly gate: CredentialGate;
+  /** The time limit for starting a root shell, in milliseconds. */
+  readonly timeoutMs: number;
+}
+
+/** Becomes root on one host in the way that its spec says. Remembers whether sudo requires a terminal, or su gets none. */
+export class RootShell {
+  #terminal: boolean;
+
+  constructor(
+    readonly shell: Shell,
+    readonly becoming: Becoming,
+  ) {
+    this.#terminal = becoming.become.kind === 'su';
+  }
+
+  async start(script: RootScript, signal: AbortSignal): Promise<RootStream> {
+    const { become, secrets, user, gate } = this.becoming;
+    const { host } = this.shell;
+    if (become.kind === 'none' || become.secret === undefined) return await this.#enter(script, become, undefined, signal);
+    const password = await oneLine(become.secret, secrets, host);
+    const credential = { use: 'become', user, kind: become.kind, secret: become.secret } as const;
+    let attempt = await gate.enter(credential, host, signal);
+    if (attempt.spare) {
+      try {
+        return await this.#enter(script, { kind: 'sudo' }, undefined, signal);
+      } catch (error) {
+        if (codeOf(error) !== 'root.password-needed') throw error;
+        attempt = await gate.enter(credential, host, signal, true);
+      }
+    }
+    return await this.#enter(script, become, password, signal, attempt);
+  }
+
+  async #enter(
+    script: RootScript,
+    become: Become,
+    password: string | undefined,
+    signal: AbortSignal,
+    attempt?: Attempt,
+  ): Promise<RootStream> {
+    const { host } = this.shell;
+    const terminal = this.#terminal;
+    let outcome: Outcome = 'untried';
+    try {
+      signal.throwIfAborted();
+      const process = await this.shell.start(rootCommand(become, script, terminal), terminal, signal);
+      const entrance: Entrance = {
+        host,
+        user: this.becoming.user,
+        how: become.kind,
+        secret: (become.kind === 'none' ? undefined : become.secret) ?? '',
+        password,
+        prompt: PROMPT,
+        terminal,
+        script,
+      };
+      const { early, asked, stderr } = await beginRoot(process, entrance, this.becoming.timeoutMs, signal);
+      if (asked) outcome = 'accepted';
+      else if (become.kind === 'sudo') outcome = 'unasked';
+      return rootStream(host, process, early, stderr);
+    } catch (error) {
+      if (error instanceof NeedsTerminal && !terminal) {
+        // requiretty: sudo has neither read a password nor counted an attempt.
+        this.#terminal = true;
+        return await this.#enter(script, become, password, signal, attempt);
+      }
+      if (become.kind === 'su' && terminal && codeOf(error) === 'ssh.request-refused') {
+        // No password was sent yet, and the su of util-linux reads it from any input.
+        this.#terminal = false;
+        return await this.#enter(script, become, password, signal, attempt);
+      }
+      if (codeOf(error) === 'root.refused') outcome = 'refused';
+      throw error;
+    } finally {
+      attempt?.settle(outcome);
+    }
+  }
+}
+
+const codeOf = (error: unknown): string | undefined => (error instanceof ProblemError ? error.problems[0].code : undefined);

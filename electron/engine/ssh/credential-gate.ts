@@ -1,0 +1,122 @@
+import type { Authentication, Become } from '../../../shared/spec/cluster-spec.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { orAborted } from './abort.ts';
+
+/** Identifies a credential: the same credential has the same `use`, `user`, `kind` and `secret`. */
+export interface Credential {
+  /** Logging in to hosts, logging in to a bastion, or becoming root. */
+  readonly use: 'login' | 'bastion' | 'become';
+  readonly user: string;
+  readonly kind: Authentication['kind'] | Become['kind'];
+  /** The name of the secret; empty if there is none (an agent, a typed code). */
+  readonly secret: string;
+}
+
+/** Whether hosts count failed attempts and lock the account (pam_faillock): for passwords and codes, but not for keys. */
+const locksAccounts: Readonly<Record<Credential['kind'], boolean>> = {
+  password: true,
+  'keyboard-interactive': true,
+  sudo: true,
+  su: true,
+  key: false,
+  agent: false,
+  none: false,
+};
+
+export type Outcome =
+  | 'accepted'
+  | 'refused'
+  /** The host let the user pass without asking for it, so others may do the same. */
+  | 'unasked'
+  /** The host did not come to a verdict: unreachable, aborted. */
+  | 'untried';
+
+/** Permission to try a credential on one host. It ends with the first call of `settle`. */
+export interface Attempt {
+  /** Whether this attempt had to wait for others. */
+  readonly waited: boolean;
+  /** Another host did not ask for the credential: first try without it, which no host counts as an attempt. */
+  readonly spare: boolean;
+  readonly settle: (outcome: Outcome) => void;
+}
+
+/**
+ * Protects accounts from being locked: a credential is first tried on one host while the others wait. If it is accepted they
+ * continue together; if it is refused it is never tried again. All hosts of a run share one gate, which also covers several
+ * attempts on one host. Keys and agents lock no account, so every host tries them at once, and one without the public key does
+ * not stop the others.
+ */
+export class CredentialGate {
+  readonly #doors = new Map<string, Door>();
+
+  /**
+   * Waits for permission to try. `insist`: the host was tried without the credential, and asks for it.
+   * @throws {ProblemError} `ssh.credential-refused`, naming the host that refused it; the signal's reason if it was aborted
+   */
+  async enter(credential: Credential, host: string, signal: AbortSignal, insist = false): Promise<Attempt> {
+    const { use, user, kind, secret } = credential;
+    signal.throwIfAborted();
+    if (!locksAccounts[kind]) return { waited: false, spare: false, settle: () => undefined };
+    const refused = (refusedBy: string) =>
+      new ProblemError(problem('ssh.credential-refused', { user, secret: secret || kind, refusedBy }, { host }));
+    const everywhere = this.#door([use, user, kind, secret]);
+    const here = this.#door([use, user, kind, secret, host]);
+    const first = await everywhere.enter(host, signal, refused, insist);
+    if (first.spare) return first;
+    try {
+      const second = await here.enter(host, signal, refused, true);
+      return {
+        waited: first.waited || second.waited,
+        spare: false,
+        settle: (outcome) => {
+          second.settle(outcome);
+          first.settle(outcome);
+        },
+      };
+    } catch (error) {
+      first.settle('untried');
+      throw error;
+    }
+  }
+
+  #door(key: readonly string[]): Door {
+    const name = JSON.stringify(key);
+    const door = this.#doors.get(name) ?? new Door();
+    this.#doors.set(name, door);
+    return door;
+  }
+}
+
+/** Allows one attempt at a time until one is accepted or refused. */
+class Door {
+  #state: 'closed' | 'unasked' | 'open' | { readonly refusedBy: string } = 'closed';
+  #trying: Promise<void> | undefined;
+
+  async enter(host: string, signal: AbortSignal, refused: (by: string) => Error, insist: boolean): Promise<Attempt> {
+    let waited = false;
+    for (;;) {
+      signal.throwIfAborted();
+      if (typeof this.#state === 'object') throw refused(this.#state.refusedBy);
+      const spare = this.#state === 'unasked' && !insist;
+      if (this.#state === 'open' || spare) return { waited, spare, settle: () => undefined };
+      if (this.#trying === undefined) return { waited, spare, settle: this.#begin(host) };
+      waited = true;
+      await orAborted(this.#trying, signal);
+    }
+  }
+
+  #begin(host: string): Attempt['settle'] {
+    let done = () => {};
+    this.#trying = new Promise((resolve) => (done = resolve));
+    let settled = false;
+    return (outcome) => {
+      if (settled) return;
+      settled = true;
+      if (outcome === 'accepted') this.#state = 'open';
+      if (outcome === 'unasked') this.#state = 'unasked';
+      if (outcome === 'refused') this.#state = { refusedBy: host };
+      this.#trying = undefined;
+      done();
+    };
+  }
+}

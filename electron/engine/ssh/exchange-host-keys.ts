@@ -1,0 +1,107 @@
+import { readFile } from 'node:fs/promises';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { readIfThere, reasonOf } from '../util/durable-file.ts';
+import { changeKnownHosts, entriesIn, fingerprint, lineFor, linesOf } from './host-keys.ts';
+import { entriesFor, isHashed, isSoundKey, type KnownHost, plainNames, saltOf } from './known-hosts.ts';
+
+/** The largest size of a known_hosts file in bytes; one with thousands of hosts has some MB. */
+const largest = 16 * 1024 * 1024;
+
+/** The result of importing a file. */
+export interface Imported {
+  /** The number of newly trusted keys. */
+  readonly added: number;
+  /** The number of keys that were trusted before. */
+  readonly known: number;
+  /** The number of ignored lines: patterns, certificate authorities, revocations, damaged keys. */
+  readonly skipped: number;
+  /** Hosts with another known key, which was not replaced. */
+  readonly conflicts: readonly string[];
+}
+
+/**
+ * Trusts the host keys of an OpenSSH known_hosts file by adding them to the workspace's `file`. Plain names are hashed; hashed
+ * names are kept as they are.
+ * @throws {ProblemError} `workspace.unusable`
+ */
+export async function importHostKeys(file: string, from: string): Promise<Imported> {
+  const text = await readFile(from, 'utf8').catch((error: unknown) => Promise.reject(unreadable(from, reasonOf(error))));
+  if (text.length > largest) throw unreadable(from, `${text.length} bytes`);
+  const offered = text.split('\n').filter((line) => line.trim() !== '' && !line.trim().startsWith('#'));
+  let result: Imported = { added: 0, known: 0, skipped: 0, conflicts: [] };
+  await changeKnownHosts(file, (lines) => {
+    let [known, skipped] = [0, 0];
+    const conflicts = new Set<string>();
+    const had = entriesIn(lines);
+    const salt = saltOf(had);
+    const added = new Set<string>();
+    const standing = new Set(had.map(({ hosts, type, key }) => `${hosts} ${type} ${key}`));
+    for (const line of offered) {
+      const [entry] = entriesIn([line]);
+      const names = entry === undefined ? undefined : namesOf(entry);
+      if (entry === undefined || names === undefined) {
+        skipped++;
+        continue;
+      }
+      for (const name of names) {
+        const { type, key } = entry;
+        const wanted = isHashed(name) ? `${name} ${type} ${key}` : lineFor(name, type, key, salt);
+        const ofHost = isHashed(name) ? [] : entriesFor(had, name).filter((e) => e.marker === undefined);
+        if (standing.has(wanted) || added.has(wanted) || ofHost.some((e) => e.type === type && e.key === key)) known++;
+        else if (ofHost.some((e) => e.type === type)) conflicts.add(name);
+        else added.add(wanted);
+      }
+    }
+    result = { added: added.size, known, skipped, conflicts: [...conflicts].sort() };
+    return added.size === 0 ? undefined : [...lines, ...added];
+  });
+  return result;
+}
+
+/** The host names of an entry; undefined if it is not a plain entry for single hosts. */
+function namesOf(entry: KnownHost): readonly string[] | undefined {
+  if (entry.marker !== undefined || !isSoundKey(entry)) return undefined;
+  return isHashed(entry.hosts) ? [entry.hosts] : plainNames(entry.hosts);
+}
+
+/** The workspace's host keys as lines of a known_hosts file. */
+export const exportHostKeys = async (file: string): Promise<readonly string[]> =>
+  entriesIn(await linesOf(file)).flatMap(({ marker, hosts, type, key }) =>
+    marker === undefined ? [`${hosts} ${type} ${key}`] : [],
+  );
+
+/** Adds the workspace's host keys to an OpenSSH known_hosts file, whose other lines stay. Returns the number of added keys. */
+export async function exportHostKeysTo(file: string, to: string): Promise<number> {
+  const ours = await exportHostKeys(file);
+  let added = 0;
+  const add = (lines: readonly string[]) => {
+    const there = new Set(lines);
+    const missing = ours.filter((line) => !there.has(line));
+    added = missing.length;
+    return added === 0 ? undefined : [...lines, ...missing];
+  };
+  // it is the operator's own file, at any place
+  await changeKnownHosts(to, add, readIfThere);
+  return added;
+}
+
+/** A trusted host key. */
+export interface TrustedKey {
+  /** The host's name in the file; undefined if it is hashed and belongs to none of the given hosts. */
+  readonly host: string | undefined;
+  readonly type: string;
+  readonly fingerprint: string;
+}
+
+/** All trusted keys. Hashed names are resolved if they are among `hosts` (`[address]:port`). */
+export async function listHostKeys(file: string, hosts: readonly string[]): Promise<readonly TrustedKey[]> {
+  const entries = entriesIn(await linesOf(file)).filter(({ marker }) => marker === undefined);
+  const names = new Map(hosts.flatMap((host) => entriesFor(entries, host).map((entry) => [entry, host] as const)));
+  return entries.map((entry) => ({
+    host: names.get(entry) ?? (isHashed(entry.hosts) ? undefined : entry.hosts),
+    type: entry.type,
+    fingerprint: fingerprint(entry.key),
+  }));
+}
+
+const unreadable = (path: string, reason: string) => new ProblemError(problem('workspace.unusable', { path, reason }));

@@ -1,0 +1,127 @@
+import { createHash } from 'node:crypto';
+import { writeDurably } from '../util/durable-file.ts';
+import { withLock } from '../util/lock-file.ts';
+import { readOwn } from '../util/own-file.ts';
+import { entriesFor, hashedName, type KnownHost, nameInFile, parseKnownHost, saltOf } from './known-hosts.ts';
+
+/** What is known of a host's key; `changed` has the fingerprint of the stored key. */
+export type HostKeyVerdict = 'known' | 'new' | { readonly changed: string };
+
+/** The trusted host keys. `hostId` is `[address]:port`; `type` is OpenSSH's name (ssh-ed25519, ssh-rsa); the key is in base64. */
+export interface HostKeys {
+  /** If only a key of another type is known, the key counts as changed; so does a revoked key. */
+  readonly check: (hostId: string, type: string, keyBase64: string) => HostKeyVerdict;
+  /** The types of the host's known keys, which are requested first. */
+  readonly types: (hostId: string) => readonly string[];
+  /** Does work about a host's key after that of others for the same host: several connections to it ask a person once. */
+  readonly inTurn: <T>(hostId: string, work: () => Promise<T>) => Promise<T>;
+  /** Trusts a key from now on; resolves when it is on disk. The host name is stored hashed. */
+  readonly pin: (hostId: string, type: string, keyBase64: string) => Promise<void>;
+}
+
+/** SHA256:..., as in the output of `ssh-keygen -l`. */
+export const fingerprint = (keyBase64: string): string =>
+  `SHA256:${createHash('sha256').update(Buffer.from(keyBase64, 'base64')).digest('base64').replace(/=+$/, '')}`;
+
+/**
+ * Opens a known_hosts file in OpenSSH's format. It is created with the first key, with mode 0600, and always replaced as a whole.
+ * Storing a key reads the file again under a lock, so that neither tasks nor processes lose each other's keys.
+ * @throws {ProblemError} `workspace.unusable`
+ */
+export async function openHostKeys(file: string): Promise<HostKeys> {
+  let entries = entriesIn(await linesOf(file));
+  /** Stores keys one after the other; never rejects. */
+  let pins: Promise<unknown> = Promise.resolve();
+  /** The keys for the next write. */
+  let pending: (readonly [hostId: string, type: string, key: string])[] = [];
+  const known = new Map<string, readonly KnownHost[]>();
+  const turns = new Map<string, Promise<undefined>>();
+  const entriesOf = (hostId: string) => {
+    let found = known.get(hostId);
+    if (found === undefined) known.set(hostId, (found = entriesFor(entries, hostId)));
+    return found;
+  };
+
+  const writePending = () =>
+    changeKnownHosts(file, (lines) => {
+      const salt = saltOf(entriesIn(lines));
+      const after = [...lines, ...pending.map((one) => lineFor(...one, salt))];
+      pending = [];
+      entries = entriesIn(after);
+      known.clear();
+      return after;
+    });
+
+  return {
+    check(hostId, type, keyBase64) {
+      const ofHost = entriesOf(hostId);
+      const same = ofHost.filter((e) => e.type === type && e.key === keyBase64);
+      if (same.some((e) => e.marker === '@revoked')) return { changed: fingerprint(keyBase64) };
+      if (same.some((e) => e.marker === undefined)) return 'known';
+      const unmarked = ofHost.filter((e) => e.marker === undefined);
+      const pinned = unmarked.find((e) => e.type === type) ?? unmarked[0];
+      return pinned === undefined ? 'new' : { changed: fingerprint(pinned.key) };
+    },
+    inTurn: (hostId, work) => {
+      const mine = (turns.get(hostId) ?? Promise.resolve()).then(work);
+      turns.set(
+        hostId,
+        mine.then(
+          () => undefined,
+          () => undefined,
+        ),
+      );
+      return mine;
+    },
+    types: (hostId) => entriesOf(hostId).flatMap((e) => (e.marker === undefined ? [e.type] : [])),
+    pin(hostId, type, keyBase64) {
+      pending.push([hostId, type, keyBase64]);
+      const pin = pins.then(() => (pending.length === 0 ? undefined : writePending()));
+      pins = pin.catch(() => undefined);
+      return pin;
+    },
+  };
+}
+
+/**
+ * Removes the stored keys of a host from a known_hosts file; all other lines stay. The next connection then asks about the key
+ * again. Returns whether there were any.
+ */
+export async function forgetHostKey(file: string, hostId: string): Promise<boolean> {
+  let found = false;
+  await changeKnownHosts(file, (lines) => {
+    const kept = lines.filter((line) => {
+      const entry = parseKnownHost(line);
+      return entry === undefined || entry.marker !== undefined || entriesFor([entry], hostId).length === 0;
+    });
+    found = kept.length < lines.length;
+    return found ? kept : undefined;
+  });
+  return found;
+}
+
+/** A line in the form that Barque writes. */
+export const lineFor = (hostId: string, type: string, keyBase64: string, salt: Uint8Array): string =>
+  `${hashedName(nameInFile(hostId), salt)} ${type} ${keyBase64}`;
+
+export const entriesIn = (lines: readonly string[]): KnownHost[] =>
+  lines.flatMap((line) => {
+    const entry = parseKnownHost(line);
+    return entry === undefined ? [] : [entry];
+  });
+
+/** The lines of a known_hosts file; empty if it does not exist. In a workspace it is checked like its other files. */
+export const linesOf = async (file: string, read = readOwn): Promise<string[]> =>
+  ((await read(file)) ?? '').replace(/\n$/, '').split('\n').filter(isLine);
+const isLine = (line: string, at: number, all: readonly string[]) => all.length > 1 || line !== '';
+
+/** Replaces the lines of a known_hosts file with the result of `change`, under a lock; undefined leaves them unchanged. */
+export const changeKnownHosts = (
+  file: string,
+  change: (lines: string[]) => readonly string[] | undefined,
+  read = readOwn,
+): Promise<void> =>
+  withLock(`${file}.lock`, 'known_hosts', async () => {
+    const after = change(await linesOf(file, read));
+    if (after !== undefined) await writeDurably(file, after.map((line) => `${line}\n`).join(''), 0o600);
+  });

@@ -1,0 +1,222 @@
+import ssh2 from 'ssh2';
+import type { AnyAuthMethod, KeyboardInteractiveCallback, ParsedKey, Prompt } from 'ssh2';
+import type { Authentication as Spec } from '../../../shared/spec/cluster-spec.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import type { KeyFault } from '../../../shared/problems/ssh.ts';
+import type { Attempt, CredentialGate, Outcome } from './credential-gate.ts';
+import { printable } from '../../runtime/printable.ts';
+import { oneLine, type Secrets } from './secrets.ts';
+
+/** Asks a person a host's questions, such as for a one-time code; returns one answer for each prompt. */
+export type Ask = (question: Question, signal: AbortSignal) => Promise<string[]>;
+export interface Question {
+  readonly host: string;
+  readonly instruction: string;
+  /** If `echo` is false the answer must not be shown while it is typed. */
+  readonly prompts: readonly { readonly text: string; readonly echo: boolean }[];
+}
+
+/** The authentication settings of a spec with the values of their secrets. */
+export type LoginMethod =
+  | { readonly kind: 'password'; readonly secret: string; readonly password: string }
+  | { readonly kind: 'key'; readonly secret: string; readonly key: ParsedKey }
+  | { readonly kind: 'agent'; readonly secret: ''; readonly socket: string }
+  | { readonly kind: 'keyboard-interactive'; readonly secret: string; readonly password: string | undefined };
+
+/** The user, the host and the way to log in. */
+export interface Login {
+  /** The host's name in problems. */
+  readonly host: string;
+  readonly use: 'login' | 'bastion';
+  readonly user: string;
+  /** Whose credential it is, if the name has more in it than the account. */
+  readonly account?: string;
+  readonly method: LoginMethod;
+}
+
+/** Where the agent of Windows' own OpenSSH answers. */
+const windowsAgent = String.raw`\\.\pipe\openssh-ssh-agent`;
+
+/**
+ * Reads the secrets for the authentication before anything is sent to a host.
+ * @throws {ProblemError} `ssh.key-unusable`, `ssh.agent-unusable`, `ssh.secret-unusable`, and the errors of `secrets`
+ */
+export async function readLoginMethod(auth: Spec, secrets: Secrets, host: string): Promise<LoginMethod> {
+  switch (auth.kind) {
+    case 'password':
+      return { ...auth, password: await oneLine(auth.secret, secrets, host) };
+    case 'keyboard-interactive': {
+      const password = auth.secret === undefined ? undefined : await oneLine(auth.secret, secrets, host);
+      return { kind: auth.kind, secret: auth.secret ?? '', password };
+    }
+    case 'agent': {
+      const socket = process.env['SSH_AUTH_SOCK'] || (process.platform === 'win32' ? windowsAgent : undefined);
+      if (!socket) throw new ProblemError(problem('ssh.agent-unusable', { fault: 'unset' }, { host }));
+      return { kind: auth.kind, secret: '', socket };
+    }
+    case 'key': {
+      const passphrase = auth.passphrase === undefined ? undefined : await secrets(auth.passphrase);
+      // For a file that may contain several keys, ssh2 returns a list.
+      const [key] = [ssh2.utils.parseKey(await secrets(auth.secret), passphrase)].flat();
+      if (key !== undefined && !(key instanceof Error) && key.isPrivateKey())
+        return { kind: auth.kind, secret: auth.secret, key };
+      throw new ProblemError(problem('ssh.key-unusable', { secret: auth.secret, fault: keyFault(key) }, { host }));
+    }
+  }
+}
+
+function keyFault(error: unknown): KeyFault {
+  const message = error instanceof Error ? error.message : '';
+  if (/no passphrase given/i.test(message)) return 'passphrase-missing';
+  return /passphrase|integrity check/i.test(message) ? 'passphrase-wrong' : 'format';
+}
+
+const EXPIRED = /new .*password|retype|(required|must) .*change .*password|password .*expired|新.*密码|密码.*过期/i;
+const ONE_TIME = /one.?time|otp|code|token|verif|验证码|动态|令牌/i;
+const PASSWORD = /passw|密码|口令/i;
+
+/**
+ * The state of one login: which method comes next, what is reported to the gate, what is answered automatically, and what a
+ * person is asked.
+ */
+export class Authentication {
+  readonly #login: Login;
+  readonly #gate: CredentialGate;
+  readonly #ask: Ask;
+  readonly #signal: AbortSignal;
+  #attempt: Attempt | undefined;
+  #passwordGiven = false;
+  #rounds = 0;
+  /** Whether it is waiting for another host's attempt with the same credential. */
+  waiting = false;
+  /** Whether a credential was sent and the host has not answered yet. */
+  sent = false;
+
+  constructor(login: Login, deps: { gate: CredentialGate; ask: Ask }, signal: AbortSignal) {
+    this.#login = login;
+    this.#gate = deps.gate;
+    this.#ask = deps.ask;
+    this.#signal = signal;
+  }
+
+  /**
+   * The next method to try. `offered` are the methods that the host still accepts; `further` means that it accepted the last one
+   * and needs another factor.
+   * @throws {ProblemError} if there is nothing left to try
+   */
+  async next(offered: readonly string[], further: boolean, respond: (request: PromptRequest) => void): Promise<AnyAuthMethod> {
+    const { user: username, method } = this.#login;
+    // A request with the method `none` does not count as an attempt and returns the available methods.
+    if (this.#rounds++ === 0) return { type: 'none', username };
+    if (this.sent && !further) throw this.#problem('ssh.login-refused');
+    if (further) this.settle('accepted');
+    const type = this.#typeFor(offered, further);
+    if (type === undefined || this.#rounds > 6) {
+      throw new ProblemError(
+        problem(
+          'ssh.method-not-offered',
+          { user: username, method: method.kind, offered: offered.map(printable) },
+          { host: this.#login.host },
+        ),
+      );
+    }
+    await this.#enterGate();
+    this.sent = true;
+    if (type === 'keyboard-interactive') {
+      return { type, username, prompt: (name, text, _language, prompts, finish) => respond({ name, text, prompts, finish }) };
+    }
+    if (method.kind === 'key') return { type: 'publickey', username, key: method.key };
+    if (method.kind === 'agent') return { type: 'agent', username, agent: method.socket };
+    this.#passwordGiven = true;
+    return { type: 'password', username, password: method.password ?? '' };
+  }
+
+  /**
+   * Answers a keyboard-interactive request: a password prompt with the secret, but only once; everything else is asked of a
+   * person.
+   */
+  async answer({ name, text, prompts }: PromptRequest): Promise<string[]> {
+    const { host, user, method } = this.#login;
+    // a host could have the expression search for minutes in a long text
+    const said = [name, text, ...prompts.map((p) => p.prompt)].map((part) => part.slice(0, 500));
+    if (EXPIRED.test(said.join('\n').slice(0, 2000))) {
+      throw new ProblemError(problem('ssh.password-expired', { user }, { host }));
+    }
+    const password = method.kind === 'password' || method.kind === 'keyboard-interactive' ? method.password : undefined;
+    const answers = prompts.map((prompt) =>
+      password !== undefined && this.#wantsPassword(prompt) ? this.#give(password) : undefined,
+    );
+    const open = prompts.filter((_, i) => answers[i] === undefined);
+    if (open.length === 0) return answers.map((a) => a ?? '');
+    // The password was sent and the host asks again: answering would be a second attempt.
+    if (this.#passwordGiven && open.some((p) => isPasswordPrompt(p))) throw this.#problem('ssh.login-refused');
+    const instruction = [name, text]
+      .map((line) => printable(line).trim())
+      .filter(Boolean)
+      .join('\n');
+    const asked = open.map((p) => ({ text: printable(p.prompt).trim(), echo: p.echo ?? false }));
+    const typed = await this.#ask({ host, instruction, prompts: asked }, this.#signal);
+    return answers.map((answer) => answer ?? typed.shift() ?? '');
+  }
+
+  /** Reports the result to the gate; only the first one counts. */
+  settle(outcome: Outcome): void {
+    this.#attempt?.settle(outcome);
+  }
+
+  /** The connection ended before the host answered. */
+  cutOff(): ProblemError {
+    return this.#problem('ssh.login-cut-off');
+  }
+
+  #give(password: string): string {
+    this.#passwordGiven = true;
+    return password;
+  }
+
+  #wantsPassword(prompt: Prompt): boolean {
+    if (this.#passwordGiven || prompt.echo) return false;
+    // A host that accepts passwords only in this way may use any text for its single hidden prompt, but not one for a code.
+    return isPasswordPrompt(prompt) || (this.#login.method.kind === 'password' && !ONE_TIME.test(prompt.prompt));
+  }
+
+  #typeFor(offered: readonly string[], further: boolean): 'password' | 'publickey' | 'keyboard-interactive' | undefined {
+    const { method } = this.#login;
+    const interactive = offered.includes('keyboard-interactive') ? 'keyboard-interactive' : undefined;
+    const byPassword = offered.includes('password') && !this.#passwordGiven ? 'password' : undefined;
+    if (method.kind === 'password') return byPassword ?? interactive;
+    if (method.kind === 'keyboard-interactive') return interactive ?? (method.password === undefined ? undefined : byPassword);
+    if (further) return interactive;
+    return offered.includes('publickey') ? 'publickey' : undefined;
+  }
+
+  async #enterGate(): Promise<void> {
+    if (this.#attempt !== undefined) return;
+    const { host, use, user, account = user, method } = this.#login;
+    this.waiting = true;
+    try {
+      this.#attempt = await this.#gate.enter(
+        { use, user: account, kind: method.kind, secret: method.secret },
+        host,
+        this.#signal,
+      );
+    } finally {
+      this.waiting = false;
+    }
+  }
+
+  #problem(code: 'ssh.login-refused' | 'ssh.login-cut-off'): ProblemError {
+    const { host, user, method } = this.#login;
+    return new ProblemError(problem(code, { user, method: method.kind, secret: method.secret }, { host }));
+  }
+}
+
+/** A keyboard-interactive request; `finish` sends the answers. */
+export interface PromptRequest {
+  readonly name: string;
+  readonly text: string;
+  readonly prompts: readonly Prompt[];
+  readonly finish: KeyboardInteractiveCallback;
+}
+
+const isPasswordPrompt = (prompt: Prompt): boolean => PASSWORD.test(prompt.prompt) && !ONE_TIME.test(prompt.prompt);

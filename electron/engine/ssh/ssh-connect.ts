@@ -1,0 +1,74 @@
+import type { Access, Bastion } from '../../../shared/spec/cluster-spec.ts';
+import { type Bastions, openForward } from './bastion.ts';
+import { RootShell } from './become.ts';
+import { readLoginMethod } from './ssh-authentication.ts';
+import type { Connection } from './ssh-connection.ts';
+import { logIn, patience, type LoginDeps } from './ssh-login.ts';
+import { SshShell } from './ssh-shell.ts';
+import type { Secrets } from './secrets.ts';
+import type { Endpoint } from './tcp.ts';
+import type { Transport } from './transport.ts';
+
+/** A host of the spec with its login settings. */
+export interface Target extends Endpoint {
+  readonly access: Access;
+}
+
+/** What connecting needs; `gate`, `bastions` and `hostKeys` are shared by all hosts of a run. */
+export interface ConnectDeps extends LoginDeps {
+  readonly secrets: Secrets;
+  readonly bastions: Bastions;
+}
+
+/**
+ * Logs in to a bastion that takes the host from the login name, such as JumpServer. Every host has a connection of its own there, and all have the
+ * bastion's host key and its account.
+ */
+async function throughName(
+  bastion: Bastion,
+  pattern: string,
+  { name, address, access }: Target,
+  deps: ConnectDeps,
+  signal: AbortSignal,
+): Promise<Connection> {
+  const to = { name, address: bastion.address, port: bastion.port };
+  const parts: Readonly<Record<string, string>> = { bastion: bastion.user, user: access.user, host: address };
+  const user = pattern.replace(/\{(\w+)\}/g, (_, part: string) => parts[part] ?? '');
+  const method = await readLoginMethod(bastion.auth, deps.secrets, name);
+  const open = () => deps.bastions.dial(bastion.via, to, deps, signal);
+  const login = { host: name, use: 'bastion', user, account: bastion.user, method } as const;
+  return await deps.bastions
+    .codesOf(bastion)
+    .logIn(name, deps.ask, (ask) => logIn(open, to, login, { ...deps, ask }, signal), signal);
+}
+
+/**
+ * Connects to a host with SSH, directly or through its bastion, and logs in.
+ * @throws {ProblemError} `ssh.*`, and the errors of `secrets`; the signal's reason if it was aborted
+ */
+export async function connect(target: Target, deps: ConnectDeps, signal: AbortSignal): Promise<Transport> {
+  const { name, access } = target;
+  const { user } = access;
+  const limits = deps.patience ?? patience;
+  const { bastion } = access;
+  const connection =
+    bastion?.login === undefined
+      ? await logIn(
+          () => deps.bastions.dial(bastion, target, deps, signal),
+          target,
+          { host: name, use: 'login', user, method: await readLoginMethod(access.auth, deps.secrets, name) },
+          deps,
+          signal,
+        )
+      : await throughName(bastion, bastion.login, target, deps, signal);
+  const { become } = access;
+  const { secrets, gate } = deps;
+  const root = new RootShell(new SshShell(connection), { user, become, secrets, gate, timeoutMs: limits.shell });
+  return {
+    host: name,
+    lost: connection.lost,
+    startRoot: (script, abort) => root.start(script, abort),
+    dial: (to, abort) => openForward(connection, { name, ...to }, limits.connect, abort),
+    close: () => connection.close(),
+  };
+}

@@ -1,0 +1,89 @@
+import type { Step } from '../../../../shared/plan/plan.ts';
+import type { Node } from './graph.ts';
+import { Heap } from './heap.ts';
+import type { Limits } from './steps.ts';
+
+const sooner = (a: Node, b: Node) =>
+  a.step.priority > b.step.priority || (a.step.priority === b.step.priority && a.index < b.index);
+
+/** A resource that only a limited number of steps may use at the same time: a host, or the operator's line. */
+class Lane {
+  running = 0;
+  /** Ready steps that have to wait because the lane is full. */
+  readonly waiting = new Heap<Node>(sooner);
+
+  constructor(readonly capacity: number) {}
+}
+
+/** Whether a step may send blobs over the operator's line. */
+const sends = (step: Step): boolean => step.resources.some(({ kind }) => ['binary', 'images', 'packages'].includes(kind));
+
+/**
+ * Ready steps by priority, within the limits. A step that finds a full lane waits there, and each step that leaves the lane
+ * returns one to the queue. So the cost does not depend on the number of ready steps.
+ */
+export class ReadyQueue {
+  readonly #ready = new Heap<Node>(sooner);
+  readonly #limits: Limits;
+  readonly #hosts = new Map<string, Lane>();
+  readonly #line: Lane;
+  #running = 0;
+
+  constructor(limits: Limits) {
+    this.#limits = limits;
+    this.#line = new Lane(limits.sending);
+  }
+
+  add(node: Node): void {
+    this.#ready.push(node);
+  }
+
+  /** The next step that may start, which then counts as running; undefined if there is none. */
+  take(): Node | undefined {
+    while (this.#running < this.#limits.overall) {
+      const node = this.#ready.pop();
+      if (node === undefined) return undefined;
+      const lanes = this.#lanes(node);
+      const full = lanes.find((lane) => lane.running >= lane.capacity);
+      if (full) {
+        full.waiting.push(node);
+        // its place on the other lane can be used by a waiting step
+        this.#recall(lanes.filter((lane) => lane.running < lane.capacity));
+        continue;
+      }
+      for (const lane of lanes) lane.running += 1;
+      this.#running += 1;
+      return node;
+    }
+    return undefined;
+  }
+
+  /** Releases the lanes of a step that `take` returned. */
+  done(node: Node): void {
+    this.#running -= 1;
+    const lanes = this.#lanes(node);
+    for (const lane of lanes) lane.running -= 1;
+    this.#recall(lanes);
+  }
+
+  /** Returns one waiting step of each of these lanes to the queue. */
+  #recall(lanes: readonly Lane[]): void {
+    for (const lane of lanes) {
+      const next = lane.waiting.pop();
+      if (next !== undefined) this.#ready.push(next);
+    }
+  }
+
+  #lanes(node: Node): readonly Lane[] {
+    const host = this.#host(node.step.host);
+    return sends(node.step) ? [host, this.#line] : [host];
+  }
+
+  #host(name: string): Lane {
+    const known = this.#hosts.get(name);
+    if (known !== undefined) return known;
+    const lane = new Lane(this.#limits.perHost);
+    this.#hosts.set(name, lane);
+    return lane;
+  }
+}

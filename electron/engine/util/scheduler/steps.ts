@@ -1,0 +1,35 @@
+import type { Plan, Step, StepId } from '../../../../shared/plan/plan.ts';
+import type { Problem } from '../../../../shared/problems/problem.ts';
+import type { Happening, Outcome, RunOutcome, StepSummary } from '../../../../shared/operations/run/event.ts';
+
+/**
+ * Runs a step. A `ProblemError` makes the step fail. It must settle soon after `signal` is aborted, with `cancelled` or the
+ * signal's reason.
+ */
+export type Perform = (step: Step, signal: AbortSignal) => Promise<Outcome>;
+
+/** How many steps may run in parallel: on one host, on all hosts, and among those that send blobs from this machine. */
+export interface Limits {
+  readonly perHost: number;
+  readonly overall: number;
+  readonly sending: number;
+}
+
+/** Receives events without a time; must not throw. */
+export type Emit = (happening: Happening) => void;
+
+export interface RunResult {
+  readonly outcome: RunOutcome;
+  /** The result of each step that was started. */
+  readonly steps: ReadonlyMap<StepId, Outcome>;
+  /** Steps that were not run because of a failure or cancellation, in the order of the plan. */
+  readonly notStarted: readonly StepId[];
+  /** The problems of the failed steps, in the order of their failures. */
+  readonly problems: readonly Problem[];
+  /** Steps that were skipped by somebody's decision. */
+  readonly skipped: readonly StepId[];
+}
+
+/** The summary of a plan's steps for the `run-started` event. */
+export const summaries = (plan: Pick<Plan, 'steps'>): StepSummary[] =>
+  plan.steps.map(({ id, phase, title, host, skippable }) => ({ id, phase, title, host, ...(skippable && { skippable }) }));

@@ -1,0 +1,64 @@
+import { randomBytes } from 'node:crypto';
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type Backup, backup, backupName } from '../../../../shared/operations/backup/backup.ts';
+import { codeOf, unusable, writeDurably } from '../../util/durable-file.ts';
+import { readOwnJson } from '../../util/own-file.ts';
+import type { Workspace } from '../workspace.ts';
+import type { SealedFile } from './sealed-file.ts';
+
+/** The folder of a backup in its workspace. */
+export const folderOf = ({ dir }: Pick<Workspace, 'dir'>, name: string): string => join(dir, 'backups', backupName.parse(name));
+
+const aboutFile = 'backup.json';
+
+/** Reads a finished backup; undefined if there is none of that name. @throws {ProblemError} `workspace.*` */
+export const readBackup = (workspace: Pick<Workspace, 'dir'>, name: string): Promise<Backup | undefined> =>
+  readOwnJson(join(folderOf(workspace, name), aboutFile), backup);
+
+/** The finished backups of a workspace, oldest first. @throws {ProblemError} `workspace.*` */
+export async function listBackups(workspace: Pick<Workspace, 'dir'>): Promise<Backup[]> {
+  const folder = join(workspace.dir, 'backups');
+  const entries = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
+    if (codeOf(error) === 'ENOENT') return [];
+    throw unusable(folder, error);
+  });
+  const names = entries.flatMap((entry) => (entry.isDirectory() ? [entry.name] : []));
+  const known = names.filter((name) => backupName.safeParse(name).success).sort();
+  const read = await Promise.all(known.map((name) => readBackup(workspace, name)));
+  return read.filter((one) => one !== undefined);
+}
+
+/** Writes the description of a backup. It is written last: a folder without it is not a backup. */
+export const keepAbout = (workspace: Pick<Workspace, 'dir'>, about: Backup): Promise<void> =>
+  writeDurably(join(folderOf(workspace, about.name), aboutFile), `${JSON.stringify(about, undefined, 2)}\n`, 0o600);
+
+/** The encrypted snapshot in the folder of a backup. */
+export const snapshotFile = (
+  workspace: Pick<Workspace, 'dir'>,
+  name: string,
+  key: Uint8Array,
+  of: Backup['snapshot'],
+): SealedFile => ({
+  path: join(folderOf(workspace, name), 'snapshot.sealed'),
+  key,
+  ...of,
+});
+
+/** The name of a backup's key in the vault. */
+const secretOf = (name: string): string => `backup.${name}`;
+
+/** The key that encrypts a backup; undefined if the vault has none. */
+export async function keyOf({ vault }: Workspace, name: string): Promise<Buffer | undefined> {
+  const kept = await vault.get(secretOf(name));
+  return kept === undefined ? undefined : Buffer.from(kept, 'base64');
+}
+
+/** The key that encrypts a backup, created if there is none. It is in the vault and synced before it is used. */
+export async function ensureKey(workspace: Workspace, name: string): Promise<Buffer> {
+  const kept = await keyOf(workspace, name);
+  if (kept) return kept;
+  const key = randomBytes(32);
+  await workspace.vault.set(secretOf(name), key.toString('base64'));
+  return key;
+}

@@ -1,0 +1,167 @@
+import { rm, statfs } from 'node:fs/promises';
+import { z } from 'zod';
+import type { BackupResource } from '../../../../shared/plan/resources/backup.ts';
+import { kubeSystemOf } from '../../../../shared/operations/backup/back-up.ts';
+import type { FoundCluster } from '../../../../shared/operations/operation.ts';
+import { type Backup, secondsFor } from '../../../../shared/operations/backup/backup.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { jsonIn } from '../../../../shared/model/text/json.ts';
+import { unusable } from '../../util/durable-file.ts';
+import { eraseFile } from '../../util/erase-file.ts';
+import { makeOwnDirectory } from '../../util/own-file.ts';
+import type { Node } from '../../node/node.ts';
+import { paths, read, remove, run } from '../../node/verbs.ts';
+import type { ResourceContext } from '../../resources/context.ts';
+import { evidenceOf } from '../../ssh/evidence.ts';
+import { recordAt } from '../record.ts';
+import type { Workspace } from '../workspace.ts';
+import { ensureKey, folderOf, keepAbout, readBackup, snapshotFile } from './backups.ts';
+import { contentOf, Damaged, pieceSize, type SealedFile, SealedWriter } from './sealed-file.ts';
+import { SnapshotSums } from './snapshot-sums.ts';
+import { SecretsScan } from './secrets-scan.ts';
+import { asideOf } from '../../../../shared/operations/backup/aside.ts';
+import { etcdutl } from '../../../../shared/operations/restore/new-member.ts';
+
+type Keep = NonNullable<ResourceContext['keep']>;
+
+/** `tested` is false after a test restore that failed; otherwise the host tells. */
+export type Keeper = (...args: [...Parameters<Keep>, tested?: false]) => Promise<void>;
+
+/** Copies snapshots of this cluster from its hosts into the workspace. */
+export const keeperOf =
+  (workspace: Workspace, found: FoundCluster): Keeper =>
+  async (backup, node, signal, progress, tested) => {
+    const { cluster, observed, secretsKey } = found;
+    // one that the masters made by themselves may be older than the latest changes
+    const record = (await recordAt(workspace, backup.name)) ?? found.record;
+    const own = observed.hosts.find(({ host }) => host === node.host)?.etcd;
+    const kubeSystem = kubeSystemOf(found);
+    const etcd = { version: own?.version ?? '', revision: own?.revision ?? '0' };
+    const origin = { cluster, record, etcd, secretsKey, tested, ...(kubeSystem !== undefined && { kubeSystem }) };
+    return keepSnapshot(workspace, node, backup, origin, signal, progress);
+  };
+
+/** What is known before a snapshot is read: which cluster it belongs to, and what etcd reported about itself. */
+type Origin = Pick<Backup, 'cluster' | 'kubeSystem' | 'record'> & {
+  readonly etcd: Pick<Backup['etcd'], 'version' | 'revision'>;
+  readonly secretsKey: string | undefined;
+  readonly tested: false | undefined;
+};
+
+/** The number of pieces requested in one round trip. */
+const atOnce = 4;
+
+/**
+ * Copies a snapshot from its host into the workspace, encrypts it before it reaches the disk, and removes it from the host. It is
+ * verified by a hash on both sides and by the hash that etcd wrote at its end, and then read back from the disk. After a broken connection, only the missing part
+ * is copied. A backup that exists already is not changed.
+ * @param progress is called with the number of bytes that have arrived, and the total
+ * @throws {ProblemError} `backup.damaged`, `backup.unreadable`, `backup.no-room-here`, `workspace.*`
+ */
+async function keepSnapshot(
+  workspace: Workspace,
+  node: Node,
+  { name, path }: BackupResource,
+  origin: Origin,
+  signal: AbortSignal,
+  progress: Parameters<Keep>[3],
+): Promise<void> {
+  if ((await readBackup(workspace, name)) === undefined) {
+    const [[found, aside]] = await node.ask([paths([path, asideOf(path)])], signal);
+    const damaged = (evidence: readonly string[]) =>
+      new ProblemError(problem('backup.damaged', { path }, { host: node.host, evidence }));
+    if (found?.type !== 'file') throw damaged([]);
+    const [status] = await node.ask(
+      [run(secondsFor(found.size, 300), [etcdutl, 'snapshot', 'status', path, '-w', 'json'])],
+      signal,
+    );
+    // clusters made by an earlier Barque have no etcdutl
+    const counted = status.status === 127 ? undefined : answer.safeParse(jsonIn(status.output)).data;
+    if (status.status !== 127 && counted === undefined) throw damaged(evidenceOf(status.errors || status.output, 10));
+    const { digest, size } = found;
+    await makeOwnDirectory(workspace.dir, folderOf(workspace, name));
+    await refuseWithoutRoom(workspace, size);
+    const file = snapshotFile(workspace, name, await ensureKey(workspace, name), { digest, size });
+    if (!(await fetch(node, path, file, signal, progress(size)))) throw damaged([]);
+    const keys = await readBack(file, signal);
+    const { version, revision } = origin.etcd;
+    await keepAbout(workspace, {
+      ...{ schema: 'barque-backup/v2', name, host: node.host, snapshot: { digest, size } },
+      ...{ cluster: origin.cluster, record: origin.record },
+      ...(origin.kubeSystem !== undefined && { kubeSystem: origin.kubeSystem }),
+      ...(counted && { tested: aside?.type === 'directory' }),
+      ...(origin.tested === false && { tested: false }),
+      encryption: { keys, ...(origin.secretsKey !== undefined && { fingerprint: origin.secretsKey }) },
+      etcd: { version, revision: counted?.revision ?? revision, ...(counted && { keys: counted.totalKey }) },
+    });
+  }
+  await node.ask([remove(path, 'own')], signal);
+}
+
+/**
+ * Opens a backup as a restore would, and returns the keys that values in it are encrypted with. One that does not open is deleted.
+ * @throws {ProblemError} `backup.unreadable`
+ */
+export async function readBack(file: SealedFile, signal: AbortSignal): Promise<string[]> {
+  const [sums, scan] = [new SnapshotSums(file.size), new SecretsScan()];
+  try {
+    for await (const content of contentOf(file)) {
+      signal.throwIfAborted();
+      sums.add(content);
+      scan.add(content);
+    }
+    if (sums.fit(file.digest)) return scan.keys;
+  } catch (error) {
+    if (!(error instanceof Damaged)) throw error;
+  }
+  await rm(file.path, { force: true });
+  throw new ProblemError(problem('backup.unreadable', { path: file.path }));
+}
+
+/** The output of `etcdutl snapshot status`. */
+const answer = z.object({ revision: z.int().min(0).transform(String), totalKey: z.int().min(0) });
+
+/** Free space required besides the snapshot itself, in bytes. */
+const spare = 64 * 1024 * 1024;
+
+/** @throws {ProblemError} `backup.no-room-here` */
+export async function refuseWithoutRoom({ dir }: Pick<Workspace, 'dir'>, size: number): Promise<void> {
+  const { bavail, bsize } = await statfs(dir).catch((error: unknown) => Promise.reject(unusable(dir, error)));
+  const free = bavail * bsize;
+  if (free < size + spare) throw new ProblemError(problem('backup.no-room-here', { path: dir, free, needed: size + spare }));
+}
+
+/** Copies the snapshot, and returns whether it equals the host's file and has etcd's hash. Otherwise the copy is deleted. */
+async function fetch(
+  node: Node,
+  path: string,
+  file: SealedFile,
+  signal: AbortSignal,
+  arrived: (bytes: number) => void,
+): Promise<boolean> {
+  const sums = new SnapshotSums(file.size);
+  const writer = await SealedWriter.open(file, (content) => sums.add(content));
+  try {
+    arrived(writer.written);
+    while (!writer.complete) {
+      const from = Array.from({ length: atOnce }, (_, i) => writer.written + i * pieceSize).filter((at) => at < file.size);
+      const pieces = await node.ask(
+        from.map((at) => read(path, pieceSize, at)),
+        signal,
+      );
+      for (const piece of pieces) {
+        // the file on the host became shorter
+        if (piece?.length !== Math.min(pieceSize, file.size - writer.written)) return false;
+        sums.add(piece);
+        await writer.write(piece);
+      }
+      arrived(writer.written);
+    }
+    await writer.sync();
+  } finally {
+    await writer.close();
+  }
+  if (sums.fit(file.digest)) return true;
+  await eraseFile(file.path);
+  return false;
+}

@@ -1,0 +1,47 @@
+import type { Backup } from '../../../../shared/operations/backup/backup.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import type { Bundle } from '../../bundle/bundle.ts';
+import { noBundle } from '../../bundle/no-bundle.ts';
+import type { Workspace } from '../workspace.ts';
+import { keyOf, snapshotFile } from './backups.ts';
+import { contentOf, Damaged } from './sealed-file.ts';
+import { SnapshotSums } from './snapshot-sums.ts';
+
+/**
+ * The snapshots of a workspace's backups in the form of a bundle, so that they can be sent to hosts. They are decrypted while
+ * they are sent.
+ */
+export function snapshotBlobs(workspace: Workspace, backups: readonly Backup[]): Bundle {
+  const of = (digest: string): Backup => {
+    const found = backups.find(({ snapshot }) => snapshot.digest === digest);
+    if (found === undefined) throw new Error(`no backup has the snapshot ${digest}`);
+    return found;
+  };
+  const open = async function* (digest: string): AsyncGenerator<Buffer, undefined> {
+    const { name, snapshot } = of(digest);
+    const noKey = () => new ProblemError(problem('restore.no-key', { name }));
+    const key = await keyOf(workspace, name);
+    if (key === undefined) throw noKey();
+    try {
+      yield* contentOf(snapshotFile(workspace, name, key, snapshot));
+    } catch (error) {
+      throw error instanceof Damaged ? noKey() : error;
+    }
+  };
+  return {
+    ...noBundle,
+    has: (digest) => backups.some(({ snapshot }) => snapshot.digest === digest),
+    size: (digest) => of(digest).snapshot.size,
+    open,
+    verify: async (digests, { signal }) => {
+      for (const digest of new Set(digests)) {
+        const sums = new SnapshotSums(of(digest).snapshot.size);
+        for await (const content of open(digest)) {
+          signal.throwIfAborted();
+          sums.add(content);
+        }
+        if (!sums.fit(digest)) throw new ProblemError(problem('restore.no-key', { name: of(digest).name }));
+      }
+    },
+  };
+}

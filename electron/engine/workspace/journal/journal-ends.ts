@@ -1,0 +1,57 @@
+import type { FileHandle } from 'node:fs/promises';
+import type { RunEvent } from '../../../../shared/operations/run/event.ts';
+import { runEvent } from '../../../../shared/operations/run/event-schema.ts';
+import { jsonIn } from '../../../../shared/model/text/json.ts';
+import { unusable } from '../../util/durable-file.ts';
+import { openPlain } from '../../util/own-file.ts';
+
+/** When a run started, and its last event if it has ended. */
+export interface JournalEnds {
+  readonly startedAt: number;
+  readonly end: Extract<RunEvent, { type: 'run-finished' }> | undefined;
+}
+
+/** The last event contains at most some problems; a longer line is not one. In bytes. */
+const longestEnd = 4 * 1024 * 1024;
+
+/**
+ * Reads the first and the last event of a journal without those in between; undefined if there are none.
+ * @throws {ProblemError} `workspace.unusable`
+ */
+export async function journalEnds(path: string): Promise<JournalEnds | undefined> {
+  try {
+    const file = await openPlain(path);
+    if (file === undefined) return undefined;
+    try {
+      const head = Buffer.alloc(32);
+      await file.read(head, 0, head.length, 0);
+      // every event begins with its time; the first may be very long, because it lists all steps
+      const startedAt = /^\{"at":(\d+),/.exec(head.toString('utf8'))?.[1];
+      return startedAt === undefined ? undefined : { startedAt: Number(startedAt), end: await endOf(file) };
+    } finally {
+      await file.close();
+    }
+  } catch (error) {
+    throw unusable(path, error);
+  }
+}
+
+async function endOf(file: FileHandle): Promise<JournalEnds['end']> {
+  const { size } = await file.stat();
+  let tail = Buffer.alloc(0);
+  while (tail.length < size && tail.length < longestEnd) {
+    const more = Math.min(size - tail.length, Math.max(4096, tail.length));
+    const block = Buffer.alloc(more);
+    await file.read(block, 0, more, size - tail.length - more);
+    tail = Buffer.concat([block, tail]);
+    const last = tail.lastIndexOf('\n');
+    const before = last <= 0 ? -1 : tail.lastIndexOf('\n', last - 1);
+    if (before >= 0 || tail.length === size) return endIn(tail.toString('utf8', before + 1, last));
+  }
+  return undefined;
+}
+
+function endIn(line: string): JournalEnds['end'] {
+  const event = runEvent.safeParse(jsonIn(line)).data;
+  return event?.type === 'run-finished' ? event : undefined;
+}

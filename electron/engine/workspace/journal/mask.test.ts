@@ -1,0 +1,220 @@
+import { generateKeyPairSync } from 'node:crypto';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { cutLine, cutMark } from '../../ssh/evidence.ts';
+import { mask, masked, maskError, maskEvent, maskGrowing } from './mask.ts';
+
+const secret = fc.string({ unit: 'grapheme', minLength: 8, maxLength: 40 }).filter((s) => s.trim().length >= 8);
+
+describe('mask', () => {
+  it('removes every secret from any text, however many there are', () => {
+    fc.assert(
+      fc.property(fc.array(secret, { minLength: 1, maxLength: 5 }), fc.string(), fc.string(), (secrets, before, after) => {
+        const hide = mask(secrets);
+        for (const one of secrets) expect(hide(`${before}${one}${after}`)).not.toContain(one);
+      }),
+    );
+  });
+
+  it('finds a secret inside base64, whatever is encoded before and after it', () => {
+    fc.assert(
+      fc.property(secret, fc.string({ maxLength: 7 }), fc.string({ maxLength: 7 }), (one, before, after) => {
+        const plain = Buffer.from(before + one + after);
+        const bytes = Buffer.from(before).length;
+        for (const encoding of ['base64', 'base64url'] as const) {
+          const shown = mask([one])(plain.toString(encoding));
+          expect(shown).toContain(masked);
+          // The rest decodes to the surrounding text and at most one byte of the secret on each side.
+          const [left = '', right = ''] = shown.split(masked);
+          expect(Buffer.from(left, encoding).length).toBeLessThanOrEqual(bytes + 1);
+          expect(right.length).toBeLessThanOrEqual(Math.ceil(((Buffer.from(after).length + 2) * 4) / 3) + 3);
+        }
+      }),
+    );
+  });
+
+  const json = (text: string) => JSON.stringify(text).slice(1, -1);
+  const hex = (text: string) => Buffer.from(text).toString('hex');
+  const writers: readonly (readonly [string, (text: string) => string])[] = [
+    ['in JSON', json],
+    ['in JSON inside JSON', (text) => json(json(text))],
+    ['in JSON as Go writes it', (text) => json(text).replace(/[<>&]/g, (c) => `\\u00${hex(c)}`)],
+    ['in a URL', encodeURIComponent],
+    ['in a form', (text) => new URLSearchParams([['', text]]).toString().slice(1)],
+    ['in single quotes of a shell', (text) => text.replaceAll("'", String.raw`'\''`)],
+    ['after backslashes of a shell', (text) => text.replace(/[^\w\n]/gu, (c) => `\\${c}`)],
+    [
+      'in octal',
+      (text) => text.replace(/[^\w]/gu, (c) => [...Buffer.from(c)].map((b) => `\\${b.toString(8).padStart(3, '0')}`).join('')),
+    ],
+    ['in hexadecimal', hex],
+    ['in hexadecimal capitals', (text) => hex(text).toUpperCase()],
+    ['in groups of hexadecimal', (text) => (hex(text).match(/.{4}|..$/g) ?? []).join(' ')],
+  ];
+
+  /** Characters that programs escape, so that they often come together. */
+  const escaped = fc
+    .string({ unit: fc.constantFrom(...Array.from('\\"\'%$`~=a1é中𐀀\n\t ')), minLength: 8, maxLength: 24 })
+    .filter((text) => text.trim().length >= 8);
+
+  it.each(writers)('finds a secret %s', (_, write) => {
+    fc.assert(
+      fc.property(fc.oneof(secret, escaped), (one) => {
+        expect(mask([one])(`before ${write(one)} after`)).toBe(`before ${masked} after`);
+      }),
+      { examples: [['it rose by 100%'], ["the users'"], [String.raw`site\\ops\pass`]] },
+    );
+  });
+
+  it('masks what a line has of a secret that was cut with it', () => {
+    const one = 'correct-horse-battery';
+    for (let length = 480; length < 500; length++) {
+      const shown = mask([one])(cutLine(`${'x'.repeat(length - 1)} ${one} and more`));
+      expect(shown.endsWith(masked) || shown.endsWith(`${masked}${cutMark}`) || shown.length - length < 5, shown).toBe(true);
+      expect(shown).not.toContain('corre');
+    }
+  });
+
+  it('masks base64 that is broken into lines, wherever it is broken', () => {
+    const one = 'correct-horse-battery';
+    const hide = mask([one]);
+    for (let before = 0; before < 57; before++) {
+      const whole = Buffer.from(`${'.'.repeat(before)}${one}${'.'.repeat(60)}`).toString('base64');
+      const lines = (whole.match(/.{1,76}/g) ?? []).map(hide);
+      const left = Buffer.from(lines.join('').replaceAll(masked, ''), 'base64').toString('latin1');
+      expect(left, `after ${before} bytes`).not.toMatch(/corr|horse|batt/);
+    }
+  });
+
+  it('does not slow down on lines that nearly have a secret with many backslashes', () => {
+    const hide = mask([`a${'\\'.repeat(8)}'${'\\'.repeat(8)}b`]);
+    const line = `a${'\\'.repeat(4000)}`;
+    expect(hide(line)).toBe(line);
+  });
+
+  it('masks the longer of two secrets if one contains the other', () => {
+    expect(mask(['pass', 'password1'])('login with password1, pass')).toBe(`login with ${masked}, ${masked}`);
+  });
+
+  it('masks each line of a private key, but not its header', () => {
+    const key =
+      '-----BEGIN PRIVATE KEY-----\nMIIEvQIBADANBgkqhkiG9w0BAQEFAASCBKcwggSj\nAgEAAoIBAQC7\n-----END PRIVATE KEY-----\n';
+    const hide = mask([key]);
+    expect(hide(`read: ${key}`)).toBe(`read: ${masked}`);
+    expect(hide('2: MIIEvQIBADANBgkqhkiG9w0BAQEFAASCBKcwggSj')).toBe(`2: ${masked}`);
+    expect(hide('-----BEGIN PRIVATE KEY-----')).toBe('-----BEGIN PRIVATE KEY-----');
+  });
+
+  it('does not change texts without secrets, and ignores values under four characters', () => {
+    expect(mask([])('abc $& \\d')).toBe('abc $& \\d');
+    expect(mask(['abc', ''])('abc')).toBe('abc');
+  });
+
+  it('does not treat a secret as a pattern', () => {
+    expect(mask(['a.c*$(x)'])('abcx a.c*$(x)')).toBe(`abcx ${masked}`);
+  });
+
+  it('masks secrets that are added later', () => {
+    const known = new Set<string>();
+    const hide = maskGrowing(known);
+    expect(hide('hunter22')).toBe('hunter22');
+    known.add('hunter22');
+    expect(hide('hunter22')).toBe(masked);
+  });
+});
+
+describe('maskGrowing of private keys', () => {
+  const pair = (kind: 'rsa' | 'ec') =>
+    (kind === 'rsa'
+      ? generateKeyPairSync('rsa', { modulusLength: 2048 })
+      : generateKeyPairSync('ec', { namedCurve: 'P-256' })
+    ).privateKey
+      .export({ type: 'pkcs8', format: 'pem' })
+      .toString();
+  const keys = [pair('rsa'), pair('ec')];
+  const base64 = (text: string) => Buffer.from(text).toString('base64');
+  const kubeconfig = (key: string) => `users:\n- user:\n    client-key-data: ${base64(key)}\n`;
+  const ways: readonly (readonly [string, (key: string) => string])[] = [
+    ['as they are', (key) => key],
+    ['joined into one line', (key) => key.replaceAll('\n', '')],
+    ['with escaped line feeds', (key) => JSON.stringify({ key })],
+    ['line by line among other text', (key) => key.replaceAll('\n', '\nm1: ')],
+    ['in base64', base64],
+    ['in base64 after a byte', (key) => base64(`-${key}`)],
+    ['in base64 after two bytes', (key) => base64(`--${key}`)],
+    ['in base64url', (key) => Buffer.from(key).toString('base64url')],
+    ['in a kubeconfig', kubeconfig],
+    ['in lines of another length', (key) => (key.replace(/-----.*-----|\n/g, '').match(/.{1,40}/g) ?? []).join(' ')],
+  ];
+  /** All parts of a key's body with 31 characters, none of which may remain. */
+  const left = (key: string, shown: string) => {
+    const body = key.replace(/-----.*-----|\n/g, '');
+    const forms = [body, ...[0, 1, 2].map((n) => base64('-'.repeat(n) + key).slice(4, -4))];
+    return forms.flatMap((form) =>
+      Array.from({ length: form.length - 30 }, (_, at) => form.slice(at, at + 31)).filter((run) => shown.includes(run)),
+    );
+  };
+
+  it.each(ways)('finds them %s, given as keys or in a kubeconfig', (_, shownAs) => {
+    for (const secrets of [keys, keys.map(kubeconfig)]) {
+      const hide = maskGrowing(new Set(['hunter22', ...secrets]));
+      for (const key of keys) {
+        const shown = hide(`before ${shownAs(key)} after hunter22`);
+        expect(shown).toContain(masked);
+        expect(left(key, shown)).toEqual([]);
+        expect(shown).toMatch(new RegExp(`^before [^]* after \\*{8}$`));
+      }
+    }
+  });
+
+  it('does not mask other keys’ certificates, digests and paths', () => {
+    const hide = maskGrowing(new Set(keys));
+    const text = `sha256:${'9f86d081884c7d65'.repeat(4)} /var/lib/barque/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots`;
+    expect(hide(text)).toBe(text);
+  });
+
+  it('supports the keys of a thousand nodes without slowing down each line', () => {
+    const secrets = new Set<string>();
+    const hide = maskGrowing(secrets);
+    for (let i = 0; i < 1000; i++)
+      secrets.add(`-----BEGIN PRIVATE KEY-----\n${Buffer.alloc(1200, `${i}`).toString('base64')}\n-----END PRIVATE KEY-----\n`);
+    secrets.add('hunter22');
+    expect(hide('hunter22')).toBe(masked);
+    expect(hide(Buffer.alloc(120, '999').toString('base64'))).toBe(masked);
+  });
+});
+
+describe('maskError', () => {
+  it('masks thrown problems and leaves other errors unchanged', () => {
+    const hide = mask(['hunter22']);
+    const thrown = new ProblemError(
+      problem('run.step-crashed', { step: 'a', reason: 'hunter22' }, { evidence: ['is hunter22'] }),
+    );
+    expect(maskError(thrown, hide)).toMatchObject({
+      problems: [{ params: { step: 'a', reason: masked }, evidence: [`is ${masked}`] }],
+    });
+    const other = new Error('hunter22');
+    expect(maskError(other, hide)).toBe(other);
+  });
+});
+
+describe('maskEvent', () => {
+  it('masks free text and problems, but not the names that identify an event', () => {
+    const hide = mask(['step', 'sudo-password']);
+    expect(maskEvent({ at: 1, type: 'step-output', step: 'step', line: 'Sorry: sudo-password' }, hide)).toEqual({
+      at: 1,
+      type: 'step-output',
+      step: 'step',
+      line: `Sorry: ${masked}`,
+    });
+    const why = problem(
+      'run.step-crashed',
+      { step: 'a', reason: 'bad sudo-password' },
+      { host: 'step', evidence: ['sudo-password'] },
+    );
+    expect(maskEvent({ at: 1, type: 'step-finished', step: 'a', outcome: 'failed', problems: [why] }, hide)).toMatchObject({
+      problems: [{ params: { step: 'a', reason: `bad ${masked}` }, host: 'step', evidence: [masked] }],
+    });
+  });
+});

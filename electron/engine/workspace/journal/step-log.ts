@@ -1,0 +1,115 @@
+import { unusable } from '../../util/durable-file.ts';
+import { openPlain } from '../../util/own-file.ts';
+import { type Block, GrowingLines, linesOf } from './journal-lines.ts';
+import { parseEvent, subjectOf } from './read-journal.ts';
+
+/** Lines of a step's output, and the number of lines so far. */
+export interface LogPage {
+  readonly total: number;
+  readonly lines: readonly { readonly at: number; readonly line: string }[];
+}
+
+/** Which blocks of the journal have output of a step, and how many of its lines come before each block. */
+interface Places {
+  readonly blocks: number[];
+  readonly before: number[];
+  total: number;
+}
+
+const isOutput = '"type":"step-output"';
+
+/**
+ * Finds the output of steps in a journal that may have millions of lines and still grow. The journal is read once. Only an index
+ * is kept, which says which blocks have output of which step, so reading a page only needs its blocks.
+ */
+export class StepLog {
+  readonly #path: string;
+  readonly #lines: GrowingLines;
+  readonly #blocks: Omit<Block, 'lines'>[] = [];
+  readonly #steps = new Map<string, Places>();
+  /** Reads one after the other; never rejects. */
+  #reading: Promise<unknown> = Promise.resolve();
+
+  constructor(path: string) {
+    this.#path = path;
+    this.#lines = new GrowingLines(path);
+  }
+
+  /** `count` lines of a step's output, starting at `from`. @throws {ProblemError} `workspace.unusable`, `run.journal-broken` */
+  async page(step: string, from: number, count: number, signal: AbortSignal): Promise<LogPage> {
+    await this.#catchUp(signal);
+    const places = this.#steps.get(step);
+    if (places === undefined) return { total: 0, lines: [] };
+    const { total, blocks, before } = places;
+    const lines: { at: number; line: string }[] = [];
+    for (let i = lastNotAfter(before, from); i < blocks.length && lines.length < count; i++) {
+      signal.throwIfAborted();
+      const ofBlock = await this.#linesIn(blocks[i] ?? 0, step);
+      lines.push(...ofBlock.slice(Math.max(0, from - (before[i] ?? 0))));
+    }
+    return { total, lines: lines.slice(0, count) };
+  }
+
+  close(): Promise<void> {
+    return this.#lines.close();
+  }
+
+  #catchUp(signal: AbortSignal): Promise<void> {
+    const read = this.#reading.then(async () => {
+      for (let block = await this.#lines.next(); block !== undefined; block = await this.#lines.next()) {
+        this.#index(block);
+        signal.throwIfAborted();
+      }
+    });
+    this.#reading = read.catch(() => undefined);
+    return read;
+  }
+
+  #index({ lines, ...place }: Block): void {
+    const block = this.#blocks.push(place) - 1;
+    for (const line of lines) {
+      if (!line.includes(isOutput)) continue;
+      const { type, step } = subjectOf(line);
+      if (type !== 'step-output') continue;
+      let places = this.#steps.get(step);
+      if (places === undefined) this.#steps.set(step, (places = { blocks: [], before: [], total: 0 }));
+      if (places.blocks.at(-1) !== block) {
+        places.blocks.push(block);
+        places.before.push(places.total);
+      }
+      places.total += 1;
+    }
+  }
+
+  async #linesIn(index: number, step: string): Promise<{ at: number; line: string }[]> {
+    const place = this.#blocks[index];
+    if (place === undefined) return [];
+    const bytes = Buffer.alloc(place.bytes);
+    try {
+      const file = await openPlain(this.#path);
+      try {
+        await file?.read(bytes, 0, bytes.length, place.offset);
+      } finally {
+        await file?.close();
+      }
+    } catch (error) {
+      throw unusable(this.#path, error);
+    }
+    return linesOf(bytes).flatMap((line, i) => {
+      if (!line.includes(isOutput) || subjectOf(line).step !== step) return [];
+      const event = parseEvent(line, this.#path, place.first + i);
+      return event.type === 'step-output' ? [{ at: event.at, line: event.line }] : [];
+    });
+  }
+}
+
+/** The index of the last number that is not above `limit`, in an ascending list; 0 if all are above it. */
+function lastNotAfter(rising: readonly number[], limit: number): number {
+  let [low, high] = [0, rising.length - 1];
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2);
+    if ((rising[middle] ?? 0) <= limit) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}

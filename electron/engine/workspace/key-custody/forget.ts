@@ -1,0 +1,70 @@
+import { readdir } from 'node:fs/promises';
+import { join, relative, sep } from 'node:path';
+import type { ErasureRecord } from '../../../../shared/model/key-records.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { unusable } from '../../util/durable-file.ts';
+import { takeLease } from '../lease.ts';
+import { readPlain, refuseForeignWorkspace } from '../../util/own-file.ts';
+import type { Workspace } from '../workspace.ts';
+import { eraseFile } from '../../util/erase-file.ts';
+import { readKeyRecords, recordErasure } from './records.ts';
+
+/**
+ * Erases the secrets of a workspace: the vault with the cluster's keys and the operator's passwords, and every export with a key.
+ * Certificates, journals and the spec stay. A record of the erasure is written to disk first. A locked vault is erased too.
+ * @param confirmed the cluster's name, as the operator typed it
+ * @param by `user@machine`
+ * @throws {ProblemError} `vault.not-confirmed`, `workspace.held`, `workspace.unusable`, `workspace.link`
+ */
+export async function forgetKeys(
+  workspace: Workspace,
+  { confirmed, by }: { readonly confirmed: string; readonly by: string },
+): Promise<ErasureRecord> {
+  const { dir, cluster, vault } = workspace;
+  if (confirmed !== cluster.name) throw new ProblemError(problem('vault.not-confirmed', { name: cluster.name }));
+  const lease = await takeLease(dir, 'forget');
+  try {
+    // a directory that has been replaced by a link would lead to somebody else's files
+    await refuseForeignWorkspace(dir);
+    // a locked or damaged vault is erased all the same
+    const secrets = await vault.names().catch(() => []);
+    const files = await filesWithKeys(workspace);
+    const record = { at: new Date().toISOString(), by, secrets: [...secrets], files };
+    await recordErasure(dir, record);
+    await vault.erase();
+    // what a killed writer or a synchronised folder has left are whole copies
+    for (const name of await readdir(dir)) if (copyOfVault.test(name)) await eraseFile(join(dir, name));
+    for (const file of files) await eraseFile(join(dir, file));
+    return record;
+  } finally {
+    await lease.release();
+  }
+}
+
+const copyOfVault = /^vault(?!\.json\.lock).*\.(json|tmp)$/i;
+
+/** @throws {ProblemError} `vault.forgotten` if the cluster's keys were erased here */
+export async function refuseForgotten(dir: string): Promise<void> {
+  const { erased, handedOver } = await readKeyRecords(dir);
+  if (!erased) return;
+  const { at, by } = erased;
+  throw new ProblemError(problem('vault.forgotten', { at, by, to: handedOver.map((one) => one.to) }));
+}
+
+/** Archives count as containing keys, since an encrypted one cannot be checked. */
+const sealedAway = /\.(zip|p12|pfx)$/i;
+const key = /-----BEGIN [A-Z ]*PRIVATE KEY-----|client-key-data|LS0tLS1CRUdJTi[\w+/]*UFJJVkFURSBLRVk/;
+
+/** The exports that contain keys, or may contain them. */
+async function filesWithKeys({ dir, exports }: Workspace): Promise<string[]> {
+  try {
+    const entries = await readdir(exports, { recursive: true, withFileTypes: true });
+    const paths = entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));
+    const holds = await Promise.all(
+      paths.map(async (path) => sealedAway.test(path) || key.test((await readPlain(path))?.toString('latin1') ?? '')),
+    );
+    return paths.filter((_, i) => holds[i]).map((path) => relative(dir, path).split(sep).join('/'));
+  } catch (error) {
+    throw unusable(exports, error);
+  }
+}

@@ -1,0 +1,21 @@
+import type { BundleManifest, BundlePart } from '../../model/bundle.ts';
+import type { HostFacts } from '../../model/facts.ts';
+import { practiceMark } from './network-manifests.ts';
+
+/** The kernel version of every practice host, which identifies it. */
+export const practiceKernel = '6.1.0-28-practice-amd64';
+
+/** The suffix of the version of every program and chart in a practice bundle: they are empty. */
+export const practiceVersion = '+practice';
+
+export const isPracticeHost = ({ kernel }: Pick<HostFacts, 'kernel'>): boolean => kernel === practiceKernel;
+
+/** Whether a bundle is for practice: all its programs, charts and manifests are made for practice, and it has only images besides. */
+export const isPracticeBundle = ({ parts }: Pick<BundleManifest, 'parts'>): boolean =>
+  parts.some(({ kind }) => kind === 'binary') && parts.every(isForPractice);
+
+function isForPractice(part: BundlePart): boolean {
+  if (part.kind === 'binary' || part.kind === 'chart') return part.version.endsWith(practiceVersion);
+  if (part.kind === 'file') return part.text?.startsWith(practiceMark) ?? false;
+  return part.kind === 'image';
+}

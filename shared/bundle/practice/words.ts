@@ -1,0 +1,23 @@
+import type { Language } from '../../model/language.ts';
+
+/** A cluster in documents; documents of a practice cluster say that it is simulated. */
+export interface NamedCluster {
+  readonly name: string;
+  readonly practice?: boolean | undefined;
+}
+
+/** How a document says that a cluster is simulated: in a sentence, and in two words beside its name. */
+export const practiceWords: Readonly<Record<Language, { readonly note: string; readonly mark: string }>> = {
+  en: {
+    note: 'Practice mode: these nodes exist only in the program. Nothing is installed on a server.',
+    mark: 'practice mode',
+  },
+  zh: { note: '演练模式：节点由本程序模拟，不会在任何服务器上安装。', mark: '演练模式' },
+};
+
+/** `demo`, or `demo (practice mode)`. */
+export const markedName = ({ name, practice }: NamedCluster, language: Language): string => {
+  if (practice !== true) return name;
+  const { mark } = practiceWords[language];
+  return language === 'zh' ? `${name}（${mark}）` : `${name} (${mark})`;
+};

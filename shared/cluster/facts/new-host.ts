@@ -1,0 +1,75 @@
+import type { HostFacts } from '../../model/facts.ts';
+import type { FactsQuery } from './query.ts';
+import { linesOf, oneLine, type Sections, wholeNumber } from './sections.ts';
+
+/** Security agents that can stop programs, by their systemd services. */
+const agents = {
+  aegis: 'Alibaba Cloud Security Center',
+  cbagentd: 'Carbon Black Cloud',
+  ds_agent: 'Trend Micro Deep Security',
+  ElasticEndpoint: 'Elastic Defend',
+  'elkeid-agent': 'Elkeid',
+  'falcon-sensor': 'CrowdStrike Falcon',
+  hostguard: 'Huawei Cloud HSS',
+  kesl: 'Kaspersky Endpoint Security',
+  mdatp: 'Microsoft Defender',
+  sentinelone: 'SentinelOne',
+  'sophos-spl': 'Sophos Protection',
+  traps_pmd: 'Cortex XDR',
+};
+
+type NewHostFacts = Pick<HostFacts, 'pageBytes' | 'missingKernelOptions' | 'securityAgents' | 'iptables' | 'expiring' | 'syncMs'>;
+
+/** The facts that only a host without a cluster tells. @param now by the host's clock */
+export function newHostFacts(sections: Sections, { accounts = [] }: FactsQuery, now: number): NewHostFacts {
+  const pageBytes = wholeNumber(oneLine(sections.get('page-size')));
+  const services = new Set(linesOf(sections, 'services').map((line) => oneLine(line).split(' ')[0]));
+  const securityAgents = Object.entries(agents).flatMap(([unit, name]) => (services.has(`${unit}.service`) ? [name] : []));
+  const expiring = accounts
+    .map((user) => ({ user, days: daysLeft(linesOf(sections, `account:${user}`), now) }))
+    .filter(({ days }) => Number.isFinite(days));
+  return {
+    ...(pageBytes > 0 && { pageBytes }),
+    ...(securityAgents.length > 0 && { securityAgents }),
+    ...(expiring.length > 0 && { expiring }),
+    ...kernelOptionsOf(sections),
+    ...iptablesOf(sections),
+    ...syncOf(linesOf(sections, 'synced-writes').map(oneLine).join('\n')),
+  };
+}
+
+/** The kernel options that kubeadm's SystemVerification requires. */
+const kernelOptions = [
+  ...['NAMESPACES', 'NET_NS', 'PID_NS', 'IPC_NS', 'UTS_NS', 'CPUSETS', 'MEMCG', 'FAIR_GROUP_SCHED', 'INET', 'EXT4_FS', 'PROC_FS'],
+  ...['NETFILTER_XT_TARGET_REDIRECT', 'NETFILTER_XT_MATCH_COMMENT'],
+].map((name) => `CONFIG_${name}`);
+
+function kernelOptionsOf(sections: Sections): Pick<HostFacts, 'missingKernelOptions'> {
+  // IP_NF is the older name of the same target
+  const set = linesOf(sections, 'kernel-options').map((line) => line.replace(/=.*/s, '').replace('IP_NF_', 'NETFILTER_XT_'));
+  return set.length === 0 ? {} : { missingKernelOptions: kernelOptions.filter((option) => !set.includes(option)) };
+}
+
+/** From `chage -l`; infinite if nothing expires. */
+function daysLeft(lines: readonly string[], now: number): number {
+  const days = lines.map((line) => {
+    const [, end = ''] = /^(?:Password|Account) expires\s+: (.{1,40})$/.exec(line) ?? [];
+    if (end === 'password must be changed') return 0;
+    return /^\w{3} \d\d, \d{4}$/.test(end) ? Math.ceil((Date.parse(`${end} UTC`) - now) / 86_400_000) : Infinity;
+  });
+  return Math.max(0, Math.min(...days));
+}
+
+/** Before 1.8 there was one back end, which is not named. */
+function iptablesOf(sections: Sections): Pick<HostFacts, 'iptables'> {
+  const [, version, nft] = /^iptables v([\d.]{1,12})( \(nf_tables\))?/.exec(oneLine(sections.get('iptables'))) ?? [];
+  const hiddenDrops = wholeNumber(oneLine(sections.get('other-iptables')));
+  return version === undefined ? {} : { iptables: { version, backEnd: nft === undefined ? 'legacy' : 'nft', hiddenDrops } };
+}
+
+/** From what dd says at its end. */
+function syncOf(said: string): Pick<HostFacts, 'syncMs'> {
+  const writes = wholeNumber(/^(\d+)\+\d+ records out$/m.exec(said)?.[1]);
+  const seconds = / copied, (\d{1,4}(?:\.\d{1,12})?) s/.exec(said)?.[1];
+  return writes === 0 || seconds === undefined ? {} : { syncMs: Math.round((Number(seconds) * 10_000) / writes) / 10 };
+}

@@ -1,0 +1,21 @@
+import { z } from 'zod';
+import type { EtcdClientPki } from '../../plan/resources/proof.ts';
+import { amiss } from '../../problems/amiss.ts';
+import { etcdctl } from './etcd.ts';
+import { etcdJson, wide } from './etcd-json.ts';
+
+/** Asks every member for a hash of all its keys. */
+export const etcdHashQuery = (pki: EtcdClientPki) => [...etcdctl(pki), 'endpoint', 'hashkv', '--cluster', '-w', 'json'];
+
+const hashes = z
+  .array(z.object({ HashKV: z.object({ hash: wide, header: z.object({ revision: wide }) }) }))
+  .min(1)
+  .max(50);
+
+/** The members whose data differs. */
+export function hashAmiss(answer: string): string[] {
+  const found = hashes.safeParse(etcdJson(answer)).data;
+  if (found === undefined) return [amiss('etcd-silent')];
+  const different = new Set(found.map(({ HashKV: { hash, header } }) => `${hash} ${header.revision}`));
+  return different.size === 1 ? [] : [amiss('etcd-differs', different.size)];
+}

@@ -1,0 +1,46 @@
+import { z } from 'zod';
+import type { EtcdClientPki } from '../../plan/resources/proof.ts';
+import { etcdctl } from './etcd.ts';
+import { etcdJson, inHex, wide } from './etcd-json.ts';
+
+/** Asks every member for its state, which includes its id and the leader's. */
+export const etcdStatusQuery = (pki: EtcdClientPki) => [...etcdctl(pki), 'endpoint', 'status', '--cluster', '-w', 'json'];
+
+/** Asks only the member of this host. */
+export const etcdOwnStatusQuery = (pki: EtcdClientPki) => [...etcdctl(pki), 'endpoint', 'status', '-w', 'json'];
+
+/** Moves the leadership from this host's member, which must have it, to another member. */
+export const etcdMoveLeader = (pki: EtcdClientPki, to: string) => [...etcdctl(pki), 'move-leader', to];
+
+const status = z.object({
+  Status: z.object({
+    header: z.object({ member_id: wide }),
+    // Go omits zero values: this member knows no leader
+    leader: wide.default('0'),
+    isLearner: z.boolean().optional(),
+    raftAppliedIndex: wide.default('0'),
+  }),
+});
+const statuses = z.array(status).max(50);
+
+/** A member, with its id in hexadecimal as etcdctl expects it. */
+export interface EtcdMemberState {
+  readonly id: string;
+  readonly leads: boolean;
+  readonly learner: boolean;
+  /** The index of the last entry in the common log that it has applied. */
+  readonly applied: number;
+}
+
+/** The members that answered and know a leader; undefined if etcd did not answer. */
+export function etcdStates(answer: string): EtcdMemberState[] | undefined {
+  const parsed = statuses.safeParse(etcdJson(answer)).data;
+  return parsed
+    ?.filter(({ Status: { leader } }) => leader !== '0')
+    .map(({ Status: { header, leader, isLearner = false, raftAppliedIndex } }) => ({
+      id: inHex(header.member_id),
+      leads: leader === header.member_id,
+      learner: isLearner,
+      applied: Number(raftAppliedIndex),
+    }));
+}

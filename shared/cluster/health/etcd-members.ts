@@ -1,0 +1,58 @@
+import { z } from 'zod';
+import { type EtcdMemberName, etcdPeerUrl } from '../../model/etcd-member.ts';
+import type { EtcdMember } from '../../model/observed.ts';
+import type { EtcdClientPki } from '../../plan/resources/proof.ts';
+import { etcdctl } from './etcd.ts';
+import { etcdJson, inHex, wide } from './etcd-json.ts';
+
+// Facts: `etcdctl -w json` prints the messages in etcd's rpc.proto.
+
+/** Asks the member on this host for the list of members, which requires a quorum. */
+export const etcdMembersQuery = (pki: EtcdClientPki) => [...etcdctl(pki), 'member', 'list', '-w', 'json'];
+
+/** Text from a host, with a length limit and without control characters. */
+export const printable = (most: number) => z.string().transform((text) => text.replace(/[^\x20-\x7e]/g, '').slice(0, most));
+
+const members = z.object({
+  header: z.object({ member_id: wide.default('0') }).default({ member_id: '0' }),
+  members: z
+    .array(
+      z.object({
+        ID: wide,
+        name: printable(100).default(''),
+        peerURLs: z.array(printable(200)).max(10).default([]),
+        isLearner: z.boolean().default(false),
+      }),
+    )
+    .max(50),
+});
+
+/** The members in an answer to `etcdMembersQuery`, by id; undefined if there was no answer. */
+export function etcdMembersOf(answer: string): EtcdMember[] | undefined {
+  return members
+    .safeParse(etcdJson(answer))
+    .data?.members.map(({ ID, name, peerURLs, isLearner }) => ({
+      id: inHex(ID),
+      name,
+      peerAddresses: peerURLs.map((url) => /^https?:\/\/([^/:]+|\[[^\]]+\]):\d+$/.exec(url)?.[1] ?? url),
+      learner: isLearner,
+    }))
+    .sort((a, b) => (a.id < b.id ? -1 : 1));
+}
+
+/** The id of the member that answered `etcdMembersQuery`. */
+export function etcdAnsweredBy(answer: string): string | undefined {
+  const id = members.safeParse(etcdJson(answer)).data?.header.member_id;
+  return id === undefined ? undefined : inHex(id);
+}
+
+/** Members in the format of ETCD_INITIAL_CLUSTER. */
+export const initialCluster = (named: readonly EtcdMemberName[]): string =>
+  named.map(({ name, address }) => `${name}=${etcdPeerUrl(address)}`).join(',');
+
+/** The ETCD_INITIAL_CLUSTER of a joining member: the listed members, and itself with its future name. */
+export const initialClusterWith = (own: EtcdMemberName, listed: readonly EtcdMember[]): string =>
+  initialCluster([
+    ...listed.flatMap(({ name, peerAddresses: [address = ''] }) => (address === own.address ? [] : [{ name, address }])),
+    own,
+  ]);

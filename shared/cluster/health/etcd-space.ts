@@ -1,0 +1,61 @@
+import { z } from 'zod';
+import { layout } from '../../model/layout.ts';
+import { type EtcdAlarm, etcdAlarm } from '../../model/observed.ts';
+import { etcdJson, wide } from './etcd-json.ts';
+
+// Facts: https://etcd.io/docs/v3.6/op-guide/maintenance/. Under an alarm `endpoint status` succeeds and lists it among its
+// errors, as `memberID:13668033151171901709 alarm:NOSPACE`; `endpoint health` fails.
+
+/** The alarms that these errors of etcd name. */
+export const alarmsIn = (errors: readonly string[]): EtcdAlarm[] =>
+  etcdAlarm.options.filter((alarm) => errors.some((error) => error.includes(alarm)));
+
+const status = z.object({
+  Endpoint: z.string().regex(/^https?:\/\/[A-Za-z0-9.:[\]-]{1,261}$/),
+  Status: z.object({
+    header: z.object({ revision: wide.default('0') }),
+    dbSize: z.coerce.number().int().min(0).default(0),
+    errors: z.array(z.string()).default([]),
+  }),
+});
+const statuses = z.array(status).min(1).max(50);
+
+/** The database of a member. */
+export interface EtcdDatabase {
+  readonly endpoint: string;
+  readonly revision: string;
+  /** In bytes. */
+  readonly size: number;
+  readonly alarms: readonly EtcdAlarm[];
+}
+
+/** The databases in an answer to `endpoint status`; undefined if no member answered. */
+export const etcdDatabases = (answer: string): EtcdDatabase[] | undefined =>
+  statuses.safeParse(etcdJson(answer)).data?.map(({ Endpoint, Status: { header, dbSize, errors } }) => ({
+    endpoint: Endpoint,
+    revision: header.revision,
+    size: dbSize,
+    alarms: alarmsIn(errors),
+  }));
+
+/** Where a member serves its metrics, in either topology. */
+export const etcdMetricsUrl = 'http://127.0.0.1:2381';
+
+/** Asks the member on this host for its quota, which etcd 3.5 has only in its metrics. kubectl is the HTTP client of every node. */
+export const etcdQuotaQuery: readonly string[] = [
+  ...['sh', '-c', '"$@" | grep ^etcd_server_quota_backend_bytes', 'sh'],
+  ...[`${layout.bin}/kubectl`, '--request-timeout=3s', '--token=none', '--server', etcdMetricsUrl, 'get', '--raw', '/metrics'],
+];
+
+/** The quota in bytes in an answer to `etcdQuotaQuery`; undefined if there is none. */
+export const etcdQuotaIn = (answer: string): number | undefined =>
+  z
+    .int()
+    .min(1)
+    .safeParse(Number(/^etcd_server_quota_backend_bytes (\S{1,30})$/m.exec(answer)?.[1])).data;
+
+/** More than the largest request that etcd accepts, in bytes. */
+const largestWrite = 2 * 2 ** 20;
+
+/** Whether a database of this size takes a write without raising NOSPACE. */
+export const fitsQuota = (size: number, quota: number): boolean => size + largestWrite <= quota;

@@ -1,0 +1,72 @@
+import { describe, expect, test } from 'vitest';
+import { hardeningOf } from '../../components/chosen.ts';
+import { shown } from '../../model/content.ts';
+import { etcdEnvironment } from '../../templates/etcd.ts';
+import { sample } from '../../templates/sample.ts';
+import { yaml } from '../../model/text/yaml.ts';
+import { evaluated, type Seen } from './items.ts';
+import { flagsInEnvironment, flagsOf, kubeletConfigurationOf } from './read.ts';
+import { differing, reasons } from './scan.ts';
+
+/** A master as kubeadm makes it, with these flags of its API server. */
+function seenWith(flags: Readonly<Record<string, string>>, mode = 0o600): Seen {
+  const command = [
+    'kube-apiserver',
+    '--authorization-mode=Node,RBAC',
+    ...Object.entries(flags).map(([name, value]) => `--${name}=${value}`),
+  ];
+  const manifest = yaml({ kind: 'Pod', spec: { containers: [{ name: 'kube-apiserver', command }] } });
+  const cluster = sample();
+  return {
+    host: 'm1',
+    master: true,
+    files: new Map([['/etc/kubernetes/admin.conf', { mode, uid: 0, gid: 0 }]]),
+    flags: new Map([
+      ['kube-apiserver', flagsOf(manifest) ?? new Map<string, string>()],
+      ['etcd', flagsInEnvironment(shown(etcdEnvironment(cluster, cluster.first, '3.6.5')))],
+    ]),
+    kubelet: kubeletConfigurationOf(yaml({ kind: 'KubeletConfiguration', authentication: { anonymous: { enabled: false } } })),
+  };
+}
+const places = { etcdData: '/var/lib/etcd', cni: '/etc/cni/net.d/10-flannel.conflist' };
+const statesOf = (seen: Seen) => new Map(evaluated(seen, places).map(({ id, state }) => [id, state]));
+
+describe('a scan', () => {
+  test('says of each item how it is on the node, and nothing of what it did not see', () => {
+    const states = statesOf(seenWith({}));
+    expect(states.get('1.1.13')).toBe('recommended');
+    expect(states.get('1.2.7')).toBe('recommended');
+    expect(states.get('1.2.15')).toBe('differs');
+    expect([states.get('2.2'), states.get('4.2.1')]).toEqual(['recommended', 'recommended']);
+    expect(states.has('1.3.2'), 'a program that does not run here').toBe(false);
+    expect(statesOf(seenWith({}, 0o640)).get('1.1.13')).toBe('differs');
+  });
+
+  test('finds less to say of a hardened cluster', () => {
+    const differs = (level: 'standard' | 'strict') => {
+      const flags = hardeningOf(level)?.apiServer({ minor: 34, namespaces: [] }) ?? {};
+      return [...statesOf(seenWith(flags))].flatMap(([id, state]) => (state === 'differs' && id.startsWith('1.2.') ? [id] : []));
+    };
+    const [standard, strict] = [differs('standard'), differs('strict')];
+    expect(standard).not.toContain('1.2.15');
+    expect(standard).not.toContain('1.2.29');
+    expect(standard).toEqual(expect.arrayContaining(['1.2.1', '1.2.16', '1.2.27']));
+    for (const id of ['1.2.1', '1.2.5', '1.2.16', '1.2.17', '1.2.18', '1.2.19', '1.2.27']) expect(strict).not.toContain(id);
+  });
+
+  test('names what differs once, with its nodes, in the benchmark’s order', () => {
+    const items = evaluated(seenWith({}), places);
+    const found = differing([...items, ...items.map((item) => ({ ...item, host: 'm2' }))]);
+    expect(found.every(({ hosts }) => hosts.join() === 'm1,m2')).toBe(true);
+    const ids = found.map(({ id }) => id);
+    expect(ids.indexOf('1.2.5')).toBeLessThan(ids.indexOf('1.2.15'));
+    expect(Object.keys(reasons).length).toBeGreaterThan(5);
+  });
+
+  test('takes no other text for a manifest or a configuration', () => {
+    for (const text of ['', 'null', '- a', '{', 'kind: Pod', 'spec: {containers: []}']) {
+      expect(flagsOf(text)).toBeUndefined();
+      expect(kubeletConfigurationOf(text)).toBeUndefined();
+    }
+  });
+});

@@ -1,0 +1,148 @@
+import type { Scope } from './changes.ts';
+import type { BeyondBaseline } from './pod-security.ts';
+import { type ClusterRecord, identityOf, inRecordedOrder } from './record.ts';
+import type { BundleManifest } from '../model/bundle.ts';
+import type { Card, HostFacts } from '../model/facts.ts';
+import type { NodeIdentity } from '../model/identity.ts';
+import type { ClusterSpec, NodeSpec } from '../spec/cluster-spec.ts';
+import { resolveNode, withHostname, type NamedNode } from '../spec/resolve.ts';
+
+/** A node as checks and planner see it: its part of the spec, together with the facts of its host. */
+export interface SiteNode extends NamedNode {
+  readonly facts: HostFacts;
+  /** The network card with the node address, and the prefix length of its network. */
+  readonly card: Card | undefined;
+  readonly prefix: number;
+  /** Its recorded identity, if it is part of the cluster already. */
+  readonly identity: NodeIdentity | undefined;
+}
+
+/** What is known of a site before there is a bundle for it, and before the masters are chosen. */
+export interface SurveyedSite {
+  readonly spec: ClusterSpec;
+  /** The cluster's uid: that of the workspace, with which every node is marked. */
+  readonly cluster: string;
+  readonly nodes: readonly SiteNode[];
+  /** The nodes of the control plane, in the spec's order. */
+  readonly masters: readonly SiteNode[];
+  /** Existing nodes whose hosts were not reached; only their recorded identities are known. */
+  readonly away: readonly NamedNode[];
+  /** Node addresses of masters that were removed while they were off. */
+  readonly gone?: readonly string[] | undefined;
+  /** The spec that the cluster runs with; absent until a deployment has finished. */
+  readonly deployed?: ClusterSpec;
+}
+
+/** Everything that checks and planner use for their decisions. */
+export interface Site extends SurveyedSite {
+  readonly bundle: BundleManifest;
+  /** The nodes that are only workers. */
+  readonly workers: readonly SiteNode[];
+  /** The public SSH key of each node by its name, if the nodes should trust each other: `ecdsa-sha2-nistp256 AAAA…`. */
+  readonly trust?: ReadonlyMap<string, string> | undefined;
+  /** The master on which the cluster is created; on an existing cluster, a master that answers. */
+  readonly first: SiteNode;
+  /** The master that the cluster was created on, also while it does not answer: the others may take their time from it. */
+  readonly founder: Pick<NamedNode, 'name' | 'nodeAddress'>;
+  /** The purpose of the plan. */
+  readonly scope: Scope;
+  /** What the operator multiplies time limits by; the plan needs it for those of kubeadm. */
+  readonly timeoutFactor?: number | undefined;
+  /** The images of an existing cluster's DaemonSets, if nodes join it. */
+  readonly running?: readonly string[] | undefined;
+  /** Where an existing cluster has pods that need privileges, if it is to get strict hardening. */
+  readonly beyondBaseline?: BeyondBaseline | undefined;
+  /** The specs that were applied or begun before: parts of them may be in place. */
+  readonly formerly: readonly ClusterSpec[];
+}
+
+/** What is known of the cluster besides its spec and its hosts. */
+export interface KnownCluster {
+  readonly record?: ClusterRecord | undefined;
+  readonly scope?: Scope;
+  /** The master that answers queries, by its name in the spec; by default the one on which the cluster was created. */
+  readonly first?: string | undefined;
+}
+
+const fromTheBeginning: Scope = { kind: 'create', founded: false, serving: new Set() };
+
+/**
+ * The recorded identity of a node. Undefined until `kubeadm init` was started, because everything can be corrected before that.
+ */
+const settled = (record: ClusterRecord | undefined, name: string): NodeIdentity | undefined =>
+  record === undefined || record.stage === 'preparing' ? undefined : identityOf(record, name);
+
+/** The recorded name, else the one in the spec, else the host's own. */
+const named = (spec: ClusterSpec, node: NodeSpec, identity: NodeIdentity | undefined, found: string): NamedNode => {
+  const resolved = resolveNode(spec, node);
+  return identity === undefined ? withHostname(resolved, found) : { ...resolved, hostname: identity.hostname };
+};
+
+function siteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFacts, record: ClusterRecord | undefined): SiteNode {
+  const identity = settled(record, node.name);
+  const own = named(spec, node, identity, facts.hostname);
+  const here = ({ address }: { address: string }) => address === own.nodeAddress;
+  const card = facts.cards.find((c) => c.addresses.some(here));
+  return {
+    ...own,
+    facts,
+    card,
+    prefix: card?.addresses.find(here)?.prefix ?? 32,
+    identity: identity?.joined === true ? identity : undefined,
+  };
+}
+
+/** Combines the spec with the facts of its hosts; `facts` must have an entry for every node. */
+export function surveyedSite(
+  spec: ClusterSpec,
+  cluster: string,
+  facts: ReadonlyMap<string, HostFacts>,
+  record?: ClusterRecord,
+): SurveyedSite {
+  const rows = record === undefined || record.stage === 'preparing' ? spec.nodes : inRecordedOrder(spec.nodes, record);
+  const nodes = rows.map((node) => {
+    const found = facts.get(node.name);
+    if (!found) throw new Error(`no facts of ${node.name}`);
+    return siteNode(spec, node, found, record);
+  });
+  return {
+    spec,
+    cluster,
+    nodes,
+    masters: nodes.filter((n) => n.master),
+    away: [],
+    ...(record?.stage === 'standing' && { deployed: record.spec }),
+  };
+}
+
+/** The same with the bundle for the cluster. Nodes without facts must be in the record. */
+export function siteOf(
+  spec: ClusterSpec,
+  cluster: string,
+  facts: ReadonlyMap<string, HostFacts>,
+  bundle: BundleManifest,
+  { record, scope = fromTheBeginning, first: asked }: KnownCluster = {},
+): Site {
+  const isAway = ({ name }: NodeSpec) => !facts.has(name) && settled(record, name) !== undefined;
+  const reached = { ...spec, nodes: spec.nodes.filter((node) => !isAway(node)) };
+  const surveyed = { ...surveyedSite(reached, cluster, facts, record), spec };
+  const first = surveyed.masters.find(({ name }) => name === asked) ?? surveyed.masters[0];
+  if (!first) throw new Error('a spec without a master is refused when it is parsed');
+  const away = spec.nodes.filter(isAway).map((node) => named(spec, node, settled(record, node.name), node.name));
+  const isFounder = ({ name }: NamedNode) => record?.stage === 'standing' && name === record.founder;
+  return {
+    ...surveyed,
+    founder: [...surveyed.nodes, ...away].find(isFounder) ?? first,
+    bundle,
+    workers: surveyed.nodes.filter((n) => !n.master),
+    first,
+    scope,
+    formerly: record === undefined ? [] : [record.spec, ...(record.attempted ?? [])],
+    gone: record?.gone,
+    away,
+  };
+}
+
+/** Whether a node joins an existing cluster. */
+export const isJoining = ({ scope }: Pick<Site, 'scope'>, { name }: Pick<SiteNode, 'name'>): boolean =>
+  scope.kind === 'follow' && scope.joining.has(name);

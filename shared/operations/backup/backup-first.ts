@@ -1,0 +1,41 @@
+import type { StepDraft } from '../planner/step.ts';
+import { type Problem, problem } from '../../problems/problem.ts';
+import type { BackupPolicy, FoundCluster } from '../operation.ts';
+import { backupOf, kubeSystemOf } from './back-up.ts';
+import { nameAt, timeOf } from './backup.ts';
+
+export interface BackupFirstOptions {
+  readonly policy: BackupPolicy;
+  /** The operator has decided to go on without one. */
+  readonly skipBackup: boolean;
+  /** When this request was first attempted, if it is resumed; in ms since the epoch. */
+  readonly firstAttemptAt: number | undefined;
+  readonly now: number;
+}
+
+/** The steps of the backup before an operation; or why the operation is refused. */
+export interface BackupFirst {
+  readonly steps: readonly StepDraft[];
+  readonly refused: readonly Problem[];
+  readonly warnings: readonly Problem[];
+}
+
+/** How long a resumed operation keeps using the backup that it has made, in ms. */
+const freshFor = 60 * 60_000;
+
+const none: BackupFirst = { steps: [], refused: [], warnings: [] };
+
+/** Decides on the backup before an operation. Only one that an earlier attempt at the same request has made is used again. */
+export function backupFirst(cluster: FoundCluster, { policy, skipBackup, firstAttemptAt, now }: BackupFirstOptions): BackupFirst {
+  const hasNoData = kubeSystemOf(cluster) === undefined || cluster.isEnded === true || cluster.state.kind === 'absent';
+  if (policy === 'none' || hasNoData) return none;
+  const latest = cluster.backups.at(-1)?.name ?? '';
+  if (skipBackup) return { ...none, warnings: [problem('backup.skipped', { latest })] };
+  const since = Math.max(firstAttemptAt ?? Infinity, now - freshFor);
+  if (cluster.backups.some(({ name, tested }) => timeOf(name) >= since && timeOf(name) <= now && tested !== false)) return none;
+  const planned = backupOf(cluster, nameAt(new Date(now)));
+  if (!('refused' in planned)) return { ...none, steps: planned };
+  if (policy === 'if-possible') return { ...none, warnings: [planned.refused] };
+  if (policy === 'if-etcd-answers' && planned.refused.code === 'backup.no-member') return none;
+  return { ...none, refused: [planned.refused, problem('backup.required', { latest })] };
+}

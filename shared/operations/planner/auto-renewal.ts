@@ -1,0 +1,48 @@
+import { secret } from '../../model/content.ts';
+import { unitPath } from '../../model/layout.ts';
+import { pkiNames } from '../../model/pki-names.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import type { Site } from '../../cluster/site.ts';
+import { nodesReady } from '../../plan/steps/proofs.ts';
+import { renewalTimer as kind } from '../../plan/steps/renewal.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import { autoRenewal, renewalDocuments, renewalScript, renewalService, renewalTimer } from '../../templates/auto-renewal.ts';
+import { etcdClientPkiOf } from './etcd.ts';
+import type { StepDraft } from './step.ts';
+
+const { directory, script, kubeadmConfig, etcdAuthorityKey, service, timer } = autoRenewal;
+
+/** The masters renew their certificates by themselves, if the spec asks for it. */
+export function renewalTimers(site: Site): StepDraft[] {
+  const { spec, masters, first } = site;
+  if (spec.certificates.autoRenew !== true) return [];
+  const authority: Resource[] = [
+    { kind: 'directory', path: `${directory}/pki`, mode: 0o700 },
+    { kind: 'file', path: etcdAuthorityKey, mode: 0o600, content: [secret(pkiNames.etcdAuthority.key)] },
+  ];
+  return masters.map((node) => ({
+    phase: 'add-ons',
+    kind,
+    node,
+    needs: [stepId(nodesReady, first)],
+    resources: [
+      { kind: 'directory', path: directory, mode: 0o700 },
+      ...(spec.etcd.topology === 'external' ? authority : []),
+      { kind: 'file', path: kubeadmConfig, mode: 0o600, content: renewalDocuments(spec, node) },
+      { kind: 'file', path: script, mode: 0o600, content: renewalScript(site, node, etcdClientPkiOf(spec)) },
+      { kind: 'file', path: unitPath(service), mode: 0o644, content: renewalService },
+      { kind: 'file', path: unitPath(timer), mode: 0o644, content: renewalTimer },
+      { kind: 'service', unit: timer, started: true, watch: [unitPath(service), unitPath(timer)] },
+    ],
+  }));
+}
+
+/** What ends that on a master, where a former spec asked for it and this one does not. */
+export const noRenewalTimer = ({ spec, formerly }: Site): Resource[] =>
+  spec.certificates.autoRenew !== true && formerly.some(({ certificates }) => certificates.autoRenew === true)
+    ? [
+        { kind: 'no-service', unit: timer },
+        { kind: 'no-service', unit: service },
+        ...[etcdAuthorityKey, script, kubeadmConfig, autoRenewal.begun].map((path) => ({ kind: 'absent', path }) as const),
+      ]
+    : [];

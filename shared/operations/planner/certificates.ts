@@ -1,0 +1,83 @@
+import * as core from '../../plan/steps/core.ts';
+import { leavesOfMasters } from '../../cluster/certificates/leaves.ts';
+import { certificate, secret } from '../../model/content.ts';
+import { layout } from '../../model/layout.ts';
+import { kubernetesAnchor, pkiNames, type PairNames } from '../../model/pki-names.ts';
+import type { FileResource } from '../../plan/resources/file.ts';
+import { isJoining, type Site, type SiteNode } from '../../cluster/site.ts';
+import { etcdFiles } from '../../spec/etcd-files.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import type { StepDraft } from './step.ts';
+
+/** A certificate and its key at the given paths. */
+const files = (at: { readonly certificate: string; readonly key: string }, names: PairNames): FileResource[] => [
+  { kind: 'file', path: at.certificate, mode: 0o644, content: [certificate(names.certificate)] },
+  { kind: 'file', path: at.key, mode: 0o600, content: [secret(names.key)] },
+];
+
+/** A certificate beside its key, with the file names of kubeadm and etcd. */
+export const pair = (directory: string, name: string, names: PairNames, ending = 'crt'): FileResource[] =>
+  files({ certificate: `${directory}/${name}.${ending}`, key: `${directory}/${name}.key` }, names);
+
+/**
+ * Whether the cluster was created. From then on an apply does not change leaf certificates, because they are renewed one master at
+ * a time. Before that they follow the spec.
+ */
+export const isFounded = ({ scope }: Pick<Site, 'scope'>): boolean => scope.kind !== 'create' || scope.founded;
+
+/**
+ * Whether the certificates on a node stay as they are. Those that a failed join has left do not: the node's names may have been corrected, and
+ * kubeadm refuses certificates without the names of all masters.
+ */
+export const keepsLeaves = (site: Site, node: SiteNode): boolean => isFounded(site) && !isJoining(site, node);
+
+/** The leaf certificates of a master that kubeadm would otherwise make; it uses existing files. */
+const leaves = (site: Site, node: SiteNode): FileResource[] =>
+  leavesOfMasters(site).flatMap(({ names, on }) =>
+    on.host === node.name ? files(on.lies, names).map((file) => ({ ...file, unlessPresent: keepsLeaves(site, node) })) : [],
+  );
+
+/** For pods, beside the `ca.crt` that the company's CA signed. */
+const anchor: FileResource = {
+  kind: 'file',
+  path: layout.kubernetesAnchor,
+  mode: 0o644,
+  content: [certificate(kubernetesAnchor)],
+};
+
+/**
+ * Phase 7: installs the CAs before kubeadm runs, so that init and joins need no upload of certificates, and nothing is read from
+ * their output.
+ */
+export const certificates = (site: Site): StepDraft[] =>
+  site.masters.map((node) => ({
+    phase: 'certificates',
+    kind: core.certificates,
+    node,
+    needs: [stepId(core.prepare, node)],
+    resources: [
+      { kind: 'directory', path: layout.kubernetesPki, mode: 0o755 },
+      ...pair(layout.kubernetesPki, 'ca', pkiNames.kubernetesAuthority),
+      ...(site.spec.certificates.parent ? [anchor] : []),
+      ...pair(layout.kubernetesPki, 'front-proxy-ca', pkiNames.frontProxyAuthority),
+      ...pair(layout.kubernetesPki, 'sa', pkiNames.serviceAccount, 'pub'),
+      ...(site.spec.etcd.topology === 'stacked'
+        ? [
+            { kind: 'directory', path: `${layout.kubernetesPki}/etcd`, mode: 0o755 } as const,
+            ...pair(`${layout.kubernetesPki}/etcd`, 'ca', pkiNames.etcdAuthority),
+          ]
+        : []),
+      ...leaves(site, node),
+    ],
+  }));
+
+/** The files of an external etcd member: its own certificates, the CA certificate, and the API server's client certificate. */
+export function etcdMemberPki({ spec }: Pick<Site, 'spec'>, node: Pick<SiteNode, 'name'>): FileResource[] {
+  const { ca, server, peer, client } = etcdFiles(spec);
+  return [
+    { kind: 'file', path: ca, mode: 0o644, content: [certificate(pkiNames.etcdAuthority.certificate)] },
+    ...files(server, pkiNames.etcdServer(node.name)),
+    ...files(peer, pkiNames.etcdPeer(node.name)),
+    ...files(client, pkiNames.etcdClient),
+  ];
+}

@@ -1,0 +1,123 @@
+import * as addOns from '../../components/add-ons.ts';
+import { archOf, imagesResource } from '../../bundle/resources.ts';
+import {
+  applicationOf,
+  choiceOf,
+  endpointChoices,
+  endpointOf,
+  hardeningOf,
+  networkOf,
+  registryOf,
+  runtimeOf,
+} from '../../components/chosen.ts';
+import type { Needs } from '../../cluster/facts/query.ts';
+import { layout } from '../../model/layout.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import type { Site, SiteNode } from '../../cluster/site.ts';
+import type { StepId } from '../../plan/plan.ts';
+import * as core from '../../plan/steps/core.ts';
+import { nodesReady, systemPodsReady } from '../../plan/steps/proofs.ts';
+import { changeEndpoint } from '../../plan/steps/settings.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import { yaml } from '../../model/text/yaml.ts';
+import { placeOf } from './place.ts';
+import { kubeletSeconds, manifestOf } from './reconfigure/written-by-kubeadm.ts';
+import { staticPods } from './renew/parts.ts';
+import type { StepDraft } from './step.ts';
+
+/** Looks for the file that shows whether a master can learn about others without a restart. */
+export const endpointNeeds: Needs = { paths: endpointChoices.flatMap(({ noted }) => noted ?? []) };
+
+/** Phase 9: the endpoint. Its steps on the first master come before init. */
+export function endpoint(site: Site): StepDraft[] {
+  const { spec } = site;
+  const place = placeOf(site);
+  const { steps, peers } = endpointOf(spec.endpoint);
+  const { noted } = choiceOf(endpointChoices, spec.endpoint.kind);
+  return steps(place).map((draft): StepDraft => {
+    const { node, resources } = draft;
+    if (!peers) return draft;
+    const canBeTold = noted === undefined || node.facts.present.includes(noted);
+    const all = inUse(site, node, resources);
+    return { ...draft, names: { whom: 'masters', resources: canBeTold ? peers(place, node) : all, first: true } };
+  });
+}
+
+/**
+ * The endpoint's resources for a master that is in use. If they replace its pod, the new one must run before the next master has its turn:
+ * otherwise nobody has the address.
+ */
+function inUse({ spec, bundle }: Site, node: SiteNode, resources: readonly Resource[]): Resource[] {
+  const { images, pod } = choiceOf(endpointChoices, spec.endpoint.kind);
+  return [
+    imagesResource(
+      bundle,
+      archOf(node),
+      images.map(({ repository }) => repository),
+    ),
+    ...resources,
+    ...(pod === undefined ? [] : [{ ...staticPods(node, [{ component: pod, watch: [manifestOf(pod)] }]), kubeletSeconds }]),
+  ];
+}
+
+/** Brings changed settings of the endpoint to these masters of an existing cluster, one after the other. */
+export const changedEndpoint = (site: Site, masters: readonly SiteNode[], needs: readonly StepId[]): StepDraft[] =>
+  endpointOf(site.spec.endpoint)
+    .steps(placeOf(site))
+    .filter(({ node }) => masters.includes(node))
+    .map(({ phase, node, resources }, i, all) => {
+      const before = all[i - 1];
+      return {
+        ...{ phase, node, needs: before ? [stepId(changeEndpoint, before.node)] : needs, kind: changeEndpoint },
+        resources: inUse(site, node, resources),
+      };
+    });
+
+/** Phase 11: the pod network. */
+export const network = (site: Site): StepDraft[] => networkOf(site.spec.network.plugin).steps(placeOf(site));
+
+/** Phase 13: the add-ons. */
+export const addOnSteps = (site: Site): StepDraft[] => [
+  ...Object.values(addOns).flatMap(({ plan }) => plan(placeOf(site)).map((draft) => afterSystemPods(site, draft))),
+  ...registryOf(site.spec.registry).steps(placeOf(site)),
+  ...roles(site),
+  ...applications(site),
+];
+
+/**
+ * In a new cluster, an add-on leaves the processors and the line to the system pods. Not where applications wait for it: one of them may be
+ * what those pods need.
+ */
+const afterSystemPods = (site: Site, draft: StepDraft): StepDraft =>
+  site.scope.kind === 'create' && applications(site).length === 0
+    ? { ...draft, needs: [...(draft.needs ?? []), stepId(systemPodsReady, site.first)] }
+    : draft;
+
+function roles({ spec, first }: Site): StepDraft[] {
+  const content = hardeningOf(spec.hardening)?.roles?.();
+  if (content === undefined) return [];
+  const resources = [{ kind: 'manifest', path: `${layout.manifests}/roles.yaml`, content } as const];
+  return [{ phase: 'add-ons', kind: core.roles, node: first, needs: [stepId(nodesReady, first)], resources }];
+}
+
+function runtimeClasses({ runtime }: Site['spec']): Resource[] {
+  const objects = runtimeOf(runtime).classes.map((name) => ({
+    apiVersion: 'node.k8s.io/v1',
+    kind: 'RuntimeClass',
+    metadata: { name },
+    handler: name,
+  }));
+  return objects.length === 0
+    ? []
+    : [{ kind: 'manifest', path: `${layout.manifests}/runtime-classes.yaml`, content: yaml(...objects) }];
+}
+
+/** One step for all, because each may need those before it. */
+function applications({ spec, bundle, first }: Site): StepDraft[] {
+  const resources = [...runtimeClasses(spec), ...spec.applications.flatMap((one) => applicationOf(one).resources({ bundle }))];
+  const needs = [stepId(nodesReady, first), stepId(addOns.helm.step, first)];
+  return resources.length === 0 ? [] : [{ phase: 'add-ons', kind: core.applications, node: first, needs, resources }];
+}
+
+/** The ids of these steps, for steps that wait for them. */
+export const idsOf = (drafts: readonly StepDraft[]): StepId[] => drafts.map(({ kind, node, of = node }) => stepId(kind, of));

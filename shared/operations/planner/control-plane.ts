@@ -1,0 +1,312 @@
+import { endpoint, idsOf } from './components.ts';
+import * as core from '../../plan/steps/core.ts';
+import { kubeletPki, leavesInstead } from '../../cluster/certificates/leaves.ts';
+import { certificate, secret } from '../../model/content.ts';
+import { layout } from '../../model/layout.ts';
+import { isObject } from '../../model/merge.ts';
+import { pkiNames } from '../../model/pki-names.ts';
+import type { Json } from '../../model/scalars.ts';
+import type { CommandResource } from '../../plan/resources/command.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import type { ClusterSpec } from '../../spec/cluster-spec.ts';
+import { etcdctl } from '../../cluster/health/etcd.ts';
+import { isJoining, type Site, type SiteNode } from '../../cluster/site.ts';
+import { ignoredForCgroup } from '../../spec/system-verification.ts';
+import { kubeletKubeconfig } from '../../templates/kubelet.ts';
+import { type Attempt, ignoredAtFirst, ignoredOnRetry, kubeadmInit, kubeadmJoin, minor } from '../../templates/kubeadm.ts';
+import { memberName } from '../../templates/etcd.ts';
+import { kubeProxyPatches } from '../../templates/kube-proxy-patch.ts';
+import { withKubeadmTimeouts } from '../../templates/kubeadm-timeouts.ts';
+import { startupProbePatches } from '../../templates/startup-probes.ts';
+import { keepsLeaves } from './certificates.ts';
+import { etcdClientPkiOf } from './etcd.ts';
+import { hardeningFiles } from './hardening.ts';
+import { kubeletFiles } from './kubelet.ts';
+import { filesOf } from './leaf-files.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import type { StepDraft } from './step.ts';
+
+const kubeadm = `${layout.bin}/kubeadm`;
+const kubeletConf = '/etc/kubernetes/kubelet.conf';
+/**
+ * kubeadm only reports that the kubelet or a component did not answer in time. The reason is in the kubelet's log and in the exit
+ * status of containers.
+ */
+const tells: NonNullable<CommandResource['tells']> = [
+  ['journalctl', '--unit', layout.kubeletUnit, '--since', '-10min', '--lines', '200', '--no-pager', '--output', 'cat'],
+  [`${layout.bin}/crictl`, '--config', `${layout.config}/crictl.yaml`, 'ps', '--all'],
+  // the end of every log of a control plane container that was written in the last ten minutes
+  ['find', '/var/log/pods', '-path', '*/kube-system_*', '-name', '*.log', '-mmin', '-10', '-exec', 'tail', '-n', '5', '{}', '+'],
+];
+const kubectl = (kubeconfig: string, ...args: string[]) => [
+  `${layout.bin}/kubectl`,
+  '--kubeconfig',
+  kubeconfig,
+  '--request-timeout',
+  '5s',
+  ...args,
+];
+
+/** Phase 10: `kubeadm init` on the first master, then the other masters join. */
+export function controlPlane(site: Site): StepDraft[] {
+  const leaves = leavesFor(site);
+  return [
+    init(site, leaves(site.first)),
+    ...site.masters.slice(1).map((node, i) => joinMaster(site, node, site.masters[i] ?? site.first, leaves(node))),
+  ];
+}
+
+/** Phase 12: the workers join. */
+export function workers(site: Site): StepDraft[] {
+  const leaves = leavesFor(site);
+  return site.workers.map((node) => ({
+    phase: 'workers',
+    kind: core.join,
+    node,
+    needs: [stepId(core.init, site.first), stepId(core.kubernetes, node), stepId(core.images, node)],
+    risk: 'irreversible',
+    resources: [
+      ...configuration(site, node, kubeadmJoin),
+      ...leaves(node),
+      {
+        ...joinCommand(site, node, 'join-worker'),
+        done: kubectl(kubeletConf, 'get', 'node', node.hostname, '-o', 'name'),
+      },
+    ],
+  }));
+}
+
+/** Where certificates are not valid for the usual year: those that a node's kubeadm and kubelet find, so that they make none. */
+function leavesFor(site: Site): (node: SiteNode) => Resource[] {
+  const all = leavesInstead(site);
+  return (node) => {
+    const unlessPresent = keepsLeaves(site, node);
+    const files = all.filter(({ on }) => on.host === node.name).flatMap(filesOf);
+    if (files.length === 0) return [];
+    return [{ kind: 'directory', path: kubeletPki, mode: 0o755 }, ...files.map((file) => ({ ...file, unlessPresent }))];
+  };
+}
+
+function init(site: Site, leaves: readonly Resource[]): StepDraft {
+  const { spec, first } = site;
+  const argv = [
+    kubeadm,
+    'init',
+    '--config',
+    layout.kubeadmConfig,
+    '--skip-token-print',
+    ...ignoring([...atFirst(site, first), ...ignoredForCgroup(spec, 'init', first.facts)]),
+  ];
+  return {
+    phase: 'control-plane',
+    kind: core.init,
+    node: first,
+    needs: [
+      ...[core.certificates, core.kubernetes, core.images].map((kind) => stepId(kind, first)),
+      ...(spec.etcd.topology === 'external' ? [stepId(core.etcdQuorum, first)] : []),
+      ...idsOf(endpoint(site).filter(({ node }) => node === first)),
+    ],
+    risk: 'irreversible',
+    resources: [
+      ...configuration(site, first, kubeadmInit),
+      ...leaves,
+      {
+        kind: 'command',
+        unit: 'kubeadm',
+        argv,
+        again: [{ argv: [...argv, `--ignore-preflight-errors=${leftoversOf('init', site, first)}`] }],
+        // init installs the add-ons last
+        done: kubectl(
+          layout.adminConf,
+          ...['-n', 'kube-system', 'get', 'configmap/kubeadm-config', ...addOnsOf(spec), '-o', 'name'],
+        ),
+        guard: {
+          absent: layout.completed,
+          // with stacked etcd kubeadm itself refuses a data directory that is not empty
+          ...(spec.etcd.topology === 'external' && { silent: etcdHoldsCluster(spec) }),
+        },
+        tells,
+        timeoutSeconds: 600,
+        undo: 'irreversible',
+      },
+    ],
+  };
+}
+
+/** What kubeadm installs last. The site's settings may leave it out, for example where the pod network replaces kube-proxy. */
+function addOnsOf({ merge }: Pick<ClusterSpec, 'merge'>): string[] {
+  const { init, cluster } = merge.kubeadm;
+  const skipped = Array.isArray(init['skipPhases']) ? init['skipPhases'] : [];
+  const isOff = (section: Json | undefined) => isObject(section) && section['disabled'] === true;
+  return [
+    ...(isOff(cluster['proxy']) || skipped.includes('addon/kube-proxy') ? [] : ['daemonset/kube-proxy']),
+    ...(isOff(cluster['dns']) || skipped.includes('addon/coredns') ? [] : ['deployment/coredns']),
+  ].filter(() => !skipped.includes('addon'));
+}
+
+/** Prints a key if Kubernetes has stored anything in this etcd, and fails if etcd has no quorum to answer. */
+const etcdHoldsCluster = (spec: ClusterSpec): readonly string[] => [
+  `${layout.bin}/etcdctl`,
+  ...etcdctl(etcdClientPkiOf(spec)),
+  ...['get', '/registry/', '--prefix', '--keys-only', '--limit=1'],
+];
+
+/**
+ * In a new cluster with external etcd all masters join in parallel. With stacked etcd each join adds a member, and two at once could lose the
+ * quorum. In a cluster that is in use each new API server reads all of etcd, and the clients would notice two that do so at once.
+ */
+function joinMaster(site: Site, node: SiteNode, before: SiteNode, leaves: readonly Resource[]): StepDraft {
+  const external = site.spec.etcd.topology === 'external';
+  const inTurns = !external || site.scope.kind === 'follow';
+  const predecessor = inTurns && before !== site.first ? stepId(core.join, before) : stepId(core.init, site.first);
+  return {
+    phase: 'control-plane',
+    kind: core.join,
+    node,
+    needs: [
+      predecessor,
+      ...[core.certificates, core.kubernetes, core.images].map((kind) => stepId(kind, node)),
+      ...(external ? [stepId(core.etcd, node), stepId(core.etcdVote, node)] : []),
+    ],
+    risk: 'irreversible',
+    resources: [
+      ...configuration(site, node, kubeadmJoin),
+      ...kubeletCredential(site, node),
+      ...leaves,
+      ...(isJoining(site, node) ? [beforeJoining(site, node)] : []),
+      {
+        ...joinCommand(site, node, 'join-master'),
+        // a join sets the label last
+        done: kubectl(
+          layout.adminConf,
+          ...['get', 'node', '-l', 'node-role.kubernetes.io/control-plane', '-o', 'name'],
+          `--field-selector=metadata.name=${node.hostname}`,
+        ),
+        donePrints: `node/${node.hostname}`,
+      },
+    ],
+  };
+}
+
+/**
+ * External: the member has its data by now, and is not to start without it again. Stacked: kubeadm adds the member, and fails where any other
+ * is away; what it would leave behind then is a learner.
+ */
+const beforeJoining = ({ spec, first }: Site, node: SiteNode): Resource =>
+  spec.etcd.topology === 'external'
+    ? { kind: 'absent', path: layout.etcdFounding }
+    : {
+        kind: 'proof',
+        proof: { name: 'etcd-takes-member', asked: first.name, member: memberName(node), pki: etcdClientPkiOf(spec) },
+        timeoutSeconds: 60,
+      };
+
+/** kubeadm's documents, what the API server reads besides, and what this node's kubelet has of its own. */
+function configuration(site: Site, node: SiteNode, documentsOf: typeof kubeadmInit): Resource[] {
+  const { spec, timeoutFactor } = site;
+  const documents = documentsOf({ ...site, spec: withKubeadmTimeouts(spec, timeoutFactor) }, node);
+  return [
+    ...(node.master ? hardeningFiles(site) : []),
+    ...(spec.hardening !== undefined && spec.certificates.validity.leaves === 365 ? kubeletServer(node) : []),
+    { kind: 'file', path: layout.kubeadmConfig, mode: 0o600, content: documents },
+    ...(node.master
+      ? [...startupProbePatches(spec, timeoutFactor), ...kubeProxyPatches(spec)].map(
+          (patch) => ({ kind: 'file', mode: 0o644, ...patch }) as const,
+        )
+      : []),
+    ...kubeletFiles(spec, node),
+  ];
+}
+
+/**
+ * The kubelet serves with these where it finds them; otherwise it signs a certificate itself, which nobody can check. They are made for the
+ * name and the address that the node is recorded with, whatever it says of itself. For another validity, they are among `leavesFor`.
+ */
+function kubeletServer({ name }: SiteNode): Resource[] {
+  const names = pkiNames.kubeletServer(name);
+  const files = [
+    { path: `${kubeletPki}/kubelet.crt`, mode: 0o644, content: [certificate(names.certificate)] },
+    { path: `${kubeletPki}/kubelet.key`, mode: 0o600, content: [secret(names.key)] },
+  ];
+  return [
+    { kind: 'directory', path: kubeletPki, mode: 0o755 },
+    ...files.map((file) => ({ kind: 'file', ...file, unlessPresent: true }) as const),
+  ];
+}
+
+const leftoversOf = (attempt: Attempt, site: Site, node: SiteNode): string => ignoredOnRetry(attempt, site, node).join(',');
+
+/**
+ * The kubelet of a joining master talks to its own API server (kubeadm's ControlPlaneKubeletLocalMode), which it has to start
+ * itself first. Requesting a certificate from it fails until then, with longer and longer pauses. With a certificate that was
+ * made here there is nothing to request. The files then belong to the kubelet, which renews its certificate itself.
+ */
+function kubeletCredential(site: Site, node: SiteNode): Resource[] {
+  const { spec } = site;
+  const unlessPresent = !isJoining(site, node);
+  const names = pkiNames.kubelet(node.name);
+  const directory = kubeletPki;
+  const content = [certificate(names.certificate), secret(names.key)];
+  return [
+    { kind: 'directory', path: directory, mode: 0o755 },
+    { kind: 'file', path: `${directory}/kubelet-client-first.pem`, mode: 0o600, content, unlessPresent },
+    {
+      kind: 'link',
+      path: `${directory}/kubelet-client-current.pem`,
+      to: `${directory}/kubelet-client-first.pem`,
+      unlessPresent,
+    },
+    // what an earlier Barque left of a failed join may name another server
+    { kind: 'file', path: kubeletConf, mode: 0o600, content: kubeletKubeconfig(spec, node, directory) },
+  ];
+}
+
+function joinCommand(site: Site, node: SiteNode, kind: Attempt): Omit<CommandResource, 'done'> {
+  const argv = [
+    ...[kubeadm, 'join', '--config', layout.kubeadmConfig],
+    ...ignoring([
+      // kubeletCredential has put it there
+      ...(kind === 'join-master' ? ['FileAvailable--etc-kubernetes-kubelet.conf', ...atFirst(site, node)] : []),
+      ...ignoredForCgroup(site.spec, 'join', node.facts),
+    ]),
+  ];
+  const again = [...argv, `--ignore-preflight-errors=${leftoversOf(kind, site, node)}`];
+  return {
+    kind: 'command',
+    unit: 'kubeadm',
+    argv,
+    again: [
+      // kubeadm refuses to join a node that is already Ready (join/kubelet.go), so the steps after the kubelet's start are done
+      // here
+      { when: isReady(node), argv: [...again, `--skip-phases=${kubeletPhases(site.spec)}`] },
+      { argv: again },
+    ],
+    inputs: [{ kind: 'file', path: layout.joinCredential, mode: 0o600, content: [secret(pkiNames.join(node.name).kubeconfig)] }],
+    tells,
+    // A load balancer may lead to an API server that has just started: it refuses everything until it has read the roles
+    passing: { text: 'is forbidden: User', times: 3, pauseSeconds: 5 },
+    timeoutSeconds: 600,
+    undo: 'irreversible',
+  };
+}
+
+/** kubeadm refuses a phase that it does not know. */
+const kubeletPhases = (spec: ClusterSpec): string =>
+  minor(spec) >= 31 ? 'kubelet-start,kubelet-wait-bootstrap' : 'kubelet-start';
+
+const ignoring = (errors: readonly string[]): string[] =>
+  errors.length === 0 ? [] : [`--ignore-preflight-errors=${errors.join(',')}`];
+
+const atFirst = ({ spec }: Site, node: SiteNode): string[] =>
+  ignoredAtFirst(
+    spec,
+    node,
+    node.facts.mounts.map(({ path }) => path),
+  );
+
+/** Whether the node is Ready, asked with the credentials that an earlier attempt left for its kubelet. */
+const isReady = (node: SiteNode): readonly string[] => [
+  `${layout.bin}/kubectl`,
+  ...['--kubeconfig', kubeletConf, '--request-timeout=5s'],
+  ...['wait', `node/${node.hostname}`, '--for=condition=Ready', '--timeout=2s'],
+];

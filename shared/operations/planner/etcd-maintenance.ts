@@ -1,0 +1,71 @@
+import { layout } from '../../model/layout.ts';
+import { etcdctl, etcdctlAccess } from '../../cluster/health/etcd.ts';
+import type { EtcdClientPki } from '../../plan/resources/proof.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import type { SiteNode } from '../../cluster/site.ts';
+import { disarm } from '../../plan/steps/etcd.ts';
+import type { StepId } from '../../plan/plan.ts';
+import { etcdClientPkiOf } from './etcd.ts';
+import { api, proof, type RenewalSite } from './renew/parts.ts';
+import { type RollingUpdate, rollingUpdate } from './rolling-update.ts';
+import type { StepDraft } from './step.ts';
+
+/** The time limit for rewriting a database of this size in bytes, in seconds: a slow disk that does 5 MB a second. */
+export const rewritingSeconds = (size: number): number => 120 + Math.ceil(size / 5e6);
+
+/** etcdctl for a command whose time Barque limits; by itself it gives up after 5 s. */
+export const patientEtcdctl = (pki: EtcdClientPki): string[] => [
+  `${layout.bin}/etcdctl`,
+  ...etcdctlAccess(pki),
+  '--command-timeout=24h',
+];
+
+/**
+ * A rolling update of etcd that also works under NOSPACE. Each member in turn gives up the virtual address and the leadership, and is
+ * changed while all others serve.
+ * @param masters all of them, in the order of their turns
+ * @param resourcesOf what is done to a member; nothing if it only has to take part again
+ */
+export function etcdTurns(
+  site: RenewalSite,
+  masters: readonly SiteNode[],
+  update: Pick<RollingUpdate, 'kind' | 'back' | 'needs'>,
+  resourcesOf: (node: SiteNode) => readonly Resource[],
+): StepDraft[] {
+  return rollingUpdate(site, masters, { ...update, phase: 'etcd', despiteNospace: true }, (node) => {
+    const etcdChanges = resourcesOf(node);
+    return { releasesVip: etcdChanges.length > 0, etcdChanges };
+  });
+}
+
+/** Disarms NOSPACE if the databases fit this quota in bytes, and waits for the API servers, which may be in a restart back-off. */
+export const disarmStep = (site: RenewalSite, quota: number | undefined, needs: readonly StepId[]): StepDraft => ({
+  phase: 'etcd',
+  kind: disarm,
+  node: site.first,
+  needs,
+  resources: [
+    proof({ name: 'etcd-disarmed', pki: etcdClientPkiOf(site.spec), ...(quota !== undefined && { quota }) }, 60),
+    proof({ name: 'api-servers-ready', servers: site.masters.map((node) => api(site, node)) }, 360),
+  ],
+});
+
+/**
+ * Ends the alarm NOSPACE of an etcd that no API server uses, such as a restored one: a snapshot keeps the alarm, and the size of the
+ * file. Does nothing to a healthy etcd.
+ * @param size of the database, in bytes
+ */
+export function nospaceCleared(pki: EtcdClientPki, members: number, size: number): Resource[] {
+  return [
+    proof({ name: 'etcd-quorum', members, pki, despiteNospace: true }, 120),
+    proof({ name: 'etcd-compacted', pki, onlyIfNospace: true }, rewritingSeconds(size)),
+    {
+      kind: 'command',
+      unit: 'etcd-disarm',
+      argv: ['sh', '-c', '"$@" defrag --cluster && "$@" alarm disarm', 'sh', ...patientEtcdctl(pki)],
+      done: [`${layout.bin}/etcdctl`, ...etcdctl(pki), 'endpoint', 'health'],
+      timeoutSeconds: members * rewritingSeconds(size),
+      undo: 'none-needed',
+    },
+  ];
+}

@@ -1,0 +1,195 @@
+import * as core from '../../plan/steps/core.ts';
+import { findBinary } from '../../bundle/find.ts';
+import { etcdProgram, etcdToolPrograms } from '../../catalog/programs.ts';
+import { layout } from '../../model/layout.ts';
+import type { EtcdMemberResource } from '../../plan/resources/etcd-member.ts';
+import type { FileResource } from '../../plan/resources/file.ts';
+import type { EtcdClientPki } from '../../plan/resources/proof.ts';
+import type { ServiceResource, Serving } from '../../plan/resources/service.ts';
+import type { ClusterSpec } from '../../spec/cluster-spec.ts';
+import { etcdctl } from '../../cluster/health/etcd.ts';
+import { etcdOwnStatusQuery } from '../../cluster/health/etcd-leader.ts';
+import { isJoining, type Site, type SiteNode } from '../../cluster/site.ts';
+import { type EtcdFiles, etcdFiles } from '../../spec/etcd-files.ts';
+import { etcdEnvironment, etcdUnit, memberName } from '../../templates/etcd.ts';
+import { etcdMemberPki } from './certificates.ts';
+import { afterPrepare } from './prepare.ts';
+import { archOf, programs } from '../../bundle/resources.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import type { StepDraft } from './step.ts';
+
+/**
+ * Phase 8: an external etcd on the masters, which must have a quorum before anything else uses it. Stacked etcd is installed by
+ * kubeadm.
+ */
+export function etcd(site: Site): StepDraft[] {
+  if (site.spec.etcd.topology !== 'external') return [];
+  const joining = site.masters.filter((node) => isJoining(site, node));
+  return [
+    ...site.masters.flatMap((node) => [program(site, node), member(site, node)]),
+    ...joining.flatMap((node, at) => membership(site, node, joining[at - 1])),
+    {
+      phase: 'etcd',
+      kind: core.etcdQuorum,
+      node: site.first,
+      needs: site.masters.map((m) => stepId(core.etcd, m)),
+      risk: 'read-only',
+      resources: [
+        {
+          kind: 'proof',
+          proof: { name: 'etcd-quorum', members: site.masters.length, pki: etcdClientPkiOf(site.spec) },
+          timeoutSeconds: 60,
+        },
+      ],
+    },
+  ];
+}
+
+/** The step that starts an external member. */
+export const etcdService = (site: Pick<Site, 'spec' | 'masters'>, node: SiteNode): ServiceResource => ({
+  kind: 'service',
+  unit: layout.etcdUnit,
+  started: true,
+  watch: etcdWatched(site, node),
+  serves: etcdMemberServes(site, node),
+});
+
+/**
+ * Checks whether the member serves, for which it needs a majority. Without one it is waiting and must not be restarted: that
+ * would take it away from other members that may just be starting. The members are asked at their peer port, where a waiting
+ * member answers too.
+ */
+const etcdMemberServes = ({ spec, masters }: Pick<Site, 'spec' | 'masters'>, node: SiteNode): Serving => ({
+  // the read of `endpoint health`, which itself fails under an alarm
+  argv: [`${layout.bin}/etcdctl`, ...etcdctl(etcdClientPkiOf(spec)), 'get', 'health'],
+  restart: false,
+  others: masters
+    .filter((master) => master !== node)
+    .map(({ name, nodeAddress }) => ({ name, argv: peerAnswers(etcdFiles(spec), nodeAddress) })),
+  timeoutSeconds: 300,
+});
+
+/** A learner only answers questions about its own state, and only after it has reached the others. */
+const etcdLearnerServes = ({ spec }: Pick<Site, 'spec'>): Serving => ({
+  argv: [`${layout.bin}/etcdctl`, ...etcdOwnStatusQuery(etcdClientPkiOf(spec))],
+  restart: false,
+  timeoutSeconds: 300,
+});
+
+/** kubectl is the HTTP client that every node has. etcd offers HTTP/2 at this port but does not support it. */
+const peerAnswers = ({ ca, peer }: EtcdFiles, address: string): string[] => [
+  ...['env', 'DISABLE_HTTP2=true', `${layout.bin}/kubectl`, '--request-timeout=2s', '--server', `https://${address}:2380`],
+  ...['--certificate-authority', ca, '--client-certificate', peer.certificate, '--client-key', peer.key],
+  ...['get', '--raw', '/version'],
+];
+
+/** The settings that an external member reads when it starts. */
+const etcdWatched = (site: Pick<Site, 'spec'>, node: SiteNode): string[] => [
+  `${layout.bin}/${etcdProgram}`,
+  ...etcdMemberPki(site, node).map((file) => file.path),
+  etcdFiles(site.spec).environment,
+  `${layout.units}/${layout.etcdUnit}`,
+];
+
+/** Where kubeadm has the files of a stacked member. */
+const stackedPki = `${layout.kubernetesPki}/etcd`;
+
+/** The files that etcdctl needs on a master, in either topology. */
+export function etcdClientPkiOf(spec: ClusterSpec): EtcdClientPki {
+  const { ca, client } = etcdFiles(spec);
+  if (spec.etcd.topology === 'external') return { ca, ...client };
+  return {
+    ca: `${stackedPki}/ca.crt`,
+    certificate: `${stackedPki}/healthcheck-client.crt`,
+    key: `${stackedPki}/healthcheck-client.key`,
+  };
+}
+
+/** The certificate and the key that a master's member serves its clients with. */
+export function etcdServerFilesOf(spec: ClusterSpec): EtcdFiles['server'] {
+  if (spec.etcd.topology === 'external') return etcdFiles(spec).server;
+  return { certificate: `${stackedPki}/server.crt`, key: `${stackedPki}/server.key` };
+}
+
+/** A separate step, so that no member occupies a connection while it waits for the quorum. etcdctl asks here. */
+const program = (site: Site, node: SiteNode): StepDraft => ({
+  phase: 'etcd',
+  kind: core.etcdProgram,
+  node,
+  needs: afterPrepare(site)(node),
+  resources: programs(site.bundle, archOf(node), [etcdProgram, ...etcdToolPrograms]),
+});
+
+/** Whether a node has the data of an etcd member. */
+const hasData = ({ facts, storage }: SiteNode): boolean => facts.present.includes(`${storage.etcd}/member`);
+
+/** How long etcd may refuse a new member, in seconds. It requires that all others have been connected for five. */
+const patience = 60;
+/** How long a new member may need to receive all data of etcd, in seconds: gigabytes over a slow line. */
+const learning = 3600;
+
+/**
+ * A master that joins others has its place in their etcd before its member starts, and a vote once it has what they have. One after the
+ * other: etcd takes one learner at a time.
+ */
+function membership(site: Site, node: SiteNode, before: SiteNode | undefined): StepDraft[] {
+  const { spec, first } = site;
+  const change = (wanted: EtcdMemberResource['wanted'], timeoutSeconds: number): EtcdMemberResource => ({
+    kind: 'etcd-member',
+    member: memberName(node),
+    wanted,
+    pki: etcdClientPkiOf(spec),
+    timeoutSeconds,
+  });
+  return [
+    {
+      phase: 'etcd',
+      kind: core.etcdPlace,
+      node: first,
+      of: node,
+      needs: [stepId(core.etcdProgram, node), ...(before === undefined ? [] : [stepId(core.etcdVote, before)])],
+      resources: [change(hasData(node) ? 'listed' : 'unstarted', patience)],
+    },
+    {
+      phase: 'etcd',
+      kind: core.etcdVote,
+      node: first,
+      of: node,
+      needs: [stepId(core.etcd, node)],
+      resources: [change('voter', learning)],
+    },
+  ];
+}
+
+/** The file with the flags of an external member. */
+export function etcdSettings(site: Site, node: SiteNode): FileResource {
+  const version = findBinary(site.bundle, etcdProgram, archOf(node))?.version ?? '';
+  const content = etcdEnvironment(site, node, version, isJoining(site, node));
+  return { kind: 'file', path: etcdFiles(site.spec).environment, mode: 0o644, content };
+}
+
+function member(site: Site, node: SiteNode): StepDraft {
+  const joins = isJoining(site, node);
+  const pki = etcdMemberPki(site, node);
+  const { directory } = etcdFiles(site.spec);
+  const unit = `${layout.units}/${layout.etcdUnit}`;
+  return {
+    phase: 'etcd',
+    kind: core.etcd,
+    node,
+    // all members start at about the same time, so that none waits for the program of another
+    needs: joins ? [stepId(core.etcdPlace, node)] : site.masters.map((master) => stepId(core.etcdProgram, master)),
+    resources: [
+      { kind: 'directory', path: directory, mode: 0o755 },
+      ...pki,
+      { kind: 'directory', path: node.storage.etcd, mode: 0o700 },
+      // the following join removes it again
+      ...((site.scope.kind === 'create' && !site.scope.founded) || (joins && !hasData(node))
+        ? [{ kind: 'file', path: layout.etcdFounding, mode: 0o600, content: `${site.cluster}\n` } as const]
+        : []),
+      etcdSettings(site, node),
+      { kind: 'file', path: unit, mode: 0o644, content: etcdUnit(site, node) },
+      joins ? { ...etcdService(site, node), serves: etcdLearnerServes(site) } : etcdService(site, node),
+    ],
+  };
+}

@@ -1,0 +1,59 @@
+import { registryChoices } from '../../components/chosen.ts';
+import * as proofs from '../../plan/steps/proofs.ts';
+import * as core from '../../plan/steps/core.ts';
+import { keptKeyFiles } from '../../model/key-files.ts';
+import { layout } from '../../model/layout.ts';
+import type { Site } from '../../cluster/site.ts';
+import { noRenewalTimer } from './auto-renewal.ts';
+import { addOnSteps, idsOf } from './components.ts';
+import { othersBack } from './other-cni.ts';
+import { noScheduledBackup } from './scheduled-backup.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import { yaml } from '../../model/text/yaml.ts';
+import type { StepDraft } from './step.ts';
+
+const noStores = [`${layout.state}/blobs`, layout.programStore].map((path) => ({ kind: 'absent', path }) as const);
+
+/**
+ * Phase 15: removes what no node should keep: the super-administrator's kubeconfig, the blob stores, copies of private keys from
+ * earlier versions of Barque, and a registry and timers that are no longer in the spec. From here on no etcd
+ * member may start without data, and the masters keep the proof that the cluster was completed, and its spec.
+ */
+export function handOver(site: Site): StepDraft[] {
+  const { spec, first, nodes, cluster, scope } = site;
+  // programs of the add-ons are sent through the host's store
+  const addOns = addOnSteps(site);
+  const unwanted = registryChoices.filter(({ id }) => id !== spec.registry?.kind).flatMap(({ leftovers }) => leftovers);
+  const applied = { kind: 'file', path: layout.applied, mode: 0o600, content: yaml(spec) } as const;
+  const pods = stepId(proofs.systemPodsReady, first);
+  return nodes.flatMap((node): StepDraft[] => {
+    const own = addOns.filter((draft) => draft.node === node);
+    // what protects the cluster's data must not wait for a pod that may never be Ready
+    const late = own.filter(({ needs = [] }) => needs.includes(pods));
+    const cleaning: StepDraft = {
+      phase: 'hand-over',
+      kind: core.handOver,
+      node,
+      needs: [stepId(proofs.nodesReady, first), ...idsOf(own.filter((draft) => !late.includes(draft)))],
+      resources: [
+        { kind: 'absent', path: layout.superAdminConf },
+        ...(late.length === 0 ? noStores : []),
+        { kind: 'absent', path: layout.etcdFounding },
+        ...keptKeyFiles(node).map((path) => ({ kind: 'absent', path }) as const),
+        ...othersBack(spec, node),
+        ...(node.master ? unwanted : []),
+        ...(node.master && spec.backup === undefined ? noScheduledBackup : []),
+        ...(node.master ? [...noRenewalTimer(site), applied] : []),
+        ...(node.master && (scope.kind === 'create' || scope.joining.has(node.name))
+          ? [{ kind: 'file', path: layout.completed, mode: 0o600, content: `${cluster}\n` } as const]
+          : []),
+      ],
+      ...(node.master && { names: { whom: 'nodes', resources: [applied] } as const }),
+    };
+    if (late.length === 0) return [cleaning];
+    return [
+      cleaning,
+      { phase: 'hand-over', kind: core.emptyStores, node, needs: idsOf([cleaning, ...late]), resources: noStores },
+    ];
+  });
+}

@@ -1,0 +1,65 @@
+import * as core from '../../plan/steps/core.ts';
+import { layout } from '../../model/layout.ts';
+import type { FileResource } from '../../plan/resources/file.ts';
+import type { Serving } from '../../plan/resources/service.ts';
+import type { ClusterSpec } from '../../spec/cluster-spec.ts';
+import type { Site, SiteNode } from '../../cluster/site.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import { systemOf, systems } from '../../catalog/systems/all.ts';
+import { kubeletPatch, kubeletPatchFile } from '../../templates/kubeadm.ts';
+import { resolverOf } from '../../templates/resolver.ts';
+import type { StepDraft } from './step.ts';
+
+/** The kubelet's own defaults: https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/ */
+const healthz = { address: '127.0.0.1', port: 10248 };
+
+/**
+ * Checks the kubelet's health endpoint on its own host; undefined if the site's settings disable it. Only after the node has
+ * joined: before that the kubelet has no configuration and cannot start. kubectl serves as HTTP client, since every node has it.
+ */
+export function kubeletServing({ merge }: Pick<ClusterSpec, 'merge'>): Serving | undefined {
+  const { healthzPort, healthzBindAddress } = merge.kubeadm.kubelet;
+  const port = typeof healthzPort === 'number' ? healthzPort : healthz.port;
+  if (port === 0) return undefined;
+  const bound = typeof healthzBindAddress === 'string' ? healthzBindAddress : healthz.address;
+  const address = bound === '0.0.0.0' ? healthz.address : bound;
+  return {
+    argv: [
+      `${layout.bin}/kubectl`,
+      ...['--request-timeout=5s', '--token=none', '--server', `http://${address}:${port}`],
+      ...['get', '--raw', '/healthz'],
+    ],
+    restart: true,
+    timeoutSeconds: 60,
+  };
+}
+
+/** What a node's kubelet has of its own: the patch of its configuration, and nameservers for pods where the host has none. */
+export function kubeletFiles(spec: ClusterSpec, node: SiteNode): FileResource[] {
+  const { path, own } = resolverOf(node);
+  const { cgroupDriver } = systems[systemOf(node.facts)] ?? {};
+  const patch = kubeletPatch(spec, node, { resolvConf: path, ...(cgroupDriver && { cgroupDriver }) });
+  return [
+    { kind: 'file', path: kubeletPatchFile, mode: 0o644, content: patch },
+    ...(own === undefined ? [] : [{ kind: 'file', path, mode: 0o644, content: own } as const]),
+  ];
+}
+
+/**
+ * After init and the joins: the kubelet of every node runs and answers. It is a separate step, because those steps cannot be
+ * undone.
+ */
+export const kubelets = ({ spec, nodes, first }: Site): StepDraft[] =>
+  nodes.map((node) => {
+    const serves = kubeletServing(spec);
+    return {
+      phase: node.master ? 'control-plane' : 'workers',
+      kind: core.kubelet,
+      node,
+      needs: [stepId(node === first ? core.init : core.join, node)],
+      resources: [
+        // kubeadm started it, with settings that kubeadm chose
+        { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [], ...(serves && { serves }) },
+      ],
+    };
+  });

@@ -1,0 +1,25 @@
+import { networkOf } from '../../components/chosen.ts';
+import type { MovedResource } from '../../plan/resources/moved.ts';
+import type { ClusterSpec } from '../../spec/cluster-spec.ts';
+import type { SiteNode } from '../../cluster/site.ts';
+
+const directory = '/etc/cni/net.d';
+/** containerd only reads files that end in .conf, .conflist or .json. */
+const suffix = '.until-deployed';
+const plain = /^[A-Za-z0-9][A-Za-z0-9._-]{0,100}\.(conf|conflist|json)$/;
+
+/**
+ * The configurations of other programs, such as podman's. containerd takes the first one in the directory. Until the pod network has written its
+ * own, that would be one of these, and the first pods would get addresses that no other node reaches. So they are renamed for that time.
+ */
+function others({ network }: ClusterSpec, { facts: { cniConfigurations = [] } }: SiteNode): readonly string[] {
+  const { configuration } = networkOf(network.plugin);
+  const names = cniConfigurations.map((name) => (name.endsWith(suffix) ? name.slice(0, -suffix.length) : name));
+  return names.filter((name) => plain.test(name) && name > configuration);
+}
+
+export const othersAside = (spec: ClusterSpec, node: SiteNode): MovedResource[] =>
+  others(spec, node).map((name) => ({ kind: 'moved', from: `${directory}/${name}`, to: `${directory}/${name}${suffix}` }));
+
+export const othersBack = (spec: ClusterSpec, node: SiteNode): MovedResource[] =>
+  others(spec, node).map((name) => ({ kind: 'moved', from: `${directory}/${name}${suffix}`, to: `${directory}/${name}` }));

@@ -1,0 +1,133 @@
+import { registryProgram, etcdProgram } from '../../catalog/programs.ts';
+import { endpointChoices, networkOf } from '../../components/chosen.ts';
+import { layout } from '../../model/layout.ts';
+import { wantedOf } from '../../needs/wanted.ts';
+import type { ClusterSpec } from '../../spec/cluster-spec.ts';
+import { etcdFiles } from '../../spec/etcd-files.ts';
+import { defaultStorage, type NamedNode } from '../../spec/resolve.ts';
+
+// What Barque and Kubernetes create on a host, by name. Nothing else is ever deleted, and not even these if they were there before.
+
+/** A directory, and the names (shell patterns) of the cluster's entries in it. The directory itself goes once it is empty. */
+export type Owned = readonly [directory: string, name: string, ...more: string[]];
+
+type Host = Pick<NamedNode, 'master' | 'storage'>;
+
+const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
+const anyOf = (length: number): string => '?'.repeat(length);
+
+/** What an interrupted write of the node helper leaves. */
+const partial = '.barque.*';
+/** With what an interrupted renewal by the master leaves. */
+const renewable = (...names: string[]): string[] => names.flatMap((name) => [name, `${name}.renewed`]);
+const pairs = (...stems: string[]): string[] => renewable(...stems.flatMap((stem) => [`${stem}.crt`, `${stem}.key`]));
+
+const controlPlane = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((pod) => `${pod}.yaml`);
+const endpointPods = endpointChoices.flatMap(({ leftovers }) =>
+  leftovers.flatMap((one) => (one.kind === 'absent' && parentOf(one.path) === layout.staticPods ? [baseName(one.path)] : [])),
+);
+
+function kubelet(directory: string): Owned[] {
+  const states = ['cpu_manager', 'memory_manager', 'dra_manager', 'pod_status_manager', 'allocated_pods', 'actuated_pods'];
+  const names = [
+    ...[
+      'pki',
+      'plugins_registry',
+      'device-plugins',
+      'pod-resources',
+      'pods-api',
+      'image_manager',
+      'graceful_node_shutdown_state',
+    ],
+    ...[...states.map((name) => `${name}_state`), 'config.yaml', 'instance-config.yaml', 'kubeadm-flags.env'],
+  ];
+  return [
+    [`${directory}/pods`, anyOf(32), [8, 4, 4, 4, 12].map(anyOf).join('-')],
+    // drivers have directories of their own names, which only the kubelet's own directory makes safe to guess
+    [`${directory}/plugins`, directory === defaultStorage.kubelet ? '*' : 'kubernetes.io'],
+    // checkpoints of containers are made on somebody's request, and stay
+    [`${directory}/checkpoints`, partial],
+    [directory, partial, ...names],
+  ];
+}
+
+function etcd(spec: ClusterSpec, { storage }: Host): Owned[] {
+  const { directory, ca, server, peer, client, environment } = etcdFiles(spec);
+  const files = [ca, ...[server, peer, client].flatMap(({ certificate, key }) => [certificate, key])].map(baseName);
+  const external: Owned[] = [
+    [directory, partial, ...renewable(...files)],
+    [parentOf(environment), baseName(environment)],
+  ];
+  return [
+    [storage.etcd, 'member', 'barque-before-*', 'barque-restore-*'],
+    ...(spec.etcd.topology === 'external' ? external : []),
+    [`${layout.kubernetesPki}/etcd`, partial, ...pairs('ca', 'server', 'peer', 'healthcheck-client')],
+  ];
+}
+
+/** The data and the configuration of Kubernetes on a node, inner directories first. */
+export function kubernetesPaths(spec: ClusterSpec, node: Host): Owned[] {
+  const { storage, master } = node;
+  const kubeconfigs = ['admin', 'super-admin', 'kubelet', 'bootstrap-kubelet', 'controller-manager', 'scheduler'];
+  const all: Owned[] = [
+    ...(master ? etcd(spec, node) : []),
+    [storage.containerd, 'io.containerd.*', 'tmpmounts'],
+    // kubeadm writes into the default directory wherever the kubelet has its data
+    ...[...new Set([storage.kubelet, defaultStorage.kubelet])].flatMap(kubelet),
+    // namespace, name and uid of a pod
+    [storage.logs, `*_*_${anyOf(32)}`, `*_*_${[8, 4, 4, 4, 12].map(anyOf).join('-')}`],
+    ['/var/log/containers', `*_*_*-${anyOf(64)}.log`],
+    ...['networks', 'results', 'flannel'].map((name): Owned => [`/var/lib/cni/${name}`, '*']),
+    ['/var/lib/cni', 'multus'],
+    ...['/kubelet-plugins/volume/exec', '/kubelet-plugins/volume', '/kubelet-plugins', ''].map((below): Owned => [
+      `/usr/libexec/kubernetes${below}`,
+      partial,
+    ]),
+    [layout.staticPods, partial, ...controlPlane, ...endpointPods],
+    ['/etc/kubernetes/hardening', partial, 'admission.yaml', 'audit-policy.yaml', 'authentication.yaml', 'encryption.yaml'],
+    [
+      layout.kubernetesPki,
+      partial,
+      ...pairs('ca', 'apiserver', 'apiserver-kubelet-client', 'apiserver-etcd-client', 'front-proxy-ca', 'front-proxy-client'),
+      ...['sa.key', 'sa.pub', 'decryption.yaml', baseName(layout.kubernetesAnchor)],
+    ],
+    ['/etc/kubernetes/tmp', 'kubeadm-*'],
+    ['/etc/kubernetes', partial, 'barque-restore-*.yaml', ...renewable(...kubeconfigs.map((name) => `${name}.conf`))],
+  ];
+  return all.toSorted(([a], [b]) => b.split('/').length - a.split('/').length);
+}
+
+/** Barque's configuration and programs. */
+export const programPaths = (spec: ClusterSpec): Owned[] => [
+  [
+    layout.config,
+    partial,
+    ...['backup-etcd', 'balancer', 'containerd.toml', 'control-plane.yaml', 'crictl.yaml', 'etcd.yaml', 'firewall', 'join.conf'],
+    ...['keepalived', 'kubeadm.yaml', 'kubelet.yaml', 'manifests', 'patches', 'registry', 'renewal', 'resolv.conf', 'time.conf'],
+  ],
+  [layout.bin, partial, ...new Set([...wantedOf(spec).binaries, etcdProgram, registryProgram, 'crictl', 'helm'])],
+];
+
+/** Barque's state. The notes of what was there before, and the mark, go last. */
+export const statePaths: readonly Owned[] = [
+  // containerd makes it, empty, beside the programs
+  [`${parentOf(layout.bin)}/lib`, partial],
+  [parentOf(layout.bin), baseName(layout.programStore)],
+  [layout.run, 'containerd', 'nri', 'keepalived', 'stamps', 'digests', '.kube'],
+  [
+    layout.state,
+    partial,
+    ...['blobs', 'commands', 'firewall', 'proven', 'registries', 'registry', 'renewal-begun', 'restored*'],
+    ...['secrets-rewritten', 'defrag'],
+    ...[layout.applied, layout.record, layout.completed, layout.identity, layout.etcdFounding, layout.snapshots].map(baseName),
+  ],
+  [layout.state, 'before', baseName(layout.mark)],
+];
+
+/** The directories whose entries are noted before a node first uses them. */
+export function sharedDirectories(spec: ClusterSpec, node: Host): string[] {
+  const ofNetwork = networkOf(spec.network.plugin).traces.flatMap((one) => (one.what === 'tree' ? one.of.slice(0, 1) : []));
+  const all = [...[...kubernetesPaths(spec, node), ...programPaths(spec)].map(([directory]) => directory), ...ofNetwork];
+  return [...new Set(all)].filter((path) => !path.startsWith(`${layout.state}/`) && !path.startsWith('/run/'));
+}

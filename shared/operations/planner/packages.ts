@@ -1,0 +1,63 @@
+import * as core from '../../plan/steps/core.ts';
+import { registryOf, runtimeOf } from '../../components/chosen.ts';
+import { etcdToolPrograms, kubernetesPrograms } from '../../catalog/programs.ts';
+import { layout } from '../../model/layout.ts';
+import type { Site, SiteNode } from '../../cluster/site.ts';
+import { crictlConfig } from '../../templates/crictl.ts';
+import { kubeletDropIn, kubeletUnit } from '../../templates/kubelet.ts';
+import { findBinary } from '../../bundle/find.ts';
+import { archOf, cniPlugins, programs } from '../../bundle/resources.ts';
+import { afterPrepare } from './prepare.ts';
+import { placeOf } from './place.ts';
+import type { StepDraft } from './step.ts';
+
+/** Phase 5: the container runtime, running; kubeadm, kubelet and kubectl, and the CNI plugins. No package of the host is touched. */
+export function packages(site: Site): StepDraft[] {
+  const after = afterPrepare(site);
+  return site.nodes.flatMap((node) => [runtime, kubernetes].map((part) => ({ ...part(site, node), needs: after(node) })));
+}
+
+function runtime(site: Site, node: SiteNode): StepDraft {
+  const { runtime, registry } = site.spec;
+  const place = placeOf(site);
+  const { mirror: mirrorOf, serves } = registryOf(registry);
+  const mirror = mirrorOf?.(place, node);
+  const { resources, servers } = runtimeOf(runtime);
+  return {
+    phase: 'packages',
+    kind: core.runtime,
+    node,
+    resources: resources(place, node, mirror),
+    ...(mirror &&
+      (serves || mirror.login !== undefined) && {
+        names: { whom: serves ? 'masters' : 'always', resources: servers(place, mirror) },
+      }),
+  };
+}
+
+function kubernetes(site: Site, node: SiteNode): StepDraft {
+  const { spec, bundle } = site;
+  const unit = `${layout.units}/${layout.kubeletUnit}`;
+  const dropIn = `${unit}.d/10-kubeadm.conf`;
+  return {
+    phase: 'packages',
+    kind: core.kubernetes,
+    node,
+    resources: [
+      ...programs(bundle, archOf(node), [
+        ...kubernetesPrograms,
+        ...(node.master && spec.etcd.topology === 'stacked' ? etcdToolPrograms : []),
+        // kubeadm needs it before 1.31
+        ...(findBinary(bundle, 'crictl', archOf(node)) ? ['crictl'] : []),
+      ]),
+      ...cniPlugins(bundle, archOf(node)),
+      { kind: 'file', path: unit, mode: 0o644, content: kubeletUnit(spec, node) },
+      { kind: 'file', path: dropIn, mode: 0o644, content: kubeletDropIn(spec) },
+      { kind: 'file', path: `${layout.config}/crictl.yaml`, mode: 0o644, content: crictlConfig(runtimeOf(spec.runtime).socket) },
+      { kind: 'link', path: '/etc/crictl.yaml', to: `${layout.config}/crictl.yaml`, unlessPresent: true },
+      { kind: 'link', path: '/usr/local/bin/kubectl', to: `${layout.bin}/kubectl`, unlessPresent: true },
+      // kubeadm starts it, once it has written its configuration; `kubelet` below asks it then
+      { kind: 'service', unit: layout.kubeletUnit, started: false, watch: [unit, dropIn] },
+    ],
+  };
+}

@@ -1,0 +1,25 @@
+import { layout } from '../../model/layout.ts';
+import { hardeningOf } from '../../components/chosen.ts';
+import type { Place } from '../../components/component.ts';
+import type { Site, SiteNode } from '../../cluster/site.ts';
+import { archOf } from '../../bundle/resources.ts';
+
+/** A site as components see it. */
+export const placeOf = ({ spec, bundle, nodes, masters, workers, first, away, gone = [] }: Site): Place<SiteNode> => ({
+  nodes,
+  masters,
+  workers,
+  first,
+  peers: [
+    ...masters,
+    ...away.filter(({ master }) => master),
+    ...gone.map((nodeAddress) => ({ nodeAddress, gone: true }) as const),
+  ],
+  peersOnly: hardeningOf(spec.hardening)?.peersOnly === true,
+  bundle,
+  arch: archOf(first),
+  endpoint: spec.endpoint,
+  podSubnet: spec.network.podSubnet,
+  trustAnchor: spec.certificates.parent ? layout.kubernetesAnchor : `${layout.kubernetesPki}/ca.crt`,
+  merge: spec.merge,
+});

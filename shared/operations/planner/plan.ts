@@ -1,0 +1,70 @@
+import type { Plan } from '../../plan/plan.ts';
+import type { Site, SiteNode } from '../../cluster/site.ts';
+import { certificates } from './certificates.ts';
+import { controlPlane, workers } from './control-plane.ts';
+import { etcd } from './etcd.ts';
+import { handOver } from './hand-over.ts';
+import { images } from './images.ts';
+import { kubelets } from './kubelet.ts';
+import { addOnSteps, endpoint, network } from './components.ts';
+import { packages } from './packages.ts';
+import { prepare } from './prepare.ts';
+import { inScope } from './scope.ts';
+import { placeLabels } from './reconfigure/labels.ts';
+import { renewalTimers } from './auto-renewal.ts';
+import { scheduledBackup } from './scheduled-backup.ts';
+import { step } from '../../plan/step-draft.ts';
+import type { StepDraft } from './step.ts';
+import { topological } from './topological.ts';
+import { trust } from './trust.ts';
+import { verify } from './verify.ts';
+
+/** The phases in order, as in an installation manual. */
+const chapters: readonly ((site: Site) => StepDraft[])[] = [
+  prepare,
+  trust,
+  packages,
+  images,
+  certificates,
+  etcd,
+  endpoint,
+  controlPlane,
+  network,
+  workers,
+  kubelets,
+  placeLabels,
+  addOnSteps,
+  scheduledBackup,
+  renewalTimers,
+  verify,
+  handOver,
+];
+
+/** The plan for a site. Pure: the same site always gives the same plan. */
+export function planSite(site: Site): Plan {
+  return planOf(
+    site,
+    inScope(
+      site,
+      chapters.flatMap((chapter) => chapter(site)),
+    ),
+  );
+}
+
+/** Makes a plan from steps. */
+export const planOf = (site: Pick<Site, 'spec' | 'first'>, drafts: readonly StepDraft[]): Plan => ({
+  cluster: site.spec.name,
+  kubernetes: site.spec.kubernetes.version,
+  steps: topological(drafts.map((draft) => step(draft, priority(site, draft)))),
+});
+
+/**
+ * The critical path: the first master up to its init, together with the other masters' etcd members; then the joins. Steps that
+ * nothing waits for, such as Helm, come last.
+ */
+function priority(site: Pick<Site, 'first'>, { node, phase }: StepDraft): number {
+  if (phase === 'add-ons') return 0;
+  const role = (n: SiteNode) => (n === site.first ? 3 : n.master ? 2 : 1);
+  const early = phase === 'prepare' || phase === 'etcd' ? 10 : 0;
+  return role(node) + early;
+}

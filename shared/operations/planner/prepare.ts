@@ -1,0 +1,152 @@
+import { choiceOf, endpointChoices, networkChoices, runtimeOf } from '../../components/chosen.ts';
+import { offloadOff, usesVmxnet3 } from '../../components/network/vmware.ts';
+import * as core from '../../plan/steps/core.ts';
+import { hardeningOf } from '../../components/chosen.ts';
+import { layout } from '../../model/layout.ts';
+import { noTime } from '../../components/preparation/time/definition.ts';
+import * as preparations from '../../components/preparations.ts';
+import type { StepId } from '../../plan/plan.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import type { Site, SiteNode } from '../../cluster/site.ts';
+import { hostLines, hostsTemplates } from '../../templates/hosts.ts';
+import { modules, modulesFile } from '../../templates/modules.ts';
+import { noProxyDropIn } from '../../templates/no-proxy.ts';
+import { unmanagedCards } from '../../templates/unmanaged-cards.ts';
+import { changedSettings, laterSysctlFiles, ofOldKernels, raisedLimits, sysctlFile, sysctls } from '../../templates/sysctl.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import { openings } from './firewall.ts';
+import { othersAside } from './other-cni.ts';
+import { placeOf } from './place.ts';
+import type { StepDraft } from './step.ts';
+import { newMachineIds } from '../../preflight/clones.ts';
+import { modulesFromPackage } from '../../preflight/modules.ts';
+import { sharedDirectories } from './owned-paths.ts';
+
+/**
+ * Phase 3: the mark of this cluster, host names, swap, kernel modules and settings; then the host's firewall. OS packages and time
+ * synchronisation, if the spec wants them, are separate steps, because a cluster works without them.
+ */
+export function prepare(site: Site): StepDraft[] {
+  // one shared list: a thousand nodes with a thousand lines each would be a million
+  const lines = hostLines(site.spec, [...site.nodes, ...site.away]);
+  const ids = newMachineIds(site);
+  return site.nodes.flatMap((node) => {
+    const names = { whom: 'nodes', resources: hostNames(node, lines) } as const;
+    const all: Part[] = [
+      { kind: core.prepare, resources: hostResources(site, node, lines, ids.get(node.name)), names },
+      ...more(site, node),
+    ];
+    return all.map((part, at): StepDraft => {
+      const before = all[at - 1];
+      return { phase: 'prepare', node, needs: before === undefined ? [] : [stepId(before.kind, node)], ...part };
+    });
+  });
+}
+
+type Part = Pick<StepDraft, 'kind' | 'resources' | 'names'>;
+
+/** What a node gets besides, one after the other: what runs there already and what the spec says decide what that is. */
+function more(site: Site, node: SiteNode): Part[] {
+  const { packages } = preparations;
+  const place = placeOf(site);
+  const rules = openings(site, node);
+  const relaxes = site.spec.selinux === 'permissive' && ['enforcing', 'permissive'].includes(node.facts.selinux);
+  return [
+    { kind: core.selinux, resources: relaxes ? [{ kind: 'selinux' } as const] : [] },
+    // who comes begins once all others let it in
+    { kind: core.firewall, resources: rules, names: { whom: 'nodes', resources: rules, first: true } } as const,
+    {
+      kind: packages.step,
+      resources: [
+        ...packages.resources(site.spec.packages, place, node),
+        ...(waitsForModules(site, node) ? kernel(site, node) : []),
+      ],
+    },
+    timing(site, node),
+  ].filter(({ resources }) => resources.length > 0);
+}
+
+/** The time settings of the spec; or none any more on a node that had some. */
+function timing(site: Site, node: SiteNode): Part {
+  const { spec, formerly, founder } = site;
+  const { step, resources: of } = preparations.time;
+  const wanted = of(spec.time, { ...placeOf(site), first: founder }, node);
+  const former = node.identity && formerly.find(({ time }) => time.source !== 'host');
+  return { kind: step, resources: wanted.length === 0 && former ? noTime(former.time, founder, node) : wanted };
+}
+
+/**
+ * Transfers to a host wait for its own preparation and for that of the first master. Then all hosts are ready to receive at the
+ * same time, and the first master gets its data first.
+ */
+export function afterPrepare(site: Site): (node: SiteNode) => StepId[] {
+  const last = (node: SiteNode) => stepId(more(site, node).at(-1)?.kind ?? core.prepare, node);
+  const first = last(site.first);
+  return (node) => [...new Set([last(node), first])];
+}
+
+const hostNames = ({ facts }: SiteNode, lines: readonly string[]): Resource[] =>
+  ['/etc/hosts', ...hostsTemplates.filter((path) => facts.present.includes(path))].map((path) => ({
+    ...{ kind: 'block', path, block: 'barque', lines },
+  }));
+
+const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id: string | undefined): Resource[] => [
+  { kind: 'inventory', directories: sharedDirectories(site.spec, node) },
+  // before any change, so that every changed host shows which cluster it belongs to
+  { kind: 'file', path: layout.mark, mode: 0o600, content: `${site.cluster}\n` },
+  { kind: 'file', path: layout.identity, mode: 0o600, content: identityText(node) },
+  { kind: 'noted', settings: changedSettings },
+  ...(id === undefined ? [] : [{ kind: 'machine-id', id } as const]),
+  ...(node.hostname === node.facts.hostname.toLowerCase() && !node.facts.transientName
+    ? []
+    : [{ kind: 'hostname', hostname: node.hostname } as const]),
+  ...hostNames(node, lines),
+  // an earlier try may have had another endpoint, which the kubelet would start
+  ...endpointChoices.filter(({ id }) => id !== site.spec.endpoint.kind).flatMap(({ leftovers }) => leftovers),
+  ...othersAside(site.spec, node),
+  { kind: 'swap-off' },
+  { kind: 'file', ...unmanagedCards(choiceOf(networkChoices, site.spec.network.plugin.kind).cards), mode: 0o644 },
+  ...vxlanPreparation(site, node),
+  ...withoutProxy(site, node),
+  ...(waitsForModules(site, node) ? [] : kernel(site, node)),
+];
+
+/** Also where no proxy is set today: one that is added later would cut the node off at its next boot. */
+const withoutProxy = ({ spec }: Site, { master }: SiteNode): Resource[] =>
+  [
+    runtimeOf(spec.runtime).unit,
+    layout.kubeletUnit,
+    ...(master && spec.etcd.topology === 'external' ? [layout.etcdUnit] : []),
+  ].map((unit) => ({ kind: 'file', ...noProxyDropIn(unit), mode: 0o644 }));
+
+/** Whether modules come with an OS package, and so are loaded after it. */
+const waitsForModules = ({ spec }: Site, { facts }: SiteNode): boolean => modulesFromPackage(spec, facts) !== undefined;
+
+/** The modules first: the settings for bridges exist only with br_netfilter. */
+const kernel = (site: Site, node: SiteNode): Resource[] => [
+  { kind: 'file', ...modulesFile, mode: 0o644 },
+  ...modules.map((name) => ({ kind: 'module', name }) as const),
+  ...kernelSettings(site, node),
+];
+
+/** The kernel settings of a node, now and after its next start. */
+export function kernelSettings(site: Site, { facts }: SiteNode): Resource[] {
+  const hardened = hardeningOf(site.spec.hardening)?.sysctls ?? [];
+  const settings = [...sysctls, ...ofOldKernels(facts), ...hardened];
+  return [
+    { kind: 'file', ...sysctlFile(facts, hardened), mode: 0o644 },
+    ...laterSysctlFiles(facts).map((path) => ({ kind: 'sysctl-conf', path, settings }) as const),
+    ...settings.map(({ key, value }) => ({ kind: 'sysctl', key, value }) as const),
+    ...raisedLimits(facts).map(({ key, value }) => ({ kind: 'sysctl', key, value, atLeast: true }) as const),
+  ];
+}
+
+/** The node's identity, for anybody who looks at the host without the workspace. */
+const identityText = ({ name, hostname, nodeAddress, master, storage }: SiteNode): string =>
+  `${JSON.stringify({ schema: 'barque-node-identity/v1', name, hostname, nodeAddress, master, storage }, undefined, 2)}\n`;
+
+/** What a host needs before the pod network makes its VXLAN device. Also with routes: the backend can be changed later. */
+function vxlanPreparation({ spec }: Site, node: SiteNode): Resource[] {
+  const { vxlanDevices } = choiceOf(networkChoices, spec.network.plugin.kind);
+  return vxlanDevices !== undefined && usesVmxnet3(node) ? offloadOff(vxlanDevices) : [];
+}

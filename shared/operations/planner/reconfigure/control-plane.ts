@@ -1,0 +1,108 @@
+import type { Followed } from '../../../cluster/changeable.ts';
+import type { FileResource } from '../../../plan/resources/file.ts';
+import type { Resource } from '../../../plan/resources/resource.ts';
+import type { StaticPodsResource } from '../../../plan/resources/static-pods.ts';
+import type { Site, SiteNode } from '../../../cluster/site.ts';
+import type { StepId } from '../../../plan/plan.ts';
+import * as renewal from '../../../plan/steps/renewal.ts';
+import * as kinds from '../../../plan/steps/settings.ts';
+import { controlPlaneDocuments, flagsOf } from '../../../templates/kubeadm.ts';
+import { changesHardening, hardeningFiles, wasUnhardened } from '../hardening.ts';
+import { filesOf } from '../leaf-files.ts';
+import { apiServerReady, of, proof, staticPods, withEtcdRestart } from '../renew/parts.ts';
+import { rollingUpdate } from '../rolling-update.ts';
+import type { StepDraft } from '../step.ts';
+import { systemPodsReady } from '../verify.ts';
+import { atFirst } from './encryption.ts';
+import { etcdFlags } from './etcd.ts';
+import { renamedLeaves } from './renamed-leaves.ts';
+import { documents, kubeletSeconds, manifestOf, writtenByKubeadm } from './written-by-kubeadm.ts';
+
+interface Component {
+  /** Its static pod, and what kubeadm calls it in a command and in ClusterConfiguration. */
+  readonly pod: string;
+  readonly phase: string;
+  readonly section: 'apiServer' | 'controllerManager' | 'scheduler';
+  readonly settings: readonly Followed[];
+}
+
+const apiServer: Component = {
+  pod: 'kube-apiserver',
+  phase: 'apiserver',
+  section: 'apiServer',
+  // the API servers of an earlier Barque do not share their port with a balancer
+  settings: ['hardening', 'network.nodePorts', 'endpoint.balancer', 'merge.kubeadm.cluster.apiServer'],
+};
+const components: readonly Component[] = [
+  apiServer,
+  {
+    pod: 'kube-controller-manager',
+    phase: 'controller-manager',
+    section: 'controllerManager',
+    // it signs the kubelets' certificates for as long as all others are valid
+    settings: ['hardening', 'merge.kubeadm.cluster.controllerManager', 'certificates.validity.leaves'],
+  },
+  { pod: 'kube-scheduler', phase: 'scheduler', section: 'scheduler', settings: ['hardening', 'merge.kubeadm.cluster.scheduler'] },
+];
+
+/**
+ * Brings changed settings and certificate names to the control plane.
+ * @param masters those that are part of the cluster already, in the order of their turns
+ */
+export function changeControlPlane(site: Site, masters: readonly SiteNode[], needs: readonly StepId[]): StepDraft[] {
+  const settings = site.scope.kind === 'follow' ? site.scope.settings : new Set<Followed>();
+  const changed = components.filter((component) => component.settings.some((setting) => settings.has(setting)));
+  const leaves = renamedLeaves(site);
+  if (changed.length === 0 && leaves.length === 0) return [];
+  const served = changed.includes(apiServer) || leaves.length > 0;
+  return rollingUpdate(
+    site,
+    masters,
+    { phase: 'control-plane', kind: kinds.changeControlPlane, back: renewal.takePart, needs },
+    (node) => {
+      const etcdSettings = [...of(leaves, node, 'etcd').flatMap(filesOf), ...(wasUnhardened(site) ? etcdFlags(site, node) : [])];
+      const changes = [
+        ...(changesHardening(site) ? hardeningFiles(site) : []),
+        ...restarted(atFirst(site), node, changed, of(leaves, node, 'apiserver').flatMap(filesOf)),
+        ...(served ? apiServerReady(site, node, leaves) : []),
+      ];
+      return { releasesVip: served, ...withEtcdRestart(site, node, etcdSettings, changes), healthChecks: healthChecks(site) };
+    },
+  );
+}
+
+/** The second turn of every master where the encryption of Secrets begins or ends (encryption.ts). */
+export const switchEncryption = (site: Site, needs: readonly StepId[]): StepDraft[] =>
+  rollingUpdate(
+    site,
+    site.masters,
+    { phase: 'control-plane', kind: kinds.switchEncryption, back: kinds.encryptionSwitched, needs },
+    (node) => ({
+      releasesVip: true,
+      changes: [...restarted(site, node, [apiServer], []), ...apiServerReady(site, node, [])],
+      healthChecks: healthChecks(site),
+    }),
+  );
+
+/** Stops the update at the first master if a component cannot run with the settings. */
+const healthChecks = (site: Site): Resource[] => [proof(systemPodsReady(site), 240)];
+
+/** Restarts these components with the settings of the site, and the API server with these certificates. */
+function restarted(site: Site, node: SiteNode, changed: readonly Component[], certificates: readonly FileResource[]): Resource[] {
+  const read = certificates.map(({ path }) => path);
+  const pods: StaticPodsResource['pods'] = [
+    ...changed.map((component) => ({
+      component: component.pod,
+      watch: [documents, manifestOf(component.pod), ...(component === apiServer ? read : [])],
+      flags: flagsOf(site, component.section),
+    })),
+    ...(read.length > 0 && !changed.includes(apiServer) ? [{ component: apiServer.pod, watch: read }] : []),
+  ];
+  if (changed.length === 0) return pods.length === 0 ? [] : [...certificates, staticPods(node, pods)];
+  return [
+    ...certificates,
+    { kind: 'file', path: documents, mode: 0o600, content: controlPlaneDocuments(site, node) },
+    ...changed.map(({ pod, phase }) => writtenByKubeadm(pod, ['control-plane', phase])),
+    { ...staticPods(node, pods), kubeletSeconds },
+  ];
+}

@@ -1,0 +1,77 @@
+import { layout } from '../../../model/layout.ts';
+import type { Site, SiteNode } from '../../../cluster/site.ts';
+import type { StepId } from '../../../plan/plan.ts';
+import * as kinds from '../../../plan/steps/settings.ts';
+import { stepId } from '../../../plan/step-draft.ts';
+import { kubeletDocument, patchDirectory } from '../../../templates/kubeadm.ts';
+import { yaml } from '../../../model/text/yaml.ts';
+import { changesHardening } from '../hardening.ts';
+import { kubeletFiles, kubeletServing } from '../kubelet.ts';
+import { filesOf } from '../leaf-files.ts';
+import { kernelSettings } from '../prepare.ts';
+import { api, of, proof } from '../renew/parts.ts';
+import type { StepDraft } from '../step.ts';
+import { renamedLeaves } from './renamed-leaves.ts';
+
+/** The settings that the kubelet's configuration was last made from. */
+const settings = `${layout.config}/kubelet.yaml`;
+/** Where kubeadm writes the configuration, wherever the kubelet has its data. */
+const configuration = '/var/lib/kubelet/config.yaml';
+
+/**
+ * Brings changed settings to the kubelets, one node after the other. kubeadm makes the configuration of each from what the cluster stores
+ * (`kubeletSettings`). Pods go on running while their kubelet restarts.
+ * @param nodes those that are part of the cluster already, in the order of their turns
+ */
+export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: readonly StepId[]): StepDraft[] {
+  const { spec } = site;
+  const serves = kubeletServing(spec);
+  const leaves = renamedLeaves(site);
+  return nodes.map((node, i) => {
+    const certificate = of(leaves, node, 'kubelet').flatMap(filesOf);
+    const before = nodes[i - 1];
+    // a master's own API server, which its kubelet uses, may be what is to be put right
+    const access = node.master ? ['--kubeconfig', layout.adminConf] : [];
+    return {
+      phase: node.master ? 'control-plane' : 'workers',
+      kind: kinds.changeKubelet,
+      node,
+      needs: before === undefined ? needs : [stepId(kinds.changeKubelet, before)],
+      resources: [
+        ...(changesHardening(site) ? kernelSettings(site, node) : []),
+        ...certificate,
+        // a node that an earlier Barque deployed may have none
+        ...kubeletFiles(spec, node),
+        { kind: 'file', path: settings, mode: 0o644, content: yaml(kubeletDocument(spec)) },
+        {
+          kind: 'command',
+          unit: 'settings-kubelet',
+          argv: [`${layout.bin}/kubeadm`, 'upgrade', 'node', 'phase', 'kubelet-config', ...access, '--patches', patchDirectory],
+          done: ['find', configuration, '-newer', settings],
+          donePrints: configuration,
+          watch: [settings],
+          timeoutSeconds: 60,
+          undo: 'none-needed',
+        },
+        {
+          kind: 'service',
+          unit: layout.kubeletUnit,
+          started: true,
+          watch: [settings, configuration, ...certificate.map(({ path }) => path)],
+          ...(serves && { serves }),
+        },
+        // reserved memory may leave too little for the pods of a master: the next one must not follow then
+        ...(node.master
+          ? [
+              proof({ name: 'api-servers-ready', servers: [api(site, node)] }, 120),
+              // its own pods only: another node may be what this change is to put right
+              proof({ name: 'system-pods-ready', namespaces: ['kube-system'], away: othersThan(site, node) }, 240),
+            ]
+          : []),
+      ],
+    };
+  });
+}
+
+const othersThan = ({ nodes, away }: Site, node: SiteNode): string[] =>
+  [...nodes, ...away].filter((one) => one !== node).map(({ hostname }) => hostname);

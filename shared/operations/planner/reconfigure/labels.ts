@@ -1,0 +1,62 @@
+import { type LabelsResource, taintName } from '../../../plan/resources/labels.ts';
+import type { NodeSpec } from '../../../spec/cluster-spec.ts';
+import type { Site } from '../../../cluster/site.ts';
+import type { NamedNode } from '../../../spec/resolve.ts';
+import type { StepId } from '../../../plan/plan.ts';
+import * as core from '../../../plan/steps/core.ts';
+import * as kinds from '../../../plan/steps/settings.ts';
+import { stepId } from '../../../plan/step-draft.ts';
+import { isSetByKubelet } from '../../../templates/kubeadm.ts';
+import type { StepDraft } from '../step.ts';
+
+/**
+ * Sets the labels and taints of the spec, and removes those that a former spec had. What others have set stays. Nodes that are offline have
+ * them too, since only the API is told.
+ */
+export function changeLabels(site: Site, nodes: readonly NamedNode[], needs: readonly StepId[]): StepDraft[] {
+  return nodes.flatMap((node): StepDraft[] => {
+    const former = site.formerly.flatMap((spec) => spec.nodes.filter(({ name }) => name === node.name));
+    const resource = labelsOf(node, former);
+    if (former.every((row) => isSame(row, node))) return [];
+    const phase = node.master ? 'control-plane' : 'workers';
+    return [{ phase, kind: kinds.changeLabels, node: site.first, of: node, needs, resources: [resource] }];
+  });
+}
+
+/** The labels of new nodes that their kubelets are not told of. */
+export const placeLabels = ({ nodes, first }: Site): StepDraft[] =>
+  nodes.flatMap((node): StepDraft[] => {
+    const labels = Object.fromEntries(Object.entries(node.labels).filter(([label]) => isSetByKubelet(label)));
+    if (Object.keys(labels).length === 0) return [];
+    const none = { taints: [], unwanted: { labels: [], taints: [] } };
+    return [
+      {
+        phase: node.master ? 'control-plane' : 'workers',
+        ...{ kind: kinds.changeLabels, node: first, of: node },
+        needs: [stepId(node === first ? core.init : core.join, node)],
+        resources: [{ kind: 'labels', node: node.hostname, labels, ...none }],
+      },
+    ];
+  });
+
+type Labelled = Pick<NodeSpec, 'labels' | 'taints'>;
+
+function labelsOf({ hostname, labels, taints }: NamedNode, former: readonly Labelled[]): LabelsResource {
+  const wanted = new Set(taints.map(taintName));
+  const unwanted = new Map(former.flatMap((row) => row.taints.map((taint) => [taintName(taint), taint] as const)));
+  const keys = new Set(former.flatMap((row) => Object.keys(row.labels)));
+  return {
+    kind: 'labels',
+    node: hostname,
+    labels,
+    taints,
+    unwanted: {
+      labels: [...keys].filter((key) => !Object.hasOwn(labels, key)),
+      taints: [...unwanted].flatMap(([name, taint]) => (wanted.has(name) ? [] : [taint])),
+    },
+  };
+}
+
+const isSame = (a: Labelled, b: Labelled): boolean => textOf(a) === textOf(b);
+const textOf = ({ labels, taints }: Labelled): string =>
+  JSON.stringify([Object.entries(labels).sort(), taints.map(({ key, value, effect }) => [key, value, effect]).sort()]);

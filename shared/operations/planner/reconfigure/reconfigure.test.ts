@@ -1,0 +1,125 @@
+import { describe, expect, test } from 'vitest';
+import { recordFor } from '../../../../test/fixtures/cluster.ts';
+import { followOf } from '../../../../test/fixtures/scope.ts';
+import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../../test/fixtures/site.ts';
+import { followed, type Followed } from '../../../cluster/changeable.ts';
+import type { Plan, Step } from '../../../plan/plan.ts';
+import { clusterSpec } from '../../../spec/cluster-spec.ts';
+import { siteOf } from '../../../cluster/site.ts';
+import { planSite } from '../plan.ts';
+
+const before = clusterSpec.parse({
+  ...specOf({ workers: 2 }),
+  nodes: specOf({ workers: 2 }).nodes.map((row) => (row.name === 'w2' ? { ...row, labels: { old: '1' } } : row)),
+});
+const spec = clusterSpec.parse({
+  ...before,
+  registry: { kind: 'cluster' },
+  backup: {},
+  certificates: { autoRenew: true },
+  merge: { kubeadm: { cluster: { scheduler: { extraArgs: [{ name: 'v', value: '4' }] } } } },
+  nodes: before.nodes.map((row) => ({ ...row, labels: { site: 'a' } })),
+});
+
+function planFor(settings: readonly Followed[], { ailing = [] as string[], joining = [] as string[] } = {}): Plan {
+  const scope = followOf({ settings: new Set(settings), ailing: new Set(ailing), joining: new Set(joining) });
+  return planSite(siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec), { record: recordFor(before), scope }));
+}
+/** What changes the nodes; that the masters keep the spec is the same for every setting. */
+const work = ({ steps }: Plan) => steps.filter(({ phase }) => phase !== 'verify' && phase !== 'hand-over');
+const ids = (plan: Plan) => work(plan).map(({ id }) => id);
+const stepOf = ({ steps }: Plan, id: string): Step => steps.find((step) => step.id === id) ?? expect.unreachable(id);
+const namesOf = ({ resources }: Step) =>
+  resources.map((resource) => {
+    if (resource.kind === 'proof') return resource.proof.name;
+    return 'path' in resource ? resource.path.replace(/^.*\//, '') : resource.kind;
+  });
+
+/** The steps of these depend on the bundle and on the workspace's keys. */
+const others: readonly Followed[] = ['time', 'firewall', 'selinux', 'packages', 'mutualTrust'];
+test.each(followed.filter((setting) => !others.includes(setting)))('%s has steps', (setting) => {
+  expect(ids(planFor([setting])).length).toBeGreaterThan(0);
+});
+
+describe('changed settings of the control plane', () => {
+  test('arrive at one master after the other, each back in service before the next is taken out', () => {
+    const plan = planFor(['network.nodePorts']);
+    expect(work(plan).map(({ id, needs }) => [id, needs])).toEqual([
+      ['store-settings/m1', []],
+      ['change-control-plane/m1', ['store-settings/m1']],
+      ['take-part/m1', ['change-control-plane/m1']],
+      ['change-control-plane/m2', ['take-part/m1']],
+      ['take-part/m2', ['change-control-plane/m2']],
+      ['change-control-plane/m3', ['take-part/m2']],
+      ['take-part/m3', ['change-control-plane/m3']],
+    ]);
+    expect(namesOf(stepOf(plan, 'change-control-plane/m2'))).toEqual([
+      ...['api-servers-ready', 'stands-aside', 'control-plane.yaml', 'command', 'static-pods', 'api-servers-ready'],
+    ]);
+    expect(namesOf(stepOf(plan, 'take-part/m2')).slice(-2)).toEqual(['api-servers-ready', 'system-pods-ready']);
+    expect(stepOf(plan, 'nodes-ready/m1').needs).toContain('take-part/m3');
+  });
+
+  test('start again only what they belong to; for the scheduler no address moves', () => {
+    const step = stepOf(planFor(['merge.kubeadm.cluster.scheduler']), 'change-control-plane/m1');
+    expect(namesOf(step)).toEqual(['control-plane.yaml', 'command', 'static-pods']);
+    expect(step.resources.find(({ kind }) => kind === 'static-pods')).toMatchObject({
+      pods: [{ component: 'kube-scheduler', flags: ['--v=4'] }],
+    });
+  });
+
+  test('arrive first at a master that cannot run with those of an earlier attempt, before the API is needed', () => {
+    const plan = planFor(['network.nodePorts'], { ailing: ['m3'] });
+    expect(stepOf(plan, 'change-control-plane/m3').needs).toEqual([]);
+    expect(stepOf(plan, 'store-settings/m1').needs).toContain('take-part/m3');
+    expect(stepOf(plan, 'change-control-plane/m1').needs).toContain('store-settings/m1');
+    expect(stepOf(plan, 'change-control-plane/m2').needs).toEqual(['take-part/m1']);
+  });
+
+  test('that are names replace the certificates that serve, and no others', () => {
+    const files = (plan: Plan) => namesOf(stepOf(plan, 'change-control-plane/m1')).filter((name) => /\.(crt|key)$/.test(name));
+    expect(files(planFor(['apiServer.extraSans']))).toEqual(['apiserver.key', 'apiserver.crt']);
+    expect(files(planFor(['etcd.extraSans']))).toEqual(['server.key', 'server.crt', 'peer.key', 'peer.crt']);
+  });
+
+  test('let the API servers share their port before a balancer listens on it', () => {
+    const plan = planFor(['endpoint.balancer']);
+    expect(stepOf(plan, 'change-endpoint/m1').needs).toEqual(expect.arrayContaining(['take-part/m1', 'take-part/m3']));
+    expect(stepOf(plan, 'change-control-plane/m1').resources.find(({ kind }) => kind === 'static-pods')).toMatchObject({
+      pods: [{ component: 'kube-apiserver', flags: expect.arrayContaining(['--permit-port-sharing=true']) as string[] }],
+    });
+  });
+
+  test('are stored before a node joins, which gets them so; the others have their turns after it', () => {
+    const plan = planFor(['network.nodePorts'], { joining: ['m3', 'w2'] });
+    for (const id of ['join/m3', 'join/w2']) expect(stepOf(plan, id).needs).toContain('store-settings/m1');
+    expect(stepOf(plan, 'change-control-plane/m1').needs).toEqual(expect.arrayContaining(['kubelet/m3', 'kubelet/w2']));
+    expect(ids(plan)).not.toContain('change-control-plane/m3');
+  });
+});
+
+test('all at once: kube-proxy, the kubelets in turns, the control plane, and the pod network', () => {
+  const plan = planFor(['network.nodePorts', 'merge.kubeadm.kubelet', 'merge.kubeadm.kubeProxy', 'network.plugin.backend']);
+  expect(stepOf(plan, 'change-kube-proxy/m1').needs).toContain('store-settings/m1');
+  expect(stepOf(plan, 'change-kubelet/m1').needs).toEqual(['change-kube-proxy/m1']);
+  expect(stepOf(plan, 'change-kubelet/w1').needs).toEqual(['change-kubelet/m3']);
+  expect(stepOf(plan, 'change-control-plane/m1').needs).toContain('change-kubelet/w2');
+  expect(stepOf(plan, 'flannel/m1').needs).toContain('take-part/m3');
+  expect(stepOf(plan, 'rolled-out/m1').needs).toEqual(['change-kube-proxy/m1', 'flannel/m1']);
+});
+
+test('labels and taints are set through one master, where a node has others; what a former spec had is removed', () => {
+  const plan = planFor(['labels']);
+  expect(ids(plan)).toEqual(['m1', 'm2', 'm3', 'w1', 'w2'].map((name) => `change-labels/${name}`));
+  expect(stepOf(plan, 'change-labels/w2')).toMatchObject({
+    host: 'm1',
+    resources: [{ node: 'w2', labels: { site: 'a' }, unwanted: { labels: ['old'], taints: [] } }],
+  });
+});
+
+test('Keepalived runs again on one master before it is replaced on the next, and is left alone where nothing of it changes', () => {
+  const plan = planFor(['endpoint.balancer']);
+  expect(stepOf(plan, 'change-endpoint/m1').resources.at(-1)).toMatchObject({ pods: [{ component: 'keepalived' }] });
+  expect(stepOf(plan, 'change-endpoint/m2').needs).toEqual(['change-endpoint/m1']);
+  expect(ids(planFor(['hardening']))).not.toContain('change-endpoint/m1');
+});

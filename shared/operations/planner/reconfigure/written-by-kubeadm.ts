@@ -1,0 +1,22 @@
+import { layout } from '../../../model/layout.ts';
+import type { CommandResource } from '../../../plan/resources/command.ts';
+
+/** The settings that a master's manifests were last made from. */
+export const documents = `${layout.config}/control-plane.yaml`;
+
+export const manifestOf = (pod: string): string => `${layout.staticPods}/${pod}.yaml`;
+
+/** How long the kubelet may take to end a pod whose manifest has changed, in seconds. */
+export const kubeletSeconds = 10;
+
+/** A phase of `kubeadm init` writes a pod's manifest anew, as it did when the cluster was created. The kubelet starts what is in it. */
+export const writtenByKubeadm = (pod: string, phase: readonly string[], from = documents): CommandResource => ({
+  kind: 'command',
+  unit: `settings-${pod.replace('kube-', '')}`,
+  argv: [`${layout.bin}/kubeadm`, 'init', 'phase', ...phase, '--config', from],
+  done: ['find', manifestOf(pod), '-newer', from],
+  donePrints: manifestOf(pod),
+  watch: [from],
+  timeoutSeconds: 60,
+  undo: 'none-needed',
+});

@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../test/fixtures/site.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import { siteOf } from '../../cluster/site.ts';
+import type { Step } from '../../plan/plan.ts';
+import { renew, takePart } from '../../plan/steps/renewal.ts';
+import { step } from '../../plan/step-draft.ts';
+import { type NodeTurn, rollingUpdate } from './rolling-update.ts';
+
+const spec = specOf();
+const site = siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec));
+const nodes = site.nodes.filter(({ name }) => ['m2', 'w1'].includes(name));
+const drain = { losesPods: false, timeoutSeconds: 300 };
+const restart: NodeTurn = {
+  releasesVip: true,
+  etcdChanges: [{ kind: 'absent', path: '/change' }],
+  healthChecks: [{ kind: 'proof', proof: { name: 'rolled-out', namespaces: [] }, timeoutSeconds: 1 }],
+};
+
+const stepsOf = (turn: NodeTurn): Step[] =>
+  rollingUpdate(site, nodes, { phase: 'etcd', kind: renew, back: takePart, needs: ['start'], drain }, () => turn).map((draft) =>
+    step(draft, 1),
+  );
+const nameOf = (one: Resource): string => (one.kind === 'proof' ? one.proof.name : one.kind === 'command' ? one.unit : one.kind);
+const lineOf = ({ id, host, needs, resources }: Step): string =>
+  `${id} on ${host} after ${needs.join()}: ${resources.map(nameOf).join(' ')}`;
+
+test('a node is drained before its change and uncordoned once it is Ready; a worker has no VIP and no etcd member', () => {
+  expect(stepsOf(restart).map(lineOf)).toEqual([
+    'drain/m2 on m2 after start: cordon drained',
+    'renew/m2 on m2 after drain/m2: api-servers-ready stands-aside etcd-quorum follows absent etcd-quorum',
+    'take-part/m2 on m2 after renew/m2: absent absent api-servers-ready nodes-ready uncordon rolled-out',
+    'drain/w1 on m1 after take-part/m2: cordon drained',
+    'renew/w1 on w1 after drain/w1: absent',
+    'take-part/w1 on m1 after renew/w1: nodes-ready uncordon rolled-out',
+  ]);
+});
+
+test('a node that an interrupted run has changed is not drained again, but is uncordoned', () => {
+  expect(stepsOf({ releasesVip: false }).slice(2).map(lineOf)).toEqual([
+    'renew/w1 on w1 after take-part/m2: ',
+    'take-part/w1 on m1 after renew/w1: nodes-ready uncordon',
+  ]);
+});
+
+test('only a schedulable node gets the label, and only a node with the label is uncordoned', () => {
+  const [cordon, uncordon] = stepsOf(restart)
+    .flatMap(({ resources }) => resources)
+    .flatMap((one): unknown[] => (one.kind === 'command' ? [JSON.parse(one.argv.at(-1) ?? '')] : []));
+  const path = '/metadata/labels/barque-cordoned';
+  expect(cordon).toMatchObject([{ op: 'test', value: null }, { value: true }, { op: 'add', path }]);
+  expect(uncordon).toMatchObject([{ op: 'remove', path }, { value: false }]);
+});

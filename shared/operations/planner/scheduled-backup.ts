@@ -1,0 +1,44 @@
+import { layout, unitPath } from '../../model/layout.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import type { Site, SiteNode } from '../../cluster/site.ts';
+import { scheduledBackup as kind } from '../../plan/steps/backup.ts';
+import { nodesReady } from '../../plan/steps/proofs.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import { systemOf } from '../../catalog/systems/all.ts';
+import { backupScript, backupService, backupTimer, scheduledBackups } from '../../templates/scheduled-backup.ts';
+import { etcdClientPkiOf } from './etcd.ts';
+import type { StepDraft } from './step.ts';
+
+const { script, service, timer } = scheduledBackups;
+
+/** The masters make snapshots of etcd by themselves, if the spec asks for it. */
+export function scheduledBackup({ spec, masters, first }: Site): StepDraft[] {
+  const { backup } = spec;
+  if (backup === undefined) return [];
+  const filesOf = ({ facts }: SiteNode) => [
+    { path: script, mode: 0o600, content: backupScript(backup, etcdClientPkiOf(spec)) },
+    { path: unitPath(service), mode: 0o644, content: backupService },
+    { path: unitPath(timer), mode: 0o644, content: backupTimer(backup, systemOf(facts)) },
+  ];
+  return masters.map((node) => {
+    const files = filesOf(node);
+    return {
+      phase: 'add-ons',
+      kind,
+      node,
+      needs: [stepId(nodesReady, first)],
+      resources: [
+        { kind: 'directory', path: layout.backups, mode: 0o700 },
+        ...files.map((file) => ({ kind: 'file', ...file }) as const),
+        { kind: 'service', unit: timer, started: true, watch: files.map(({ path }) => path) },
+      ],
+    };
+  });
+}
+
+/** What ends them. The snapshots stay until the host leaves the cluster. */
+export const noScheduledBackup: readonly Resource[] = [
+  { kind: 'no-service', unit: timer },
+  { kind: 'no-service', unit: service },
+  { kind: 'absent', path: script },
+];

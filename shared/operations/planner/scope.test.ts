@@ -1,0 +1,174 @@
+import { describe, expect, test } from 'vitest';
+import { recordFor } from '../../../test/fixtures/cluster.ts';
+import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../test/fixtures/site.ts';
+import { followOf as follow } from '../../../test/fixtures/scope.ts';
+import type { Scope } from '../../cluster/changes.ts';
+import type { Plan } from '../../plan/plan.ts';
+import { clusterSpec } from '../../spec/cluster-spec.ts';
+import { siteOf } from '../../cluster/site.ts';
+import { planSite } from './plan.ts';
+import { leftForAway } from './scope.ts';
+
+const spec = clusterSpec.parse({ ...specOf({ workers: 2 }), registry: { kind: 'cluster' }, mutualTrust: true });
+const trust = new Map(spec.nodes.map(({ name }) => [name, `ssh-ed25519 ${name}`]));
+
+/** The file that exists if a master can learn about others without a restart. */
+const noted = '/run/barque/keepalived/revision';
+
+/** A cluster of m1 to m3, w1 and w2; the hosts in `away` were not reached. */
+function siteFor(scope: Scope, away: readonly string[], present: readonly string[] = [noted]) {
+  const stage = scope.kind === 'create' ? 'founding' : 'standing';
+  const facts = new Map([...factsOfAll(spec, { m1: { present: [...present] } })].filter(([name]) => !away.includes(name)));
+  return { ...siteOf(spec, clusterUid, facts, bundleOf(spec), { record: recordFor(spec, stage), scope }), trust };
+}
+
+function planFor(scope: Scope, away: readonly string[] = [], present: readonly string[] = [noted]): Plan {
+  return planSite(siteFor(scope, away, present));
+}
+const work = ({ steps }: Plan) => steps.filter(({ phase }) => phase !== 'verify');
+const ids = (plan: Plan) => work(plan).map(({ id }) => id);
+const turnsOf = (plan: Plan, title: string) =>
+  work(plan)
+    .filter((step) => step.title === title)
+    .map(({ host, needs }) => [host, needs.filter((need) => need.startsWith(`${title}/`))]);
+
+describe('a plan for an existing cluster', () => {
+  test('has only tests if nothing has changed', () => {
+    const plan = planFor(follow({}));
+    expect([ids(plan), plan.steps.length > 0]).toEqual([[], true]);
+  });
+
+  test('tests nodes and system pods side by side, but only if nothing is changed', () => {
+    const needsOf = (plan: Plan, title: string) => plan.steps.find((step) => step.title === title)?.needs;
+    expect(needsOf(planFor(follow({})), 'system-pods-ready')).toEqual([]);
+    expect(needsOf(planFor(follow({})), 'pod-network')).toEqual(['nodes-ready/m1', 'system-pods-ready/m1']);
+    expect(needsOf(planFor(follow({ joining: new Set(['w2']) })), 'system-pods-ready')).toEqual(['nodes-ready/m1']);
+  });
+
+  test('restarts a service on one node after the other', () => {
+    const plan = planFor(follow({ settings: new Set(['registry']) }));
+    expect(turnsOf(plan, 'runtime')).toEqual([
+      ['m1', []],
+      ['m2', ['runtime/m1']],
+      ['m3', ['runtime/m2']],
+      ['w1', ['runtime/m3']],
+      ['w2', ['runtime/w1']],
+    ]);
+    expect(turnsOf(plan, 'registry')).toEqual([
+      ['m1', []],
+      ['m2', ['registry/m1']],
+      ['m3', ['registry/m2']],
+    ]);
+  });
+
+  test('lets a new node join without waiting for restarts on others', () => {
+    const plan = planFor(follow({ joining: new Set(['w1']), settings: new Set(['registry']) }));
+    expect(Object.fromEntries(turnsOf(plan, 'runtime'))).toMatchObject({ w1: [], w2: ['runtime/m3'] });
+  });
+
+  test('owes the new spec to a master that is away, and the new names to every node that is', () => {
+    const changed = follow({ settings: new Set(['mutualTrust']) });
+    expect(leftForAway(siteFor(changed, ['m3', 'w1']))).toEqual(['hand-over/m3']);
+    const owed = leftForAway(siteFor(follow({ joining: new Set(['w2']) }), ['m3', 'w1']));
+    expect(owed).toEqual(expect.arrayContaining(['hand-over/m3', 'prepare/m3', 'prepare/w1']));
+    expect(owed).not.toContain('hand-over/w1');
+    expect(leftForAway(siteFor(follow({}), ['m3']))).toEqual([]);
+  });
+
+  test('changes the SSH trust of existing nodes only if all of them answer', () => {
+    const trusting = (plan: Plan) => work(plan).flatMap(({ title, host }) => (title === 'trust' ? [host] : []));
+    expect(trusting(planFor(follow({ joining: new Set(['w2']) })))).toEqual(['m1', 'm2', 'm3', 'w1', 'w2']);
+    expect(trusting(planFor(follow({ joining: new Set(['w2']) }), ['m3']))).toEqual(['w2']);
+  });
+
+  test("skips only the test of etcd's health if a member is offline", () => {
+    const proofs = (plan: Plan) => plan.steps.filter(({ phase }) => phase === 'verify').map(({ title }) => title);
+    expect(proofs(planFor(follow({})))).toContain('etcd-health');
+    expect(proofs(planFor(follow({}), ['w2']))).toContain('etcd-health');
+    const without = proofs(planFor(follow({}), ['m3']));
+    expect(without).not.toContain('etcd-health');
+    expect(without).toContain('nodes-ready');
+  });
+
+  describe('which masters join', () => {
+    const plan = planFor(follow({ joining: new Set(['m2', 'm3']) }));
+    const stepOf = (id: string) => plan.steps.find((step) => step.id === id) ?? expect.unreachable();
+    const whatOf = (id: string) =>
+      stepOf(id).resources.map((resource) => ('path' in resource ? resource.path : resource.kind).replace(/^.*\//, ''));
+
+    test('are added to etcd and promoted one after the other, through an existing master', () => {
+      expect(stepOf('etcd-place/m2')).toMatchObject({ host: 'm1', needs: ['etcd-program/m2'] });
+      expect(stepOf('etcd/m2')).toMatchObject({ host: 'm2', needs: ['etcd-place/m2'] });
+      expect(stepOf('etcd-vote/m2')).toMatchObject({ host: 'm1', needs: ['etcd/m2'] });
+      expect(stepOf('etcd-place/m3').needs).toEqual(['etcd-program/m3', 'etcd-vote/m2']);
+      expect(stepOf('join/m3').needs).toContain('etcd-vote/m3');
+    });
+
+    test('join one after the other, though etcd is external', () => {
+      expect(turnsOf(plan, 'join')).toEqual([
+        ['m2', []],
+        ['m3', ['join/m2']],
+      ]);
+    });
+
+    test('change only the lists of nodes on other hosts, and take part in the endpoint after all others know them', () => {
+      const [prepared, runtime] = [whatOf('prepare/m1'), whatOf('runtime/m1')];
+      expect([prepared, [...new Set(runtime)], whatOf('endpoint/m1')]).toEqual([
+        ['hosts'],
+        ['hosts.toml'],
+        ['check-api', 'keepalived.conf', 'reload'],
+      ]);
+      expect(
+        ids(plan)
+          .filter((id) => id.endsWith('/m1'))
+          .sort(),
+      ).toEqual(['endpoint/m1', 'hand-over/m1', 'prepare/m1', 'runtime/m1', 'store-settings/m1', 'trust/m1']);
+      expect(stepOf('endpoint/m3').needs).toEqual(['join/m3', 'endpoint/m1']);
+    });
+
+    test("restart the endpoint's part of masters from an earlier Barque, one after the other", () => {
+      const { steps } = planFor(follow({ joining: new Set(['m3']) }), [], []);
+      const [first, second] = ['endpoint/m1', 'endpoint/m2'].map((id) => steps.find((step) => step.id === id));
+      expect(first?.resources.map(({ kind }) => kind).filter((kind) => kind !== 'absent')).toEqual([
+        ...['images', 'file', 'file', 'directory', 'file', 'reload', 'static-pods'],
+      ]);
+      expect(second?.needs).toEqual(['endpoint/m1']);
+    });
+
+    test('may start their member without data once, and no longer when kubeadm starts', () => {
+      expect(whatOf('etcd/m2')).toContain('etcd-founding');
+      expect(stepOf('join/m2').resources).toContainEqual({ kind: 'absent', path: '/var/lib/barque/etcd-founding' });
+      const settings = stepOf('etcd/m2').resources.find((one) => one.kind === 'file' && one.path.endsWith('etcd.env'));
+      expect(settings).toMatchObject({
+        content: expect.arrayContaining([expect.stringContaining('_STATE=existing\n')]) as unknown,
+      });
+    });
+
+    test('do not start a member again that is running since an earlier attempt', () => {
+      const again = planFor(follow({ joining: new Set(['m3']), started: new Set(['m3']) }));
+      expect(ids(again).filter((id) => id.startsWith('etcd'))).toEqual(['etcd-vote/m3']);
+    });
+  });
+
+  test('are followed by the steps that the latest run has skipped, and by no others', () => {
+    expect(ids(planFor(follow({ left: new Set(['helm/m2']) })))).toEqual(['helm/m2']);
+  });
+});
+
+test('the load balancers of all workers are told of a new master at the same time', () => {
+  const balanced = clusterSpec.parse({ ...spec, endpoint: { kind: 'node-local' } });
+  const known = { record: recordFor(balanced, 'standing'), scope: follow({ joining: new Set(['m3']) }) };
+  const plan = planSite(siteOf(balanced, clusterUid, factsOfAll(balanced), bundleOf(balanced), known));
+  expect(turnsOf(plan, 'node-local-balancer')).toEqual([
+    ['w1', []],
+    ['w2', []],
+  ]);
+});
+
+test('a plan that continues creating a cluster does not touch or wait for etcd members that are healthy', () => {
+  const plan = planFor({ kind: 'create', founded: true, serving: new Set(['m1', 'm2']) });
+  expect(ids(plan).filter((id) => /^etcd(-program)?\//.test(id))).toEqual(['etcd-program/m3', 'etcd/m3']);
+  const known = new Set(plan.steps.map(({ id }) => id));
+  expect(plan.steps.flatMap(({ needs }) => needs.filter((need) => !known.has(need)))).toEqual([]);
+  expect(plan.steps.find(({ id }) => id === 'etcd-quorum/m1')?.needs).toEqual(['etcd/m3']);
+});

@@ -1,0 +1,35 @@
+import { endpointOf } from '../../components/chosen.ts';
+import { proofHosts, type ProofResource } from '../../plan/resources/proof.ts';
+import type { Site } from '../../cluster/site.ts';
+import * as proofKinds from '../../plan/steps/proofs.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import type { StepKind } from '../../plan/step-kind.ts';
+import { etcdClientPkiOf } from './etcd.ts';
+import type { StepDraft } from './step.ts';
+import { systemPodsReady } from './verify.ts';
+
+/** Tests after all of these steps that the cluster still works. etcd is not tested while a master is away. */
+export function standsAfter(
+  { spec, nodes, masters, first, away }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'away'>,
+  steps: readonly StepDraft[],
+): StepDraft[] {
+  const { virtualAddress } = endpointOf(spec.endpoint);
+  const done = (kind: StepKind, proof: ProofResource['proof'], timeoutSeconds: number): StepDraft => ({
+    phase: 'verify',
+    kind,
+    node: first,
+    needs: steps.map(({ kind: before, node, of = node }) => stepId(before, of)),
+    risk: 'read-only',
+    resources: [{ kind: 'proof', proof, timeoutSeconds }],
+  });
+  return [
+    done(proofKinds.nodesReady, { name: 'nodes-ready', nodes: proofHosts(nodes) }, 240),
+    done(proofKinds.systemPodsReady, systemPodsReady({ spec, nodes, away }), 240),
+    ...(away.some(({ master }) => master)
+      ? []
+      : [done(proofKinds.etcdHealth, { name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec) }, 60)]),
+    ...(virtualAddress === undefined
+      ? []
+      : [done(proofKinds.singleVip, { name: 'single-vip', address: virtualAddress, hosts: masters.map((m) => m.name) }, 60)]),
+  ];
+}

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { siteWith } from '../../../test/fixtures/findings.ts';
+import { shown } from '../../model/content.ts';
+import { planSite } from './plan.ts';
+
+const os = { id: 'kylin', version: 'V10', name: 'Kylin Linux Advanced Server V10 (Lance)' };
+
+test("containers and the kubelet use the same cgroup driver: that of each host's system", () => {
+  const files = planSite(siteWith({ facts: { w1: { os } } }))
+    .steps.filter(({ host }) => host === 'w1' || host === 'm1')
+    .flatMap(({ host, resources }) =>
+      resources.flatMap((one) => (one.kind === 'file' ? [[`${host} ${one.path}`, shown(one.content)] as const] : [])),
+    );
+  const text = (file: string) => files.find(([name]) => name === file)?.[1];
+  expect(text('w1 /etc/barque/patches/kubeletconfiguration+merge.yaml')).toContain('cgroupDriver: cgroupfs\n');
+  expect(text('w1 /etc/barque/containerd.toml')).toContain('SystemdCgroup = false\n');
+  expect(text('m1 /etc/barque/patches/kubeletconfiguration+merge.yaml')).not.toContain('cgroupDriver');
+  expect(text('m1 /etc/barque/containerd.toml')).toContain('SystemdCgroup = true\n');
+});
+
+test("NetworkManager is told to leave the pod network's cards alone, and none of the host's", () => {
+  const rule = planSite(siteWith())
+    .steps.filter(({ host, phase }) => host === 'w1' && phase === 'prepare')
+    .flatMap(({ resources }) => resources.filter((one) => one.kind === 'file'))
+    .find(({ path }) => path.startsWith('/etc/udev/rules.d/'));
+  const [, names = ''] = /^SUBSYSTEM=="net", KERNEL=="(.+)", ENV\{NM_UNMANAGED\}="1"\n$/.exec(shown(rule?.content ?? '')) ?? [];
+  const matches = new RegExp(`^(${names.replaceAll('.', '\\.').replaceAll('*', '.*')})$`);
+  const ofPods = ['cni0', 'flannel.1', 'veth1a2b3c4d'];
+  expect([...ofPods, 'eth0', 'ens192', 'bond0', 'br0', 'vlan10'].filter((card) => matches.test(card))).toEqual(ofPods);
+});
+
+test('SELinux is changed only if the spec asks for it, and only where it is on', () => {
+  const facts = { m1: { selinux: 'enforcing' }, m2: { selinux: 'permissive' }, m3: { selinux: 'disabled' } } as const;
+  const changed = (selinux: 'keep' | 'permissive') =>
+    planSite(siteWith({ spec: { selinux }, facts }))
+      .steps.filter(({ resources }) => resources.some(({ kind }) => kind === 'selinux'))
+      .map(({ host }) => host);
+  expect(changed('keep')).toEqual([]);
+  expect(changed('permissive')).toEqual(['m1', 'm2']);
+});
+
+test('containerd does without unprivileged ports and ICMP on kernels before 4.11, where it would refuse to work', () => {
+  const facts = { w1: { kernel: '3.10.0-1127.el7.x86_64' }, m1: { kernel: '4.18.0-305.el8.x86_64' } };
+  const off = 'enable_unprivileged_ports = false\nenable_unprivileged_icmp = false\n';
+  const steps = planSite(siteWith({ facts })).steps.filter(({ resources }) =>
+    resources.some((one) => one.kind === 'file' && shown(one.content).includes(off)),
+  );
+  expect(steps.map(({ host }) => host)).toEqual(['w1']);
+});

@@ -1,0 +1,52 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import type { Step } from '../../plan/plan.ts';
+import { topological } from './topological.ts';
+
+const step = (id: string, ...needs: string[]): Step => ({
+  id,
+  phase: 'prepare',
+  title: 'prepare',
+  host: 'm1',
+  needs,
+  risk: 'reversible',
+  skippable: false,
+  resources: [],
+  priority: 0,
+});
+const ids = (steps: readonly Step[]) => steps.map((s) => s.id);
+
+describe('the order of steps', () => {
+  test('has each step after all that it needs, and none missing or twice', () => {
+    // a step needs only steps with lower numbers, so there is no cycle; their order in the input is random
+    const graph = fc
+      .array(fc.array(fc.nat(29), { maxLength: 4 }), { maxLength: 30 })
+      .map((rows) => rows.map((needs, i) => step(`s${i}`, ...new Set(needs.filter((n) => n < i).map((n) => `s${n}`)))))
+      .chain((steps) => fc.shuffledSubarray(steps, { minLength: steps.length }));
+    fc.assert(
+      fc.property(graph, (steps) => {
+        const ordered = topological(steps);
+        const done = new Set<string>();
+        for (const s of ordered) {
+          for (const need of s.needs) expect(done).toContain(need);
+          done.add(s.id);
+        }
+        expect(ids(ordered).sort()).toEqual(ids(steps).sort());
+      }),
+    );
+  });
+
+  test('keeps the given order where no step waits for another', () => {
+    expect(ids(topological([step('b'), step('a'), step('c')]))).toEqual(['b', 'a', 'c']);
+  });
+
+  test('a cycle, or a missing step, is reported as an error of the planner', () => {
+    expect(() => topological([step('a', 'b'), step('b', 'a'), step('c')])).toThrow('cycle');
+    expect(() => topological([step('a', 'gone')])).toThrow('a needs gone');
+  });
+
+  test('ten thousand steps in a chain, in reverse order, are sorted quickly', () => {
+    const chain = Array.from({ length: 10_000 }, (_, i) => step(`s${i}`, ...(i > 0 ? [`s${i - 1}`] : [])));
+    expect(ids(topological(chain.toReversed()))).toEqual(ids(chain));
+  });
+});

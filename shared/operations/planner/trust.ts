@@ -1,0 +1,84 @@
+import * as core from '../../plan/steps/core.ts';
+import type { Needs } from '../../cluster/facts/query.ts';
+import { secret } from '../../model/content.ts';
+import { nodeTrustKeyFile } from '../../model/key-files.ts';
+import { nodeTrustKey } from '../../model/pki-names.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import type { Site, SiteNode } from '../../cluster/site.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import type { StepDraft } from './step.ts';
+
+const home = '/root/.ssh';
+/**
+ * The files that let root log in to the other nodes. The key has a name of its own, so that root's other keys are not touched.
+ */
+export const trustPaths = {
+  key: nodeTrustKeyFile,
+  config: `${home}/config`,
+  authorizedKeys: `${home}/authorized_keys`,
+  knownHosts: `${home}/known_hosts`,
+} as const;
+
+/** Looked up on each node, because trust that is no longer wanted has to be removed. */
+export const trustNeeds: Needs = { paths: [trustPaths.key] };
+
+/**
+ * SSH trust between the nodes, if the spec wants it: each node gets a key that all others accept, and knows all host keys. If it
+ * is no longer wanted it is removed from the nodes that have it.
+ */
+export function trust(site: Pick<Site, 'nodes' | 'trust'>): StepDraft[] {
+  const blocks = blocksOf(site);
+  const wanted = site.trust !== undefined;
+  return site.nodes
+    .filter((node) => wanted || node.facts.present.includes(trustPaths.key))
+    .map((node) => ({
+      phase: 'trust',
+      kind: core.trust,
+      node,
+      needs: [stepId(core.prepare, node)],
+      // keys that are no longer used are removed from the node
+      skippable: wanted,
+      resources: wanted ? [...keyOf(node), ...blocks] : [...blocks, { kind: 'absent', path: trustPaths.key }],
+    }));
+}
+
+const keyOf = ({ name }: SiteNode): Resource[] => [
+  { kind: 'directory', path: home, mode: 0o700 },
+  { kind: 'file', path: trustPaths.key, mode: 0o600, content: [secret(nodeTrustKey(name))] },
+];
+
+/** The same lines on every node; empty if the nodes no longer trust each other. */
+function blocksOf({ nodes, trust }: Pick<Site, 'nodes' | 'trust'>): Resource[] {
+  const block = (path: string, lines: readonly string[]): Resource => ({
+    kind: 'block',
+    path,
+    block: 'barque',
+    lines: trust === undefined ? [] : lines,
+  });
+  const names = nodes.flatMap(namesOf);
+  return [
+    block(
+      trustPaths.authorizedKeys,
+      nodes.flatMap(({ name }) => [trust?.get(name)].flatMap((key) => (key === undefined ? [] : [`${key} barque ${name}`]))),
+    ),
+    block(
+      trustPaths.knownHosts,
+      nodes.flatMap((node) =>
+        (node.facts.sshHostKeys ?? []).map((key) => `${namesOf(node).map(inKnownHosts(node)).join(',')} ${key}`),
+      ),
+    ),
+    block(trustPaths.config, [
+      `Host ${names.join(' ')}`,
+      `  IdentityFile ${trustPaths.key}`,
+      ...nodes.filter(({ port }) => port !== 22).flatMap((node) => [`Host ${namesOf(node).join(' ')}`, `  Port ${node.port}`]),
+    ]),
+  ];
+}
+
+/** The names under which other nodes log in to a node. */
+const namesOf = ({ hostname, nodeAddress, address }: SiteNode): string[] => [...new Set([hostname, nodeAddress, address])];
+
+const inKnownHosts =
+  ({ port }: SiteNode) =>
+  (name: string): string =>
+    port === 22 ? name : `[${name}]:${port}`;

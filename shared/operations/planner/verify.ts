@@ -1,0 +1,101 @@
+import { endpointOf, networkOf, registryOf } from '../../components/chosen.ts';
+import { placesOf } from '../../cluster/certificates/inventory.ts';
+import { daysFor } from '../../cluster/certificates/validity.ts';
+import { endpoint, idsOf, network } from './components.ts';
+import * as proofs from '../../plan/steps/proofs.ts';
+import * as core from '../../plan/steps/core.ts';
+import { repositories } from '../../catalog/repositories.ts';
+import type { StepKind } from '../../plan/step-kind.ts';
+import { type CertificatePlace, type Proof, proofHosts } from '../../plan/resources/proof.ts';
+import type { Site } from '../../cluster/site.ts';
+import { etcdClientPkiOf } from './etcd.ts';
+import { layout } from '../../model/layout.ts';
+import { archOf, imageOf } from '../../bundle/resources.ts';
+import { placeOf } from './place.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import type { StepDraft } from './step.ts';
+
+/** Every system pod is Ready, except those on nodes that are offline. */
+export const systemPodsReady = ({ spec, nodes, away }: Pick<Site, 'spec' | 'nodes' | 'away'>): Proof => ({
+  name: 'system-pods-ready',
+  namespaces: ['kube-system', ...networkOf(spec.network.plugin).namespaces],
+  hosts: proofHosts(nodes),
+  ...(away.length > 0 && { away: away.map(({ hostname }) => hostname) }),
+});
+
+/** Where the nodes have certificates, and for how long each should be valid. */
+const certificatePlaces = (site: Site): CertificatePlace[] =>
+  placesOf(site).map(({ host, path, as, group }) => {
+    const days = daysFor(group, site.spec.certificates);
+    return { host, path, as, ...(days !== undefined && { days }) };
+  });
+
+/**
+ * The customer's load balancer must pass TLS on, lead to API servers that are ready, and also lead a master to itself, which many cannot
+ * (hairpin). Each master asks it so often that all are met. One that knows no health checks fails while a master is away, so nobody asks then.
+ * Nor does an apply that brings no new master.
+ */
+function balancerTests({ spec, masters, away, scope }: Site, needs: readonly string[]): StepDraft[] {
+  const { balancer } = endpointOf(spec.endpoint);
+  const hasNew = scope.kind === 'create' || masters.some(({ name }) => scope.joining.has(name));
+  if (balancer === undefined || !hasNew || away.some(({ master }) => master)) return [];
+  const servers = new Array<string>(3 * masters.length).fill(`https://${balancer}:${spec.endpoint.port}`);
+  const resources = [{ kind: 'proof', proof: { name: 'api-servers-ready', servers }, timeoutSeconds: 90 } as const];
+  return masters.map((node) => ({ phase: 'verify', kind: proofs.balancerServes, node, needs, risk: 'read-only', resources }));
+}
+
+/** Phase 14: the tests that the cluster works, run on the first master. */
+export function verify(site: Site): StepDraft[] {
+  const { spec, nodes, masters, first } = site;
+  const { virtualAddress } = endpointOf(spec.endpoint);
+  const { vxlanPort } = networkOf(spec.network.plugin);
+  const joined = nodes.map((node) => stepId(core.kubelet, node));
+  const prove = (kind: StepKind, proof: Proof, needs: readonly string[], timeoutSeconds = 240): StepDraft => ({
+    phase: 'verify',
+    kind,
+    node: first,
+    needs,
+    risk: 'read-only',
+    resources: [{ kind: 'proof', proof, timeoutSeconds }],
+  });
+  const ready = [stepId(proofs.nodesReady, first)];
+  return [
+    prove(proofs.nodesReady, { name: 'nodes-ready', nodes: proofHosts(nodes) }, [
+      ...joined,
+      ...idsOf(endpoint(site).filter(({ node }) => node !== first)),
+      ...idsOf(network(site)),
+    ]),
+    prove(proofs.systemPodsReady, systemPodsReady(site), ready),
+    prove(proofs.etcdHealth, { name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec) }, ready, 60),
+    ...(virtualAddress === undefined
+      ? []
+      : [prove(proofs.singleVip, { name: 'single-vip', address: virtualAddress, hosts: masters.map((m) => m.name) }, ready, 60)]),
+    ...balancerTests(site, ready),
+    // an earlier Barque made clusters on which some certificates are valid for a year, whatever the spec says: `certs list` shows them
+    ...(site.scope.kind === 'create'
+      ? [prove(proofs.certificateValidity, { name: 'certificate-validity', places: certificatePlaces(site) }, ready)]
+      : []),
+    ...registryOf(spec.registry).proofs(placeOf(site)),
+    {
+      phase: 'verify',
+      kind: proofs.podNetwork,
+      node: first,
+      needs: [stepId(proofs.systemPodsReady, first)],
+      resources: [
+        {
+          kind: 'proof',
+          proof: {
+            name: 'pod-network',
+            nodes: nodes.map((n) => n.hostname),
+            image: imageOf(site.bundle, archOf(site.first), repositories.busybox).name,
+            dnsDomain: spec.network.dnsDomain,
+            ...(vxlanPort !== undefined && nodes.length > 1 && { vxlanPort }),
+          },
+          timeoutSeconds: 120,
+        },
+        // this test runs pods, so it runs once for the same nodes; this file records that it passed
+        { kind: 'file', path: `${layout.state}/proven`, mode: 0o600, content: nodes.map((n) => `${n.hostname}\n`).join('') },
+      ],
+    },
+  ];
+}

@@ -1,0 +1,203 @@
+import { networkOf } from '../../components/chosen.ts';
+import { budgetsQuery, claimsBoundTo, evictionOf, isListOf, podsQuery, volumesQuery } from '../../cluster/eviction.ts';
+import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
+import type { StepId } from '../../plan/plan.ts';
+import type { StepDraft } from '../planner/step.ts';
+import { problem, type Problem } from '../../problems/problem.ts';
+import type { Site } from '../../cluster/site.ts';
+import type { NamedNode } from '../../spec/resolve.ts';
+import * as leaving from '../../plan/steps/leaving.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import { cleaning } from '../cleaning.ts';
+import { withoutEmptied } from '../emptied.ts';
+import { following, owedToAway, stayingSite } from '../following.ts';
+import { nodeRemoved, podsRemoved } from '../node-removed.ts';
+import type { Answer, FoundCluster, Planner } from '../operation.ts';
+import type { LeaveRequest } from './request.ts';
+import { lostQuorum, masterSteps, stillBalanced, withoutTime } from './master.ts';
+
+/** Removes nodes: moves their pods, cleans their hosts, and updates the other nodes. */
+export const leave: Planner<LeaveRequest> = {
+  // those whose join was cut off may have a place in etcd, and a kubelet that runs
+  alsoOn: ({ nodes }) => nodes,
+  nodesMayBeGone: true,
+  asks: (cluster, order) =>
+    [volumesQuery, budgetsQuery, ...leavingOf(cluster, order).map(({ hostname }) => podsQuery(hostname))].map((argv) => ({
+      host: cluster.first.name,
+      argv,
+    })),
+  plan: (cluster, order, [volumes, budgets, ...pods]) => {
+    const nodes = leavingOf(cluster, order);
+    const masters = nodes.filter(({ master }) => master);
+    const staying = stayingSite(withoutEmptied(cluster), ({ name }) => !order.nodes.includes(name));
+    const gone = isGone(order)
+      ? [...new Set([...(cluster.gone ?? []), ...masters.map((node) => node.nodeAddress)])]
+      : cluster.gone;
+    const site = staying && { ...staying, gone };
+    const unasked = unanswered(order, { volumes, budgets, pods });
+    const costs = nodes.flatMap((node, at) => costOf(node, order, { volumes, budgets, pods: pods[at] }));
+    const refused = [
+      ...unfit(cluster, order),
+      ...unasked,
+      ...(masters.length > 0 ? lostQuorum(cluster, order) : []),
+      ...costs.filter(({ code }) => code === 'leave.bare-pods'),
+      // who replaces a lost master has no choice: the nodes keep their clocks until the time's source is changed
+      ...(masters.length > 0 && site && !isGone(order) ? withoutTime(site) : []),
+    ];
+    return {
+      refused,
+      warnings: [
+        ...costs.filter(({ code }) => code !== 'leave.bare-pods'),
+        ...masters.flatMap((node) => stillBalanced(cluster, node)),
+        ...(isGone(order) ? nodes.map(({ name }) => problem('leave.comes-back', {}, { host: name })) : []),
+      ],
+      steps: site === undefined || refused.length > 0 ? [] : stepsOf(cluster, site, order, nodes),
+      ...(order.gone === 'replaced' && { replaced: order.nodes }),
+      after: (record) => {
+        const left = { ...without(record, order.nodes), ...(gone && { gone: [...gone] }) };
+        return site ? { ...left, left: [...new Set([...(left.left ?? []), ...owedToAway(site, masters.length > 0)])] } : left;
+      },
+    };
+  },
+};
+
+const isGone = ({ gone = false }: LeaveRequest): boolean => gone !== false;
+
+const leavingOf = ({ nodes, away }: FoundCluster, order: LeaveRequest): NamedNode[] =>
+  [...nodes, ...away].filter(({ name }) => order.nodes.includes(name));
+
+/** Why these nodes may not leave so. */
+function unfit(cluster: FoundCluster, order: LeaveRequest): Problem[] {
+  const { away, record } = cluster;
+  const known = record.nodes.map(({ name }) => name);
+  return order.nodes.flatMap((node): Problem[] => {
+    if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
+    // its join was cut off, and its row, which says how to reach it, is gone
+    if (leavingOf(cluster, { ...order, nodes: [node] }).length === 0) return [problem('cluster.row-removed', { node })];
+    if (isGone(order)) return stillThere(cluster, node);
+    return away.some(({ name }) => name === node) ? [problem('leave.unreached', {}, { host: node })] : [];
+  });
+}
+
+/** Why a host is not gone. One that answers and has no trace of the cluster is: another machine, or a system that was installed anew. */
+function stillThere({ record, observed: { hosts } }: FoundCluster, node: string): Problem[] {
+  const host = { host: node };
+  if (hosts.some((view) => view.host === node && view.signs.length > 0)) return [problem('leave.answers', {}, host)];
+  const { hostname } = identityOf(record, node) ?? {};
+  const isReady = hosts.some(
+    ({ api }) => api?.kind === 'answers' && api.nodes.some(({ name, ready }) => name === hostname && ready),
+  );
+  return isReady ? [problem('leave.still-ready', {}, host)] : [];
+}
+
+interface Said {
+  readonly volumes: Answer | undefined;
+  readonly budgets: Answer | undefined;
+  readonly pods: Answer | undefined;
+}
+
+/** A query that failed is no proof that a removal loses nothing. */
+function unanswered(
+  order: LeaveRequest,
+  { volumes, budgets, pods }: Omit<Said, 'pods'> & { readonly pods: readonly Answer[] },
+): Problem[] {
+  const asked = [
+    ['persistentvolumes', volumes] as const,
+    ...(isGone(order) ? [] : [['poddisruptionbudgets', budgets] as const, ...pods.map((answer) => ['pods', answer] as const)]),
+  ];
+  const failed = asked.filter(([kind, answer]) => answer?.status !== 0 || !isListOf(kind, answer.output));
+  if (failed.length === 0) return [];
+  const evidence = failed.flatMap(
+    ([, answer]) =>
+      answer?.errors
+        ?.trim()
+        .split('\n')
+        .at(-1)
+        ?.replace(/\P{ASCII}|\p{Cc}/gu, '')
+        .slice(0, 300) || [],
+  );
+  return [
+    problem('leave.query-failed', { kinds: [...new Set(failed.map(([kind]) => kind))] }, { evidence: [...new Set(evidence)] }),
+  ];
+}
+
+/** What is lost with a node, and what holds its pods there. */
+function costOf({ name, hostname }: NamedNode, order: LeaveRequest, { volumes, budgets, pods }: Said): Problem[] {
+  const where = { host: name };
+  const claims = claimsBoundTo(hostname, volumes?.output ?? '');
+  // what ran on a host that is gone is lost already
+  if (isGone(order)) return claims.length > 0 ? [problem('leave.local-volumes', { claims }, where)] : [];
+  const eviction = evictionOf(pods?.output ?? '', budgets?.output ?? '');
+  const { bare = [], scratch = [], budgets: holding = [] } = eviction ?? {};
+  return [
+    ...(bare.length > 0 && order.losePods !== true ? [problem('leave.bare-pods', { pods: bare }, where)] : []),
+    ...(holding.length > 0 ? [problem('leave.budget', { budgets: holding }, where)] : []),
+    ...(scratch.length > 0 ? [problem('leave.scratch', { pods: scratch }, where)] : []),
+    ...(claims.length > 0 ? [problem('leave.local-volumes', { claims }, where)] : []),
+  ];
+}
+
+function stepsOf(cluster: FoundCluster, site: Site, order: LeaveRequest, nodes: readonly NamedNode[]): StepDraft[] {
+  let before: readonly StepId[] = [];
+  const steps = nodes.flatMap((of): StepDraft[] => {
+    const host = isGone(order) ? undefined : cluster.nodes.find(({ name }) => name === of.name);
+    const drain: StepDraft = {
+      phase: 'leave',
+      kind: leaving.drain,
+      node: site.first,
+      of,
+      resources: [
+        {
+          ...{ kind: 'drained', node: of.hostname, timeoutSeconds: 300 },
+          ...{ losesPods: order.losePods === true || isGone(order), isOff: isGone(order) },
+        },
+      ],
+    };
+    // masters leave one after the other, because each takes a vote with it
+    const master = of.master ? masterSteps(cluster, site, of, host, [stepId(leaving.drain, of), ...before]) : [];
+    const ready = [stepId(of.master ? leaving.leaveEtcd : leaving.drain, of)];
+    const cleaned = host === undefined ? [] : cleaning(cluster, host, ready);
+    // only after its kubelet has ended, because a running one would register it again
+    const removed = removal(site, of, cleaned.length === 0 ? ready : [stepId(leaving.clean, of)]);
+    if (of.master) before = [stepId(leaving.removeNode, of)];
+    return [drain, ...master, ...cleaned, removed];
+  });
+  const mastersLeft = nodes.some(({ master }) => master);
+  return [
+    ...steps,
+    ...following(
+      site,
+      mastersLeft,
+      nodes.map((node) => stepId(leaving.removeNode, node)),
+    ),
+  ];
+}
+
+const removal = ({ first, spec }: Site, of: NamedNode, needs: readonly StepId[]): StepDraft => ({
+  phase: 'leave',
+  kind: leaving.removeNode,
+  node: first,
+  of,
+  needs,
+  risk: 'irreversible',
+  resources: [
+    nodeRemoved(of.hostname, `remove-${of.name}`),
+    ...['kube-system', ...networkOf(spec.network.plugin).namespaces].map((namespace, at) =>
+      podsRemoved(of.hostname, namespace, `remove-pods-${at}-${of.name}`),
+    ),
+  ],
+});
+
+/** The record of the cluster without these nodes. */
+export function without(record: ClusterRecord, names: readonly string[]): ClusterRecord {
+  const isThere = ({ name }: { readonly name: string }) => !names.includes(name);
+  const nodes = record.nodes.filter(isThere);
+  const founder = nodes.find(({ name }) => name === record.founder) ?? nodes.find(({ master }) => master);
+  return {
+    ...record,
+    founder: founder?.name ?? record.founder,
+    nodes,
+    spec: { ...record.spec, nodes: record.spec.nodes.filter(isThere) },
+    left: (record.left ?? []).filter((step) => !names.some((name) => step.endsWith(`/${name}`))),
+  };
+}

@@ -1,0 +1,57 @@
+import type { Problem } from '../../problems/problem.ts';
+import type { Phase, StepId } from '../../plan/plan.ts';
+
+/** The result of a step; `skipped` if somebody decided to continue without it. */
+export type Outcome = 'satisfied' | 'changed' | 'skipped' | 'failed' | 'cancelled';
+
+/** Everything that can happen in a run. */
+export type Happening =
+  | {
+      readonly type: 'run-started';
+      readonly run: string;
+      readonly cluster: string;
+      readonly steps: readonly StepSummary[];
+      /** Why hosts are not part of the run. */
+      readonly leftOut?: readonly Problem[] | undefined;
+      /** Only in practice: how many times faster than real hosts it runs. */
+      readonly speed?: number | undefined;
+    }
+  /** The run has failed or was cancelled, and gets these steps in addition. */
+  | { readonly type: 'cleanup-started'; readonly steps: readonly StepSummary[] }
+  | { readonly type: 'step-started'; readonly step: StepId }
+  /** Bytes sent of the step's total, at most a few times a second. */
+  | { readonly type: 'step-progress'; readonly step: StepId; readonly sent: number; readonly total: number }
+  /** A resource begins to be changed: `what` names it (`file /etc/hosts`). */
+  | { readonly type: 'resource-changing'; readonly step: StepId; readonly what: string }
+  | { readonly type: 'resource-changed'; readonly step: StepId; readonly what: string }
+  /** A line that a supervised command printed; sanitised and bounded. */
+  | { readonly type: 'step-output'; readonly step: StepId; readonly line: string }
+  /** What a running step waits for, in the words of a proof (`nodes-ready: w1`). */
+  | { readonly type: 'step-waiting'; readonly step: StepId; readonly what: string }
+  /** The step is left out: who decided that, and when (ms since the epoch). */
+  | { readonly type: 'step-skipped'; readonly step: StepId; readonly by: string; readonly decided: number }
+  | { readonly type: 'step-finished'; readonly step: StepId; readonly outcome: Outcome; readonly problems: readonly Problem[] }
+  | {
+      readonly type: 'run-finished';
+      readonly outcome: RunOutcome;
+      readonly problems: readonly Problem[];
+      /** The skipped steps; absent if there are none. */
+      readonly skipped?: readonly StepId[] | undefined;
+    };
+
+export type RunOutcome = 'success' | 'failed' | 'cancelled';
+
+/**
+ * An event of a run with its time: the lines of the journal, the output of `--json`, and the updates for the interface. `at` is
+ * in ms since the epoch.
+ */
+export type RunEvent = { readonly at: number } & Happening;
+
+export interface StepSummary {
+  readonly id: StepId;
+  readonly phase: Phase;
+  readonly title: string;
+  readonly host: string;
+  /** Whether a run may skip it. */
+  readonly skippable?: true | undefined;
+}

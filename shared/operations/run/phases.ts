@@ -1,0 +1,23 @@
+import type { Phase } from '../../plan/plan.ts';
+import type { Words } from '../../model/language.ts';
+
+/** The names of the phases. */
+export const phaseWords: Readonly<Record<Phase, Words>> = {
+  trust: { en: 'trust', zh: '信任' },
+  check: { en: 'checks', zh: '检查' },
+  prepare: { en: 'prepare', zh: '准备' },
+  distribute: { en: 'distribute', zh: '分发' },
+  packages: { en: 'programs', zh: '程序' },
+  images: { en: 'images', zh: '镜像' },
+  certificates: { en: 'certificates', zh: '证书' },
+  etcd: { en: 'etcd', zh: 'etcd' },
+  endpoint: { en: 'endpoint', zh: '端点' },
+  'control-plane': { en: 'control plane', zh: '控制平面' },
+  network: { en: 'pod network', zh: 'Pod 网络' },
+  workers: { en: 'workers', zh: 'worker' },
+  'add-ons': { en: 'add-ons', zh: '附加组件' },
+  verify: { en: 'verification', zh: '验证' },
+  'hand-over': { en: 'hand-over', zh: '交付' },
+  leave: { en: 'removal', zh: '移除' },
+  power: { en: 'shutdown and start', zh: '停机与启动' },
+};

@@ -1,0 +1,75 @@
+import type { Phase } from '../../plan/plan.ts';
+import type { Problem } from '../../problems/problem.ts';
+import { type Cell, type Counts, type RunState, type StepState, type StepStatus } from './state.ts';
+
+/** The running steps, in the order in which they started. */
+export const running = (state: RunState): StepState[] =>
+  state.running.map((id) => stepOf(state, id)).filter((step) => step !== undefined);
+
+/** Finds a step by its id, in constant time. */
+export function stepOf(state: RunState, id: string): StepState | undefined {
+  const index = state.stepIndex.get(id);
+  return index === undefined ? undefined : state.steps.get(index);
+}
+
+/** The cell for a phase and a host, by their indexes, in constant time. */
+export const cellAt = ({ cells, hosts }: Pick<RunState, 'cells' | 'hosts'>, phase: number, host: number): Cell | undefined =>
+  cells.get(phase * hosts.length + host);
+
+const places = new WeakMap<RunState['stepIndex'], ReadonlyMap<string, readonly number[]>>();
+
+/** The steps of a phase on a host, in the order of the plan. The index is built once for each run. */
+export function stepsOf(state: Pick<RunState, 'steps' | 'stepIndex'>, phase: Phase, host: string): StepState[] {
+  const { steps, stepIndex } = state;
+  const known = places.get(stepIndex) ?? placed(steps);
+  places.set(stepIndex, known);
+  return (known.get(`${phase}/${host}`) ?? []).flatMap((index) => steps.get(index) ?? []);
+}
+
+function placed(steps: RunState['steps']): ReadonlyMap<string, readonly number[]> {
+  const found = new Map<string, number[]>();
+  let index = 0;
+  for (const { phase, host } of steps) {
+    const held = found.get(`${phase}/${host}`);
+    if (held) held.push(index);
+    else found.set(`${phase}/${host}`, [index]);
+    index += 1;
+  }
+  return found;
+}
+
+/** The number of steps with each status, the number of finished steps, and the total. */
+export const counts = (state: RunState): Counts & { readonly done: number; readonly total: number } => ({
+  ...state.counts,
+  done: state.counts.satisfied + state.counts.changed,
+  total: state.steps.length,
+});
+
+/** How long a run, a step or a cell has taken until `at` or until it ended, in ms; 0 if it has not started. */
+export const elapsed = (of: { startedAt?: number | undefined; finishedAt?: number | undefined }, at: number): number =>
+  of.startedAt === undefined ? 0 : Math.max(0, (of.finishedAt ?? at) - of.startedAt);
+
+/** The step that failed with a problem in the run's list; undefined for problems of the run itself. */
+export function stepOfProblem({ steps }: Pick<RunState, 'steps'>, problem: Problem): StepState | undefined {
+  for (const step of steps) if (step.problems.includes(problem)) return step;
+  return undefined;
+}
+
+/** The failed steps of the same kind as the given one, including it. */
+export const failedLike = ({ steps }: Pick<RunState, 'steps'>, { title }: Pick<StepState, 'title'>): StepState[] =>
+  [...steps].filter((step) => step.status === 'failed' && step.title === title);
+
+/** The steps that were skipped by somebody's decision. */
+export const skippedSteps = ({ steps, counts }: Pick<RunState, 'steps' | 'counts'>): StepState[] =>
+  counts.skipped === 0 ? [] : [...steps].filter((step) => step.status === 'skipped');
+
+/** One status for several steps: the worst of them; `running` while only some have finished. */
+export function statusOf(of: Counts): StepStatus {
+  if (of.failed > 0) return 'failed';
+  if (of.cancelled > 0) return 'cancelled';
+  const done = of.satisfied + of.changed + of.skipped;
+  if (of.running > 0 || (done > 0 && of.waiting > 0)) return 'running';
+  if (of.waiting > 0 || done === 0) return 'waiting';
+  if (of.skipped > 0) return 'skipped';
+  return of.changed > 0 ? 'changed' : 'satisfied';
+}

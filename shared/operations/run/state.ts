@@ -1,0 +1,96 @@
+import type { Phase, StepId } from '../../plan/plan.ts';
+import type { Problem } from '../../problems/problem.ts';
+import type { Outcome, RunOutcome, StepSummary } from './event.ts';
+import { Vector } from './vector.ts';
+
+export type StepStatus = 'waiting' | 'running' | Outcome;
+
+/** The state of a step. Times are in ms since the epoch. */
+export interface StepState extends StepSummary {
+  readonly status: StepStatus;
+  readonly startedAt?: number | undefined;
+  readonly finishedAt?: number | undefined;
+  /** The resource that is being changed. */
+  readonly changing?: string | undefined;
+  /** The number of resources that were changed. */
+  readonly changed: number;
+  readonly waitingFor?: string | undefined;
+  /** Since when it has been changing the same resource or waiting for the same thing. */
+  readonly since?: number | undefined;
+  /** The time of its latest event. */
+  readonly heardAt?: number | undefined;
+  readonly lastOutput?: string | undefined;
+  readonly progress?: { readonly sent: number; readonly total: number } | undefined;
+  readonly problems: readonly Problem[];
+  /** Who decided to skip it, and when. */
+  readonly skip?: { readonly by: string; readonly at: number } | undefined;
+}
+
+/** The number of steps with each status. */
+export type Counts = Readonly<Record<StepStatus, number>>;
+export const noCounts: Counts = {
+  waiting: 0,
+  running: 0,
+  satisfied: 0,
+  changed: 0,
+  skipped: 0,
+  failed: 0,
+  cancelled: 0,
+};
+
+/** One phase on one host: a cell of the matrix. */
+export interface Cell {
+  readonly phase: Phase;
+  readonly host: string;
+  readonly counts: Counts;
+  readonly startedAt?: number | undefined;
+  readonly finishedAt?: number | undefined;
+}
+
+/** The state of a run; created only by `reduce`. */
+export interface RunState {
+  readonly status: 'not-started' | 'running' | RunOutcome;
+  readonly run: string;
+  readonly cluster: string;
+  /** How many times faster than real hosts it runs: more than 1 only in practice. */
+  readonly speed: number;
+  /** Why hosts are not part of the run. */
+  readonly leftOut: readonly Problem[];
+  readonly startedAt?: number | undefined;
+  readonly finishedAt?: number | undefined;
+  /** The time of the latest event. */
+  readonly at: number;
+  /** In the order of the plan. */
+  readonly steps: Vector<StepState>;
+  readonly stepIndex: ReadonlyMap<StepId, number>;
+  /** The phases of the plan in their order, and its hosts in the order in which they first occur. */
+  readonly phases: readonly Phase[];
+  readonly hosts: readonly string[];
+  /** The matrix of phases and hosts, row by row. */
+  readonly cells: Vector<Cell>;
+  /** The index of each cell; keys are `phase/host`. */
+  readonly cellIndex: ReadonlyMap<string, number>;
+  readonly counts: Counts;
+  /** The running steps, in the order in which they started. */
+  readonly running: readonly StepId[];
+  /** First the problems of steps, in the order in which they occurred, then those of the run itself. */
+  readonly problems: readonly Problem[];
+}
+
+export const initialRunState: RunState = {
+  status: 'not-started',
+  run: '',
+  cluster: '',
+  speed: 1,
+  leftOut: [],
+  at: 0,
+  steps: Vector.from<StepState>([]),
+  stepIndex: new Map(),
+  phases: [],
+  hosts: [],
+  cells: Vector.from<Cell>([]),
+  cellIndex: new Map(),
+  counts: noCounts,
+  running: [],
+  problems: [],
+};

@@ -1,0 +1,14 @@
+import type { Language } from '../../model/language.ts';
+import { amissWords } from '../../problems/amiss.ts';
+
+/** What a step waits for, as stored in its event: one reason for each line. */
+export const waitingFor = (amiss: readonly string[]): string => amiss.slice(0, 5).join('\n');
+
+const separator = { en: ', ', zh: '、' } as const;
+
+/** What a step waits for, in words; output of programs is shown unchanged. */
+export const waitingWords = (what: string, language: Language): string =>
+  what
+    .split('\n')
+    .map((line) => amissWords(line, language))
+    .join(separator[language]);

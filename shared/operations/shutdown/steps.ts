@@ -1,0 +1,35 @@
+import { notProven, type StepKind } from '../../plan/step-kind.ts';
+
+export const stopWorkloads: StepKind = {
+  title: 'stop-workloads',
+  words: { en: 'stop the workloads', zh: '停止业务 Pod' },
+  without: {
+    en: 'What still runs on the host is ended with the host, maybe before it has saved its data.',
+    zh: '仍在运行的 Pod 会随主机关机一起终止，可能来不及保存数据。',
+  },
+};
+
+export const stopSystemPods: StepKind = {
+  title: 'stop-system-pods',
+  words: { en: 'stop the control plane and the system pods', zh: '停止控制平面和系统 Pod' },
+  without: {
+    en: 'Pods of Kubernetes itself go on running until the host is switched off.',
+    zh: 'Kubernetes 自身的 Pod 会继续运行，直到主机关机。',
+  },
+};
+
+export const etcdLevel: StepKind = {
+  title: 'etcd-level',
+  words: { en: 'test: all members of etcd have the same data', zh: '验证：所有 etcd 成员数据一致' },
+  without: notProven('all members of etcd have the same data', '所有 etcd 成员数据一致'),
+};
+
+export const stopEtcd: StepKind = {
+  title: 'stop-etcd',
+  words: { en: 'stop the member of etcd', zh: '停止 etcd 成员' },
+};
+
+export const powerOff: StepKind = {
+  title: 'power-off',
+  words: { en: 'switch the host off in a minute', zh: '一分钟后关闭主机' },
+};

@@ -1,0 +1,25 @@
+import { commandLine } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+import { blobFile } from './script.ts';
+
+/**
+ * A program from the bundle, or another file that is too large for a `file`. `blob` is what is sent, `installed` the digest of
+ * the file on the host.
+ */
+export interface BinaryResource {
+  readonly kind: 'binary';
+  readonly path: string;
+  /** 0755 by default. */
+  readonly mode?: number;
+  readonly blob: { readonly digest: string; readonly size: number; readonly compression: 'none' | 'gzip' };
+  readonly installed: string;
+}
+
+export const binary: ResourceKind<BinaryResource> = {
+  about: ({ path }) => path,
+  words: { en: 'program', zh: '程序' },
+  line: ({ path, installed }) => `binary ${path} ${installed}`,
+  does: { en: 'installs programs', zh: '安装程序' },
+  undone: { en: 'Remove the programs.', zh: '删除程序。' },
+  shell: ({ path, blob }) => `install_program ${commandLine([path, blobFile(blob.digest), blob.compression])}`,
+};

@@ -1,0 +1,27 @@
+import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+
+/**
+ * A block of lines in a file that is not Barque's alone (/etc/hosts), between markers; the rest of the file is left as it is. Without
+ * lines: no such block.
+ */
+export interface BlockResource {
+  readonly kind: 'block';
+  readonly path: string;
+  readonly block: string;
+  readonly lines: readonly string[];
+}
+
+export const block: ResourceKind<BlockResource> = {
+  about: ({ path }) => path,
+  words: { en: 'lines in', zh: '文件内容' },
+  line: (resource) => `block ${resource.block} of ${resource.path}`,
+  does: {
+    en: 'keeps a block of lines in files, and leaves the rest of them alone',
+    zh: '在文件中维护一段内容，不改动其余部分',
+  },
+  undone: { en: 'Take the lines between the marks out again.', zh: '删除标记之间的内容。' },
+  chinese: { block: '内容' },
+  shell: (resource) =>
+    `printf '%s\\n' ${commandLine(resource.lines)} | put_block ${quoted(resource.block)} ${quoted(resource.path)}`,
+};

@@ -1,0 +1,44 @@
+import { layout } from '../../model/layout.ts';
+import { commandLine } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+
+/** A cordoned Kubernetes node without pods, except its own (DaemonSets, static pods). */
+export interface DrainedResource {
+  readonly kind: 'drained';
+  /** The node's name in Kubernetes. */
+  readonly node: string;
+  /** Whether pods without a controller may be lost. */
+  readonly losesPods: boolean;
+  /** Whether the host is lost: its pods count as ended, and their volumes can be used elsewhere. */
+  readonly isOff: boolean;
+  readonly timeoutSeconds: number;
+}
+
+const kubectl = (...args: string[]) => [`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, ...args];
+
+/** Evicts the pods of a node, with a time limit in seconds. Their files on its disk (emptyDir) are lost. */
+export const drainCommand = ({ node, losesPods }: DrainedResource, seconds: number): readonly string[] =>
+  kubectl(
+    ...['drain', node, '--ignore-daemonsets', '--delete-emptydir-data', `--timeout=${seconds}s`],
+    ...(losesPods ? ['--force'] : []),
+  );
+
+/**
+ * Marks a node as off, so that its pods are deleted without its kubelet and their volumes can be mounted elsewhere.
+ * https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown
+ */
+export const outOfServiceCommand = ({ node }: DrainedResource): readonly string[] =>
+  kubectl('taint', 'nodes', node, 'node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', '--overwrite');
+
+export const drained: ResourceKind<DrainedResource> = {
+  about: ({ node }) => node,
+  words: { en: 'moving of the pods of', zh: '排空节点' },
+  line: ({ node }) => `no pods on ${node} but its own`,
+  does: { en: 'moves pods to other nodes', zh: '将 Pod 迁移到其他节点' },
+  undone: { en: 'kubectl uncordon lets the node have pods again.', zh: '执行 kubectl uncordon 后节点可再次运行 Pod。' },
+  chinese: { pods: 'Pod', 'new pods': '新的 Pod', refused: '拒绝', accepted: '接受' },
+  shell: (resource) =>
+    [...(resource.isOff ? [outOfServiceCommand(resource)] : []), drainCommand(resource, resource.timeoutSeconds)]
+      .map(commandLine)
+      .join('\n'),
+};

@@ -1,0 +1,49 @@
+import { type EtcdMemberName, etcdPeerUrl } from '../../model/etcd-member.ts';
+import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import { type EtcdClientPki, etcdctl } from './proof.ts';
+import type { ResourceKind } from './resource-kind.ts';
+
+/**
+ * An entry in etcd's list of members. It is changed through the member on this host, which must be another one. A change that
+ * would put the majority at risk waits.
+ * - `unstarted`: a learner that has never run, for a host without data. If the member had run and lost its data, it is removed
+ *   and added again.
+ * - `listed`: it is in the list, whether it has run or not.
+ * - `voter`: it takes part in votes. A learner is promoted once it has the data of the others.
+ * - `absent`: it is not in the list.
+ */
+export interface EtcdMemberResource {
+  readonly kind: 'etcd-member';
+  readonly member: EtcdMemberName;
+  readonly wanted: 'unstarted' | 'listed' | 'voter' | 'absent';
+  readonly pki: EtcdClientPki;
+  readonly timeoutSeconds: number;
+}
+
+export const etcdMember: ResourceKind<EtcdMemberResource> = {
+  about: ({ member }) => member.name,
+  words: { en: 'etcd member', zh: 'etcd 成员' },
+  line: ({ member, wanted }) => `etcd member ${member.name} ${wanted}`,
+  does: { en: 'changes who is a member of etcd', zh: '更改 etcd 成员' },
+  undone: {
+    en: 'etcdctl member remove, on another master, for a member that was added; one that was removed joins anew.',
+    zh: '对新加入的成员，在另一台 master 上执行 etcdctl member remove；已移除的成员需重新加入。',
+  },
+  chinese: {
+    member: '成员',
+    absent: '不在列表中',
+    listed: '在列表中',
+    unstarted: '在列表中，未启动',
+    learner: '学习成员',
+    voter: '投票成员',
+    'not known': '未知',
+  },
+  shell: ({ member, wanted, pki }) => {
+    const ask = `${etcdctl(pki)} member`;
+    const url = etcdPeerUrl(member.address);
+    if (wanted === 'listed' || wanted === 'unstarted')
+      return `${ask} add ${commandLine([member.name, `--peer-urls=${url}`, '--learner'])}`;
+    const id = `$(${ask} list | awk -F ', ' ${quoted(`$4 == "${url}" { print $1 }`)})`;
+    return `${ask} ${wanted === 'voter' ? 'promote' : 'remove'} "${id}"`;
+  },
+};

@@ -1,0 +1,31 @@
+import { type Content, holdsSecret } from '../../model/content.ts';
+import { quoted } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+import { printed, valuesIn } from './script.ts';
+
+/** A file with this content and mode, owned by root; with `unlessPresent`, a file that is there already is somebody else's to keep. */
+export interface FileResource {
+  readonly kind: 'file';
+  readonly path: string;
+  readonly mode: number;
+  readonly content: Content;
+  readonly unlessPresent?: boolean;
+}
+
+export const file: ResourceKind<FileResource> = {
+  about: ({ path }) => path,
+  words: { en: 'file', zh: '文件' },
+  line: ({ path, mode }) => `file ${path} ${mode.toString(8)}`,
+  does: { en: 'writes files', zh: '写入文件' },
+  undone: {
+    en: 'Remove the files that are new; what stood in the place of the others is kept below /var/lib/barque/before, with its mode.',
+    zh: '删除新建的文件；被替换的文件连同权限保存在 /var/lib/barque/before 下。',
+  },
+  chinese: { 'another secret': '其他机密', 'the secret': '该机密' },
+  values: ({ content }) => valuesIn(content),
+  shell: ({ path, mode, content, unlessPresent }) => {
+    // a mode that lets others read is not for what is secret, whatever the plan says
+    const put = `${printed(content)} | put ${(holdsSecret(content) ? mode & 0o700 : mode).toString(8)} ${quoted(path)}`;
+    return unlessPresent ? `if [ ! -e ${quoted(path)} ]; then\n${put}\nfi` : put;
+  },
+};

@@ -1,0 +1,20 @@
+import { layout } from '../../model/layout.ts';
+import { comment } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+
+/** A note on the host of what directories hold before the cluster first uses them. Cleaning the host never deletes that. */
+export interface InventoryResource {
+  readonly kind: 'inventory';
+  readonly directories: readonly string[];
+}
+
+/** The file that lists the directories that were noted. */
+export const inventoried = `${layout.state}/before/inventoried`;
+
+export const inventory: ResourceKind<InventoryResource> = {
+  words: { en: 'inventory of existing files', zh: '原有文件清单' },
+  line: () => 'inventory of existing files',
+  does: { en: 'notes which files exist already, so that they are never deleted', zh: '记录已有的文件，确保不会删除它们' },
+  chinese: { inventoried: '已记录' },
+  shell: () => comment('Barque notes here which files exist already, and never deletes them'),
+};

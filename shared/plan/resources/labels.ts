@@ -1,0 +1,62 @@
+import { layout } from '../../model/layout.ts';
+import { commandLine } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+
+/** A taint, identified by its key and effect. */
+export interface Taint {
+  readonly key: string;
+  readonly value: string;
+  readonly effect: string;
+}
+
+/** Labels and taints of a node in Kubernetes: these it has, and those of `unwanted` it does not. All others stay as they are. */
+export interface LabelsResource {
+  readonly kind: 'labels';
+  /** The Kubernetes node name. */
+  readonly node: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly taints: readonly Taint[];
+  readonly unwanted: { readonly labels: readonly string[]; readonly taints: readonly Taint[] };
+}
+
+/** A taint without its value. */
+export const taintName = ({ key, effect }: Pick<Taint, 'key' | 'effect'>): string => `${key}:${effect}`;
+
+/** kubectl's arguments that set and remove labels and taints; `undefined` where there is nothing to do. */
+export const labelArguments = ({ node, labels, unwanted }: LabelsResource): string[] | undefined => {
+  const changes = [
+    ...Object.entries(labels).map(([key, value]) => `${key}=${value}`),
+    ...unwanted.labels.map((key) => `${key}-`),
+  ];
+  return changes.length === 0 ? undefined : ['label', 'node', node, '--overwrite', ...changes];
+};
+export const taintArguments = ({ node, taints, unwanted }: LabelsResource): string[] | undefined => {
+  const changes = [
+    ...taints.map(({ key, value, effect }) => `${key}=${value}:${effect}`),
+    ...unwanted.taints.map((taint) => `${taintName(taint)}-`),
+  ];
+  return changes.length === 0 ? undefined : ['taint', 'node', node, '--overwrite', ...changes];
+};
+
+export const labels: ResourceKind<LabelsResource> = {
+  about: ({ node }) => node,
+  words: { en: 'labels and taints of', zh: '标签与污点' },
+  line: ({ node, labels: wanted, taints, unwanted }) =>
+    [
+      `labels and taints of ${node}`,
+      ...Object.entries(wanted).map(([key, value]) => `${key}=${value}`),
+      ...taints.map((taint) => `${taint.key}=${taint.value}:${taint.effect}`),
+      ...[...unwanted.labels, ...unwanted.taints.map(taintName)].map((name) => `${name}-`),
+    ].join(' '),
+  does: { en: 'sets labels and taints of nodes', zh: '设置节点的标签与污点' },
+  undone: {
+    en: 'Set the former ones with kubectl label and kubectl taint.',
+    zh: '用 kubectl label 和 kubectl taint 恢复原有的标签与污点。',
+  },
+  chinese: { node: '节点', 'no answer': '无应答', 'an answer': '应答' },
+  // a taint that is not there cannot be removed, and need not be
+  shell: (resource) =>
+    [labelArguments(resource), taintArguments(resource)]
+      .flatMap((args) => (args ? [`kubectl --kubeconfig ${layout.adminConf} ${commandLine(args)} || true`] : []))
+      .join('\n'),
+};

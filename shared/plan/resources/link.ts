@@ -1,0 +1,21 @@
+import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+
+/** A symbolic link; with `unlessPresent`, whatever else stands there is left alone. */
+export interface LinkResource {
+  readonly kind: 'link';
+  readonly path: string;
+  readonly to: string;
+  readonly unlessPresent: boolean;
+}
+
+export const link: ResourceKind<LinkResource> = {
+  about: ({ path }) => path,
+  words: { en: 'link', zh: '符号链接' },
+  line: ({ path, to }) => `link ${path} -> ${to}`,
+  does: { en: 'makes links', zh: '创建链接' },
+  undone: { en: 'Remove the links.', zh: '删除链接。' },
+  chinese: { target: '指向' },
+  shell: ({ path, to, unlessPresent }) =>
+    `${unlessPresent ? `[ -e ${quoted(path)} ] || ` : ''}ln -sfn ${commandLine([to, path])}`,
+};

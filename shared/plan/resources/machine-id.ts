@@ -1,0 +1,29 @@
+import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+
+/** The host's machine-id. */
+export interface MachineIdResource {
+  readonly kind: 'machine-id';
+  readonly id: string;
+}
+
+export const machineIdFile = '/etc/machine-id';
+/** A link to it on most systems, but a copy on some. */
+export const dbusIdFile = '/var/lib/dbus/machine-id';
+/** udev makes MAC addresses of new cards from the id that it has read, and journalctl finds only logs that are kept under the present one. */
+export const readIdAgain = ['systemctl', 'try-restart', 'systemd-udevd.service', 'systemd-journald.service'];
+
+export const machineId: ResourceKind<MachineIdResource> = {
+  words: { en: 'machine-id', zh: '机器标识' },
+  does: { en: 'sets a new machine-id, and restarts udev and journald', zh: '设置新的 machine-id，并重启 udev 和 journald' },
+  undone: {
+    en: 'Write the former one to /etc/machine-id, and restart the host.',
+    zh: '将原值写回 /etc/machine-id，并重启主机。',
+  },
+  shell: ({ id }) =>
+    [
+      `echo ${quoted(id)} >${machineIdFile}`,
+      `[ ! -f ${dbusIdFile} ] || echo ${quoted(id)} >${dbusIdFile}`,
+      commandLine(readIdAgain),
+    ].join('\n'),
+};

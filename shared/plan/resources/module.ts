@@ -1,0 +1,19 @@
+import { quoted } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+
+/** A kernel module, loaded or built in. */
+export interface ModuleResource {
+  readonly kind: 'module';
+  readonly name: string;
+}
+
+export const module: ResourceKind<ModuleResource> = {
+  about: ({ name }) => name,
+  words: { en: 'kernel module', zh: '内核模块' },
+  does: { en: 'loads kernel modules', zh: '加载内核模块' },
+  undone: {
+    en: 'Remove the file that names the modules and restart the host.',
+    zh: '删除列出模块的文件并重启主机。',
+  },
+  shell: ({ name }) => `modprobe ${quoted(name)}`,
+};

@@ -1,0 +1,21 @@
+import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+
+/**
+ * Moves what is at `from` to `to`, in the same file system. If nothing is at `from`, or something is at `to` already, nothing is
+ * moved.
+ */
+export interface MovedResource {
+  readonly kind: 'moved';
+  readonly from: string;
+  readonly to: string;
+}
+
+export const moved: ResourceKind<MovedResource> = {
+  about: ({ to }) => to,
+  words: { en: 'move to', zh: '移动到' },
+  line: ({ from, to }) => `moved ${from} -> ${to}`,
+  does: { en: 'moves files and directories', zh: '移动文件和目录' },
+  undone: { en: 'Move them back.', zh: '移回原处。' },
+  shell: ({ from, to }) => `if [ -e ${quoted(from)} ] && [ ! -e ${quoted(to)} ]; then ${commandLine(['mv', from, to])}; fi`,
+};

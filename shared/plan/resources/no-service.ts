@@ -1,0 +1,23 @@
+import { unitPath } from '../../model/layout.ts';
+import { quoted } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+
+/** A unit of Barque's that must not be there: stopped, not started with the host, its file gone. */
+export interface NoServiceResource {
+  readonly kind: 'no-service';
+  readonly unit: string;
+}
+
+export const noService: ResourceKind<NoServiceResource> = {
+  about: ({ unit }) => unit,
+  words: { en: 'end of service', zh: '停用服务' },
+  line: ({ unit }) => `service ${unit} stopped and removed`,
+  does: { en: 'stops services and removes their units', zh: '停止服务并删除其单元文件' },
+  undone: {
+    en: 'Put back into the spec what wanted the service, and apply it.',
+    zh: '在配置中恢复需要该服务的设置并重新应用。',
+  },
+  isService: true,
+  shell: ({ unit }) =>
+    `systemctl disable --now ${quoted(unit)} 2>/dev/null || :\nrm -f ${quoted(unitPath(unit))}\nsystemctl daemon-reload`,
+};

@@ -1,0 +1,24 @@
+import { layout } from '../../model/layout.ts';
+import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+
+/**
+ * The values of kernel settings before Barque first changed them. They are recorded on the host, so that they can be restored.
+ */
+export interface NotedResource {
+  readonly kind: 'noted';
+  /** The names, as in sysctl(8). */
+  readonly settings: readonly string[];
+}
+
+/** The file with the recorded kernel settings, one line each: `net/ipv4/ip_forward 0`. */
+export const notedSettings = `${layout.state}/before/settings`;
+
+export const noted: ResourceKind<NotedResource> = {
+  words: { en: 'note of kernel settings', zh: '内核参数备注' },
+  line: ({ settings }) => `note of ${settings.length} kernel settings as they are`,
+  does: { en: 'notes kernel settings as they are', zh: '记录内核参数的现值' },
+  chinese: { noted: '已记录' },
+  shell: ({ settings }) =>
+    `mkdir -p ${quoted(notedSettings.replace(/\/[^/]*$/, ''))}\nsysctl --ignore ${commandLine(settings)} >${quoted(notedSettings)}`,
+};

@@ -1,0 +1,31 @@
+import { commandLine } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+import { blobFile } from './script.ts';
+
+/**
+ * Packages of the host's system, from files of the bundle and without any repository: `names` are to be installed, `files` are these
+ * and all that they need. What is installed in any version is left alone.
+ */
+export interface PackagesResource {
+  readonly kind: 'packages';
+  readonly format: 'deb' | 'rpm';
+  readonly names: readonly string[];
+  readonly files: readonly { readonly name: string; readonly digest: string; readonly size: number }[];
+}
+
+export const packages: ResourceKind<PackagesResource> = {
+  about: ({ names }) => names.join(', '),
+  words: { en: 'packages', zh: '软件包' },
+  line: ({ names }) => `packages ${names.join(' ')}`,
+  does: {
+    en: 'installs OS packages that are not there, from files and without a repository',
+    zh: '从文件安装尚未安装的操作系统软件包，不使用软件仓库',
+  },
+  undone: {
+    en: 'Remove them with dpkg --purge or rpm -e; what was installed before is listed in /var/lib/barque/before/packages.',
+    zh: '用 dpkg --purge 或 rpm -e 删除；安装前已有的软件包列在 /var/lib/barque/before/packages。',
+  },
+  chinese: { 'not installed': '未安装', installed: '已安装' },
+  shell: ({ format, files }) =>
+    `install_packages ${commandLine([format, ...files.flatMap(({ name, digest }) => [name, blobFile(digest)])])}`,
+};

@@ -1,0 +1,18 @@
+import { type Content, lateName } from '../../model/content.ts';
+import { quoted } from '../../model/text/shell-words.ts';
+
+/** The names of the late values in a document. */
+export const valuesIn = (content: Content): string[] =>
+  typeof content === 'string' ? [] : content.flatMap((part) => (typeof part === 'string' ? [] : lateName(part)));
+
+/** Shell commands that print a document, with variables for its late values. */
+export function printed(content: Content): string {
+  const parts = typeof content === 'string' ? [content] : content;
+  const lines = parts.map((part) =>
+    typeof part === 'string' ? `printf '%s' ${quoted(part)}` : `late ${quoted(lateName(part))} ${part.encoding}`,
+  );
+  return `{\n${lines.join('\n')}\n}`;
+}
+
+/** The file name of a blob in a package. */
+export const blobFile = (digest: string): string => digest.replace(/^sha256:/, '');

@@ -1,0 +1,42 @@
+import { disabledLineMark } from '../../model/layout.ts';
+import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+
+/** A sysctl file of the host, if it exists, in which no line gives these settings another value: such lines become comments. */
+export interface SysctlConfResource {
+  readonly kind: 'sysctl-conf';
+  readonly path: string;
+  readonly settings: readonly { readonly key: string; readonly value: string }[];
+}
+
+/** Keys that the kernel knows under a second name. */
+const aliases = new Map([['net.ipv4.ip_forward', 'net.ipv4.conf.all.forwarding']]);
+
+/**
+ * The beginning of a line that sets a key, for JavaScript and for `sed -E`. By sysctl.conf(5) it may have a `-` before the key, and slashes for
+ * dots.
+ */
+export function assignmentOf(key: string): string {
+  const names = [key, aliases.get(key) ?? []].flat().map((name) => name.replaceAll('.', '[./]'));
+  return String.raw`^\s*-?(${names.join('|')})\s*=\s*`;
+}
+
+export const sysctlConf: ResourceKind<SysctlConfResource> = {
+  about: ({ path }) => path,
+  words: { en: 'kernel parameters in', zh: '内核参数文件' },
+  line: ({ path }) => `no conflicting settings in ${path}`,
+  does: { en: 'comments out conflicting kernel settings', zh: '注释掉冲突的内核参数' },
+  undone: {
+    en: `Remove "${disabledLineMark}" from the beginning of the lines.`,
+    zh: `删除行首的“${disabledLineMark}”。`,
+  },
+  chinese: { 'conflicting lines': '冲突的行', none: '无' },
+  shell: ({ path, settings }) => {
+    const edits = settings.flatMap(({ key, value }) => [
+      '-e',
+      String.raw`\,${assignmentOf(key)}${value}\s*$,! s,${assignmentOf(key)},${disabledLineMark}&,`,
+    ]);
+    const file = quoted(path);
+    return `[ ! -f ${file} ] || sed -E ${commandLine(edits)} ${file} | put "$(stat -c %a ${file})" ${file}`;
+  },
+};

@@ -1,0 +1,27 @@
+import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import type { ResourceKind } from './resource-kind.ts';
+
+/**
+ * A kernel setting now; the file that keeps it over a reboot is a resource of its own. With `atLeast`, a number that is higher already is
+ * left as it is.
+ */
+export interface SysctlResource {
+  readonly kind: 'sysctl';
+  readonly key: string;
+  readonly value: string;
+  readonly atLeast?: boolean;
+}
+
+export const sysctl: ResourceKind<SysctlResource> = {
+  about: ({ key }) => key,
+  words: { en: 'kernel parameter', zh: '内核参数' },
+  line: ({ key, value, atLeast }) => `sysctl ${key} ${atLeast === true ? '>=' : '='} ${value}`,
+  does: { en: 'sets kernel settings', zh: '设置内核参数' },
+  undone: {
+    en: 'Remove the file that keeps the settings and restart the host.',
+    zh: '删除保存参数的文件并重启主机。',
+  },
+  chinese: { value: '值', 'no such setting': '无此参数' },
+  shell: ({ key, value, atLeast }) =>
+    atLeast === true ? `sysctl_at_least ${commandLine([key, value])}` : `sysctl -w ${quoted(`${key}=${value}`)}`,
+};

@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { explain, problem } from '../../problems/problem.ts';
+import { kinds } from './kind-of.ts';
+import { aspectWords, differenceWords, resourceWords } from './words.ts';
+
+test.each([
+  ['file /etc/hosts', 'file /etc/hosts', '文件 /etc/hosts'],
+  ['binary /opt/barque/bin/helm', 'program /opt/barque/bin/helm', '程序 /opt/barque/bin/helm'],
+  ['images (10)', 'images (10)', '镜像（10 个）'],
+  [
+    'static pods kube-apiserver, kube-scheduler',
+    'static pods kube-apiserver, kube-scheduler',
+    '静态 Pod kube-apiserver, kube-scheduler',
+  ],
+  ['swap-off', 'swap', '交换空间'],
+  ['toString x', 'toString x', 'toString x'],
+  ['', '', ''],
+])('%s has a name in both languages', (name, en, zh) => {
+  expect([resourceWords(name, 'en'), resourceWords(name, 'zh')]).toEqual([en, zh]);
+});
+
+test('the type of a file is translated, other properties keep their names', () => {
+  expect(aspectWords('type', 'missing', 'zh')).toBe('不存在');
+  expect(aspectWords('type', 'file', 'en')).toBe('a file');
+  expect(aspectWords('type', 'socket', 'en')).toBe('type: socket');
+  expect(aspectWords('mode', '0644', 'zh')).toBe('权限：0644');
+});
+
+test.each([
+  ['type: missing -> file', 'nothing is there → a file', '不存在 → 文件'],
+  ['mode: 0644 -> 0600', 'mode: 0644 → 0600', '权限：0644 → 0600'],
+  ['block: missing -> 5 lines', 'block: missing → 5 lines', '内容：无 → 5 行'],
+  ['block: 6 lines, 1 differ -> 6 lines', 'block: 6 lines, 1 differ → 6 lines', '内容：6 行，其中 1 行不同 → 6 行'],
+  ['value: no such setting -> 1', 'value: no such setting → 1', '值：无此参数 → 1'],
+  ['toString: constructor -> __proto__', 'toString: constructor → __proto__', 'toString：constructor → __proto__'],
+])('%s is translated', (line, en, zh) => {
+  expect([differenceWords(line, 'en'), differenceWords(line, 'zh')]).toEqual([en, zh]);
+});
+
+test.each(['+mode: 1 -> 2', '-state: a -> b', ' done: no -> yes', '@@ line 1 @@', '(secret content differs)', ''])(
+  '%j is a line of a diff and stays unchanged',
+  (line) => {
+    expect(differenceWords(line, 'zh')).toBe(line);
+  },
+);
+
+test('a problem names its resource in words, also if a disk is full', () => {
+  for (const code of ['resource.disk-full', 'resource.failed', 'resource.not-in-place'] as const) {
+    const told = problem(code, { resource: 'binary /opt/barque/bin/helm', aspect: 'type', found: 'missing', wanted: 'file' });
+    const { what, found } = explain(told, 'zh');
+    expect(`${what} ${found}`).toContain('程序 /opt/barque/bin/helm');
+  }
+});
+
+test('a word has the same translation in all kinds', () => {
+  const said = new Map<string, string>();
+  for (const { chinese = {} } of Object.values(kinds))
+    for (const [word, text] of Object.entries(chinese)) {
+      expect([word, said.get(word) ?? text]).toEqual([word, text]);
+      said.set(word, text);
+    }
+});

@@ -1,0 +1,51 @@
+import type { Phase, Risk, Step, StepId } from './plan.ts';
+import type { Resource } from './resources/resource.ts';
+import type { StepKind } from './step-kind.ts';
+
+interface Named {
+  readonly name: string;
+}
+
+/** A step before the plan sets its priority. */
+export interface StepDraft<Node extends Named = Named> {
+  readonly phase: Phase;
+  readonly kind: StepKind;
+  /** The node where it runs. */
+  readonly node: Node;
+  /** The node that it is about, if that is another one: it may be away, or not exist yet. */
+  readonly of?: Named;
+  readonly needs?: readonly string[];
+  readonly risk?: Risk;
+  /** Whether a run may skip it; by default its kind decides. */
+  readonly skippable?: boolean;
+  readonly resources: readonly Resource[];
+  /** The part of the step that depends on which other nodes are in the cluster. */
+  readonly names?: Naming;
+}
+
+/**
+ * The resources of a step that depend on something other than the spec and the node: on which nodes or masters there are, or on a secret, which can
+ * change at any time (`always`). Existing nodes get only these when that changes.
+ */
+export interface Naming {
+  readonly whom: 'nodes' | 'masters' | 'always';
+  readonly resources: readonly Resource[];
+  /** Whether a joining node runs this step only after all others have its name. */
+  readonly first?: true;
+}
+
+/** The id of a step: its kind and its node. It is the same in every plan for the same cluster. */
+export const stepId = ({ title }: StepKind, node: Named): StepId => `${title}/${node.name}`;
+
+/** Makes a step from its draft. @param priority of several steps that are ready, the one with the highest starts first */
+export const step = ({ kind, node, of = node, ...draft }: StepDraft, priority: number): Step => ({
+  id: stepId(kind, of),
+  phase: draft.phase,
+  title: kind.title,
+  host: node.name,
+  needs: draft.needs ?? [],
+  risk: draft.risk ?? 'reversible',
+  skippable: draft.skippable ?? kind.without !== undefined,
+  resources: draft.resources,
+  priority,
+});

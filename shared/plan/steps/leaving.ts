@@ -1,0 +1,55 @@
+import type { StepKind } from '../step-kind.ts';
+
+export const drain: StepKind = {
+  title: 'drain',
+  words: { en: 'move the pods to other nodes', zh: '将 Pod 迁移到其他节点' },
+  usualMs: 3_300,
+  without: {
+    en: 'The pods that are left on the node are ended with it, without asking their disruption budgets. Those that no controller makes anew are lost.',
+    zh: '节点上剩余的 Pod 会随节点一起终止，不再检查 PodDisruptionBudget；没有控制器管理的 Pod 会丢失。',
+  },
+};
+
+export const standAside: StepKind = {
+  title: 'stand-aside',
+  words: { en: 'give the address and the lead of etcd to another master', zh: '将虚拟地址和 etcd 的 leader 身份交给其他 master' },
+};
+
+export const leaveEtcd: StepKind = {
+  title: 'leave-etcd',
+  words: { en: 'take its member from etcd', zh: '从 etcd 中移除成员' },
+};
+
+export const clean: StepKind = {
+  title: 'clean',
+  words: { en: 'end Kubernetes on the host and remove its files', zh: '停止主机上的 Kubernetes 并删除其文件' },
+  usualMs: 5_400,
+};
+
+export const asBefore: StepKind = {
+  title: 'as-before',
+  words: { en: 'put back what the host had before', zh: '恢复主机原有的文件与设置' },
+  usualMs: 3_600,
+  without: {
+    en: 'Files, kernel settings and swap that Barque has changed on the host stay as they are, and what they were before is forgotten.',
+    zh: 'Barque 在主机上更改过的文件、内核参数和 swap 保持现状，原来的内容不再保留。',
+  },
+};
+
+export const forget: StepKind = {
+  title: 'forget',
+  words: { en: 'remove Barque’s own files', zh: '删除 Barque 自身的文件' },
+  usualMs: 1_100,
+};
+
+export const removeNode: StepKind = {
+  title: 'remove-node',
+  words: { en: 'remove the node from Kubernetes', zh: '从 Kubernetes 中移除节点' },
+  usualMs: 2_300,
+};
+
+export const follow: StepKind = {
+  title: 'follow',
+  words: { en: 'update its lists of nodes', zh: '更新本机的节点列表' },
+  usualMs: 300,
+};

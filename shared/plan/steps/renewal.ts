@@ -1,0 +1,26 @@
+import type { StepKind } from '../step-kind.ts';
+
+export const renew: StepKind = {
+  title: 'renew',
+  words: { en: 'renew the control plane’s certificates', zh: '控制平面证书续期' },
+};
+
+export const takePart: StepKind = {
+  title: 'take-part',
+  words: { en: 'take part in the endpoint again', zh: '重新加入端点' },
+};
+
+export const renewKubelet: StepKind = {
+  title: 'renew-kubelet',
+  words: { en: 'renew the kubelet’s certificates', zh: 'kubelet 证书续期' },
+};
+
+export const renewalTimer: StepKind = {
+  title: 'renewal-timer',
+  words: { en: 'a timer that renews the master’s certificates', zh: '自动续期 master 证书的定时器' },
+  usualMs: 500,
+  without: {
+    en: 'This master does not renew its certificates by itself. Somebody has to renew them before they expire.',
+    zh: '此 master 不会自动续期证书，需要有人在到期前续期。',
+  },
+};

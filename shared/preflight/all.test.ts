@@ -1,0 +1,55 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { siteWith } from '../../test/fixtures/findings.ts';
+import { problemSamples } from '../problems/samples.ts';
+import { clusterUid } from '../../test/fixtures/site.ts';
+import { releases, newestOf } from '../catalog/releases.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import { checkProblems } from '../problems/preflight/all.ts';
+import { checks } from './all.ts';
+
+test('every check has its own id', () => {
+  const ids = checks.map(({ id }) => id);
+  expect(ids).toEqual([...new Set(ids)]);
+});
+
+test('every problem that a check can report has a sample', () => {
+  const samples = new Map<string, readonly unknown[]>(Object.entries(problemSamples));
+  expect(Object.keys(checkProblems).filter((code) => (samples.get(code) ?? []).length === 0)).toEqual([]);
+});
+
+/**
+ * Facts about a host in which every queried item is present, or none. It records what is queried, and only supports `includes`.
+ */
+const found = (all: boolean, asked: Set<string>): string[] =>
+  new Proxy<string[]>([], {
+    get: (_, key) => {
+      if (key === 'length') return 1;
+      if (key === 'includes') return (one: string) => asked.add(one).has(one) && all;
+      throw new Error(`a check asks by ${String(key)}: what it looks for cannot be seen`);
+    },
+  });
+
+const anySite = fc.record({
+  all: fc.boolean(),
+  version: fc.constantFrom(...releases.map(newestOf)),
+  time: fc.constantFrom<ClusterSpec['time'][]>(
+    { source: 'host' },
+    { source: 'first-master' },
+    { source: 'servers', servers: ['10.0.0.1'] },
+  ),
+  cluster: fc.constantFrom(undefined, clusterUid, 'another'),
+});
+
+test.each(checks.map((check) => [check.id, check] as const))('%s queries only what it declares', (_, { needs, run }) => {
+  fc.assert(
+    fc.property(anySite, ({ all, version, time, cluster }) => {
+      const [paths, programs] = [new Set<string>(), new Set<string>()];
+      const host = { cluster, present: found(all, paths), programs: found(all, programs) };
+      run(siteWith({ spec: { kubernetes: { version }, time }, facts: { m1: host, m2: host, m3: host, w1: host } }));
+      expect(needs?.paths ?? []).toEqual(expect.arrayContaining([...paths]));
+      expect(needs?.programs ?? []).toEqual(expect.arrayContaining([...programs]));
+    }),
+    { numRuns: 60 },
+  );
+});

@@ -1,0 +1,27 @@
+import { packagesFor } from '../bundle/os-packages.ts';
+import { applicationOf } from '../components/chosen.ts';
+import { problem } from '../problems/problem.ts';
+import { systemOf } from '../catalog/systems/all.ts';
+import { blocker, type HostCheck } from './check.ts';
+
+/** Every program that an application needs of the hosts is there, or in the requested OS packages. */
+export const applicationPrograms: HostCheck = {
+  id: 'application-programs',
+  name: { en: 'Programs that add-ons require', zh: '附加组件必需的程序' },
+  needs: { programs: ['mount.nfs'] },
+  run: ({ spec, nodes }) => {
+    const wanted = spec.applications.flatMap((one) =>
+      Object.entries(applicationOf(one).hostPrograms ?? {}).map(([program, packages]) => ({
+        program,
+        packages,
+        application: one.kind,
+      })),
+    );
+    return nodes.flatMap(({ name: host, facts }) => {
+      const brought = new Set(packagesFor(spec.packages, systemOf(facts)));
+      return wanted
+        .filter(({ program, packages }) => !facts.programs.includes(program) && !packages.some((name) => brought.has(name)))
+        .map((lacking) => blocker(problem('check.application-program', lacking, { host })));
+    });
+  },
+};

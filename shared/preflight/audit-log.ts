@@ -1,0 +1,23 @@
+import { auditLog } from '../components/hardening/strict/definition.ts';
+import { mountOf } from '../cluster/facts/mount-of.ts';
+import { problem } from '../problems/problem.ts';
+import { type Check, warning } from './check.ts';
+
+const gb = 1e9;
+const needed = (auditLog.files * auditLog.megabytes) / 1000;
+
+/** On a full disk an API server goes on without its audit log, and everything else on that disk stops. */
+export const auditSpace: Check = {
+  id: 'audit-log',
+  name: { en: 'Room for the audit log', zh: '审计日志的磁盘空间' },
+  run: ({ spec, masters, formerly: [applied] }) =>
+    spec.hardening !== 'strict'
+      ? []
+      : masters.flatMap(({ name, identity, facts }) => {
+          const mount = mountOf(auditLog.directory, facts.mounts);
+          const hasLog = identity !== undefined && applied?.hardening === 'strict';
+          if (hasLog || mount === undefined || mount.freeBytes >= needed * gb) return [];
+          const free = Math.floor(mount.freeBytes / gb);
+          return [warning(problem('check.audit-space', { path: mount.path, free, needed }, { host: name }))];
+        }),
+};

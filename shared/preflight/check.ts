@@ -1,0 +1,63 @@
+import type { Draft } from '../spec/draft/draft.ts';
+import type { Needs } from '../cluster/facts/query.ts';
+import type { HostFacts } from '../model/facts.ts';
+import type { Words } from '../model/language.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import type { Problem } from '../problems/problem.ts';
+import type { Site, SiteNode, SurveyedSite } from '../cluster/site.ts';
+
+/** A blocker stops the run before anything is changed; a warning is only shown. */
+export type Severity = 'warning' | 'blocker';
+
+/** Something wrong that a check found. */
+export interface Finding {
+  readonly check: string;
+  readonly severity: Severity;
+  /** Whether the operator may continue in spite of it. Never true where that would lose data or certainly fail. */
+  readonly acceptable: boolean;
+  readonly problem: Problem;
+}
+
+/** A change to the draft that resolves a finding. */
+export interface DraftFix {
+  readonly what: 'hostname' | 'podSubnet' | 'serviceSubnet' | 'time' | 'firewall' | 'cgroupV1';
+  /** The node that it is about, by its name in the spec. */
+  readonly host?: string;
+  /** The present value; empty if there is none. */
+  readonly from: string;
+  readonly to: string;
+  readonly change: (draft: Draft) => Draft;
+}
+
+/** Something about a host that a deployment corrects by itself. */
+export interface PutRight {
+  readonly what: 'swap' | 'hostname' | 'time' | 'firewall' | 'resolver';
+  readonly host: string;
+  readonly found: string;
+  readonly to: string;
+}
+
+/** One check of the site. It uses only facts that are known already, and may offer ways to resolve what it finds. */
+export interface Check<Known extends SurveyedSite = Site> {
+  readonly id: string;
+  /** What the checks screen calls it. */
+  readonly name: Words;
+  /** What it looks up in `present`, `programs` and `answering` of the facts. */
+  readonly needs?: Needs;
+  readonly run: (site: Known) => readonly Omit<Finding, 'check'>[];
+  /** Commands that resolve the problem on its host. The operator reviews them and runs them as root. None may lose data. */
+  readonly remedy?: (problem: Problem) => readonly string[];
+  /** Changes to the draft that resolve the problems. Decisions that only a person can make are not among them. */
+  readonly fix?: (problems: readonly Problem[], draft: Draft, facts: ReadonlyMap<string, HostFacts>) => readonly DraftFix[];
+  /** What a deployment corrects on a node by itself before anything depends on it, so that it is no finding. */
+  readonly byItself?: (node: SiteNode, spec: Pick<ClusterSpec, 'time' | 'firewall'>) => PutRight | undefined;
+}
+
+/** A check that needs no bundle: it can run as soon as the hosts were probed. */
+export type HostCheck = Check<SurveyedSite>;
+
+export const warning = (problem: Problem) => ({ severity: 'warning', acceptable: true, problem }) as const;
+/** A blocker that the operator may accept. */
+export const blocker = (problem: Problem) => ({ severity: 'blocker', acceptable: true, problem }) as const;
+/** A blocker that cannot be accepted: continuing would lose data or certainly fail. */
+export const refusal = (problem: Problem) => ({ severity: 'blocker', acceptable: false, problem }) as const;

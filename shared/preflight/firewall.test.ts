@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { found, siteWith } from '../../test/fixtures/findings.ts';
+import { specOf } from '../../test/fixtures/site.ts';
+import { emptyDraft } from '../spec/draft/draft.ts';
+import { specOf as specOfDraft } from '../spec/draft/spec.ts';
+import { firewall } from './firewall.ts';
+import { fixed, fixesOf, putRightBy } from './put-right.ts';
+import { runHostChecks } from './run.ts';
+
+const facts = { m2: { firewalls: ['ufw'] } };
+
+test('a running firewall is opened by the deployment, which is no finding', () => {
+  expect(found(firewall, { facts })).toEqual([]);
+  const { spec, nodes } = siteWith({ facts });
+  expect(putRightBy(spec, nodes)).toEqual([{ what: 'firewall', host: 'm2', found: 'ufw', to: 'manage' }]);
+});
+
+test('one that the spec leaves to others is a warning, and a change of the setting resolves it', () => {
+  const site = siteWith({ spec: { firewall: 'leave' }, facts });
+  const findings = runHostChecks(site);
+  expect(findings.map(({ severity, problem }) => [severity, problem.code, problem.host])).toEqual([
+    ['warning', 'check.firewall', 'm2'],
+  ]);
+  expect(putRightBy(site.spec, site.nodes)).toEqual([]);
+  const draft = { ...emptyDraft('prod'), firewall: 'leave' as const };
+  const mended = fixed(draft, fixesOf(findings, draft, new Map()));
+  expect(mended).toMatchObject({ firewall: 'manage' });
+  expect('problems' in specOfDraft(mended)).toBe(true);
+});
+
+test('with kube-proxy in IPVS mode pods would reach no service through it', () => {
+  const { merge } = specOf();
+  const spec = { merge: { ...merge, kubeadm: { ...merge.kubeadm, kubeProxy: { mode: 'ipvs' } } } };
+  expect(found(firewall, { spec, facts })).toEqual(['blocker m2 check.firewall-ipvs']);
+  expect(found(firewall, { spec, facts: { m2: { firewalls: ['firewalld'] } } })).toEqual([]);
+});

@@ -1,0 +1,37 @@
+import { textOf, withValue } from '../spec/draft/form-values.ts';
+import { problem } from '../problems/problem.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import { formField } from '../spec/form-fields.ts';
+import type { SiteNode } from '../cluster/site.ts';
+import { blocker, type HostCheck, warning } from './check.ts';
+
+/**
+ * With IPVS, addresses of services are the host's own: what pods send there is judged as traffic to the host, and dropped. firewalld lets
+ * pods reach the host.
+ */
+const endsServices = ({ merge }: ClusterSpec, { facts, identity }: SiteNode): boolean =>
+  // a node that works is not judged again
+  identity === undefined && merge.kubeadm.kubeProxy['mode'] === 'ipvs' && facts.firewalls.some((one) => one !== 'firewalld');
+
+/** A firewall that somebody else is to open; otherwise a deployment opens it. */
+export const firewall: HostCheck = {
+  id: 'firewall',
+  name: { en: 'Firewalls', zh: '防火墙' },
+  run: ({ spec, nodes }) =>
+    spec.firewall === 'manage'
+      ? nodes
+          .filter((node) => endsServices(spec, node))
+          .map(({ name, facts }) => blocker(problem('check.firewall-ipvs', { services: facts.firewalls }, { host: name })))
+      : nodes
+          .filter(({ facts }) => facts.firewalls.length > 0)
+          .map(({ name, facts }) => warning(problem('check.firewall', { services: facts.firewalls }, { host: name }))),
+  fix: (_, held) => {
+    const field = formField('firewall');
+    const from = textOf(held, field) || field.usual;
+    return [{ what: 'firewall', from, to: 'manage', change: (draft) => withValue(draft, field, 'manage') }];
+  },
+  byItself: ({ name: host, facts: { firewalls } }, spec) =>
+    spec.firewall === 'manage' && firewalls.length > 0
+      ? { what: 'firewall', host, found: firewalls.join(', '), to: 'manage' }
+      : undefined,
+};

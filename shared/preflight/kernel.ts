@@ -1,0 +1,39 @@
+import { mayDetachMounts } from '../templates/sysctl.ts';
+import { newestFor, older } from '../catalog/newest.ts';
+import { releaseOf } from '../catalog/releases.ts';
+import { problem } from '../problems/problem.ts';
+import type { SiteNode } from '../cluster/site.ts';
+import { runnersOf } from '../spec/system-verification.ts';
+import { blocker, type HostCheck, refusal, warning } from './check.ts';
+import { isJoined, isUnverified, kubeletConf } from './joined.ts';
+
+/**
+ * The kernel's version and configuration, by the rules of kubeadm's SystemVerification. Some versions of kubeadm only warn, and so
+ * does this check if the spec ignores SystemVerification.
+ */
+export const kernel: HostCheck = {
+  id: 'kernel',
+  name: { en: 'Kernel', zh: '内核' },
+  needs: { paths: [kubeletConf, mayDetachMounts] },
+  run: (site) => {
+    const { spec, cluster, nodes } = site;
+    const { version: kubernetes } = spec.kubernetes;
+    const rule = releaseOf(kubernetes)?.kernel;
+    const hosts = nodes.map(({ name, facts }) => ({ name, kernel: facts.kernel, cgroup: facts.cgroup }));
+    const newest = newestFor(runnersOf(spec, hosts)).version ?? '-';
+    const ofVersion = (node: SiteNode) => {
+      const found = node.facts.kernel;
+      if (rule === undefined || !older(found, rule.least)) return [];
+      const below = isUnverified(site, node) ? 'warned' : rule.below;
+      const what = problem('check.kernel', { found, needs: rule.least, kubernetes, newest, below }, { host: node.name });
+      return [below === 'refused' ? refusal(what) : warning(what)];
+    };
+    const ofOptions = (node: SiteNode) => {
+      const { kernel, missingKernelOptions: missing = [] } = node.facts;
+      if (missing.length === 0) return [];
+      const what = problem('check.kernel-options', { kernel, missing }, { host: node.name });
+      return [isUnverified(site, node) ? warning(what) : blocker(what)];
+    };
+    return nodes.filter(({ facts }) => !isJoined(facts, cluster)).flatMap((node) => [...ofVersion(node), ...ofOptions(node)]);
+  },
+};

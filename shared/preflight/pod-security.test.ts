@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { bundleOf, clusterUid, factsOfAll, specOf } from '../../test/fixtures/site.ts';
+import { beyondBaselineIn } from '../cluster/pod-security.ts';
+import { siteOf } from '../cluster/site.ts';
+import { podSecurity } from './pod-security.ts';
+
+const spec = specOf();
+const site = siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec));
+const found = (errors: string, status = 0) =>
+  podSecurity.run({ ...site, beyondBaseline: beyondBaselineIn({ status, errors }) }).map(({ problem }) => problem.params);
+const warning = (name: string) =>
+  `Warning: existing pods in namespace "${name}" violate the new PodSecurity enforce level "baseline:latest"\n`;
+
+test('names the namespaces whose pods strict hardening would refuse, but not those of the cluster itself', () => {
+  expect(found(['kube-system', 'kube-flannel'].map(warning).join(''))).toEqual([]);
+  expect(found(['kube-system', 'storage'].map(warning).join(''))).toEqual([{ namespaces: ['storage'] }]);
+});
+
+test('does not take silence for a good answer', () => {
+  expect(found('Unable to connect to the server', 1)).toEqual([{ namespaces: [] }]);
+});

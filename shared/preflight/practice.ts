@@ -1,0 +1,15 @@
+import { isPracticeBundle, isPracticeHost } from '../bundle/practice/practice.ts';
+import { problem } from '../problems/problem.ts';
+import { refusal, type Check } from './check.ts';
+
+/** Practice hosts accept only a practice bundle, and real hosts never do: its programs are empty. */
+export const practice: Check = {
+  id: 'practice',
+  name: { en: 'Practice and real hosts', zh: '演练与真实主机' },
+  run: ({ bundle, nodes }) => {
+    const isPractice = isPracticeBundle(bundle);
+    return nodes
+      .filter((n) => isPracticeHost(n.facts) !== isPractice)
+      .map((n) => refusal(problem('check.practice', { bundle: isPractice ? 'practice' : 'real' }, { host: n.name })));
+  },
+};

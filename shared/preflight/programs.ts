@@ -1,0 +1,29 @@
+import { packagesFor } from '../bundle/os-packages.ts';
+import { systemOf } from '../catalog/systems/all.ts';
+import { kubeadmPrograms, packagesWith, programsOfKubeadm } from '../catalog/kubeadm-programs.ts';
+import { problem } from '../problems/problem.ts';
+import { type HostCheck, refusal } from './check.ts';
+import { isJoined, kubeletConf } from './joined.ts';
+
+/**
+ * Every program that kubeadm's preflight needs is on the host or in the requested OS packages. (The check `bundle` makes sure
+ * that the bundle has those.) Facts without any program come from an older probe, which did not look for them.
+ */
+export const programs: HostCheck = {
+  id: 'programs',
+  name: { en: 'Programs that kubeadm requires', zh: 'kubeadm 必需的程序' },
+  needs: { paths: [kubeletConf], programs: kubeadmPrograms },
+  run: ({ spec, cluster, nodes }) =>
+    nodes
+      .filter(({ facts }) => facts.programs.length > 0 && !isJoined(facts, cluster))
+      .flatMap(({ name: host, facts }) => {
+        const brought = new Set(packagesFor(spec.packages, systemOf(facts)));
+        return programsOfKubeadm(spec.kubernetes.version)
+          .filter((program) => !facts.programs.includes(program))
+          .map((program) => ({ program, packages: packagesWith[program] ?? [] }))
+          .filter(({ packages }) => !packages.some((name) => brought.has(name)))
+          .map(({ program, packages }) =>
+            refusal(problem('check.program', { program, packages, kubernetes: spec.kubernetes.version }, { host })),
+          );
+      }),
+};

@@ -1,0 +1,13 @@
+import { problem } from '../problems/problem.ts';
+import { systemOf, systems } from '../catalog/systems/all.ts';
+import { type HostCheck, warning } from './check.ts';
+
+/** Whoever deploys to a system that nobody has tried should know that before. */
+export const proven: HostCheck = {
+  id: 'proven',
+  name: { en: 'Operating system', zh: '操作系统' },
+  run: ({ cluster, nodes }) =>
+    nodes
+      .filter(({ facts }) => facts.cluster !== cluster && systems[systemOf(facts)]?.proven !== true)
+      .map(({ name, facts }) => warning(problem('check.unproven', { os: facts.os.name }, { host: name }))),
+};

@@ -1,0 +1,66 @@
+import { problem } from '../problems/problem.ts';
+import { withSettings } from '../spec/draft/with-settings.ts';
+import type { HostFacts } from '../model/facts.ts';
+import { refusesCgroup } from '../spec/system-verification.ts';
+import { blocker, type HostCheck, refusal, warning } from './check.ts';
+import { isJoined, isUnverified, kubeletConf } from './joined.ts';
+import { arch } from '../model/scalars.ts';
+
+const mib = 1024 ** 2;
+/** kubeadm's preflight for a control plane: 2 CPUs and 1700 MB, by which it means MiB. */
+const leastMaster = { cpus: 2, memoryBytes: 1700 * mib };
+
+/**
+ * The host itself: systemd, a known architecture, CPUs, memory, cgroups, and no SELinux that blocks the cluster.
+ */
+export const system: HostCheck = {
+  id: 'system',
+  name: { en: 'System and hardware', zh: '系统与硬件' },
+  needs: { paths: [kubeletConf] },
+  run: (site) => {
+    const { spec, cluster, nodes } = site;
+    return nodes.flatMap((n) => {
+      const at = { host: n.name };
+      const { facts } = n;
+      const findings = [];
+      if (!facts.systemd) findings.push(refusal(problem('check.no-systemd', { os: facts.os.name }, at)));
+      if (!arch.safeParse(facts.arch).success)
+        findings.push(refusal(problem('check.arch', { found: facts.arch, expected: arch.options.join(', ') }, at)));
+      if (n.master && facts.cpus < leastMaster.cpus)
+        findings.push(refusal(problem('check.cpus', { found: facts.cpus, expected: leastMaster.cpus }, at)));
+      if (n.master && facts.memoryBytes < leastMaster.memoryBytes)
+        findings.push(
+          refusal(
+            problem(
+              'check.memory',
+              { foundMb: Math.floor(facts.memoryBytes / mib), expectedMb: leastMaster.memoryBytes / mib },
+              at,
+            ),
+          ),
+        );
+      if (facts.selinux === 'enforcing' && spec.selinux === 'keep')
+        findings.push(warning(problem('check.selinux', { mode: 'enforcing' }, at)));
+      if (refusesCgroup(spec, facts))
+        findings.push(refusal(problem('check.cgroup-v1', { version: spec.kubernetes.version }, at)));
+      const missing = missingControllers(facts);
+      if (missing.length > 0 && !isJoined(facts, cluster)) {
+        const what = problem('check.cgroup-controllers', { missing, cgroup: facts.cgroup === 'v2' ? 'v2' : 'v1' }, at);
+        findings.push(isUnverified(site, n) ? blocker(what) : refusal(what));
+      }
+      return findings;
+    });
+  },
+  fix: (problems) =>
+    problems.some(({ code }) => code === 'check.cgroup-v1')
+      ? [{ what: 'cgroupV1', from: 'refused', to: 'allowed', change: (draft) => withSettings(draft, cgroupV1Allowed) }]
+      : [],
+};
+
+const cgroupV1Allowed = { merge: { kubeadm: { kubelet: { failCgroupV1: false } } } };
+
+/** The controllers that kubeadm requires. In cgroup v2, `devices` and `freezer` are not controllers and `cpuacct` is part of `cpu`. */
+const controllers = ['cpu', 'cpuset', 'memory', 'pids'];
+const controllersOfV1 = [...controllers, 'cpuacct', 'devices', 'freezer'];
+
+const missingControllers = ({ cgroup, cgroupControllers: found }: HostFacts): string[] =>
+  found === undefined ? [] : (cgroup === 'v2' ? controllers : controllersOfV1).filter((name) => !found.includes(name));

@@ -1,0 +1,78 @@
+import { describe, expect, test } from 'vitest';
+import { recordFor } from '../../test/fixtures/cluster.ts';
+import { card, type Change, found, siteWith } from '../../test/fixtures/findings.ts';
+import { specOf } from '../../test/fixtures/site.ts';
+import { networkSchema } from '../components/chosen.ts';
+import type { HostFacts } from '../model/facts.ts';
+import { planSite } from '../operations/planner/plan.ts';
+import { vxlan } from './vxlan.ts';
+
+const address = specOf().nodes.find(({ name }) => name === 'w1')?.address ?? '';
+const nic = (driver: string, name = 'ens192') => ({ ...card(name, address), driver });
+const spare = (driver: string) => ({ ...nic(driver, 'ens224'), addresses: [] });
+const withEthtool = { present: ['/sbin/ethtool'] };
+const site = (w1: Partial<HostFacts>, plugin: object = { kind: 'flannel' }): Change => ({
+  facts: { w1: { cards: [nic('vmxnet3')], ...w1 } },
+  spec: { network: { ...specOf().network, plugin: networkSchema.parse(plugin) } },
+});
+
+describe('NSX', () => {
+  const own = { kind: 'manifest', file: 'own.yaml', configuration: '10-own.conflist' };
+  test.each([{ kind: 'flannel' }, { kind: 'canal' }, { ...own, ports: 'udp/8472' }])('is warned of with %o', (plugin) => {
+    expect(found(vxlan, site(withEthtool, plugin))).toEqual(['warning - check.vxlan-nsx']);
+  });
+
+  test.each([{ kind: 'flannel', port: 4790 }, { kind: 'flannel', backend: 'host-gw' }, { kind: 'calico' }, own])(
+    'does not matter with %o',
+    (plugin) => {
+      expect(found(vxlan, site(withEthtool, plugin))).toEqual([]);
+    },
+  );
+
+  test("is warned of by VMware's MAC address too, and not on other hypervisors", () => {
+    expect(found(vxlan, site({ cards: [{ ...nic('e1000e'), mac: '00:50:56:8a:01:02' }] }))).toEqual([
+      'warning - check.vxlan-nsx',
+    ]);
+    expect(found(vxlan, site({ cards: [nic('virtio_net')] }))).toEqual([]);
+  });
+});
+
+test('a cluster that works is not warned', () => {
+  expect(found(vxlan, { ...site({}), known: { record: recordFor(specOf()) } })).toEqual([]);
+});
+
+describe('checksum offload', () => {
+  const moved = { kind: 'flannel', port: 4790 };
+  const filesOf = (change: Change) =>
+    planSite(siteWith(change)).steps.flatMap(({ id, resources }) =>
+      resources.flatMap((one) => (one.kind === 'file' && one.path.includes('vxlan') ? [{ id, content: one.content }] : [])),
+    );
+
+  test.each([
+    [{ kind: 'flannel' }, 'flannel.1'],
+    [{ kind: 'flannel', backend: 'host-gw' }, 'flannel.1'],
+    [{ kind: 'canal' }, 'flannel.1'],
+    [{ kind: 'calico' }, 'vxlan.calico'],
+  ])('is turned off by udev for %o, on the host with vmxnet3 alone', (plugin, device) => {
+    expect(filesOf(site({}, plugin))).toEqual([
+      { id: 'prepare/w1', content: `[Match]\nOriginalName=${device}\n\n[Link]\nTransmitChecksumOffload=false\n` },
+      {
+        id: 'prepare/w1',
+        content: `SUBSYSTEM=="net", ACTION=="add", KERNEL=="${device}", TEST=="/sbin/ethtool", RUN+="/sbin/ethtool -K %k tx-checksum-ip-generic off"\n`,
+      },
+    ]);
+  });
+
+  test('is turned off where vmxnet3 may be below a bond, and stays on where another NIC has the node address', () => {
+    expect(filesOf(site({ cards: [card('bond0', address), spare('vmxnet3')] }))).toHaveLength(2);
+    expect(filesOf(site({ cards: [nic('mlx5_core'), spare('vmxnet3')] }))).toEqual([]);
+  });
+
+  test('is warned of only where the host has neither ethtool nor a systemd that can do it', () => {
+    const bare = site({}, moved);
+    expect(found(vxlan, bare)).toEqual(['warning w1 check.vxlan-offload']);
+    expect(found(vxlan, site(withEthtool, moved))).toEqual([]);
+    expect(found(vxlan, site({ present: ['/lib/systemd/system/systemd-journald@.service'] }, moved))).toEqual([]);
+    expect(found(vxlan, { ...bare, spec: { ...bare.spec, packages: ['ethtool'] } })).toEqual([]);
+  });
+});

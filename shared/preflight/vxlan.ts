@@ -1,0 +1,31 @@
+import { packagesFor } from '../bundle/os-packages.ts';
+import { networkOf } from '../components/chosen.ts';
+import { isOnVmware, offloadTools, usesVmxnet3 } from '../components/network/vmware.ts';
+import { problem } from '../problems/problem.ts';
+import { systemOf } from '../catalog/systems/all.ts';
+import { type HostCheck, warning } from './check.ts';
+
+/** The port of NSX's own VXLAN. */
+const nsxPort = 8472;
+
+/** VMware drops VXLAN packets in two ways that the connectivity check, which sends plain UDP, cannot see. */
+export const vxlan: HostCheck = {
+  id: 'vxlan',
+  name: { en: 'VXLAN on VMware', zh: 'VMware 上的 VXLAN' },
+  needs: { paths: offloadTools },
+  run: ({ spec, nodes }) => {
+    const { vxlanPort } = networkOf(spec.network.plugin);
+    if (vxlanPort === undefined) return [];
+    const coming = nodes.filter(({ identity }) => identity === undefined);
+    const { kind: network } = spec.network.plugin;
+    return [
+      ...(vxlanPort === nsxPort && spec.nodes.length > 1 && coming.some(isOnVmware)
+        ? [warning(problem('check.vxlan-nsx', { network }))]
+        : []),
+      ...coming
+        .filter((node) => usesVmxnet3(node) && !offloadTools.some((path) => node.facts.present.includes(path)))
+        .filter(({ facts }) => !packagesFor(spec.packages, systemOf(facts)).includes('ethtool'))
+        .map(({ name: host }) => warning(problem('check.vxlan-offload', {}, { host }))),
+    ];
+  },
+};

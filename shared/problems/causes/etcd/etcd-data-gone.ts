@@ -1,0 +1,22 @@
+import type { KnownCause } from '../known-cause.ts';
+
+/** A member of the cluster starts without its data. cozystack/etcd-operator#98, etcd-io/etcd#2780. */
+export const etcdDataGone: KnownCause = {
+  id: 'etcd-data-gone',
+  of: 'etcd',
+  line: /member ([0-9a-f]{1,16}) has already been bootstrapped/,
+  words: {
+    en: () => ({
+      what: 'This etcd member has lost its data, and the cluster still knows it',
+      todo: [
+        'If its disk was only not mounted: mount it and resume the run',
+        'Otherwise remove this master from the cluster and let it join again',
+      ],
+    }),
+    zh: () => ({
+      what: '此 etcd 成员的数据已丢失，而集群仍记得它',
+      todo: ['如果只是磁盘未挂载：挂载后继续运行', '否则将此 master 从集群移除，再重新加入'],
+    }),
+  },
+  commands: () => ['findmnt --target /var/lib/etcd', 'ls -la /var/lib/etcd'],
+};

@@ -1,0 +1,73 @@
+import { cniPlugins, programs } from '../bundle/resources.ts';
+import type { BundleManifest } from '../model/bundle.ts';
+import type { Language } from '../model/language.ts';
+import { layout } from '../model/layout.ts';
+import { arch } from '../model/scalars.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import { resolveStorage } from '../spec/resolve.ts';
+
+/** Something that a security agent must leave alone. */
+export interface Allowed {
+  readonly kind: 'directory' | 'program' | 'image';
+  /** A path, or the name of an image. */
+  readonly name: string;
+  readonly process?: string;
+  readonly arch?: string;
+  /** Of the installed file, or of the image's manifest. */
+  readonly digest?: string;
+}
+
+/** The directories of a cluster, and all programs and images that its bundle can bring to a host. */
+export function allowlistOf(spec: ClusterSpec, bundle: BundleManifest): Allowed[] {
+  const data = spec.nodes
+    .map((node) => resolveStorage(spec, node))
+    .flatMap(({ containerd, kubelet, etcd }) => [containerd, kubelet, etcd]);
+  const paths = [...new Set([layout.bin, layout.cniBin, layout.run, layout.state, ...data])];
+  return [
+    ...paths
+      .filter((path) => !paths.some((above) => path.startsWith(`${above}/`)))
+      .map((name): Allowed => ({ kind: 'directory', name })),
+    ...arch.options.flatMap((one) => {
+      const parts = bundle.parts.filter((part) => part.arch === one);
+      const names = parts.filter(({ kind, name }) => kind === 'binary' && !name.startsWith('cni-')).map(({ name }) => name);
+      return [
+        ...[...programs(bundle, one, names), ...cniPlugins(bundle, one)].map(({ path, installed }): Allowed => ({
+          kind: 'program',
+          name: path,
+          process: path.slice(path.lastIndexOf('/') + 1),
+          arch: one,
+          digest: installed,
+        })),
+        ...parts
+          .filter(({ kind }) => kind === 'image')
+          .map(({ name, digest }): Allowed => ({ kind: 'image', name, arch: one, digest })),
+      ];
+    }),
+  ];
+}
+
+const words = {
+  en: {
+    title: 'Allowlist',
+    head: ['Kind', 'Path or name', 'Process', 'Architecture', 'SHA-256'],
+    kinds: { directory: 'directory', program: 'program', image: 'image' },
+  },
+  zh: {
+    title: '白名单',
+    head: ['类型', '路径或名称', '进程', '架构', 'SHA-256'],
+    kinds: { directory: '目录', program: '程序', image: '镜像' },
+  },
+};
+
+/** An allowlist as a table. */
+export function allowlistSheet(allowed: readonly Allowed[], language: Language) {
+  const { title, head, kinds } = words[language];
+  const rows = allowed.map(({ kind, name, process = '', arch = '', digest = '' }) => [
+    kinds[kind],
+    name,
+    process,
+    arch,
+    digest.replace('sha256:', ''),
+  ]);
+  return { title, head, rows };
+}

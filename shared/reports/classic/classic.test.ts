@@ -1,0 +1,81 @@
+import { describe, expect, test } from 'vitest';
+import { shown } from '../../model/content.ts';
+import { parseSpec } from '../../spec/parse.ts';
+import { classicDocuments } from './documents.ts';
+import { masterConfiguration } from './kubeadm.ts';
+import { paperSpec, siteOf } from './site.fixture.ts';
+
+const site = siteOf(paperSpec);
+const written = new Map(classicDocuments(site).map(({ path, content }) => [path, shown(content)]));
+
+/** The original's file for master01. */
+const original = `apiVersion: kubeadm.k8s.io/v1alpha1
+kind: MasterConfiguration
+api:
+  advertiseAddress: 192.168.2.11
+apiServerCertSANs:
+- 192.168.2.5
+- 127.0.0.1
+- 192.168.2.11
+- 192.168.2.12
+- 192.168.2.13
+- master01
+- master02
+- master03
+etcd:
+  endpoints:
+  - https://192.168.2.11:2379
+  - https://192.168.2.12:2379
+  - https://192.168.2.13:2379
+  caFile: /etc/kubernetes/pki/etcd/ca.pem
+  certFile: /etc/kubernetes/pki/etcd/client.pem
+  keyFile: /etc/kubernetes/pki/etcd/client-key.pem
+apiServerExtraArgs:
+  endpoint-reconciler-type: lease
+networking:
+  podSubnet: 10.244.0.0/16
+kubeProxy:
+  config:
+    mode: iptables
+kubernetesVersion: v1.10.3
+`;
+
+describe('the kubeadm configuration', () => {
+  test('equals the original, and only advertiseAddress differs between masters', () => {
+    const [first, second] = site.masters.map((master) => masterConfiguration(site, master));
+    expect(first).toBe(original);
+    expect(second).toBe(original.replace('Address: 192.168.2.11', 'Address: 192.168.2.12'));
+  });
+
+  test('has the networks and the port of a site where they are not the usual ones', () => {
+    const other = siteOf(
+      paperSpec.replace('10.96.0.0/12', '10.112.0.0/16').replace('  address: 192.168.2.5', '$&\n  port: 8443'),
+    );
+    const configuration = masterConfiguration(other, other.first);
+    expect(configuration).toContain('  bindPort: 8443\n');
+    expect(configuration).toContain('  serviceSubnet: 10.112.0.0/16\n');
+  });
+});
+
+test.each(['procedure.en.md', 'procedure.zh-CN.md', 'procedure.sh'])('%s has the seventeen points in order', async (name) => {
+  const text = written.get(name) ?? '';
+  const points = [...text.matchAll(/^(?:## |point_)(\d+)/gm)].map(([, number]) => Number(number));
+  expect(points).toEqual(Array.from({ length: 17 }, (_, at) => at + 1));
+  await expect(text).toMatchFileSnapshot(`golden/${name}.golden`);
+});
+
+test.each(['master01', 'worker02'])('the files of %s', async (name) => {
+  const files = [...written].filter(([path]) => path.startsWith(`hosts/${name}/`));
+  await expect(files.map(([path, text]) => `==> ${path}\n${text}`).join('\n')).toMatchFileSnapshot(`golden/${name}.golden`);
+});
+
+test('a site without a virtual address is refused', () => {
+  expect(() => siteOf(paperSpec.replace('kind: keepalived', 'kind: external'))).toThrow('spec.choice');
+});
+
+test.each([
+  ['name: master01', `name: "m';reboot;'"`],
+  ['address: 192.168.2.11', 'address: "$(reboot)"'],
+])('a spec with a shell command in place of %s is refused before it gets here', (good, bad) => {
+  expect(parseSpec(paperSpec.replace(good, bad))).toHaveProperty('problems');
+});

@@ -1,0 +1,30 @@
+import { shown } from '../../model/content.ts';
+import { etcdFiles } from '../../spec/etcd-files.ts';
+import type { NamedNode } from '../../spec/resolve.ts';
+import { etcdEnvironment } from '../../templates/etcd.ts';
+import { type ClassicSite, versions } from './site.ts';
+
+/** /etc/etcd.env, without settings that etcd 3.1 does not know: it would warn about each. */
+export const etcdSettings = ({ spec, masters }: ClassicSite, node: NamedNode): string =>
+  shown(etcdEnvironment({ spec, masters, cluster: spec.name }, node, versions.etcd)).replace(
+    /^ETCD_(EXPERIMENTAL_\w+|LISTEN_METRICS_URLS)=.*\n/gm,
+    '',
+  );
+
+/** With Type=notify the first member would be starting until the second one runs, and the procedure would wait for it. */
+export const etcdService = ({ spec }: ClassicSite): string => `[Unit]
+Description=etcd
+After=network-online.target
+Wants=network-online.target
+
+[Service]
+EnvironmentFile=${etcdFiles(spec).environment}
+ExecStart=/usr/bin/etcd
+Type=simple
+Restart=always
+RestartSec=5
+LimitNOFILE=65536
+
+[Install]
+WantedBy=multi-user.target
+`;

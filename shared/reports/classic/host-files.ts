@@ -1,0 +1,57 @@
+import { type Content, secret } from '../../model/content.ts';
+import { layout, unitPath } from '../../model/layout.ts';
+import { pkiNames } from '../../model/pki-names.ts';
+import { etcdMemberPki, pair } from '../../operations/planner/certificates.ts';
+import type { FileResource } from '../../plan/resources/file.ts';
+import { etcdFiles } from '../../spec/etcd-files.ts';
+import type { NamedNode } from '../../spec/resolve.ts';
+import { hostLines } from '../../templates/hosts.ts';
+import { clusterDns } from '../../templates/kubeadm.ts';
+import { modulesFile } from '../../templates/modules.ts';
+import { sysctlFile } from '../../templates/sysctl.ts';
+import { etcdService, etcdSettings } from './etcd.ts';
+import { haproxyCfg } from './haproxy.ts';
+import { apiCheck, keepalivedConf } from './keepalived.ts';
+import { masterConfiguration } from './kubeadm.ts';
+import type { ClassicSite } from './site.ts';
+
+/** The lines that point 1 adds to /etc/hosts. */
+export const namesFile = '/etc/hosts.kubernetes';
+export const kubeadmFile = '/etc/kubernetes/kubeadm.yaml';
+
+export const file = (path: string, content: Content, mode = 0o644): FileResource => ({ kind: 'file', path, mode, content });
+const lines = (...all: readonly string[]): string => all.map((line) => `${line}\n`).join('');
+
+/** Every file that one host needs. */
+export const hostFiles = (site: ClassicSite, node: NamedNode): FileResource[] => [
+  file(namesFile, lines(...hostLines(site.spec, site.nodes))),
+  file(modulesFile.path, modulesFile.content),
+  file(sysctlFile({}).path, sysctlFile({}).content),
+  file('/etc/docker/daemon.json', '{ "exec-opts": ["native.cgroupdriver=systemd"] }\n'),
+  file(`${unitPath(layout.kubeletUnit)}.d/20-site.conf`, kubeletDropIn(site, node)),
+  ...(node.master ? masterFiles(site, node) : []),
+];
+
+/** Read after 10-kubeadm.conf of the package, whose variables it sets anew. */
+const kubeletDropIn = ({ spec: { network } }: ClassicSite, { nodeAddress }: NamedNode): string =>
+  lines(
+    '[Service]',
+    'Environment="KUBELET_CGROUP_ARGS=--cgroup-driver=systemd"',
+    `Environment="KUBELET_DNS_ARGS=--cluster-dns=${clusterDns(network.serviceSubnet)} --cluster-domain=${network.dnsDomain}"`,
+    `Environment="KUBELET_EXTRA_ARGS=--node-ip=${nodeAddress}"`,
+  );
+
+/** All masters get the same CAs, which kubeadm then uses: otherwise each `kubeadm init` would make a cluster of its own. */
+const masterFiles = (site: ClassicSite, node: NamedNode): FileResource[] => [
+  ...pair(layout.kubernetesPki, 'ca', pkiNames.kubernetesAuthority),
+  ...pair(layout.kubernetesPki, 'front-proxy-ca', pkiNames.frontProxyAuthority),
+  ...pair(layout.kubernetesPki, 'sa', pkiNames.serviceAccount, 'pub'),
+  ...etcdMemberPki(site, node),
+  file(`${etcdFiles(site.spec).directory}/ca-key.pem`, [secret(pkiNames.etcdAuthority.key)], 0o600),
+  file(etcdFiles(site.spec).environment, etcdSettings(site, node)),
+  file(unitPath('etcd.service'), etcdService(site)),
+  file(kubeadmFile, masterConfiguration(site, node)),
+  file('/etc/keepalived/keepalived.conf', keepalivedConf(site, node)),
+  file('/etc/keepalived/check-api', apiCheck(site, node), 0o755),
+  file('/etc/haproxy/haproxy.cfg', haproxyCfg(site)),
+];

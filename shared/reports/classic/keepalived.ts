@@ -1,0 +1,43 @@
+import { layout } from '../../model/layout.ts';
+import { apiPort, type NamedNode } from '../../spec/resolve.ts';
+import type { ClassicSite } from './site.ts';
+
+// Facts: keepalived.conf(5) of version 1.3, which CentOS 7 has. It lacks much that the configuration for current clusters uses.
+
+/** Stands for the network card where the spec names none; point 16 replaces it. */
+export const unknownCard = 'CARD';
+
+/** keepalived.conf: the master with the address keeps it as long as its API server answers. */
+export const keepalivedConf = ({ virtual }: ClassicSite, node: NamedNode): string => `global_defs {
+    router_id ${node.hostname}
+    script_user root
+    enable_script_security
+}
+
+vrrp_script api {
+    script "/etc/keepalived/check-api"
+    interval 3
+    fall 2
+    rise 2
+    weight 50
+}
+
+vrrp_instance api {
+    state BACKUP
+    interface ${node.interface ?? unknownCard}
+    virtual_router_id ${virtual.routerId}
+    priority 100
+    advert_int 1
+    virtual_ipaddress {
+        ${virtual.address}
+    }
+    track_script {
+        api
+    }
+}
+`;
+
+export const apiCheck = ({ spec }: ClassicSite, { nodeAddress }: NamedNode): string => `#!/bin/sh
+exec curl --silent --fail --output /dev/null --max-time 2 \\
+  --cacert ${layout.kubernetesPki}/ca.crt https://${nodeAddress}:${apiPort(spec)}/healthz
+`;

@@ -1,0 +1,35 @@
+import { dump } from 'js-yaml';
+import { etcdFiles } from '../../spec/etcd-files.ts';
+import { apiPort, type Peer } from '../../spec/resolve.ts';
+import { type ClassicSite, versions } from './site.ts';
+
+/** What kubeadm and the API server take by themselves, and the file therefore leaves out. */
+const defaults = new Set<string | number>([6443, '10.96.0.0/12', 'cluster.local', '30000-32767']);
+const unusual = (settings: Readonly<Record<string, string | number>>) =>
+  Object.fromEntries(Object.entries(settings).filter(([, value]) => !defaults.has(value)));
+
+/** The configuration of `kubeadm init` (v1alpha1) for one master. Only `advertiseAddress` differs between them. */
+export function masterConfiguration({ spec, masters, virtual }: ClassicSite, { nodeAddress }: Peer): string {
+  const { ca, client } = etcdFiles(spec);
+  const { podSubnet, serviceSubnet, dnsDomain, nodePorts } = spec.network;
+  const addresses = masters.map((master) => master.nodeAddress);
+  const names = [virtual.address, '127.0.0.1', ...addresses, ...masters.map(({ hostname }) => hostname)];
+  const configuration = {
+    apiVersion: 'kubeadm.k8s.io/v1alpha1',
+    kind: 'MasterConfiguration',
+    api: { advertiseAddress: nodeAddress, ...unusual({ bindPort: apiPort(spec) }) },
+    apiServerCertSANs: [...new Set([...names, ...spec.apiServer.extraSans])],
+    etcd: {
+      endpoints: addresses.map((address) => `https://${address}:2379`),
+      caFile: ca,
+      certFile: client.certificate,
+      keyFile: client.key,
+    },
+    apiServerExtraArgs: { 'endpoint-reconciler-type': 'lease', ...unusual({ 'service-node-port-range': nodePorts }) },
+    networking: { podSubnet, ...unusual({ serviceSubnet, dnsDomain }) },
+    kubeProxy: { config: { mode: 'iptables' } },
+    kubernetesVersion: `v${versions.kubernetes}`,
+  };
+  // lists as the original has them, so that both can be compared as text
+  return dump(configuration, { lineWidth: -1, seqNoIndent: true });
+}

@@ -1,0 +1,54 @@
+import type { Language } from '../../model/language.ts';
+import { runbookWords } from '../runbook/markdown-words.ts';
+import type { Point, Work } from './point.ts';
+import { type ClassicSite, notice, versions } from './site.ts';
+
+const words = {
+  en: {
+    title: (cluster: string) => `Kubernetes ${versions.kubernetes} for the cluster ${cluster}: the procedure of 2018`,
+    about: [
+      '`hosts/` has the files of each host, at their own paths. Private keys are among them: keep this folder to yourself, and delete it once the cluster is deployed.',
+      '`./procedure.sh 9` does point 9 of this page, with its check. “This machine” is the one that has this folder.',
+      'Commands on hosts run as root. The login is root, or a user with sudo that asks for no password. A bastion is set in `~/.ssh/config` (ProxyJump).',
+      'The commands are for CentOS 7 and need no internet. Nodes, logins, networks and names come from the spec; its other settings are for current versions and are not used.',
+    ],
+    here: 'On this machine',
+    on: (hosts: string) => `On ${hosts}`,
+    check: 'Check',
+    expected: 'Expected',
+  },
+  zh: {
+    title: (cluster: string) => `集群 ${cluster}：Kubernetes ${versions.kubernetes} 部署步骤（2018 年）`,
+    about: [
+      '`hosts/` 中是各主机所需的文件，按其在主机上的路径存放。其中包含私钥：请妥善保管本目录，集群建成后删除。',
+      '`./procedure.sh 9` 执行本页第 9 步及其检查。“本机”指存放本目录的机器。',
+      '主机上的命令以 root 身份执行：以 root 登录，或使用无需密码的 sudo。如需经过堡垒机，请在 `~/.ssh/config` 中设置 ProxyJump。',
+      '命令适用于 CentOS 7，无需外网。节点、登录方式、网段和名称取自集群配置；其余设置仅用于当前版本，此处不使用。',
+    ],
+    here: '在本机',
+    on: (hosts: string) => `在 ${hosts} 上`,
+    check: '检查',
+    expected: '应为',
+  },
+};
+
+/** The procedure for people. */
+export function procedureMarkdown({ spec }: ClassicSite, points: readonly Point[], language: Language): string {
+  const w = words[language];
+  const { about, listed } = runbookWords[language];
+  const block = ({ on, lines }: Work) =>
+    `${about(on === undefined ? w.here : w.on(listed(on.map(({ name }) => name))), '').trim()}\n\n\`\`\`sh\n${lines.join('\n')}\n\`\`\``;
+  const parts = [
+    `# ${w.title(spec.name)}`,
+    `**${notice[language]}**`,
+    w.about.map((line) => `- ${line}`).join('\n'),
+    ...points.flatMap(({ title, text, work, check, expected }, at) => [
+      `## ${at + 1}. ${title[language]}`,
+      text[language],
+      ...work.map(block),
+      `**${w.check}** ${block(check)}`,
+      about(w.expected, expected[language]),
+    ]),
+  ];
+  return `${parts.join('\n\n')}\n`;
+}

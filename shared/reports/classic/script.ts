@@ -1,0 +1,38 @@
+import { comment } from '../../model/text/shell-words.ts';
+import { type Point, remote, type Work } from './point.ts';
+import { type ClassicSite, notice } from './site.ts';
+
+/** The procedure as a POSIX script for the operator's machine, with a function for each point. */
+export const procedureScript = ({ nodes }: ClassicSite, points: readonly Point[]): string => `#!/bin/sh
+${comment(notice.en)}
+${comment(notice.zh)}
+set -eu
+cd -- "$(dirname -- "$0")"
+
+# HOST: runs the commands that it reads on the host, as root. They are read to the end first: otherwise one could take the others as its input.
+on() {
+  echo "== $1" >&2
+  case $1 in
+${nodes.map((node) => `  ${node.name}) set -- ${remote(node, 'sh -eu')} ;;`).join('\n')}
+  esac
+  { echo '{' && cat && echo '} </dev/null'; } | "$@"
+}
+
+${points.map(pointFunction).join('\n')}
+if [ $# -eq 0 ]; then
+  echo "$0 NUMBER...: ./procedure.en.md, ./procedure.zh-CN.md" >&2
+  exit 64
+fi
+for point in "$@"; do "point_$point"; done
+`;
+
+const pointFunction = ({ title, work, check }: Point, at: number): string => `${comment(`${at + 1}. ${title.en}`)}
+point_${at + 1}() {
+${[...work, check].map(shell).join('\n')}
+}
+`;
+
+const shell = ({ on, lines }: Work): string =>
+  on === undefined
+    ? lines.join('\n')
+    : `for host in ${on.map(({ name }) => name).join(' ')}; do\n  on "$host" <<'END'\n${lines.join('\n')}\nEND\ndone`;

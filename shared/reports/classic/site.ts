@@ -1,0 +1,52 @@
+import type { LeafCluster } from '../../cluster/certificates/leaves.ts';
+import { unsurveyed } from '../../cluster/certificates/unsurveyed.ts';
+import type { Words } from '../../model/language.ts';
+import { problem, ProblemError } from '../../problems/problem.ts';
+import type { ClusterSpec } from '../../spec/cluster-spec.ts';
+import type { NamedNode } from '../../spec/resolve.ts';
+
+/** What must be known before anything of the procedure is used. */
+export const notice: Words = {
+  en: 'For Kubernetes 1.10 only, which has had no security fixes for years. Barque writes this procedure, but does not run it, and it was only tested with current programs.',
+  zh: '仅适用于 Kubernetes 1.10，该版本多年前已停止安全更新。Barque 只生成此部署步骤，不会执行；仅用当前版本的程序测试过。',
+};
+
+/** The programs of the procedure. */
+export const versions = {
+  kubernetes: '1.10.3',
+  cni: '0.6.0',
+  docker: '17.03.2',
+  etcd: '3.1.12',
+  flannel: '0.10.0',
+  helm: '2.9.1',
+} as const;
+
+/** The nodes of a spec, as the procedure needs them. */
+export interface ClassicSite extends LeafCluster {
+  readonly masters: readonly NamedNode[];
+  readonly first: NamedNode;
+  readonly workers: readonly NamedNode[];
+  /** The address that Keepalived holds. */
+  readonly virtual: { readonly address: string; readonly routerId: number };
+}
+
+/**
+ * Takes nodes, logins, networks and names from a spec. What it says about etcd and hardening is for current versions.
+ * @throws {ProblemError} `spec.choice` if the endpoint is no virtual address
+ */
+export function classicSite(given: ClusterSpec): ClassicSite {
+  const { endpoint } = given;
+  if (endpoint.kind !== 'keepalived')
+    throw new ProblemError(problem('spec.choice', { path: 'endpoint.kind', found: endpoint.kind, allowed: ['keepalived'] }));
+  const spec: ClusterSpec = {
+    ...given,
+    etcd: { ...given.etcd, topology: 'external', files: 'classic' },
+    hardening: undefined,
+  };
+  const { nodes } = unsurveyed(spec);
+  const masters = nodes.filter(({ master }) => master);
+  const [first] = masters;
+  if (first === undefined) throw new ProblemError(problem('spec.no-master', { nodes: nodes.length }));
+  const virtual = { address: endpoint.address, routerId: endpoint.virtualRouterId };
+  return { spec, nodes, masters, first, workers: nodes.filter(({ master }) => !master), virtual };
+}

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { specOf } from '../../test/fixtures/site.ts';
+import { sheet } from '../contract/documents.ts';
+import { clusterSpec } from '../spec/cluster-spec.ts';
+import { connectionSheet } from './connections.ts';
+
+const spec = specOf();
+
+test.each(['en', 'zh'] as const)('the connections of a cluster as a table, in %s', async (language) => {
+  const { title, head, rows } = sheet.parse(connectionSheet(spec, language));
+  const lines = [[title], head, ...rows].map((row) => row.join(' | '));
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`golden/connections.${language}.txt`);
+});
+
+test('a load balancer, bastions, a registry and time servers are among them', () => {
+  const other = clusterSpec.parse({
+    ...spec,
+    endpoint: { kind: 'external', address: 'api.corp', port: 443 },
+    registry: { kind: 'external', address: 'harbor.corp', project: 'k8s' },
+    time: { source: 'servers', servers: ['10.0.0.2'] },
+    access: { ...spec.access, bastion: { address: '10.9.9.9', user: 'ops', auth: { kind: 'agent' } } },
+    mutualTrust: true,
+  });
+  const rows = connectionSheet(other, 'en').rows.map(([from, , to, , protocol, port]) => `${from} > ${to} ${protocol} ${port}`);
+  expect(rows).toEqual(
+    expect.arrayContaining([
+      'the computer that runs Barque > bastion TCP 22',
+      'bastion, all nodes > nodes TCP 22',
+      'all nodes, load balancer > masters TCP 6443',
+      'all nodes, users of the cluster > load balancer TCP 443',
+      'all nodes > image registry TCP 443',
+      'all nodes > NTP servers UDP 123',
+    ]),
+  );
+  expect(rows.join()).not.toContain('VRRP');
+});

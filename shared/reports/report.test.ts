@@ -1,0 +1,155 @@
+import { describe, expect, test } from 'vitest';
+import { reduce } from '../operations/run/reduce.ts';
+import { initialRunState } from '../operations/run/state.ts';
+import type { RunEvent } from '../operations/run/event.ts';
+import { reportPage } from './html.ts';
+import { readmeText } from './readme.ts';
+import { reportText } from './report.ts';
+import { reportWords } from './words.ts';
+import * as proofs from '../plan/steps/proofs.ts';
+import { checks } from '../preflight/all.ts';
+import { checkMethods, testMethods } from './methods.ts';
+import { events, report } from './report.fixture.ts';
+
+describe('the report', () => {
+  test.each(['en', 'zh'] as const)('has the text of the golden file (%s)', async (language) => {
+    await expect(reportText(report, language)).toMatchFileSnapshot(`golden/report.${language}.md`);
+  });
+
+  test('lists every passed test, also if nothing had to be changed for it', () => {
+    const passed = (['changed', 'satisfied'] as const).map((outcome, i): RunEvent[] => [
+      { at: 1_767_340_801_000, type: 'step-started', step: `proof-${i}` },
+      { at: 1_767_340_802_000, type: 'step-finished', step: `proof-${i}`, outcome, problems: [] },
+    ]);
+    const started: RunEvent = {
+      at: 1_767_340_800_000,
+      type: 'run-started',
+      run: '20260102-080000-000-9f86d081',
+      cluster: 'demo',
+      steps: [
+        { id: 'proof-0', phase: 'verify', title: 'nodes-ready', host: 'm1' },
+        { id: 'proof-1', phase: 'verify', title: 'nodes-ready', host: 'm2' },
+      ],
+    };
+    const run = [started, ...passed.flat()].reduce(reduce, initialRunState);
+    const told = (language: 'en' | 'zh', result: string) =>
+      reportText({ ...report, runs: [run], tested: [], checked: undefined }, language)
+        .split('\n')
+        .filter((line) => line.includes(`| ${result} |`)).length;
+    expect(told('en', 'passed')).toBe(2);
+    expect(told('zh', '已通过')).toBe(2);
+  });
+
+  test('begins with a notice if the cluster is simulated', () => {
+    const heading = (language: 'en' | 'zh') => reportText({ ...report, practice: true }, language).split('\n## ')[0];
+    expect(heading('en')).toContain('Practice mode');
+    expect(heading('zh')).toContain('演练模式');
+    expect(reportText(report, 'en')).not.toContain('Practice');
+  });
+
+  test('is the same for the same content, whatever the order of certificates', () => {
+    const reversed = { ...report, certificates: [...report.certificates].reverse() };
+    expect(reportText(reversed, 'en')).toBe(reportText(report, 'en'));
+  });
+
+  test('escapes user input in tables', () => {
+    const [line = ''] = reportText(report, 'en')
+      .split('\n')
+      .filter((one) => one.includes('ticket'));
+    expect(line.match(/(?<!\\)\|/g)).toHaveLength(8);
+    expect(line).not.toMatch(/(?<!\\)</);
+  });
+
+  test('names the skipped steps, who decided it, the consequences, and tests that were not made', () => {
+    const [started, ...rest] = events;
+    const steps = ['helm', 'pod-network'].map((title) => ({
+      ...{ id: `${title}/m1`, title, host: 'm1', skippable: true as const },
+      phase: title === 'helm' ? ('add-ons' as const) : ('verify' as const),
+    }));
+    if (started?.type !== 'run-started') throw new Error('a run begins with its start');
+    const skips = steps.flatMap(({ id }): RunEvent[] => [
+      { at: 1_767_340_821_600, type: 'step-started', step: id },
+      { at: 1_767_340_821_600, type: 'step-skipped', step: id, by: 'ops@laptop', decided: 1_767_340_700_000 },
+      { at: 1_767_340_821_600, type: 'step-finished', step: id, outcome: 'skipped', problems: [] },
+    ]);
+    const run = [{ ...started, steps: [...started.steps, ...steps] }, ...rest.slice(0, -1), ...skips, ...rest.slice(-1)];
+    const text = reportText({ ...report, runs: [run.reduce(reduce, initialRunState)] }, 'en');
+    expect(text).toContain('## Skipped steps');
+    expect(text).toMatch(/\| Helm \| m1 \| ops@laptop \| 2026-01-02 15:58 \| There is no Helm on this master/);
+    expect(text).toMatch(/\| test: pods reach each other.*\| m1 \| skipped: not tested \|/);
+    expect(text).toContain('1 of 4 steps did something');
+    expect(reportText(report, 'en')).not.toContain('Skipped');
+  });
+
+  test('lists what differs from the benchmark once for all nodes, with the reason, and counts the rest', () => {
+    const item = { id: '1.2.16', subject: 'audit-log-path', state: 'differs', found: 'none', wanted: 'a|b' } as const;
+    const items = [
+      { ...item, host: 'm1' },
+      { ...item, host: 'm2' },
+      { ...item, host: 'm1', id: '1.2.15', state: 'recommended' as const },
+      { ...item, host: 'm1', id: '1.2.14', state: 'unknown' as const },
+    ];
+    const text = reportText(
+      { ...report, scan: { schema: 'barque-scan/v1', at: '2026-01-02T20:00:00Z', items, listeners: [] } },
+      'en',
+    );
+    expect(text).toMatch(/On 2026-01-03 04:00 .* 1 of 4 settings/);
+    expect(text.match(/^\| 1\.2\..*/gm)).toEqual([
+      '| 1.2.16 | audit-log-path | none | a\\|b | m1, m2 | Strict hardening has an audit log. |',
+    ]);
+    expect(reportText(report, 'en')).not.toContain('## Hardening');
+  });
+
+  test('has the day and the time of where it is made, also west of Greenwich', () => {
+    const text = reportText({ ...report, made: { at: Date.parse('2026-01-04T01:00:00Z'), offset: -210 } }, 'en');
+    expect(text).toContain('Made on 2026-01-03. Dates and times are in UTC-03:30.');
+    expect(text).toContain('Started 2026-01-02 04:30,');
+  });
+
+  test('can say of every check and every test how it is made (methods.ts)', () => {
+    expect(checks.map(({ id }) => id).filter((id) => !(id in checkMethods))).toEqual([]);
+    expect(Object.keys(testMethods)).toEqual(expect.arrayContaining(Object.values(proofs).map(({ title }) => title)));
+  });
+
+  test('shows who erased the keys as text, not as markup', () => {
+    const erasure = { at: '2026-01-03T09:30:00Z', by: '[ops](https://example.com)', erased: [] };
+    expect(reportText({ ...report, erasure }, 'en')).not.toContain('[ops](https://example.com)');
+  });
+
+  test('shows the name of the cluster in its heading as text, not as markup', () => {
+    const cluster = { ...report.cluster, name: '[demo](x)\n# more' };
+    expect(reportText({ ...report, cluster }, 'en').split('\n')[0]).toBe('# Report on the cluster \\[demo\\](x) # more');
+  });
+
+  test('does not mention an erasure if there was none', () => {
+    expect(reportText({ ...report, erasure: undefined }, 'en')).not.toContain(reportWords.en.erasure);
+  });
+});
+
+describe('the README of an export', () => {
+  const content = { cluster: 'demo', endpoint: 'https://10.0.0.5:6443', keys: true, pkcs12: true, classic: true };
+  test.each(['en', 'zh'] as const)('names the same files in both languages (%s)', (language) => {
+    const names = (text: string) => new Set(text.match(/(?<=`)[\w/.-]+\.(md|yaml|conf|p12|pem)(?=`)/g));
+    expect(names(readmeText(content, language))).toEqual(names(readmeText(content, 'en')));
+  });
+
+  test('says that a practice cluster is simulated', () => {
+    expect(readmeText({ ...content, practice: true }, 'en')).toContain('Practice mode');
+    expect(readmeText({ ...content, practice: true }, 'zh')).toContain('演练模式');
+    expect(readmeText(content, 'en')).not.toContain('Practice');
+  });
+
+  test('explains the risk of private keys, or says that there are none', () => {
+    expect(readmeText(content, 'en')).toContain('be its administrator');
+    const without = readmeText({ ...content, keys: false, pkcs12: false }, 'en');
+    expect(without).toContain('no private key');
+    expect(without).not.toContain('admin.conf');
+  });
+});
+
+test('the report is also a page of its own, with a drawing, in which no text is markup', () => {
+  const page = reportPage({ ...report, cluster: { ...report.cluster, name: '<script>' } }, 'en');
+  expect(page).toContain('<svg xmlns="http://www.w3.org/2000/svg"');
+  expect(page).toContain('<td>opened by hand | see &#60;ticket&#62; 17</td>');
+  expect(page).not.toMatch(/<script|<ticket/);
+});

@@ -1,0 +1,123 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { factsOf } from '../../../test/fixtures/site.ts';
+import { parseInventory, inventoryText } from '../../needs/inventory.ts';
+import { newestOf, releases } from '../../catalog/releases.ts';
+import { anyDraft } from '../../spec/draft/draft.fixture.ts';
+import { emptyDraft, emptyNode, type Draft } from '../../spec/draft/draft.ts';
+import type { HostFacts } from '../../model/facts.ts';
+import { occupantsOf } from './host.ts';
+import { surveyOf } from './survey.ts';
+
+const uid = 'c0ffee00c0ffee00c0ffee00c0ffee00';
+const addressOf = (i: number) => `10.0.0.${i + 1}`;
+/** Nodes with these names, all other fields empty. */
+const draftOf = (...names: string[]): Draft => ({
+  ...emptyDraft('site', 'survey'),
+  nodes: names.map((name, i) => ({ ...emptyNode(`n${i}`), name, address: addressOf(i) })),
+});
+const factsFor = (draft: Draft, change: Readonly<Record<string, Partial<HostFacts>>> = {}) =>
+  new Map(draft.nodes.map(({ name, address }) => [name, factsOf(name, address, change[name])]));
+const codes = (draft: Draft, change: Readonly<Record<string, Partial<HostFacts>>>) =>
+  surveyOf(draft, factsFor(draft, change), uid).findings.map(({ problem }) => `${problem.host ?? ''} ${problem.code}`);
+const newest = releases.map(newestOf).at(-1);
+
+describe('a site survey', () => {
+  test('needs no bundle, endpoint or roles to report findings', () => {
+    const found = codes(draftOf('a', 'b'), {
+      a: { firewalls: ['firewalld'], skewMs: 90_000 },
+      b: { machineId: 'id-of-a', present: ['/etc/kubernetes/admin.conf'], mounts: [] },
+    });
+    expect(found).toEqual(expect.arrayContaining(['b check.machine-id-duplicate', 'b check.leftovers', 'a check.clock']));
+    expect(codes(draftOf('a', 'b'), {})).toEqual([]);
+  });
+
+  test('proposes 1.34 for Kylin V10, and the newest version once cgroup v1 is allowed, both with a warning', () => {
+    const kylin = { a: { kernel: '4.19.90-52.ky10.x86_64', cgroup: 'v1' } } as const;
+    const plain = draftOf('a');
+    const allowed = { ...plain, more: 'merge: { kubeadm: { kubelet: { failCgroupV1: false } } }' };
+    const proposed = (draft: Draft) => surveyOf(draft, factsFor(draft, kylin), uid).inventory?.kubernetes;
+    expect(proposed(plain)).toMatch(/^1\.34\./);
+    expect(proposed(allowed)).toBe(newest);
+    for (const draft of [plain, allowed]) expect(codes(draft, kylin)).toEqual(['a check.kernel']);
+  });
+
+  test('checks a host for its role', () => {
+    const draft = draftOf('a');
+    const small = { a: { cpus: 1 } };
+    expect(codes(draft, small)).toEqual([]);
+    expect(codes({ ...draft, nodes: draft.nodes.map((node) => ({ ...node, roles: 'master' })) }, small)).toEqual([
+      'a check.cpus',
+    ]);
+  });
+
+  test('has no findings for the cluster’s own hosts, and reports those of another cluster', () => {
+    expect(codes(draftOf('a', 'b'), { a: { cluster: uid }, b: { cluster: 'another' } })).toEqual(['b check.other-cluster']);
+  });
+
+  test('takes amd64 and arm64 together, and reports hosts with another architecture', () => {
+    expect(codes(draftOf('a', 'b', 'c'), { a: { arch: 'arm64' }, c: { arch: 'loongarch64' } })).toEqual(['c check.arch']);
+  });
+
+  test('gives an inventory that can be read back, with the newest version that all hosts can run', () => {
+    const draft = draftOf('a', 'b');
+    const { inventory, newest: found } = surveyOf(draft, factsFor(draft, { b: { cgroup: 'v1' } }), uid);
+    expect(found).toMatchObject({
+      version: inventory?.kubernetes,
+      next: { minor: '1.35', limits: [{ host: 'b', of: 'cgroup' }] },
+    });
+    expect(inventory && parseInventory(inventoryText(inventory), 'site.json')).toEqual(inventory);
+    expect(surveyOf(draft, factsFor(draft), uid).inventory?.kubernetes).toBe(newest);
+    expect(JSON.stringify(inventory)).not.toContain(addressOf(0));
+  });
+
+  test('gives no inventory if no version runs on all hosts', () => {
+    const draft = draftOf('a');
+    expect(surveyOf(draft, factsFor(draft, { a: { kernel: '2.6.32' } }), uid)).toMatchObject({
+      newest: { version: undefined },
+      inventory: undefined,
+    });
+    expect(surveyOf(draft, new Map(), uid)).toMatchObject({ findings: [], inventory: undefined });
+  });
+
+  test('ignores hosts that are not in the list', () => {
+    const { inventory, findings } = surveyOf(
+      draftOf('a'),
+      new Map([
+        ['a', factsOf('a', addressOf(0))],
+        ['gone', factsOf('gone', '10.9.9.9', { firewalls: ['ufw'], kernel: '2.6.32' })],
+      ]),
+      uid,
+    );
+    expect(findings).toEqual([]);
+    expect(inventory).toMatchObject({ kubernetes: newest, hosts: [{ name: 'a' }] });
+  });
+
+  test('works with any input in the draft', () => {
+    fc.assert(
+      fc.property(anyDraft, (draft) => {
+        const facts = new Map(draft.nodes.map(({ name, address }) => [name, factsOf(name, address)]));
+        expect(surveyOf(draft, facts, uid).newest.version).toBe(newest);
+      }),
+    );
+  });
+});
+
+test('names software that is running or was left on a host', () => {
+  const facts = factsOf('a', '10.0.0.1', {
+    firewalls: ['ufw'],
+    present: ['/run/docker.sock', '/etc/k0s'],
+    selinux: 'permissive',
+    swapBytes: 2e9,
+  });
+  expect(occupantsOf(facts, uid)).toEqual([
+    { what: 'firewall', name: 'ufw' },
+    { what: 'runtime', name: 'Docker' },
+    { what: 'selinux', mode: 'permissive' },
+    { what: 'swap', bytes: 2e9 },
+    { what: 'leftovers', paths: ['/etc/k0s'] },
+  ]);
+  expect(occupantsOf({ ...facts, cluster: uid }, uid).map(({ what }) => what)).not.toContain('leftovers');
+  expect(occupantsOf(factsOf('a', '10.0.0.1', { cluster: 'another' }), uid)).toEqual([{ what: 'cluster' }]);
+  expect(occupantsOf(factsOf('a', '10.0.0.1'), uid)).toEqual([]);
+});

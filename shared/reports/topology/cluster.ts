@@ -1,0 +1,55 @@
+import { type ClusterStatus, type MemberStatus } from '../../cluster/status.ts';
+
+/** `planned`: nothing is known or wrong yet. `busy`: something is being done on it. */
+export type DrawnState = 'good' | 'busy' | 'bad' | 'unknown' | 'planned';
+
+export interface DrawnNode {
+  readonly name: string;
+  readonly address: string;
+  readonly master: boolean;
+  readonly state: DrawnState;
+  /** What it is besides a node: it leads etcd, or holds the cluster's address. */
+  readonly also?: readonly ('leads' | 'holds')[];
+}
+
+/** What a drawing of a cluster shows. */
+export interface DrawnCluster {
+  /** Where the API is reached; empty if that is not decided. */
+  readonly endpoint: string;
+  readonly nodes: readonly DrawnNode[];
+  /** In CIDR form. */
+  readonly pods?: string;
+  readonly services?: string;
+}
+
+/**
+ * A cluster as its hosts last showed it. A host is only good if everything on it is. Before the cluster is finished, no host is good
+ * or bad.
+ * @param endpoint where the API is reached
+ */
+export function drawnStatus({ state, hosts, nodes, etcd, apiServers, vip }: ClusterStatus, endpoint: string): DrawnCluster {
+  const members = new Map(etcd.map((member) => [member.host, member]));
+  const apis = new Map(apiServers.map(({ host, state }) => [host, state]));
+  const ready = new Map(nodes?.map((node) => [node.name, node.ready]));
+  const isUnfinished = state.kind === 'absent' || state.kind === 'begun';
+  return {
+    endpoint,
+    nodes: hosts.map(({ name, address, nodeAddress = address, reached, belongs }): DrawnNode => {
+      const member = members.get(name);
+      const isGood =
+        belongs === 'here' &&
+        ready.get(name) !== false &&
+        (member === undefined || member.state === 'healthy') &&
+        (apis.get(name) ?? 'answers') === 'answers';
+      return {
+        name,
+        address: nodeAddress,
+        master: apis.has(name),
+        state: !reached ? 'unknown' : isUnfinished ? 'planned' : isGood ? 'good' : 'bad',
+        also: [...(leads(member) ? (['leads'] as const) : []), ...(vip?.holders.includes(name) ? (['holds'] as const) : [])],
+      };
+    }),
+  };
+}
+
+const leads = (member: MemberStatus | undefined): boolean => member !== undefined && 'leads' in member && member.leads;

@@ -1,0 +1,22 @@
+import { endpointAddress } from '../../spec/draft/document.ts';
+import type { Draft } from '../../spec/draft/draft.ts';
+import { plain, plainNetwork } from '../../spec/draft/lists.ts';
+import { defaultNetworks } from '../../spec/cluster-spec.ts';
+import type { DrawnCluster, DrawnState } from './cluster.ts';
+
+/** A cluster as it is planned. @param stateOf the state of a node, by its name */
+export function drawnDraft(draft: Draft, stateOf: (name: string) => DrawnState): DrawnCluster {
+  const { nodes, endpoint, network } = draft;
+  const address = endpointAddress(draft);
+  return {
+    endpoint: address === '' ? '' : `${address}:${plain(endpoint.port) || '6443'}`,
+    nodes: nodes.map((node) => ({
+      name: node.name,
+      address: plain(node.nodeAddress) || plain(node.address),
+      master: node.roles !== 'worker',
+      state: stateOf(node.name),
+    })),
+    pods: plainNetwork(network.podSubnet) || defaultNetworks.podSubnet,
+    services: plainNetwork(network.serviceSubnet) || defaultNetworks.serviceSubnet,
+  };
+}

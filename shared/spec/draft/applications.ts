@@ -1,0 +1,82 @@
+import { findImage } from '../../bundle/find.ts';
+import type { PublishedFile } from '../../components/component.ts';
+import { addOnChoices, applicationSchema, networkChoices } from '../../components/chosen.ts';
+import type { BundleManifest, BundlePart } from '../../model/bundle.ts';
+import type { JsonObject } from '../../model/merge.ts';
+import { isManifestName } from '../../model/scalars.ts';
+import type { ClusterSpec } from '../cluster-spec.ts';
+import type { Draft } from './draft.ts';
+import { entries, plainPath } from './lists.ts';
+
+type Fields = Pick<Draft, 'applications' | 'volumes' | 'nfsExport' | 'addressPool' | 'addOns'>;
+
+/** Pod networks are chosen by a field of their own. */
+const ofNetworks = new Set(networkChoices.map(({ published }) => published?.url.split('/').at(-1)));
+
+/** Whether a part is this manifest, in whichever version. A file of the operator's may have the same name, but has no source. */
+const isPublished = (part: BundlePart, { url }: PublishedFile) =>
+  part.kind === 'file' && part.source !== undefined && url.endsWith(`/${part.name}`);
+const isOfAddOn = (part: BundlePart) => addOnChoices.some(({ manifests }) => manifests.some((one) => isPublished(part, one)));
+
+/** The add-ons that a package has. An image without a licence came with a manifest of the operator's. */
+export const addOnsIn = (bundle: BundleManifest): readonly string[] =>
+  addOnChoices
+    .filter(({ manifests }) => manifests.every((one) => bundle.parts.some((part) => isPublished(part, one))))
+    .filter(({ images }) => images.every(({ repository }) => findImage(bundle, repository)?.licence !== undefined))
+    .map(({ id }) => id);
+
+/** The add-ons that have no field: they are there or not. */
+export const plainAddOns = addOnChoices.filter(({ id }) => !['local-path', 'nfs', 'metallb'].includes(id));
+
+/** The names of the other manifests and of the charts in a package that a cluster can get. */
+export const applicationsIn = ({ parts }: BundleManifest): readonly string[] =>
+  parts.flatMap((part) => {
+    const isManifest = part.kind === 'file' && part.text !== undefined && !ofNetworks.has(part.name) && !isOfAddOn(part);
+    return isManifest || part.kind === 'chart' ? [part.name] : [];
+  });
+
+/** The applications of a draft in the form of the spec. The add-ons come first, because the others may need them. */
+export function applicationsOf({ volumes, nfsExport, addressPool, addOns = [], applications: names = [] }: Fields): {
+  applications?: JsonObject[];
+} {
+  const path = plainPath(volumes ?? '');
+  const applications = [
+    ...(volumes === undefined ? [] : [{ kind: 'local-path', ...(path !== '' && { path }) }]),
+    ...(nfsExport === undefined
+      ? []
+      : [
+          {
+            kind: 'nfs',
+            export: nfsExport
+              .normalize('NFKC')
+              .trim()
+              .replace(/([^:])\/+$/, '$1'),
+            default: volumes === undefined,
+          },
+        ]),
+    ...(addressPool === undefined
+      ? []
+      : [{ kind: 'metallb', addresses: entries(addressPool.replace(/\s*[-–—~～－]\s*/g, '-')) }]),
+    ...plainAddOns.flatMap(({ id }) => (addOns.includes(id) ? [{ kind: id }] : [])),
+    ...names.map((name) => (isManifestName(name) ? { kind: 'manifest', file: name } : { kind: 'chart', chart: name })),
+  ];
+  return applications.length === 0 ? {} : { applications };
+}
+
+/** The fields for a spec's applications; none if they have other settings, or another order. */
+export function applicationFields(applications: ClusterSpec['applications']): Fields {
+  const names = applications.flatMap((one) => ('file' in one ? one.file : 'chart' in one ? one.chart : []));
+  const volumes = applications.find((one) => one.kind === 'local-path')?.path;
+  const addresses = applications.find((one) => one.kind === 'metallb')?.addresses;
+  const nfsExport = applications.find((one) => one.kind === 'nfs')?.export;
+  const addOns = plainAddOns.flatMap(({ id }) => (applications.some(({ kind }) => kind === id) ? [id] : []));
+  const fields = {
+    ...(addOns.length > 0 && { addOns }),
+    ...(nfsExport !== undefined && { nfsExport }),
+    ...(names.length > 0 && { applications: names }),
+    ...(volumes !== undefined && { volumes }),
+    ...(addresses && { addressPool: addresses.join(', ') }),
+  };
+  const again = (applicationsOf(fields).applications ?? []).map((one) => applicationSchema.parse(one));
+  return JSON.stringify(again) === JSON.stringify(applications) ? fields : {};
+}

@@ -1,0 +1,186 @@
+import {
+  choiceOf,
+  endpointChoices,
+  networkChoices,
+  networkIds,
+  registryChoices,
+  type RegistrySettings,
+} from '../../components/chosen.ts';
+import { apart, asTyped } from '../../components/fields.ts';
+import { dump } from 'js-yaml';
+import { clusterSpec, type Access, type Authentication, type Bastion, type ClusterSpec, type NodeSpec } from '../cluster-spec.ts';
+import { json, type Json } from '../../model/scalars.ts';
+import { isObject, type JsonObject } from '../../model/merge.ts';
+import { applicationFields } from './applications.ts';
+import { documentOf } from './document.ts';
+import {
+  emptyDraft,
+  emptyNode,
+  noRegistry,
+  usualRegistryPort,
+  type AccessDraft,
+  type BastionDraft,
+  type Draft,
+  type HopDraft,
+  type NodeDraft,
+  type RegistryDraft,
+} from './draft.ts';
+import { withFormValues } from './form-values.ts';
+
+/** The draft of an existing spec: `specOf` turns it into the same spec again. Settings without a field go into `more`. */
+export function draftOf(spec: ClusterSpec): Draft {
+  const plain = withFormValues(editedFields(spec), spec);
+  const typed = clusterSpec.parse(documentOf(plain).document);
+  const { nodes, merge } = spec;
+  const settings = Object.values({ ...merge, ...merge.kubeadm, kubeadm: {} }).some((map) => Object.keys(map).length > 0);
+  return {
+    ...plain,
+    nodes: plain.nodes.map((row, i) => {
+      const more = difference(asJson(typed.nodes[i]), asJson(nodes[i]));
+      return more === undefined ? row : { ...row, more: yaml(more) };
+    }),
+    more: yaml({ ...difference(frame(typed), frame(spec)), ...(settings ? { merge: asJson(merge) } : {}) }),
+  };
+}
+
+const yaml = (map: JsonObject): string => (Object.keys(map).length === 0 ? '' : dump(map, { lineWidth: -1, noRefs: true }));
+
+/** Without undefined values, as it will be written. */
+export function asJson(value: object | undefined): JsonObject {
+  const written = json.parse(JSON.parse(JSON.stringify(value ?? {})));
+  return isObject(written) ? written : {};
+}
+
+/** The spec without its nodes and site settings, which are compared separately. */
+const frame = (spec: ClusterSpec): JsonObject => asJson({ ...spec, nodes: undefined, merge: undefined });
+
+/** The map that turns `from` into `to` when it is merged; undefined if they are equal. */
+function difference(from: JsonObject, to: JsonObject): JsonObject | undefined {
+  const keys = [...new Set([...Object.keys(from), ...Object.keys(to)])];
+  const patches = keys.flatMap((key): [string, Json][] => {
+    const [before, after] = [from[key], to[key]];
+    if (after === undefined) return [[key, null]];
+    if (isObject(before) && isObject(after)) {
+      const inside = difference(before, after);
+      return inside === undefined ? [] : [[key, inside]];
+    }
+    return JSON.stringify(before) === JSON.stringify(after) ? [] : [[key, after]];
+  });
+  return patches.length === 0 ? undefined : Object.fromEntries(patches);
+}
+
+const unless = (usual: string | number, value: string | number): string => (value === usual ? '' : String(value));
+
+/** The fields that have editors of their own. */
+function editedFields(spec: ClusterSpec): Draft {
+  const { endpoint, network, time } = spec;
+  const empty = emptyDraft(spec.name);
+  return {
+    ...empty,
+    kubernetes: spec.kubernetes.version,
+    access: accessDraft(spec.access),
+    ...(spec.access.bastion && { bastion: bastionDraft(spec.access.bastion) }),
+    nodes: spec.nodes.map((node, i) => nodeDraft(node, `n${i + 1}`)),
+    endpoint: {
+      ...empty.endpoint,
+      ...asTyped(choiceOf(endpointChoices, endpoint.kind), endpoint),
+      kind: endpoint.kind,
+      address: endpoint.address,
+    },
+    network: { ...empty.network, ...asTyped(choiceOf(networkChoices, network.plugin.kind), network.plugin) },
+    ...(network.plugin.kind === networkIds[0] ? {} : { podNetwork: network.plugin.kind }),
+    time: { source: time.source, servers: time.source === 'servers' ? time.servers.join(', ') : '' },
+    ...parentDraft(spec.certificates.parent),
+    ...(spec.backup && { backup: { interval: spec.backup.interval, retention: unless(14, spec.backup.retention) } }),
+    ...(spec.registry ? { registry: registryDraft(spec.registry) } : {}),
+    ...applicationFields(spec.applications),
+  };
+}
+
+function registryDraft(registry: RegistrySettings): RegistryDraft {
+  if (registry.kind !== 'external') {
+    const chosen = choiceOf(registryChoices, registry.kind);
+    const typed = Object.entries(asTyped(chosen, registry)).map(([key, text]) => [apart(chosen, key), text] as const);
+    return { ...noRegistry, ...Object.fromEntries(typed), kind: registry.kind };
+  }
+  const { kind, address, port, project, ca, plainHttp, login, tokenHost } = registry;
+  const trust = plainHttp ? 'none' : ca === undefined ? 'hosts' : 'ca';
+  return {
+    ...noRegistry,
+    kind,
+    address,
+    port: unless(usualRegistryPort({ trust }), port),
+    project,
+    trust,
+    ca: ca ?? '',
+    ...(login && { user: login.user, secret: login.secret }),
+    ...(tokenHost !== undefined && { tokenHost }),
+  };
+}
+
+function parentDraft(parent: ClusterSpec['certificates']['parent']): Pick<Draft, 'parent'> {
+  if (parent === undefined) return {};
+  const { certificate, secret: key, passphrase } = parent;
+  const secrets = { key, ...(passphrase === undefined ? {} : { passphrase }) };
+  return { parent: { certificate, passphrase: passphrase !== undefined, secrets } };
+}
+
+function nodeDraft(node: NodeSpec, key: string): NodeDraft {
+  const both = node.roles.includes('master') && node.roles.includes('worker');
+  return {
+    ...emptyNode(key),
+    name: node.name,
+    address: node.address,
+    port: unless(22, node.port),
+    roles: both ? 'both' : (node.roles[0] ?? 'worker'),
+    nodeAddress: node.nodeAddress ?? '',
+    interface: node.interface ?? '',
+    hostname: node.hostname ?? '',
+    labels: Object.entries(node.labels)
+      .map(([label, value]) => `${label}=${value}`)
+      .join(', '),
+    taints: node.taints.map(({ key, value, effect }) => `${key}${value === '' ? '' : `=${value}`}:${effect}`).join(', '),
+    ...(node.access && { access: accessDraft(node.access) }),
+    storageRoot: node.storage?.root ?? '',
+  };
+}
+
+const loginSecret = (auth: Authentication): string | undefined => ('secret' in auth ? auth.secret : undefined);
+
+function accessDraft({ user, auth, become }: Access): AccessDraft {
+  const secret = become.kind === 'none' ? undefined : become.secret;
+  const login = loginSecret(auth);
+  const passphrase = auth.kind === 'key' ? auth.passphrase : undefined;
+  const same =
+    become.kind === 'none' || (secret === login && auth.kind !== 'key') || (secret === undefined && become.kind === 'sudo');
+  return {
+    user,
+    ...loginDraft(auth),
+    become: become.kind,
+    becomeSamePassword: same,
+    secrets: { ...(login && { login }), ...(passphrase && { passphrase }), ...(same || !secret ? {} : { become: secret }) },
+  };
+}
+
+const bastionDraft = (bastion: Bastion): BastionDraft => ({
+  ...hopDraft(bastion),
+  ...(bastion.login !== undefined && { login: bastion.login }),
+  ...(bastion.via && { via: hopDraft(bastion.via) }),
+});
+
+const hopDraft = ({ address, port, user, auth }: Bastion): HopDraft => {
+  const login = loginSecret(auth);
+  const passphrase = auth.kind === 'key' ? auth.passphrase : undefined;
+  return {
+    address,
+    port: unless(22, port),
+    user,
+    ...loginDraft(auth),
+    secrets: { ...(login && { login }), ...(passphrase && { passphrase }) },
+  };
+};
+
+const loginDraft = (auth: Authentication): Pick<AccessDraft, 'auth' | 'passphrase'> => ({
+  auth: auth.kind,
+  ...(auth.kind === 'key' && auth.passphrase !== undefined ? { passphrase: true } : {}),
+});

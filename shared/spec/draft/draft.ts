@@ -1,0 +1,234 @@
+import { endpointChoices, endpointIds, networkChoices, networkIds, registryIds } from '../../components/chosen.ts';
+import { nothingTyped } from '../../components/fields.ts';
+import { z } from 'zod';
+import { limits } from '../../model/limits.ts';
+import { digest, secretName } from '../../model/scalars.ts';
+import { formFields } from '../form-fields.ts';
+
+/** Text as it was typed, not checked yet. Empty if the field was not used. */
+const typed = z.string().max(4096);
+
+const authentication = z.enum(['password', 'key', 'agent', 'keyboard-interactive']);
+
+/** Names of secrets that differ from the default ones, from a spec that was written by hand. */
+const namedSecrets = z.strictObject({
+  login: secretName.optional(),
+  passphrase: secretName.optional(),
+  become: secretName.optional(),
+});
+
+/** How to log in to hosts. Passwords and keys are in the vault, under the names that `secretNames` gives them. */
+export const accessDraft = z.strictObject({
+  user: typed,
+  auth: authentication,
+  /** Whether the key has a passphrase. */
+  passphrase: z.boolean().optional(),
+  become: z.enum(['none', 'sudo', 'su']),
+  /** Whether sudo or su uses the login's own password. If the login has none, sudo is expected to ask for none. */
+  becomeSamePassword: z.boolean(),
+  secrets: namedSecrets.optional(),
+});
+export type AccessDraft = z.infer<typeof accessDraft>;
+
+const hopDraft = z.strictObject({
+  address: typed,
+  port: typed,
+  user: typed,
+  auth: authentication,
+  passphrase: z.boolean().optional(),
+  secrets: namedSecrets.optional(),
+});
+export type HopDraft = z.infer<typeof hopDraft>;
+
+export const bastionDraft = hopDraft.extend({
+  login: typed.optional(),
+  /** A jump host before the bastion. */
+  via: hopDraft.optional(),
+});
+export type BastionDraft = z.infer<typeof bastionDraft>;
+
+/** A row of the node table. */
+export const nodeDraft = z.strictObject({
+  /** Identifies the row while its content is edited; names of its secrets are derived from it. */
+  key: z.string().regex(/^[a-z0-9][a-z0-9-]{0,39}$/),
+  name: typed,
+  address: typed,
+  port: typed,
+  roles: z.enum(['master', 'worker', 'both']),
+  nodeAddress: typed,
+  interface: typed,
+  /** A host name to set; if empty, the host keeps its own. */
+  hostname: typed,
+  /** `key=value` entries, separated by commas or lines. */
+  labels: typed,
+  /** `key=value:effect` entries, separated by commas or lines. */
+  taints: typed,
+  /** Replaces the common login for this node. */
+  access: accessDraft.optional(),
+  storageRoot: typed,
+  /** YAML that is merged over the node last, for settings without a column. */
+  more: typed.optional(),
+});
+export type NodeDraft = z.infer<typeof nodeDraft>;
+
+/** Where the nodes pull images that are not in the package. Input for one kind is kept while another is selected. */
+export const registryDraft = z
+  .strictObject({
+    kind: z.enum(['none', ...registryIds]),
+    /** Of the registry on the masters. Settings of other components are named in the same way (`apart`). */
+    clusterPort: typed,
+    /** This and the following are of the customer's registry. */
+    address: typed,
+    port: typed,
+    project: typed,
+    /** Who signed its certificate: an authority that every host trusts, or the one in `ca`; `none` if it has no certificate. */
+    trust: z.enum(['hosts', 'ca', 'none']),
+    /** PEM. */
+    ca: z.string().max(65_536),
+    /** The host of its token service, if that is another one. */
+    tokenHost: typed.optional(),
+    /** The robot account; empty if the registry needs no login. Its password is in the vault. */
+    user: typed,
+    /** The name of the password in the vault, if it is not the usual one. */
+    secret: secretName.optional(),
+  })
+  .catchall(typed.optional());
+export type RegistryDraft = z.infer<typeof registryDraft>;
+
+/** A finding that the operator accepted: who, why, and for which bundle. The report lists it. */
+export const acceptance = z.strictObject({
+  check: z.string().max(64),
+  code: z.string().max(128),
+  host: z.string().max(253).optional(),
+  by: z.string().min(1).max(200),
+  reason: z.string().min(1).max(2000),
+  /** Who agreed for the customer, the ticket in which it is followed up, and the day by which it is to be resolved. */
+  customer: z.string().max(200).optional(),
+  ticket: z.string().max(200).optional(),
+  deadline: z.iso.date().optional(),
+  /**
+   * The manifest digest of the bundle that it was given for. Without a digest, as earlier versions wrote it, it is not valid for
+   * any bundle.
+   */
+  manifest: digest.optional(),
+});
+export type Acceptance = z.infer<typeof acceptance>;
+
+/** The fields with editors of their own, and those that the format requires or groups. */
+const namedFields = {
+  schema: z.literal('barque-draft/v1'),
+  name: typed,
+  /** Set if the nodes are only to be probed, without a cluster. */
+  purpose: z.literal('survey').optional(),
+  /** The bundle's path on this machine. */
+  bundle: typed,
+  kubernetes: typed,
+  etcd: z.enum(['external', 'stacked']),
+  access: accessDraft,
+  bastion: bastionDraft.optional(),
+  nodes: z.array(nodeDraft).max(limits.nodes),
+  /** Includes the settings of every kind of endpoint (shared/components). */
+  endpoint: z.object({ kind: z.enum(endpointIds), address: typed, port: typed }).catchall(typed),
+  network: z.strictObject({ podSubnet: typed, serviceSubnet: typed, nodePorts: typed, dnsDomain: typed }).catchall(typed),
+  /** The pod network, if it is not the default; its settings are among those of the network. */
+  podNetwork: z.enum(networkIds).optional(),
+  storage: z.strictObject({ root: typed, etcd: typed, containerd: typed, kubelet: typed, logs: typed }),
+  time: z.strictObject({ source: z.enum(['host', 'servers', 'first-master']), servers: typed }),
+  /** Names and addresses, separated by commas or lines. */
+  extraSans: typed,
+  /** For all certificates that are created; validity in days. */
+  certificates: z.strictObject({ algorithm: typed, authorities: typed, leaves: typed }).optional(),
+  /** The company's CA that signs the cluster's CAs: its certificate, PEM. Its key is in the vault. */
+  parent: z
+    .strictObject({
+      certificate: z.string().max(65_536),
+      /** Whether the key has a passphrase. */
+      passphrase: z.boolean(),
+      /** Names of secrets that differ from the default ones. */
+      secrets: z.strictObject({ key: secretName.optional(), passphrase: secretName.optional() }).optional(),
+    })
+    .optional(),
+  /** Backups that the masters make by themselves; none if the interval is empty. */
+  backup: z.strictObject({ interval: typed, retention: typed }).optional(),
+  registry: registryDraft.optional(),
+  /** The names of manifests and charts in the package that the cluster gets. Those with settings are in `more`. */
+  applications: z.array(typed).max(200).optional(),
+  /** The one setting of an add-on: the directory for volumes, that on an NFS server, addresses for services; absent without the add-on. */
+  volumes: typed.optional(),
+  nfsExport: typed.optional(),
+  addressPool: typed.optional(),
+  /** The other add-ons that the cluster gets. */
+  addOns: z.array(typed).max(20).optional(),
+  /**
+   * YAML that is merged over the spec last, for settings without a field: maps are merged, lists and values replaced, null
+   * deletes.
+   */
+  more: z.string().max(65_536),
+  accepted: z.array(acceptance),
+};
+
+/** Every other setting with a `form` is an optional field; form-values.ts reads and writes them. */
+const settingFields = Object.fromEntries(
+  formFields
+    .filter(({ draftField }) => !Object.hasOwn(namedFields, draftField.replace(/\..*/, '')))
+    .map(({ draftField, type, choices }) => {
+      const value = type === 'boolean' ? z.boolean() : type === 'choice' ? z.enum(choices) : typed;
+      return [draftField, value.optional()];
+    }),
+);
+
+/**
+ * Everything that was typed into the wizard, valid or not. It is saved as it is, so that no input is lost. `specOf` (spec.ts)
+ * turns it into a spec or reports errors by field. It never contains secrets.
+ */
+export const draft = z.strictObject({ ...namedFields, ...settingFields });
+export type Draft = z.infer<typeof draft>;
+
+/** No registry, with all fields empty. */
+export const noRegistry: RegistryDraft = {
+  kind: 'none',
+  clusterPort: '',
+  address: '',
+  port: '',
+  project: '',
+  trust: 'hosts',
+  ca: '',
+  user: '',
+};
+
+/** The default port of the customer's registry. */
+export const usualRegistryPort = ({ trust }: Pick<RegistryDraft, 'trust'>): number => (trust === 'none' ? 80 : 443);
+
+/** An empty row. */
+export const emptyNode = (key: string): NodeDraft => ({
+  key,
+  name: '',
+  address: '',
+  port: '',
+  roles: 'worker',
+  nodeAddress: '',
+  interface: '',
+  hostname: '',
+  labels: '',
+  taints: '',
+  storageRoot: '',
+});
+
+/** An empty draft with the defaults that most sites use. */
+export const emptyDraft = (name: string, purpose?: Draft['purpose']): Draft => ({
+  schema: 'barque-draft/v1',
+  name,
+  ...(purpose && { purpose }),
+  bundle: '',
+  kubernetes: '',
+  etcd: 'external',
+  access: { user: 'root', auth: 'password', become: 'none', becomeSamePassword: true },
+  nodes: [],
+  endpoint: { address: '', port: '', ...nothingTyped(endpointChoices), kind: endpointChoices[0].id },
+  network: { podSubnet: '', serviceSubnet: '', nodePorts: '', dnsDomain: '', ...nothingTyped(networkChoices) },
+  storage: { root: '', etcd: '', containerd: '', kubelet: '', logs: '' },
+  time: { source: 'host', servers: '' },
+  extraSans: '',
+  more: '',
+  accepted: [],
+});

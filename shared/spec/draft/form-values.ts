@@ -1,0 +1,84 @@
+import { isObject, type JsonObject, merge } from '../../model/merge.ts';
+import type { Json } from '../../model/scalars.ts';
+import type { ClusterSpec } from '../cluster-spec.ts';
+import { type FormField, formFields } from '../form-fields.ts';
+import { valueAt } from '../shape.ts';
+import type { Draft } from './draft.ts';
+import { entries, plain, plainNetwork, plainPath, plainRange, wholeNumber } from './lists.ts';
+
+// Converts the settings that have a `form` between a draft and a spec.
+
+/** What was typed into a field or chosen in it; empty if it was not used. */
+export function textOf(draft: Draft, { draftField }: FormField): string {
+  const value = valueAt(draft, draftField.split('.'));
+  return typeof value === 'string' || typeof value === 'boolean' ? String(value) : '';
+}
+
+/** Whether the checkbox of a field is checked. */
+export const isChecked = (draft: Draft, field: FormField): boolean =>
+  (textOf(draft, field) || field.usual) === (field.checked ?? 'true');
+
+/** A draft in which the checkbox of a field is checked or not. */
+export function withChecked(draft: Draft, field: FormField, isOn: boolean): Draft {
+  const choice = field.choices.find((value) => (value === field.checked) === isOn);
+  return withValue(draft, field, choice ?? isOn);
+}
+
+/** A draft with a value in a field. */
+export function withValue(draft: Draft, { draftField, type, usual }: FormField, value: string | boolean): Draft {
+  const [group = '', key] = draftField.split('.');
+  if (key === undefined) return { ...draft, [group]: value };
+  // a group of the draft has all its fields or none, and each is a text that is empty for the default
+  const siblings = formFields.flatMap((field) => (field.draftField.startsWith(`${group}.`) ? field.draftField : []));
+  const empty = Object.fromEntries(siblings.map((sibling) => [sibling.slice(group.length + 1), '']));
+  const held = valueAt(draft, [group]);
+  return {
+    ...draft,
+    [group]: { ...empty, ...(isObject(held) && held), [key]: type === 'choice' && value === usual ? '' : value },
+  };
+}
+
+/** Corrects the typing variants of a format. */
+const normalizers: Readonly<Record<string, (typed: string) => string>> = {
+  cidr: plainNetwork,
+  path: plainPath,
+  portRange: plainRange,
+};
+
+/** The value of a field for the spec; undefined if the spec can leave it out. */
+function specValue(draft: Draft, field: FormField): Json | undefined {
+  const text = (normalizers[field.format ?? ''] ?? plain)(textOf(draft, field));
+  if (text === '') return undefined;
+  switch (field.type) {
+    case 'boolean':
+      return text === (field.usual || 'false') ? undefined : text === 'true';
+    case 'choice':
+      return text === field.usual ? undefined : text;
+    case 'list':
+      return entries(text).length === 0 ? undefined : entries(text);
+    case 'number':
+      return wholeNumber(text);
+    case 'text':
+      return text;
+  }
+}
+
+const nestedAt = ([key = '', ...rest]: readonly string[], value: Json): JsonObject => ({
+  [key]: rest.length === 0 ? value : nestedAt(rest, value),
+});
+
+/** The part of a spec that the fields of a draft give, valid or not. */
+export const formSettings = (draft: Draft): JsonObject =>
+  formFields.reduce<JsonObject>((settings, field) => {
+    const value = specValue(draft, field);
+    return value === undefined ? settings : merge(settings, nestedAt(field.path.split('.'), value));
+  }, {});
+
+/** Fills the empty fields of a draft with the settings of a spec that differ from their defaults. */
+export const withFormValues = (empty: Draft, spec: ClusterSpec): Draft =>
+  formFields.reduce((draft, field) => {
+    const value = valueAt(spec, field.path.split('.'));
+    if (typeof value === 'boolean') return value === isChecked(draft, field) ? draft : withValue(draft, field, value);
+    const items: readonly unknown[] = Array.isArray(value) ? value : [value];
+    return value === undefined || items.join() === field.usual ? draft : withValue(draft, field, items.join(', '));
+  }, empty);

@@ -1,0 +1,73 @@
+import { clusterSpec, type ClusterSpec } from '../cluster-spec.ts';
+import type { Json } from '../../model/scalars.ts';
+import { isObject, type JsonObject } from '../../model/merge.ts';
+import { written } from '../shape.ts';
+
+/** A partly valid document: a spec in which placeholders replace the invalid parts. */
+export interface ValidPart {
+  readonly spec: ClusterSpec;
+  /** The paths of the placeholders; findings about them are meaningless. */
+  readonly unsound: ReadonlySet<string>;
+}
+
+type Path = readonly PropertyKey[];
+
+/**
+ * Removes what the schema rejected, so that the rest can still be checked: duplicates and overlaps are reported while half of the
+ * table is empty.
+ * @param issues paths of invalid values, and unknown keys there
+ */
+export function validPart(
+  document: JsonObject,
+  issues: readonly { readonly path: Path; readonly keys?: readonly string[] }[],
+): ValidPart | undefined {
+  const wrong = issues.flatMap(({ path, keys }) => (keys ? keys.map((key) => [...path, key]) : [path])).map(cut);
+  const rest = wrong.reduce<Json>(without, document);
+  if (!isObject(rest) || !Array.isArray(rest['nodes'])) return undefined;
+  const parsed = clusterSpec.safeParse(filled(rest, rest['nodes']));
+  return parsed.success ? { spec: parsed.data, unsound: new Set(wrong.map(written)) } : undefined;
+}
+
+/** The spec of a document, with placeholders for invalid parts; undefined if that is impossible. */
+export function validSpec(document: JsonObject): ClusterSpec | undefined {
+  const parsed = clusterSpec.safeParse(document);
+  return parsed.success ? parsed.data : validPart(document, parsed.error.issues)?.spec;
+}
+
+/** Removes the whole field, not a part of it. */
+const cut = (path: Path): Path =>
+  path.slice(0, path[0] === 'nodes' ? 3 : path[0] === 'access' || path[0] === 'time' || path[0] === 'registry' ? 1 : 2);
+
+function without(value: Json, [key, ...rest]: Path): Json {
+  if (key === undefined) return value;
+  if (Array.isArray(value)) return value.map((item, i) => (i === key ? (rest.length === 0 ? {} : without(item, rest)) : item));
+  if (!isObject(value) || !Object.hasOwn(value, key)) return value;
+  return Object.fromEntries(
+    Object.entries(value).flatMap(([k, inside]) => {
+      if (k !== key) return [[k, inside]];
+      return rest.length === 0 ? [] : [[k, without(inside, rest)]];
+    }),
+  );
+}
+
+/** Placeholders for required values: names, and addresses from a network that is never used (240.0.0.0/4). */
+const filled = (rest: JsonObject, nodes: readonly Json[]): JsonObject => {
+  const endpoint = isObject(rest['endpoint']) ? rest['endpoint'] : {};
+  return {
+    ...rest,
+    apiVersion: 'barque/v1',
+    kind: 'Cluster',
+    kubernetes: { version: '1.99.0', ...(isObject(rest['kubernetes']) ? rest['kubernetes'] : {}) },
+    access: rest['access'] ?? { auth: { kind: 'agent' } },
+    endpoint:
+      'address' in endpoint && 'kind' in endpoint
+        ? endpoint
+        : { kind: 'external', address: 'unknown.invalid', ...('port' in endpoint ? { port: endpoint['port'] ?? null } : {}) },
+    nodes: nodes.map((node, i) => ({
+      name: `unnamed-${i}`,
+      address: `240.${Math.floor(i / 65_536)}.${Math.floor(i / 256) % 256}.${i % 256}`,
+      roles: ['worker'],
+      ...(isObject(node) ? node : {}),
+    })),
+  };
+};

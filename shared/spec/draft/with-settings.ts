@@ -1,0 +1,16 @@
+import { isObject, merge, type JsonObject } from '../../model/merge.ts';
+import { yaml } from '../../model/text/yaml.ts';
+import { readMore } from './document.ts';
+import type { Draft } from './draft.ts';
+
+/**
+ * Adds settings without a field to the draft's YAML. What was typed there stays as it is if the settings can follow it; otherwise it is
+ * written anew, below its comment lines.
+ */
+export function withSettings(draft: Draft, settings: JsonObject): Draft {
+  const appended = `${draft.more.trimEnd()}\n${yaml(settings)}`.replace(/^\n/, '');
+  const { value } = readMore(draft.more, '');
+  if (!isObject(value) || readMore(appended, '').problems.length === 0) return { ...draft, more: appended };
+  const comments = draft.more.match(/^[ \t]*#.*$/gm) ?? [];
+  return { ...draft, more: [...comments.map((line) => line.trim()), yaml(merge(value, settings))].join('\n') };
+}

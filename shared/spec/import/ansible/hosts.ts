@@ -1,0 +1,161 @@
+import type { FileKind } from '../../../problems/file-kinds.ts';
+import type { Read } from '../format.ts';
+import type { FoundBastion, FoundHost, FoundSetting } from '../found.ts';
+import type { Inventory } from '../inventory.ts';
+import { left, type Left } from '../left.ts';
+import { isOff } from '../settings.ts';
+import { textOf } from '../yaml.ts';
+import { connectionOf, nodeNames } from './connection.ts';
+import { k3sAnsible } from './k3s-ansible.ts';
+import { kubeasz } from './kubeasz.ts';
+import { kubespray } from './kubespray.ts';
+import { playbooks } from './playbooks.ts';
+import type { AnsibleTool } from './tools.ts';
+import { Variables } from './variables.ts';
+
+/** Installers based on Ansible, one line each. */
+const tools: readonly AnsibleTool[] = [kubeasz, k3sAnsible, kubespray, playbooks];
+
+/** Reads the nodes of an inventory: the groups decide the roles, the variables how to connect. */
+export function hostsOfInventory(inventory: Inventory): Read {
+  const { nodes, assumed, bastions, left: untaken } = inventory.sorted();
+  const notes: Left[] = [...untaken];
+  const levels = groupsByDepth(inventory);
+  const variablesOf = (host: string): Variables => {
+    const inherited = levels.flatMap(({ name: group, members, variables }) =>
+      members.has(host) ? [...variables].map(([name, value]) => ({ group, name, value })) : [],
+    );
+    const all = [...inherited, ...(inventory.hosts.get(host)?.given ?? [])];
+    // in an inventory of several systems, a host may have different names in each
+    const isForeign = ({ group, name }: { group: string; name: string }) => nodeNames.has(name) && !inventory.isOfCluster(group);
+    notes.push(...all.filter(isForeign).map(({ name }) => left('variable', `${name} (${host})`, 'other-group')));
+    const own = all.filter((one) => !isForeign(one)).map(({ name, value }) => [name, value] as const);
+    return new Variables(new Map(own), host, notes);
+  };
+  const asked = new Set<string>();
+  const hops: FoundBastion[] = [];
+  const jumpers = new Set<string>();
+  const reach = (host: string): FoundHost => {
+    const variables = variablesOf(host);
+    const { bastion, ...found } = connectionOf(host, variables);
+    if (bastion) {
+      hops.push(bastion);
+      jumpers.add(host);
+    }
+    variables.asked.forEach((name) => asked.add(name));
+    return found;
+  };
+  const hosts = [...nodes].map(([name, roles]): FoundHost => ({
+    ...reach(name),
+    roles,
+    assumed: assumed.get(name),
+    at: inventory.hosts.get(name)?.at ?? name,
+  }));
+  const named = bastions.map((name): FoundBastion => {
+    const { address = '', port, login } = reach(name);
+    return { address: address === '' ? name : address, port, login };
+  });
+  const all = allVariables(inventory);
+  // the `vip` of a database in the same inventory is not that of the cluster
+  const isOurs = (group: string): boolean =>
+    inventory.isOfCluster(group) || [...inventory.membersOf(group)].some((host) => nodes.has(host));
+  const settings = settingsOf(allVariables(inventory, isOurs), notes, asked);
+  for (const name of all.keys()) if (!asked.has(name)) notes.push(left('variable', name, 'unused'));
+  const direct = jumpers.size > 0 ? [...nodes.keys()].filter((name) => !jumpers.has(name)) : [];
+  return {
+    kind: kindOf(inventory, all),
+    hosts,
+    bastions: eachOnce([...named, ...hops]),
+    settings,
+    left: [...notes, ...direct.map((name) => left('host', name, 'direct'))],
+    problems: [],
+  };
+}
+
+/** Reads the settings of variables without hosts: a file of group_vars. */
+export function settingsOfVariables(variables: ReadonlyMap<string, unknown>): Read {
+  const notes: Left[] = [];
+  const asked = new Set<string>();
+  const all = new Map([...variables].map(([name, value]) => [name, [value]]));
+  const settings = settingsOf(all, notes, asked);
+  for (const name of all.keys()) if (!asked.has(name)) notes.push(left('variable', name, 'unused'));
+  return { hosts: [], settings, left: notes, problems: [] };
+}
+
+/** Whether a variable belongs to a known installer. */
+export const isToolVariable = (name: string): boolean =>
+  tools.some(({ variables, settings }) => variables.test(name) || settings.some(([, path]) => path.split('.')[0] === name));
+
+/** Every variable of the inventory that has a value, with its values. */
+function allVariables(
+  inventory: Inventory,
+  isMeant: (group: string) => boolean = () => true,
+): ReadonlyMap<string, readonly unknown[]> {
+  const all = new Map<string, unknown[]>();
+  const add = (name: string, value: unknown) => {
+    if (value === '' || value === null || value === undefined) return;
+    const values = all.get(name) ?? [];
+    all.set(name, values);
+    values.push(value);
+  };
+  const meant = new Map([...inventory.groups].filter(([group]) => isMeant(group)));
+  for (const { variables } of meant.values()) variables.forEach((value, name) => add(name, value));
+  for (const { given } of inventory.hosts.values())
+    for (const { group, name, value } of given) if (meant.has(group) || !inventory.groups.has(group)) add(name, value);
+  return all;
+}
+
+function settingsOf(all: ReadonlyMap<string, readonly unknown[]>, notes: Left[], asked: Set<string>): FoundSetting[] {
+  const plain = tools.flatMap(({ settings }) =>
+    settings.flatMap(([field, path, isOn = '']) => {
+      const [name = '', ...inside] = path.split('.');
+      if (all.has(isOn)) asked.add(isOn);
+      if (all.get(isOn)?.every((value) => isOff(textOf(value) ?? ''))) return [];
+      const texts = [...new Set(all.get(name) ?? [])].flatMap((value) =>
+        new Variables(new Map([[name, value]]), '', notes).texts(name, ...inside).join(', '),
+      );
+      if (all.has(name)) asked.add(name);
+      return texts.filter((value) => value !== '').map((value) => ({ field, value, from: path }));
+    }),
+  );
+  const readers = tools.flatMap(({ embedded = {} }) => Object.entries(embedded));
+  const inner = readers.flatMap(([name, read]) =>
+    [...new Set(all.get(name))].flatMap((value) => {
+      const found = read(textOf(value) ?? '');
+      if (found === undefined || found.left.length + (found.settings?.length ?? 0) === 0) return [];
+      asked.add(name);
+      notes.push(...found.left.map((one) => left('variable', `${name}: ${one.name}`, one.why)));
+      return (found.settings ?? []).map((one) => ({ ...one, from: `${name}: ${one.from}` }));
+    }),
+  );
+  return [...plain, ...inner];
+}
+
+function kindOf(inventory: Inventory, all: ReadonlyMap<string, unknown>): FileKind {
+  const has = ({ groups, variables }: AnsibleTool) =>
+    [...inventory.groups.keys()].some((name) => groups.test(name)) || [...all.keys()].some((name) => variables.test(name));
+  return tools.find(has)?.kind ?? 'ansible';
+}
+
+const eachOnce = (bastions: readonly FoundBastion[]): FoundBastion[] => [
+  ...new Map(bastions.map((one) => [one.address, one])).values(),
+];
+
+/** The groups in the order of their priority in Ansible, highest last: `all`, then by the depth of their nesting. */
+function groupsByDepth(inventory: Inventory) {
+  const depth = new Map<string, number>();
+  let level: readonly string[] = [...inventory.groups.keys()];
+  // more levels than groups means that the groups form a circle
+  for (let d = 0; level.length > 0 && d <= inventory.groups.size; d++) {
+    for (const name of level) depth.set(name, d);
+    level = [...new Set(level.flatMap((name) => [...(inventory.groups.get(name)?.children ?? [])]))];
+  }
+  return [...inventory.groups]
+    .map(([name, { variables }]) => ({
+      name,
+      variables,
+      depth: name === 'all' ? -1 : (depth.get(name) ?? 0),
+      members: name === 'all' ? new Set(inventory.hosts.keys()) : inventory.membersOf(name),
+    }))
+    .sort((a, b) => a.depth - b.depth);
+}

@@ -1,0 +1,110 @@
+import { problem, type Problem } from '../../../problems/problem.ts';
+import type { Read, TextFormat } from '../format.ts';
+import { limits } from '../../../model/limits.ts';
+import { Inventory } from '../inventory.ts';
+import { left, type Left } from '../left.ts';
+import { expand } from '../ranges.ts';
+import { rolesOf } from '../roles.ts';
+import { isIpv6 } from '../table/address.ts';
+import { hostsOfInventory } from './hosts.ts';
+
+const header = /^\[([^\]:\s]+)\s*(:\s*(\w+))?\s*\]\s*([#;].*)?$/;
+
+/** An Ansible inventory in INI format: hosts in groups, `:vars` and `:children`, ranges, variables after each host. */
+export const ansibleIni: TextFormat = {
+  kind: 'ansible',
+  recognises: (text) =>
+    /\sansible_\w+=/.test(text) || (text.split(/\r\n?|\n/).some((line) => header.test(line.trim())) && !isTable(text)),
+  read: (text) => {
+    const inventory = new Inventory();
+    const notes: Left[] = [];
+    const problems: Problem[] = [];
+    let section = { group: 'ungrouped', kind: 'hosts' };
+    for (const [i, raw] of text.split(/\r\n?|\n/).entries()) {
+      const line = raw.trim();
+      if (line === '' || /^[#;]/.test(line)) continue;
+      const [, group, , kind = 'hosts'] = header.exec(line) ?? [];
+      if (group !== undefined) {
+        section = { group, kind };
+        inventory.group(group);
+      } else if (section.kind === 'children') inventory.group(section.group).children.add(words(line)[0] ?? '');
+      else if (section.kind === 'hosts') addHosts(inventory, section.group, line, String(i + 1), notes, problems);
+      else {
+        const [, name = '', value = ''] = /^([^=\s]+)\s*=\s*(.*)$/.exec(line) ?? [];
+        if (name !== '' && section.kind === 'vars') inventory.group(section.group).variables.set(name, unquoted(value));
+        else notes.push(left('line', String(i + 1), 'not-understood'));
+      }
+    }
+    const read: Read = hostsOfInventory(inventory);
+    return { ...read, left: [...notes, ...read.left], problems: [...problems, ...read.problems] };
+  },
+};
+
+/** Rows such as `192.0.2.11 root secret` below `[master]` and `[node]`. With other groups, or a host in several, it is an inventory. */
+function isTable(text: string): boolean {
+  const groups = [...text.matchAll(/^[ \t]*\[([^\]\r\n]+)\]/gm)].map(([, group = '']) => rolesOf(group));
+  const addresses = [...text.matchAll(/^[ \t]*([\d.]+)(?=\s|$)/gm)].map(([, address]) => address);
+  return (
+    groups.every((roles) => roles === 'master' || roles === 'worker') &&
+    new Set(addresses).size === addresses.length &&
+    /^[ \t]*[\d.]+(?:[ \t]+[^\s=#;]+){2,}[ \t]*$/m.test(text)
+  );
+}
+
+function addHosts(inventory: Inventory, group: string, line: string, at: string, notes: Left[], problems: Problem[]): void {
+  const [pattern = '', ...settings] = words(line);
+  // a sentence, or a setting in the configuration of another program
+  if (
+    /=/.test(pattern) ||
+    settings[0] === '=' ||
+    (!/^[\d.]+$/.test(pattern) && settings.length > 2 && !settings.some((word) => word.includes('=')))
+  ) {
+    notes.push(left('line', at, 'not-understood'));
+    return;
+  }
+  const [, host = pattern, port] =
+    (isIpv6(pattern) ? /^\[(.*)\]:(\d+)$/ : /^(.*?[^:[\d]|.*\]|[\d.]+):(\d+)$/).exec(pattern) ?? [];
+  const expanded = isIpv6(host) ? { all: [host] } : expand(host, limits.nodes);
+  if ('wrong' in expanded) {
+    problems.push(problem('import.range', { at, found: host.slice(0, 80), why: expanded.wrong, limit: limits.nodes }));
+    return;
+  }
+  const variables = settings
+    .map((setting) => /^([^=]+)=(.*)$/s.exec(setting))
+    .map((pair) => [pair?.[1] ?? '', pair?.[2] ?? ''] as const);
+  if (variables.some(([name]) => name === '')) notes.push(left('line', at, 'not-understood'));
+  const given = [...(port === undefined ? [] : [['ansible_port', port] as const]), ...variables.filter(([name]) => name !== '')];
+  for (const name of expanded.all) {
+    if (inventory.full) return;
+    inventory.group(group).hosts.add(name);
+    inventory.host(name, at, group, given);
+  }
+}
+
+/** Splits a line into words like a shell; ` #` begins a comment. */
+function words(line: string): string[] {
+  const found: string[] = [];
+  let word: string | undefined;
+  let quote = '';
+  for (let i = 0; i < line.length; i++) {
+    const c = line[i] ?? '';
+    if (quote !== '' && c === quote) quote = '';
+    else if (quote !== '"' && quote !== '') word = (word ?? '') + c;
+    else if (c === '\\' && i + 1 < line.length) word = (word ?? '') + (line[++i] ?? '');
+    else if (quote !== '') word = (word ?? '') + c;
+    else if (c === '"' || c === "'") {
+      quote = c;
+      word ??= '';
+    } else if (/\s/.test(c)) {
+      if (word !== undefined) found.push(word);
+      word = undefined;
+    } else if (c === '#' && word === undefined) return found;
+    else word = (word ?? '') + c;
+  }
+  if (word !== undefined) found.push(word);
+  return found;
+}
+
+/** The value of a variable without its quotes, and without a comment after it. */
+const unquoted = (value: string): string =>
+  /^(['"])(.*?)\1\s*(?:#.*)?$/.exec(value.trim())?.[2] ?? value.trim().replace(/\s+#.*$/, '');

@@ -1,0 +1,21 @@
+import type { FileKind } from '../../problems/file-kinds.ts';
+import type { Found } from './found.ts';
+
+/** What was found in a file. `kind` is set if the content tells more exactly which file it is. */
+export type Read = Found & { readonly kind?: FileKind };
+
+/**
+ * A kind of YAML or JSON document. If it has no `read`, it contains no nodes, and the file is refused by the name of its kind.
+ */
+export interface DocumentFormat {
+  readonly kind: FileKind;
+  readonly recognises: (document: unknown) => boolean;
+  readonly read?: (document: unknown) => Read;
+}
+
+/** A kind of text that is neither YAML nor JSON. */
+export interface TextFormat {
+  readonly kind: FileKind;
+  readonly recognises: (text: string) => boolean;
+  readonly read?: (text: string) => Read;
+}

@@ -1,0 +1,110 @@
+import type { AccessDraft, NodeDraft } from '../draft/draft.ts';
+import type { Words } from '../../model/language.ts';
+import type { Problem } from '../../problems/problem.ts';
+import type { Assumption } from './assumed.ts';
+import type { Left } from './left.ts';
+
+export type Roles = NodeDraft['roles'];
+
+/** How a list says to log in to a host. Its secrets are kept separate from everything that a draft stores. */
+export interface FoundLogin {
+  readonly user?: string | undefined;
+  readonly password?: string | undefined;
+  /** The private key itself. */
+  readonly key?: string | undefined;
+  /** The path of a key file, which only the operator can open. */
+  readonly keyFile?: string | undefined;
+  /** The key is in an SSH agent. */
+  readonly agent?: boolean | undefined;
+  readonly become?: Exclude<AccessDraft['become'], 'none'> | undefined;
+  readonly becomePassword?: string | undefined;
+}
+
+/** The login of a host, if anything is known about it. */
+export const loginOf = (login: FoundLogin): { readonly login?: FoundLogin } =>
+  Object.values(login).some((value) => value !== undefined && value !== false) ? { login } : {};
+
+/** The columns of the node table that a list can fill, as text. */
+export type FoundColumns = Omit<NodeDraft, 'key' | 'access' | 'roles' | 'more'>;
+
+/** A host in a list. Fields that the list does not have are absent. */
+export interface FoundHost extends Partial<FoundColumns> {
+  readonly roles?: Roles | undefined;
+  /** How the role was decided, if the list does not say it. */
+  readonly assumed?: Assumption | undefined;
+  /** The list has one name for several addresses. */
+  readonly isNumbered?: boolean;
+  readonly login?: FoundLogin | undefined;
+  /** The position in the list, for problems with its values; absent if these were checked already. */
+  readonly at?: string;
+}
+
+/** A host through which the others are reached. */
+export interface FoundBastion {
+  readonly address: string;
+  readonly port?: string | undefined;
+  readonly login?: FoundLogin | undefined;
+}
+
+/** The cluster's settings that a list may contain, with their names for users. `with-settings.ts` puts them into a draft. */
+export const clusterFields = {
+  name: { en: 'Name', zh: '名称' },
+  kubernetes: { en: 'Kubernetes', zh: 'Kubernetes' },
+  cni: { en: 'CNI', zh: '网络插件（CNI）' },
+  flannelBackend: { en: 'Flannel backend', zh: 'Flannel 后端' },
+  calicoVxlan: { en: 'Calico VXLAN', zh: 'Calico VXLAN' },
+  endpointAddress: { en: 'Endpoint', zh: '端点地址' },
+  endpointName: { en: 'Name of the endpoint', zh: '端点名称' },
+  endpointPort: { en: 'Port of the endpoint', zh: '端点端口' },
+  virtualRouterId: { en: 'VRRP router ID', zh: 'VRRP 路由器 ID' },
+  nodeLocalBalancer: { en: 'Load balancer on every node', zh: '各节点本地负载均衡' },
+  podSubnet: { en: 'Network of pods', zh: 'Pod 网段' },
+  serviceSubnet: { en: 'Network of services', zh: 'Service 网段' },
+  nodePorts: { en: 'NodePorts', zh: 'NodePort 范围' },
+  dnsDomain: { en: 'DNS domain', zh: 'DNS 域' },
+  extraSans: { en: 'Names in certificates', zh: '证书附加名称' },
+  timeServers: { en: 'NTP servers', zh: 'NTP 服务器' },
+  etcdTopology: { en: 'etcd topology', zh: 'etcd 拓扑' },
+  etcdSans: { en: 'Names in etcd’s certificates', zh: 'etcd 证书附加名称' },
+  etcdDir: { en: 'Directory of etcd', zh: 'etcd 数据目录' },
+  containerdDir: { en: 'Directory of containerd', zh: 'containerd 数据目录' },
+  kubeletDir: { en: 'Directory of the kubelet', zh: 'kubelet 数据目录' },
+  keyAlgorithm: { en: 'Key algorithm', zh: '密钥算法' },
+  caDays: { en: 'Validity of CAs (days)', zh: 'CA 有效期（天）' },
+  certificateDays: { en: 'Validity of certificates (days)', zh: '证书有效期（天）' },
+  autoRenew: { en: 'Automatic renewal of certificates', zh: '证书自动续期' },
+  backupInterval: { en: 'Interval of etcd backups', zh: 'etcd 备份间隔' },
+  backupRetention: { en: 'etcd backups to keep', zh: 'etcd 备份保留份数' },
+  registry: { en: 'Image registry', zh: '镜像仓库' },
+  registryProject: { en: 'Project in the registry', zh: '镜像仓库项目' },
+  localPath: { en: 'Directory for local volumes', zh: '本地存储卷目录' },
+  nfsServer: { en: 'NFS server', zh: 'NFS 服务器' },
+  nfsPath: { en: 'NFS directory', zh: 'NFS 共享目录' },
+  addressPool: { en: 'MetalLB addresses', zh: 'MetalLB 地址池' },
+  metricsServer: { en: 'Metrics Server', zh: 'Metrics Server' },
+} as const satisfies Record<string, Words>;
+export type ClusterField = keyof typeof clusterFields;
+
+export interface FoundSetting {
+  readonly field: ClusterField;
+  readonly value: string;
+  /** The name of the setting in the list. */
+  readonly from: string;
+}
+
+/** The result of a reader. */
+export interface Found {
+  readonly hosts: readonly FoundHost[];
+  /** The first one is used. */
+  readonly bastions?: readonly FoundBastion[];
+  readonly settings?: readonly FoundSetting[];
+  readonly left: readonly Left[];
+  readonly problems: readonly Problem[];
+}
+
+/** The row of a VIP as the endpoint. A port 22 beside it only fills the column. */
+export const endpointOf = ({ name = 'VIP', address = '', port = '22' }: FoundHost): FoundSetting => ({
+  field: 'endpointAddress',
+  value: port === '22' || port === '' ? address : `${address}:${port}`,
+  from: name,
+});

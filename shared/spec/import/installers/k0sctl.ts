@@ -1,0 +1,108 @@
+import { problem, type Problem } from '../../../problems/problem.ts';
+import type { DocumentFormat } from '../format.ts';
+import { limits } from '../../../model/limits.ts';
+import { loginOf, type FoundBastion, type FoundHost, type FoundSetting } from '../found.ts';
+import { Reading } from '../reading.ts';
+import { rolesOf } from '../roles.ts';
+import { textOf, under } from '../yaml.ts';
+
+/** A k0sctl.yaml: hosts with their roles and their SSH settings. */
+export const k0sctl: DocumentFormat = {
+  kind: 'k0sctl',
+  recognises: (document) => (textOf(under(document, 'apiVersion')) ?? '').startsWith('k0sctl.k0sproject.io/'),
+  read: (document) => {
+    const root = Reading.of(document);
+    root.at('apiVersion').pass();
+    root.at('kind').pass();
+    const problems: Problem[] = [];
+    const rows = root
+      .at('spec', 'hosts')
+      .items()
+      .slice(0, limits.nodes + 1);
+    const hosts = rows.map((row, i) => hostOf(row, `spec.hosts[${i}]`, problems));
+    const bastions = rows.flatMap((row) => bastionOf(row.at('ssh', 'bastion')));
+    const settings = root.settings([
+      ['name', 'metadata', 'name'],
+      ['kubernetes', 'spec', 'k0s', 'version'],
+    ]);
+    settings.push(...settingsOf(root.at('spec', 'k0s', 'config', 'spec')));
+    return { hosts, bastions: eachOnce(bastions), settings, left: root.rest(), problems };
+  },
+};
+
+/** A k0s.yaml, alone or as a further document of a k0sctl.yaml. */
+export const k0s: DocumentFormat = {
+  kind: 'k0s',
+  recognises: (document) => (textOf(under(document, 'apiVersion')) ?? '').startsWith('k0s.k0sproject.io/'),
+  read: (document) => {
+    const root = Reading.of(document);
+    for (const key of ['apiVersion', 'kind', 'metadata']) root.at(key).pass();
+    return { hosts: [], settings: settingsOf(root.at('spec')), left: root.rest(), problems: [] };
+  },
+};
+
+/** The settings in the `spec` of a ClusterConfig. */
+function settingsOf(spec: Reading): FoundSetting[] {
+  const balancing = spec.at('network', 'controlPlaneLoadBalancing');
+  const [vrrp] = balancing.at('enabled').text() === 'true' ? balancing.at('keepalived', 'vrrpInstances').items() : [];
+  return [
+    ...(vrrp?.at('virtualIPs').items()[0]?.setting('endpointAddress') ?? []),
+    ...(vrrp?.at('virtualRouterID').setting('virtualRouterId') ?? []),
+    ...spec.settings([
+      ['endpointAddress', 'api', 'externalAddress'],
+      ['endpointPort', 'api', 'port'],
+      ['extraSans', 'api', 'sans'],
+      ['podSubnet', 'network', 'podCIDR'],
+      ['serviceSubnet', 'network', 'serviceCIDR'],
+      ['dnsDomain', 'network', 'clusterDomain'],
+      ['cni', 'network', 'provider'],
+      ['calicoVxlan', 'network', 'calico', 'overlay'],
+      ['nodeLocalBalancer', 'network', 'nodeLocalLoadBalancing', 'enabled'],
+      ['caDays', 'api', 'ca', 'expiresAfter'],
+      ['certificateDays', 'api', 'ca', 'certificatesExpireAfter'],
+    ]),
+    ...spec.at('api', 'extraArgs').flag('nodePorts', 'service-node-port-range'),
+  ];
+}
+
+const eachOnce = (bastions: readonly FoundBastion[]): FoundBastion[] => [
+  ...new Map(bastions.map((one) => [`${one.address}:${one.port ?? ''}`, one])).values(),
+];
+
+function bastionOf(place: Reading): FoundBastion[] {
+  const address = place.at('address').text();
+  const login = loginOf({ user: place.at('user').text(), keyFile: place.at('keyPath').text() });
+  return address === undefined ? [] : [{ address, port: place.at('port').text(), ...login }];
+}
+
+function hostOf(row: Reading, at: string, problems: Problem[]): FoundHost {
+  const [ssh, openSsh] = [row.at('ssh'), row.at('openSSH')];
+  const text = (key: string): string | undefined => ssh.at(key).text() ?? openSsh.at(key).text();
+  const role = row.at('role').text() ?? '';
+  const roles = rolesOf(role);
+  if (roles === undefined) problems.push(problem('import.role', { at, found: role.slice(0, 80) }));
+  const hostname = row.at('hostname').text() ?? '';
+  const flags = row.at('installFlags');
+  const flag = (name: string): string =>
+    flags
+      .items()
+      .flatMap((one) => one.after(`--${name}=`) ?? [])
+      .join(', ');
+  return {
+    name: hostname,
+    hostname,
+    address: text('address') ?? '',
+    port: text('port') ?? '',
+    nodeAddress: row.at('privateAddress').text() ?? '',
+    interface: row.at('privateInterface').text() ?? '',
+    labels: flag('labels'),
+    taints: flag('taints'),
+    roles,
+    at,
+    // k0sctl has no passwords, and a usual place for its key
+    ...loginOf({
+      user: text('user'),
+      keyFile: text('keyPath') ?? (ssh.at('user').text() === undefined ? undefined : '~/.ssh/id_rsa'),
+    }),
+  };
+}

@@ -1,0 +1,92 @@
+import type { DocumentFormat } from '../format.ts';
+import { limits } from '../../../model/limits.ts';
+import { loginOf } from '../found.ts';
+import { Inventory } from '../inventory.ts';
+import { Reading } from '../reading.ts';
+import { textOf, under } from '../yaml.ts';
+
+const isOf = (kind: string) => (document: unknown) =>
+  textOf(under(document, 'apiVersion')) === 'kubekey.kubesphere.io/v1' && under(document, 'kind') === kind;
+
+/** KubeKey v4's `kind: Inventory`: hosts by name, and groups of them. */
+export const kubekeyInventory: DocumentFormat = {
+  kind: 'kubekey-inventory',
+  recognises: isOf('Inventory'),
+  read: (document) => {
+    const root = Reading.of(document);
+    for (const key of ['apiVersion', 'kind', 'metadata']) root.at(key).pass();
+    const inventory = new Inventory();
+    const rows = root
+      .at('spec', 'hosts')
+      .entries()
+      .slice(0, limits.nodes + 1);
+    rows.forEach(([name]) => inventory.host(name, ''));
+    for (const [name, group] of root.at('spec', 'groups').entries()) {
+      const known = inventory.group(name);
+      group
+        .at('hosts')
+        .texts()
+        .forEach((host) => known.hosts.add(host));
+      group
+        .at('groups')
+        .texts()
+        .forEach((child) => known.children.add(child));
+    }
+    const { nodes, assumed, left } = inventory.sorted();
+    const hosts = rows.map(([name, row]) => {
+      const connector = row.at('connector');
+      connector.at('type').pass();
+      const user = connector.at('user').text();
+      const password = connector.at('password').secret();
+      const host = connector.at('host').text();
+      const inside = row.at('internal_ipv4').text();
+      return {
+        name,
+        // the host may be given by its name, or be the one that KubeKey runs on
+        address: [host, name, inside].find((one) => /^[\d.]+$/.test(one ?? '')) ?? host ?? '',
+        port: connector.at('port').text() ?? '',
+        nodeAddress: inside ?? '',
+        roles: nodes.get(name),
+        assumed: assumed.get(name),
+        at: `spec.hosts.${name}`,
+        ...loginOf({
+          user,
+          password,
+          key: connector.at('private_key_content').secret(),
+          keyFile: connector.at('private_key').text(),
+          becomePassword: user === undefined || user === 'root' ? undefined : password,
+        }),
+      };
+    });
+    return { hosts: hosts.filter(({ name }) => nodes.has(name)), left: [...left, ...root.rest()], problems: [] };
+  },
+};
+
+/** The file that belongs to it, `kind: Config`: the cluster's settings. */
+export const kubekeyConfig: DocumentFormat = {
+  kind: 'kubekey',
+  recognises: isOf('Config'),
+  read: (document) => {
+    const root = Reading.of(document);
+    for (const key of ['apiVersion', 'kind', 'metadata']) root.at(key).pass();
+    const settings = root.settings([
+      ['name', 'spec', 'kubernetes', 'cluster_name'],
+      ['kubernetes', 'spec', 'kubernetes', 'kube_version'],
+      ['endpointAddress', 'spec', 'kubernetes', 'control_plane_endpoint', 'kube_vip', 'address'],
+      ['endpointAddress', 'spec', 'kubernetes', 'control_plane_endpoint', 'local', 'address'],
+      ['endpointName', 'spec', 'kubernetes', 'control_plane_endpoint', 'host'],
+      ['endpointPort', 'spec', 'kubernetes', 'control_plane_endpoint', 'port'],
+      ['nodeLocalBalancer', 'spec', 'kubernetes', 'control_plane_endpoint', 'type'],
+      ['podSubnet', 'spec', 'cni', 'pod_cidr'],
+      ['serviceSubnet', 'spec', 'cni', 'service_cidr'],
+      ['extraSans', 'spec', 'kubernetes', 'apiserver', 'certSANs'],
+      ['timeServers', 'spec', 'native', 'ntp', 'servers'],
+      ['cni', 'spec', 'cni', 'type'],
+      ['etcdTopology', 'spec', 'etcd', 'deployment_type'],
+      ['etcdDir', 'spec', 'etcd', 'env', 'data_dir'],
+      ['containerdDir', 'spec', 'cri', 'containerd', 'data_root'],
+      ['autoRenew', 'spec', 'kubernetes', 'certs', 'renew'],
+    ]);
+    return { hosts: [], settings, left: root.rest(), problems: [] };
+  },
+};

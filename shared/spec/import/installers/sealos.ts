@@ -1,0 +1,79 @@
+import type { DocumentFormat } from '../format.ts';
+import { limits } from '../../../model/limits.ts';
+import { loginOf, type FoundHost, type FoundLogin, type FoundSetting } from '../found.ts';
+import { sortedBy } from '../inventory.ts';
+import { left as untaken } from '../left.ts';
+import { Reading } from '../reading.ts';
+import { dutiesOf } from '../roles.ts';
+import { textOf, under } from '../yaml.ts';
+
+/** A Clusterfile of sealos or sealer: addresses by role, and one login for all. */
+export const sealos: DocumentFormat = {
+  kind: 'sealos',
+  recognises: (document) =>
+    /^(apps\.sealos\.io|sealer\.(cloud|io|aliyun\.com))\//.test(textOf(under(document, 'apiVersion')) ?? '') &&
+    under(document, 'kind') === 'Cluster',
+  read: (document) => {
+    const root = Reading.of(document);
+    root.at('apiVersion').pass();
+    root.at('kind').pass();
+    const common = root.at('spec', 'ssh');
+    const login = loginAt(common);
+    const port = common.at('port').text() ?? '';
+    const rows = [
+      ...root
+        .at('spec', 'hosts')
+        .items()
+        .map((row, i) => ({ row, ips: row.at('ips'), roles: row.at('roles').texts(), at: `spec.hosts[${i}]` })),
+      // sealer before its v2
+      ...['masters', 'nodes'].map((role) => {
+        const row = root.at('spec', role);
+        return { row, ips: row.at('ipList'), roles: [role], at: `spec.${role}` };
+      }),
+    ]
+      .flatMap(({ row, ips, roles, at }) => {
+        // a host may have roles of its own: `[node, db]`
+        const duties = new Set(roles.flatMap((role) => [...(dutiesOf(role) ?? [])]));
+        const own = row.at('ssh');
+        const ownLogin = loginOf(loginAt(own)).login;
+        const ownPort = own.at('port').text();
+        return ips.texts().map((ip) => {
+          const [, address = ip, typed] = /^([^:]+|\[.+\]):(\d+)$/.exec(ip) ?? [];
+          const host = {
+            address,
+            port: typed ?? ownPort ?? port,
+            at,
+            ...loginOf({ ...login, ...ownLogin }),
+          };
+          return { host, duties };
+        });
+      })
+      .slice(0, limits.nodes + 1);
+    const { nodes, left } = sortedBy(new Map(rows.map(({ host, duties }) => [host.address, duties])));
+    const hosts = rows.flatMap(({ host }): FoundHost[] =>
+      nodes.has(host.address) ? [{ ...host, roles: nodes.get(host.address) }] : [],
+    );
+    const images = root.at('spec', 'image').texts().map(settingOfImage);
+    const settings = [...root.settings([['name', 'metadata', 'name']]), ...images.flatMap((one) => one ?? [])];
+    const others = images.includes(undefined) ? [untaken('setting', 'spec.image', 'unused')] : [];
+    return { hosts, settings, left: [...left, ...others, ...root.rest()], problems: [] };
+  },
+};
+
+/** sealos installs Kubernetes, the CNI and add-ons from an image each. */
+function settingOfImage(image: string): FoundSetting | undefined {
+  const [, name = '', tag = ''] = /([\w-]+)(?::([^/]+))?$/.exec(image) ?? [];
+  const from = 'spec.image';
+  if (/^kubernetes(-\w+)?$/.test(name) && tag.startsWith('v')) return { field: 'kubernetes', value: tag, from };
+  if (/^(calico|flannel|canal|cilium|kube-ovn)$/.test(name)) return { field: 'cni', value: name, from };
+  return name === 'metrics-server' ? { field: 'metricsServer', value: 'true', from } : undefined;
+}
+
+function loginAt(place: Reading): FoundLogin {
+  const login = {
+    user: place.at('user').text(),
+    password: place.at('passwd').secret(),
+    keyFile: place.at('pk').text(),
+  };
+  return Object.fromEntries(Object.entries(login).filter(([, value]) => value !== undefined));
+}

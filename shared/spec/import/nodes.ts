@@ -1,0 +1,164 @@
+import type { NodeDraft } from '../draft/draft.ts';
+import { limits } from '../../model/limits.ts';
+import type { FileKind } from '../../problems/file-kinds.ts';
+import { problem, type Problem } from '../../problems/problem.ts';
+import { withPlainSpaces } from '../../model/text/pasted.ts';
+import type { Read } from './format.ts';
+import { documentFormats, textFormats } from './formats.ts';
+import { left } from './left.ts';
+import { importedFrom, type FoundSecret, type Imported } from './rows.ts';
+import type { Row } from './table/row.ts';
+import { hostsOfTable } from './table/table.ts';
+import { isNested, isStructured, isTemplate } from './unusable.ts';
+import { isMap, readDocuments, textOf, under } from './yaml.ts';
+
+/**
+ * Reads a list of nodes in any format of `formats.ts`. Never throws: what cannot be read is reported.
+ * @param taken rows that are in the table already
+ */
+export function importText(text: string, taken: readonly NodeDraft[] = []): Imported {
+  if (text.length > limits.listCharacters)
+    return refused(undefined, problem('import.too-large', { size: text.length, limit: limits.listCharacters, what: 'text' }));
+  const plain = asPasted(text);
+  const documents = documentsIn(plain);
+  if ('problem' in documents) return refused(undefined, documents.problem);
+  const { kind, read } = documents.all.length > 0 ? readAll(documents.all) : readOne(plain);
+  if (read === undefined) return refused(kind);
+  const imported = importedFrom(read.kind ?? kind, read, taken);
+  // characters that were replaced while decoding cannot be recovered
+  const lost = plain.includes('\uFFFD') ? [problem('import.encoding', {})] : [];
+  return { ...withoutPastedSecrets(imported, text), problems: [...lost, ...imported.problems] };
+}
+
+/** The problem of a file that is not read because of its size in bytes. */
+export const listTooLarge = (size: number): Problem =>
+  problem('import.too-large', { size, limit: limits.fileBytes, what: 'file' });
+
+/** Leaves out the passwords that pasting may have changed, or that `asPasted` has: a wrong one may lock the account. */
+function withoutPastedSecrets(imported: Imported, text: string): Imported {
+  const isChanged = ({ value }: FoundSecret): boolean =>
+    !value.includes('-----BEGIN ') &&
+    (withPlainSpaces(value) !== value ||
+      /^[“‘„].*[”’“]$|\ufffd/.test(value) ||
+      (!text.includes(value) && withPlainSpaces(text).includes(value)));
+  const changed = imported.secrets.filter(isChanged);
+  return {
+    ...imported,
+    secrets: imported.secrets.filter((one) => !changed.includes(one)),
+    left: [...imported.left, ...changed.map(({ name }) => left('setting', name, 'pasted-secret'))],
+  };
+}
+
+/** A sheet of a workbook: rows of cells, starting with the first row. */
+export interface WorkbookSheet {
+  readonly name: string;
+  readonly rows: readonly (readonly string[])[];
+}
+
+/** Reads the nodes of a workbook, from the sheet with most addresses. The others may be a cover, or explain the columns. */
+export function importWorkbook(sheets: readonly WorkbookSheet[], taken: readonly NodeDraft[] = []): Imported {
+  const read = sheets.map(({ name, rows }) => ({
+    name,
+    isBlank: rows.length === 0,
+    found: hostsOfTable(rows.map((cells, row): Row => ({ cells, at: (column) => `${letters(column)}${row + 1}` }))),
+  }));
+  const addressed = ({ found }: (typeof read)[number]) => found.hosts.filter(({ address }) => address).length;
+  const [chosen] = read.toSorted((a, b) => addressed(b) - addressed(a) || b.found.hosts.length - a.found.hosts.length);
+  const others = read.filter((one) => one !== chosen && !one.isBlank).map(({ name }) => left('sheet', name, 'sheet'));
+  const found = chosen?.found ?? { hosts: [], left: [], problems: [] };
+  return importedFrom('workbook', { ...found, left: [...found.left, ...others] }, taken);
+}
+
+/** The result for a file of a known kind that contains no nodes. */
+export function refused(
+  kind: FileKind | undefined,
+  why: Problem = problem('import.refused', { kind: kind ?? 'document' }),
+): Imported {
+  return { kind, nodes: [], secrets: [], settings: [], assumed: [], left: [], problems: [why] };
+}
+
+/** The kind of a text that is not a spec of Barque; undefined if unknown. */
+export function foreignKind(text: string): FileKind | undefined {
+  const plain = asPasted(text);
+  const documents = documentsIn(plain);
+  if ('problem' in documents) return undefined;
+  const { kind, read } = documents.all.length > 0 ? readAll(documents.all) : readOne(plain);
+  const known = read?.kind ?? kind;
+  return known === 'barque' || known === 'document' || known === 'table' ? undefined : known;
+}
+
+/**
+ * Removes what chats, web pages and Excel add to a text: byte-order mark, code fences, odd spaces, invisible characters, a terminal's colours, `sep=;`. Line numbers
+ * stay the same.
+ */
+const asPasted = (text: string): string =>
+  withPlainSpaces(text)
+    .replace(/\p{Cc}\[[\d;]{0,20}m/gu, (code) => (code.startsWith('\u001b') ? '' : code))
+    .replace(/^sep=.$/im, '')
+    .replace(/^[ \t]*(```|~~~)[\w-]*[ \t]*$/gm, '');
+
+/** The YAML or JSON documents of a text; none if it is neither. */
+function documentsIn(text: string): { readonly all: readonly unknown[] } | { readonly problem: Problem } {
+  const lines = text.split(/\r\n?|\n/, 400).filter((line) => !/^\s*(#.*)?$/.test(line));
+  const isAlike = (line: string) => /^\s*(---|-\s|["']?[^\s:#=,;]+["']?\s*:(\s|$)|[{}]|[[\]],?\s*$)/.test(line);
+  const isMostlyAlike = lines.filter(isAlike).length * 2 >= lines.length;
+  const [first] = lines;
+  if (first === undefined || !(isMostlyAlike || isAlike(first))) return { all: [] };
+  const read = readDocuments(text);
+  // `m1: 192.0.2.11` is a list of hosts, one a line
+  if ('documents' in read && read.documents.length === 1 && isListOfHosts(read.documents[0])) return { all: [] };
+  // most lines of a document may be a key or a long list; but `Nodes:` may also stand above a table
+  if ('documents' in read) return { all: read.documents.some(isMostlyAlike ? isStructured : isNested) ? read.documents : [] };
+  // `masters:` may stand above each part of a table
+  if (!isMostlyAlike || /^\s*\d{1,3}(\.\d{1,3}){3}\s+\w/m.test(text)) return { all: [] };
+  return { problem: isTemplate(text) ? problem('import.refused', { kind: 'template' }) : read.problem };
+}
+
+const isListOfHosts = (document: unknown): boolean => {
+  const values = isMap(document) ? Object.values(document) : [];
+  return values.length > 1 && values.every((value) => /^\d{1,3}(\.\d{1,3}){3}(\s|$)/.test(textOf(value) ?? ''));
+};
+
+interface Recognised {
+  readonly kind: FileKind;
+  readonly read?: Read | undefined;
+}
+
+function readOne(text: string): Recognised {
+  const format = textFormats.find(({ recognises }) => recognises(text));
+  return { kind: format?.kind ?? 'table', read: format?.read?.(text) };
+}
+
+/** Reads every usable document, and lists the others. */
+function readAll(documents: readonly unknown[]): Recognised {
+  const all = documents.map((document) => {
+    const format = documentFormats.find(({ recognises }) => recognises(document));
+    return { document, kind: format?.kind ?? 'document', read: format?.read?.(document) };
+  });
+  const usable = all.flatMap(({ kind, read }) => (read ? [{ ...read, kind: read.kind ?? kind }] : []));
+  const [first] = usable;
+  if (first === undefined) return { kind: all[0]?.kind ?? 'document' };
+  const others = all.filter(({ read }) => read === undefined);
+  return {
+    kind: (usable.find(({ hosts }) => hosts.length > 0) ?? first).kind,
+    read: {
+      hosts: usable.flatMap(({ hosts }) => hosts),
+      bastions: usable.flatMap(({ bastions = [] }) => bastions),
+      settings: usable.flatMap(({ settings = [] }) => settings),
+      left: [
+        ...usable.flatMap((one) => one.left),
+        ...others.map(({ document }) => left('document', nameOf(document), 'document')),
+      ],
+      problems: usable.flatMap(({ problems }) => problems),
+    },
+  };
+}
+
+const nameOf = (document: unknown): string =>
+  [textOf(under(document, 'kind')), textOf(under(document, 'metadata', 'name'))].filter(Boolean).join(' ') || '---';
+
+/** The name of a column in a spreadsheet: A, B, ... Z, AA. */
+function letters(column: number): string {
+  const last = String.fromCharCode(65 + (column % 26));
+  return column < 26 ? last : letters(Math.floor(column / 26) - 1) + last;
+}

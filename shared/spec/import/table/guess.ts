@@ -1,0 +1,175 @@
+import { plain } from '../../draft/lists.ts';
+import { limits } from '../../../model/limits.ts';
+import type { Roles } from '../found.ts';
+import { rolesOf } from '../roles.ts';
+import { isIpv6, looksLikeAddress } from './address.ts';
+import type { Column } from './columns.ts';
+import { isRowNumber, type Cell, type Row, type SortedRow } from './row.ts';
+
+// Without titles, a cell may be anything, even a password. So only what is clear from its form and its place is used: a name stands
+// before the address or right after it, and a user is a usual one or has a password after it. Everything else is reported.
+
+/** A row may have a few other cells, such as the memory. A sentence with an address in it has more. */
+const mostUnknown = 4;
+
+/** A filled cell; `role` is what it means as a role. */
+interface Word extends Cell {
+  readonly role: Roles | undefined;
+}
+/** `master`; but `master1` and `k8s-master` may be names. */
+const isOnlyRole = ({ text, role }: Word): boolean => role !== undefined && !/\d/.test(text);
+/** Smaller numbers are processors or memory. */
+const isPort = ({ text }: Cell): boolean => /^(22|\d{3,5})(\.0+)?$/.test(plain(text));
+const isUsualUser = (text: string): boolean =>
+  /^(root|admin|administrator|ubuntu|centos|debian|rocky|ops|deploy|kylin|uos|ec2-user)$/.test(text);
+/** A word with small and capital letters is more likely a password. */
+const looksLikeName = ({ text }: Cell): boolean =>
+  /^[a-z][\w.:[\]-]*$/i.test(text) && (text === text.toLowerCase() || text === text.toUpperCase());
+
+/** Other words may be users, such as `ansible`. */
+const isRemark = (text: string): boolean => /\p{Script=Han}|^\W?vip\W?$/iu.test(text);
+
+/** Whether two words are a user and a password. `hunter2` is no user, because numbers are usual in passwords. */
+function areLogin({ text: user }: Cell, { text: password }: Cell, isNamed: boolean): boolean {
+  // `4C8G` is the size of a host, `web.example.com` another name of `web`
+  const isPassword = /^[!-~]+$/.test(password) && !/^(\d+(c|[mgt]i?b?))+$/i.test(password) && !password.startsWith(`${user}.`);
+  if (isNamed) return isPassword && /^([a-z_-]+|k8s|(root|admin|user|ops)0?\d)$/.test(user);
+  // the first word may also be the name
+  return isPassword && /^[a-z]+$/.test(user) && /[^a-z]/.test(password);
+}
+
+interface Parts {
+  readonly addresses: readonly Word[];
+  /** The words before the first address. */
+  readonly before: readonly Word[];
+  readonly after: readonly Word[];
+}
+
+/** The filled cells of a row, without its number and without a comment at its end. Without an address, it is no host. */
+function partsOf({ cells, at }: Row): Parts | undefined {
+  // after a user, `#` may begin a password
+  const isComment = (text: string, i: number) =>
+    text === '#' || (text.startsWith('#') && !/@/.test(cells[i - 1] ?? '') && !isUsualUser(cells[i - 1] ?? ''));
+  const comment = cells.findIndex(isComment);
+  const all = cells
+    .slice(0, comment === -1 ? cells.length : comment)
+    .map((text, i) => ({ text: text.replace(/\s#\s.*$/, ''), at: at(i) }))
+    .filter(({ text }) => text !== '');
+  const form = all.some(({ text }) => looksLikeAddress(text)) ? looksLikeAddress : isIpv6;
+  const isAddress = all.map(({ text }) => form(text));
+  const first = isAddress.indexOf(true);
+  if (first === -1) return undefined;
+  const words = all.map((cell): Word => ({ ...cell, role: rolesOf(cell.text) }));
+  return {
+    addresses: words.filter((_, i) => isAddress[i]),
+    before: words.slice(0, first).filter(({ text }) => !isRowNumber(text)),
+    after: words.filter((_, i) => i > first && !isAddress[i]),
+  };
+}
+
+/** What the whole list tells about the words that stand where names may be. */
+interface Habits {
+  /** Words in several rows are no names: these differ. */
+  readonly repeated: ReadonlySet<string>;
+  /** Whether words such as `master` are names too: next to `node1` they are, but not if one is repeated. */
+  readonly areRolesNames: boolean;
+  readonly areRolesRepeated: boolean;
+  readonly hasSeveral: boolean;
+}
+
+function habitsOf(rows: readonly Parts[]): Habits {
+  const words = rows.flatMap(({ before, after }) =>
+    before.length > 0 ? before.slice(0, 1) : after.filter((word) => word.role === undefined || word === placeOfName(after)),
+  );
+  const last = new Map(words.map(({ text }, i) => [text, i]));
+  const repeated = words.filter(({ text }, i) => last.get(text) !== i);
+  const areRolesRepeated = repeated.some(isOnlyRole);
+  return {
+    repeated: new Set(repeated.map(({ text }) => text)),
+    areRolesNames: !areRolesRepeated && words.some((word) => word.role !== undefined && !isOnlyRole(word)),
+    areRolesRepeated,
+    hasSeveral: rows.length > 1,
+  };
+}
+
+/** The word after the address that may be the name: the first one, or the second one after a role. */
+function placeOfName(after: readonly Word[]): Word | undefined {
+  const [first, second] = after.filter((word) => !isPort(word));
+  return first && second && isOnlyRole(first) && !isOnlyRole(second) ? second : first;
+}
+
+/** Sorts the cells of rows without titles. The result is undefined for a row that is no host. */
+export function guesserFor(rows: readonly Row[]): (row: Row) => SortedRow | undefined {
+  const habits = habitsOf(rows.slice(0, limits.nodes).flatMap((row) => partsOf(row) ?? []));
+  return (row) => {
+    const parts = partsOf(row);
+    const sorted = parts && guessed(parts, habits);
+    return sorted && sorted.unknown.length <= mostUnknown ? sorted : undefined;
+  };
+}
+
+function guessed({ addresses, before, after }: Parts, habits: Habits): SortedRow {
+  const cells = new Map<Column, Cell>();
+  const open = new Set([...addresses, ...before, ...after]);
+  const take = (column: Column, word: Word | undefined): void => {
+    if (word && open.delete(word)) cells.set(column, word);
+  };
+  take('address', addresses[0]);
+  take('nodeAddress', addresses[1]);
+
+  const user = after.find(({ text }) => isUsualUser(text));
+  const [toUser, fromUser] = user ? [after.slice(0, after.indexOf(user)), after.slice(after.indexOf(user) + 1)] : [after, []];
+  take('port', toUser.find(isPort));
+  take('user', user);
+  // `root master` is a role, `root master123` a password
+  const isPassword = ({ text, role }: Word) => role === undefined || /\d$/.test(text);
+  take('password', fromUser.find(isPassword));
+
+  const isUserAtAddress = addresses[0]?.text.includes('@') === true;
+  const takeUnusualUser = (): void => {
+    const [first, second, ...others] = after.filter((word) => open.has(word) && word.role === undefined);
+    const areTogether = first && second && others.length === 0 && after[after.indexOf(first) + 1] === second;
+    if (user || isUserAtAddress || !areTogether) return;
+    if (!areLogin(first, second, before.length > 0 || cells.has('name'))) return;
+    take('user', first);
+    take('password', second);
+  };
+  takeUnusualUser();
+  take('name', before.length > 0 ? nameBefore(before, habits) : nameAfter(after, isUserAtAddress, habits));
+  takeUnusualUser();
+
+  const words = [...before, ...after];
+  const isOpenRole = (word: Word) => open.has(word) && word.role !== undefined;
+  const at = words.findIndex(isOpenRole);
+  // `master worker` stands in two cells
+  const [role, ...more] = words.slice(at, at + 2).filter(isOpenRole);
+  take('roles', role);
+  if (role) cells.set('roles', { ...role, text: [role, ...more].map(({ text }) => text).join(' ') });
+  more.forEach((word) => open.delete(word));
+
+  // `root@10.0.0.11 password`
+  if (isUserAtAddress && !user)
+    take(
+      'password',
+      toUser.find((word) => !isPort(word)),
+    );
+  return { cells, unknown: [...open].map((word) => word.at), remarks: [...open].map(({ text }) => text).filter(isRemark) };
+}
+
+/** The name among the cells before the address, of which one may be the role. */
+const nameBefore = (before: readonly Word[], { areRolesRepeated }: Habits): Word | undefined =>
+  before.find((cell) => !isOnlyRole(cell)) ?? (areRolesRepeated ? undefined : before[0]);
+
+/** The name after the address: `10.0.0.11 master1 master`. */
+function nameAfter(after: readonly Word[], isUserAtAddress: boolean, habits: Habits): Word | undefined {
+  const word = placeOfName(after);
+  if (word === undefined || habits.repeated.has(word.text)) return undefined;
+  const at = after.indexOf(word);
+  const [previous, next] = [after[at - 1], after[at + 1]];
+  if (isOnlyRole(word)) return habits.areRolesNames || word.role === next?.role ? word : undefined;
+  if (word.role !== undefined) return word;
+  // after a role, or after `root@10.0.0.11`, it may be a password
+  const isSure =
+    previous?.role === undefined ? !isUserAtAddress || next?.role !== undefined : !isUserAtAddress && habits.hasSeveral;
+  return isSure && looksLikeName(word) ? word : undefined;
+}

@@ -1,0 +1,44 @@
+import { applicationOf, endpointOf, networkOf, registryOf } from '../components/chosen.ts';
+import type { Clients, Port } from '../components/component.ts';
+import type { ClusterSpec, Role } from './cluster-spec.ts';
+
+const apiClients: Clients = {
+  who: ['anybody'],
+  why: { en: 'the Kubernetes API: nodes, pods and kubectl', zh: 'Kubernetes API：节点、Pod 与 kubectl' },
+};
+const kubeletClients: Clients = {
+  who: ['nodes', 'pods'],
+  why: { en: 'kubelet: logs, exec and metrics', zh: 'kubelet：日志、exec 与监控指标' },
+};
+const etcdClients: Clients = { who: ['masters'], why: { en: 'etcd: status of all members', zh: 'etcd：查询各成员状态' } };
+const etcdPeers: Clients = { who: ['masters'], why: { en: 'etcd: between its members', zh: 'etcd：成员之间的复制' } };
+
+/** Ports that Barque's components listen on, by role (kubernetes.io "Ports and Protocols", etcd's documentation). */
+export function portsOf(
+  role: Role,
+  spec: Pick<ClusterSpec, 'endpoint' | 'network' | 'registry' | 'applications'>,
+): readonly Port[] {
+  const tcp = (port: number, component: string, clients?: Clients): Port => ({
+    ...{ protocol: 'tcp', port, component },
+    ...(clients && { clients }),
+  });
+  const everywhere = [
+    tcp(10248, 'kubelet'),
+    tcp(10249, 'kube-proxy'),
+    tcp(10250, 'kubelet', kubeletClients),
+    tcp(10256, 'kube-proxy'),
+    ...networkOf(spec.network.plugin).ports,
+    ...spec.applications.flatMap((one) => applicationOf(one).ports ?? []),
+  ];
+  const { apiPort, workerPorts = [] } = endpointOf(spec.endpoint);
+  if (role === 'worker') return [...everywhere, ...workerPorts];
+  return [
+    ...everywhere,
+    tcp(apiPort, 'kube-apiserver', apiClients),
+    tcp(2379, 'etcd', etcdClients),
+    tcp(2380, 'etcd', etcdPeers),
+    tcp(10257, 'kube-controller-manager'),
+    tcp(10259, 'kube-scheduler'),
+    ...registryOf(spec.registry).ports,
+  ];
+}
