@@ -1,9 +1,17 @@
 import type { Arguments } from '../arguments.ts';
 import type { Console } from '../console.ts';
-import { jsonProgress } from './json.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import { asciiControls } from '../json-lines.ts';
 import { lineProgress } from './lines.ts';
 import { liveProgress } from './live.ts';
 import type { Progress } from './progress.ts';
+
+/** Prints every event as JSON on its own line. */
+const jsonProgress = (write: (text: string) => void, hide: (text: string) => string): Progress => ({
+  note: (line) => write(`${asciiControls(JSON.stringify({ type: 'note', line: hide(line) }))}\n`),
+  event: (event: RunEvent) => write(`${asciiControls(JSON.stringify(event))}\n`),
+  end: () => undefined,
+});
 
 /** Chooses JSON if it was requested, a redrawn view on a terminal, and plain lines otherwise. */
 export function openProgress({ json }: Arguments, { language, print }: Console, hide: (text: string) => string): Progress {

@@ -8,12 +8,37 @@ import { presentSpec } from '../workspace/present-spec.ts';
 import { isBegun } from '../workspace/record.ts';
 import { runIdPattern } from '../workspace/run-id.ts';
 import { resumeRequest, verifyRequest } from '../use-cases/run-requests.ts';
+import { StepLog } from '../workspace/journal/step-log.ts';
 import { beginRun } from './begin-run.ts';
 import { bundleOf } from './bundle-of.ts';
 import type { EngineState } from './engine-state.ts';
 import type { LiveRun } from './live-run.ts';
 import { runHistory } from './run-history.ts';
-import { StepLogs } from './step-logs.ts';
+
+/** How many indexes are kept. An index of a journal with millions of lines takes some MB, and people look at one or two runs. */
+const most = 4;
+
+/** The logs of runs that are being viewed; the least recently used one is dropped. */
+class StepLogs {
+  readonly #logs = new Map<string, StepLog>();
+
+  of(journal: string): StepLog {
+    const log = this.#logs.get(journal) ?? new StepLog(journal);
+    this.#logs.delete(journal);
+    this.#logs.set(journal, log);
+    const [oldest] = this.#logs;
+    if (oldest !== undefined && this.#logs.size > most) {
+      this.#logs.delete(oldest[0]);
+      void oldest[1].close();
+    }
+    return log;
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.#logs.values()].map((log) => log.close()));
+    this.#logs.clear();
+  }
+}
 
 /** The time between two batches of events, in ms: about thirty a second. */
 const pace = 33;

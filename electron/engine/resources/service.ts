@@ -6,13 +6,30 @@ import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import type { Ask } from '../node/ask.ts';
 import { Deadline } from '../node/deadline.ts';
 import { run, service as startService } from '../node/verbs.ts';
+import { tellingLines } from '../../../shared/problems/causes/telling-lines.ts';
+import { evidenceOf } from '../ssh/evidence.ts';
 import type { ResourceContext } from './context.ts';
 import type { Known, Now, SlowKind } from './kind.ts';
 import { look } from './look.ts';
 import { naming } from './naming.ts';
-import { logOf } from './service-log.ts';
 import { questionKey } from './seen.ts';
 import { differencesOf, type Standing, stampOf, standingOf, wantsOf } from './service-standing.ts';
+
+/** How many lines of a log are searched for the reason, and how many of the last ones are shown. */
+const LOOKED_AT = 200;
+const SHOWN = 12;
+/** How many lines of the answer to the test are shown. */
+const ANSWERED = 4;
+
+/**
+ * The evidence why a unit does not work: its answer to the test (`said`), the lines of its log that explain it, and the end of
+ * the log.
+ */
+async function logOf(unit: string, said: string, { node, signal }: ResourceContext): Promise<string[]> {
+  const argv = ['journalctl', '--unit', unit, '--lines', String(LOOKED_AT), '--no-pager', '--output', 'cat'];
+  const [log] = await node.ask([run(15, argv)], signal);
+  return [...evidenceOf(said, ANSWERED), ...tellingLines(evidenceOf(log.output, LOOKED_AT), SHOWN)];
+}
 
 /** The time limit for the start of a unit without a test, in seconds. */
 const START_SECONDS = 300;

@@ -1,6 +1,6 @@
 import type { FileKind } from '../../../problems/file-kinds.ts';
 import type { Read } from '../format.ts';
-import type { FoundBastion, FoundHost, FoundSetting } from '../found.ts';
+import type { FoundBastion, FoundHost, FoundSetting, ClusterField } from '../found.ts';
 import type { Inventory } from '../inventory.ts';
 import { left, type Left } from '../left.ts';
 import { isOff } from '../settings.ts';
@@ -9,9 +9,32 @@ import { connectionOf, nodeNames } from './connection.ts';
 import { k3sAnsible } from './k3s-ansible.ts';
 import { kubeasz } from './kubeasz.ts';
 import { kubespray } from './kubespray.ts';
-import { playbooks } from './playbooks.ts';
 import type { AnsibleTool } from './tools.ts';
 import { Variables } from './variables.ts';
+
+const usualNames: readonly (readonly [ClusterField, string])[] = [
+  ['kubernetes', 'k8s_version kubernetes_version'],
+  ['endpointAddress', 'vip k8s_vip kube_vip api_vip apiserver_vip master_vip keepalived_vip virtual_ip control_plane_endpoint'],
+  ['endpointAddress', 'lb_kube_apiserver_ip'],
+  ['endpointPort', 'lb_kube_apiserver_port'],
+  ['virtualRouterId', 'virtual_router_id keepalived_router_id'],
+  ['cni', 'cni cni_plugin network_plugin'],
+  ['podSubnet', 'kube_pod_subnet pod_subnet pod_cidr pod_network_cidr cluster_cidr'],
+  ['serviceSubnet', 'kube_service_subnet service_subnet service_cidr service_cluster_ip_range'],
+  ['nodePorts', 'service_node_port_range'],
+  ['dnsDomain', 'kube_dns_domain cluster_domain'],
+  ['containerdDir', 'containerd_data_dir'],
+  ['kubeletDir', 'kubelet_root_dir kubelet_data_dir'],
+  ['timeServers', 'ntp_server'],
+];
+
+/** The variables that people's own playbooks, and smaller installers, usually have. */
+const playbooks: AnsibleTool = {
+  kind: 'ansible',
+  groups: /(?!)/,
+  variables: /(?!)/,
+  settings: usualNames.flatMap(([field, names]) => names.split(' ').map((name) => [field, name] as const)),
+};
 
 /** Installers based on Ansible, one line each. */
 const tools: readonly AnsibleTool[] = [kubeasz, k3sAnsible, kubespray, playbooks];
