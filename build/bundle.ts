@@ -1,9 +1,9 @@
 // Builds everything that runs: `tsx build/bundle.ts`, or only a part with `tsx build/bundle.ts face` (or `programs`, `desktop`).
-import { buildFace } from './face.ts';
+import { buildRenderer } from './face.ts';
 import { buildDesktop, buildPrograms } from './programs.ts';
 import { writePapers } from './third-party.ts';
 
-const parts = { programs: buildPrograms, desktop: buildDesktop, face: buildFace };
+const parts = { programs: buildPrograms, desktop: buildDesktop, face: buildRenderer };
 const [asked] = process.argv.slice(2);
 const sources = await Promise.all(
   Object.entries(parts).flatMap(([name, build]) => (asked === undefined || asked === name ? [build()] : [])),

@@ -6,13 +6,13 @@ import { clusterStatus } from '../shared/cluster/status.ts';
 import { clusterSummary } from '../shared/contract/clusters.ts';
 import { contract } from '../shared/contract/engine-api.ts';
 import { question } from '../shared/contract/hosts.ts';
-import { making, packageOrder } from '../shared/contract/making.ts';
+import { buildProgress, bundleRequest } from '../shared/contract/bundle-builds.ts';
 import { finding, plannedStep } from '../shared/contract/plans.ts';
-import { fromEngine, fromFace } from '../shared/contract/wire.ts';
+import { fromEngine, fromRenderer } from '../shared/contract/wire.ts';
 import { draft } from '../shared/spec/draft/draft.ts';
 import { bundleManifest } from '../shared/model/bundle.ts';
 import { hostFacts } from '../shared/model/facts.ts';
-import { operationOrder } from '../shared/operations/orders.ts';
+import { operationRequest } from '../shared/operations/requests.ts';
 import { problem } from '../shared/problems/problem-schema.ts';
 import { runEvent } from '../shared/operations/run/event-schema.ts';
 
@@ -24,9 +24,9 @@ const common = Object.entries<z.ZodType>({
   Draft: draft,
   Finding: finding,
   HostFacts: hostFacts,
-  Making: making,
-  OperationOrder: operationOrder,
-  PackageOrder: packageOrder,
+  Making: buildProgress,
+  OperationOrder: operationRequest,
+  PackageOrder: bundleRequest,
   PlannedStep: plannedStep,
   Problem: problem,
   Question: question,
@@ -73,7 +73,7 @@ export async function contractReference(): Promise<string> {
     ...entries,
     '## Messages',
     'To the engine:',
-    shown(fromFace),
+    shown(fromRenderer),
     'From the engine:',
     shown(fromEngine),
     '## Common shapes',

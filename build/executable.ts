@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import { build } from 'esbuild';
 import manifest from '../package.json' with { type: 'json' };
 import { filesBelow, writeArchive } from './archive.ts';
-import { buildFace } from './face.ts';
+import { buildRenderer } from './face.ts';
 import { nodeParty, nodeRuntime, type Target, targetHere } from './node-runtime.ts';
 import { copyBeside, forNode } from './programs.ts';
 import { papers, writePapers } from './third-party.ts';
@@ -28,7 +28,7 @@ export async function buildExecutable(folder: string, runtime: string, generator
   const within = join(folder, 'within');
   const [own, face] = await Promise.all([
     bundle(join(folder, 'barque.cjs')),
-    buildFace(join(within, 'face')),
+    buildRenderer(join(within, 'face')),
     mkdir(within, { recursive: true }).then(() => copyBeside(within)),
   ]);
   const assets = Object.fromEntries((await filesBelow(within)).map((file) => [file.split(sep).join('/'), resolve(within, file)]));

@@ -5,7 +5,7 @@ import { build } from 'esbuild';
 import { directImports } from './direct-imports.ts';
 
 /** Builds renderer/app/main.tsx, and returns the paths of its sources. `face.js` and `face.css` in `index.html` are replaced with the names of the built files. */
-export async function buildFace(out = 'dist/face'): Promise<readonly string[]> {
+export async function buildRenderer(out = 'dist/face'): Promise<readonly string[]> {
   await rm(out, { recursive: true, force: true });
   const { metafile } = await build({
     entryPoints: { face: 'renderer/app/main.tsx' },

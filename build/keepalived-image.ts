@@ -10,7 +10,7 @@ import { downloadsFolder } from '../electron/engine/bundle/build/build-defaults.
 import { keepalivedLayer } from '../electron/engine/bundle/build/keepalived-layer.ts';
 import { openCache } from '../electron/engine/bundle/fetch/cache.ts';
 import { httpClient } from '../electron/engine/bundle/fetch/client.ts';
-import { openIsoShelf } from '../electron/engine/bundle/packages/iso/repositories.ts';
+import { openIsoCache } from '../electron/engine/bundle/packages/iso/repositories.ts';
 import { providePackages } from '../electron/engine/bundle/packages/provide.ts';
 import { type ImagePackage, keepalivedImageData } from '../shared/catalog/keepalived-image.ts';
 import type { Arch } from '../shared/model/scalars.ts';
@@ -40,7 +40,7 @@ interface Unpacked extends Omit<ImagePackage, 'files'> {
 }
 
 async function unpackedFor(arch: Arch, scratch: string): Promise<Unpacked[]> {
-  const isos = openIsoShelf(signal);
+  const isos = openIsoCache(signal);
   const means = { cache, client: httpClient(new Map(), signal), mirrors: [], isos, onBytes: () => undefined };
   const parts = await providePackages({ os: 'debian12', arch, names: packages, repositories, keys: keyring }, means);
   const all: Unpacked[] = [];

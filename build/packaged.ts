@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import whole from '../package.json' with { type: 'json' };
-import { buildFace } from './face.ts';
+import { buildRenderer } from './face.ts';
 import { buildDesktop } from './programs.ts';
 import { writePapers } from './third-party.ts';
 
@@ -34,7 +34,7 @@ export async function packApplication(folder: string, { runtime, inspectable = f
   await writeFile(join(application, 'package.json'), JSON.stringify(manifest));
   const sources = await Promise.all([
     buildDesktop(join(application, 'dist', 'desktop')),
-    buildFace(join(application, 'dist', 'face')),
+    buildRenderer(join(application, 'dist', 'face')),
   ]);
   const electronVersion =
     runtime === undefined ? whole.devDependencies.electron : (await readFile(join(runtime, 'version'), 'utf8')).trim();

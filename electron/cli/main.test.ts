@@ -11,7 +11,7 @@ import { jsonLines } from './json-lines.ts';
 import { main } from './main.ts';
 import { webhookSecret } from '../../shared/spec/draft/secret-names.ts';
 import { service } from '../engine/reports/notify/service.fixture.ts';
-import { keepRenewal } from '../engine/operations/renew/renewal-record.ts';
+import { saveRenewal } from '../engine/operations/renew/renewal-record.ts';
 import { practise } from '../engine/simulator/practise.fixture.ts';
 
 const anyJsonLine = z.union(Object.values(jsonLines));
@@ -97,7 +97,7 @@ describe('barque', () => {
     await practice.deploy();
     const { vault, dir: workspace } = practice.workspace;
     await vault.set('ssh.password', practice.hosts.credentials.password);
-    await keepRenewal(workspace, { begun: '2026-01-01T00:00:00Z', groups: ['etcd'], nodes: ['master-1'], made: false });
+    await saveRenewal(workspace, { begun: '2026-01-01T00:00:00Z', groups: ['etcd'], nodes: ['master-1'], made: false });
     const { exit, err } = await barque('certs', 'list', '-w', workspace);
     expect([exit, err]).toEqual([0, expect.stringContaining('[certificates.renewal-unfinished]')]);
   });

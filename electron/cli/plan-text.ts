@@ -12,7 +12,7 @@ const words = {
 };
 
 /** The whole plan as text: phases, steps, and what would change in each, with differences in files. */
-export function planText({ steps, judgements, changes }: PlanResult, language: Language): string {
+export function planText({ steps, diffs: resourceDiffs, changes }: PlanResult, language: Language): string {
   const say = words[language];
   const lines: string[] = [];
   for (const phase of phases) {
@@ -23,7 +23,7 @@ export function planText({ steps, judgements, changes }: PlanResult, language: L
       lines.push(`  ${step.host}: ${wordsOf(step.title, language)}${risk}`);
       // one for each resource that differs, in the same order
       const diffs = step.changes.values();
-      for (const { state, resource } of judgements.get(step.id) ?? []) {
+      for (const { state, resource } of resourceDiffs.get(step.id) ?? []) {
         lines.push(state === 'satisfied' ? `    = ${lineOf(resource)}  (${say.satisfied})` : `    ~ ${lineOf(resource)}`);
         if (state === 'unsatisfied') lines.push(...(diffs.next().value?.differences ?? []).map((line) => `        ${line}`));
       }

@@ -1,5 +1,5 @@
 import { alarmsOf, backedUpIn, type ClusterStatus, meaningOf, type MemberStatus } from '../../shared/cluster/status.ts';
-import { awayInWords, stateWords } from '../../shared/problems/cluster-words.ts';
+import { unreachableInWords, stateWords } from '../../shared/problems/cluster-words.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { titleIn } from '../../shared/operations/run/skipping.ts';
 import { skipCost } from '../../shared/operations/step-kinds.ts';
@@ -126,7 +126,7 @@ export function statusText(found: ClusterStatus, language: Language): string {
   });
   const details =
     state.kind === 'degraded'
-      ? state.away.map(({ host, how }) => awayInWords(`${host} ${how}`, language))
+      ? state.away.map(({ host, how }) => unreachableInWords(`${host} ${how}`, language))
       : 'said' in state
         ? state.said
         : [];

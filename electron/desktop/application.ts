@@ -2,16 +2,16 @@
 import { join } from 'node:path';
 import { app, type BrowserWindow, dialog, type MessageBoxOptions, powerSaveBlocker, session } from 'electron';
 import type { Settings } from '../../shared/contract/application.ts';
-import { facesFiles } from '../engine/api/face-files.ts';
+import { rendererFiles } from '../engine/api/renderer-files.ts';
 import { foldersOf } from '../engine/api/folders.ts';
 import { programFolder } from '../runtime/program-files.ts';
 import { EngineProcess } from './engine-process.ts';
 import { confine } from './face-protocol.ts';
 import { setApplicationMenu } from './menu.ts';
-import { hashFor, packageIn } from './opened-file.ts';
+import { hashFor, bundleIn } from './opened-file.ts';
 import { page } from './scheme.ts';
 import { keepingAwake } from './wake.ts';
-import { confineContents, connectFaces, openWindow } from './window.ts';
+import { confineContents, connectRenderers, openWindow } from './window.ts';
 import { language, words } from './words.ts';
 
 const here = import.meta.dirname;
@@ -25,7 +25,7 @@ async function settings(): Promise<Settings> {
 }
 
 /** The package that was opened with the application, until a window shows it. */
-let opened = packageIn(process.argv.slice(1), process.cwd());
+let opened = bundleIn(process.argv.slice(1), process.cwd());
 let show = (): void => undefined;
 const openWith = (file: string | undefined) => {
   opened = file;
@@ -41,7 +41,7 @@ if (app.requestSingleInstanceLock()) void app.whenReady().then(run);
 else app.quit();
 
 async function run(): Promise<void> {
-  confine(session.defaultSession, facesFiles(programFolder('../face', import.meta.url)));
+  confine(session.defaultSession, rendererFiles(programFolder('../face', import.meta.url)));
   confineContents();
   setApplicationMenu();
 
@@ -58,7 +58,7 @@ async function run(): Promise<void> {
       if (shown === undefined) show();
     },
   );
-  connectFaces(engine);
+  connectRenderers(engine);
   // now, and not when the page has loaded: its first request is for the list of clusters
   engine.start();
 
@@ -113,7 +113,7 @@ async function run(): Promise<void> {
     ending = true;
     void engine.close().finally(() => app.exit(0));
   };
-  app.on('second-instance', (_event, argv, folder) => openWith(packageIn(argv.slice(1), folder)));
+  app.on('second-instance', (_event, argv, folder) => openWith(bundleIn(argv.slice(1), folder)));
   app.on('activate', () => show());
   app.on('window-all-closed', () => {
     if (!engine.busy) app.quit();

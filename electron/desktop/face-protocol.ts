@@ -1,5 +1,5 @@
 import type { Session } from 'electron';
-import { contentPolicy, type Served } from '../engine/api/face-files.ts';
+import { contentPolicy, type Served } from '../engine/api/renderer-files.ts';
 import { page } from './scheme.ts';
 
 const policy = contentPolicy("'self'");

@@ -46,13 +46,13 @@ export function confineContents(): void {
 }
 
 /** Whether a message comes from our page in one of our windows, and not from a frame in it. */
-const isFromFace = ({ sender, senderFrame }: IpcMainEvent): boolean =>
+const isFromRenderer = ({ sender, senderFrame }: IpcMainEvent): boolean =>
   BrowserWindow.fromWebContents(sender) !== null && senderFrame === sender.mainFrame && senderFrame.url.split('#')[0] === page;
 
 /** Connects the page to the engine, again after each reload. */
-export function connectFaces(engine: EngineProcess): void {
+export function connectRenderers(engine: EngineProcess): void {
   ipcMain.on(engineWanted, (event) => {
-    if (!isFromFace(event)) return;
+    if (!isFromRenderer(event)) return;
     const { port1, port2 } = new MessageChannelMain();
     engine.connect(port1);
     event.sender.postMessage(engineChannel, null, [port2]);

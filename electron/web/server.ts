@@ -5,7 +5,7 @@ import { WebSocketServer, type WebSocket } from 'ws';
 import type { EngineApi } from '../../shared/contract/engine-api.ts';
 import { jsonPort } from '../../shared/contract/json-port.ts';
 import { serve } from '../engine/api/serve.ts';
-import { contentPolicy, facesFiles, type Served } from '../engine/api/face-files.ts';
+import { contentPolicy, rendererFiles, type Served } from '../engine/api/renderer-files.ts';
 import { type Guard, guardOf, subprotocol } from './guard.ts';
 
 export interface WebOptions {
@@ -32,7 +32,7 @@ const beatMs = 30_000;
 
 /** Serves the interface on 127.0.0.1 only, and connects it to the engine for whoever has the token. */
 export async function serveWeb(api: EngineApi<AbortSignal>, options: WebOptions): Promise<WebHost> {
-  const files = facesFiles(options.face);
+  const files = rendererFiles(options.face);
   const token = randomBytes(32).toString('base64url');
   const server = createServer({ maxHeaderSize: 16 * 1024 });
   await new Promise<void>((resolve, reject) => {

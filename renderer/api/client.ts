@@ -9,7 +9,7 @@ import {
   streamNames,
   type StreamName,
 } from '../../shared/contract/engine-api.ts';
-import { type FromEngine, fromEngine, type FromFace, type Port } from '../../shared/contract/wire.ts';
+import { type FromEngine, fromEngine, type FromRenderer, type Port } from '../../shared/contract/wire.ts';
 import { problem, ProblemError } from '../../shared/problems/problem.ts';
 
 /**
@@ -51,7 +51,7 @@ class Wire {
     });
   }
 
-  #send(message: FromFace): void {
+  #send(message: FromRenderer): void {
     if (!this.#closed) this.#port.send(message);
   }
 

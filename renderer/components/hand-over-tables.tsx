@@ -105,7 +105,7 @@ export function FilesTable({ files }: Pick<Summary, 'files'>) {
 }
 
 /** A short description of the cluster. */
-export function Standing({ facts }: { readonly facts: readonly (readonly [string, ReactNode])[] }) {
+export function ClusterOverview({ facts }: { readonly facts: readonly (readonly [string, ReactNode])[] }) {
   return (
     <Panel>
       <dl className="facts">

@@ -1,4 +1,4 @@
-import type { DraftFix, PutRight } from '../../shared/preflight/check.ts';
+import type { DraftFix, AutoFix } from '../../shared/preflight/check.ts';
 import { dictionary } from './dictionary.ts';
 
 const en = {
@@ -38,7 +38,7 @@ const en = {
     time: 'The clock is set',
     firewall: 'The firewall is opened',
     resolver: 'Pods get a DNS configuration of their own: that of the host does not suit them',
-  } satisfies Record<PutRight['what'], string>,
+  } satisfies Record<AutoFix['what'], string>,
   byHand: 'To do on the hosts, as root',
   byHandLead: 'Barque does not run these commands. Review them, run them as root, then check again.',
 };

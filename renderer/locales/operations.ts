@@ -1,5 +1,5 @@
 import type { Language } from '../../shared/model/language.ts';
-import { clusterOperationOf, type OperationId, type OperationOrder } from '../../shared/operations/orders.ts';
+import { clusterOperationOf, type OperationId, type OperationRequest } from '../../shared/operations/requests.ts';
 import { dictionary } from './dictionary.ts';
 import { clock, day } from './format.ts';
 
@@ -8,7 +8,7 @@ export const offerOf = (operation: OperationId, language: Language): string =>
   clusterOperationOf({ operation }).dialog[language].offer;
 
 /** The title of a request's dialog, and what it does in a sentence. */
-export function dialogOf(request: OperationOrder, language: Language): { readonly title: string; readonly lead: string } {
+export function dialogOf(request: OperationRequest, language: Language): { readonly title: string; readonly lead: string } {
   const { title, lead } = clusterOperationOf(request).dialog[language];
   return { title: title(request, (at) => `${day(at, language)} ${clock(at, language)}`), lead: lead(request) };
 }

@@ -18,7 +18,7 @@ const says: Readonly<Record<Meaning, Says>> = {
     'Resume the deployment with the same settings.',
   ],
   standing: ['All nodes are Ready, and etcd and the API server answer on every master.', 'There is nothing to do.'],
-  amiss: ['All nodes are there, but something is wrong. It is marked below.', 'Repair what is marked, then check again.'],
+  unhealthy: ['All nodes are there, but something is wrong. It is marked below.', 'Repair what is marked, then check again.'],
   'etcd-full': [
     'The database of etcd has reached its quota. Its data is intact, but nothing in the cluster can change.',
     'Defragment etcd below. A backup is still possible.',
@@ -179,7 +179,7 @@ export const statusWords = dictionary({
       begun: ['部署已开始，还没有完成，尚未执行 kubeadm init。', '修正问题后继续部署。'],
       founded: ['部署已开始，还没有完成，已执行 kubeadm init，可能已有数据。', '使用相同的设置继续部署。'],
       standing: ['所有节点均就绪，每台 master 上的 etcd 和 API server 均有应答。', '无需处理。'],
-      amiss: ['已部署的节点都在，但存在异常，已在下方标出。', '处理标出的异常，然后重新检查。'],
+      unhealthy: ['已部署的节点都在，但存在异常，已在下方标出。', '处理标出的异常，然后重新检查。'],
       'etcd-full': ['etcd 数据库已达到配额。数据完好，但集群中无法进行任何更改。', '在下方整理 etcd 碎片。此时仍可备份。'],
       degraded: ['API 有应答，etcd 多数成员可用，但部分节点缺失、未就绪或无法连接。', '恢复这些节点，然后重新检查。'],
       'locked-out': ['API server 有应答，但拒绝 master 上的凭据，通常是证书已过期。', '为证书续期，并核对各主机的时钟。'],

@@ -11,14 +11,14 @@ export const pages: Pages<'welcome' | PageName> = {
   practice: later(async () => (await import('../features/welcome/practice.tsx')).Practice),
   open: later(async () => (await import('../features/welcome/open.tsx')).Open),
   survey: later(async () => (await import('../features/survey/begin-survey.tsx')).BeginSurvey),
-  'make-package': later(async () => (await import('../features/make-package/make-package.tsx')).MakePackage),
+  'make-package': later(async () => (await import('../features/make-package/make-package.tsx')).MakeBundle),
   handbook: later(async () => (await import('../features/handbook/handbook.tsx')).Handbook),
   troubleshooting: later(async () => (await import('../features/troubleshooting/troubleshooting.tsx')).Troubleshooting),
 };
 
 /** The screens of a cluster or a survey. */
 export const screens: Pages<ScreenName> = {
-  package: later(async () => (await import('../features/package/package.tsx')).Package),
+  package: later(async () => (await import('../features/package/package.tsx')).BundleScreen),
   nodes: later(async () => (await import('../features/nodes/nodes.tsx')).Nodes),
   network: later(async () => (await import('../features/network/network.tsx')).Network),
   checks: later(async () => (await import('../features/checks/checks.tsx')).Checks),

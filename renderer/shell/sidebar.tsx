@@ -1,5 +1,5 @@
 import { useDeferredValue, useMemo } from 'react';
-import { titlesOf } from '../../shared/operations/orders.ts';
+import { titlesOf } from '../../shared/operations/requests.ts';
 import { useLanguage, useWords } from '../locales/language.tsx';
 import { shell } from '../locales/shell.ts';
 import { deploymentSteps, hashOf, surveySteps, type ScreenName, type StepName } from '../router/route.ts';

@@ -1,4 +1,4 @@
-import { inTheWay } from '../../shared/preflight/accept.ts';
+import { unacceptedBlockers } from '../../shared/preflight/accept.ts';
 import { signatureFinding } from '../../shared/preflight/signature.ts';
 import { endpointAddress } from '../../shared/spec/draft/document.ts';
 import { lackingForNetwork } from '../../shared/spec/draft/secret-names.ts';
@@ -20,7 +20,7 @@ export type Known = Pick<
 export function stepState(step: StepName, known: Known): StepState {
   switch (step) {
     case 'package':
-      return packageState(known);
+      return bundleState(known);
     case 'nodes':
     case 'survey':
       return nodesState(known);
@@ -45,7 +45,7 @@ function confirmState({ refused, summary: { run, stands, stage } }: Known): Step
 
 const verification: Readonly<Record<Verified['state'], StepState>> = { 'going-on': 'busy', sound: 'done', failed: 'attention' };
 
-function packageState(known: Known): StepState {
+function bundleState(known: Known): StepState {
   const { bundle } = known;
   switch (bundle.state) {
     case 'none':
@@ -55,7 +55,7 @@ function packageState(known: Known): StepState {
     case 'failed':
       return 'attention';
     case 'open':
-      if (inTheWay(bundle.distrusted.map(signatureFinding), acceptedIn(known)).length > 0) return 'attention';
+      if (unacceptedBlockers(bundle.distrusted.map(signatureFinding), acceptedIn(known)).length > 0) return 'attention';
       return verification[bundle.verified.state];
   }
 }
@@ -84,7 +84,7 @@ function checksState(known: Known): StepState {
   const made = specFrom(known.draft);
   if (!('spec' in made) || known.hosts.size === 0 || known.surveying) return 'todo';
   const { findings, lacking } = findingsOf(made.spec, known);
-  if (inTheWay(findings, acceptedIn(known)).length > 0) return 'attention';
+  if (unacceptedBlockers(findings, acceptedIn(known)).length > 0) return 'attention';
   return lacking.length === 0 ? 'done' : 'todo';
 }
 

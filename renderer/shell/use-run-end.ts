@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { titlesOf } from '../../shared/operations/orders.ts';
+import { titlesOf } from '../../shared/operations/requests.ts';
 import { isLost, useStream } from '../api/use-stream.ts';
 import { showInTab, showRunInTab } from '../components/tab.ts';
 import { useLanguage } from '../locales/language.tsx';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { emptyDraft } from '../../shared/spec/draft/draft.ts';
 import type { BundleManifest } from '../../shared/model/bundle.ts';
 import { acceptedIn } from './accepted.ts';
-import type { Package } from './cluster.ts';
+import type { OpenedBundle } from './cluster.ts';
 
 test('acceptances are valid only for the bundle that they were given for', () => {
   const [ours, other] = [`sha256:${'a'.repeat(64)}`, `sha256:${'b'.repeat(64)}`] as const;
@@ -10,7 +10,13 @@ test('acceptances are valid only for the bundle that they were given for', () =>
   const earlier = { check: 'system', code: 'check.firewall', host: 'm2', by: 'Li', reason: 'checked' };
   const draft = { ...emptyDraft('demo'), accepted: [given, earlier] };
   const manifest: BundleManifest = { schema: 'barque-bundle/v1', kubernetes: '1.34.4', parts: [] };
-  const open = (digest: string): Package => ({ state: 'open', manifest, digest, distrusted: [], verified: { state: 'sound' } });
+  const open = (digest: string): OpenedBundle => ({
+    state: 'open',
+    manifest,
+    digest,
+    distrusted: [],
+    verified: { state: 'sound' },
+  });
   expect(acceptedIn({ draft, bundle: open(ours) })).toEqual([given]);
   expect(acceptedIn({ draft, bundle: open(other) })).toEqual([]);
   expect(acceptedIn({ draft, bundle: { state: 'none' } })).toEqual([]);

@@ -11,7 +11,7 @@ import { rememberedHosts, settledHosts, surveyedHosts, type Hosts, unansweredHos
 import { Saver, type Saving } from './saver.ts';
 
 /** The bundle of the draft: its manifest is available as soon as it was read, while the blobs are still being verified. */
-export type Package =
+export type OpenedBundle =
   | { readonly state: 'none' }
   | { readonly state: 'opening' }
   | { readonly state: 'failed'; readonly problems: readonly Problem[] }
@@ -46,7 +46,7 @@ export interface ClusterState {
   /** The names of the secrets in the vault; undefined until they are known. */
   readonly kept: ReadonlySet<string> | undefined;
   readonly saving: Saving;
-  readonly bundle: Package;
+  readonly bundle: OpenedBundle;
   readonly hosts: Hosts;
   /** Whether a survey is in progress. */
   readonly surveying: boolean;
@@ -67,7 +67,7 @@ export interface ClusterState {
   readonly flush: () => Promise<void>;
   /** Selects the bundle at a path (none if it is empty), opens it, and has it verified. */
   readonly choosePackage: (path: string) => void;
-  /** Judges the bundle's signature again, after the trusted keys were changed. */
+  /** Checks the bundle's signature again, after the trusted keys were changed. */
   readonly askSignature: () => Promise<void>;
   /** Connects to hosts of a spec (those given, or all) and probes them; replaces a survey in progress. */
   readonly survey: (spec: string, hosts?: readonly string[]) => Promise<void>;
@@ -165,18 +165,18 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
   return createStore<ClusterState>((set, get) => {
     const saver = new Saver<Draft>(save, (saving) => set({ saving }));
 
-    const amendPackage = (change: { verified: Verified } | { distrusted: readonly Problem[] }, until: AbortSignal) => {
+    const amendBundle = (change: { verified: Verified } | { distrusted: readonly Problem[] }, until: AbortSignal) => {
       const { bundle } = get();
       if (!until.aborted && bundle.state === 'open') set({ bundle: { ...bundle, ...change } });
     };
 
-    const openPackage = async (path: string, until: AbortSignal): Promise<void> => {
+    const openBundle = async (path: string, until: AbortSignal): Promise<void> => {
       const { manifest, digest } = await engine['bundles.open']({ path }, until);
       const distrusted = await engine['bundles.signatureProblems']({ path, practice }, until);
       if (until.aborted) return;
       set({ bundle: { state: 'open', manifest, digest, distrusted, verified: { state: 'going-on', done: 0, total: 0 } } });
       if (get().draft.kubernetes !== manifest.kubernetes) get().edit((held) => ({ ...held, kubernetes: manifest.kubernetes }));
-      const put = (verified: Verified) => amendPackage({ verified }, until);
+      const put = (verified: Verified) => amendBundle({ verified }, until);
       try {
         for await (const { done, total } of engine['bundles.verify']({ path }, until)) put({ state: 'going-on', done, total });
         put({ state: 'sound' });
@@ -217,7 +217,7 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
         if (get().draft.bundle !== path) get().edit((held) => ({ ...held, bundle: path }));
         set({ bundle: path === '' ? { state: 'none' } : { state: 'opening' } });
         if (path === '') return;
-        openPackage(path, until).catch((thrown: unknown) => {
+        openBundle(path, until).catch((thrown: unknown) => {
           if (!until.aborted) set({ bundle: { state: 'failed', problems: problemsOf(thrown) } });
         });
       },
@@ -225,7 +225,7 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
       askSignature: async () => {
         const until = AbortSignal.any([opening.signal, signal]);
         const distrusted = await engine['bundles.signatureProblems']({ path: get().draft.bundle, practice }, until);
-        amendPackage({ distrusted }, until);
+        amendBundle({ distrusted }, until);
         set({ refused: false });
       },
 

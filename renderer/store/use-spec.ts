@@ -1,6 +1,6 @@
-import type { Finding, PutRight } from '../../shared/preflight/check.ts';
+import type { Finding, AutoFix } from '../../shared/preflight/check.ts';
 import { isJoined } from '../../shared/preflight/joined.ts';
-import { putRightBy } from '../../shared/preflight/put-right.ts';
+import { autoFixesOf } from '../../shared/preflight/fixes.ts';
 import { runChecks } from '../../shared/preflight/run.ts';
 import { signatureFinding } from '../../shared/preflight/signature.ts';
 import { withFrozenDefaults } from '../../shared/cluster/frozen-defaults.ts';
@@ -11,7 +11,7 @@ import type { HostFacts } from '../../shared/model/facts.ts';
 import type { ClusterSpec } from '../../shared/spec/cluster-spec.ts';
 import { siteOf } from '../../shared/cluster/site.ts';
 import { isNew } from '../../shared/preflight/connectivity/attempts.ts';
-import { type Xray, xrayOf } from '../../shared/preflight/connectivity/xray.ts';
+import { type ConnectivityCheck, connectivityCheckOf } from '../../shared/preflight/connectivity/check.ts';
 import type { ClusterState } from './cluster.ts';
 import { useDraft } from './use-cluster.tsx';
 
@@ -37,9 +37,9 @@ export interface Findings {
   /** The checks that were not made. */
   readonly unmade: readonly string[];
   /** What the deployment will correct on the hosts by itself. */
-  readonly byItself: readonly PutRight[];
+  readonly byItself: readonly AutoFix[];
   /** What the nodes reach of each other; absent where there is nothing to try. */
-  readonly xray?: Xray | 'not-tried';
+  readonly xray?: ConnectivityCheck | 'not-tried';
 }
 
 type Known = Pick<ClusterState, 'hosts' | 'bundle' | 'summary' | 'record'>;
@@ -82,14 +82,15 @@ function checked(spec: ClusterSpec, { hosts, bundle, summary, record: kept }: Kn
   const cluster = record && { record, scope };
   const site = siteOf({ ...withFrozenDefaults(spec, record), nodes }, summary.uid, facts, bundle.manifest, cluster);
   const findings = [...bundle.distrusted.map(signatureFinding), ...runChecks(site)];
-  const xray = site.nodes.length > 1 && site.nodes.some(isNew) ? (xrayOf(site) ?? 'not-tried') : undefined;
+  const connectivityCheck =
+    site.nodes.length > 1 && site.nodes.some(isNew) ? (connectivityCheckOf(site) ?? 'not-tried') : undefined;
   return {
     // The number of masters is only certain when all hosts are known.
     findings: unknown.length === 0 ? findings : findings.filter(({ check }) => check !== 'quorum'),
     unknown,
     lacking: joining.size > 0 ? unknown.filter((name) => joining.has(name)) : unknown,
-    unmade: [...withThePlan, ...(record ? [] : ofStanding), ...(xray === 'not-tried' ? ['connections'] : [])],
-    byItself: putRightBy(spec, site.nodes),
-    ...(xray && { xray }),
+    unmade: [...withThePlan, ...(record ? [] : ofStanding), ...(connectivityCheck === 'not-tried' ? ['connections'] : [])],
+    byItself: autoFixesOf(spec, site.nodes),
+    ...(connectivityCheck && { xray: connectivityCheck }),
   };
 }

@@ -3,13 +3,13 @@ import type { ClusterSummary } from '../../shared/contract/clusters.ts';
 import { type Acceptance, type Draft, emptyDraft, emptyNode } from '../../shared/spec/draft/draft.ts';
 import { settingsRevision } from '../../shared/spec/draft/settings-revision.ts';
 import { parseSpec } from '../../shared/spec/parse.ts';
-import type { Package } from './cluster.ts';
+import type { OpenedBundle } from './cluster.ts';
 import { specFrom } from './use-spec.ts';
 import { wasChanged } from './was-changed.ts';
 
 const [ours, other] = [`sha256:${'a'.repeat(64)}`, `sha256:${'b'.repeat(64)}`] as const;
 const accepted: Acceptance = { check: 'system', code: 'check.firewall', host: 'm1', by: 'Li', reason: 'checked', manifest: ours };
-const open = (digest: string): Package => ({
+const open = (digest: string): OpenedBundle => ({
   ...{ state: 'open', digest, distrusted: [], verified: { state: 'sound' } },
   manifest: { schema: 'barque-bundle/v1', kubernetes: '1.34.4', parts: [] },
 });
@@ -27,7 +27,7 @@ const draft: Draft = {
   endpoint: { ...emptyDraft('demo').endpoint, address: '10.0.0.10' },
 };
 
-/** The cluster after a deployment with the draft's settings, whose order keeps the spec as text. */
+/** The cluster after a deployment with the draft's settings, whose request keeps the spec as text. */
 function failed(): ClusterSummary {
   const made = specFrom(draft);
   const parsed = parseSpec('text' in made ? made.text : '');

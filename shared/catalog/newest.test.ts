@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { newestFor, type Runner } from './newest.ts';
+import { newestFor, type HostCapabilities } from './newest.ts';
 
-const host = (name: string, kernel: string, cgroup: Runner['cgroup'] = 'v2'): Runner => ({ name, kernel, cgroup });
+const host = (name: string, kernel: string, cgroup: HostCapabilities['cgroup'] = 'v2'): HostCapabilities => ({
+  name,
+  kernel,
+  cgroup,
+});
 
 describe('the newest version that runs on all hosts', () => {
   it('is the newest of the catalogue if no host prevents it', () => {

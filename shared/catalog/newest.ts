@@ -1,7 +1,7 @@
 import { newestOf, type Release, releases } from './releases.ts';
 
 /** The properties of a host that decide which Kubernetes versions it can run. */
-export interface Runner {
+export interface HostCapabilities {
   readonly name: string;
   /** As `uname -r` prints it: 5.14.0-427.el9.x86_64. */
   readonly kernel: string;
@@ -32,7 +32,7 @@ export interface Newest {
 const oldestTolerated = '4.18';
 
 /** What prevents a host from running a release with default settings. */
-export function limitsOf(release: Pick<Release, 'kernel' | 'cgroup'>, hosts: readonly Runner[]): Limit[] {
+export function limitsOf(release: Pick<Release, 'kernel' | 'cgroup'>, hosts: readonly HostCapabilities[]): Limit[] {
   const { least, below } = release.kernel;
   const oldest = below === 'refused' ? least : oldestTolerated;
   return hosts.flatMap(({ name: host, kernel, cgroup }): Limit[] => [
@@ -43,7 +43,7 @@ export function limitsOf(release: Pick<Release, 'kernel' | 'cgroup'>, hosts: rea
 }
 
 /** The newest version of the catalogue that all hosts can run, and why it is not a newer one. */
-export function newestFor(hosts: readonly Runner[], among: readonly Release[] = releases): Newest {
+export function newestFor(hosts: readonly HostCapabilities[], among: readonly Release[] = releases): Newest {
   const descending = among.toSorted((a, b) => b.minor - a.minor);
   const at = descending.findIndex((release) => limitsOf(release, hosts).length === 0);
   const found = descending[at];

@@ -116,7 +116,7 @@ describe('applying again to a finished cluster', () => {
       ]);
     });
 
-    test('nobody joins while somebody is away, whoever it is', () => {
+    test('nobody joins while somebody is unreachable, whoever it is', () => {
       expect(codes(changes(wanted, { seen: { w1: { ...bare, reached: false } } }))).toEqual(['cluster.master-waits']);
       expect(changes(wanted, { seen: { m2: { ...bare, reached: false } } }).refused[0]?.params).toEqual({
         nodes: ['w2'],
@@ -124,7 +124,7 @@ describe('applying again to a finished cluster', () => {
       });
     });
 
-    test('whose member votes already is gone on with, whoever is away', () => {
+    test('whose member votes already is gone on with, whoever is unreachable', () => {
       const seen = { w2: { ...bare, mark: clusterUid, etcd: memberOf('w2', []) }, m3: { ...bare, reached: false } };
       const observed = observedOf(wanted, seen);
       const known = observed.hosts.map((host) => (host.etcd ? { ...host, etcd: { ...host.etcd, members: undefined } } : host));
@@ -389,7 +389,7 @@ describe('every setting of the schema', () => {
     expect(silentOnes.map(({ path }) => path)).toEqual([]);
   });
 
-  test('is judged the same alone and together with others', () => {
+  test('is compared the same alone and together with others', () => {
     fc.assert(
       fc.property(fc.constantFrom(...variants), fc.boolean(), ({ wanted }, direct) => {
         const alone = found(wanted).refused.length;

@@ -5,7 +5,7 @@ import { type Changeable, changeableOf, type Followed, followed, isDeployed, isF
 import { quotaTooSmall } from './quota-change.ts';
 import { type ClusterRecord, identityOf, joiningIn } from './record.ts';
 import { type Difference, differencesOf } from './spec-differences.ts';
-import { type Away, type ClusterState, isServing } from './state.ts';
+import { type UnreachableNode, type ClusterState, isServing } from './state.ts';
 
 /** What a plan is for. It leaves everything else unchanged. */
 export type Scope =
@@ -114,9 +114,11 @@ function follow({ spec, state, observed, etcdVersion }: Situation, record: Clust
   const settings = followed.filter((setting) => changed.has(setting));
   const onNodes = settings.filter(needsNodes);
   const only = state.kind === 'silent' ? silentOnly(observed, record) : undefined;
-  const away = only ? [only] : state.kind === 'degraded' ? state.away : [];
-  const isOfAttempt = onNodes.length > 0 && mayBeOfAttempt(away, record);
-  const ailing = isOfAttempt ? away.filter(({ host }) => hasSilentApi(observed, record, host)).map(({ host }) => host) : [];
+  const unreachable = only ? [only] : state.kind === 'degraded' ? state.away : [];
+  const isOfAttempt = onNodes.length > 0 && mayBeOfAttempt(unreachable, record);
+  const ailing = isOfAttempt
+    ? unreachable.filter(({ host }) => hasSilentApi(observed, record, host)).map(({ host }) => host)
+    : [];
   const started = observed.hosts.filter(({ host, etcd }) => joining.includes(host) && etcd !== undefined).map(({ host }) => host);
   // one that votes already puts no majority at risk any more, wherever its join was cut off
   const voting = observed.hosts.filter(({ etcd }) => isServing(etcd)).map(({ host }) => host);
@@ -132,16 +134,16 @@ function follow({ spec, state, observed, etcdVersion }: Situation, record: Clust
     },
     refused: [
       ...(state.kind === 'silent' && !isOfAttempt ? [problem('cluster.silent', { said: state.said })] : []),
-      ...away.filter(({ how }) => how === 'emptied').map(({ host }) => problem('cluster.emptied', {}, { host })),
+      ...unreachable.filter(({ how }) => how === 'emptied').map(({ host }) => problem('cluster.emptied', {}, { host })),
       ...rowsRemoved(spec, record, joinedAnyway(observed)),
       ...rolesChanged(spec, record, observed),
-      ...(masters.length > 0 && away.length > 0
-        ? [problem('cluster.master-waits', { nodes: masters, away: away.map(({ host, how }) => `${host} ${how}`) })]
+      ...(masters.length > 0 && unreachable.length > 0
+        ? [problem('cluster.master-waits', { nodes: masters, away: unreachable.map(({ host, how }) => `${host} ${how}`) })]
         : []),
       ...leftBefore(observed, record),
       ...found.flatMap((difference) => refusal(difference, changeableOf(difference))),
-      ...(onNodes.length > 0 && away.length > 0 && !isOfAttempt
-        ? [problem('cluster.degraded', { settings: onNodes, away: away.map(({ host, how }) => `${host} ${how}`) })]
+      ...(onNodes.length > 0 && unreachable.length > 0 && !isOfAttempt
+        ? [problem('cluster.degraded', { settings: onNodes, away: unreachable.map(({ host, how }) => `${host} ${how}`) })]
         : []),
       ...otherEtcd(observed, etcdVersion),
       ...(changed.has('etcd.quota') ? quotaTooSmall(spec, observed) : []),
@@ -150,17 +152,17 @@ function follow({ spec, state, observed, etcdVersion }: Situation, record: Clust
 }
 
 /**
- * Whether the nodes may be away because an earlier run gave them settings that they cannot run with. Changes go from node to node and stop at
+ * Whether the nodes may be unreachable because an earlier run gave them settings that they cannot run with. Changes go from node to node and stop at
  * the first that fails, so there is one at most.
  */
-const mayBeOfAttempt = (away: readonly Away[], { attempted = [] }: ClusterRecord): boolean =>
-  attempted.length > 0 && away.length === 1 && away.every(({ how }) => how === 'not-ready' || how === 'api-silent');
+const mayBeOfAttempt = (unreachable: readonly UnreachableNode[], { attempted = [] }: ClusterRecord): boolean =>
+  attempted.length > 0 && unreachable.length === 1 && unreachable.every(({ how }) => how === 'not-ready' || how === 'api-silent');
 
 const hasSilentApi = ({ hosts }: Observed, { nodes }: ClusterRecord, name: string): boolean =>
   nodes.some((node) => node.name === name && node.master) && hosts.find(({ host }) => host === name)?.api?.kind !== 'answers';
 
 /** The only master of a cluster, where its etcd serves and its API server may be silent because of an earlier run. */
-function silentOnly({ hosts }: Observed, { nodes, attempted = [] }: ClusterRecord): Away | undefined {
+function silentOnly({ hosts }: Observed, { nodes, attempted = [] }: ClusterRecord): UnreachableNode | undefined {
   const [only, ...others] = nodes.filter(({ master }) => master);
   const view = hosts.find(({ host }) => host === only?.name);
   return view && others.length === 0 && attempted.length > 0 && isServing(view.etcd)
@@ -222,7 +224,7 @@ function rowsRemoved(spec: ClusterSpec, record: ClusterRecord, joined: ReadonlyS
 }
 
 /**
- * Hosts that the cluster does not know, and that have its mark and files of its nodes: they were away when they were removed. What runs there
+ * Hosts that the cluster does not know, and that have its mark and files of its nodes: they were unreachable when they were removed. What runs there
  * believes to be part of the cluster still. Hosts without the mark are somebody else's, and preflight refuses them.
  */
 function leftBefore({ hosts }: Observed, record: ClusterRecord): Problem[] {

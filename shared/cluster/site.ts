@@ -2,7 +2,7 @@ import type { Scope } from './changes.ts';
 import type { BeyondBaseline } from './pod-security.ts';
 import { type ClusterRecord, identityOf, inRecordedOrder } from './record.ts';
 import type { BundleManifest } from '../model/bundle.ts';
-import type { Card, HostFacts } from '../model/facts.ts';
+import type { Nic, HostFacts } from '../model/facts.ts';
 import type { NodeIdentity } from '../model/identity.ts';
 import type { ClusterSpec, NodeSpec } from '../spec/cluster-spec.ts';
 import { resolveNode, withHostname, type NamedNode } from '../spec/resolve.ts';
@@ -10,8 +10,8 @@ import { resolveNode, withHostname, type NamedNode } from '../spec/resolve.ts';
 /** A node as checks and planner see it: its part of the spec, together with the facts of its host. */
 export interface SiteNode extends NamedNode {
   readonly facts: HostFacts;
-  /** The network card with the node address, and the prefix length of its network. */
-  readonly card: Card | undefined;
+  /** The NIC with the node address, and the prefix length of its network. */
+  readonly card: Nic | undefined;
   readonly prefix: number;
   /** Its recorded identity, if it is part of the cluster already. */
   readonly identity: NodeIdentity | undefined;
@@ -82,12 +82,12 @@ function siteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFacts, record: C
   const identity = settled(record, node.name);
   const own = named(spec, node, identity, facts.hostname);
   const here = ({ address }: { address: string }) => address === own.nodeAddress;
-  const card = facts.cards.find((c) => c.addresses.some(here));
+  const nic = facts.cards.find((c) => c.addresses.some(here));
   return {
     ...own,
     facts,
-    card,
-    prefix: card?.addresses.find(here)?.prefix ?? 32,
+    card: nic,
+    prefix: nic?.addresses.find(here)?.prefix ?? 32,
     identity: identity?.joined === true ? identity : undefined,
   };
 }
@@ -123,23 +123,23 @@ export function siteOf(
   bundle: BundleManifest,
   { record, scope = fromTheBeginning, first: asked }: KnownCluster = {},
 ): Site {
-  const isAway = ({ name }: NodeSpec) => !facts.has(name) && settled(record, name) !== undefined;
-  const reached = { ...spec, nodes: spec.nodes.filter((node) => !isAway(node)) };
+  const isUnreachable = ({ name }: NodeSpec) => !facts.has(name) && settled(record, name) !== undefined;
+  const reached = { ...spec, nodes: spec.nodes.filter((node) => !isUnreachable(node)) };
   const surveyed = { ...surveyedSite(reached, cluster, facts, record), spec };
   const first = surveyed.masters.find(({ name }) => name === asked) ?? surveyed.masters[0];
   if (!first) throw new Error('a spec without a master is refused when it is parsed');
-  const away = spec.nodes.filter(isAway).map((node) => named(spec, node, settled(record, node.name), node.name));
-  const isFounder = ({ name }: NamedNode) => record?.stage === 'standing' && name === record.founder;
+  const unreachable = spec.nodes.filter(isUnreachable).map((node) => named(spec, node, settled(record, node.name), node.name));
+  const isBootstrapNode = ({ name }: NamedNode) => record?.stage === 'standing' && name === record.founder;
   return {
     ...surveyed,
-    founder: [...surveyed.nodes, ...away].find(isFounder) ?? first,
+    founder: [...surveyed.nodes, ...unreachable].find(isBootstrapNode) ?? first,
     bundle,
     workers: surveyed.nodes.filter((n) => !n.master),
     first,
     scope,
     formerly: record === undefined ? [] : [record.spec, ...(record.attempted ?? [])],
     gone: record?.gone,
-    away,
+    away: unreachable,
   };
 }
 

@@ -88,7 +88,7 @@ describe('a cluster', () => {
     });
   });
 
-  test('is judged by its existing nodes, not by a new row', () => {
+  test('is compared by its existing nodes, not by a new row', () => {
     const wider = {
       ...spec,
       nodes: [...spec.nodes, { ...spec.nodes[3], name: 'w2', address: '10.1.0.9', roles: ['worker' as const] }],

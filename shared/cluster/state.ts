@@ -11,8 +11,8 @@ export const absences = ['unreached', 'emptied', 'no-node', 'not-ready', 'api-si
  * A node that is not fully there. `emptied`: the host answered but has no trace of the cluster, so its disk was replaced or its
  * system reinstalled; `no-node`: Kubernetes has no Node object for it.
  */
-const away = z.strictObject({ host: said(), how: z.enum(absences) });
-export type Away = z.infer<typeof away>;
+const unreachable = z.strictObject({ host: said(), how: z.enum(absences) });
+export type UnreachableNode = z.infer<typeof unreachable>;
 
 /** The evidence from the hosts, one line each. */
 const shownBy = atMost(1000, said(500));
@@ -33,7 +33,7 @@ export const clusterState = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('absent') }),
   z.strictObject({ kind: z.literal('begun'), founded: z.boolean() }),
   z.strictObject({ kind: z.literal('standing') }),
-  z.strictObject({ kind: z.literal('degraded'), away: z.array(away).max(limits.nodes) }),
+  z.strictObject({ kind: z.literal('degraded'), away: z.array(unreachable).max(limits.nodes) }),
   z.strictObject({ kind: z.literal('locked-out'), said: shownBy }),
   z.strictObject({ kind: z.literal('silent'), said: shownBy }),
   z.strictObject({ kind: z.literal('split'), said: shownBy }),
@@ -51,7 +51,7 @@ const answers = (host: HostView): host is Answering => host.api?.kind === 'answe
  * Whether a host belongs to another cluster: by the mark that Barque leaves on hosts, or, without a mark, by files that only a
  * cluster member has.
  */
-export const isStranger = (uid: string, { mark, signs }: HostView): boolean =>
+export const isForeignHost = (uid: string, { mark, signs }: HostView): boolean =>
   mark === undefined ? signs.length > 0 : mark !== uid;
 
 /** Whether a host has a trace of a cluster. The mark alone does not count: preparation writes it before anything else exists. */
@@ -71,7 +71,7 @@ const isMember = (host: HostView): boolean =>
  */
 export function stateOf(uid: string, record: ClusterRecord | undefined, { hosts }: Observed): ClusterState {
   const known = record === undefined ? hosts : hosts.filter(({ host }) => record.nodes.some(({ name }) => name === host));
-  const strangers = known.filter((host) => isStranger(uid, host));
+  const strangers = known.filter((host) => isForeignHost(uid, host));
   if (strangers.length > 0) return { kind: 'foreign', said: strangers.map((s) => `${s.host}: ${s.mark ?? s.signs.join(' ')}`) };
   const divided = disagreement(known, record);
   if (divided.length > 0) return { kind: 'split', said: divided };
@@ -95,8 +95,8 @@ export function stateOf(uid: string, record: ClusterRecord | undefined, { hosts 
   }
   const asked = known.flatMap(({ etcd }) => (etcd === undefined ? [] : [etcd]));
   if (asked.length > 0 && !asked.some((member) => member.hasLeader)) return { kind: 'silent', said: silences(known) };
-  const away = awayOf(known, record?.nodes ?? []);
-  return away.length === 0 ? { kind: 'standing' } : { kind: 'degraded', away };
+  const unreachable = unreachableOf(known, record?.nodes ?? []);
+  return unreachable.length === 0 ? { kind: 'standing' } : { kind: 'degraded', away: unreachable };
 }
 
 /** Where masters disagree, or where the data are older than what was seen before; empty if they agree. */
@@ -125,22 +125,22 @@ const silences = (hosts: readonly HostView[]): string[] =>
     ...(etcd && !etcd.hasLeader ? [`${host}: etcd has no leader`] : []),
   ]);
 
-function awayOf(hosts: readonly HostView[], identities: readonly NodeIdentity[]): Away[] {
+function unreachableOf(hosts: readonly HostView[], identities: readonly NodeIdentity[]): UnreachableNode[] {
   const objects = new Map(hosts.filter(answers).flatMap(({ api }) => api.nodes.map((node) => [node.name, node] as const)));
   const members = hosts.find(({ etcd }) => etcd?.hasLeader && etcd.members)?.etcd?.members;
   return identities
     .filter((node) => node.joined)
-    .flatMap((node): Away[] => {
+    .flatMap((node): UnreachableNode[] => {
       const view = hosts.find(({ host }) => host === node.name);
-      const away = (how: Away['how']): Away[] => [{ host: node.name, how }];
-      if (view?.reached !== true) return away('unreached');
-      if (!isMember(view)) return away('emptied');
+      const unreachable = (how: UnreachableNode['how']): UnreachableNode[] => [{ host: node.name, how }];
+      if (view?.reached !== true) return unreachable('unreached');
+      if (!isMember(view)) return unreachable('emptied');
       const object = objects.get(node.hostname);
-      if (object === undefined || object.address !== node.nodeAddress) return away('no-node');
-      if (!object.ready) return away('not-ready');
+      if (object === undefined || object.address !== node.nodeAddress) return unreachable('no-node');
+      if (!object.ready) return unreachable('not-ready');
       if (!node.master) return [];
-      if (!answers(view)) return away('api-silent');
-      return isServing(view.etcd) && members?.some(({ id }) => id === view.etcd?.id) !== false ? [] : away('etcd-away');
+      if (!answers(view)) return unreachable('api-silent');
+      return isServing(view.etcd) && members?.some(({ id }) => id === view.etcd?.id) !== false ? [] : unreachable('etcd-away');
     });
 }
 

@@ -4,7 +4,16 @@ import { bare, memberOf, observedOf, recordFor } from '../../test/fixtures/clust
 import { clusterUid, specOf } from '../../test/fixtures/site.ts';
 import type { EtcdView, HostView } from '../model/observed.ts';
 import { problem } from '../problems/problem.ts';
-import { backedUpIn, type ClusterStatus, clusterStatus, etcdWarnings, isWell, meaningOf, type Seen, statusIn } from './status.ts';
+import {
+  backedUpIn,
+  type ClusterStatus,
+  clusterStatus,
+  etcdWarnings,
+  isHealthy,
+  meaningOf,
+  type Seen,
+  statusIn,
+} from './status.ts';
 
 const spec = specOf();
 const masters = ['m1', 'm2', 'm3'];
@@ -21,7 +30,7 @@ const statusWith = (change: Readonly<Record<string, Partial<HostView>>> = {}, mo
   });
 const unreached: Partial<HostView> = { ...bare, reached: false };
 const unfinished = Object.fromEntries(masters.map((host) => [host, { completed: false }]));
-const away = { problems: [problem('ssh.connection-lost', { address: '10.0.0.12', reason: 'closed' }, { host: 'm2' })] };
+const unreachable = { problems: [problem('ssh.connection-lost', { address: '10.0.0.12', reason: 'closed' }, { host: 'm2' })] };
 
 describe('the status', () => {
   test('tells backups of the present cluster from those of a former one, newest first', () => {
@@ -44,11 +53,11 @@ describe('the status', () => {
     expect(status).toMatchObject({ state: { kind: 'standing' }, vip: { holders: ['m1'] } });
     expect(status.etcd.map((member) => [member.host, member.state])).toEqual(masters.map((host) => [host, 'healthy']));
     expect(status.etcdDisks).toEqual([{ host: 'm1', free: 50e9, size: 80e9 }]);
-    expect(isWell(status)).toBe(true);
+    expect(isHealthy(status)).toBe(true);
   });
 
   test('of a host that was not reached is unknown, never "missing"', () => {
-    const status = statusWith({ m2: unreached }, away);
+    const status = statusWith({ m2: unreached }, unreachable);
     expect(status.hosts.find(({ name }) => name === 'm2')).toMatchObject({ reached: false, belongs: 'unknown' });
     expect(status.etcd).toContainEqual({ host: 'm2', state: 'unknown' });
     expect(status.apiServers).toContainEqual({ host: 'm2', state: 'unknown' });
@@ -78,11 +87,11 @@ describe('the status', () => {
     expect(etcd[2]).toEqual({ host: 'm3', state: 'unstarted' });
     const learning = statusWith({ m3: { etcd: { ...memberOf('m3', masters), learner: true, members: undefined } } });
     expect(learning.etcd[2]).toMatchObject({ host: 'm3', state: 'joining' });
-    expect(isWell(learning)).toBe(false);
+    expect(isHealthy(learning)).toBe(false);
   });
 
   test.each<[string, Readonly<Record<string, Partial<HostView>>>, Partial<Seen>]>([
-    ['a host was not reached', {}, away],
+    ['a host was not reached', {}, unreachable],
     ['nobody holds the virtual address', {}, { vipHolders: [] }],
     ['two hold the virtual address', {}, { vipHolders: ['m1', 'm2'] }],
     ['an API server is silent', { m2: { api: { kind: 'silent', said: '' } } }, {}],
@@ -91,7 +100,7 @@ describe('the status', () => {
     ['a worker of the spec has not joined', { w1: bare }, { record: withoutWorker() }],
     ['the deployment is not finished', unfinished, { record: recordFor(spec, 'founding') }],
   ])('is not good if %s', (_, change, more) => {
-    expect(isWell(statusWith(change, more))).toBe(false);
+    expect(isHealthy(statusWith(change, more))).toBe(false);
   });
 });
 
@@ -101,7 +110,7 @@ describe('the space of etcd', () => {
 
   test.each<Partial<HostView>>([{}, { api: { kind: 'silent', said: '' } }])('is the named cause under NOSPACE: %j', (api) => {
     const status = statusWith(onMembers({ alarms: ['NOSPACE'] }, api));
-    expect([isWell(status), meaningOf(status)]).toEqual([false, 'etcd-full']);
+    expect([isHealthy(status), meaningOf(status)]).toEqual([false, 'etcd-full']);
     expect(etcdWarnings(status).map(({ code }) => code)).toEqual(['etcd.nospace']);
     // the states that allow a backup and a defragmentation
     expect(['standing', 'degraded', 'silent']).toContain(status.state.kind);
@@ -109,7 +118,7 @@ describe('the space of etcd', () => {
 
   test('is not blamed for another alarm', () => {
     const status = statusWith(onMembers({ alarms: ['CORRUPT'] }));
-    expect([meaningOf(status), etcdWarnings(status).map(({ code }) => code)]).toEqual(['amiss', ['etcd.corrupt']]);
+    expect([meaningOf(status), etcdWarnings(status).map(({ code }) => code)]).toEqual(['unhealthy', ['etcd.corrupt']]);
   });
 
   test('is warned of from 80 % of the quota that each member has', () => {
@@ -120,7 +129,7 @@ describe('the space of etcd', () => {
     const status = statusWith(onMembers({ dbSize: 800, dbSizeInUse: 100 }), { quotas });
     expect(etcdWarnings(status)).toEqual([problem('etcd.nearly-full', { size: 800, inUse: 100, quota: 1000 }, { host: 'm1' })]);
     expect(status.etcd[2]).not.toHaveProperty('quota');
-    expect(isWell(status)).toBe(true);
+    expect(isHealthy(status)).toBe(true);
   });
 });
 
@@ -134,12 +143,12 @@ describe('scheduled backups', () => {
     [undefined, true],
   ])('without any snapshot, and a timer of the age %s, are overdue: %s', (timerAge, overdue) => {
     const status = statusWith({}, { record, scheduled: { unknown: [], timerAge } });
-    expect([status.scheduled, isWell(status)]).toEqual([{ overdue }, !overdue]);
+    expect([status.scheduled, isHealthy(status)]).toEqual([{ overdue }, !overdue]);
   });
 
   test('of a master that could not be asked are unknown, which is not good', () => {
     const status = statusWith({}, { record, scheduled: { unknown: ['m2'], timerAge: 13 * hour } });
-    expect([status.scheduled, isWell(status)]).toEqual([{ overdue: false, unknown: ['m2'] }, false]);
+    expect([status.scheduled, isHealthy(status)]).toEqual([{ overdue: false, unknown: ['m2'] }, false]);
   });
 });
 

@@ -10,7 +10,7 @@ import { type Problem, problem as problemOf } from '../problems/problem.ts';
 import { isOverdue } from '../spec/backup-interval.ts';
 import { resolveNode } from '../spec/resolve.ts';
 import { type ClusterRecord, isOfFormer } from './record.ts';
-import { clusterState, isServing, isStranger, seenIn, type StateKind, stateOf } from './state.ts';
+import { clusterState, isServing, isForeignHost, seenIn, type StateKind, stateOf } from './state.ts';
 import { limits } from '../model/limits.ts';
 
 // The state of a cluster as `barque status` prints it and the interface shows it. The schema limits text that came from hosts.
@@ -105,7 +105,7 @@ export interface SeenSchedule extends Pick<Schedule, 'latest'> {
   readonly timerAge: number | undefined;
 }
 
-/** What a look at a cluster brought. */
+/** What was observed of a cluster. */
 export interface Seen extends Pick<ClusterStatus, 'problems' | 'skipped' | 'expires'> {
   readonly record: ClusterRecord | undefined;
   readonly observed: Observed;
@@ -188,7 +188,7 @@ function scheduleOf(backup: BackupSpec, { latest, unknown, timerAge }: SeenSched
 
 function belonging(uid: string, view: HostView | undefined): HostStatus['belongs'] {
   if (view === undefined) return 'unknown';
-  if (isStranger(uid, view)) return 'elsewhere';
+  if (isForeignHost(uid, view)) return 'elsewhere';
   return view.mark === uid ? 'here' : 'nowhere';
 }
 
@@ -229,7 +229,7 @@ export function etcdWarnings({ etcd }: Pick<ClusterStatus, 'etcd'>): Problem[] {
 }
 
 /** Whether everything is good on every host of the spec. */
-export const isWell = ({ state, hosts, nodes = [], etcd, apiServers, vip, problems, scheduled }: ClusterStatus): boolean =>
+export const isHealthy = ({ state, hosts, nodes = [], etcd, apiServers, vip, problems, scheduled }: ClusterStatus): boolean =>
   state.kind === 'standing' &&
   problems.length === 0 &&
   scheduled?.overdue !== true &&
@@ -243,10 +243,10 @@ export const isWell = ({ state, hosts, nodes = [], etcd, apiServers, vip, proble
   (vip === undefined || vip.holders.length === 1);
 
 /** The state as it is explained to a person, with more distinctions if other actions follow. */
-export type Meaning = StateKind | 'founded' | 'amiss' | 'etcd-full';
+export type Meaning = StateKind | 'founded' | 'unhealthy' | 'etcd-full';
 
 /**
- * `founded` is `begun`, possibly with data; `amiss` is `standing`, but something is wrong. `etcd-full` is NOSPACE while all members
+ * `founded` is `begun`, possibly with data; `unhealthy` is `standing`, but something is wrong. `etcd-full` is NOSPACE while all members
  * answer: it also explains silent API servers and nodes that are not Ready.
  */
 export function meaningOf(status: ClusterStatus): Meaning {
@@ -254,5 +254,5 @@ export function meaningOf(status: ClusterStatus): Meaning {
   if (state.kind === 'begun' && state.founded) return 'founded';
   const isFull = status.etcd.length > 0 && status.etcd.every((member) => alarmsOf(member).includes('NOSPACE'));
   if (isFull && ['standing', 'degraded', 'silent'].includes(state.kind)) return 'etcd-full';
-  return state.kind === 'standing' && !isWell(status) ? 'amiss' : state.kind;
+  return state.kind === 'standing' && !isHealthy(status) ? 'unhealthy' : state.kind;
 }

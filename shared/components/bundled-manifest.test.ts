@@ -42,11 +42,11 @@ describe('Calico', () => {
     expect(objects[1]?.metadata).toEqual(before?.metadata);
   });
 
-  test('is told of cards whose MTU it would overlook, and of none that containers have', () => {
+  test('is told of NICs whose MTU it would overlook, and of none that containers have', () => {
     const bonded = nodes.map((node, i) => ({ ...node, card: { name: i === 0 ? 'lan.5' : 'eth1' } }));
     const text = yaml({ ...objectsIn(manifestFor(placeWith(practiceManifests, bonded), manifestOf({ kind: 'calico' })))[1] });
     const pattern = /FELIX_MTUIFACEPATTERN\n *value: (.*)/.exec(text)?.[1] ?? '';
-    for (const [card, counts] of [
+    for (const [nic, counts] of [
       ['lan.5', true],
       ['lan-5', false],
       ['bond0', true],
@@ -54,7 +54,7 @@ describe('Calico', () => {
       ['enp3s0', true],
       ['docker0', false],
     ] as const)
-      expect(new RegExp(pattern).test(card), card).toBe(counts);
+      expect(new RegExp(pattern).test(nic), nic).toBe(counts);
   });
 });
 

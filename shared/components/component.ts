@@ -77,7 +77,7 @@ export interface ComponentNode {
   readonly name: string;
   readonly hostname: string;
   readonly nodeAddress: string;
-  /** The network card with the node's address, and the prefix length of its network. */
+  /** The NIC with the node's address, and the prefix length of its network. */
   readonly card: { readonly name: string; readonly mtu?: number } | undefined;
   readonly prefix: number;
   readonly master: boolean;

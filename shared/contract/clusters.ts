@@ -3,7 +3,7 @@ import { clusterRecord } from '../cluster/record.ts';
 import { draft } from '../spec/draft/draft.ts';
 import { digest } from '../model/scalars.ts';
 import { problem } from '../problems/problem-schema.ts';
-import { runOperation } from '../operations/orders.ts';
+import { runOperation } from '../operations/requests.ts';
 import { call } from './define.ts';
 import { nothing, path, runOutcome } from './scalars.ts';
 

@@ -7,7 +7,7 @@ import type { Call, Stream } from './define.ts';
 import { documents } from './documents.ts';
 import { handOver } from './hand-over.ts';
 import { hosts } from './hosts.ts';
-import { packageMaking } from './making.ts';
+import { bundleBuilds } from './bundle-builds.ts';
 import { notify } from './notify.ts';
 import { operations } from './operations.ts';
 import { plans } from './plans.ts';
@@ -27,7 +27,7 @@ export const contract = {
   ...clusters,
   ...vault,
   ...bundles,
-  ...packageMaking,
+  ...bundleBuilds,
   ...hosts,
   ...plans,
   ...runs,

@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { operationOrder } from '../operations/orders.ts';
+import { operationRequest } from '../operations/requests.ts';
 import { call, stream } from './define.ts';
 import { question } from './hosts.ts';
 import { finding, plannedStep } from './plans.ts';
 import { path } from './scalars.ts';
 
-const input = z.strictObject({ dir: path, order: operationOrder });
+const input = z.strictObject({ dir: path, order: operationRequest });
 
 export const operationPreview = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('doing'), what: z.enum(['reach', 'survey', 'check', 'plan', 'compare']) }),

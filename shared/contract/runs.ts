@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { acceptance } from '../spec/draft/draft.ts';
 import { timeoutFactor } from '../model/timeout-factor.ts';
 import { runEvent } from '../operations/run/event-schema.ts';
-import { runOperation } from '../operations/orders.ts';
+import { runOperation } from '../operations/requests.ts';
 import { call, stream } from './define.ts';
 import { question } from './hosts.ts';
 import { instant, nothing, path, runOutcome } from './scalars.ts';

@@ -23,14 +23,14 @@ export const questionsAtOnce = 256;
 const id = z.int().min(0);
 
 /** Messages from the interface. Only their outer form is checked here: `input` is checked with the schema of its `name`. */
-export const fromFace = z.discriminatedUnion('type', [
+export const fromRenderer = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('ask'), id, name: z.string().max(64), input: z.unknown() }),
   /** One item of a stream was processed, so one more may be sent. */
   z.strictObject({ type: z.literal('took'), id }),
   /** Cancels a request. No answer follows, except one that was already sent. */
   z.strictObject({ type: z.literal('cancel'), id }),
 ]);
-export type FromFace = z.infer<typeof fromFace>;
+export type FromRenderer = z.infer<typeof fromRenderer>;
 
 /** Messages from the engine. The last one for a request is `answer`, `end` or `problems`. */
 export const fromEngine = z.discriminatedUnion('type', [

@@ -5,7 +5,7 @@ import { arch } from './scalars.ts';
 const text = z.string().max(4096);
 const count = z.number().int().min(0);
 
-export const card = z.strictObject({
+export const nic = z.strictObject({
   name: text,
   mac: text,
   mtu: count,
@@ -14,7 +14,7 @@ export const card = z.strictObject({
   driver: text.optional(),
   addresses: z.array(z.strictObject({ address: z.ipv4(), prefix: z.int().min(0).max(32) })),
 });
-export type Card = z.infer<typeof card>;
+export type Nic = z.infer<typeof nic>;
 
 export const listener = z.strictObject({ protocol: z.enum(['tcp', 'udp']), address: text, port: z.int().min(0).max(65535) });
 
@@ -63,7 +63,7 @@ export const hostFacts = z.strictObject({
   selinux: z.enum(['absent', 'disabled', 'permissive', 'enforcing']),
   /** The running firewall services, by their names in shared/components/firewalls.ts. */
   firewalls: z.array(text),
-  cards: z.array(card),
+  cards: z.array(nic),
   /**
    * The file from which pods would take the host's nameservers, and those of them that a pod can ask. `loopback`: it names others too, which
    * in a pod are the pod itself. `search`: the domains that the host adds to short names.
@@ -84,7 +84,7 @@ export const hostFacts = z.strictObject({
   kubeletArguments: text.optional(),
   /** The networks that the host has routes to; a default route is `0.0.0.0/0`. */
   routes: z.array(text).max(500).optional(),
-  /** The network card and the gateway of the default route. */
+  /** The NIC and the gateway of the default route. */
   defaultRoute: z.strictObject({ card: text, gateway: text }).optional(),
   listeners: z.array(listener),
   /**

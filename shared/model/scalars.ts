@@ -32,7 +32,7 @@ const upTo63 = z.string(as('dnsName')).max(63, { ...as('dnsName'), abort: true }
 export const clusterName = upTo63.regex(names, as('dnsName'));
 export const dnsName = upTo63.regex(domains, as('dnsName'));
 export const addressOrName = z.union([address, dnsName], as('addressOrName'));
-/** The name of a network card on Linux (IFNAMSIZ 16), limited to characters that need no quoting. */
+/** The name of a NIC on Linux (IFNAMSIZ 16), limited to characters that need no quoting. */
 export const interfaceName = z.string(as('interface')).regex(/^[A-Za-z0-9._@-]{1,15}$/, as('interface'));
 /** An absolute path without `.` or `..` segments, white space or control characters. */
 export const path = z.string(as('path')).regex(/^(\/(?!\.\.?(\/|$))[A-Za-z0-9._@%+=,-]+)+$/, as('path'));

@@ -5,7 +5,7 @@ import { layout, disabledLineMark } from '../model/layout.ts';
 import type { ClearedResource } from '../plan/resources/cleared.ts';
 import type { Resource } from '../plan/resources/resource.ts';
 import type { StepDraft } from './planner/step.ts';
-import { othersBack } from './planner/other-cni.ts';
+import { restoreOtherCnis } from './planner/other-cni.ts';
 import { ownTime } from '../components/preparation/time/definition.ts';
 import { trust } from './planner/trust.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
@@ -94,7 +94,7 @@ const asBefore = (spec: ClusterSpec, node: SiteNode): Resource[] => [
     ...{ kind: 'block' as const, path, block: 'barque', lines: [] },
   })),
   ...(spec.time.source === 'host' ? [] : ownTime(node.facts)),
-  ...othersBack(spec, node),
+  ...restoreOtherCnis(spec, node),
   ...trust({ nodes: [node], trust: undefined }).flatMap(({ resources }) => resources),
   cleared('swap', disabledLineMark),
   cleared('lines', disabledLineMark, ...laterSysctlFiles(node.facts)),

@@ -2,7 +2,7 @@ import { type Problem, problem } from '../problems/problem.ts';
 import type { SiteNode } from '../cluster/site.ts';
 import type { FoundCluster } from './operation.ts';
 
-/** The cluster in which hosts with emptied disks count as away: they answer, but have nothing that an operation could start or change. */
+/** The cluster in which hosts with emptied disks count as unreachable: they answer, but have nothing that an operation could start or change. */
 export function withoutEmptied(cluster: FoundCluster): FoundCluster {
   const { nodes, masters, workers, away, first, observed } = cluster;
   const filled = new Set(observed.hosts.filter(({ signs }) => signs.length > 0).map(({ host }) => host));

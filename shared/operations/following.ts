@@ -8,7 +8,7 @@ import { handOver } from './planner/hand-over.ts';
 import { packages } from './planner/packages.ts';
 import { placeOf } from './planner/place.ts';
 import { prepare } from './planner/prepare.ts';
-import { standsAfter } from './planner/stands-after.ts';
+import { healthChecksAfter } from './planner/health-checks-after.ts';
 import type { StepDraft } from './planner/step.ts';
 import { trust } from './planner/trust.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
@@ -22,16 +22,16 @@ import { arch as architecture } from '../model/scalars.ts';
 
 /** The cluster without the nodes that leave; undefined if no reached master remains. */
 export function stayingSite(cluster: FoundCluster, stays: (node: NamedNode) => boolean): Site | undefined {
-  const [nodes, masters, away] = [cluster.nodes.filter(stays), cluster.masters.filter(stays), cluster.away.filter(stays)];
+  const [nodes, masters, unreachable] = [cluster.nodes.filter(stays), cluster.masters.filter(stays), cluster.away.filter(stays)];
   const first = stays(cluster.first) ? cluster.first : masters[0];
   const scope = { kind: 'create', founded: true, serving: new Set<string>() } as const;
   return (
     first && {
-      ...{ ...cluster, nodes, masters, away, first, founder: first, scope, bundle: nominal(cluster.spec) },
+      ...{ ...cluster, nodes, masters, away: unreachable, first, founder: first, scope, bundle: nominal(cluster.spec) },
       workers: cluster.workers.filter(stays),
       spec: {
         ...cluster.spec,
-        nodes: cluster.spec.nodes.filter(({ name }) => [...nodes, ...away].some((node) => node.name === name)),
+        nodes: cluster.spec.nodes.filter(({ name }) => [...nodes, ...unreachable].some((node) => node.name === name)),
       },
     }
   );
@@ -65,7 +65,7 @@ const lists = (site: Site, mastersLeft: boolean): (StepDraft & { readonly names:
 /** Updates the lists of nodes on the nodes that stay, and then tests the cluster. */
 export function following(site: Site, mastersLeft: boolean, needs: readonly StepId[]): StepDraft[] {
   const { nodes, away, trust: keys, spec } = site;
-  // nodes that are away would be removed from the trusted keys
+  // nodes that are unreachable would be removed from the trusted keys
   const trusting = keys === undefined || away.length > 0 ? [] : trust(site);
   const steps = nodes.map((node): StepDraft => ({
     phase: 'leave',
@@ -84,11 +84,11 @@ export function following(site: Site, mastersLeft: boolean, needs: readonly Step
         : []),
     ],
   }));
-  return [...steps, ...standsAfter(site, steps)];
+  return [...steps, ...healthChecksAfter(site, steps)];
 }
 
-/** The ids of the steps that nodes which are away have missed. The next apply runs them. */
-export function owedToAway(site: Site, mastersLeft: boolean): StepId[] {
+/** The ids of the steps that nodes which are unreachable have missed. The next apply runs them. */
+export function missedByUnreachable(site: Site, mastersLeft: boolean): StepId[] {
   const { away, nodes, trust: keys } = site;
   if (away.length === 0) return [];
   const drafts = lists(site, mastersLeft);

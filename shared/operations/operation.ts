@@ -28,19 +28,19 @@ export interface FoundCluster extends Omit<Site, 'bundle' | 'scope'> {
   readonly backups: readonly Backup[];
   /** The fingerprint of the key for Secrets that the masters have, if they have one. */
   readonly secretsKey?: string | undefined;
-  /** Whether it was ended before: what is left of it are hosts that were away then. */
+  /** Whether it was ended before: what is left of it are hosts that were unreachable then. */
   readonly isEnded?: boolean;
 }
 
 /** A read-only command on a host that runs before the operation is planned. */
-export interface Question {
+export interface HostQuery {
   /** The node's name in the spec. If the host was not reached, the question is not asked. */
   readonly host: string;
   readonly argv: readonly string[];
 }
 
 /** The answer to a question; `status` is also 127 if the host was not reached. */
-export interface Answer {
+export interface HostQueryResult {
   readonly status: number;
   readonly output: string;
   readonly errors?: string;
@@ -99,9 +99,9 @@ export interface Planner<Request> {
   /** Whether the plan still holds if the cluster has come into this allowed state since it was made. By default it does not. */
   readonly mayBecome?: (state: StateKind, request: Request) => boolean;
   /** What it has to know beyond what is seen of every cluster; all asked in one round trip a host. */
-  readonly asks?: (cluster: FoundCluster, request: Request) => readonly Question[];
+  readonly asks?: (cluster: FoundCluster, request: Request) => readonly HostQuery[];
   /** @param answers to the questions, in the same order */
-  readonly plan: (cluster: FoundCluster, request: Request, answers: readonly Answer[]) => Intent;
+  readonly plan: (cluster: FoundCluster, request: Request, answers: readonly HostQueryResult[]) => Intent;
 }
 
 /** What a run is called, and its titles while it runs and at its end. */

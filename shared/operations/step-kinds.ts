@@ -6,18 +6,18 @@ import * as backup from '../plan/steps/backup.ts';
 import * as core from '../plan/steps/core.ts';
 import * as etcd from '../plan/steps/etcd.ts';
 import * as leaving from '../plan/steps/leaving.ts';
-import * as proofs from '../plan/steps/proofs.ts';
+import * as healthChecks from '../plan/steps/health-checks.ts';
 import * as renewal from '../plan/steps/renewal.ts';
 import * as settings from '../plan/steps/settings.ts';
 import type { StepKind } from '../plan/step-kind.ts';
-import { allOperations } from './orders.ts';
+import { allOperations } from './requests.ts';
 
 /** The kinds of steps of all components and operations. */
 export const stepKinds: readonly StepKind[] = [
   ...Object.values(core),
   ...[...Object.values(preparations), ...Object.values(addOns)].map(({ step }) => step),
   ...[...endpointChoices, ...networkChoices, ...runtimeChoices, ...registryChoices].flatMap(({ steps }) => steps),
-  ...Object.values(proofs),
+  ...Object.values(healthChecks),
   ...Object.values(renewal),
   ...Object.values(leaving),
   ...Object.values(backup),

@@ -12,7 +12,7 @@ export interface StepDraft<Node extends Named = Named> {
   readonly kind: StepKind;
   /** The node where it runs. */
   readonly node: Node;
-  /** The node that it is about, if that is another one: it may be away, or not exist yet. */
+  /** The node that it is about, if that is another one: it may be unreachable, or not exist yet. */
   readonly of?: Named;
   readonly needs?: readonly string[];
   readonly risk?: Risk;

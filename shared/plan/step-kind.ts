@@ -21,7 +21,7 @@ export interface StepKind {
 }
 
 /** The consequences of skipping a test. */
-export const notProven = (en: string, zh: string): Words => ({
+export const notVerified = (en: string, zh: string): Words => ({
   en: `It was not verified that ${en}. The report says so.`,
   zh: `未验证${zh}，报告中会注明。`,
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { siteWith } from '../../test/fixtures/findings.ts';
-import { acceptedFor, inTheWay } from './accept.ts';
+import { acceptedFor, unacceptedBlockers } from './accept.ts';
 import { runChecks } from './run.ts';
 
 const full = [{ path: '/', type: 'ext4', sizeBytes: 1e11, freeBytes: 1e9 }];
@@ -12,8 +12,8 @@ const accept = (code: string, host?: string) => ({
   by: 'Li Wei',
   reason: 'a disk comes tomorrow',
 });
-const hosts = (accepted: Parameters<typeof inTheWay>[1]) =>
-  inTheWay(findings, accepted).map(({ problem }) => `${problem.host ?? '-'} ${problem.code}`);
+const hosts = (accepted: Parameters<typeof unacceptedBlockers>[1]) =>
+  unacceptedBlockers(findings, accepted).map(({ problem }) => `${problem.host ?? '-'} ${problem.code}`);
 
 test('a blocker stops the run until it is accepted for its host', () => {
   expect(hosts([])).toEqual(['m2 check.no-systemd', 'm1 check.space', 'm2 check.space']);

@@ -14,5 +14,5 @@ export const acceptanceOf = (finding: Finding, accepted: readonly Acceptance[]):
   finding.acceptable ? accepted.find((acceptance) => isAbout(acceptance, finding)) : undefined;
 
 /** The blockers that are not accepted. */
-export const inTheWay = (findings: readonly Finding[], accepted: readonly Acceptance[]): readonly Finding[] =>
+export const unacceptedBlockers = (findings: readonly Finding[], accepted: readonly Acceptance[]): readonly Finding[] =>
   findings.filter((finding) => finding.severity === 'blocker' && acceptanceOf(finding, accepted) === undefined);

@@ -1,6 +1,6 @@
 import { auditSpace } from './audit-log.ts';
 import { bundle } from './bundle.ts';
-import { cards } from './cards.ts';
+import { nics } from './nics.ts';
 import { certificates } from './certificates.ts';
 import type { Check, HostCheck } from './check.ts';
 import { clock } from './clock.ts';
@@ -55,7 +55,7 @@ export const hostChecks: readonly HostCheck[] = [
   clones,
   clock,
   resolver,
-  cards,
+  nics,
   mtu,
   networks,
   endpoint,

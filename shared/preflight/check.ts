@@ -30,7 +30,7 @@ export interface DraftFix {
 }
 
 /** Something about a host that a deployment corrects by itself. */
-export interface PutRight {
+export interface AutoFix {
   readonly what: 'swap' | 'hostname' | 'time' | 'firewall' | 'resolver';
   readonly host: string;
   readonly found: string;
@@ -50,7 +50,7 @@ export interface Check<Known extends SurveyedSite = Site> {
   /** Changes to the draft that resolve the problems. Decisions that only a person can make are not among them. */
   readonly fix?: (problems: readonly Problem[], draft: Draft, facts: ReadonlyMap<string, HostFacts>) => readonly DraftFix[];
   /** What a deployment corrects on a node by itself before anything depends on it, so that it is no finding. */
-  readonly byItself?: (node: SiteNode, spec: Pick<ClusterSpec, 'time' | 'firewall'>) => PutRight | undefined;
+  readonly byItself?: (node: SiteNode, spec: Pick<ClusterSpec, 'time' | 'firewall'>) => AutoFix | undefined;
 }
 
 /** A check that needs no bundle: it can run as soon as the hosts were probed. */

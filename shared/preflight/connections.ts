@@ -1,6 +1,6 @@
 import { whyNotTried } from '../model/neighbours.ts';
 import { problem } from '../problems/problem.ts';
-import { type Gap, gapsOf } from './connectivity/xray.ts';
+import { type Gap, gapsOf } from './connectivity/check.ts';
 import { blocker, type Check, warning } from './check.ts';
 
 /** The most pairs that a finding names. */

@@ -5,7 +5,7 @@ import type { SiteNode } from '../cluster/site.ts';
 import { blocker, type Finding, type HostCheck, refusal } from './check.ts';
 
 /**
- * The virtual address must be unused or held by this cluster, and in the network of every master's card (VRRP does not cross
+ * The virtual address must be unused or held by this cluster, and in the network of every master's NIC (VRRP does not cross
  * routers).
  */
 export const endpoint: HostCheck = {

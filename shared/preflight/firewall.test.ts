@@ -4,7 +4,7 @@ import { specOf } from '../../test/fixtures/site.ts';
 import { emptyDraft } from '../spec/draft/draft.ts';
 import { specOf as specOfDraft } from '../spec/draft/spec.ts';
 import { firewall } from './firewall.ts';
-import { fixed, fixesOf, putRightBy } from './put-right.ts';
+import { applyFixes, fixesOf, autoFixesOf } from './fixes.ts';
 import { runHostChecks } from './run.ts';
 
 const facts = { m2: { firewalls: ['ufw'] } };
@@ -12,7 +12,7 @@ const facts = { m2: { firewalls: ['ufw'] } };
 test('a running firewall is opened by the deployment, which is no finding', () => {
   expect(found(firewall, { facts })).toEqual([]);
   const { spec, nodes } = siteWith({ facts });
-  expect(putRightBy(spec, nodes)).toEqual([{ what: 'firewall', host: 'm2', found: 'ufw', to: 'manage' }]);
+  expect(autoFixesOf(spec, nodes)).toEqual([{ what: 'firewall', host: 'm2', found: 'ufw', to: 'manage' }]);
 });
 
 test('one that the spec leaves to others is a warning, and a change of the setting resolves it', () => {
@@ -21,9 +21,9 @@ test('one that the spec leaves to others is a warning, and a change of the setti
   expect(findings.map(({ severity, problem }) => [severity, problem.code, problem.host])).toEqual([
     ['warning', 'check.firewall', 'm2'],
   ]);
-  expect(putRightBy(site.spec, site.nodes)).toEqual([]);
+  expect(autoFixesOf(site.spec, site.nodes)).toEqual([]);
   const draft = { ...emptyDraft('prod'), firewall: 'leave' as const };
-  const mended = fixed(draft, fixesOf(findings, draft, new Map()));
+  const mended = applyFixes(draft, fixesOf(findings, draft, new Map()));
   expect(mended).toMatchObject({ firewall: 'manage' });
   expect('problems' in specOfDraft(mended)).toBe(true);
 });

@@ -6,11 +6,11 @@ import type { SiteNode } from '../cluster/site.ts';
 import { blocker, type HostCheck, warning } from './check.ts';
 
 /**
- * With IPVS, addresses of services are the host's own: what pods send there is judged as traffic to the host, and dropped. firewalld lets
+ * With IPVS, addresses of services are the host's own: what pods send there is checked as traffic to the host, and dropped. firewalld lets
  * pods reach the host.
  */
 const endsServices = ({ merge }: ClusterSpec, { facts, identity }: SiteNode): boolean =>
-  // a node that works is not judged again
+  // a node that works is not checked again
   identity === undefined && merge.kubeadm.kubeProxy['mode'] === 'ipvs' && facts.firewalls.some((one) => one !== 'firewalld');
 
 /** A firewall that somebody else is to open; otherwise a deployment opens it. */

@@ -65,9 +65,9 @@ describe('host names', () => {
   test('a joining node may not have the name of a node that is offline', () => {
     const site = siteWith({ facts: { w1: { hostname: 'db7' } } });
     const [m3] = site.nodes.filter(({ name }) => name === 'm3');
-    const away = [{ ...(m3 ?? expect.unreachable()), hostname: 'db7' }];
+    const unreachable = [{ ...(m3 ?? expect.unreachable()), hostname: 'db7' }];
     const nodes = site.nodes.filter(({ name }) => name !== 'm3');
-    expect(hostnames.run({ ...site, nodes, away }).map(({ problem }) => problem.params)).toEqual([
+    expect(hostnames.run({ ...site, nodes, away: unreachable }).map(({ problem }) => problem.params)).toEqual([
       { hostname: 'db7', by: 'nodes.m3' },
     ]);
   });

@@ -1,7 +1,7 @@
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, warning } from './check.ts';
 
-/** The cards with the nodes' addresses take frames of the same size. Otherwise large answers get lost between some of them, and small ones do not. */
+/** The NICs with the nodes' addresses take frames of the same size. Otherwise large answers get lost between some of them, and small ones do not. */
 export const mtu: HostCheck = {
   id: 'mtu',
   name: { en: 'Size of packets', zh: '数据包大小' },

@@ -15,7 +15,7 @@ describe("the cluster's networks and those of the hosts", () => {
     ]);
   });
 
-  test('a service network that contains a second card', () => {
+  test('a service network that contains a second NIC', () => {
     const facts = { w1: { cards: [card('eth0', '10.1.0.2'), card('eth1', '10.100.3.4')] } };
     expect(params(networks, { facts })).toEqual([
       { which: 'serviceSubnet', network: '10.96.0.0/12', card: 'eth1', address: '10.100.3.0/24' },
@@ -26,7 +26,7 @@ describe("the cluster's networks and those of the hosts", () => {
     const made = [eth0, card('cni0', '10.244.0.1'), card('flannel.1', '10.244.0.0', 32), card('kube-ipvs0', '10.96.0.1', 32)];
     expect(found(networks, { facts: { m1: { cluster: clusterUid, cards: made } } })).toEqual([]);
     expect(found(networks, { facts: { m1: { cards: made } } })).toHaveLength(3);
-    // a physical card is a conflict on an existing node, too
+    // a physical NIC is a conflict on an existing node, too
     expect(found(networks, { facts: { m1: { cluster: clusterUid, cards: [eth0, card('eth1', '10.244.9.9')] } } })).toHaveLength(
       1,
     );

@@ -1,5 +1,5 @@
 import { networkChoices } from '../components/chosen.ts';
-import type { Card } from '../model/facts.ts';
+import type { Nic } from '../model/facts.ts';
 import { networkAround, overlaps } from '../model/cidr.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { blocker, type DraftFix, type HostCheck } from './check.ts';
@@ -15,16 +15,16 @@ const candidates = {
 export const networkOverlaps = (
   network: { readonly podSubnet: string; readonly serviceSubnet: string },
   host: string,
-  cards: readonly Card[],
+  nics: readonly Nic[],
 ): Problem[] =>
-  cards.flatMap((card) =>
-    card.addresses.flatMap(({ address, prefix }) =>
+  nics.flatMap((nic) =>
+    nic.addresses.flatMap(({ address, prefix }) =>
       subnets
         .filter((which) => overlaps(network[which], `${address}/${prefix}`))
         .map((which) =>
           problem(
             'check.network-overlap',
-            { which, network: network[which], card: card.name, address: networkAround(`${address}/${prefix}`) },
+            { which, network: network[which], card: nic.name, address: networkAround(`${address}/${prefix}`) },
             { host },
           ),
         ),
@@ -44,11 +44,11 @@ export const networks: HostCheck = {
         spec.network,
         name,
         // interfaces that the cluster made on its own nodes are no conflict
-        facts.cards.filter((card) => facts.cluster !== cluster || !own.some((begin) => card.name.startsWith(begin))),
+        facts.cards.filter((nic) => facts.cluster !== cluster || !own.some((begin) => nic.name.startsWith(begin))),
       ).map(blocker),
     ),
   fix: (problems, { network }, facts) => {
-    const cards = [...facts.values()].flatMap((fact) =>
+    const nics = [...facts.values()].flatMap((fact) =>
       fact.cards.flatMap(({ addresses }) => addresses.map(({ address, prefix }) => `${address}/${prefix}`)),
     );
     const chosen = {
@@ -58,7 +58,7 @@ export const networks: HostCheck = {
     return subnets.flatMap((what): DraftFix[] => {
       if (!problems.some(({ params }) => params['which'] === what)) return [];
       const other = chosen[what === 'podSubnet' ? 'serviceSubnet' : 'podSubnet'];
-      const to = candidates[what].find((one) => ![...cards, other].some((used) => overlaps(one, used)));
+      const to = candidates[what].find((one) => ![...nics, other].some((used) => overlaps(one, used)));
       if (to === undefined) return [];
       const from = chosen[what];
       chosen[what] = to;

@@ -11,9 +11,9 @@ test('a configuration that containerd would take before that of the cluster is r
 });
 
 test('so is the bridge of an earlier cluster, but not that of this one', () => {
-  const cards = [...factsOf('m1', '10.0.0.11').cards, card('cni0', '10.9.0.1'), card('cni-podman0', '10.88.0.1')];
-  expect(found(podNetwork, { facts: { m1: { cards } } })).toEqual(['blocker m1 check.old-cards']);
-  expect(found(podNetwork, { facts: { m1: { cards, cluster: clusterUid } } })).toEqual([]);
+  const nics = [...factsOf('m1', '10.0.0.11').cards, card('cni0', '10.9.0.1'), card('cni-podman0', '10.88.0.1')];
+  expect(found(podNetwork, { facts: { m1: { cards: nics } } })).toEqual(['blocker m1 check.old-cards']);
+  expect(found(podNetwork, { facts: { m1: { cards: nics, cluster: clusterUid } } })).toEqual([]);
 });
 
 test('a name from a host becomes part of a command only if it is a plain one', () => {

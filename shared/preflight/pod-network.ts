@@ -18,16 +18,16 @@ export const podNetwork: HostCheck = {
         const files = (facts.cniConfigurations ?? []).filter(
           (name) => /\.(conf|conflist|json)$/.test(name) && name < configuration,
         );
-        const cards =
+        const nics =
           facts.cluster === cluster ? [] : facts.cards.map(({ name }) => name).filter((name) => bridges.includes(name));
         return [
           ...(files.length > 0 ? [blocker(problem('check.cni-configuration', { files, own: configuration }, { host }))] : []),
-          ...(cards.length > 0 ? [blocker(problem('check.old-cards', { cards }, { host }))] : []),
+          ...(nics.length > 0 ? [blocker(problem('check.old-cards', { cards: nics }, { host }))] : []),
         ];
       });
   },
   remedy: ({ params: { cards, files } }) => [
-    ...plainOnes(cards).map((card) => `ip link delete ${card}`),
+    ...plainOnes(cards).map((nic) => `ip link delete ${nic}`),
     ...plainOnes(files).map((file) => `mv /etc/cni/net.d/${file} /root/`),
   ],
 };

@@ -16,7 +16,7 @@ export const podRoutes: HostCheck = {
   run: ({ spec, nodes }) => {
     const { routed } = networkOf(spec.network.plugin);
     if (routed === undefined) return [];
-    // a cluster that works is not judged again
+    // a cluster that works is not checked again
     if (nodes.every(({ identity }) => identity !== undefined)) return [];
     const [one, ...others] = nodes.filter(({ card }) => card !== undefined);
     const isApart = one !== undefined && others.some((other) => !reaches(one, other) || !reaches(other, one));

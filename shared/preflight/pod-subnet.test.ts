@@ -45,6 +45,6 @@ test.each([settings('{'), settings('null'), flannel('{{ pods }}'), 'a: ['])('wha
   expect(findings(text)).toEqual([]);
 });
 
-test('an existing cluster is not judged by a manifest that it does not get', () => {
+test('an existing cluster is not checked by a manifest that it does not get', () => {
   expect(findings(flannel('10.244.0.0/16'), { known: { record: recordFor(spec) } })).toEqual([]);
 });

@@ -48,7 +48,7 @@ test('on Kubernetes 1.30 the gateway is refused, and Metrics Server needs to be 
 });
 
 describe('an existing cluster', () => {
-  test('keeps its add-ons; only a new one is judged', () => {
+  test('keeps its add-ons; only a new one is checked', () => {
     const spec = specWith('1.30.14', 'flannel', 'metrics-server');
     const known = { record: recordFor(spec) };
     expect(findings(spec, { known })).toEqual([]);
@@ -57,7 +57,7 @@ describe('an existing cluster', () => {
     ]);
   });
 
-  test('keeps its nodes; only one that joins is judged', () => {
+  test('keeps its nodes; only one that joins is checked', () => {
     const spec = specWith('1.34.4', 'calico');
     const record = recordFor({ ...spec, nodes: spec.nodes.filter(({ name }) => name !== 'w1') });
     expect(findings(spec, { known: { record }, facts: { m1: { cpuLevel: 1 }, w1: { cpuLevel: 1 } } })).toEqual([

@@ -1,7 +1,7 @@
 import { componentsOf, unmetByHost, unmetByVersion } from '../needs/requirements.ts';
 import { blocker, type HostCheck, refusal } from './check.ts';
 
-/** The pod network and the add-ons run on this Kubernetes and on every host. What a cluster already runs is not judged again. */
+/** The pod network and the add-ons run on this Kubernetes and on every host. What a cluster already runs is not checked again. */
 export const requirements: HostCheck = {
   id: 'requirements',
   name: { en: 'Requirements of the pod network and add-ons', zh: 'Pod 网络与附加组件的运行要求' },

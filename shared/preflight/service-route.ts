@@ -10,7 +10,7 @@ export const serviceRoute: HostCheck = {
   id: 'service-route',
   name: { en: 'Route to services', zh: '到 Service 网络的路由' },
   run: ({ spec: { network, merge }, nodes }) =>
-    // IPVS has the addresses on a card of the host
+    // IPVS has the addresses on a NIC of the host
     merge.kubeadm.kubeProxy['mode'] === 'ipvs'
       ? []
       : nodes

@@ -11,7 +11,7 @@ const changed = (of: FixtureOptions, ...those: Followed[]): Change => ({
   known: { record: recordFor(specOf(of)), scope: followOf({ settings: new Set(those) }) },
 });
 
-test('a single master is away while it starts again; of three, one is always there', () => {
+test('a single master is unreachable while it starts again; of three, one is always there', () => {
   expect(found(settings, changed({ masters: 1 }, 'network.nodePorts'))).toEqual(['warning - check.only-master-restarts']);
   expect(found(settings, changed({ masters: 1 }, 'labels', 'merge.kubeadm.cluster.scheduler'))).toEqual([]);
   expect(found(settings, changed({ masters: 3 }, 'network.nodePorts'))).toEqual([]);

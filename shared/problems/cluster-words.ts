@@ -26,7 +26,7 @@ export const stateWords: Readonly<Record<'en' | 'zh', Readonly<Record<string, st
     begun: 'started, not finished',
     founded: 'started, not finished',
     standing: 'healthy',
-    amiss: 'deployed, but something is wrong',
+    unhealthy: 'deployed, but something is wrong',
     'etcd-full': 'etcd is full (NOSPACE)',
     degraded: 'degraded, but working',
     'locked-out': 'running, but refuses the credentials on the masters',
@@ -39,7 +39,7 @@ export const stateWords: Readonly<Record<'en' | 'zh', Readonly<Record<string, st
     begun: '已开始，未完成',
     founded: '已开始，未完成',
     standing: '正常',
-    amiss: '已建成，但存在异常',
+    unhealthy: '已建成，但存在异常',
     'etcd-full': 'etcd 已写满（NOSPACE）',
     degraded: '降级，仍可用',
     'locked-out': '仍在运行，但拒绝 master 上的凭据',
@@ -71,16 +71,16 @@ export const operationWords: Readonly<Record<'en' | 'zh', Readonly<Record<string
   },
 };
 
-/** `m1 unreached` in words: who is away, and how. */
-export function awayInWords(away: string, language: 'en' | 'zh'): string {
-  const [host = '', how = ''] = away.split(' ');
+/** `m1 unreached` in words: who is unreachable, and how. */
+export function unreachableInWords(unreachable: string, language: 'en' | 'zh'): string {
+  const [host = '', how = ''] = unreachable.split(' ');
   const words: Readonly<Record<string, string>> = absenceWords[language];
   return `${host} ${words[how] ?? how}`;
 }
 
 /** The same for several nodes. */
-export const allAwayInWords = (away: readonly string[], language: 'en' | 'zh'): string =>
+export const allUnreachableInWords = (unreachable: readonly string[], language: 'en' | 'zh'): string =>
   list(
-    away.map((one) => awayInWords(one, language)),
+    unreachable.map((one) => unreachableInWords(one, language)),
     language === 'en' ? ', ' : '、',
   );

@@ -1,4 +1,4 @@
-import { allAwayInWords, operationWords, stateWords } from './cluster-words.ts';
+import { allUnreachableInWords, operationWords, stateWords } from './cluster-words.ts';
 import { kind, list } from './define.ts';
 
 /** Why an existing cluster cannot be changed: its state, or the change itself. */
@@ -161,7 +161,7 @@ export const clusterProblems = {
     retry: true,
     en: (p) => ({
       what: 'Settings cannot be changed while nodes are missing',
-      found: `${allAwayInWords(p.away, 'en')}; to be changed: ${list(p.settings)}`,
+      found: `${allUnreachableInWords(p.away, 'en')}; to be changed: ${list(p.settings)}`,
       expected: 'all nodes reachable and Ready',
       remedies: [
         'Bring the missing nodes back, then apply again',
@@ -170,7 +170,7 @@ export const clusterProblems = {
     }),
     zh: (p) => ({
       what: '有节点缺失或未就绪时，不能更改设置',
-      found: `${allAwayInWords(p.away, 'zh')}；要更改：${list(p.settings, '、')}`,
+      found: `${allUnreachableInWords(p.away, 'zh')}；要更改：${list(p.settings, '、')}`,
       expected: '所有节点都在并且就绪',
       remedies: ['先恢复缺失的节点，再重新部署', '期间仍可加入 worker：去掉设置更改后重新部署'],
     }),

@@ -1,7 +1,7 @@
 import type { Language } from '../model/language.ts';
 import type { Sentence } from '../model/sentence.ts';
 import { binarySizeText, sizeText } from '../model/text/size.ts';
-import { amissWords } from './amiss.ts';
+import { unmetWords } from './unmet.ts';
 import { kind, list } from './define.ts';
 
 type Wanted = 'unstarted' | 'listed' | 'voter' | 'absent';
@@ -154,7 +154,7 @@ export const etcdProblems = {
     retry: true,
     en: (p) => ({
       what: `The etcd member ${p.member} could not be ${changes.en[p.wanted]}`,
-      found: `after ${p.seconds} s: ${list(p.amiss.map((one) => amissWords(one, 'en')))}`,
+      found: `after ${p.seconds} s: ${list(p.amiss.map((one) => unmetWords(one, 'en')))}`,
       expected: 'every voting member answers, and no other member is joining, so that the majority is not at risk',
       remedies: [
         'Repair the member named above (`journalctl -u barque-etcd`, or the etcd pod’s log, on its host)',
@@ -164,7 +164,7 @@ export const etcdProblems = {
     zh: (p) => ({
       what: `etcd 成员 ${p.member} 未能${changes.zh[p.wanted]}`,
       found: `${p.seconds} 秒后：${list(
-        p.amiss.map((one) => amissWords(one, 'zh')),
+        p.amiss.map((one) => unmetWords(one, 'zh')),
         '、',
       )}`,
       expected: '所有投票成员均有应答，且没有其他成员正在加入：这样更改才不会使 etcd 失去多数成员',

@@ -18,7 +18,7 @@ import { nodeProblems } from './node.ts';
 import { notifyProblems } from './notify.ts';
 import { pkiProblems } from './pki.ts';
 import { powerProblems } from './power.ts';
-import { proofProblems } from './proof.ts';
+import { healthCheckProblems } from './health-checks.ts';
 import { recoverProblems } from './recover.ts';
 import { resourceProblems } from './resource.ts';
 import { runProblems } from './run.ts';
@@ -31,7 +31,7 @@ import { workspaceOwnerProblems } from './workspace-owner.ts';
 import { workspaceProblems } from './workspace.ts';
 
 const catalog = {
-  ...proofProblems,
+  ...healthCheckProblems,
   ...accessProblems,
   ...backupProblems,
   ...bundleProblems,

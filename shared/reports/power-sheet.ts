@@ -2,7 +2,7 @@ import { layout } from '../model/layout.ts';
 import type { Language } from '../model/language.ts';
 import { etcdClientPkiOf } from '../operations/planner/etcd.ts';
 import { practiceWords } from '../bundle/practice/words.ts';
-import { etcdctl } from '../plan/resources/proof.ts';
+import { etcdctl } from '../plan/resources/health-check.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
 /** A part of a page, as both Markdown and Word have it. */

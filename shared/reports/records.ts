@@ -9,7 +9,7 @@ import { isUserCertificate } from '../model/pki-names.ts';
 import { explainInWindow, type Problem } from '../problems/problem.ts';
 import type { RunState, StepState } from '../operations/run/state.ts';
 import { wordsOf } from '../operations/step-kinds.ts';
-import { podNetwork } from '../plan/steps/proofs.ts';
+import { podNetwork } from '../plan/steps/health-checks.ts';
 import { sizeText } from '../model/text/size.ts';
 import { day, type Made, minute } from './local-time.ts';
 import { checkMethods, testMethods } from './methods.ts';

@@ -6,7 +6,7 @@ import { reportPage } from './html.ts';
 import { readmeText } from './readme.ts';
 import { reportText } from './report.ts';
 import { reportWords } from './words.ts';
-import * as proofs from '../plan/steps/proofs.ts';
+import * as healthChecks from '../plan/steps/health-checks.ts';
 import { checks } from '../preflight/all.ts';
 import { checkMethods, testMethods } from './methods.ts';
 import { events, report } from './report.fixture.ts';
@@ -108,7 +108,7 @@ describe('the report', () => {
 
   test('can say of every check and every test how it is made (methods.ts)', () => {
     expect(checks.map(({ id }) => id).filter((id) => !(id in checkMethods))).toEqual([]);
-    expect(Object.keys(testMethods)).toEqual(expect.arrayContaining(Object.values(proofs).map(({ title }) => title)));
+    expect(Object.keys(testMethods)).toEqual(expect.arrayContaining(Object.values(healthChecks).map(({ title }) => title)));
   });
 
   test('shows who erased the keys as text, not as markup', () => {

@@ -11,9 +11,9 @@ import { benchmark, differing, reasons, type Scan, wantedWords } from '../cluste
 import type { RunState, StepState } from '../operations/run/state.ts';
 import type { Reader } from '../model/sentence.ts';
 import { reportWords } from './words.ts';
-import { podNetwork } from '../plan/steps/proofs.ts';
-import type { KeptXray } from '../preflight/connectivity/xray.ts';
-import { xraySection } from './xray.ts';
+import { podNetwork } from '../plan/steps/health-checks.ts';
+import type { SavedConnectivityCheck } from '../preflight/connectivity/check.ts';
+import { connectivitySection } from './connectivity.ts';
 import { markdownCell, markdownTable as table } from '../model/text/markdown.ts';
 import { day, type Made, minute, zoneOf } from './local-time.ts';
 import { recordWords } from './record-words.ts';
@@ -57,7 +57,7 @@ export interface Report {
   /** The ids of runs with damaged journals. */
   readonly unreadable?: readonly string[];
   /** What the nodes reached of each other before they were added. */
-  readonly xrays?: readonly KeptXray[];
+  readonly xrays?: readonly SavedConnectivityCheck[];
   readonly accepted: readonly Accepted[];
   readonly checked?: Checked | undefined;
   readonly tested?: readonly Tested[];
@@ -104,7 +104,7 @@ export function reportText(report: Report, language: Language, reader: Reader = 
       ),
     ),
     section(w.certificates, w.authoritiesNote[reader], certificateTable(report, language)),
-    ...xraySection(report.xrays ?? [], report.made, language),
+    ...connectivitySection(report.xrays ?? [], report.made, language),
     ...skippedSection(report, language, reader),
     section(
       w.runs,

@@ -1,4 +1,4 @@
-import type { Runner } from '../catalog/newest.ts';
+import type { HostCapabilities } from '../catalog/newest.ts';
 import type { HostFacts } from '../model/facts.ts';
 import { isObject } from '../model/merge.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
@@ -33,5 +33,5 @@ export const ignoredForCgroup = (spec: ClusterSpec, command: 'init' | 'join', { 
     : [];
 
 /** The hosts for the choice of a version: where the spec allows cgroup v1, it is no limit. */
-export const runnersOf = (spec: Settings | undefined, hosts: readonly Runner[]): readonly Runner[] =>
+export const runnersOf = (spec: Settings | undefined, hosts: readonly HostCapabilities[]): readonly HostCapabilities[] =>
   spec && allowsCgroupV1(spec) ? hosts.map((host) => ({ ...host, cgroup: 'v2' })) : hosts;

@@ -2,7 +2,7 @@ import { isAutoRenewed, type LeafCluster, leavesOf, type Signer } from '../clust
 import { endpointOf, registryOf } from '../components/chosen.ts';
 import { layout } from '../model/layout.ts';
 import { etcdctl } from '../cluster/health/etcd.ts';
-import type { EtcdClientPki } from '../plan/resources/proof.ts';
+import type { EtcdClientPki } from '../plan/resources/health-check.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';
 import { apiPort, type NamedNode } from '../spec/resolve.ts';
@@ -72,14 +72,14 @@ const leafLines = (cluster: LeafCluster, node: NamedNode): string[] =>
   });
 
 /** The lines that move the virtual address to another master, and that let it come back; none if the endpoint has no such address. */
-function asideLines({ endpoint }: ClusterSpec): readonly [go: string, back: string] {
-  const proof = endpointOf(endpoint).aside?.proof;
-  if (proof?.name !== 'stands-aside') return [':', ':'];
-  const marks = commandLine([proof.until, proof.marker]);
+function releaseVipLines({ endpoint }: ClusterSpec): readonly [go: string, back: string] {
+  const healthCheck = endpointOf(endpoint).aside?.proof;
+  if (healthCheck?.name !== 'stands-aside') return [':', ':'];
+  const marks = commandLine([healthCheck.until, healthCheck.marker]);
   return [
-    `echo $(($(date +%s) + ${proof.seconds})) >${quoted(proof.until)}
-  touch ${quoted(proof.marker)}
-  within 60 without_address ${quoted(`${proof.address}/32`)} || fail "the virtual address did not move to another master"`,
+    `echo $(($(date +%s) + ${healthCheck.seconds})) >${quoted(healthCheck.until)}
+  touch ${quoted(healthCheck.marker)}
+  within 60 without_address ${quoted(`${healthCheck.address}/32`)} || fail "the virtual address did not move to another master"`,
     `rm -f ${marks}`,
   ];
 }
@@ -92,7 +92,7 @@ const DAY = 86_400;
  */
 export function renewalScript(cluster: LeafCluster, node: NamedNode, pki: EtcdClientPki): string {
   const { spec } = cluster;
-  const [aside, back] = asideLines(spec);
+  const [aside, back] = releaseVipLines(spec);
   const server = (address: string) => `https://${address}:${apiPort(spec)}`;
   return `#!/bin/sh
 # Renews the certificates of this master (Barque). ${autoRenewal.timer} starts this every night and after a boot.

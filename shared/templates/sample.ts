@@ -5,7 +5,7 @@ import { merge, type JsonObject } from '../model/merge.ts';
 
 type SampleNode = NamedNode & ComponentNode;
 
-/** A cluster for the templates' tests: three masters and a worker, on two cards each, with what `over` changes of the spec. */
+/** A cluster for the templates' tests: three masters and a worker, on two NICs each, with what `over` changes of the spec. */
 export interface Sample extends Cluster {
   readonly spec: ClusterSpec;
   readonly cluster: string;

@@ -1,5 +1,5 @@
 import { layout } from '../model/layout.ts';
-import type { EtcdClientPki } from '../plan/resources/proof.ts';
+import type { EtcdClientPki } from '../plan/resources/health-check.ts';
 import type { BackupSpec } from '../spec/cluster-spec.ts';
 import { etcdctlAccess } from '../cluster/health/etcd.ts';
 import { hoursBetween } from '../spec/backup-interval.ts';

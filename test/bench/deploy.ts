@@ -89,8 +89,8 @@ export async function byBarque(stage: Stage, nodes: readonly LabNode[]): Promise
   const from = clock();
   const ended = await operator.run('apply');
   if (ended.status !== 0) throw new Error(lastWords(ended));
-  const isProof = (event: RunEvent) => event.type === 'step-finished' && event.step.startsWith('system-pods-ready/');
-  const proven = ended.events.find(isProof)?.at;
+  const isHealthCheck = (event: RunEvent) => event.type === 'step-finished' && event.step.startsWith('system-pods-ready/');
+  const proven = ended.events.find(isHealthCheck)?.at;
   if (proven === undefined) throw new Error('the proof of the pods did not run');
   const spans = spansOf(ended.events, from);
   return {

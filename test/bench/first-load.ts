@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { buildFace } from '../../build/face.ts';
+import { buildRenderer } from '../../build/face.ts';
 
 /** The goal for the first load, in KB gzipped. */
 export const mostFirstLoad = 350;
@@ -11,7 +11,7 @@ export const mostFirstLoad = 350;
 export async function firstLoad(): Promise<number> {
   const out = await mkdtemp(join(tmpdir(), 'barque-face-'));
   try {
-    await buildFace(out);
+    await buildRenderer(out);
     const entry = /src="\.\/([^"]+\.js)"/.exec(await readFile(join(out, 'index.html'), 'utf8'))?.[1];
     const sizes = new Map<string, number>();
     const load = async (name: string): Promise<void> => {

@@ -5,7 +5,7 @@ import type { Resource } from '../../shared/plan/resources/resource.ts';
 import type { Fleet } from '../../electron/engine/hosts/fleet.ts';
 import type { Node } from '../../electron/engine/node/node.ts';
 import { sysctls } from '../../electron/engine/node/verbs.ts';
-import { bring } from '../../electron/engine/resources/bring.ts';
+import { reconcile } from '../../electron/engine/resources/reconcile.ts';
 import type { ResourceContext } from '../../electron/engine/resources/context.ts';
 import { observeAll } from '../../electron/engine/resources/observe.ts';
 import { batch, sysctlKeys } from './batch.ts';
@@ -27,7 +27,7 @@ async function measure({ nodes }: Fleet, times: number): Promise<number[]> {
       const [found] = await node.ask([sysctls(sysctlKeys)], signal);
       const resources: readonly Resource[] = batch(found);
       const context = contextOf(node);
-      await bring(resources, context);
+      await reconcile(resources, context);
       return { resources, context };
     }),
   );
@@ -36,8 +36,8 @@ async function measure({ nodes }: Fleet, times: number): Promise<number[]> {
     const from = performance.now();
     const judged = await Promise.all(work.map(({ resources, context }) => observeAll(resources, context)));
     took.push(performance.now() - from);
-    const amiss = judged.flat().filter((one) => one.state !== 'satisfied');
-    if (amiss.length > 0) throw new Error(`not satisfied: ${JSON.stringify(amiss[0])}`);
+    const unsatisfied = judged.flat().filter((one) => one.state !== 'satisfied');
+    if (unsatisfied.length > 0) throw new Error(`not satisfied: ${JSON.stringify(unsatisfied[0])}`);
   }
   return took;
 }

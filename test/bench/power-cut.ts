@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { argvInLab, type Lab, off, on, onNode } from '../lab/lab.ts';
 import { deploy } from '../lab/scenarios/deploy.ts';
-import { holderOf, isWell, lead } from '../lab/scenarios/endpoints/masters.ts';
+import { holderOf, isHealthy, lead } from '../lab/scenarios/endpoints/masters.ts';
 import { kubectlOutside } from '../lab/scenarios/kubectl.ts';
 import type { Cluster } from '../lab/scenarios/proofs.ts';
 import type { Stage } from '../lab/scenarios/stage.ts';
@@ -67,14 +67,14 @@ export async function measure(stage: Stage, cluster: Cluster): Promise<void> {
       await watch(
         'comes back',
         () => on(lab, holder, { signal }),
-        () => isWell(stage, cluster, kubectl, holder),
+        () => isHealthy(stage, cluster, kubectl, holder),
       );
     }
     const holder = await holderOf(stage, cluster);
     await watch(
       'API server killed',
       () => onNode(lab, holder, 'kill -9 $(pidof kube-apiserver || pgrep -x kube-apiserver)'),
-      () => isWell(stage, cluster, kubectl, holder),
+      () => isHealthy(stage, cluster, kubectl, holder),
     );
   } finally {
     await prober.stop();

@@ -10,7 +10,7 @@ import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { pushImages, type PushOptions } from '../../electron/engine/cluster/registry/push.ts';
-import { manifestType } from '../../electron/engine/cluster/registry/talk.ts';
+import { manifestType } from '../../electron/engine/cluster/registry/client.ts';
 import { connectTcp } from '../../electron/engine/ssh/tcp.ts';
 import { external } from '../../shared/components/registry/external/definition.ts';
 import type { ImagePart } from '../../shared/model/bundle.ts';

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { openEngine } from '../../electron/engine/api/engine.ts';
 import { listBackups } from '../../electron/engine/workspace/backups/backups.ts';
 import { snapshotBlobs } from '../../electron/engine/workspace/backups/snapshot-blobs.ts';
-import { latestDeployOrder, readRunOrder } from '../../electron/engine/workspace/journal/run-order.ts';
+import { latestDeployRequest, readRunRequest } from '../../electron/engine/workspace/journal/run-request.ts';
 import { runState } from '../../electron/engine/workspace/journal/run-state.ts';
 import { isBegun, readRecord } from '../../electron/engine/workspace/record.ts';
 import { specIn } from '../../electron/engine/workspace/spec-text.ts';
@@ -57,9 +57,9 @@ describe.each(await releaseNames())('the workspace that %s wrote', (release) => 
     const problem = failed?.problems[0] ?? expect.unreachable();
     expect(problem.host).toBe('worker-1');
     expect(explain(problem, 'en').found).toContain('exit status 1');
-    const orders = await Promise.all(runs.map((run) => readRunOrder(workspace, run)));
+    const orders = await Promise.all(runs.map((run) => readRunRequest(workspace, run)));
     expect(orders.map((order) => order?.operation)).toEqual(['deploy', 'deploy', ...(release === first ? [] : ['back-up'])]);
-    expect(await latestDeployOrder(workspace)).toMatchObject({ spec: await workspace.readSpec() });
+    expect(await latestDeployRequest(workspace)).toMatchObject({ spec: await workspace.readSpec() });
   });
 
   test('is a finished cluster in the window', async () => {

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Engine, openEngine } from '../../electron/engine/api/engine.ts';
 import { FileVault } from '../../electron/engine/secrets/file-vault.ts';
-import { readScan } from '../../electron/engine/workspace/kept-scan.ts';
-import { isWell } from '../../shared/cluster/status.ts';
+import { readScan } from '../../electron/engine/workspace/scan.ts';
+import { isHealthy } from '../../shared/cluster/status.ts';
 import { ProblemError } from '../../shared/problems/problem.ts';
 import { differing } from '../../shared/cluster/scan/scan.ts';
 import { followed, specIn } from './engine-contract.ts';
@@ -54,7 +54,7 @@ async function looked(signal = never) {
 
 test("a cluster's status comes from the hosts that answer; others are shown as not reached, neither as missing nor as good", async () => {
   const before = await looked();
-  expect(isWell(before)).toBe(true);
+  expect(isHealthy(before)).toBe(true);
   expect(before.etcd.filter((member) => 'leads' in member && member.leads)).toHaveLength(1);
   await engine.api['practice.inject']({ dir, host: 'master-3', fault: 'connection-lost' }, never);
   const without = await looked();
@@ -64,7 +64,7 @@ test("a cluster's status comes from the hosts that answer; others are shown as n
   expect(without.etcd.at(2)).toEqual({ host: 'master-3', state: 'unknown' });
   expect(without.nodes).toHaveLength(4);
   await engine.api['practice.mend']({ dir, host: 'master-3', fault: 'connection-lost' }, never);
-  expect(isWell(await looked())).toBe(true);
+  expect(isHealthy(await looked())).toBe(true);
 });
 
 test('a scan has what differs from the benchmark, and is kept for the report', async () => {
@@ -105,7 +105,7 @@ test('reading the status can be cancelled, and the next attempt is complete', as
   const left = looked(leaving.signal);
   setTimeout(() => leaving.abort(new Error('no longer wanted')), 20);
   await expect(left).rejects.toThrow('no longer wanted');
-  expect(isWell(await looked())).toBe(true);
+  expect(isHealthy(await looked())).toBe(true);
 });
 
 test('a deployed cluster is verified by a run that says so and changes nothing', async () => {

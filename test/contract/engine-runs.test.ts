@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Engine, openEngine } from '../../electron/engine/api/engine.ts';
-import { thisPerson } from '../../electron/engine/hosts/reach.ts';
+import { currentUser } from '../../electron/engine/hosts/reach.ts';
 import { ProblemError } from '../../shared/problems/problem.ts';
 import { stepOf } from '../../shared/operations/run/selectors.ts';
 import { followed, specIn } from './engine-contract.ts';
@@ -77,7 +77,7 @@ test('a failed step that the cluster does not need can be skipped; the journal, 
 
   const done = await resume('helm/master-2');
   expect(done).toMatchObject({ status: 'success', counts: { skipped: 1 } });
-  expect(stepOf(done, 'helm/master-2')).toMatchObject({ status: 'skipped', skip: { by: thisPerson() } });
+  expect(stepOf(done, 'helm/master-2')).toMatchObject({ status: 'skipped', skip: { by: currentUser() } });
   expect((await engine.api['runs.list']({ dir }, never))[0]).toMatchObject({ outcome: 'success', skipped: ['helm/master-2'] });
   expect((await engine.api['handOver.summary']({ dir }, never)).report).toContain('## Skipped steps');
   // the decision is also known to an engine that was started later

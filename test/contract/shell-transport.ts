@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { problem, ProblemError } from '../../shared/problems/problem.ts';
-import type { Ending, RootScript, RootStream, Transport } from '../../electron/engine/ssh/transport.ts';
+import type { ExitStatus, RootScript, RootStream, Transport } from '../../electron/engine/ssh/transport.ts';
 
 /** Runs a shell on this machine as the user who runs the tests. Whatever the program, it is called as `sh`. */
 export function shellTransport(shell: string, limit = Infinity): Transport & { readonly open: () => number } {
@@ -31,7 +31,7 @@ async function start(shell: string, script: RootScript): Promise<RootStream> {
   child.stdin.on('error', () => undefined);
   let stderr = '';
   child.stderr.on('data', (chunk: Buffer) => (stderr += chunk.toString()));
-  const closed = new Promise<Ending>((resolve) => child.on('close', (code, signal) => resolve({ code, signal, stderr })));
+  const closed = new Promise<ExitStatus>((resolve) => child.on('close', (code, signal) => resolve({ code, signal, stderr })));
   const ready = await output.next();
   if (ready.done === true || ready.value.toString() !== `${script.ready}\n`) throw new Error(`not ready: ${stderr}`);
   child.stdin.write(`noise before it begins\n${script.begin}\n`);

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { chromium, type Browser, type Locator, type Page } from 'playwright';
 import { expect } from 'vitest';
-import { buildFace } from '../../build/face.ts';
+import { buildRenderer } from '../../build/face.ts';
 import { type Engine, openEngine } from '../../electron/engine/api/engine.ts';
 import { programFolder } from '../../electron/runtime/program-files.ts';
 import { serveWeb } from '../../electron/web/server.ts';
@@ -70,7 +70,7 @@ let builtFace: Promise<ReadonlyMap<string, Buffer>> | undefined;
 async function faceFiles(): Promise<ReadonlyMap<string, Buffer>> {
   const root = await mkdtemp(join(tmpdir(), 'barque-face-'));
   try {
-    await buildFace(join(root, 'face'));
+    await buildRenderer(join(root, 'face'));
     return programFolder('face', pathToFileURL(join(root, 'program')).href);
   } finally {
     await rm(root, { recursive: true, force: true });

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
 import { describe, expect, test } from 'vitest';
-import { type OperationId, titlesOf } from '../../shared/operations/orders.ts';
+import { type OperationId, titlesOf } from '../../shared/operations/requests.ts';
 import { deployed, openStep } from './deployed.ts';
 import { openFace, photograph, seriousFaults } from './face.ts';
 import { provideBrowser } from './needs.ts';

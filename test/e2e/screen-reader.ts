@@ -4,7 +4,7 @@ import type { Page } from 'playwright';
 const needsName =
   /^(button|link|textbox|searchbox|combobox|checkbox|radio|radiogroup|switch|menuitem|grid|log|dialog|navigation|progressbar|heading)$/;
 
-/** What is amiss in the tree that the browser gives to screen readers: things without a name, and not exactly one title and main part. */
+/** What is wrong in the tree that the browser gives to screen readers: things without a name, and not exactly one title and main part. */
 export async function treeFaults(page: Page): Promise<string[]> {
   const session = await page.context().newCDPSession(page);
   const { nodes } = await session.send('Accessibility.getFullAXTree');

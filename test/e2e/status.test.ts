@@ -1,8 +1,8 @@
 import type { Page } from 'playwright';
 import { describe, expect, test } from 'vitest';
-import { fromFace } from '../../shared/contract/wire.ts';
+import { fromRenderer } from '../../shared/contract/wire.ts';
 import { problem } from '../../shared/problems/problem.ts';
-import { titlesOf } from '../../shared/operations/orders.ts';
+import { titlesOf } from '../../shared/operations/requests.ts';
 import { openFace, photograph, savedBy, seriousFaults } from './face.ts';
 import { provideBrowser } from './needs.ts';
 import { check, choose, confirm, finish, lookAtStatus, practise } from './walk.ts';
@@ -47,7 +47,7 @@ async function holdLooks(page: Page): Promise<{ looks: 'held' | 'answered' | 're
   await page.routeWebSocket(/\/engine$/, (route) => {
     const server = route.connectToServer();
     route.onMessage((message) => {
-      const asked = fromFace.parse(JSON.parse(message.toString()));
+      const asked = fromRenderer.parse(JSON.parse(message.toString()));
       if (asked.type !== 'ask' || asked.name !== 'status.look' || line.looks === 'answered') server.send(message);
       else if (line.looks === 'refused') route.send(JSON.stringify({ type: 'problems', id: asked.id, problems }));
     });

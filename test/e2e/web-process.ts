@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import { buildFace } from '../../build/face.ts';
+import { buildRenderer } from '../../build/face.ts';
 import { buildPrograms } from '../../build/programs.ts';
 
 /** The web server in its own process, as `npm start` starts it. */
@@ -16,7 +16,7 @@ export interface WebProcess {
 
 /** Builds the web server and the interface into a directory. */
 export async function buildWebHost(folder: string): Promise<void> {
-  await Promise.all([buildPrograms(folder), buildFace(join(folder, 'face'))]);
+  await Promise.all([buildPrograms(folder), buildRenderer(join(folder, 'face'))]);
 }
 
 /** Starts the built server with these directories for clusters and settings. @throws if it does not start, with its output */

@@ -1,8 +1,8 @@
 import type { EngineApi } from '../../shared/contract/engine-api.ts';
-import type { packageMaking } from '../../shared/contract/making.ts';
+import type { bundleBuilds } from '../../shared/contract/bundle-builds.ts';
 
 /** An engine that has never built a bundle. */
-export const nothingMade: Pick<EngineApi<AbortSignal>, keyof typeof packageMaking> = {
+export const nothingMade: Pick<EngineApi<AbortSignal>, keyof typeof bundleBuilds> = {
   'making.start': () => Promise.resolve({}),
   'making.follow': async function* () {
     yield await Promise.resolve({ state: 'none' as const, done: 0, total: 0, rate: 0, problems: [] });

@@ -2,7 +2,7 @@ import type { Followed } from '../../shared/contract/runs.ts';
 import type { ClusterSpec } from '../../shared/spec/cluster-spec.ts';
 import { phases } from '../../shared/plan/plan.ts';
 import { problem } from '../../shared/problems/problem.ts';
-import type { Happening, RunEvent, RunOutcome, StepSummary } from '../../shared/operations/run/event.ts';
+import type { RunEventBody, RunEvent, RunOutcome, StepSummary } from '../../shared/operations/run/event.ts';
 import { planFor } from '../fixtures/site.ts';
 
 /** Waits, or ends with the signal. */
@@ -58,7 +58,7 @@ export class PretendRun {
     }
   }
 
-  #put(happening: Happening): void {
+  #put(happening: RunEventBody): void {
     this.#events.push({ at: Date.now(), ...happening });
     if (happening.type !== 'step-output') return;
     const lines = this.#lines.get(happening.step) ?? [];

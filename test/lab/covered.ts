@@ -9,7 +9,7 @@ const deployment = [
   ...engine('node', 'resources', 'util/scheduler', 'operations/*.ts'),
 ];
 const knowing = [...shared('cluster', 'operations/planner/scope.ts'), ...engine('cluster', 'operations/deployment.ts')];
-const commands = engine('resources/command.ts', 'node/helper/commands.sh', 'node/lease.ts', 'operations/carry-out.ts');
+const commands = engine('resources/command.ts', 'node/helper/commands.sh', 'node/lease.ts', 'operations/execute-plan.ts');
 const endpoint = shared('components/endpoint');
 const firewall = shared('components/firewall', 'operations/planner/firewall.ts', 'needs/flows.ts');
 // with binary.ts, which decides where programs are stored on a host
@@ -48,7 +48,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
     ...shared('bundle/distribution'),
     ...engine('hosts/distribution', 'node/helper/relay.sh', 'resources/delivery.ts'),
   ],
-  reconnect: engine('hosts', 'operations/carry-out.ts'),
+  reconnect: engine('hosts', 'operations/execute-plan.ts'),
   'kubelet-fails': [...commands, ...shared('problems/causes')],
   hostile: engine('node', 'hosts/faulty-hosts.ts'),
   hardening: shared(

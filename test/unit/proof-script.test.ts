@@ -2,13 +2,14 @@ import { spawnSync } from 'node:child_process';
 import { loadAll } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { proofManifest } from '../../shared/cluster/health/pod-network.ts';
+import { testPodManifest } from '../../shared/cluster/health/pod-network.ts';
 
 const command = z.tuple([z.literal('sh'), z.literal('-c'), z.string()]);
 const daemonSet = z.object({
   spec: z.object({ template: z.object({ spec: z.object({ containers: z.tuple([z.object({ command })]) }) }) }),
 });
-const [pod] = daemonSet.parse(loadAll(proofManifest(['m1'], 'busybox:1', 'cluster.local')).at(-1)).spec.template.spec.containers;
+const [pod] = daemonSet.parse(loadAll(testPodManifest(['m1'], 'busybox:1', 'cluster.local')).at(-1)).spec.template.spec
+  .containers;
 const [, , script] = pod.command;
 
 /** Runs a part of the pod network test's script in this machine's shell. */
@@ -21,8 +22,8 @@ describe('the script of the pod network test', () => {
 
   test.each([
     ['passes where every packet arrives', 1_000_000, 'proven\n'],
-    ['fails where packets of full size are lost', 1400, 'amiss: 10.244.1.2 service\n'],
-    ['fails where only jumbo frames of full size are lost', 8948, 'amiss: 10.244.1.2 service\n'],
+    ['fails where packets of full size are lost', 1400, 'failed: 10.244.1.2 service\n'],
+    ['fails where only jumbo frames of full size are lost', 8948, 'failed: 10.244.1.2 service\n'],
   ])('%s', (_, bytes, said) => {
     const network = `WANTED=1
       mkdir() { false; }; touch() { :; }; sleep() { exit; }

@@ -1,4 +1,4 @@
-import { operationOf } from '../../../shared/operations/orders.ts';
+import { operationOf } from '../../../shared/operations/requests.ts';
 import { applyRequest, kubernetesIn, resumeRequest, verifyRequest } from '../../engine/use-cases/run-requests.ts';
 import { missing, UsageError } from '../arguments.ts';
 import { warnOfEndOfLife } from '../end-of-life.ts';

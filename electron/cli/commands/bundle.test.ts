@@ -65,7 +65,7 @@ it('reports what was not checked in a bundle', async () => {
 });
 
 it('needs no keys for packages from an ISO image with a known checksum, but for those from the network', async () => {
-  const order = [
+  const request = [
     'build',
     '--kubernetes',
     '1.34',
@@ -77,26 +77,26 @@ it('needs no keys for packages from an ISO image with a known checksum, but for 
     'chrony',
     '--repository',
   ];
-  const { code, says } = await barque(...order, 'debian12=deb https://deb.example.com/debian bookworm main');
+  const { code, says } = await barque(...request, 'debian12=deb https://deb.example.com/debian bookworm main');
   expect([code, says('--repository-keys debian12=FILE')]).toEqual([64, true]);
   const credentials = join(dir, 'nothing');
-  const iso = await barque(...order, 'debian12=/media/debian 12.ISO', '--credentials', credentials);
+  const iso = await barque(...request, 'debian12=/media/debian 12.ISO', '--credentials', credentials);
   // the options are accepted: the error is about the file of logins, which is read later
   expect(iso.says(credentials)).toBe(true);
 });
 
 it('ends a build with what it took and what it doubts, and stops at a manifest that cannot be read', async () => {
   const file = join(dir, 'shop.yaml');
-  const order = ['build', '--alone', '--file', file, '--cache', join(dir, 'cache'), '-o', join(dir, 'site.barque')];
+  const request = ['build', '--alone', '--file', file, '--cache', join(dir, 'cache'), '-o', join(dir, 'site.barque')];
   const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: shop }\ndata: { backup: "shop/backup:v2" }\n';
   await writeFile(file, manifest);
-  const { code, says } = await barque(...order);
+  const { code, says } = await barque(...request);
   expect([code, says('Manifest shop.yaml, 0 images'), says('docker.io/shop/backup:v2 (ConfigMap shop)')]).toEqual([
     0,
     true,
     true,
   ]);
-  expect(JSON.parse((await barque(...order, '--json')).text.trim().split('\n').at(-1) ?? '')).toMatchObject({
+  expect(JSON.parse((await barque(...request, '--json')).text.trim().split('\n').at(-1) ?? '')).toMatchObject({
     type: 'built',
     contents: [{ kind: 'manifest', name: 'shop.yaml', images: [] }],
     candidates: [{ image: 'docker.io/shop/backup:v2', source: 'shop.yaml', object: 'ConfigMap shop' }],
@@ -104,7 +104,7 @@ it('ends a build with what it took and what it doubts, and stops at a manifest t
     doubts: [{ code: 'build.image-candidates' }],
   });
   await writeFile(file, `${manifest}---\nkind: Secret\n`);
-  const refused = await barque(...order);
+  const refused = await barque(...request);
   expect([refused.code > 0, refused.says(`${file}, line 6: it lacks apiVersion`)]).toEqual([true, true]);
 });
 
@@ -116,8 +116,8 @@ it('refuses to build a bundle without a pod network: no spec could use it', asyn
 it('takes --network none beside files of the operator, which may be the pod network', async () => {
   const file = join(dir, 'network.yaml');
   await writeFile(file, 'apiVersion: v1\nkind: Namespace\nmetadata: { name: network }\n');
-  const order = ['build', '--alone', '--network', 'none', '--file', file, '--cache', join(dir, 'cache')];
-  expect(await barque(...order, '-o', join(dir, 'site.barque'))).toMatchObject({ code: 0 });
+  const request = ['build', '--alone', '--network', 'none', '--file', file, '--cache', join(dir, 'cache')];
+  expect(await barque(...request, '-o', join(dir, 'site.barque'))).toMatchObject({ code: 0 });
 });
 
 it.each([['nonsense'], ['sign', 'x'], ['pack', 'x'], ['split', 'x'], ['verify'], ['build']])(

@@ -27,7 +27,7 @@ interface Words {
   /** Added where it is not valid as long as specified. */
   readonly length: Readonly<Record<Length, string>>;
   readonly well: (count: number) => string;
-  readonly amiss: (count: number, days: number) => string;
+  readonly attention: (count: number, days: number) => string;
 }
 
 const words: Readonly<Record<Language, Words>> = {
@@ -52,7 +52,7 @@ const words: Readonly<Record<Language, Words>> = {
     },
     length: { 'as-specified': '', shorter: ', SHORTER THAN SPECIFIED', longer: ', LONGER THAN SPECIFIED' },
     well: (count) => `${count} certificates, no problems`,
-    amiss: (count, days) =>
+    attention: (count, days) =>
       `${count} need attention (!): they differ, are not valid for as long as the spec says, or expire within ${days} days. To renew: barque certs renew`,
   },
   zh: {
@@ -76,7 +76,7 @@ const words: Readonly<Record<Language, Words>> = {
     },
     length: { 'as-specified': '', shorter: '，有效期短于配置', longer: '，有效期长于配置' },
     well: (count) => `共 ${count} 个证书，没有异常`,
-    amiss: (count, days) =>
+    attention: (count, days) =>
       `${count} 个证书需要处理（!）：不一致、有效期与配置不符，或将在 ${days} 天内到期。续期：barque certs renew`,
   },
 };
@@ -87,17 +87,17 @@ export const certsList: Command = async ({ arguments: given, console, signal }) 
   const session = await openSession(given, console, false, signal);
   const { certificates: entries, unreachable, unfinished } = await listCertificates(session, signal);
   const now = Date.now();
-  const amiss = entries.filter((entry) => needsAttention(entry, now, days));
+  const unmet = entries.filter((entry) => needsAttention(entry, now, days));
   if (given.json) console.print(jsonLine({ type: 'certificates', certificates: entries }));
   else {
     console.print(certificatesTable(entries, now, days, words[console.language]));
     const say = words[console.language];
-    console.print(`${amiss.length === 0 ? say.well(entries.length) : say.amiss(amiss.length, days)}\n`);
+    console.print(`${unmet.length === 0 ? say.well(entries.length) : say.attention(unmet.length, days)}\n`);
   }
   if (unfinished !== undefined) warn(console, problem('certificates.renewal-unfinished', { begun: unfinished }));
   console.problems(unreachable);
   if (given.notify) await notifyOfExpiry(session, entries, { withinDays: days, language: console.language }, signal);
-  return amiss.length === 0 && unreachable.length === 0 ? exit.success : exit.failed;
+  return unmet.length === 0 && unreachable.length === 0 ? exit.success : exit.failed;
 };
 
 function daysOf({ within = '30' }: Arguments): number {

@@ -1,5 +1,5 @@
 import { nameAt } from '../../../shared/operations/backup/backup.ts';
-import { type AnyRequest, operationOf } from '../../../shared/operations/orders.ts';
+import { type AnyRequest, operationOf } from '../../../shared/operations/requests.ts';
 import { replacementRuns } from '../../engine/use-cases/run-requests.ts';
 import { type Arguments, missing } from '../arguments.ts';
 import { exit } from '../exit.ts';

@@ -30,12 +30,12 @@ export const plan: Command = async ({ arguments: given, console, signal }) => {
   return exit.success;
 };
 
-function planLine({ plan: { cluster, kubernetes, steps }, steps: compared, judgements: all }: PlanResult): JsonLine {
+function planLine({ plan: { cluster, kubernetes, steps }, steps: compared, diffs: all }: PlanResult): JsonLine {
   const planned = new Map(compared.map((step) => [step.id, step]));
   const whole = steps.flatMap(({ id, needs, skippable, priority, resources }) => {
     const step = planned.get(id);
-    const judgements = all.get(id)?.map(({ state, detail }) => ({ state, detail }));
-    return step ? [{ ...step, needs, skippable, priority, resources, judgements }] : [];
+    const diffs = all.get(id)?.map(({ state, detail }) => ({ state, detail }));
+    return step ? [{ ...step, needs, skippable, priority, resources, judgements: diffs }] : [];
   });
   return { type: 'plan', cluster, kubernetes, steps: whole };
 }

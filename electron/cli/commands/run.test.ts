@@ -2,7 +2,7 @@ import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { emptyDraft } from '../../../shared/spec/draft/draft.ts';
-import { latestDeployOrder, readRunOrder } from '../../engine/workspace/journal/run-order.ts';
+import { latestDeployRequest, readRunRequest } from '../../engine/workspace/journal/run-request.ts';
 import { type Practice, practise } from '../../engine/simulator/practise.fixture.ts';
 import { takeLease } from '../../engine/workspace/lease.ts';
 import { exit } from '../exit.ts';
@@ -42,13 +42,13 @@ test("plan takes the workspace's lease, because it creates certificates", async 
 test('verify finds a bundle that was moved and chosen again, and accepts what the draft accepts', async () => {
   const { workspace, hosts, folder } = practice;
   expect((await barque('apply', '-b', hosts.bundle)).code).toBe(exit.success);
-  const manifest = (await latestDeployOrder(workspace))?.manifest;
+  const manifest = (await latestDeployRequest(workspace))?.manifest;
   const bundle = join(folder, 'moved');
   await rename(hosts.bundle, bundle);
   const accepted = [{ check: 'system', code: 'check.firewall', by: 'Li', reason: 'agreed', manifest }];
   await workspace.keepDraft({ ...emptyDraft('practice'), bundle, accepted });
   expect((await barque('verify')).code).toBe(exit.success);
-  expect(await readRunOrder(workspace, (await workspace.runs()).at(-1) ?? '')).toMatchObject({
+  expect(await readRunRequest(workspace, (await workspace.runs()).at(-1) ?? '')).toMatchObject({
     operation: 'verify',
     bundle,
     accepted,

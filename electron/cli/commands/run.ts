@@ -1,5 +1,5 @@
 import type { Language, Words } from '../../../shared/model/language.ts';
-import { type AnyRequest, operationOf, withoutBackup } from '../../../shared/operations/orders.ts';
+import { type AnyRequest, operationOf, withoutBackup } from '../../../shared/operations/requests.ts';
 import { skipCost } from '../../../shared/operations/step-kinds.ts';
 import { minute } from '../../../shared/reports/local-time.ts';
 import { type Skip, titleIn } from '../../../shared/operations/run/skipping.ts';

@@ -1,5 +1,5 @@
 import { warning } from '../../../shared/preflight/check.ts';
-import { etcdWarnings, isWell } from '../../../shared/cluster/status.ts';
+import { etcdWarnings, isHealthy } from '../../../shared/cluster/status.ts';
 import { clusterStatus } from '../../engine/use-cases/status.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
@@ -17,5 +17,5 @@ export const status: Command = async ({ arguments: given, console, signal }) => 
     console.warnings(etcdWarnings(found).map((one) => ({ check: 'status', ...warning(one) })));
   }
   console.problems(found.problems);
-  return isWell(found) ? exit.success : exit.failed;
+  return isHealthy(found) ? exit.success : exit.failed;
 };

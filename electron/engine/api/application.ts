@@ -67,12 +67,12 @@ async function entryOf(folder: string, name: string): Promise<FolderEntry | unde
   const path = join(folder, name);
   const found = await stat(path).catch(() => undefined);
   if (!found || !(found.isDirectory() || found.isFile())) return undefined;
-  const kind = found.isDirectory() ? await kindOf(path) : isPackageFile(name) ? 'bundle' : 'file';
+  const kind = found.isDirectory() ? await kindOf(path) : isBundleFile(name) ? 'bundle' : 'file';
   return { name, kind, size: found.isFile() ? found.size : 0, modified: Math.round(found.mtimeMs) };
 }
 
 /** A bundle in one file, or the first part of one. Only the name is checked; opening it shows whether it is one. */
-const isPackageFile = (name: string): boolean => /\.barque(\.001)?$/.test(name);
+const isBundleFile = (name: string): boolean => /\.barque(\.001)?$/.test(name);
 
 async function kindOf(folder: string): Promise<FolderEntry['kind']> {
   if (await isFile(join(folder, 'barque.json'))) return 'bundle';

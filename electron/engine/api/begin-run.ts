@@ -1,4 +1,4 @@
-import type { NewOrder } from '../workspace/journal/order-schema.ts';
+import type { NewRequest } from '../workspace/journal/request-schema.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { admitSpec, specIn } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
@@ -14,16 +14,16 @@ export async function beginRun(
     file,
   }: Pick<EngineState, 'practiceHosts' | 'previews' | 'runs' | 'questions' | 'file'>,
   workspace: Workspace,
-  order: NewOrder,
+  request: NewRequest,
   timeoutFactor?: number,
 ): Promise<{ run: string }> {
-  const spec = await admitSpec(specIn(order.spec), workspace);
+  const spec = await admitSpec(specIn(request.spec), workspace);
   // a run without its secrets would fail at once
   if ((await workspace.vault.state()) === 'locked') throw new ProblemError(problem('vault.locked', { path: workspace.dir }));
   const inProcess = await practiceHosts.reachable(workspace);
   const speed = await practiceHosts.speedOf(workspace);
   const { language } = await file.settings();
   await previews.get(workspace.dir);
-  const { run } = await runs.begin({ workspace, spec, order, inProcess, speed, language, timeoutFactor }, questions);
+  const { run } = await runs.begin({ workspace, spec, order: request, inProcess, speed, language, timeoutFactor }, questions);
   return { run };
 }

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { bundles } from '../../../shared/contract/bundles.ts';
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import { inspectBundle, signatureProblems, signersOf, verifyBundle } from '../use-cases/bundles.ts';
-import { Feed, telling } from './feed.ts';
+import { Feed, progressStream } from './feed.ts';
 
 type Verified = Output<'bundles.verify'>;
 
@@ -18,7 +18,7 @@ export const bundleCalls = (): Pick<EngineApi<AbortSignal>, keyof typeof bundles
     const verify = async (onProgress: (progress: Verified) => void, abort: AbortSignal) => {
       await verifyBundle(path, { onProgress }, abort);
     };
-    return paced(telling(verify, signal, Feed.ofLatest<Verified>()));
+    return paced(progressStream(verify, signal, Feed.ofLatest<Verified>()));
   },
 });
 

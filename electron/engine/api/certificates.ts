@@ -5,7 +5,7 @@ import { issuedCertificates, listCertificates } from '../use-cases/certificates.
 import { presentSpec } from '../workspace/present-spec.ts';
 import { beginRun } from './begin-run.ts';
 import type { EngineState } from './engine-state.ts';
-import { telling } from './feed.ts';
+import { progressStream } from './feed.ts';
 import { accessTo } from './operator.ts';
 
 type Looked = Output<'certificates.list'>;
@@ -14,7 +14,7 @@ export const certificateCalls = (engine: EngineState): Pick<EngineApi<AbortSigna
   const { clusters } = engine;
   return {
     'certificates.list': ({ dir }, signal) =>
-      telling<Looked>(async (put, abort) => {
+      progressStream<Looked>(async (put, abort) => {
         // before the first deployment there is no spec either, which would be the less helpful answer
         await issuedCertificates(await clusters.of(dir));
         const list = await listCertificates(await accessTo(engine, dir, put, abort), abort);

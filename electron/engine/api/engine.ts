@@ -9,7 +9,7 @@ import { handOverCalls } from './hand-over.ts';
 import { PracticeHostsOfWorkspaces } from './practice-hosts.ts';
 import { hostCalls } from './hosts.ts';
 import { LiveRuns } from './live-runs.ts';
-import { makingCalls } from './making.ts';
+import { bundleBuildCalls } from './bundle-builds.ts';
 import { OpenClusters } from './open-clusters.ts';
 import { notifyCalls } from './notify.ts';
 import { operationCalls } from './operations.ts';
@@ -53,7 +53,7 @@ export function openEngine(options: EngineOptions): Engine {
       ...clusterCalls(engine),
       ...vaultCalls(engine),
       ...bundleCalls(),
-      ...makingCalls(engine),
+      ...bundleBuildCalls(engine),
       ...hostCalls(engine),
       ...planCalls(engine),
       ...runCalls(engine),

@@ -50,7 +50,7 @@ export class Feed<T> implements AsyncIterable<T> {
 }
 
 /** Work that reports its progress, as a stream. Leaving the stream aborts the work and waits until it has ended. */
-export async function* telling<T>(
+export async function* progressStream<T>(
   work: (put: (item: T) => void, signal: AbortSignal) => Promise<void>,
   signal: AbortSignal,
   feed = new Feed<T>(),

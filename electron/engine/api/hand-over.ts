@@ -4,7 +4,7 @@ import { exportArchive, exportDeliveryDocument } from '../use-cases/export.ts';
 import { storedCluster } from '../use-cases/workspaces.ts';
 import { handOverSummary, readExport } from '../operations/hand-over.ts';
 import type { EngineState } from './engine-state.ts';
-import { keepOwner } from '../workspace/kept-owner.ts';
+import { saveOwner } from '../workspace/owner.ts';
 
 export const handOverCalls = ({ clusters }: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof handOver> => ({
   'handOver.summary': async ({ dir, language = 'en' }, signal) => {
@@ -12,7 +12,7 @@ export const handOverCalls = ({ clusters }: EngineState): Pick<EngineApi<AbortSi
     return handOverSummary(workspace, spec, language, signal);
   },
   'handOver.setOwner': async ({ dir, owner }) => {
-    await keepOwner((await clusters.of(dir)).dir, owner);
+    await saveOwner((await clusters.of(dir)).dir, owner);
     return {};
   },
   'handOver.read': async function* ({ dir, file }, signal) {

@@ -5,12 +5,12 @@ import { removeHostKey } from '../use-cases/host-keys.ts';
 import { surveyHosts } from '../use-cases/probe.ts';
 import { readSeenHosts } from '../workspace/seen-hosts.ts';
 import type { EngineState } from './engine-state.ts';
-import { telling } from './feed.ts';
+import { progressStream } from './feed.ts';
 import { reachBy } from './operator.ts';
 
 export const hostCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof hosts> => ({
   'hosts.survey': ({ dir, spec, hosts: wanted }, signal) =>
-    telling<Surveyed>(async (put, abort) => {
+    progressStream<Surveyed>(async (put, abort) => {
       const workspace = await engine.clusters.of(dir);
       const access = { workspace, ...(await reachBy(engine, workspace, put, abort)) };
       await surveyHosts(access, { spec, hosts: wanted }, (event) => put(contractual(event)), abort);

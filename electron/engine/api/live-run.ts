@@ -3,7 +3,7 @@ import type { Followed } from '../../../shared/contract/runs.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { openReach, type Operator } from '../hosts/reach.ts';
-import type { NewOrder } from '../workspace/journal/order-schema.ts';
+import type { NewRequest } from '../workspace/journal/request-schema.ts';
 import { Pause } from '../util/scheduler/pause.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { operatorOf } from './operator.ts';
@@ -11,10 +11,10 @@ import type { Questions } from './questions.ts';
 import { startRun } from '../use-cases/runs.ts';
 
 /** What is needed to start a run. */
-export interface LiveOrder {
+export interface LiveRequest {
   readonly workspace: Workspace;
   readonly spec: ClusterSpec;
-  readonly order: NewOrder;
+  readonly order: NewRequest;
   /** Connects to hosts that are in this process. */
   readonly inProcess: Operator['inProcess'];
   /** Only in practice: how many times faster than real hosts it runs. */
@@ -35,7 +35,7 @@ export class LiveRun {
   ended: Promise<void> = Promise.resolve();
   /** The message about its end, which is sent when it has ended. */
   announced: Promise<unknown> = Promise.resolve();
-  readonly #order: LiveOrder;
+  readonly #order: LiveRequest;
   readonly #pause = new Pause();
   readonly #cancel = new AbortController();
   readonly #asking = new Map<string, Question>();
@@ -43,9 +43,9 @@ export class LiveRun {
   #doing: Doing | undefined;
   #over = false;
 
-  constructor(order: LiveOrder) {
-    this.#order = order;
-    this.dir = order.workspace.dir;
+  constructor(request: LiveRequest) {
+    this.#order = request;
+    this.dir = request.workspace.dir;
   }
 
   /** Resolves as soon as the run has the workspace's lease. @throws {ProblemError} `workspace.held` */
@@ -95,7 +95,7 @@ export class LiveRun {
     this.ended = ended.then(end, end);
   }
 
-  get operation(): NewOrder['operation'] {
+  get operation(): NewRequest['operation'] {
     return this.#order.order.operation;
   }
 

@@ -1,4 +1,4 @@
-import { LiveRun, type LiveOrder } from './live-run.ts';
+import { LiveRun, type LiveRequest } from './live-run.ts';
 import type { Questions } from './questions.ts';
 
 /** The runs in progress in this engine. */
@@ -35,8 +35,8 @@ export class LiveRuns {
   }
 
   /** Starts a run, and does not wait for its end. @throws {ProblemError} `workspace.held` */
-  async begin(order: LiveOrder, questions: Questions): Promise<LiveRun> {
-    const live = new LiveRun(order);
+  async begin(request: LiveRequest, questions: Questions): Promise<LiveRun> {
+    const live = new LiveRun(request);
     await live.start(questions);
     this.#runs.set(live.dir, live);
     this.#tell(true);

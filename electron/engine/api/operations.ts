@@ -1,22 +1,22 @@
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
 import type { OperationPreview, operations } from '../../../shared/contract/operations.ts';
-import { clusterOperationOf, type OperationOrder } from '../../../shared/operations/orders.ts';
+import { clusterOperationOf, type OperationRequest } from '../../../shared/operations/requests.ts';
 import { planRun } from '../use-cases/plans.ts';
 import { presentSpec } from '../workspace/present-spec.ts';
 import { specIn } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { beginRun } from './begin-run.ts';
 import type { EngineState } from './engine-state.ts';
-import { telling } from './feed.ts';
+import { progressStream } from './feed.ts';
 import { reachBy } from './operator.ts';
 
 /** The text of the applied spec, with the rows of the draft that a request is about. */
-const specFor = (workspace: Workspace, request: OperationOrder): Promise<string> =>
+const specFor = (workspace: Workspace, request: OperationRequest): Promise<string> =>
   presentSpec(workspace, clusterOperationOf(request).planner.alsoOn?.(request));
 
 export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof operations> => ({
   'operations.preview': ({ dir, order: request }, signal) =>
-    telling<OperationPreview>(async (put, abort) => {
+    progressStream<OperationPreview>(async (put, abort) => {
       const workspace = await engine.clusters.of(dir);
       const yaml = await specFor(workspace, request);
       const options = { ...(await reachBy(engine, workspace, put, abort)), workspace, spec: specIn(yaml), yaml, request };

@@ -7,7 +7,7 @@ import { planRun } from '../use-cases/plans.ts';
 import { admitSpec, specIn } from '../workspace/spec-text.ts';
 import { bundleOf } from './bundle-of.ts';
 import type { EngineState } from './engine-state.ts';
-import { telling } from './feed.ts';
+import { progressStream } from './feed.ts';
 import { reachBy } from './operator.ts';
 
 /** How much of a plan is sent in one message. */
@@ -40,7 +40,7 @@ export const planCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
 
   return {
     'plans.preview': (input, signal) =>
-      telling<Preview>((put, abort) => {
+      progressStream<Preview>((put, abort) => {
         const dir = resolve(input.dir);
         const before = engine.previews.get(dir) ?? Promise.resolve();
         const mine = before.then(() => {

@@ -2,12 +2,12 @@ import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import type { recovery } from '../../../shared/contract/recovery.ts';
 import { recoverFromDraft, syncFromCluster } from '../use-cases/recovery.ts';
 import type { EngineState } from './engine-state.ts';
-import { telling } from './feed.ts';
+import { progressStream } from './feed.ts';
 import { accessTo, reachBy } from './operator.ts';
 
 export const recoveryCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof recovery> => ({
   'recovery.start': ({ dir, copy }, signal) =>
-    telling<Output<'recovery.start'>>(async (put, abort) => {
+    progressStream<Output<'recovery.start'>>(async (put, abort) => {
       const workspace = await engine.clusters.of(dir);
       const access = { workspace, ...(await reachBy(engine, workspace, put, abort)) };
       const { record, warnings } = await recoverFromDraft(access, copy, abort);
@@ -15,7 +15,7 @@ export const recoveryCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>,
       put({ type: 'recovered', name: record.spec.name, nodes: record.nodes.length, warnings: [...warnings] });
     }, signal),
   'recovery.sync': ({ dir }, signal) =>
-    telling<Output<'recovery.sync'>>(async (put, abort) => {
+    progressStream<Output<'recovery.sync'>>(async (put, abort) => {
       const synced = await syncFromCluster(await accessTo(engine, dir, put, abort), abort);
       await engine.clusters.again(dir);
       put({ type: 'synced', synced });

@@ -4,7 +4,7 @@ import { settingsRevision } from '../../../shared/spec/draft/settings-revision.t
 import { parseSpec } from '../../../shared/spec/parse.ts';
 import { wasFinished } from '../workspace/journal/was-finished.ts';
 import { journalEnds } from '../workspace/journal/journal-ends.ts';
-import { readRunOrder } from '../workspace/journal/run-order.ts';
+import { readRunRequest } from '../workspace/journal/run-request.ts';
 import { hasEndedCluster, readRecord } from '../workspace/record.ts';
 import { timeOfRun } from '../workspace/run-id.ts';
 import { isInProgress } from '../workspace/lease.ts';
@@ -30,17 +30,17 @@ async function runSummary(workspace: Workspace, run: string, runs: LiveRuns): Pr
   };
 }
 
-/** What a run does. A damaged order must not prevent the runs from being listed. */
+/** What a run does. A damaged request must not prevent the runs from being listed. */
 const operationOf = async (workspace: Workspace, run: string): Promise<RunSummary['operation']> =>
-  (await readRunOrder(workspace, run).catch(() => undefined))?.operation;
+  (await readRunRequest(workspace, run).catch(() => undefined))?.operation;
 
-/** What a deployment was started with. A damaged order must not prevent the cluster from being shown. */
-async function orderedBy(workspace: Workspace, run: string): Promise<NonNullable<ClusterSummary['run']>['ordered']> {
-  const order = await readRunOrder(workspace, run).catch(() => undefined);
-  if (order?.operation !== 'deploy') return undefined;
-  const parsed = parseSpec(order.spec, 'stored');
+/** What a deployment was started with. A damaged request must not prevent the cluster from being shown. */
+async function requestedBy(workspace: Workspace, run: string): Promise<NonNullable<ClusterSummary['run']>['ordered']> {
+  const request = await readRunRequest(workspace, run).catch(() => undefined);
+  if (request?.operation !== 'deploy') return undefined;
+  const parsed = parseSpec(request.spec, 'stored');
   if (!('spec' in parsed)) return undefined;
-  const { accepted, manifest } = order;
+  const { accepted, manifest } = request;
   return { settings: settingsRevision(parsed.spec, accepted), ...(manifest !== undefined && { manifest }) };
 }
 
@@ -59,7 +59,7 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
     if (latest !== undefined) break;
   }
   const ordered =
-    latest === undefined || latest.live || latest.outcome === 'success' ? undefined : await orderedBy(workspace, latest.id);
+    latest === undefined || latest.live || latest.outcome === 'success' ? undefined : await requestedBy(workspace, latest.id);
   const stands = await wasFinished(workspace);
   const isEnded = latest !== undefined && (await hasEndedCluster(workspace, latest.id));
   return {

@@ -11,7 +11,7 @@ import {
   type StreamName,
   type Streams,
 } from '../../../shared/contract/engine-api.ts';
-import { type FromEngine, fromFace, itemsUnderWay, type Port, questionsAtOnce } from '../../../shared/contract/wire.ts';
+import { type FromEngine, fromRenderer, itemsUnderWay, type Port, questionsAtOnce } from '../../../shared/contract/wire.ts';
 import { problem, type Problem, ProblemError } from '../../../shared/problems/problem.ts';
 
 /**
@@ -25,7 +25,7 @@ export function serve(api: EngineApi<AbortSignal>, port: Port): void {
     for (const question of open.values()) question.abort();
   });
   port.onMessage((raw) => {
-    const read = fromFace.safeParse(raw);
+    const read = fromRenderer.safeParse(raw);
     if (!read.success) {
       port.close();
       return;

@@ -1,11 +1,11 @@
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import type { status } from '../../../shared/contract/status.ts';
 import { differing } from '../../../shared/cluster/scan/scan.ts';
-import { eyesOn } from '../cluster/eyes.ts';
+import { clusterObserver } from '../cluster/observer.ts';
 import { Watch } from '../cluster/watch.ts';
 import { scanNodes } from '../use-cases/scan.ts';
 import type { EngineState } from './engine-state.ts';
-import { telling } from './feed.ts';
+import { progressStream } from './feed.ts';
 import { accessTo } from './operator.ts';
 
 type Seen = Output<'status.look'>;
@@ -16,13 +16,13 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
     new Watch<Seen>(
       async (tell, signal) => {
         const { workspace, reach } = await accessTo(engine, dir, tell, signal);
-        return eyesOn(workspace, reach, () => engine.runs.of(workspace.dir) !== undefined);
+        return clusterObserver(workspace, reach, () => engine.runs.of(workspace.dir) !== undefined);
       },
       (seen) => ({ type: 'status', status: seen }),
     );
   return {
     'status.look': ({ dir }, signal) =>
-      telling<Seen>(async (put, abort) => {
+      progressStream<Seen>(async (put, abort) => {
         const known = watches.get(dir);
         const watch = known === undefined || known.isOver ? begin(dir) : known;
         watches.set(dir, watch);
@@ -33,7 +33,7 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
         }
       }, signal),
     'status.scan': ({ dir }, signal) =>
-      telling<Output<'status.scan'>>(async (put, abort) => {
+      progressStream<Output<'status.scan'>>(async (put, abort) => {
         const { scan, unreachable } = await scanNodes(await accessTo(engine, dir, put, abort), abort);
         const { items, listeners } = scan;
         put({

@@ -3,14 +3,14 @@ import type { support } from '../../../shared/contract/support.ts';
 import { createSupportBundle, optionalSpec } from '../use-cases/support.ts';
 import { presentSpec } from '../workspace/present-spec.ts';
 import type { EngineState } from './engine-state.ts';
-import { telling } from './feed.ts';
+import { progressStream } from './feed.ts';
 import { reachBy } from './operator.ts';
 
 type Told = Output<'support.make'>;
 
 export const supportCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof support> => ({
   'support.make': ({ dir, hideAddresses }, signal) =>
-    telling<Told>(async (put, abort) => {
+    progressStream<Told>(async (put, abort) => {
       const workspace = await engine.clusters.of(dir);
       const spec = await optionalSpec(presentSpec(workspace));
       const { reach } = await reachBy(engine, workspace, put, abort);

@@ -40,8 +40,8 @@ describe('a token is made', () => {
   });
 
   test('or not at all, with the error of each master and the names of those that did not answer', async () => {
-    const away = problem('token.failed', { verb: 'create' }, { host: 'm9' });
-    const error: unknown = await createToken({ ...fleetOf(fails, fails), unreachable: [away] }, 60, signal).catch(
+    const unreachable = problem('token.failed', { verb: 'create' }, { host: 'm9' });
+    const error: unknown = await createToken({ ...fleetOf(fails, fails), unreachable: [unreachable] }, 60, signal).catch(
       (e: unknown) => e,
     );
     if (!(error instanceof ProblemError)) throw new Error('expected a ProblemError');

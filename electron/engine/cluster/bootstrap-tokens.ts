@@ -7,7 +7,7 @@ import { masters } from '../../../shared/spec/resolve.ts';
 import { commandLine } from '../../../shared/model/text/shell-words.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import type { Node } from '../node/node.ts';
-import { type Ran, run } from '../node/verbs.ts';
+import { type CommandResult, run } from '../node/verbs.ts';
 import { kubectl } from './health/kubernetes.ts';
 import { evidenceOf } from '../ssh/evidence.ts';
 
@@ -103,8 +103,8 @@ async function onAnyMaster(
   verb: 'create' | 'list' | 'delete',
   argv: readonly string[],
   signal: AbortSignal,
-  understood: (answer: Ran) => boolean = () => true,
-): Promise<Ran> {
+  understood: (answer: CommandResult) => boolean = () => true,
+): Promise<CommandResult> {
   const failures: Problem[] = [...fleet.unreachable];
   for (const [host, node] of fleet.nodes) {
     const answer = await askOf(node, argv, signal);
@@ -115,7 +115,7 @@ async function onAnyMaster(
   throw new ProblemError(first, ...more);
 }
 
-async function askOf(node: Node, argv: readonly string[], signal: AbortSignal): Promise<Ran> {
+async function askOf(node: Node, argv: readonly string[], signal: AbortSignal): Promise<CommandResult> {
   const [answer] = await node.ask([run(30, argv)], signal);
   return answer;
 }

@@ -43,8 +43,8 @@ const having =
 async function blockers(resources: readonly Resource[], run: MemoryNode['run'], scope: Scope = follow) {
   const node = new MemoryNode();
   node.run = run;
-  const judgements = resources.map((resource) => ({ resource, state: 'unsatisfied', detail: [] }) as const);
-  const found = await objectConflicts({ ...site, scope }, judgements, { nodes: new Map([[site.first.name, node]]) }, signal);
+  const diffs = resources.map((resource) => ({ resource, state: 'unsatisfied', detail: [] }) as const);
+  const found = await objectConflicts({ ...site, scope }, diffs, { nodes: new Map([[site.first.name, node]]) }, signal);
   return found.map(({ problem: { code, params } }) => [code, params['objects'] ?? params['names']]);
 }
 

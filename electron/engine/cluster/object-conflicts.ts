@@ -4,7 +4,7 @@ import { problem } from '../../../shared/problems/problem.ts';
 import type { Site } from '../../../shared/cluster/site.ts';
 import { objectsIn } from '../../../shared/model/text/kubernetes-yaml.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import type { Judgement } from '../resources/context.ts';
+import type { ResourceDiff } from '../resources/context.ts';
 import { askExisting } from '../resources/existing-objects.ts';
 import { evidenceOf } from '../ssh/evidence.ts';
 
@@ -14,11 +14,11 @@ import { evidenceOf } from '../ssh/evidence.ts';
  */
 export async function objectConflicts(
   { scope, first }: Pick<Site, 'scope' | 'first'>,
-  judgements: readonly Judgement[],
+  diffs: readonly ResourceDiff[],
   { nodes }: Pick<Fleet, 'nodes'>,
   signal: AbortSignal,
 ): Promise<Finding[]> {
-  const wanted = judgements.flatMap(({ resource, state }) =>
+  const wanted = diffs.flatMap(({ resource, state }) =>
     resource.kind === 'manifest' && state === 'unsatisfied' ? objectsIn(resource.content) : [],
   );
   const master = scope.kind === 'follow' && !scope.ailing.has(first.name) ? nodes.get(first.name) : undefined;

@@ -9,7 +9,7 @@ import type { ClusterSpec, NodeSpec } from '../../../shared/spec/cluster-spec.ts
 import { problem, type Problem, throwAll } from '../../../shared/problems/problem.ts';
 import type { Site, SiteNode } from '../../../shared/cluster/site.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
-import type { Look } from './look.ts';
+import type { Observation } from './observe.ts';
 import { describe } from '../secrets/pki/inspect.ts';
 import { journalEnds } from '../workspace/journal/journal-ends.ts';
 import { skippedInLatest } from '../workspace/journal/skips.ts';
@@ -25,7 +25,7 @@ import { newMachineIds } from '../../../shared/preflight/clones.ts';
  * its name is never used.
  * @throws {ProblemError} `cluster.identity-unknown`, for every node whose name cannot be determined
  */
-export async function recordOf(workspace: Workspace, { observed, facts }: Look): Promise<ClusterRecord | undefined> {
+export async function recordOf(workspace: Workspace, { observed, facts }: Observation): Promise<ClusterRecord | undefined> {
   const kept = await readRecord(workspace.dir);
   if (kept !== undefined || !(await isFromEarlier(workspace.dir))) return kept;
   const spec = specIn(await workspace.readSpec());

@@ -8,7 +8,7 @@ import { clusterSpec, type ClusterSpec } from '../../../shared/spec/cluster-spec
 import { jsonIn } from '../../../shared/model/text/json.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { put, read } from '../node/verbs.ts';
-import { keepRecord, recordText } from '../workspace/record.ts';
+import { saveRecord, recordText } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /** In bytes: the record of thousands of nodes. */
@@ -94,7 +94,7 @@ export class RecordStore {
     const next = differ(this.#current, record)
       ? nextGeneration(record, generations ?? [], this.author)
       : { ...record, ...(generations && { generations }) };
-    await keepRecord(this.workspace.dir, next);
+    await saveRecord(this.workspace.dir, next);
     this.#current = next;
   }
 

@@ -10,12 +10,12 @@ import { scheduledBackups } from '../../../shared/templates/scheduled-backup.ts'
 import { listBackups } from '../workspace/backups/backups.ts';
 import { isUserCertificate } from '../../../shared/model/pki-names.ts';
 import { summariesOf } from './certificates/summaries.ts';
-import { keptCertificates } from './material/cluster-material.ts';
+import { savedCertificates } from './material/cluster-material.ts';
 import { recordOf } from './record.ts';
 import { withoutFaulty } from '../hosts/faulty-hosts.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { paths, run } from '../node/verbs.ts';
-import { type Look, lookAt } from './look.ts';
+import { type Observation, observeCluster } from './observe.ts';
 import { holdersOf } from './health/single-vip.ts';
 import { skippedInLatest } from '../workspace/journal/skips.ts';
 import type { Workspace } from '../workspace/workspace.ts';
@@ -50,7 +50,7 @@ export async function statusOf(
 
 /** Of the certificates in the workspace that a renewal renews. */
 async function firstToExpire(workspace: Workspace, spec: ClusterSpec): Promise<ClusterStatus['expires']> {
-  const leaves = summariesOf(spec, await keptCertificates(workspace)).filter(
+  const leaves = summariesOf(spec, await savedCertificates(workspace)).filter(
     ({ name, authority }) => !authority && !isUserCertificate(name),
   );
   const [first] = leaves.sort((a, b) => Date.parse(a.notAfter) - Date.parse(b.notAfter));
@@ -60,14 +60,14 @@ async function firstToExpire(workspace: Workspace, spec: ClusterSpec): Promise<C
 }
 
 interface Sight extends Required<Pick<Seen, 'problems' | 'vipHolders' | 'scheduled' | 'quotas'>> {
-  readonly look: Look;
+  readonly look: Observation;
 }
 
 async function seenBy(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Sight> {
   const { virtualAddress } = endpointOf(spec.endpoint);
   const masters = spec.nodes.filter((row) => resolveNode(spec, row).master).map(({ name }) => name);
   const reached = masters.filter((name) => fleet.nodes.has(name));
-  const look = await lookAt(spec, fleet, signal);
+  const look = await observeCluster(spec, fleet, signal);
   const vipHolders = virtualAddress === undefined ? [] : await holdersOf(fleet.nodes, reached, virtualAddress, signal);
   const scheduled = await scheduledOn(fleet, masters, look.observed.at, signal);
   const quotas = await quotasOn(fleet, look, signal);
@@ -75,7 +75,7 @@ async function seenBy(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Pro
 }
 
 /** The quotas of the members whose status has none. */
-async function quotasOn({ nodes }: Fleet, { observed }: Look, signal: AbortSignal): Promise<Sight['quotas']> {
+async function quotasOn({ nodes }: Fleet, { observed }: Observation, signal: AbortSignal): Promise<Sight['quotas']> {
   const asked = observed.hosts
     .filter(({ etcd }) => etcd !== undefined && etcd.quota === undefined)
     .map(async ({ host }) => {

@@ -9,7 +9,7 @@ import { pkiNames } from '../../../shared/model/pki-names.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { siteWith } from '../../../test/fixtures/findings.ts';
 import { specOf } from '../../../test/fixtures/site.ts';
-import { clusterMaterial, keptMaterial } from './material/cluster-material.ts';
+import { clusterMaterial, savedMaterial } from './material/cluster-material.ts';
 import { describe as inspect } from '../secrets/pki/inspect.ts';
 import { userFindings, writeUserKubeconfig } from './user-kubeconfig.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
@@ -63,7 +63,7 @@ describe('a kubeconfig for a user', () => {
     await deployed();
     const { path } = await writeUserKubeconfig(workspace, site.spec, alice, clock);
     const { users } = file.parse(load(await readFile(path, 'utf8')));
-    const kept = await keptMaterial(workspace);
+    const kept = await savedMaterial(workspace);
     expect(kept?.certificates['pki.user.alice.crt']).toBe(decoded(users[0].user['client-certificate-data']));
     expect(Object.values(kept?.secrets ?? {})).not.toContain(decoded(users[0].user['client-key-data']));
   });

@@ -4,7 +4,7 @@ import { pkiNames, userCertificate } from '../../../shared/model/pki-names.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { outsideUrl } from '../../../shared/spec/resolve.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
-import { keptMaterial } from './material/cluster-material.ts';
+import { savedMaterial } from './material/cluster-material.ts';
 import { anchorOf } from '../secrets/pki/cluster-pki.ts';
 import { namedUser } from '../secrets/pki/identities.ts';
 import { describe } from '../secrets/pki/inspect.ts';
@@ -61,7 +61,7 @@ export async function writeUserKubeconfig(
 ): Promise<UserKubeconfig> {
   userFindings(request);
   const { user } = request;
-  const pki = await keptMaterial(workspace);
+  const pki = await savedMaterial(workspace);
   const { certificate, key } = pkiNames.kubernetesAuthority;
   const authority = { certificate: pki?.certificates[certificate], key: pki?.secrets[key] };
   const anchor = pki && anchorOf(pki.certificates);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClusterStatus } from '../../../shared/cluster/status.ts';
 import { problem, type Problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { type Eyes, looksUntilRetry, pauseAfter, Watch } from './watch.ts';
+import { type ClusterObserver, looksUntilRetry, pauseAfter, Watch } from './watch.ts';
 
 const seen = (...problems: Problem[]): ClusterStatus => ({
   at: 0,
@@ -21,7 +21,7 @@ const refused = problem('ssh.login-refused', { user: 'root', method: 'password',
 function staged(looks: () => ClusterStatus | Promise<ClusterStatus>) {
   const log: string[] = [];
   let next = (): void => undefined;
-  const eyes: Eyes = {
+  const observer: ClusterObserver = {
     look: async (signal) => {
       log.push('look');
       signal.throwIfAborted();
@@ -32,7 +32,7 @@ function staged(looks: () => ClusterStatus | Promise<ClusterStatus>) {
     close: () => Promise.resolve(void log.push('close')),
   };
   const watch = new Watch(
-    () => Promise.resolve(eyes),
+    () => Promise.resolve(observer),
     (status) => status,
     (_, signal) =>
       new Promise((resolve) => {

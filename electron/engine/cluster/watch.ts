@@ -4,7 +4,7 @@ import { mayRetry } from '../../../shared/problems/problem.ts';
 import { orAborted } from '../ssh/abort.ts';
 
 /** What a watch looks at a cluster with, again and again over the same connections. */
-export interface Eyes {
+export interface ClusterObserver {
   readonly look: (signal: AbortSignal) => Promise<ClusterStatus>;
   /** Makes the next look connect again to hosts that were not reached. */
   readonly tryAgain: (hosts: readonly string[]) => void;
@@ -36,14 +36,14 @@ const wait: Wait = (ms, signal) => sleep(ms, undefined, { signal }).catch(() => 
 export class Watch<Told> {
   readonly #followers = new Set<(told: Told) => void>();
   readonly #leaving = new AbortController();
-  readonly #open: (tell: (told: Told) => void, signal: AbortSignal) => Promise<Eyes>;
+  readonly #open: (tell: (told: Told) => void, signal: AbortSignal) => Promise<ClusterObserver>;
   readonly #told: (status: ClusterStatus) => Told;
   readonly #wait: Wait;
   #pause = new AbortController();
   #work: Promise<void> | undefined;
 
   constructor(
-    open: (tell: (told: Told) => void, signal: AbortSignal) => Promise<Eyes>,
+    open: (tell: (told: Told) => void, signal: AbortSignal) => Promise<ClusterObserver>,
     told: (status: ClusterStatus) => Told,
     waiting: Wait = wait,
   ) {
@@ -80,27 +80,27 @@ export class Watch<Told> {
 
   async #lookOn(): Promise<void> {
     const { signal } = this.#leaving;
-    const eyes = await this.#open(this.#tell, signal);
+    const observer = await this.#open(this.#tell, signal);
     try {
       let [failures, looks] = [0, 0];
       for (;;) {
         this.#pause = new AbortController();
         const began = performance.now();
-        const status = await eyes.look(signal);
+        const status = await observer.look(signal);
         this.#tell(this.#told(status));
         looks += 1;
-        const away = status.problems.filter(mayRetry);
-        if (away.length === 0) [failures, looks] = [0, 0];
-        await this.#wait(pauseAfter(performance.now() - began, eyes.isBusy()), AbortSignal.any([signal, this.#pause.signal]));
+        const unreachable = status.problems.filter(mayRetry);
+        if (unreachable.length === 0) [failures, looks] = [0, 0];
+        await this.#wait(pauseAfter(performance.now() - began, observer.isBusy()), AbortSignal.any([signal, this.#pause.signal]));
         signal.throwIfAborted();
         // a login that was refused is only tried again if somebody wants that
-        const missing = this.#pause.signal.aborted ? status.problems : looks < looksUntilRetry(failures + 1) ? [] : away;
+        const missing = this.#pause.signal.aborted ? status.problems : looks < looksUntilRetry(failures + 1) ? [] : unreachable;
         if (missing.length === 0) continue;
         [failures, looks] = [failures + 1, 0];
-        eyes.tryAgain(missing.flatMap(({ host }) => host ?? []));
+        observer.tryAgain(missing.flatMap(({ host }) => host ?? []));
       }
     } finally {
-      await eyes.close();
+      await observer.close();
     }
   }
 }

@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
 import { clusterSpec, type ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { type Fleet, openFleet, type Reach } from './fleet.ts';
+import { type Fleet, openFleet, type ConnectOptions } from './fleet.ts';
 import { byPassword, fakeServer, type FakeServer, type FakeServerOptions, workspace } from '../ssh/ssh-server.fixture.ts';
 import type { Transport } from '../ssh/transport.ts';
 
@@ -62,7 +62,7 @@ const specOf = (...ports: (number | undefined)[]): ClusterSpec =>
   });
 
 /** Options for reaching the hosts, and which hosts in this process were closed. */
-async function reaching(inProcess: readonly string[] = []): Promise<{ reach: Reach; closed: string[] }> {
+async function reaching(inProcess: readonly string[] = []): Promise<{ reach: ConnectOptions; closed: string[] }> {
   const { deps, dispose } = await workspace();
   cleanup.push(dispose);
   const closed: string[] = [];

@@ -12,10 +12,10 @@ import type { Secrets } from '../ssh/secrets.ts';
 import { type Reopening, reopening } from '../ssh/reopening.ts';
 import { connect, type ConnectDeps } from '../ssh/ssh-connect.ts';
 import type { Transport } from '../ssh/transport.ts';
-import { type Awaiting, untilStarted } from './starting-hosts.ts';
+import { type BootWaitOptions, untilStarted } from './starting-hosts.ts';
 
 /** What is needed from the operator's side to connect to hosts. */
-export interface Reach extends Pick<ConnectDeps, 'ask' | 'onFirstContact'> {
+export interface ConnectOptions extends Pick<ConnectDeps, 'ask' | 'onFirstContact'> {
   readonly secrets: Secrets;
   readonly hostKeys: HostKeys;
   /** The node that this program runs on, by its name in the spec; it is reached without SSH. */
@@ -44,14 +44,14 @@ export const handshakesFor = ({ access }: Pick<ClusterSpec, 'access'>): number =
 
 /**
  * Connects to every host of the spec. All are tried; if `all` are required and one fails, the others are closed again.
- * @param wanted with an `Awaiting`, whoever answers, also a while later
+ * @param wanted with an `BootWaitOptions`, whoever answers, also a while later
  * @throws {ProblemError} `ssh.*` and `root.*`, for every host that was not reached
  */
 export async function openFleet(
   spec: ClusterSpec,
-  reach: Reach,
+  reach: ConnectOptions,
   signal: AbortSignal,
-  wanted: 'all' | 'whoever-answers' | Awaiting = 'all',
+  wanted: 'all' | 'whoever-answers' | BootWaitOptions = 'all',
 ): Promise<Fleet> {
   const nodes = new Map<string, Node>();
   const { open, reconnect, close } = reaching(spec, reach);
@@ -78,7 +78,7 @@ export async function openFleet(
 /** Does work with the hosts of the spec that answer, and disconnects from them. @throws the errors of the work */
 export async function withFleet<T>(
   spec: ClusterSpec,
-  reach: Reach,
+  reach: ConnectOptions,
   signal: AbortSignal,
   work: (fleet: Fleet) => Promise<T>,
 ): Promise<T> {
@@ -91,7 +91,7 @@ export async function withFleet<T>(
 }
 
 /** Connects to single hosts, sharing bastion connections and the protection against locked accounts. */
-export function reaching(spec: Pick<ClusterSpec, 'access' | 'storage'>, reach: Reach) {
+export function reaching(spec: Pick<ClusterSpec, 'access' | 'storage'>, reach: ConnectOptions) {
   const bastions = new Bastions();
   const deps = { ...reach, gate: new CredentialGate(), bastions };
   const opened = new Map<string, { readonly node: Node; readonly transport: Transport | Reopening }>();

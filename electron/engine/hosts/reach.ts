@@ -1,12 +1,12 @@
 import { hostname, userInfo } from 'node:os';
-import type { Reach } from './fleet.ts';
+import type { ConnectOptions } from './fleet.ts';
 import { type Mask, maskError, maskGrowing } from '../workspace/journal/mask.ts';
 import { openHostKeys } from '../ssh/host-keys.ts';
 import { type Ask, Secrets } from '../secrets/secrets.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /** What the operator's side provides for connecting to hosts. */
-export interface Operator extends Pick<Reach, 'ask' | 'onFirstContact' | 'local' | 'inProcess' | 'timeoutFactor'> {
+export interface Operator extends Pick<ConnectOptions, 'ask' | 'onFirstContact' | 'local' | 'inProcess' | 'timeoutFactor'> {
   /** Secrets that were given in addition to those in the vault. */
   readonly given: ReadonlyMap<string, string>;
   /** Asks for a missing secret; absent if nobody can be asked. */
@@ -15,7 +15,7 @@ export interface Operator extends Pick<Reach, 'ask' | 'onFirstContact' | 'local'
 
 /** How to connect to the hosts of a workspace, and which secrets to mask. */
 export interface Reaching {
-  readonly reach: Reach;
+  readonly reach: ConnectOptions;
   /** Masks every secret that was used, or added with `conceal`. */
   readonly hide: Mask;
   readonly conceal: (values: Iterable<string>) => void;
@@ -24,7 +24,7 @@ export interface Reaching {
 }
 
 /** The present user and machine: `user@machine`. */
-export const thisPerson = (): string => `${userInfo().username}@${hostname()}`;
+export const currentUser = (): string => `${userInfo().username}@${hostname()}`;
 
 export async function openReach(workspace: Workspace, operator: Operator, signal: AbortSignal): Promise<Reaching> {
   const secrets = new Secrets(operator.given, workspace.vault, operator.askSecret, signal);
@@ -41,7 +41,7 @@ export async function openReach(workspace: Workspace, operator: Operator, signal
     },
     hide: maskGrowing(secrets.seen),
     conceal: secrets.conceal,
-    who: thisPerson(),
+    who: currentUser(),
   };
 }
 

@@ -7,7 +7,9 @@ const patient = { within: 60_000, firstPause: 1, longestPause: 20 };
 const impatient = { ...patient, within: 200 };
 const lost = (host: string) =>
   new ProblemError(problem('ssh.connection-lost', { address: '10.0.0.1', reason: 'closed' }, { host }));
-const away = new ProblemError(problem('ssh.unreachable', { address: '10.0.0.1', port: 22, reason: 'timeout' }, { host: 'm1' }));
+const unreachable = new ProblemError(
+  problem('ssh.unreachable', { address: '10.0.0.1', port: 22, reason: 'timeout' }, { host: 'm1' }),
+);
 const slow = new ProblemError(problem('node.no-answer', { verb: 'run', seconds: 15 }, { host: 'm1' }));
 const refused = new ProblemError(problem('ssh.login-refused', { user: 'ops', method: 'key', secret: '' }, { host: 'm1' }));
 
@@ -58,7 +60,7 @@ describe('work in which a connection breaks', () => {
   });
 
   it('is repeated when the host is back, and reports which host it waits for', async () => {
-    const { reached, reconnecting } = hosts([away, away]);
+    const { reached, reconnecting } = hosts([unreachable, unreachable]);
     const waiting: string[] = [];
     expect(await reconnecting.lasting(work(lost('m1'), lost('m2')), (host) => waiting.push(host), never)).toBe('done');
     expect(waiting).toEqual(['m1', 'm2']);
@@ -67,7 +69,7 @@ describe('work in which a connection breaks', () => {
 
   it('ends with the loss and the attempts to reconnect, if the host does not come back', async () => {
     const { reconnecting, reached } = hosts(
-      Array.from({ length: 1000 }, () => away),
+      Array.from({ length: 1000 }, () => unreachable),
       impatient,
     );
     const [found] = await problemsOf(reconnecting.lasting(work(lost('m1')), nobody, never));
@@ -96,7 +98,7 @@ describe('work in which a connection breaks', () => {
   it('distinguishes a host that is slow with one request from one that does not answer at all', async () => {
     const answers = hosts();
     expect(await problemsOf(answers.reconnecting.lasting(work(slow), nobody, never))).toMatchObject([{ code: 'node.no-answer' }]);
-    const silent = hosts([lost('m1'), away]);
+    const silent = hosts([lost('m1'), unreachable]);
     expect(await silent.reconnecting.lasting(work(slow), nobody, never)).toBe('done');
     expect(silent.reached).toHaveLength(3);
   });
@@ -109,7 +111,7 @@ describe('work in which a connection breaks', () => {
   });
 
   it('stops waiting when the run is cancelled', async () => {
-    const { reconnecting } = hosts(Array.from({ length: 1000 }, () => away));
+    const { reconnecting } = hosts(Array.from({ length: 1000 }, () => unreachable));
     const cancel = new AbortController();
     const attempt = reconnecting.lasting(work(lost('m1')), () => setImmediate(() => cancel.abort()), cancel.signal);
     await expect(attempt).rejects.toMatchObject({ name: 'AbortError' });

@@ -35,7 +35,7 @@ function watchForSleep(): SleepWatch {
 }
 
 /** How long a run waits for lost hosts, in ms. */
-export interface Persistence {
+export interface ReconnectPolicy {
   /** If a host is not reliably connected again after this time, the work fails. */
   readonly within: number;
   /** The pause before the first attempt. Each further pause is twice as long, up to `longestPause`. */
@@ -44,7 +44,7 @@ export interface Persistence {
 }
 
 /** A restarting switch needs a minute or two, a host somewhat longer. */
-export const persistence: Persistence = { within: 180_000, firstPause: 500, longestPause: 15_000 };
+export const persistence: ReconnectPolicy = { within: 180_000, firstPause: 500, longestPause: 15_000 };
 
 /** If a connection has worked for this long (in ms), the next loss counts as a new one. */
 const SETTLED = 30_000;
@@ -74,7 +74,7 @@ export class Reconnecting {
   constructor(
     readonly reach: (host: string, signal: AbortSignal) => Promise<void>,
     readonly knows: (host: string) => boolean,
-    readonly limits: Persistence = persistence,
+    readonly limits: ReconnectPolicy = persistence,
   ) {}
 
   /**
@@ -115,7 +115,7 @@ export class Reconnecting {
     const answers = hosts.map((host) =>
       this.reach(host, signal).then(
         () => true,
-        (failure: unknown) => !isAway(failure),
+        (failure: unknown) => !isUnreachable(failure),
       ),
     );
     return !(await Promise.all(answers)).includes(false);
@@ -136,8 +136,8 @@ export class Reconnecting {
 
   async #try(host: string, loss: Loss, first: ProblemError, signal: AbortSignal): Promise<void> {
     for (let error = first; ;) {
-      const away = performance.now() - loss.since;
-      if (away + loss.pause > this.limits.within) throw givenUp(error, host, loss, away);
+      const unreachable = performance.now() - loss.since;
+      if (unreachable + loss.pause > this.limits.within) throw givenUp(error, host, loss, unreachable);
       await sleep(loss.pause, undefined, { signal });
       loss.pause = Math.min(loss.pause * 2, this.limits.longestPause);
       loss.attempts += 1;
@@ -147,7 +147,7 @@ export class Reconnecting {
         return;
       } catch (failure) {
         // a refused login or a changed host key does not get better by trying again
-        if (!isAway(failure) || signal.aborted) throw failure;
+        if (!isUnreachable(failure) || signal.aborted) throw failure;
         error = failure;
       }
     }
@@ -158,14 +158,14 @@ const isSilence = (code: string): boolean => code === 'ssh.connection-lost' || c
 const hasNoAnswer = (error: unknown): boolean =>
   error instanceof ProblemError && error.problems.some(({ code }) => code === 'node.no-answer');
 /** Whether a host with this error may come back by itself. A login that was cut off had been accepted before in this run. */
-const isAway = (error: unknown): error is ProblemError =>
+const isUnreachable = (error: unknown): error is ProblemError =>
   error instanceof ProblemError &&
   error.problems.every(({ code }) => isSilence(code) || code === 'ssh.unreachable' || code === 'ssh.login-cut-off');
 
 /** The problem of a lost host, with the duration and number of attempts; the error of the last attempt is its evidence. */
-function givenUp({ problems: [last] }: ProblemError, host: string, { attempts }: Loss, away: number): ProblemError {
+function givenUp({ problems: [last] }: ProblemError, host: string, { attempts }: Loss, unreachable: number): ProblemError {
   const address = typeof last.params['address'] === 'string' ? last.params['address'] : host;
   const reason = last.params['reason'] === 'closed' ? 'closed' : 'silent';
-  const params = { address, reason, attempts, seconds: Math.round(away / 1000) } as const;
+  const params = { address, reason, attempts, seconds: Math.round(unreachable / 1000) } as const;
   return new ProblemError(problem('ssh.connection-lost', params, { host, evidence: last.evidence }));
 }

@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Problem } from '../../../shared/problems/problem.ts';
-import type { Persistence } from './reconnect.ts';
+import type { ReconnectPolicy } from './reconnect.ts';
 
 /** How long hosts are waited for that are being switched on: a server with much memory tests it for minutes. */
-export const booting: Persistence = { within: 600_000, firstPause: 5_000, longestPause: 15_000 };
+export const booting: ReconnectPolicy = { within: 600_000, firstPause: 5_000, longestPause: 15_000 };
 
 /** For hosts that may just be starting. */
-export interface Awaiting {
-  readonly limits: Persistence;
+export interface BootWaitOptions {
+  readonly limits: ReconnectPolicy;
   /** Called with the hosts that do not answer, whenever there are others. */
   readonly missing: (hosts: readonly string[]) => void;
 }
@@ -21,7 +21,7 @@ export interface Awaiting {
 export async function untilStarted(
   first: readonly Problem[],
   attempt: (hosts: readonly string[]) => Promise<readonly Problem[]>,
-  { limits, missing }: Awaiting,
+  { limits, missing }: BootWaitOptions,
   signal: AbortSignal,
 ): Promise<readonly Problem[]> {
   const end = performance.now() + limits.within;

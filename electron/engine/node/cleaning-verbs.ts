@@ -1,11 +1,11 @@
-import type { Remains } from '../../../shared/plan/resources/cleared.ts';
+import type { Leftovers } from '../../../shared/plan/resources/cleared.ts';
 import { okay, type Ask } from './ask.ts';
 
 /** In seconds. Containers get some time to end by themselves. */
 const PATIENCE = 600;
 
 /** What is still there, one line each. `others` are files that somebody else has changed since Barque wrote them: they stay. */
-export const left = (what: Remains | 'others', of: readonly string[]): Ask<string[]> => ({
+export const left = (what: Leftovers | 'others', of: readonly string[]): Ask<string[]> => ({
   verb: 'left',
   args: [what, ...of],
   seconds: 60,
@@ -13,7 +13,7 @@ export const left = (what: Remains | 'others', of: readonly string[]): Ask<strin
 });
 
 /** Removes it. */
-export const clear = (what: Remains, of: readonly string[]): Ask<void> => ({
+export const clear = (what: Leftovers, of: readonly string[]): Ask<void> => ({
   verb: 'clear',
   args: [what, ...of],
   seconds: PATIENCE,

@@ -8,7 +8,7 @@ import { parseFacts } from '../../../shared/cluster/facts/parse.ts';
 import { splitSections } from '../../../shared/cluster/facts/sections.ts';
 import { hostFacts } from '../../../shared/model/facts.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { etcdAmiss } from '../../../shared/cluster/health/etcd.ts';
+import { etcdUnmet } from '../../../shared/cluster/health/etcd.ts';
 import { etcdStates } from '../../../shared/cluster/health/etcd-leader.ts';
 import { etcdMembersOf } from '../../../shared/cluster/health/etcd-members.ts';
 import { nodesNotReady } from '../../../shared/cluster/health/nodes-ready.ts';
@@ -193,7 +193,7 @@ describe('whatever a host answers', () => {
         evictionOf(one, other);
         etcdStates(one);
         etcdMembersOf(one);
-        etcdAmiss(one, 3);
+        etcdUnmet(one, 3);
         nodesNotReady(one, ['m1']);
       }),
       hostileCases,

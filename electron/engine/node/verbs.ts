@@ -155,13 +155,13 @@ export const units = (names: readonly string[]): Ask<UnitState[]> =>
   });
 
 /** The output of a read-only command. `status` 124 means a timeout, 127 that the program does not exist. */
-export interface Ran {
+export interface CommandResult {
   readonly status: number;
   readonly output: string;
   readonly errors: string;
 }
 /** Runs a read-only command, for at most `seconds`; programs are looked up in `nodePath`. */
-export const run = (seconds: number, argv: readonly string[]): Ask<Ran> =>
+export const run = (seconds: number, argv: readonly string[]): Ask<CommandResult> =>
   ask(
     'run',
     [seconds, ...argv],

@@ -2,7 +2,7 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
-import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import type { OperationRequest } from '../../../shared/operations/requests.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import type { Deployment } from './deployment.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
@@ -68,7 +68,7 @@ test('a backup is made before anything irreversible, unless there is a recent on
   await deployed();
   const first: (string | undefined)[] = [];
   const decided = ({ plan }: Deployment) => void first.push(plan.steps[0]?.title);
-  const leaving: OperationOrder = { operation: 'leave', nodes: ['worker-1'] };
+  const leaving: OperationRequest = { operation: 'leave', nodes: ['worker-1'] };
   const stopped = new AbortController();
   const observer = ({ type, ...event }: RunEvent) => {
     if (type === 'step-finished' && 'step' in event && event.step.startsWith('keep-backup/')) stopped.abort();
@@ -82,7 +82,7 @@ test('a backup is made before anything irreversible, unless there is a recent on
 
 test('a recent backup of the former cluster does not count', async () => {
   await deployed();
-  const reset: OperationOrder = { operation: 'reset', cluster: 'practice' };
+  const reset: OperationRequest = { operation: 'reset', cluster: 'practice' };
   expect((await practice.operate(reset)).outcome).toBe('success');
   expect((await practice.deploy({ spec: practice.spec })).result.problems).toEqual([]);
   const titles: string[] = [];
@@ -126,15 +126,15 @@ describe.each(['external', 'stacked'] as const)('a restore, with %s etcd,', (top
     expect((await practice.deploy({ spec })).result.problems).toEqual([]);
     expect((await shownOn(practice, 'master-2'))?.uid).not.toBe(before?.uid);
 
-    const order = { operation: 'restore', backup: name, ordered: '20260201-000000', cluster: 'practice' } as const;
+    const request = { operation: 'restore', backup: name, ordered: '20260201-000000', cluster: 'practice' } as const;
     const told: string[] = [];
     const decided = ({ warnings }: Deployment) => void told.push(...warnings.map(({ problem }) => problem.code));
     const killed = new AbortController();
     const observer = (event: RunEvent) => {
       if (event.type === 'step-finished' && event.step.startsWith('etcd-agrees/')) killed.abort();
     };
-    expect((await practice.operate(order, { spec, decided, observer, signal: killed.signal })).outcome).toBe('cancelled');
-    expect(await practice.operate(order, { spec })).toMatchObject({ outcome: 'success', problems: [] });
+    expect((await practice.operate(request, { spec, decided, observer, signal: killed.signal })).outcome).toBe('cancelled');
+    expect(await practice.operate(request, { spec })).toMatchObject({ outcome: 'success', problems: [] });
     expect(told).toContain('restore.cluster-anew');
     expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
     const after = await shownOn(practice, 'master-2');
@@ -146,15 +146,15 @@ describe.each(['external', 'stacked'] as const)('a restore, with %s etcd,', (top
     const spec = await deployed(topology);
     const before = await shownOn(practice, 'master-2');
     expect((await practice.operate({ operation: 'back-up', name }, { spec })).problems).toEqual([]);
-    const order = { operation: 'restore', backup: name, ordered: '20260201-000000', cluster: 'practice' } as const;
+    const request = { operation: 'restore', backup: name, ordered: '20260201-000000', cluster: 'practice' } as const;
     const killed = new AbortController();
     const observer = (event: RunEvent) => {
       if (event.type === 'step-finished' && event.step.startsWith('restore-etcd/')) killed.abort();
     };
-    expect((await practice.operate(order, { spec, observer, signal: killed.signal })).outcome).toBe('cancelled');
+    expect((await practice.operate(request, { spec, observer, signal: killed.signal })).outcome).toBe('cancelled');
     practice.harm('master-3').cutPower();
-    await expect(practice.operate(order, { spec })).rejects.toMatchObject({ problems: [{ code: 'restore.member-missing' }] });
-    expect(await practice.operate({ ...order, ordered: '20260201-000001' }, { spec })).toMatchObject({
+    await expect(practice.operate(request, { spec })).rejects.toMatchObject({ problems: [{ code: 'restore.member-missing' }] });
+    expect(await practice.operate({ ...request, ordered: '20260201-000001' }, { spec })).toMatchObject({
       outcome: 'success',
       problems: [],
     });

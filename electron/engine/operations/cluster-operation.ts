@@ -1,43 +1,43 @@
 import { identityOf } from '../../../shared/cluster/record.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
-import type { Answer, ClusterOperation, FoundCluster, Question } from '../../../shared/operations/operation.ts';
-import { acceptedFor, inTheWay } from '../../../shared/preflight/accept.ts';
+import type { HostQueryResult, ClusterOperation, FoundCluster, HostQuery } from '../../../shared/operations/operation.ts';
+import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import { changeList } from '../../../shared/operations/summary.ts';
 import { snapshotCleanup } from '../../../shared/operations/backup/back-up.ts';
 import { backupFirst } from '../../../shared/operations/backup/backup-first.ts';
-import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import type { OperationRequest } from '../../../shared/operations/requests.ts';
 import { planOf } from '../../../shared/operations/planner/plan.ts';
 import type { StepDraft } from '../../../shared/operations/planner/step.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { stepId } from '../../../shared/plan/step-draft.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
-import { keeperOf, refuseWithoutRoom } from '../workspace/backups/keep-snapshot.ts';
+import { snapshotStoreOf, requireDiskSpace } from '../workspace/backups/keep-snapshot.ts';
 import { keepUntested } from '../workspace/backups/keep-untested.ts';
 import { signatureFindings } from '../bundle/signature/trust.ts';
 import { snapshotBlobs } from '../workspace/backups/snapshot-blobs.ts';
 import { concurrently } from '../util/concurrently.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { withoutFaulty, workersOf } from '../hosts/faulty-hosts.ts';
-import { firstAttemptAt } from '../workspace/journal/run-order.ts';
-import { forgetNodes, keptMaterial } from '../cluster/material/cluster-material.ts';
+import { firstAttemptAt } from '../workspace/journal/run-request.ts';
+import { forgetNodes, savedMaterial } from '../cluster/material/cluster-material.ts';
 import { nodeTrust } from '../cluster/material/node-trust.ts';
 import { run } from '../node/verbs.ts';
 import { forgetHostKey } from '../ssh/host-keys.ts';
 import { dropRows } from '../workspace/drop-rows.ts';
 import { endedRecord, readRecord } from '../workspace/record.ts';
-import { changesOf, contextsOf, type Deployment, judgePlan } from './deployment.ts';
+import { changesOf, contextsOf, type Deployment, diffPlan } from './deployment.ts';
 import { handOverKubeconfig } from './hand-over.ts';
-import { findCluster, reachableSpec } from './found-cluster.ts';
+import { findCluster, reachableSpec } from './existing-cluster.ts';
 import { fingerprintOf, keyOnMasters } from '../cluster/material/encryption-key.ts';
 import { type Recording, refuseUnsafe } from './current-record.ts';
 import { deletions } from './deletions.ts';
 import type { PrepareContext, PreparedRun } from './prepared-run.ts';
 
 /** Plans an operation on an existing cluster and compares the plan with the hosts. @throws {ProblemError} why it is not allowed */
-export async function prepareClusterOperation<Request extends OperationOrder>(
+export async function prepareClusterOperation<Request extends OperationRequest>(
   operation: ClusterOperation<Request>,
   request: Request,
   context: PrepareContext,
@@ -83,21 +83,21 @@ export async function prepareClusterOperation<Request extends OperationOrder>(
     secretsKey,
     isEnded: ended !== undefined,
   };
-  if (planner.workspaceBytes) await refuseWithoutRoom(workspace, planner.workspaceBytes(cluster));
+  if (planner.workspaceBytes) await requireDiskSpace(workspace, planner.workspaceBytes(cluster));
   const intent = planner.plan(cluster, request, await answersTo(planner.asks?.(cluster, request) ?? [], fleet, signal));
   throwAll(intent.refused);
-  const material = await keptMaterial(workspace);
+  const material = await savedMaterial(workspace);
   const pki = () => {
     if (!material) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
     return { ...material, secrets: { ...material.secrets, ...keys?.secrets } };
   };
   const bundle = needsBundle(request) ? context.bundle : snapshotBlobs(workspace, backups);
-  const keeper = keeperOf(workspace, cluster);
+  const keeper = snapshotStoreOf(workspace, cluster);
   const contextOf = contextsOf({ fleet, bundle }, site.cluster, { pki }, keeper);
   stage('compare');
-  const judged = (steps: readonly StepDraft[]) =>
-    judgePlan(planOf(site, steps), (host) => contextOf(host, () => undefined, signal));
-  const asked = { plan: planOf(site, intent.steps), judgements: await judged(intent.steps) };
+  const diffed = (steps: readonly StepDraft[]) =>
+    diffPlan(planOf(site, steps), (host) => contextOf(host, () => undefined, signal));
+  const asked = { plan: planOf(site, intent.steps), diffs: await diffed(intent.steps) };
   const changes = changesOf(asked);
   const atBegin = intent.begun?.(record) ?? record;
   const recording: Recording = {
@@ -117,7 +117,7 @@ export async function prepareClusterOperation<Request extends OperationOrder>(
   const warnings = [...intent.warnings, ...backup.warnings, ...(await deletions(asked, fleet, signal))];
   const deployment: Deployment = {
     ...{ workspace, spec, fleet, site, state, contextOf, plan, recording },
-    judgements: new Map([...(await judged(backup.steps)), ...asked.judgements]),
+    diffs: new Map([...(await diffed(backup.steps)), ...asked.diffs]),
     confirm: (again) => {
       const now = found.stateIn(again).kind;
       if (!allowedIn.includes(now) || (now !== state.kind && planner.mayBecome?.(now, request) !== true))
@@ -159,7 +159,7 @@ async function checkSignature(
   accepted: readonly Acceptance[],
 ): Promise<readonly Finding[]> {
   const findings = await signatureFindings(bundle, workspace.cluster.practice === true);
-  const blockers = inTheWay(findings, accepted);
+  const blockers = unacceptedBlockers(findings, accepted);
   if (blockers.length > 0) blocked(blockers);
   throwAll(blockers.map((blocker) => blocker.problem));
   return findings;
@@ -174,8 +174,8 @@ const after = (before: readonly StepDraft[], steps: readonly StepDraft[]): StepD
 /** In seconds. A host that takes longer counts as one that does not answer. */
 const PATIENCE = 15;
 
-async function answersTo(questions: readonly Question[], { nodes }: Fleet, signal: AbortSignal): Promise<Answer[]> {
-  const answers = new Map<Question, Answer>();
+async function answersTo(questions: readonly HostQuery[], { nodes }: Fleet, signal: AbortSignal): Promise<HostQueryResult[]> {
+  const answers = new Map<HostQuery, HostQueryResult>();
   const hosts = [...new Set(questions.map(({ host }) => host))];
   await concurrently(hosts, Math.max(1, hosts.length), async (host) => {
     const own = questions.filter((question) => question.host === host);

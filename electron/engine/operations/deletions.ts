@@ -12,7 +12,7 @@ const mostNames = 40;
 
 /** What cleaning will delete on each host, as the hosts list it now, and which scheduled backups stay. */
 export async function deletions(
-  { plan, judgements }: Pick<Deployment, 'plan' | 'judgements'>,
+  { plan, diffs }: Pick<Deployment, 'plan' | 'diffs'>,
   { nodes }: Fleet,
   signal: AbortSignal,
 ): Promise<Problem[]> {
@@ -20,7 +20,7 @@ export async function deletions(
   const found = await concurrently([...new Set(steps.map(({ host }) => host))], 64, async (host): Promise<Problem[]> => {
     const open = steps
       .filter((step) => step.host === host)
-      .flatMap(({ id }) => judgements.get(id) ?? [])
+      .flatMap(({ id }) => diffs.get(id) ?? [])
       .flatMap(({ state, resource }) => (state === 'unsatisfied' ? [resource] : []));
     const asks = open.flatMap((one) => (one.kind === 'cleared' && one.what === 'tree' ? [left('tree', one.of)] : []));
     const listed = asks.length === 0 ? [] : ((await nodes.get(host)?.ask(asks, signal)) ?? []);

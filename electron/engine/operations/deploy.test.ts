@@ -5,7 +5,7 @@ import { ProblemError } from '../../../shared/problems/problem.ts';
 import { type Practice, practise } from '../simulator/practise.fixture.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { executeOperation, type RunOptions } from './runner.ts';
-import { latestDeployOrder, readRunOrder } from '../workspace/journal/run-order.ts';
+import { latestDeployRequest, readRunRequest } from '../workspace/journal/run-request.ts';
 import { openHostKeys } from '../ssh/host-keys.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { contentsOf } from '../reports/export/contents.ts';
@@ -71,7 +71,7 @@ describe('a run', () => {
   it('that accepted an unsigned bundle does not accept another one later without being told so', async () => {
     expect((await ran()).end).toEqual(['bundle.unsigned']);
     expect((await ran({ allowUnsigned: true })).end).toBe('success');
-    const accepted = (await latestDeployOrder(workspace))?.accepted ?? [];
+    const accepted = (await latestDeployRequest(workspace))?.accepted ?? [];
     expect(accepted.map(({ code }) => code)).toContain('bundle.unsigned');
     expect((await ran({ accepted })).end, 'the same bundle').toBe('success');
 
@@ -120,7 +120,7 @@ describe('a run', () => {
     };
     const { run, end } = await ran({ allowUnsigned: true, accepted: [other], skipped });
     expect(end).toBe('success');
-    expect(await readRunOrder(workspace, run)).toMatchObject({
+    expect(await readRunRequest(workspace, run)).toMatchObject({
       operation: 'deploy',
       by: 'ops@laptop',
       spec: `# ours\n${practice.hosts.specYaml}`,
@@ -131,15 +131,15 @@ describe('a run', () => {
     });
     const verified = await ran({ operation: 'verify', allowUnsigned: true });
     expect(verified.end, 'a step was skipped').toEqual(['run.not-finished']);
-    expect(await readRunOrder(workspace, verified.run)).toMatchObject({ operation: 'verify' });
+    expect(await readRunRequest(workspace, verified.run)).toMatchObject({ operation: 'verify' });
   });
 
   it('that was declined or never reached a host is not the one to resume', async () => {
     expect((await ran({ allowUnsigned: true }, false)).end).toBe('declined');
     const missing = await ran({ bundle: join(practice.folder, 'nothing') });
     expect(missing.end).toEqual(['bundle.missing']);
-    expect(await readRunOrder(workspace, missing.run)).toMatchObject({ bundle: join(practice.folder, 'nothing') });
-    expect(await latestDeployOrder(workspace)).toBeUndefined();
+    expect(await readRunRequest(workspace, missing.run)).toMatchObject({ bundle: join(practice.folder, 'nothing') });
+    expect(await latestDeployRequest(workspace)).toBeUndefined();
   });
 
   it('does not read what to accept from a file of an earlier Barque', async () => {
@@ -151,10 +151,10 @@ describe('a run', () => {
     };
     await writeFile(join(workspace.dir, 'intent.json'), JSON.stringify(intent), { mode: 0o600 });
     await workspace.keepSpec(practice.hosts.specYaml);
-    const order = await latestDeployOrder(workspace);
-    expect(order).toMatchObject({ bundle: practice.hosts.bundle });
-    expect(JSON.stringify(order)).not.toContain('local');
-    expect((await ran({ accepted: order?.accepted ?? [] })).end, 'they name no bundle').toEqual(['bundle.unsigned']);
+    const request = await latestDeployRequest(workspace);
+    expect(request).toMatchObject({ bundle: practice.hosts.bundle });
+    expect(JSON.stringify(request)).not.toContain('local');
+    expect((await ran({ accepted: request?.accepted ?? [] })).end, 'they name no bundle').toEqual(['bundle.unsigned']);
     expect(await readFile(join(workspace.dir, 'intent.json'), 'utf8')).toBe(JSON.stringify(intent));
   });
 });

@@ -11,7 +11,7 @@ import { openNode } from '../node/node.ts';
 import { hostname } from '../node/verbs.ts';
 import { type Asked, changes, Operator, type PreparedOptions, takes } from './prepared.fixture.ts';
 import { practise } from '../simulator/practise.fixture.ts';
-import type { Judgement } from '../resources/context.ts';
+import type { ResourceDiff } from '../resources/context.ts';
 import { recordErasure } from '../workspace/key-custody/records.ts';
 import { readRecord } from '../workspace/record.ts';
 import { createWorkspace } from '../workspace/workspace.ts';
@@ -33,8 +33,8 @@ async function refusals(options: PreparedOptions = {}, asked: Asked[] = []): Pro
 /** A fleet without one host that did not answer. */
 async function fleetWithout(host: string): Promise<Fleet> {
   const fleet = await operator.reach();
-  const away = problem('ssh.unreachable', { address: '127.0.0.1', port: 22, reason: 'timeout' }, { host });
-  return { ...fleet, nodes: new Map([...fleet.nodes].filter(([name]) => name !== host)), unreachable: [away] };
+  const unreachable = problem('ssh.unreachable', { address: '127.0.0.1', port: 22, reason: 'timeout' }, { host });
+  return { ...fleet, nodes: new Map([...fleet.nodes].filter(([name]) => name !== host)), unreachable: [unreachable] };
 }
 const withPods = (spec: ClusterSpec): ClusterSpec => ({ ...spec, network: { ...spec.network, podSubnet: '10.60.0.0/16' } });
 
@@ -55,11 +55,11 @@ describe('a deployment to bare hosts, before it starts', () => {
 
   it('is compared with them step by step: no step is done, and tests never are', async () => {
     const { deployment } = await operator.prepare();
-    const { plan, judgements } = deployment;
-    expect([...judgements.keys()]).toHaveLength(plan.steps.length);
+    const { plan, diffs } = deployment;
+    expect([...diffs.keys()]).toHaveLength(plan.steps.length);
     for (const step of plan.steps) {
-      expect(judgements.get(step.id)?.map(({ resource }) => resource)).toEqual(step.resources);
-      if (step.phase === 'verify') expect([step.id, isSatisfied(judgements, step)]).toEqual([step.id, false]);
+      expect(diffs.get(step.id)?.map(({ resource }) => resource)).toEqual(step.resources);
+      if (step.phase === 'verify') expect([step.id, isSatisfied(diffs, step)]).toEqual([step.id, false]);
     }
   });
 
@@ -157,7 +157,7 @@ describe('a deployment to an existing cluster, before it starts', () => {
 
 describe('a step that was compared', () => {
   const file: Resource = { kind: 'file', path: '/etc/x', mode: 0o644, content: '' };
-  const proof: Resource = {
+  const healthCheck: Resource = {
     kind: 'proof',
     proof: { name: 'etcd-quorum', members: 1, pki: { ca: '', certificate: '', key: '' } },
     timeoutSeconds: 1,
@@ -166,16 +166,16 @@ describe('a step that was compared', () => {
     ...{ id: `${title}/m1`, title, phase, host: 'm1', needs: [], risk: 'reversible', skippable: false, priority: 0 },
     resources,
   });
-  const found = (step: Step, ...states: Judgement['state'][]) =>
+  const found = (step: Step, ...states: ResourceDiff['state'][]) =>
     new Map([
-      [step.id, step.resources.map((resource, i): Judgement => ({ resource, state: states[i] ?? 'satisfied', detail: [] }))],
+      [step.id, step.resources.map((resource, i): ResourceDiff => ({ resource, state: states[i] ?? 'satisfied', detail: [] }))],
     ]);
 
   it('remains to be done where a resource differs, where it is only a test, or where nothing was compared', () => {
-    const step = stepOf('prepare', 'prepare', [file, file, proof]);
+    const step = stepOf('prepare', 'prepare', [file, file, healthCheck]);
     expect(isSatisfied(found(step, 'satisfied', 'satisfied', 'unsatisfied'), step)).toBe(true);
     expect(isSatisfied(found(step, 'satisfied', 'unsatisfied'), step)).toBe(false);
-    const only = stepOf('nodes-ready', 'verify', [proof]);
+    const only = stepOf('nodes-ready', 'verify', [healthCheck]);
     expect(isSatisfied(found(only), only)).toBe(false);
     expect(isSatisfied(new Map(), step)).toBe(false);
   });
@@ -183,10 +183,10 @@ describe('a step that was compared', () => {
   it('is no change where it only tests', () => {
     const steps = [
       stepOf('prepare', 'prepare', [file]),
-      { ...stepOf('etcd-quorum', 'etcd', [proof]), risk: 'read-only' as const },
-      stepOf('nodes-ready', 'verify', [proof]),
+      { ...stepOf('etcd-quorum', 'etcd', [healthCheck]), risk: 'read-only' as const },
+      stepOf('nodes-ready', 'verify', [healthCheck]),
     ];
-    const judgements = new Map(steps.flatMap((step) => [...found(step, 'unsatisfied')]));
-    expect(changesOf({ plan: { cluster: '', kubernetes: '', steps }, judgements }).map(({ id }) => id)).toEqual(['prepare/m1']);
+    const diffs = new Map(steps.flatMap((step) => [...found(step, 'unsatisfied')]));
+    expect(changesOf({ plan: { cluster: '', kubernetes: '', steps }, diffs }).map(({ id }) => id)).toEqual(['prepare/m1']);
   });
 });

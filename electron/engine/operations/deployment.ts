@@ -11,10 +11,10 @@ import type { Site } from '../../../shared/cluster/site.ts';
 import type { Bundle } from '../bundle/bundle.ts';
 import { concurrently } from '../util/concurrently.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import { type Material, materialOf } from '../cluster/material/late-values.ts';
-import type { Look } from '../cluster/look.ts';
-import { prove } from '../cluster/health/prove.ts';
-import type { Judgement, ResourceContext, ResourceEvent } from '../resources/context.ts';
+import { type Material, materialOf } from '../cluster/material/deferred-values.ts';
+import type { Observation } from '../cluster/observe.ts';
+import { runHealthCheck } from '../cluster/health/health-check.ts';
+import type { ResourceDiff, ResourceContext, ResourceEvent } from '../resources/context.ts';
 import { observeAll } from '../resources/observe.ts';
 import type { SecretKeeper } from '../cluster/registry/login.ts';
 import type { Workspace } from '../workspace/workspace.ts';
@@ -22,7 +22,7 @@ import type { Recording } from './current-record.ts';
 import type { RunResult } from '../util/scheduler/steps.ts';
 
 /** What a deployment needs. */
-export interface Undertaking extends SecretKeeper {
+export interface DeploymentOptions extends SecretKeeper {
   readonly workspace: Workspace;
   readonly spec: ClusterSpec;
   readonly bundle: Bundle;
@@ -34,10 +34,10 @@ export interface Undertaking extends SecretKeeper {
 }
 
 /** The stages of preparing a deployment. */
-export type Preparing = 'survey' | 'check' | 'plan' | 'compare';
+export type PreparationStage = 'survey' | 'check' | 'plan' | 'compare';
 
 /** A deployment that was planned and compared with the hosts, but not started. */
-export interface Deployment extends Omit<Undertaking, 'conceal'> {
+export interface Deployment extends Omit<DeploymentOptions, 'conceal'> {
   readonly site: Site;
   /** The observed state of the cluster. */
   readonly state: ClusterState;
@@ -47,13 +47,13 @@ export interface Deployment extends Omit<Undertaking, 'conceal'> {
   /** Findings that do not prevent the deployment: warnings, and accepted blockers. */
   readonly warnings: readonly Finding[];
   /** The comparison of each step's resources with their hosts, in the same order. */
-  readonly judgements: ReadonlyMap<StepId, readonly Judgement[]>;
+  readonly diffs: ReadonlyMap<StepId, readonly ResourceDiff[]>;
   /**
    * Is given a second look at the cluster, from when nobody else can change it any more. The decisions only hold for the cluster that was
    * observed.
    * @throws {ProblemError} `cluster.changed-meanwhile`, and what would now prevent the deployment
    */
-  readonly confirm: (again: Look) => Promise<void> | void;
+  readonly confirm: (again: Observation) => Promise<void> | void;
   /** The steps that run after a failure or a cancel. */
   readonly cleanup?: readonly CleanupStep[];
   /** Saves what it can after a failure or a cancel, before the clean-up steps; returns what the operator should know. */
@@ -66,7 +66,7 @@ export interface Deployment extends Omit<Undertaking, 'conceal'> {
 /** The context in which the resources of a plan are observed and applied, for each host. */
 export const contextsOf =
   (
-    { fleet, bundle }: Pick<Undertaking, 'fleet' | 'bundle'>,
+    { fleet, bundle }: Pick<DeploymentOptions, 'fleet' | 'bundle'>,
     cluster: string,
     material: Material,
     keep?: ResourceContext['keep'],
@@ -82,15 +82,15 @@ export const contextsOf =
       cluster,
       emit,
       signal,
-      prove: (resource, context) => prove(resource, context, fleet.nodes),
+      prove: (resource, context) => runHealthCheck(resource, context, fleet.nodes),
     };
   };
 
 /** Compares all resources with their hosts, in one round trip for each host. */
-export async function judgePlan(
+export async function diffPlan(
   plan: Plan,
   contextOf: (host: string) => ResourceContext,
-): Promise<Map<StepId, readonly Judgement[]>> {
+): Promise<Map<StepId, readonly ResourceDiff[]>> {
   const stepsOf = new Map<string, Step[]>();
   for (const step of plan.steps) {
     const steps = stepsOf.get(step.host);
@@ -98,22 +98,22 @@ export async function judgePlan(
     else stepsOf.set(step.host, [step]);
   }
   const ofHosts = await concurrently([...stepsOf], stepsOf.size, async ([host, steps]) => {
-    const judged = await observeAll(
+    const diffed = await observeAll(
       steps.flatMap((step): readonly Resource[] => step.resources),
       contextOf(host),
     );
     let at = 0;
-    return steps.map((step) => [step.id, judged.slice(at, (at += step.resources.length))] as const);
+    return steps.map((step) => [step.id, diffed.slice(at, (at += step.resources.length))] as const);
   });
   return new Map(ofHosts.flat());
 }
 
 /** Whether a step was found to be done already. A test is never done already, unless its step leaves a mark. */
-export function isSatisfied(judgements: Deployment['judgements'], step: Step): boolean {
-  const lasting = (judgements.get(step.id) ?? []).filter(({ resource }) => !kindOf(resource).isTest);
+export function isSatisfied(diffs: Deployment['diffs'], step: Step): boolean {
+  const lasting = (diffs.get(step.id) ?? []).filter(({ resource }) => !kindOf(resource).isTest);
   return lasting.length > 0 && lasting.every((j) => j.state === 'satisfied');
 }
 
 /** The steps that will change something. */
-export const changesOf = ({ plan, judgements }: Pick<Deployment, 'plan' | 'judgements'>): Step[] =>
-  plan.steps.filter((step) => step.phase !== 'verify' && step.risk !== 'read-only' && !isSatisfied(judgements, step));
+export const changesOf = ({ plan, diffs }: Pick<Deployment, 'plan' | 'diffs'>): Step[] =>
+  plan.steps.filter((step) => step.phase !== 'verify' && step.risk !== 'read-only' && !isSatisfied(diffs, step));

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { type ClusterStatus, etcdWarnings, isWell } from '../../../shared/cluster/status.ts';
+import { type ClusterStatus, etcdWarnings, isHealthy } from '../../../shared/cluster/status.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { etcdFiles } from '../../../shared/spec/etcd-files.ts';
 import { statusOf } from '../cluster/status.ts';
@@ -37,11 +37,11 @@ it.each(topologies)('a full etcd is backed up and defragmented, and that backup 
   expect(await practice.operate({ operation: 'back-up', name }, { spec })).toMatchObject(success);
 
   expect(await practice.operate(defrag, { spec })).toMatchObject(success);
-  expect([isWell(await statusNow(spec)), await warnings(spec)]).toEqual([true, []]);
+  expect([isHealthy(await statusNow(spec)), await warnings(spec)]).toEqual([true, []]);
 
   const restore = { operation: 'restore', backup: name, ordered: '20260201-000000', cluster: spec.name } as const;
   expect(await practice.operate(restore, { spec })).toMatchObject(success);
-  expect([isWell(await statusNow(spec)), await warnings(spec)]).toEqual([true, []]);
+  expect([isHealthy(await statusNow(spec)), await warnings(spec)]).toEqual([true, []]);
 });
 
 it.each(topologies)('data that fills the quota is reported, and a larger quota ends the alarm: %s', async (topology) => {

@@ -10,7 +10,7 @@ import { reportFiles } from '../../../shared/reports/files.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { type Report, reportText } from '../../../shared/reports/report.ts';
 import { outsideUrl } from '../../../shared/spec/resolve.ts';
-import { keptMaterial } from '../cluster/material/cluster-material.ts';
+import { savedMaterial } from '../cluster/material/cluster-material.ts';
 import type { ClusterPki } from '../secrets/pki/cluster-pki.ts';
 import { powerSheets } from '../reports/documents/power-sheets.ts';
 import { gatherReport } from '../reports/export/report.ts';
@@ -54,7 +54,7 @@ export async function handOver({
  * of one of them, which may have left. Returns the cluster's certificates; undefined, and no file, if the workspace has none.
  */
 export async function handOverKubeconfig(workspace: Workspace, spec: ClusterSpec): Promise<ClusterPki | undefined> {
-  const pki = await keptMaterial(workspace);
+  const pki = await savedMaterial(workspace);
   const kubeconfig = pki?.secrets[pkiNames.admin.kubeconfig];
   if (kubeconfig === undefined) return undefined;
   const present = withServer(kubeconfig, outsideUrl(spec));

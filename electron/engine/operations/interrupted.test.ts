@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { keepalivedPaths } from '../../../shared/components/endpoint/keepalived/keepalived.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import type { OperationRequest } from '../../../shared/operations/requests.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { kubectl, makeSentinel, runningOn, shownOn } from '../simulator/cluster-view.fixture.ts';
@@ -35,8 +35,8 @@ const without = (spec: ClusterSpec, names: readonly string[]): ClusterSpec => ({
   nodes: spec.nodes.filter(({ name }) => !names.includes(name)),
 });
 const apply = (spec: ClusterSpec) => interrupted((options) => practice.deploy({ spec, ...options }));
-const operate = (order: OperationOrder, spec: ClusterSpec, earlier?: readonly Interruption[]) =>
-  interrupted((options) => practice.operate(order, { spec, ...options }), earlier);
+const operate = (request: OperationRequest, spec: ClusterSpec, earlier?: readonly Interruption[]) =>
+  interrupted((options) => practice.operate(request, { spec, ...options }), earlier);
 
 const backUp = { operation: 'back-up', name: '20260131-093005' } as const;
 const cleaning = ['clean', 'as-before', 'forget'];
@@ -144,8 +144,8 @@ const cases: readonly Case[] = [
       const made: Interruption[] = [];
       // of steps that run side by side, only the first to end is followed by an interruption: the next restore takes the others
       for (let round = 1; made.length < 20; round++) {
-        const order = { operation: 'restore', backup: backUp.name, ordered: `20260201-0000${10 + round}` } as const;
-        const more = await operate({ ...order, cluster: spec.name }, spec, made);
+        const request = { operation: 'restore', backup: backUp.name, ordered: `20260201-0000${10 + round}` } as const;
+        const more = await operate({ ...request, cluster: spec.name }, spec, made);
         expect(more, `interrupted only ${made.length} times`).not.toEqual([]);
         made.push(...more);
       }

@@ -3,7 +3,7 @@ import { layout } from '../../../shared/model/layout.ts';
 import { nameAt } from '../../../shared/operations/backup/backup.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { wasFinished } from '../workspace/journal/was-finished.ts';
-import { latestOrder } from '../workspace/journal/run-order.ts';
+import { latestRequest } from '../workspace/journal/run-request.ts';
 import { kubectl, shownOn } from '../simulator/cluster-view.fixture.ts';
 import { practise, type Practice } from '../simulator/practise.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
@@ -217,7 +217,7 @@ describe('a reset', () => {
     expect(await practice.operate({ operation: 'reset', cluster: name })).toMatchObject({ outcome: 'success', problems: [] });
     for (const [host, disks] of before) expect([host, practice.harm(host).disks()]).toEqual([host, disks]);
     expect(await readRecord(practice.workspace.dir)).toBeUndefined();
-    expect([await wasFinished(practice.workspace), await latestOrder(practice.workspace)]).toEqual([false, undefined]);
+    expect([await wasFinished(practice.workspace), await latestRequest(practice.workspace)]).toEqual([false, undefined]);
     expect(await practice.stateNow()).toEqual({ kind: 'absent' });
     expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
   });

@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { afterEach, describe, expect, test } from 'vitest';
-import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import type { OperationRequest } from '../../../shared/operations/requests.ts';
 import { makeSentinel, shownOn } from '../simulator/cluster-view.fixture.ts';
 import type { Practice } from '../simulator/practise.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
@@ -11,7 +11,7 @@ afterEach(() => practice.close());
 
 const backup = '20260131-093005';
 const restore = { operation: 'restore', backup, ordered: '20260201-000000', cluster: 'practice' } as const;
-const replaced = (node: string): OperationOrder => ({ operation: 'leave', nodes: [node], gone: 'replaced' });
+const replaced = (node: string): OperationRequest => ({ operation: 'leave', nodes: [node], gone: 'replaced' });
 const success = { outcome: 'success', problems: [] };
 
 /** A cluster with a backup, and what it shows. */

@@ -2,14 +2,14 @@ import type { PlannedStep } from '../../../shared/contract/plans.ts';
 import type { Step } from '../../../shared/plan/plan.ts';
 import { concurrently } from '../util/concurrently.ts';
 import { type Deployment, isSatisfied } from './deployment.ts';
-import type { Judgement, ResourceContext } from '../resources/context.ts';
+import type { ResourceDiff, ResourceContext } from '../resources/context.ts';
 import { kindOf } from '../resources/kind-of.ts';
 import { nameOf } from '../../../shared/plan/resources/name.ts';
 
 /** The differences between a resource and its host: one line each, and the changed lines of a document. */
-async function differencesOf(judgement: Judgement, context: ResourceContext): Promise<string[]> {
-  const details = judgement.detail.map(({ aspect, found, wanted }) => `${aspect}: ${found} -> ${wanted}`);
-  const diff = await kindOf(judgement.resource).diff?.(judgement.resource, context);
+async function differencesOf(resourceDiff: ResourceDiff, context: ResourceContext): Promise<string[]> {
+  const details = resourceDiff.detail.map(({ aspect, found, wanted }) => `${aspect}: ${found} -> ${wanted}`);
+  const diff = await kindOf(resourceDiff.resource).diff?.(resourceDiff.resource, context);
   return diff === undefined ? details : [...details, ...diff.trimEnd().split('\n')];
 }
 
@@ -25,14 +25,14 @@ export async function plannedSteps(deployment: Deployment, signal: AbortSignal):
 async function plannedStep(deployment: Deployment, step: Step, signal: AbortSignal): Promise<PlannedStep> {
   const { id, phase, title, host, risk } = step;
   const context = deployment.contextOf(host, () => undefined, signal);
-  const changes = (deployment.judgements.get(id) ?? [])
+  const changes = (deployment.diffs.get(id) ?? [])
     .filter(({ state }) => state === 'unsatisfied')
-    .map(async (judgement) => {
-      const { resource } = judgement;
+    .map(async (resourceDiff) => {
+      const { resource } = resourceDiff;
       return {
         what: nameOf(resource),
         kind: resource.kind,
-        differences: await differencesOf(judgement, context),
+        differences: await differencesOf(resourceDiff, context),
         ...('argv' in resource ? { argv: [...resource.argv] } : {}),
       };
     });
@@ -42,7 +42,7 @@ async function plannedStep(deployment: Deployment, step: Step, signal: AbortSign
     title,
     host,
     risk,
-    satisfied: isSatisfied(deployment.judgements, step),
+    satisfied: isSatisfied(deployment.diffs, step),
     changes: await Promise.all(changes),
   };
 }

@@ -7,7 +7,7 @@ import type { Bundle } from '../bundle/bundle.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import type { Reaching } from '../hosts/reach.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import type { Deployment, Preparing } from './deployment.ts';
+import type { Deployment, PreparationStage } from './deployment.ts';
 
 /** What the runner gives an operation to plan with. */
 export interface PrepareContext extends Reaching {
@@ -21,7 +21,7 @@ export interface PrepareContext extends Reaching {
   readonly accepted: readonly Acceptance[];
   /** Connects to those hosts of a spec that answer. The runner disconnects. */
   readonly connect: (spec: ClusterSpec, options?: { readonly awaitsHosts?: true | undefined }) => Promise<Fleet>;
-  readonly stage: (stage: Preparing) => void;
+  readonly stage: (stage: PreparationStage) => void;
   /** Reports the blockers that were not accepted, before their problems are thrown. */
   readonly blocked: (blockers: readonly Finding[]) => void;
 }

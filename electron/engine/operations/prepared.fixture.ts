@@ -1,7 +1,7 @@
-import { carryOut, type Order } from './carry-out.ts';
+import { executePlan, type ExecutionOptions } from './execute-plan.ts';
 import { openBundle } from '../bundle/bundle.ts';
 import { prepareDeployment } from './apply/plan.ts';
-import type { Deployment, Undertaking } from './deployment.ts';
+import type { Deployment, DeploymentOptions } from './deployment.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import type { Ask } from '../node/ask.ts';
 import { type Lease, showLease, takeLease } from '../node/lease.ts';
@@ -21,7 +21,7 @@ export interface Asked {
 export const changes = ({ verb }: Asked): boolean => changing.has(verb) && verb !== 'wait';
 export const takes = ({ verb, args }: Asked): boolean => verb === 'lease' && args[0] === 'take';
 
-export interface PreparedOptions extends Partial<Undertaking> {
+export interface PreparedOptions extends Partial<DeploymentOptions> {
   /** Called before a request is sent to its host. */
   readonly before?: (asked: Asked) => Promise<void> | void;
 }
@@ -49,8 +49,8 @@ export class Operator {
     const secrets = () => Promise.resolve(hosts.credentials.password);
     const fleet = change.fleet ?? (await this.reach(change.spec));
     const bundle = await openBundle(hosts.bundle, never);
-    const undertaking = { workspace, spec, bundle, secrets, conceal: () => undefined, accepted: [], ...change };
-    return { deployment: await prepareDeployment({ ...undertaking, fleet: watched(fleet, asked, before) }, never), asked };
+    const options = { workspace, spec, bundle, secrets, conceal: () => undefined, accepted: [], ...change };
+    return { deployment: await prepareDeployment({ ...options, fleet: watched(fleet, asked, before) }, never), asked };
   }
 
   async reach(spec = this.practice.spec): Promise<Fleet> {
@@ -59,10 +59,10 @@ export class Operator {
     return fleet;
   }
 
-  async carryOut(deployment: Deployment, change: Partial<Order> = {}, signal = never): Promise<RunResult> {
+  async carryOut(deployment: Deployment, change: Partial<ExecutionOptions> = {}, signal = never): Promise<RunResult> {
     const run = change.run ?? (await this.practice.workspace.newRun());
-    const order = { who: 'ops@laptop', hide: (text: string) => text, provePods: false, observer: () => undefined };
-    return carryOut(deployment, { ...order, persistence: soon, ...change, run }, signal);
+    const request = { who: 'ops@laptop', hide: (text: string) => text, provePods: false, observer: () => undefined };
+    return executePlan(deployment, { ...request, persistence: soon, ...change, run }, signal);
   }
 
   /** Takes the lease of a host as another operator. */

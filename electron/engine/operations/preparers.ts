@@ -3,9 +3,9 @@ import {
   isClusterRequest,
   type AnyRequest,
   type OperationId,
-  type OrderOf,
+  type RequestOf,
   type RunOperation,
-} from '../../../shared/operations/orders.ts';
+} from '../../../shared/operations/requests.ts';
 import { prepareApply } from './apply/apply.ts';
 import { prepareClusterOperation } from './cluster-operation.ts';
 import type { Prepare } from './prepared-run.ts';
@@ -15,13 +15,13 @@ import { prepareVerify } from './verify/verify.ts';
 type EngineOperationId = Exclude<RunOperation, OperationId>;
 
 /** The operations that create keys on this machine while they plan. All others are pure, and need no line here. */
-const preparers: { readonly [K in EngineOperationId]: Prepare<OrderOf<K>> } = {
+const preparers: { readonly [K in EngineOperationId]: Prepare<RequestOf<K>> } = {
   deploy: prepareApply,
   renew: prepareRenewal,
   verify: prepareVerify,
 };
 
-const preparerOf = <K extends EngineOperationId>(request: OrderOf<K>): Prepare<OrderOf<K>> => preparers[request.operation];
+const preparerOf = <K extends EngineOperationId>(request: RequestOf<K>): Prepare<RequestOf<K>> => preparers[request.operation];
 
 /** Plans any request. */
 export const prepareRequest: Prepare<AnyRequest> = (request, context, signal) =>

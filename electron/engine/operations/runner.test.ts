@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
 import type { CleanupStep, Planner } from '../../../shared/operations/operation.ts';
-import { type AnyRequest, clusterOperationOf, type OperationOrder } from '../../../shared/operations/orders.ts';
+import { type AnyRequest, clusterOperationOf, type OperationRequest } from '../../../shared/operations/requests.ts';
 import type { StepDraft } from '../../../shared/operations/planner/step.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
@@ -23,7 +23,7 @@ afterEach(() => practice.close());
 
 /** An operation with this planner, under the name of another one. */
 const preparing =
-  (planner: Planner<OperationOrder>, request: OperationOrder = { operation: 'start' }): Prepare<AnyRequest> =>
+  (planner: Planner<OperationRequest>, request: OperationRequest = { operation: 'start' }): Prepare<AnyRequest> =>
   (_, context, abort) =>
     prepareClusterOperation({ ...clusterOperationOf(request), planner }, request, context, abort);
 
@@ -44,7 +44,7 @@ describe('clean-up steps', () => {
   const kind = (title: string) => ({ title, words: { en: title, zh: title } });
 
   /** On the worker and then on the master: injects a fault, measures, and heals it. */
-  const drill = (measuring: Resource[], cleanups: Partial<CleanupStep>[] = [{}]): Planner<OperationOrder> => ({
+  const drill = (measuring: Resource[], cleanups: Partial<CleanupStep>[] = [{}]): Planner<OperationRequest> => ({
     plan: ({ nodes }) => {
       const steps: StepDraft[] = [];
       const cleanup: CleanupStep[] = [];
@@ -64,7 +64,7 @@ describe('clean-up steps', () => {
   });
 
   /** Runs the drill and cancels it after a step. Returns the ids of the clean-up steps too. */
-  async function run(planner: Planner<OperationOrder>, cancelAfter = '', { observer }: OperateOptions = {}) {
+  async function run(planner: Planner<OperationRequest>, cancelAfter = '', { observer }: OperateOptions = {}) {
     const cancel = new AbortController();
     const cleanup: string[] = [];
     const end = await practice.operate(
@@ -137,7 +137,7 @@ describe('clean-up steps', () => {
 
 test('an operation whose request names a bundle plans with its manifest', async () => {
   const versions: unknown[] = [];
-  const planner: Planner<OperationOrder> = {
+  const planner: Planner<OperationRequest> = {
     plan: ({ bundle }) => {
       versions.push(bundle?.kubernetes);
       return { refused: [], warnings: [], steps: [], after: (record) => record };

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { acceptedFor } from '../../../shared/preflight/accept.ts';
 import type { Finding } from '../../../shared/preflight/check.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
-import type { AnyRequest } from '../../../shared/operations/orders.ts';
+import type { AnyRequest } from '../../../shared/operations/requests.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { openBundle } from '../bundle/bundle.ts';
@@ -10,12 +10,12 @@ import { noBundle } from '../bundle/no-bundle.ts';
 import { unsignedAllowed } from '../bundle/signature/trust.ts';
 import { type Fleet, openFleet } from '../hosts/fleet.ts';
 import { type Reaching, withVault } from '../hosts/reach.ts';
-import { booting, type Awaiting } from '../hosts/starting-hosts.ts';
+import { booting, type BootWaitOptions } from '../hosts/starting-hosts.ts';
 import { maskProblem } from '../workspace/journal/mask.ts';
-import { keepRunOrder } from '../workspace/journal/run-order.ts';
+import { saveRunRequest } from '../workspace/journal/run-request.ts';
 import type { RunResult } from '../util/scheduler/steps.ts';
-import { carryOut, type Order } from './carry-out.ts';
-import type { Preparing } from './deployment.ts';
+import { executePlan, type ExecutionOptions } from './execute-plan.ts';
+import type { PreparationStage } from './deployment.ts';
 import type { Prepare, PrepareContext, PreparedRun } from './prepared-run.ts';
 import { prepareRequest } from './preparers.ts';
 
@@ -25,10 +25,11 @@ export interface PlanOptions extends Reaching, Pick<PrepareContext, 'workspace' 
   readonly allowUnsigned?: boolean | undefined;
 }
 
-export interface RunOptions extends PlanOptions, Pick<Order, 'run' | 'pausing' | 'persistence' | 'skipped' | 'speed' | 'until'> {}
+export interface RunOptions
+  extends PlanOptions, Pick<ExecutionOptions, 'run' | 'pausing' | 'persistence' | 'skipped' | 'speed' | 'until'> {}
 
 export interface PlanListener {
-  readonly stage?: (stage: 'reach' | Preparing) => void;
+  readonly stage?: (stage: 'reach' | PreparationStage) => void;
   /** Called with the blockers that were not accepted, before their problems are thrown. */
   readonly blocked?: (blockers: readonly Finding[]) => void;
 }
@@ -59,7 +60,8 @@ export function executeOperation(
   prepare: Prepare<AnyRequest> = prepareRequest,
 ): Promise<RunEnd | 'declined'> {
   const { workspace, run, who, yaml, skipped = [], persistence: limits = booting } = options;
-  const store = (request: AnyRequest) => keepRunOrder(workspace, run, { ...request, by: who, spec: yaml, skipped: [...skipped] });
+  const store = (request: AnyRequest) =>
+    saveRunRequest(workspace, run, { ...request, by: who, spec: yaml, skipped: [...skipped] });
   const awaiting = { limits, missing: (hosts: readonly string[]) => listener.missing?.(hosts, limits.within) };
   return withContext(options, { ...listener, store, awaiting }, signal, async (context) => {
     const prepared = await prepare(options.request, context, signal);
@@ -83,7 +85,7 @@ export const planOperation = <T>(
 
 interface Hooks extends PlanListener {
   readonly store?: (request: AnyRequest) => Promise<void>;
-  readonly awaiting?: Awaiting;
+  readonly awaiting?: BootWaitOptions;
 }
 
 /** Holds the vault, the bundle and the connections during the work. */
@@ -130,7 +132,7 @@ async function execute(
     listener.event(event);
   };
   try {
-    const end = await carryOut(deployment, { ...options, provePods: provePods === true, observer }, signal);
+    const end = await executePlan(deployment, { ...options, provePods: provePods === true, observer }, signal);
     progress.skipped = end.skipped;
     if (end.outcome === 'success') await afterSuccess?.();
     return end;

@@ -3,7 +3,7 @@ import { layout } from '../../../shared/model/layout.ts';
 import { nameAt } from '../../../shared/operations/backup/backup.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
-import { latestOrder } from '../workspace/journal/run-order.ts';
+import { latestRequest } from '../workspace/journal/run-request.ts';
 import { kubectl } from '../simulator/cluster-view.fixture.ts';
 import type { Practice } from '../simulator/practise.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
@@ -48,8 +48,8 @@ describe('a reset', () => {
   it('that was cancelled is resumed only with the name typed again', async () => {
     ({ practice } = await savedCluster(1, 0));
     await practice.operate(reset, cancelledAfter('take-snapshot'));
-    const order = await latestOrder(practice.workspace);
-    expect(order).toMatchObject({ operation: 'reset', cluster: '' });
+    const request = await latestRequest(practice.workspace);
+    expect(request).toMatchObject({ operation: 'reset', cluster: '' });
     expect(await refusalOf(practice.operate({ ...reset, cluster: '' }))).toEqual(['reset.not-named']);
     expect(await snapshotsOn('master-1')).toBe('');
   });

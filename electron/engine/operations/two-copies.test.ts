@@ -4,15 +4,15 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { generationOf } from '../../../shared/cluster/generation.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { encryptionKey } from '../../../shared/model/pki-names.ts';
-import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import type { OperationRequest } from '../../../shared/operations/requests.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { latestOrder } from '../workspace/journal/run-order.ts';
-import { keptCertificates } from '../cluster/material/cluster-material.ts';
+import { latestRequest } from '../workspace/journal/run-request.ts';
+import { savedCertificates } from '../cluster/material/cluster-material.ts';
 import { runningOn, shownOn } from '../simulator/cluster-view.fixture.ts';
 import type { Practice } from '../simulator/practise.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 import { blockSsh, copyOf, refusalOf } from '../simulator/two-operators.fixture.ts';
-import { keepRecord, readRecord } from '../workspace/record.ts';
+import { saveRecord, readRecord } from '../workspace/record.ts';
 import { specIn } from '../workspace/spec-text.ts';
 
 let a: Practice;
@@ -36,7 +36,7 @@ async function twoCopies(...args: Parameters<typeof savedCluster>): Promise<Clus
 /** Leaves the hosts and a workspace as a release without generations would have. */
 async function asEarlierRelease(practice: Practice, paths: readonly string[]): Promise<void> {
   const record = (await readRecord(practice.workspace.dir)) ?? expect.unreachable();
-  await keepRecord(practice.workspace.dir, { ...record, generations: undefined });
+  await saveRecord(practice.workspace.dir, { ...record, generations: undefined });
   for (const { name } of practice.hosts.all) await practice.run(name, 'rm', '-f', ...paths);
 }
 
@@ -62,14 +62,15 @@ describe('a stale copy of a workspace', () => {
     await b.operate({ operation: 'back-up', name: backup }, { spec });
     expect((await a.deploy()).result).toMatchObject(succeeded);
     const before = await runningOn(a);
-    const orders: OperationOrder[] = [
+    const orders: OperationRequest[] = [
       { operation: 'restore', backup, ordered: '20260201-000000', cluster: 'practice' },
       { operation: 'leave', nodes: ['worker-1'] },
       { operation: 'reset', nodes: ['worker-2'] },
       { operation: 'reset', cluster: 'practice' },
       { operation: 'shut-down' },
     ];
-    for (const order of orders) expect(await refusalOf(b.operate(order))).toEqual(['workspace.stale', 'cluster.added-elsewhere']);
+    for (const request of orders)
+      expect(await refusalOf(b.operate(request))).toEqual(['workspace.stale', 'cluster.added-elsewhere']);
     expect(await refusalOf(b.renew({ spec }))).toContain('workspace.stale');
     expect(await runningOn(a)).toEqual(before);
 
@@ -94,12 +95,12 @@ describe('a stale copy of a workspace', () => {
       if (type === 'step-finished') cancel.abort();
     };
     await b.operate({ operation: 'leave', nodes: ['worker-1'] }, { signal: cancel.signal, observer });
-    expect(await latestOrder(b.workspace)).toMatchObject({ operation: 'leave' });
+    expect(await latestRequest(b.workspace)).toMatchObject({ operation: 'leave' });
     await a.renew();
     await b.sync();
     const served = a.harm('master-1').readFile(`${layout.kubernetesPki}/apiserver.crt`);
-    expect(Object.values(await keptCertificates(b.workspace))).toContain(served);
-    expect(await latestOrder(b.workspace)).toBeUndefined();
+    expect(Object.values(await savedCertificates(b.workspace))).toContain(served);
+    expect(await latestRequest(b.workspace)).toBeUndefined();
   });
 
   it('gets back a record that it has lost', async () => {
@@ -113,8 +114,8 @@ describe('a stale copy of a workspace', () => {
 
 it('a backup, a shutdown and a start leave the other copy current', async () => {
   await twoCopies(1, 1);
-  for (const order of [{ operation: 'back-up', name: backup }, { operation: 'shut-down' }, { operation: 'start' }] as const)
-    expect(await a.operate(order)).toMatchObject(succeeded);
+  for (const request of [{ operation: 'back-up', name: backup }, { operation: 'shut-down' }, { operation: 'start' }] as const)
+    expect(await a.operate(request)).toMatchObject(succeeded);
   expect(await b.deploy()).toMatchObject({ changes: 0, result: succeeded });
 });
 

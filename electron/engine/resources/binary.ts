@@ -4,7 +4,7 @@ import { blob, install, unpack } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
 import { isDelivered, storePath } from './delivery.ts';
 import { ownershipOf } from './documents.ts';
-import { differs, type Known, type QuickKind } from './kind.ts';
+import { differs, type DiffInput, type QuickKind } from './kind.ts';
 import { differsAs, stateOf } from './path-state.ts';
 import type { Progress } from './progress.ts';
 
@@ -33,7 +33,7 @@ export const binary: QuickKind<BinaryResource> = {
 };
 
 /** Whether the host's store has the program already, under any name. */
-const isStored = (resource: BinaryResource, known: Known): boolean => {
+const isStored = (resource: BinaryResource, known: DiffInput): boolean => {
   const state = stateOf(known, storePath(resource.installed, storeOf(resource)));
   return state.type === 'file' && state.digest === resource.installed && state.mode === modeOf(resource);
 };

@@ -13,7 +13,7 @@ export const cleared: SlowKind<ClearedResource> = {
     const [first = 'nothing'] = found;
     return differs('left', found.length > 1 ? `${first} (${found.length})` : first, 'nothing');
   },
-  bring: async ({ what, of }, { node, signal, emit }) => {
+  reconcile: async ({ what, of }, { node, signal, emit }) => {
     await node.ask([clear(what, of)], signal);
     if (what !== 'files') return undefined;
     const [others] = await node.ask([left('others', [])], signal);

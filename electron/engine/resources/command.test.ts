@@ -2,15 +2,15 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { secret } from '../../../shared/model/content.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import type { CommandResource } from '../../../shared/plan/resources/command.ts';
-import { bring } from './bring.ts';
-import { type Bringing, bringing, codeOf } from './bringing.fixture.ts';
+import { reconcile } from './reconcile.ts';
+import { type Reconciling, reconciling, codeOf } from './reconciling.fixture.ts';
 
-let node: Bringing['node'];
-let context: Bringing['context'];
-let events: Bringing['events'];
-let states: Bringing['states'];
+let node: Reconciling['node'];
+let context: Reconciling['context'];
+let events: Reconciling['events'];
+let states: Reconciling['states'];
 beforeEach(() => {
-  ({ node, context, events, states } = bringing());
+  ({ node, context, events, states } = reconciling());
 });
 
 describe('a command', () => {
@@ -41,25 +41,25 @@ describe('a command', () => {
       input = node.text('/etc/barque/join.conf');
       return succeeding;
     };
-    expect(await bring([command], context)).toBe('changed');
+    expect(await reconcile([command], context)).toBe('changed');
     expect(input).toBe('value of join');
     expect(node.files.has('/etc/barque/join.conf')).toBe(false);
     expect(events.flatMap((e) => (e.type === 'step-output' ? [e.line] : []))).toEqual(['one', 'two!']);
     expect(node.commands.get('kubeadm')?.argv).toEqual(command.argv);
-    expect(await bring([command], context)).toBe('satisfied');
+    expect(await reconcile([command], context)).toBe('satisfied');
   });
 
   it('asks once before it runs whether it is done, and once afterwards', async () => {
     const asked = vi.spyOn(node, 'run');
     node.script = () => succeeding;
-    await bring([command], context);
+    await reconcile([command], context);
     expect(asked.mock.calls.map(([argv]) => argv)).toEqual([command.done, command.done]);
   });
 
   it('is observed again after a test, which may have waited for long', async () => {
     const prove = () => Promise.resolve(void (joined = true));
-    const proof = { kind: 'proof', proof: { name: 'nodes-ready', nodes: [] }, timeoutSeconds: 1 } as const;
-    expect(await bring([proof, command], { ...context, prove })).toBe('satisfied');
+    const healthCheck = { kind: 'proof', proof: { name: 'nodes-ready', nodes: [] }, timeoutSeconds: 1 } as const;
+    expect(await reconcile([healthCheck, command], { ...context, prove })).toBe('satisfied');
     expect(node.commands.size).toBe(0);
   });
 
@@ -71,7 +71,7 @@ describe('a command', () => {
         return 'y\n'.repeat(++asked);
       },
     });
-    expect(await bring([{ ...command, timeoutSeconds: 0.05 }], context)).toBe('changed');
+    expect(await reconcile([{ ...command, timeoutSeconds: 0.05 }], context)).toBe('changed');
   });
 
   it('is not run a second time after it succeeded, however long its work does not show', async () => {
@@ -88,7 +88,7 @@ describe('a command', () => {
       return before(argv);
     };
     try {
-      expect(await codeOf(bring([command], context))).toMatchObject({ code: 'command.not-shown' });
+      expect(await codeOf(reconcile([command], context))).toMatchObject({ code: 'command.not-shown' });
     } finally {
       vi.useRealTimers();
     }
@@ -106,7 +106,7 @@ describe('a command', () => {
 
     it('is started if nothing prevents it', async () => {
       answer({ status: 0, output: '' });
-      expect(await bring([guarded], context)).toBe('changed');
+      expect(await reconcile([guarded], context)).toBe('changed');
     });
 
     it.each([
@@ -114,7 +114,7 @@ describe('a command', () => {
       ['etcd cannot tell', { status: 1, output: '' }],
     ])('is not started, and its inputs are deleted, if %s', async (_, guard) => {
       answer(guard);
-      expect(await codeOf(bring([guarded], context))).toMatchObject({ code: 'command.guarded' });
+      expect(await codeOf(reconcile([guarded], context))).toMatchObject({ code: 'command.guarded' });
       expect(node.commands.has('kubeadm')).toBe(false);
       expect(node.files.has('/etc/barque/join.conf')).toBe(false);
     });
@@ -124,15 +124,15 @@ describe('a command', () => {
       const cutOff = { argv: ['earlier'], state: 'lost', script: succeeding, cluster: 'cluster-1' } as const;
       node.commands.set('kubeadm', { ...cutOff });
       node.files.set('/var/completed', { type: 'file', mode: 0o600, content: Buffer.from('') });
-      expect(await codeOf(bring([guarded], context))).toMatchObject({ code: 'command.guarded' });
+      expect(await codeOf(reconcile([guarded], context))).toMatchObject({ code: 'command.guarded' });
       node.files.delete('/var/completed');
-      expect(await bring([guarded], context)).toBe('changed');
+      expect(await reconcile([guarded], context)).toBe('changed');
     });
   });
 
   it('that is running already is not started again; its end is awaited', async () => {
     node.commands.set('kubeadm', { argv: ['earlier'], state: 'running', script: succeeding, cluster: 'cluster-1' });
-    expect(await bring([command], context)).toBe('changed');
+    expect(await reconcile([command], context)).toBe('changed');
     expect(node.trips.flat()).not.toContain('start');
   });
 
@@ -147,7 +147,7 @@ describe('a command', () => {
       joined = false;
       ready = isReady;
       node.commands.set('kubeadm', { argv: [], state, script: { output: '', status: 1 }, cluster });
-      await bring([command], context);
+      await reconcile([command], context);
       expect(node.commands.get('kubeadm')?.argv).toEqual(argv);
     }
   });
@@ -165,7 +165,7 @@ describe('a command', () => {
     it('goes on with those arguments if it was a repetition', async () => {
       failedBefore();
       node.script = (argv) => (argv.includes('--rest') ? succeeding : becomingReady());
-      expect(await bring([command], context)).toBe('changed');
+      expect(await reconcile([command], context)).toBe('changed');
       expect(starts()).toBe(2);
     });
 
@@ -174,20 +174,20 @@ describe('a command', () => {
       node.script = () => failing;
       let asked = 0;
       node.run = ([program]) => ({ status: program === 'is-ready' ? ++asked % 2 : 0 });
-      expect(await codeOf(bring([command], context))).toMatchObject({ code: 'command.failed' });
+      expect(await codeOf(reconcile([command], context))).toMatchObject({ code: 'command.failed' });
       expect(starts()).toBe(2);
     });
 
     it('is not repeated if it was the first attempt: the Ready node is then another host', async () => {
       node.script = becomingReady;
-      expect(await codeOf(bring([command], context))).toMatchObject({ code: 'command.failed' });
+      expect(await codeOf(reconcile([command], context))).toMatchObject({ code: 'command.failed' });
       expect(starts()).toBe(1);
     });
 
     it('is not repeated if the condition stays false', async () => {
       failedBefore();
       node.script = () => failing;
-      expect(await codeOf(bring([command], context))).toMatchObject({ code: 'command.failed' });
+      expect(await codeOf(reconcile([command], context))).toMatchObject({ code: 'command.failed' });
       expect(starts()).toBe(1);
     });
   });
@@ -202,7 +202,7 @@ describe('a command', () => {
         const output = outputs[tried++];
         return output === undefined ? succeeding : { output, status: 1 };
       };
-      const end = await bring([{ ...command, passing }], context).catch((error: unknown) =>
+      const end = await reconcile([{ ...command, passing }], context).catch((error: unknown) =>
         error instanceof ProblemError ? error.problems[0].code : error,
       );
       return [tried, end];
@@ -215,7 +215,7 @@ describe('a command', () => {
   });
 
   it("that fails is explained by the components that it waited for: in the problem, after its own output, and in the step's log", async () => {
-    const tells = [
+    const diagnostics = [
       ['journalctl', '--unit', 'kubelet'],
       ['crictl', 'ps'],
       ['nothing', 'said'],
@@ -229,21 +229,24 @@ describe('a command', () => {
           ? { status: 127, output: '' }
           : before(argv);
     const evidence = ['not healthy', '$ journalctl --unit kubelet', 'swap is on'];
-    expect(await codeOf(bring([{ ...command, tells }], context))).toMatchObject({ code: 'command.failed', evidence });
+    expect(await codeOf(reconcile([{ ...command, tells: diagnostics }], context))).toMatchObject({
+      code: 'command.failed',
+      evidence,
+    });
     expect(events.flatMap((e) => (e.type === 'step-output' ? [e.line] : []))).toEqual(evidence);
   });
 
   it('that fails is reported with the end of its output, and keeps its inputs for the next attempt', async () => {
     const output = Array.from({ length: 100 }, (_, i) => `line ${i}\n`).join('');
     node.script = () => ({ output, status: 2 });
-    const problem = await codeOf(bring([command], context));
+    const problem = await codeOf(reconcile([command], context));
     expect(problem).toMatchObject({ code: 'command.failed', host: 'm1', params: { status: 2 } });
     expect(problem).toMatchObject({ evidence: output.trimEnd().split('\n').slice(-30) });
   });
 
   it('that does not end is stopped after its time limit', async () => {
     node.script = () => ({ output: 'waiting', status: undefined });
-    expect(await codeOf(bring([{ ...command, timeoutSeconds: 0 }], context))).toMatchObject({ code: 'command.timeout' });
+    expect(await codeOf(reconcile([{ ...command, timeoutSeconds: 0 }], context))).toMatchObject({ code: 'command.timeout' });
     expect(node.commands.get('kubeadm')?.state).toBe('lost');
   });
 
@@ -260,14 +263,14 @@ describe('a command', () => {
       if (asks.some((a) => a.verb === 'wait' && a.args[2] !== '0') && command) command.state = 'lost';
       return ask(asks, signal);
     };
-    expect(await codeOf(bring([command], context))).toMatchObject({ code: 'command.lost', evidence: ['a'] });
+    expect(await codeOf(reconcile([command], context))).toMatchObject({ code: 'command.lost', evidence: ['a'] });
   });
 
   it('that has nothing to do leaves no inputs on the host', async () => {
     joined = true;
     node.put('/etc/barque/join.conf', 'left over');
     expect(await states([command])).toEqual(['unsatisfied']);
-    await bring([command], context);
+    await reconcile([command], context);
     expect(node.files.has('/etc/barque/join.conf')).toBe(false);
     expect(node.trips.flat()).not.toContain('start');
   });
@@ -276,8 +279,8 @@ describe('a command', () => {
 it('no-command stops a command that still runs, and leaves others alone', async () => {
   for (const unit of ['snapshot', 'other'])
     node.commands.set(unit, { argv: [unit], state: 'running', script: { output: '', status: undefined }, cluster: 'cluster-1' });
-  expect(await bring([{ kind: 'no-command', unit: 'snapshot' }], context)).toBe('changed');
+  expect(await reconcile([{ kind: 'no-command', unit: 'snapshot' }], context)).toBe('changed');
   expect([...node.commands.values()].map(({ state }) => state)).toEqual(['lost', 'running']);
-  expect(await bring([{ kind: 'no-command', unit: 'snapshot' }], context)).toBe('satisfied');
-  expect(await bring([{ kind: 'no-command', unit: 'never-started' }], context)).toBe('satisfied');
+  expect(await reconcile([{ kind: 'no-command', unit: 'snapshot' }], context)).toBe('satisfied');
+  expect(await reconcile([{ kind: 'no-command', unit: 'never-started' }], context)).toBe('satisfied');
 });

@@ -1,15 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Again, CommandResource } from '../../../shared/plan/resources/command.ts';
+import type { ResumeCommand, CommandResource } from '../../../shared/plan/resources/command.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { look, start, stop, wait, type CommandState } from '../node/command-verbs.ts';
 import { Deadline } from '../node/deadline.ts';
 import { put, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { ownershipOf, render } from './documents.ts';
-import type { Known, Now, SlowKind } from './kind.ts';
-import { look as observe } from './look.ts';
+import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
+import { look as observe } from './observe-batch.ts';
 import { OutputLines } from './output-lines.ts';
-import { questionKey, type Question } from './seen.ts';
+import { queryKey, type ResourceQuery } from './seen.ts';
 
 /** How long one request waits for the command's end, in seconds. Its output is shown with this delay. */
 const LOOK_SECONDS = 2;
@@ -18,10 +18,10 @@ const TELL_SECONDS = 15;
 /** How long it may take until the cluster shows the result of a command, in seconds. */
 const SHOWN_WITHIN = 60;
 
-const question = ({ done }: CommandResource): Question => ({ seconds: 15, argv: done });
+const question = ({ done }: CommandResource): ResourceQuery => ({ seconds: 15, argv: done });
 
-function showsDone({ done, donePrints }: CommandResource, { seen }: Known): boolean {
-  const ran = seen.runs.get(questionKey(done));
+function showsDone({ done, donePrints }: CommandResource, { seen }: DiffInput): boolean {
+  const ran = seen.runs.get(queryKey(done));
   return ran?.status === 0 && (donePrints === undefined || ran.output.split('\n').some((line) => line.trim() === donePrints));
 }
 
@@ -41,7 +41,7 @@ export const command: SlowKind<CommandResource> = {
     return left.map((input) => ({ aspect: input.path, found: 'left over', wanted: 'missing' }));
   },
   watches: ({ watch = [] }) => watch,
-  bring: bringCommand,
+  reconcile: reconcileCommand,
 };
 
 /**
@@ -50,12 +50,16 @@ export const command: SlowKind<CommandResource> = {
  * @throws {ProblemError} `command.guarded`, `command.not-shown` if it was not started; `command.failed`, `command.timeout`,
  * `command.lost` with the end of its output and of the commands that explain a failure
  */
-export async function bringCommand(resource: CommandResource, context: ResourceContext, now?: Now): Promise<Known> {
+export async function reconcileCommand(
+  resource: CommandResource,
+  context: ResourceContext,
+  now?: ReconcileState,
+): Promise<DiffInput> {
   const known = now?.known ?? (await observe([command.wants(resource)], new Map(), context));
   const before = known.seen.commands.get(resource.unit);
   if (before === undefined) throw new Error(`the command ${resource.unit} was not observed`);
   if (before.state === 'running' || !(showsDone(resource, known) || (await isDoneSoon(resource, before, context)))) {
-    let again: Again | undefined;
+    let again: ResumeCommand | undefined;
     if (before.state !== 'running') {
       if (hasSucceeded(before, context) && resource.undo === 'irreversible') throw notShown(resource, context);
       again = await startCommand(resource, before, context);
@@ -92,7 +96,7 @@ async function startCommand(
   resource: CommandResource,
   before: CommandState,
   context: ResourceContext,
-): Promise<Again | undefined> {
+): Promise<ResumeCommand | undefined> {
   const { node, cluster, signal } = context;
   const leftTraces = before.state !== 'none' && before.cluster === cluster;
   const again = leftTraces ? await fitting(resource, context) : undefined;
@@ -117,7 +121,7 @@ async function startCommand(
 }
 
 /** The first entry of `again` whose condition is true after an interrupted attempt. */
-async function fitting({ again = [] }: CommandResource, { node, signal }: ResourceContext): Promise<Again | undefined> {
+async function fitting({ again = [] }: CommandResource, { node, signal }: ResourceContext): Promise<ResumeCommand | undefined> {
   const answers = await node.ask(
     again.flatMap(({ when }) => (when ? [run(15, when)] : [])),
     signal,
@@ -127,7 +131,11 @@ async function fitting({ again = [] }: CommandResource, { node, signal }: Resour
 }
 
 /** Waits for the command's end, and runs it again after a failure that passes by itself, or once with arguments that fit better. */
-async function untilItsSuccess(resource: CommandResource, first: Again | undefined, context: ResourceContext): Promise<void> {
+async function untilItsSuccess(
+  resource: CommandResource,
+  first: ResumeCommand | undefined,
+  context: ResourceContext,
+): Promise<void> {
   const { passing, unit } = resource;
   let left = passing?.times ?? 0;
   let corrected = false;
@@ -151,8 +159,11 @@ async function untilItsSuccess(resource: CommandResource, first: Again | undefin
  * Whether a condition of `again` has become true since the entry without one was chosen. The kubelet of a failed join goes on by itself,
  * so its node may become Ready between our question and kubeadm's.
  */
-const fitsNoLonger = async (again: Again | undefined, resource: CommandResource, context: ResourceContext): Promise<boolean> =>
-  again !== undefined && again.when === undefined && (await fitting(resource, context)) !== again;
+const fitsNoLonger = async (
+  again: ResumeCommand | undefined,
+  resource: CommandResource,
+  context: ResourceContext,
+): Promise<boolean> => again !== undefined && again.when === undefined && (await fitting(resource, context)) !== again;
 
 const hasFailed = (error: unknown): boolean => error instanceof ProblemError && error.problems[0].code === 'command.failed';
 
@@ -160,8 +171,11 @@ const hasFailed = (error: unknown): boolean => error instanceof ProblemError && 
 const hasSaid = (error: unknown, text: string): boolean =>
   error instanceof ProblemError &&
   error.problems.some(({ code, evidence = [] }) => {
-    const told = evidence.findIndex((line) => line.startsWith('$ '));
-    return code === 'command.failed' && evidence.slice(0, told < 0 ? undefined : told).some((line) => line.includes(text));
+    const diagnosticsOf = evidence.findIndex((line) => line.startsWith('$ '));
+    return (
+      code === 'command.failed' &&
+      evidence.slice(0, diagnosticsOf < 0 ? undefined : diagnosticsOf).some((line) => line.includes(text))
+    );
   });
 
 async function untilItsEnd(resource: CommandResource, context: ResourceContext): Promise<void> {
@@ -171,7 +185,7 @@ async function untilItsEnd(resource: CommandResource, context: ResourceContext):
   const deadline = new Deadline(timeoutSeconds, node);
   const command = nameOf(resource);
   const failure = async (of: Problem) =>
-    new ProblemError({ ...of, host: node.host, evidence: [...lines.evidence, ...(await told(tells ?? [], context))] });
+    new ProblemError({ ...of, host: node.host, evidence: [...lines.evidence, ...(await diagnosticsOf(tells ?? [], context))] });
   for (let offset = 0; ;) {
     const [now] = await node.ask([wait(unit, offset, LOOK_SECONDS * node.pace.factor)], signal);
     if (now.state === 'none') throw await failure(problem('command.lost', { command }));
@@ -194,12 +208,15 @@ async function untilItsEnd(resource: CommandResource, context: ResourceContext):
 }
 
 /** Runs the commands that explain a failure. The output of each follows its command line, also in the step's log. */
-async function told(tells: readonly (readonly string[])[], { node, signal, emit }: ResourceContext): Promise<string[]> {
+async function diagnosticsOf(
+  diagnostics: readonly (readonly string[])[],
+  { node, signal, emit }: ResourceContext,
+): Promise<string[]> {
   const answers = await node.ask(
-    tells.map((argv) => run(TELL_SECONDS, argv)),
+    diagnostics.map((argv) => run(TELL_SECONDS, argv)),
     signal,
   );
-  return tells.flatMap((argv, i) => {
+  return diagnostics.flatMap((argv, i) => {
     const answer = answers[i];
     if (answer?.status !== 0 || answer.output.trim() === '') return [];
     const asked = `$ ${argv.join(' ')}`;
@@ -212,7 +229,7 @@ async function told(tells: readonly (readonly string[])[], { node, signal, emit 
 }
 
 /** Observes the command until its result shows, or the time is up. */
-async function untilShown(resource: CommandResource, context: ResourceContext): Promise<Known> {
+async function untilShown(resource: CommandResource, context: ResourceContext): Promise<DiffInput> {
   const deadline = new Deadline(SHOWN_WITHIN, context.node);
   for (;;) {
     const known = await observe([command.wants(resource)], new Map(), context);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { endingOf } from './container-ending.ts';
+import { stopPolicyOf } from './container-ending.ts';
 
 const id = 'a'.repeat(64);
 const answerOf = (metadata: unknown, key = 'io.cri-containerd.container.metadata') =>
@@ -16,17 +16,17 @@ const noteOf = (StopSignal: string, grace: string) => ({
 
 test('a container is ended by the signal of its image, in the time that its pod asks for', () => {
   const wanted = { name: 'db-0', signal: 'SIGINT', seconds: 120 };
-  expect(endingOf(id, answerOf(noteOf('SIGINT', '120')))).toEqual(wanted);
-  expect(endingOf(id, answerOf(noteOf('SIGINT', '120'), 'io.containerd.cri.container.metadata'))).toEqual(wanted);
+  expect(stopPolicyOf(id, answerOf(noteOf('SIGINT', '120')))).toEqual(wanted);
+  expect(stopPolicyOf(id, answerOf(noteOf('SIGINT', '120'), 'io.containerd.cri.container.metadata'))).toEqual(wanted);
 });
 
 test('nobody waits for days', () => {
-  expect(endingOf(id, answerOf(noteOf('SIGTERM', '86400'))).seconds).toBe(600);
+  expect(stopPolicyOf(id, answerOf(noteOf('SIGTERM', '86400'))).seconds).toBe(600);
 });
 
 test('whatever the answer is, the signal is a signal, and the time has an end', () => {
   const usual = { name: 'aaaaaaaaaaaa', signal: 'SIGTERM', seconds: 30 };
-  expect(endingOf(id, '')).toEqual(usual);
+  expect(stopPolicyOf(id, '')).toEqual(usual);
   const answers = fc.oneof(
     fc.string(),
     fc.json(),
@@ -34,7 +34,7 @@ test('whatever the answer is, the signal is a signal, and the time has an end', 
   );
   fc.assert(
     fc.property(answers, (answer) => {
-      const { name, signal, seconds } = endingOf(id, answer);
+      const { name, signal, seconds } = stopPolicyOf(id, answer);
       expect(name).toMatch(/^[a-z0-9][a-z0-9.-]*$/);
       expect(signal).toMatch(/^[A-Z0-9][A-Z0-9+-]*$/);
       expect(seconds).toBeGreaterThanOrEqual(0);

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { jsonIn } from '../../../shared/model/text/json.ts';
 
 /** How a container is ended: by this signal, and by force after this many seconds. */
-export interface Ending {
+export interface StopPolicy {
   readonly name: string;
   readonly signal: string;
   readonly seconds: number;
@@ -29,7 +29,7 @@ const signal = /^(?:SIG)?[A-Z][A-Z0-9]{1,9}(?:[+-]\d{1,2})?$|^\d{1,2}$/;
 const podName = /^[a-z0-9][a-z0-9.-]{0,252}$/;
 
 /** Reads it from the answer of `ctr containers info`, as the kubelet would end it; what the answer does not tell is as usual. */
-export function endingOf(id: string, answer: string): Ending {
+export function stopPolicyOf(id: string, answer: string): StopPolicy {
   const { Labels = {}, Extensions = {} } = info.safeParse(jsonIn(answer)).data ?? {};
   const metadata = Object.entries(Extensions).find(([key]) => key.endsWith('.container.metadata'))?.[1].value ?? '';
   const { StopSignal = '', Config } =

@@ -1,8 +1,8 @@
-import type { LateValue } from '../../../shared/model/content.ts';
+import type { DeferredValue } from '../../../shared/model/content.ts';
 import type { BackupResource } from '../../../shared/plan/resources/backup.ts';
-import type { ProofResource } from '../../../shared/plan/resources/proof.ts';
+import type { HealthCheckResource } from '../../../shared/plan/resources/health-check.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
-import type { Happening } from '../../../shared/operations/run/event.ts';
+import type { RunEventBody } from '../../../shared/operations/run/event.ts';
 import type { Node } from '../node/node.ts';
 
 /** The blobs of the bundle, by digest (`sha256:...`). */
@@ -34,21 +34,21 @@ export interface Arrivals {
 type WithoutStep<E> = E extends unknown ? Omit<E, 'step'> : never;
 /** Events about the resources of a step; the runner adds the step's id and the time. */
 export type ResourceEvent = WithoutStep<
-  Extract<Happening, { type: 'resource-changing' | 'resource-changed' | 'step-progress' | 'step-output' | 'step-waiting' }>
+  Extract<RunEventBody, { type: 'resource-changing' | 'resource-changed' | 'step-progress' | 'step-output' | 'step-waiting' }>
 >;
 
 /** Everything that is needed to observe and apply resources. */
 export interface ResourceContext {
   readonly node: Node;
-  /** Returns a late value in the form for the document, with its `encoding` applied. */
-  readonly resolve: (part: LateValue) => Promise<string | Buffer>;
+  /** Returns a deferred value in the form for the document, with its `encoding` applied. */
+  readonly resolve: (part: DeferredValue) => Promise<string | Buffer>;
   readonly blobs: Blobs;
   /** Blobs that other hosts deliver; absent without a chain. */
   readonly supply?: Arrivals | undefined;
   /** The cluster's uid. */
   readonly cluster: string;
   readonly emit: (event: ResourceEvent) => void;
-  readonly prove: (resource: ProofResource, context: ResourceContext) => Promise<void>;
+  readonly prove: (resource: HealthCheckResource, context: ResourceContext) => Promise<void>;
   /**
    * Copies a snapshot into the workspace; absent if the run may not store any. `progress` gets the bytes that have arrived, and
    * the total.
@@ -72,7 +72,7 @@ export interface Difference {
 }
 
 /** Whether a resource is satisfied; if not, its differences. */
-export interface Judgement<R extends Resource = Resource> {
+export interface ResourceDiff<R extends Resource = Resource> {
   readonly resource: R;
   readonly state: 'satisfied' | 'unsatisfied';
   readonly detail: readonly Difference[];

@@ -8,7 +8,7 @@ import type { ResourceContext } from './context.ts';
 
 export const sha256 = (content: Buffer | string): string => `sha256:${createHash('sha256').update(content).digest('hex')}`;
 
-/** The document with its late values, as it is sent. It may contain secrets, so it is never shown. */
+/** The document with its deferred values, as it is sent. It may contain secrets, so it is never shown. */
 export async function render(content: Content, { resolve }: Pick<ResourceContext, 'resolve'>): Promise<Buffer> {
   if (typeof content === 'string') return Buffer.from(content, 'utf8');
   const parts = await Promise.all(content.map((part) => (typeof part === 'string' ? Promise.resolve(part) : resolve(part))));

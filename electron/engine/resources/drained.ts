@@ -4,11 +4,11 @@ import { layout } from '../../../shared/model/layout.ts';
 import type { DrainedResource } from '../../../shared/plan/resources/drained.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { drainCommand, outOfServiceCommand } from '../../../shared/plan/resources/drained.ts';
-import { run, type Ran } from '../node/verbs.ts';
+import { run, type CommandResult } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
 import { differs, type SlowKind } from './kind.ts';
 import { OutputLines } from './output-lines.ts';
-import { questionKey } from './seen.ts';
+import { queryKey } from './seen.ts';
 
 /** How long one request to evict the pods may take, in seconds. Afterwards it is reported which pods are still there. */
 const ROUND = 20;
@@ -19,28 +19,26 @@ const cordoned = (node: string): readonly string[] => [
   ...[`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, '--request-timeout=10s', 'get', 'node', node],
   ...['--ignore-not-found', '-o', 'jsonpath={.kind} {.spec.unschedulable}'],
 ];
-const isCordoned = (ran: Ran | undefined): boolean => ran?.status === 0 && /^(|\S+ true)$/.test(ran.output.trim());
+const isCordoned = (ran: CommandResult | undefined): boolean => ran?.status === 0 && /^(|\S+ true)$/.test(ran.output.trim());
 
 export const drained: SlowKind<DrainedResource> = {
   wants: ({ node }) => ({ runs: [podsQuery(node), budgetsQuery, cordoned(node)].map((argv) => ({ seconds: PATIENCE, argv })) }),
   differences: ({ node }, { seen }) => {
-    const [pods, budgets, accepts] = [podsQuery(node), budgetsQuery, cordoned(node)].map((argv) =>
-      seen.runs.get(questionKey(argv)),
-    );
+    const [pods, budgets, accepts] = [podsQuery(node), budgetsQuery, cordoned(node)].map((argv) => seen.runs.get(queryKey(argv)));
     const eviction = evictionOf(pods?.output ?? '', budgets?.output ?? '');
     return [
       ...differs('new pods', isCordoned(accepts) ? 'refused' : 'accepted', 'refused'),
       ...differs('pods', eviction === undefined ? 'not known' : eviction.leaving.join(', ') || 'none', 'none'),
     ];
   },
-  bring,
+  reconcile,
 };
 
 /**
  * Evicts the pods until none is left. This can be interrupted and continued at any time, because evicted pods stay away.
  * @throws {ProblemError} `leave.held-up`, with what prevents the eviction
  */
-async function bring(resource: DrainedResource, { node, signal, emit }: ResourceContext): Promise<undefined> {
+async function reconcile(resource: DrainedResource, { node, signal, emit }: ResourceContext): Promise<undefined> {
   const name = resource.node;
   const timeoutSeconds = resource.timeoutSeconds * node.pace.factor;
   const deadline = performance.now() + timeoutSeconds * 1000;

@@ -1,13 +1,13 @@
 import { beforeEach, expect, test } from 'vitest';
-import { bring } from './bring.ts';
-import { type Bringing, bringing, codeOf } from './bringing.fixture.ts';
+import { reconcile } from './reconcile.ts';
+import { type Reconciling, reconciling, codeOf } from './reconciling.fixture.ts';
 
 const pki = { ca: '/ca', certificate: '/crt', key: '/key' };
 const member = { name: 'm4', address: '10.0.0.14' };
 const resource = { kind: 'etcd-member', member, wanted: 'voter', pki, timeoutSeconds: 60 } as const;
 
-let context: Bringing['context'];
-let states: Bringing['states'];
+let context: Reconciling['context'];
+let states: Reconciling['states'];
 /** The members in etcd's list. m1 is asked. */
 let listed: readonly { readonly name: string; readonly learner?: boolean }[];
 /** How many times etcd answers before it loses its quorum. */
@@ -16,8 +16,8 @@ let said: string[];
 /** The result of a change by etcdctl. */
 let change: () => { readonly status: number; readonly errors?: string };
 beforeEach(() => {
-  let node: Bringing['node'];
-  ({ node, context, states } = bringing());
+  let node: Reconciling['node'];
+  ({ node, context, states } = reconciling());
   listed = [{ name: 'm1' }, { name: 'm4', learner: true }];
   answers = Infinity;
   said = [];
@@ -44,22 +44,22 @@ test('a member is a voter once etcd has confirmed it, even if an election follow
     answers = 1;
     return { status: 0 };
   };
-  expect(await bring([resource], context)).toBe('changed');
+  expect(await reconcile([resource], context)).toBe('changed');
   expect(said).toEqual(['promote 4']);
 });
 
 test("if etcd refuses to promote a member, the problem has etcd's reason", async () => {
   change = () => ({ status: 1, errors: 'Error: etcdserver: can only promote a learner member which is in sync with leader\n' });
-  expect(await codeOf(bring([{ ...resource, timeoutSeconds: -1 }], context))).toMatchObject({
+  expect(await codeOf(reconcile([{ ...resource, timeoutSeconds: -1 }], context))).toMatchObject({
     code: 'etcd.member-unchanged',
     params: { member: 'm4', wanted: 'voter', amiss: [expect.stringContaining('in sync with leader')] },
   });
 });
 
-test('no member is added while a voter is away; the voter is named', async () => {
+test('no member is added while a voter is unreachable; the voter is named', async () => {
   listed = [{ name: 'm1' }, { name: 'm2' }];
   const wanted = { ...resource, wanted: 'unstarted', timeoutSeconds: -1 } as const;
-  expect(await codeOf(bring([wanted], context))).toMatchObject({
+  expect(await codeOf(reconcile([wanted], context))).toMatchObject({
     code: 'etcd.member-unchanged',
     params: { amiss: ['etcd-away: m2'] },
   });

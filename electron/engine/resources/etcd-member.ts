@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { layout } from '../../../shared/model/layout.ts';
 import type { EtcdMemberResource } from '../../../shared/plan/resources/etcd-member.ts';
-import type { EtcdClientPki } from '../../../shared/plan/resources/proof.ts';
-import { amiss } from '../../../shared/problems/amiss.ts';
+import type { EtcdClientPki } from '../../../shared/plan/resources/health-check.ts';
+import { unmet } from '../../../shared/problems/unmet.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { etcdctl } from '../../../shared/cluster/health/etcd.ts';
 import { etcdStates, etcdStatusQuery } from '../../../shared/cluster/health/etcd-leader.ts';
@@ -11,27 +11,27 @@ import { learnt, type Membership, type NextChange, nextChange, stageIn } from '.
 import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import type { Node } from '../node/node.ts';
 import { Deadline } from '../node/deadline.ts';
-import { type Ran, run } from '../node/verbs.ts';
+import { type CommandResult, run } from '../node/verbs.ts';
 import { evidenceOf } from '../ssh/evidence.ts';
 import type { ResourceContext } from './context.ts';
-import type { Known, Now, SlowKind } from './kind.ts';
-import { look } from './look.ts';
-import { type Question, questionKey, type Wants } from './seen.ts';
+import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
+import { look } from './observe-batch.ts';
+import { type ResourceQuery, queryKey, type Probes } from './seen.ts';
 
 const program = `${layout.bin}/etcdctl`;
-const listQuestion = ({ pki }: EtcdMemberResource): Question => ({ seconds: 10, argv: [program, ...etcdMembersQuery(pki)] });
+const listQuery = ({ pki }: EtcdMemberResource): ResourceQuery => ({ seconds: 10, argv: [program, ...etcdMembersQuery(pki)] });
 
-const wants = (resource: EtcdMemberResource): Wants => ({ runs: [listQuestion(resource)] });
+const wants = (resource: EtcdMemberResource): Probes => ({ runs: [listQuery(resource)] });
 
 /** A member in etcd's list. */
 export const etcdMember: SlowKind<EtcdMemberResource> = {
   wants,
   differences: (resource, { seen }) => {
-    const members = etcdMembersOf(seen.runs.get(questionKey(listQuestion(resource).argv))?.output ?? '');
+    const members = etcdMembersOf(seen.runs.get(queryKey(listQuery(resource).argv))?.output ?? '');
     const { stage, isWanted } = members ? stageIn(members, resource) : { stage: 'not known', isWanted: false };
     return isWanted ? [] : [{ aspect: 'member', found: stage, wanted: resource.wanted }];
   },
-  bring,
+  reconcile,
 };
 
 const pauseMs = 500;
@@ -44,7 +44,7 @@ export async function membershipNow(node: Node, pki: EtcdClientPki, signal: Abor
 
 const askStates = (pki: EtcdClientPki) => run(20, [program, ...etcdStatusQuery(pki)]);
 
-function membershipOf(list: Ran | undefined, states: Ran): Membership | undefined {
+function membershipOf(list: CommandResult | undefined, states: CommandResult): Membership | undefined {
   const answer = list?.output ?? '';
   const members = etcdMembersOf(answer);
   return members && { members, asked: etcdAnsweredBy(answer), states: etcdStates(states.output) ?? [] };
@@ -55,7 +55,7 @@ function membershipOf(list: Ran | undefined, states: Ran): Membership | undefine
  * interruption. Waits while something prevents the change, or while etcd refuses it.
  * @throws {ProblemError} `etcd.member-unchanged`, with what prevented the change until the time was up
  */
-async function bring(resource: EtcdMemberResource, context: ResourceContext, { known }: Now): Promise<Known> {
+async function reconcile(resource: EtcdMemberResource, context: ResourceContext, { known }: ReconcileState): Promise<DiffInput> {
   const { node, signal, emit } = context;
   const { member, wanted, pki, timeoutSeconds } = resource;
   const deadline = new Deadline(timeoutSeconds, node);
@@ -64,21 +64,21 @@ async function bring(resource: EtcdMemberResource, context: ResourceContext, { k
     const [states] = await node.ask([askStates(pki)], signal);
     // the answer that was seen here counts; a moment later there may be an election and no answer
     const now = await look([wants(resource)], known.contents, context);
-    const membership = membershipOf(now.seen.runs.get(questionKey(listQuestion(resource).argv)), states);
-    const next: NextChange = membership ? nextChange(resource, membership) : { kind: 'wait', amiss: [amiss('etcd-silent')] };
+    const membership = membershipOf(now.seen.runs.get(queryKey(listQuery(resource).argv)), states);
+    const next: NextChange = membership ? nextChange(resource, membership) : { kind: 'wait', unmet: [unmet('etcd-silent')] };
     if (next.kind === 'nothing') return now;
     const attempts = next.kind === 'change' ? [run(20, [program, ...etcdctl(pki), ...next.words])] : [];
     const [attempt] = await node.ask(attempts, signal);
     const evidence = evidenceOf(attempt?.errors ?? '', 3);
     const progress = membership && wanted === 'voter' ? learnt(resource, membership) : undefined;
-    const inTheWay = next.kind === 'wait' ? next.amiss : [progress ?? evidence.at(-1) ?? amiss('etcd-silent')];
+    const reasons = next.kind === 'wait' ? next.unmet : [progress ?? evidence.at(-1) ?? unmet('etcd-silent')];
     deadline.reached(progress ?? '');
     if (deadline.passed) {
-      const params = { member: member.name, wanted, amiss: inTheWay, seconds: deadline.seconds };
+      const params = { member: member.name, wanted, amiss: reasons, seconds: deadline.seconds };
       throw new ProblemError(problem('etcd.member-unchanged', params, { host: node.host, evidence }));
     }
     if (attempt?.status === 0) continue;
-    const what = waitingFor(inTheWay);
+    const what = waitingFor(reasons);
     if (what !== told) emit({ type: 'step-waiting', what });
     told = what;
     await sleep(node.pace.pauseMs(pauseMs), undefined, { signal });

@@ -12,7 +12,7 @@ import {
 import { layout } from '../../../shared/model/layout.ts';
 import type { KubernetesObject } from '../../../shared/model/text/kubernetes-yaml.ts';
 import type { Node } from '../node/node.ts';
-import { type Ran, run } from '../node/verbs.ts';
+import { type CommandResult, run } from '../node/verbs.ts';
 
 /** Runs kubectl on a master, for requests that may take a busy API server some seconds. */
 export const kubectl = (...args: readonly string[]): string[] => [
@@ -28,7 +28,7 @@ const AT_ONCE = 50;
 
 /** A query that failed, or whose answer cannot be read. */
 export interface Unanswered {
-  readonly failed: Ran;
+  readonly failed: CommandResult;
 }
 
 /** Asks a master what its cluster has in the place of these objects. Changes nothing, and needs no file on the host. */
@@ -37,7 +37,7 @@ export async function askExisting(
   wanted: readonly KubernetesObject[],
   signal: AbortSignal,
 ): Promise<Existing | Unanswered> {
-  const ask = async (query: readonly string[]): Promise<{ ran: Ran; found: ExistingObject[] | undefined }> => {
+  const ask = async (query: readonly string[]): Promise<{ ran: CommandResult; found: ExistingObject[] | undefined }> => {
     const [ran] = await node.ask([run(40, kubectl(...query))], signal);
     return { ran, found: ran.status === 0 ? existingIn(ran.output) : undefined };
   };

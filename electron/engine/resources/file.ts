@@ -2,11 +2,11 @@ import { holdsSecret } from '../../../shared/model/content.ts';
 import type { FileResource } from '../../../shared/plan/resources/file.ts';
 import { put } from '../node/verbs.ts';
 import { ownershipOf, render, sha256 } from './documents.ts';
-import type { Known, QuickKind } from './kind.ts';
+import type { DiffInput, QuickKind } from './kind.ts';
 import { lineDiff, textAt } from './line-diff.ts';
 import { differsAs, stateOf } from './path-state.ts';
 
-const contentOf = (resource: FileResource, { contents }: Known): Buffer => {
+const contentOf = (resource: FileResource, { contents }: DiffInput): Buffer => {
   const content = contents.get(resource);
   if (!content) throw new Error(`${resource.path} was not rendered`);
   return content;

@@ -1,16 +1,16 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ImagesResource } from '../../../shared/plan/resources/images.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
-import { bring } from './bring.ts';
+import { reconcile } from './reconcile.ts';
 import { observeAll } from './observe.ts';
-import { type Bringing, bringing, sha256 } from './bringing.fixture.ts';
+import { type Reconciling, reconciling, sha256 } from './reconciling.fixture.ts';
 
-let node: Bringing['node'];
-let context: Bringing['context'];
-let blob: Bringing['blob'];
-let states: Bringing['states'];
+let node: Reconciling['node'];
+let context: Reconciling['context'];
+let blob: Reconciling['blob'];
+let states: Reconciling['states'];
 beforeEach(() => {
-  ({ node, context, blob, states } = bringing());
+  ({ node, context, blob, states } = reconciling());
 });
 
 describe('images', () => {
@@ -45,7 +45,7 @@ describe('images', () => {
       'r/c:1 missing',
       'r/d:2 other',
     ]);
-    expect(await bring([resource], context)).toBe('changed');
+    expect(await reconcile([resource], context)).toBe('changed');
     const [archive = Buffer.alloc(0)] = node.imported;
     const entries = new Set(archive.toString('latin1').match(/blobs\/sha256\/[0-9a-f]{64}/g));
     expect([...entries].sort()).toEqual(

@@ -4,7 +4,7 @@ import { ProblemError } from '../../../shared/problems/problem.ts';
 import { content, images as listImages, importImages, pin, type ImageState } from '../node/image-verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { isDelivered } from './delivery.ts';
-import type { Now, SlowKind } from './kind.ts';
+import type { ReconcileState, SlowKind } from './kind.ts';
 import { blobsOf, ociArchive, storedArchive } from './oci-archive.ts';
 
 const socket = layout.containerdSocket;
@@ -30,7 +30,7 @@ export const images: SlowKind<ImagesResource> = {
     resource.images
       .filter(({ name }) => !detail || detail.some(({ aspect, found }) => aspect === name && found !== 'unpinned'))
       .flatMap(blobsOf),
-  bring: bring,
+  reconcile,
 };
 
 /**
@@ -38,7 +38,7 @@ export const images: SlowKind<ImagesResource> = {
  * store; the others are sent from here in one archive.
  * @throws {ProblemError} `node.verb-failed` if containerd refuses an image
  */
-async function bring(resource: ImagesResource, context: ResourceContext, { progress }: Now): Promise<undefined> {
+async function reconcile(resource: ImagesResource, context: ResourceContext, { progress }: ReconcileState): Promise<undefined> {
   const { node, blobs, signal } = context;
   const [present, held] = await node.ask([listImages(socket), content(socket)], signal);
   const missing = resource.images.filter((image) => ['missing', 'other'].includes(standing(image, present)));

@@ -2,19 +2,19 @@ import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { Ask } from '../node/ask.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import type { Progress } from './progress.ts';
-import type { Seen, Wants } from './seen.ts';
+import type { ObservedState, Probes } from './seen.ts';
 
-/** The input of a comparison: what was observed on the host, and the documents with their late values. */
-export interface Known {
-  readonly seen: Seen;
+/** The input of a comparison: what was observed on the host, and the documents with their deferred values. */
+export interface DiffInput {
+  readonly seen: ObservedState;
   readonly contents: ReadonlyMap<Resource, Buffer>;
 }
 
 /** How a kind of resource is observed and compared. */
-interface Judged<R> {
-  readonly wants: (resource: R) => Wants;
+interface Diffable<R> {
+  readonly wants: (resource: R) => Probes;
   /** The differences between the resource and the host; empty if it is satisfied. */
-  readonly differences: (resource: R, known: Known) => Difference[];
+  readonly differences: (resource: R, known: DiffInput) => Difference[];
   /** The files that a program was started with. If one changes, the program must restart. */
   readonly watches?: (resource: R) => readonly string[];
   /** The digests of its blobs; if differences are given, only of those that the host lacks. */
@@ -24,39 +24,39 @@ interface Judged<R> {
 }
 
 /** A kind that needs only a few requests, so several resources share a round trip. */
-export interface QuickKind<R> extends Judged<R> {
-  readonly changes: (resource: R, known: Known) => Ask<void>[];
+export interface QuickKind<R> extends Diffable<R> {
+  readonly changes: (resource: R, known: DiffInput) => Ask<void>[];
   /** What must be in the host's store first. */
-  readonly sends?: (resource: R, known: Known) => Sending | undefined;
+  readonly sends?: (resource: R, known: DiffInput) => Upload | undefined;
 }
 
 /** Content for a host's store. Several resources may need it; the same `content` is sent once. */
-export interface Sending {
+export interface Upload {
   readonly content: string;
   readonly ask: (context: ResourceContext, progress: Progress) => Promise<Ask<void>>;
 }
 
 /** A kind that takes time: its resources are applied one after the other. */
-export interface SlowKind<R> extends Judged<R> {
+export interface SlowKind<R> extends Diffable<R> {
   /** Whether earlier resources of its step can make work for it, so that it is observed again even if it was satisfied. */
   readonly followsOthers?: (resource: R) => boolean;
   /** Applies the resource. Returns what was observed afterwards; if it returns undefined, the resource is observed again. */
-  readonly bring: (resource: R, context: ResourceContext, now: Now) => Promise<Known | undefined>;
+  readonly reconcile: (resource: R, context: ResourceContext, now: ReconcileState) => Promise<DiffInput | undefined>;
 }
 
-/** What `bring` gets besides the context. */
-export interface Now {
+/** What `reconcile` gets besides the context. */
+export interface ReconcileState {
   /** What was observed before. */
-  readonly known: Known;
+  readonly known: DiffInput;
   readonly progress: Progress;
 }
 
 /** A kind that tests something and changes nothing that lasts. */
-export interface ProvingKind<R> extends Judged<R> {
+export interface HealthCheckKind<R> extends Diffable<R> {
   readonly prove: (resource: R, context: ResourceContext) => Promise<void>;
 }
 
-export type Kind<R> = QuickKind<R> | SlowKind<R> | ProvingKind<R>;
+export type Kind<R> = QuickKind<R> | SlowKind<R> | HealthCheckKind<R>;
 
 /** A list with the difference, or an empty one if the values are equal. */
 export const differs = (aspect: string, found: string, wanted: string): Difference[] =>

@@ -23,7 +23,7 @@ export { noContainers as 'no-containers' } from './no-containers.ts';
 export { noService as 'no-service' } from './no-service.ts';
 export { noted } from './noted.ts';
 export { packages } from './packages.ts';
-export { proof } from './proof.ts';
+export { healthCheck as proof } from './health-check.ts';
 export { reload } from './reload.ts';
 export { restarted } from './restarted.ts';
 export { selinux } from './selinux.ts';

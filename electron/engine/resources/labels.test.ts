@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { LabelsResource } from '../../../shared/plan/resources/labels.ts';
-import { bring } from './bring.ts';
+import { reconcile } from './reconcile.ts';
 import type { ResourceContext } from './context.ts';
 import { MemoryNode } from './memory-node.fixture.ts';
 import { observeAll } from './observe.ts';
@@ -46,25 +46,25 @@ beforeEach(() => {
     signal: new AbortController().signal,
   };
 });
-const judged = async () => (await observeAll([resource], context)).flatMap(({ detail }) => detail);
+const diffed = async () => (await observeAll([resource], context)).flatMap(({ detail }) => detail);
 
 test('labels and taints are set and removed by name; those of others stay', async () => {
-  expect((await judged()).map(({ aspect, found, wanted }) => `${aspect}: ${found} -> ${wanted}`)).toEqual([
+  expect((await diffed()).map(({ aspect, found, wanted }) => `${aspect}: ${found} -> ${wanted}`)).toEqual([
     'tier: web -> db',
     'old: 1 -> missing',
     'only:NoSchedule: missing -> db',
     'gone:NoExecute:  -> missing',
   ]);
-  expect(await bring([resource], context)).toBe('changed');
+  expect(await reconcile([resource], context)).toBe('changed');
   expect(changes).toEqual([
     ['label', 'node', 'w1', '--overwrite', 'tier=db', 'rack=r7', 'old-'],
     ['taint', 'node', 'w1', '--overwrite', 'only=db:NoSchedule', 'gone:NoExecute-'],
   ]);
-  expect(await judged()).toEqual([]);
-  expect(await bring([resource], context)).toBe('satisfied');
+  expect(await diffed()).toEqual([]);
+  expect(await reconcile([resource], context)).toBe('satisfied');
 });
 
 test.each(['', 'not JSON', '{"metadata":5}'])('an API that answers %j has none of them', async (output) => {
   node.run = () => ({ status: output === '' ? 1 : 0, output });
-  expect(await judged()).toEqual([{ aspect: 'node', found: 'no answer', wanted: 'an answer' }]);
+  expect(await diffed()).toEqual([{ aspect: 'node', found: 'no answer', wanted: 'an answer' }]);
 });

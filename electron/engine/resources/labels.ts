@@ -4,8 +4,8 @@ import { labelArguments, type LabelsResource, taintArguments, taintName } from '
 import { jsonIn } from '../../../shared/model/text/json.ts';
 import { run } from '../node/verbs.ts';
 import type { Difference } from './context.ts';
-import { differs, type Known, type QuickKind } from './kind.ts';
-import { questionKey, type Question } from './seen.ts';
+import { differs, type DiffInput, type QuickKind } from './kind.ts';
+import { queryKey, type ResourceQuery } from './seen.ts';
 
 const kubectl = (...args: readonly string[]): string[] => [
   `${layout.bin}/kubectl`,
@@ -14,7 +14,7 @@ const kubectl = (...args: readonly string[]): string[] => [
   '--request-timeout=10s',
   ...args,
 ];
-const question = ({ node }: LabelsResource): Question => ({ seconds: 20, argv: kubectl('get', 'node', node, '-o', 'json') });
+const question = ({ node }: LabelsResource): ResourceQuery => ({ seconds: 20, argv: kubectl('get', 'node', node, '-o', 'json') });
 
 const kubeNode = z.object({
   metadata: z.object({ labels: z.record(z.string(), z.string()).default({}) }),
@@ -24,8 +24,8 @@ const kubeNode = z.object({
 });
 
 /** The labels and taints that a node has now; undefined if the API did not answer. */
-function found(resource: LabelsResource, { seen }: Known) {
-  const ran = seen.runs.get(questionKey(question(resource).argv));
+function found(resource: LabelsResource, { seen }: DiffInput) {
+  const ran = seen.runs.get(queryKey(question(resource).argv));
   const node = ran?.status === 0 ? kubeNode.safeParse(jsonIn(ran.output)).data : undefined;
   if (node === undefined) return undefined;
   const taints = new Map(node.spec.taints.map((taint) => [taintName(taint), taint.value]));
@@ -34,7 +34,7 @@ function found(resource: LabelsResource, { seen }: Known) {
 
 const missing = 'missing';
 
-function differencesOf(resource: LabelsResource, known: Known): Difference[] {
+function differencesOf(resource: LabelsResource, known: DiffInput): Difference[] {
   const now = found(resource, known);
   if (now === undefined) return [{ aspect: 'node', found: 'no answer', wanted: 'an answer' }];
   const { labels, taints, unwanted } = resource;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { bring } from './bring.ts';
-import { bringing } from './bringing.fixture.ts';
+import { reconcile } from './reconcile.ts';
+import { reconciling } from './reconciling.fixture.ts';
 
 test("replaces the id and D-Bus's copy, and then restarts once what had read it", async () => {
-  const { node, context } = bringing();
+  const { node, context } = reconciling();
   const paths = ['/etc/machine-id', '/var/lib/dbus/machine-id'];
   for (const path of paths) node.put(path, 'old\n');
   const atRestarts: unknown[] = [];
@@ -11,6 +11,6 @@ test("replaces the id and D-Bus's copy, and then restarts once what had read it"
     atRestarts.push(paths.map((path) => node.text(path)));
     return { status: 0 };
   };
-  for (const end of ['changed', 'satisfied']) expect(await bring([{ kind: 'machine-id', id: 'new' }], context)).toBe(end);
+  for (const end of ['changed', 'satisfied']) expect(await reconcile([{ kind: 'machine-id', id: 'new' }], context)).toBe(end);
   expect(atRestarts).toEqual([['new\n', 'new\n']]);
 });

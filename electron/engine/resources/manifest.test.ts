@@ -1,15 +1,15 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
-import { bring } from './bring.ts';
+import { reconcile } from './reconcile.ts';
 
-import { type Bringing, bringing, codeOf, sha256 } from './bringing.fixture.ts';
+import { type Reconciling, reconciling, codeOf, sha256 } from './reconciling.fixture.ts';
 
-let node: Bringing['node'];
-let context: Bringing['context'];
-let states: Bringing['states'];
+let node: Reconciling['node'];
+let context: Reconciling['context'];
+let states: Reconciling['states'];
 beforeEach(() => {
-  ({ node, context, states } = bringing());
+  ({ node, context, states } = reconciling());
 });
 
 describe('a manifest', () => {
@@ -33,7 +33,7 @@ describe('a manifest', () => {
   });
 
   it('is applied with its digest as an annotation on every object, and is satisfied while all objects have it', async () => {
-    expect(await bring([manifest], context)).toBe('changed');
+    expect(await reconcile([manifest], context)).toBe('changed');
     expect(applied?.match(/barque\/digest: sha256:[0-9a-f]{64}/g)).toEqual([
       `barque/digest: ${sha256(content)}`,
       `barque/digest: ${sha256(content)}`,
@@ -50,7 +50,7 @@ describe('a manifest', () => {
     ['manifest.unchecked', { status: 0, output: 'nonsense\n' }],
   ])('is neither stored nor applied after %s: %j', async (code, answer) => {
     existing = answer;
-    expect(await codeOf(bring([manifest], context))).toMatchObject({ code });
+    expect(await codeOf(reconcile([manifest], context))).toMatchObject({ code });
     expect([applied, [...node.files.keys()]]).toEqual([undefined, []]);
   });
 
@@ -59,17 +59,17 @@ describe('a manifest', () => {
     let silent = 1;
     node.run = (argv) =>
       argv.includes('get') && applied !== undefined && silent-- > 0 ? { status: 1, errors: 'TLS handshake timeout' } : run(argv);
-    expect(await bring([manifest], context)).toBe('changed');
+    expect(await reconcile([manifest], context)).toBe('changed');
   });
 
   it('waits for an API that does not answer yet, but not after a refusal', async () => {
     const run = node.run;
     let refusals = 1;
     node.run = (argv) => (argv.includes('apply') && refusals-- > 0 ? { status: 1, errors: 'connection refused' } : run(argv));
-    expect(await bring([manifest], context)).toBe('changed');
+    expect(await reconcile([manifest], context)).toBe('changed');
     applied = undefined;
     node.run = (argv) => (argv.includes('apply') ? { status: 1, errors: 'error: a is invalid' } : run(argv));
-    expect(await codeOf(bring([manifest], context))).toMatchObject({
+    expect(await codeOf(reconcile([manifest], context))).toMatchObject({
       code: 'manifest.refused',
       evidence: ['error: a is invalid'],
     });

@@ -10,11 +10,11 @@ import { evidenceOf } from '../ssh/evidence.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { ownershipOf, sha256 } from './documents.ts';
 import { askExisting, kubectl } from './existing-objects.ts';
-import { differs, type Known, type Now, type SlowKind } from './kind.ts';
+import { differs, type DiffInput, type ReconcileState, type SlowKind } from './kind.ts';
 import { lineDiff } from './line-diff.ts';
-import { look } from './look.ts';
+import { look } from './observe-batch.ts';
 import { stateOf } from './path-state.ts';
-import { questionKey, type Question } from './seen.ts';
+import { queryKey, type ResourceQuery } from './seen.ts';
 
 const mode = 0o600;
 /** How long to wait for an API server that is starting or electing a leader, in seconds. */
@@ -35,7 +35,7 @@ const template =
   `{{define "digest"}}{{with .metadata.annotations}}{{index . "${digestAnnotation}"}}{{end}}{{"\\n"}}{{end}}` +
   '{{if .items}}{{range .items}}{{template "digest" .}}{{end}}{{else}}{{template "digest" .}}{{end}}';
 
-const question = ({ path }: ManifestResource): Question => ({
+const question = ({ path }: ManifestResource): ResourceQuery => ({
   seconds: 20,
   argv: kubectl('get', '-f', path, '-o', `go-template=${template}`),
 });
@@ -46,7 +46,7 @@ export const manifest: SlowKind<ManifestResource> = {
     const { text, count } = annotated(resource.content);
     const state = stateOf(known, resource.path);
     const file = state.type === 'file' ? differs('content', state.digest, sha256(text)) : differs('type', state.type, 'file');
-    const ran = known.seen.runs.get(questionKey(question(resource).argv));
+    const ran = known.seen.runs.get(queryKey(question(resource).argv));
     if (ran?.status !== 0) {
       const why = evidenceOf(ran?.errors ?? '', 1)[0] ?? 'no answer';
       return [...file, { aspect: 'objects', found: why.slice(0, 200), wanted: `${count} in the cluster` }];
@@ -56,7 +56,7 @@ export const manifest: SlowKind<ManifestResource> = {
   },
   // the objects in the API have defaults and another order, so the whole file is shown
   diff: ({ content }) => Promise.resolve(lineDiff('', content)),
-  bring,
+  reconcile,
 };
 
 /** Messages of the API or its network during a start, an election, or right after a new kind was defined. */
@@ -71,7 +71,7 @@ const TIMED_OUT = 124;
  * Applies the objects server-side, and waits for an API that does not answer yet.
  * @throws {ProblemError} `manifest.refused`, with what kubectl printed; as `refuseConflicts`
  */
-async function bring(resource: ManifestResource, context: ResourceContext, { known }: Now): Promise<Known> {
+async function reconcile(resource: ManifestResource, context: ResourceContext, { known }: ReconcileState): Promise<DiffInput> {
   const { node, emit, signal } = context;
   const { path, content } = resource;
   // before the file is there, by which a person would delete its objects
@@ -123,11 +123,11 @@ async function refuseConflicts({ path, content }: ManifestResource, { node, emit
 }
 
 /** Observes the objects. On a master that is busy, a request may get no answer right after another was accepted. */
-async function lookAgain(resource: ManifestResource, { contents }: Known, context: ResourceContext): Promise<Known> {
+async function lookAgain(resource: ManifestResource, { contents }: DiffInput, context: ResourceContext): Promise<DiffInput> {
   const deadline = new Deadline(PATIENCE, context.node);
   for (;;) {
     const known = await look([manifest.wants(resource)], contents, context);
-    if (known.seen.runs.get(questionKey(question(resource).argv))?.status === 0 || deadline.passed) return known;
+    if (known.seen.runs.get(queryKey(question(resource).argv))?.status === 0 || deadline.passed) return known;
     await sleep(context.node.pace.pauseMs(1000), undefined, { signal: context.signal });
   }
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { NoContainersResource } from '../../../shared/plan/resources/no-containers.ts';
-import { bring } from './bring.ts';
+import { reconcile } from './reconcile.ts';
 import type { ResourceContext, ResourceEvent } from './context.ts';
 import { MemoryNode } from './memory-node.fixture.ts';
 
@@ -52,16 +52,16 @@ function host() {
 
 test('containers are ended as their pods want it, by force where they do not, and those that are spared go on', async () => {
   const { context, running, killed, events } = host();
-  expect(await bring([resource], context)).toBe('changed');
+  expect(await reconcile([resource], context)).toBe('changed');
   expect([...running]).toEqual([id('c')]);
   expect(killed).toEqual(['SIGINT a', 'SIGTERM b', 'SIGKILL b']);
   expect(events).toContainEqual({ type: 'step-waiting', what: 'still-runs: db-0\nstill-runs: deaf-0' });
-  expect(await bring([resource], context)).toBe('satisfied');
+  expect(await reconcile([resource], context)).toBe('satisfied');
   expect(killed).toHaveLength(3);
 });
 
 test('where containerd does not tell what runs, nothing is taken for stopped', async () => {
   const { context, answers } = host();
   answers.status = 1;
-  await expect(bring([resource], context)).rejects.toThrow('resource.not-in-place');
+  await expect(reconcile([resource], context)).rejects.toThrow('resource.not-in-place');
 });

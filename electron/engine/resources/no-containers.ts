@@ -1,25 +1,25 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { amiss } from '../../../shared/problems/amiss.ts';
+import { unmet } from '../../../shared/problems/unmet.ts';
 import type { NoContainersResource } from '../../../shared/plan/resources/no-containers.ts';
 import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import { run } from '../node/verbs.ts';
-import { type Ending, endingOf } from './container-ending.ts';
+import { type StopPolicy, stopPolicyOf } from './container-ending.ts';
 import type { ResourceContext } from './context.ts';
-import type { Known, Now, SlowKind } from './kind.ts';
-import { look } from './look.ts';
-import { ctr, idsQuestion, runningOf, startsQuestion } from './running-containers.ts';
-import { type Question, questionKey, type Wants } from './seen.ts';
+import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
+import { look } from './observe-batch.ts';
+import { ctr, idsQuery, runningOf, startsQuery } from './running-containers.ts';
+import { type ResourceQuery, queryKey, type Probes } from './seen.ts';
 
 /** How long a container may be there after it was ended by force, in ms: one that waits for a lost disk or share never ends. */
 const FORCE = 30_000;
 
-const wantsOf = ({ but }: NoContainersResource): Wants => ({ runs: [...[{}, ...but].map(idsQuestion), startsQuestion] });
+const probesOf = ({ but }: NoContainersResource): Probes => ({ runs: [...[{}, ...but].map(idsQuery), startsQuery] });
 
 /** The ids of what runs and should not; undefined where containerd does not tell. */
-function runningIn({ but }: NoContainersResource, { seen }: Known): string[] | undefined {
-  const answerTo = ({ argv }: Question) => seen.runs.get(questionKey(argv));
-  const starts = answerTo(startsQuestion);
-  const lists = [{}, ...but].map((name) => answerTo(idsQuestion(name)));
+function runningIn({ but }: NoContainersResource, { seen }: DiffInput): string[] | undefined {
+  const answerTo = ({ argv }: ResourceQuery) => seen.runs.get(queryKey(argv));
+  const starts = answerTo(startsQuery);
+  const lists = [{}, ...but].map((name) => answerTo(idsQuery(name)));
   // `find` ends with 1 where nothing has run since the host started
   if (starts === undefined || starts.status > 1 || lists.some((ids) => ids?.status !== 0)) return undefined;
   const [all = [], ...spared] = lists.map((ids) => runningOf(ids, starts).map(({ id }) => id));
@@ -27,28 +27,32 @@ function runningIn({ but }: NoContainersResource, { seen }: Known): string[] | u
 }
 
 export const noContainers: SlowKind<NoContainersResource> = {
-  wants: wantsOf,
+  wants: probesOf,
   differences: (resource, known) => {
     const running = runningIn(resource, known);
     if (running?.length === 0) return [];
     return [{ aspect: 'containers', found: running?.length.toString() ?? 'not known', wanted: 'none' }];
   },
-  bring,
+  reconcile,
 };
 
-interface Told extends Ending {
+interface Told extends StopPolicy {
   readonly id: string;
   /** Until when it may take by itself, by this machine's clock. */
   readonly until: number;
 }
 
-/** Ends them; what is left of them is told by whoever judges what was seen last. */
-async function bring(resource: NoContainersResource, context: ResourceContext, { known }: Now): Promise<Known> {
+/** Ends them; what is left of them is told by whoever diffs what was seen last. */
+async function reconcile(
+  resource: NoContainersResource,
+  context: ResourceContext,
+  { known }: ReconcileState,
+): Promise<DiffInput> {
   const { node, signal, emit } = context;
   const kill = (id: string, how: string) => run(10, ctr('tasks', 'kill', '--signal', how, id));
   const told = new Map<string, Told>();
   let waits = '';
-  for (let now = known; ; now = await look([wantsOf(resource)], known.contents, context)) {
+  for (let now = known; ; now = await look([probesOf(resource)], known.contents, context)) {
     const running = runningIn(resource, now) ?? [];
     const untold = running.filter((id) => !told.has(id));
     const infos = await node.ask(
@@ -57,7 +61,7 @@ async function bring(resource: NoContainersResource, context: ResourceContext, {
     );
     const at = performance.now();
     untold.forEach((id, i) => {
-      const ending = endingOf(id, infos[i]?.output ?? '');
+      const ending = stopPolicyOf(id, infos[i]?.output ?? '');
       told.set(id, { id, ...ending, until: at + ending.seconds * 1000 });
     });
     const left = running.flatMap((id) => told.get(id) ?? []);
@@ -69,7 +73,7 @@ async function bring(resource: NoContainersResource, context: ResourceContext, {
       }),
       signal,
     );
-    const what = waitingFor(left.map(({ name }) => amiss('still-runs', name)));
+    const what = waitingFor(left.map(({ name }) => unmet('still-runs', name)));
     if (what !== waits) emit({ type: 'step-waiting', what });
     waits = what;
     await sleep(500, undefined, { signal });

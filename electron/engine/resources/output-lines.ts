@@ -1,5 +1,5 @@
 import { StringDecoder } from 'node:string_decoder';
-import { tellingLines } from '../../../shared/problems/causes/telling-lines.ts';
+import { diagnosticLines } from '../../../shared/problems/causes/diagnostic-lines.ts';
 import { printable } from '../../runtime/printable.ts';
 import { cutLine } from '../ssh/evidence.ts';
 
@@ -25,7 +25,7 @@ export class OutputLines {
 
   /** The last thirty lines, and before them the lines that explain the failure. */
   get evidence(): readonly string[] {
-    return tellingLines(this.#kept, SHOWN);
+    return diagnosticLines(this.#kept, SHOWN);
   }
 
   push(chunk: Buffer): void {

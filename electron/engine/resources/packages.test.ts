@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
 import type { PackagesResource } from '../../../shared/plan/resources/packages.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { bring } from './bring.ts';
+import { reconcile } from './reconcile.ts';
 import type { ResourceContext } from './context.ts';
 import { MemoryNode } from './memory-node.fixture.ts';
 import { observeAll } from './observe.ts';
@@ -69,16 +69,16 @@ describe('OS packages', () => {
     ['rpm' as const, ['rpm', '--install', '--nosignature']],
   ])('in %s format are installed together, dependencies first', async (format, begin) => {
     expect(await stands(wanted(format))).toBe('unsatisfied');
-    expect(await bring([wanted(format)], context)).toBe('changed');
+    expect(await reconcile([wanted(format)], context)).toBe('changed');
     expect(commands).toEqual([[...begin, inStore('lib'), inStore('app')]]);
     expect(await stands(wanted(format))).toBe('satisfied');
-    expect(await bring([wanted(format)], context)).toBe('satisfied');
+    expect(await reconcile([wanted(format)], context)).toBe('satisfied');
     expect(commands.length).toBe(1);
   });
 
   it('that are installed in any version are neither sent nor installed', async () => {
     host.set('lib', 'installed');
-    await bring([wanted('deb')], context);
+    await reconcile([wanted('deb')], context);
     expect(sent).toEqual(['app']);
     expect(commands[0]?.slice(5)).toEqual([inStore('app')]);
   });
@@ -86,21 +86,21 @@ describe('OS packages', () => {
   it('that were unpacked but not configured are installed again', async () => {
     host.set('app', 'half-configured');
     expect(await stands(wanted('deb'))).toBe('unsatisfied');
-    await bring([wanted('deb')], context);
+    await reconcile([wanted('deb')], context);
     expect(host.get('app')).toBe('installed');
   });
 
   it('are not sent again if the host has the files already', async () => {
     node.put(inStore('lib'), 'lib');
-    await bring([wanted('deb')], context);
+    await reconcile([wanted('deb')], context);
     expect(sent).toEqual(['app']);
   });
 
   it('leave a list of the packages that the host had before, readable by root only', async () => {
-    await bring([wanted('deb')], context);
+    await reconcile([wanted('deb')], context);
     host.delete('app');
     node.commands.clear();
-    await bring([wanted('deb')], context);
+    await reconcile([wanted('deb')], context);
     expect(node.text(`${layout.state}/before/packages`)).toBe('base installed\n');
     expect(node.files.get(`${layout.state}/before/packages`)).toMatchObject({ mode: 0o600 });
   });
@@ -109,7 +109,7 @@ describe('OS packages', () => {
     const { run } = node;
     node.run = (argv) =>
       argv.includes('--dry-run') ? { status: 0, errors: 'dpkg: yes, will remove base in favour of app\n' } : run(argv);
-    await expect(bring([wanted('deb')], context)).rejects.toMatchObject({
+    await expect(reconcile([wanted('deb')], context)).rejects.toMatchObject({
       problems: [{ code: 'resource.package-removed', params: { package: 'app', removed: 'base' } }],
     });
     expect(commands).toEqual([]);
@@ -117,7 +117,7 @@ describe('OS packages', () => {
 
   it("that the host refuses are reported with the host's own message", async () => {
     node.script = () => ({ output: 'dpkg: dependency problems prevent configuration of app', status: 1 });
-    const refused = await bring([wanted('deb')], context).catch((error: unknown) => error);
+    const refused = await reconcile([wanted('deb')], context).catch((error: unknown) => error);
     expect(refused).toBeInstanceOf(ProblemError);
     expect(refused instanceof ProblemError && refused.problems[0]).toMatchObject({
       code: 'command.failed',

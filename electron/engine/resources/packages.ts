@@ -2,13 +2,13 @@ import { layout } from '../../../shared/model/layout.ts';
 import type { CommandResource } from '../../../shared/plan/resources/command.ts';
 import type { PackagesResource } from '../../../shared/plan/resources/packages.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { blob, paths, put, run, type Ran } from '../node/verbs.ts';
-import { bringCommand } from './command.ts';
+import { blob, paths, put, run, type CommandResult } from '../node/verbs.ts';
+import { reconcileCommand } from './command.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { isDelivered, storePath } from './delivery.ts';
-import type { Now, SlowKind } from './kind.ts';
+import type { ReconcileState, SlowKind } from './kind.ts';
 import { askInLanes } from './lanes.ts';
-import { questionKey, type Question } from './seen.ts';
+import { queryKey, type ResourceQuery } from './seen.ts';
 
 /** The commands of a package manager: dpkg(1), dpkg-query(1), rpm(8). */
 interface Manager {
@@ -52,12 +52,12 @@ const removal = /^dpkg: yes, will (?:remove|deconfigure) (\S+) in favour of (\S+
 
 const before = `${layout.state}/before/packages`;
 
-const question = ({ format, names }: Pick<PackagesResource, 'format' | 'names'>): Question => ({
+const question = ({ format, names }: Pick<PackagesResource, 'format' | 'names'>): ResourceQuery => ({
   seconds: 30,
   argv: managers[format].query(names),
 });
 
-function installed(ran: Ran | undefined): ReadonlySet<string> {
+function installed(ran: CommandResult | undefined): ReadonlySet<string> {
   const lines = (ran?.output ?? '').split('\n').map((line) => line.split(' '));
   return new Set(lines.flatMap(([name, state]) => (state === 'installed' && name !== undefined ? [name] : [])));
 }
@@ -65,13 +65,13 @@ function installed(ran: Ran | undefined): ReadonlySet<string> {
 export const packages: SlowKind<PackagesResource> = {
   wants: (resource) => ({ runs: [question(resource)] }),
   differences: (resource, { seen }) => {
-    const there = installed(seen.runs.get(questionKey(question(resource).argv)));
+    const there = installed(seen.runs.get(queryKey(question(resource).argv)));
     return resource.names
       .filter((name) => !there.has(name))
       .map((name): Difference => ({ aspect: name, found: 'not installed', wanted: 'installed' }));
   },
   blobs: ({ files }) => files.map(({ digest }) => digest),
-  bring: bring,
+  reconcile,
 };
 
 /**
@@ -79,7 +79,7 @@ export const packages: SlowKind<PackagesResource> = {
  * packages is stored, readable by root only.
  * @throws {ProblemError} `resource.package-removed`, `command.failed` with the message of the package manager
  */
-async function bring(resource: PackagesResource, context: ResourceContext, { progress }: Now): Promise<undefined> {
+async function reconcile(resource: PackagesResource, context: ResourceContext, { progress }: ReconcileState): Promise<undefined> {
   const { node, blobs, signal } = context;
   const { format, names, files } = resource;
   const { list, check, install, rehearse } = managers[format];
@@ -123,5 +123,5 @@ async function bring(resource: PackagesResource, context: ResourceContext, { pro
     timeoutSeconds: 900,
     undo: 'none-needed',
   };
-  await bringCommand(command, context);
+  await reconcileCommand(command, context);
 }

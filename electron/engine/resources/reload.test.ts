@@ -1,20 +1,20 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { bring } from './bring.ts';
-import { type Bringing, bringing, codeOf } from './bringing.fixture.ts';
+import { reconcile } from './reconcile.ts';
+import { type Reconciling, reconciling, codeOf } from './reconciling.fixture.ts';
 
 const noted = '/run/barque/keepalived/revision';
 const [old, wanted] = ['0000000000000001', '0000000000000002'];
 const resource = { kind: 'reload', container: 'keepalived', noted, revision: wanted, timeoutSeconds: 60 } as const;
 const [running, ended, other] = ['a'.repeat(64), 'b'.repeat(64), 'c'.repeat(64)];
 
-let node: Bringing['node'];
-let context: Bringing['context'];
-let states: Bringing['states'];
+let node: Reconciling['node'];
+let context: Reconciling['context'];
+let states: Reconciling['states'];
 let signalled: string[];
 /** What a signal does. */
 let reloads: () => void;
 beforeEach(() => {
-  ({ node, context, states } = bringing());
+  ({ node, context, states } = reconciling());
   signalled = [];
   reloads = () => node.put(noted, `${wanted}\n`);
   node.run = (argv) => {
@@ -32,7 +32,7 @@ describe('a program that reads its configuration again', () => {
     expect(await states([resource])).toEqual(['satisfied']);
     node.put(noted, `${wanted}\n`);
     expect(await states([resource])).toEqual(['satisfied']);
-    expect(await bring([resource], context)).toBe('satisfied');
+    expect(await reconcile([resource], context)).toBe('satisfied');
     expect(signalled).toEqual([]);
   });
 
@@ -45,7 +45,7 @@ describe('a program that reads its configuration again', () => {
 
   test('gets a signal in its own running container, and the new revision is awaited', async () => {
     node.put(noted, `${old}\n`);
-    expect(await bring([resource], context)).toBe('changed');
+    expect(await reconcile([resource], context)).toBe('changed');
     expect(signalled).toEqual([running]);
     expect(await states([resource])).toEqual(['satisfied']);
   });
@@ -54,14 +54,14 @@ describe('a program that reads its configuration again', () => {
     node.put(noted, `${old}\n`);
     const run = node.run;
     node.run = (argv) => (argv[0] === 'find' ? { status: 0 } : run(argv));
-    expect(await bring([resource], context)).toBe('changed');
+    expect(await reconcile([resource], context)).toBe('changed');
     expect([signalled, node.files.has(noted)]).toEqual([[], false]);
   });
 
   test('that keeps the old revision is a problem', async () => {
     node.put(noted, `${old}\n`);
     reloads = () => undefined;
-    expect(await codeOf(bring([{ ...resource, timeoutSeconds: -1 }], context))).toMatchObject({
+    expect(await codeOf(reconcile([{ ...resource, timeoutSeconds: -1 }], context))).toMatchObject({
       code: 'resource.not-in-place',
       params: { resource: 'reload keepalived', found: old, wanted },
     });
@@ -70,7 +70,7 @@ describe('a program that reads its configuration again', () => {
   test('does not count as stopped if containerd does not answer', async () => {
     node.put(noted, `${old}\n`);
     node.run = () => ({ status: 1, errors: 'connection refused' });
-    expect(await codeOf(bring([resource], context))).toMatchObject({ code: 'resource.not-in-place' });
+    expect(await codeOf(reconcile([resource], context))).toMatchObject({ code: 'resource.not-in-place' });
     expect(node.files.has(noted)).toBe(true);
   });
 });

@@ -1,14 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ReloadResource } from '../../../shared/plan/resources/reload.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { amiss } from '../../../shared/problems/amiss.ts';
+import { unmet } from '../../../shared/problems/unmet.ts';
 import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import { Deadline } from '../node/deadline.ts';
 import { read, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { differs, type SlowKind } from './kind.ts';
 import { nameOf } from '../../../shared/plan/resources/name.ts';
-import { ctr, idsQuestion, runningOf, startsQuestion } from './running-containers.ts';
+import { ctr, idsQuery, runningOf, startsQuery } from './running-containers.ts';
 
 const revision = /^[0-9a-f]{1,64}$/;
 /** The maximum size of the file with the revision, in bytes. A longer file does not contain one. */
@@ -24,12 +24,12 @@ function differencesOf(resource: ReloadResource, noted: string | undefined): Dif
 export const reload: SlowKind<ReloadResource> = {
   wants: ({ noted }) => ({ files: [noted] }),
   differences: (resource, { seen }) => differencesOf(resource, notedIn(seen.files.get(resource.noted))),
-  bring: bring,
+  reconcile,
 };
 
 /** The running containers. @throws {ProblemError} `resource.not-in-place` if containerd does not answer */
 async function runningNow(resource: ReloadResource, { node, signal }: ResourceContext): Promise<string[]> {
-  const questions = [idsQuestion({ namespace: 'kube-system', container: resource.container }), startsQuestion];
+  const questions = [idsQuery({ namespace: 'kube-system', container: resource.container }), startsQuery];
   const [ids, starts] = await node.ask(
     questions.map(({ seconds, argv }) => run(seconds, argv)),
     signal,
@@ -46,7 +46,7 @@ const pauseMs = 500;
  * old record is deleted, because it reads the configuration when it starts.
  * @throws {ProblemError} `resource.not-in-place` after the resource's time limit
  */
-async function bring(resource: ReloadResource, context: ResourceContext): Promise<undefined> {
+async function reconcile(resource: ReloadResource, context: ResourceContext): Promise<undefined> {
   const { node, signal, emit } = context;
   const deadline = new Deadline(resource.timeoutSeconds, node);
   const running = await runningNow(resource, context);
@@ -63,7 +63,7 @@ async function bring(resource: ReloadResource, context: ResourceContext): Promis
     const [difference] = differencesOf(resource, notedIn(content));
     if (!difference) return;
     if (deadline.passed) throw notInPlace(resource, node.host, difference);
-    emit({ type: 'step-waiting', what: waitingFor([amiss('older-files', resource.container)]) });
+    emit({ type: 'step-waiting', what: waitingFor([unmet('older-files', resource.container)]) });
     await sleep(node.pace.pauseMs(pauseMs), undefined, { signal });
   }
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { RestartedResource } from '../../../shared/plan/resources/restarted.ts';
-import { bring } from './bring.ts';
-import { bringing } from './bringing.fixture.ts';
+import { reconcile } from './reconcile.ts';
+import { reconciling } from './reconciling.fixture.ts';
 
 const id = (digit: string) => digit.repeat(64);
 const since = '/var/lib/barque/restored';
@@ -12,7 +12,7 @@ const resource: RestartedResource = {
 };
 
 test('containers that are older than the file are ended once; younger and other containers keep running', async () => {
-  const { node, context } = bringing();
+  const { node, context } = reconciling();
   // the files of the memory host were changed in second 1000 of the epoch
   node.put(since, 'new');
   const started = new Map([
@@ -36,14 +36,14 @@ test('containers that are older than the file are ended once; younger and other 
       output: last.includes('coredns') ? `${id('a')}\n` : last.includes('kube-flannel') ? `${id('b')}\n${id('c')}\n` : '',
     };
   };
-  expect(await bring([resource], context)).toBe('changed');
+  expect(await reconcile([resource], context)).toBe('changed');
   expect(ended.sort()).toEqual([id('a'), id('b')]);
-  expect(await bring([resource], context)).toBe('satisfied');
+  expect(await reconcile([resource], context)).toBe('satisfied');
   expect(ended).toHaveLength(2);
 });
 
 test('containers that are younger than the file must end too if the same step changes the file, as a second restore does', async () => {
-  const { node, states } = bringing();
+  const { node, states } = reconciling();
   node.put(since, 'first restore', 0o600);
   node.run = ([program]) => ({ status: 0, output: program === 'find' ? `1020.5 /run/containers/${id('a')}\n` : `${id('a')}\n` });
   const file = (content: string) => ({ kind: 'file', path: since, mode: 0o600, content }) as const;

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { layout } from '../../../shared/model/layout.ts';
 import { jsonIn } from '../../../shared/model/text/json.ts';
-import type { Ran } from '../node/verbs.ts';
-import type { Question } from './seen.ts';
+import type { CommandResult } from '../node/verbs.ts';
+import type { ResourceQuery } from './seen.ts';
 
 // containerd on the host is asked what is running, because it also answers when no API server does, or when our credentials are
 // refused.
@@ -26,7 +26,7 @@ export interface Running {
 export const ctr = (...args: string[]): string[] => ['ctr', '-a', layout.containerdSocket, '-n', 'k8s.io', ...args];
 
 /** Prints the ids of the containers with a name, including those that have ended. */
-export const idsQuestion = ({ namespace, pod, container }: ContainerName): Question => ({
+export const idsQuery = ({ namespace, pod, container }: ContainerName): ResourceQuery => ({
   seconds: 15,
   argv: ctr(
     'containers',
@@ -48,18 +48,18 @@ const bundles = `${layout.run}/containerd/io.containerd.runtime.v2.task/k8s.io`;
 /** Where the host sees the files of a running container. */
 export const rootOf = ({ id }: Running): string => `${bundles}/${id}/rootfs`;
 /** Prints when each running container started. */
-export const startsQuestion: Question = {
+export const startsQuery: ResourceQuery = {
   seconds: 15,
   argv: ['find', bundles, '-mindepth', '2', '-maxdepth', '2', '-name', 'init.pid', '-printf', '%T@ %h\\n'],
 };
 
 /** Prints the directory of each running container, whatever its runtime. */
-export const tasksQuestion: Question = { seconds: 15, argv: ['find', bundles, '-mindepth', '1', '-maxdepth', '1'] };
+export const tasksQuery: ResourceQuery = { seconds: 15, argv: ['find', bundles, '-mindepth', '1', '-maxdepth', '1'] };
 
 const start = /^(\d{1,12}(?:\.\d{1,12})?) \S*\/([0-9a-f]{64})$/;
 
 /** The running ones among the listed containers, the latest first. Other lines are ignored. */
-export function runningOf(ids: Ran | undefined, starts: Ran | undefined): Running[] {
+export function runningOf(ids: CommandResult | undefined, starts: CommandResult | undefined): Running[] {
   if (ids?.status !== 0 || starts === undefined) return [];
   const listed = new Set(ids.output.split('\n'));
   return starts.output
@@ -75,7 +75,7 @@ export function runningOf(ids: Ran | undefined, starts: Ran | undefined): Runnin
  * The flags that the control plane's containers were started with, from the specification that containerd keeps of each: a line with
  * the container's directory and its arguments as JSON.
  */
-export const flagsQuestion: Question = {
+export const flagsQuery: ResourceQuery = {
   seconds: 15,
   argv: [
     ...['find', bundles, '-mindepth', '2', '-maxdepth', '2', '-name', 'config.json'],
@@ -87,7 +87,7 @@ const specification = /^\S*\/([0-9a-f]{64})\/config\.json:"args":(\[.*\]),"env":
 const flags = z.array(z.string());
 
 /** The flags of a container, without its program; undefined if they are not known. */
-export function flagsIn(answer: Ran | undefined, id: string): readonly string[] | undefined {
+export function flagsIn(answer: CommandResult | undefined, id: string): readonly string[] | undefined {
   for (const line of answer?.output.split('\n') ?? []) {
     const [, own, text = ''] = specification.exec(line) ?? [];
     if (own === id) return flags.safeParse(jsonIn(text)).data?.slice(1);

@@ -13,25 +13,25 @@ import {
   units,
   type ModuleState,
   type PathState,
-  type Ran,
+  type CommandResult,
   type UnitState,
 } from '../node/verbs.ts';
 
 /** A read-only command whose exit status and output describe a resource. */
-export interface Question {
+export interface ResourceQuery {
   readonly seconds: number;
   readonly argv: readonly string[];
 }
 
 /** What must be observed on a host to compare a resource. */
-export interface Wants {
+export interface Probes {
   readonly paths?: readonly string[];
   readonly files?: readonly string[];
   readonly sysctls?: readonly string[];
   readonly modules?: readonly string[];
   readonly units?: readonly string[];
   readonly commands?: readonly string[];
-  readonly runs?: readonly Question[];
+  readonly runs?: readonly ResourceQuery[];
   /** containerd's socket. */
   readonly images?: readonly string[];
   /** What a cluster may have left on the host. */
@@ -41,20 +41,20 @@ export interface Wants {
 export type Left = Pick<ClearedResource, 'what' | 'of'>;
 
 /** What was observed on a host in one round trip. */
-export interface Seen {
+export interface ObservedState {
   readonly paths: ReadonlyMap<string, PathState>;
   readonly files: ReadonlyMap<string, Buffer | undefined>;
   readonly sysctls: ReadonlyMap<string, string | undefined>;
   readonly modules: ReadonlyMap<string, ModuleState>;
   readonly units: ReadonlyMap<string, UnitState>;
   readonly commands: ReadonlyMap<string, CommandState>;
-  readonly runs: ReadonlyMap<string, Ran>;
+  readonly runs: ReadonlyMap<string, CommandResult>;
   readonly images: ReadonlyMap<string, readonly ImageState[]>;
   readonly left: ReadonlyMap<string, readonly string[]>;
 }
 
-/** The key of a question's answer in `Seen.runs`. */
-export const questionKey = (argv: readonly string[]): string => JSON.stringify(argv);
+/** The key of a question's answer in `ObservedState.runs`. */
+export const queryKey = (argv: readonly string[]): string => JSON.stringify(argv);
 
 export const leftKey = ({ what, of }: Left): string => JSON.stringify([what, ...of]);
 
@@ -62,9 +62,9 @@ export const leftKey = ({ what, of }: Left): string => JSON.stringify([what, ...
 const LARGEST = 1024 * 1024;
 
 /** The requests for everything that is wanted, without duplicates. `seen` is filled while the answers are read. */
-export function looking(wants: readonly Wants[]): { asks: Ask<void>[]; seen: Seen } {
+export function looking(wants: readonly Probes[]): { asks: Ask<void>[]; seen: ObservedState } {
   const asks: Ask<void>[] = [];
-  const all = <T>(of: (wants: Wants) => readonly T[] | undefined): T[] => [...new Set(wants.flatMap((w) => of(w) ?? []))];
+  const all = <T>(of: (wants: Probes) => readonly T[] | undefined): T[] => [...new Set(wants.flatMap((w) => of(w) ?? []))];
 
   /** One request for all keys. */
   const together = <V>(keys: readonly string[], ask: (keys: readonly string[]) => Ask<readonly V[]>): Map<string, V> => {
@@ -79,7 +79,7 @@ export function looking(wants: readonly Wants[]): { asks: Ask<void>[]; seen: See
     return found;
   };
 
-  const questions = new Map(all((w) => w.runs).map((question) => [questionKey(question.argv), question]));
+  const questions = new Map(all((w) => w.runs).map((question) => [queryKey(question.argv), question]));
   const remains = new Map(all((w) => w.left).map((one) => [leftKey(one), left(one.what, one.of)]));
   const seen = {
     paths: together(

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { bring } from './bring.ts';
-import { bringing } from './bringing.fixture.ts';
+import { reconcile } from './reconcile.ts';
+import { reconciling } from './reconciling.fixture.ts';
 
 test.each([
   ['1', 'enforcing', 'permissive'],
   ['0', 'Enforcing', 'permissive'],
   ['1', 'disabled', 'disabled'],
 ])('enforce %s with SELINUX=%s ends as %s, and no other line changes', async (enforce, before, after) => {
-  const { node, context } = bringing();
+  const { node, context } = reconciling();
   const config = (mode: string) => `# SELINUX=enforcing\nSELINUX=${mode}\nSELINUXTYPE=targeted\n`;
   node.put('/sys/fs/selinux/enforce', enforce);
   node.put('/etc/selinux/config', config(before));
@@ -15,7 +15,7 @@ test.each([
     if (program === 'setenforce') node.put('/sys/fs/selinux/enforce', mode);
     return { status: 0 };
   };
-  expect(await bring([{ kind: 'selinux' }], context)).toBe('changed');
+  expect(await reconcile([{ kind: 'selinux' }], context)).toBe('changed');
   expect([node.text('/sys/fs/selinux/enforce'), node.text('/etc/selinux/config')]).toEqual(['0', config(after)]);
-  expect(await bring([{ kind: 'selinux' }], context)).toBe('satisfied');
+  expect(await reconcile([{ kind: 'selinux' }], context)).toBe('satisfied');
 });

@@ -1,11 +1,11 @@
 import type { SelinuxResource } from '../../../shared/plan/resources/selinux.ts';
 import { change, put } from '../node/verbs.ts';
-import type { Known, QuickKind } from './kind.ts';
+import type { DiffInput, QuickKind } from './kind.ts';
 
 const enforce = '/sys/fs/selinux/enforce';
 const config = '/etc/selinux/config';
 
-function read({ seen: { files } }: Known) {
+function read({ seen: { files } }: DiffInput) {
   const before = files.get(config)?.toString('latin1') ?? '';
   const wanted = before.replace(/^SELINUX=[ \t]*enforcing/gim, 'SELINUX=permissive');
   return { now: files.get(enforce)?.toString().trim() === '1', atBoot: wanted !== before, wanted };

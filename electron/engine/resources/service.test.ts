@@ -1,19 +1,19 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ServiceResource } from '../../../shared/plan/resources/service.ts';
-import { bring } from './bring.ts';
-import { type Bringing, bringing, codeOf } from './bringing.fixture.ts';
+import { reconcile } from './reconcile.ts';
+import { type Reconciling, reconciling, codeOf } from './reconciling.fixture.ts';
 
-let node: Bringing['node'];
-let context: Bringing['context'];
-let events: Bringing['events'];
-let states: Bringing['states'];
+let node: Reconciling['node'];
+let context: Reconciling['context'];
+let events: Reconciling['events'];
+let states: Reconciling['states'];
 /** The units that were started, in order. */
 let starts: string[];
 /** The hosts that answer. */
 let answering: Set<string>;
 let log: string;
 beforeEach(() => {
-  ({ node, context, events, states } = bringing());
+  ({ node, context, events, states } = reconciling());
   starts = [];
   answering = new Set();
   log = '';
@@ -39,7 +39,7 @@ const service = (serves?: Partial<NonNullable<ServiceResource['serves']>>): Serv
 });
 const runs = async () => {
   answering.add('x');
-  await bring([service()], context);
+  await reconcile([service()], context);
   answering.delete('x');
   starts.length = 0;
 };
@@ -50,7 +50,7 @@ describe('a service that runs', () => {
     expect(await states([service()])).toEqual(['unsatisfied']);
     answering.add('x');
     expect(await states([service()])).toEqual(['satisfied']);
-    expect(await bring([service()], context)).toBe('satisfied');
+    expect(await reconcile([service()], context)).toBe('satisfied');
     expect(starts).toEqual([]);
   });
 
@@ -77,7 +77,7 @@ describe('a service that runs', () => {
       answering.add('x');
       return { active: 'active' };
     };
-    expect(await bring([service()], context)).toBe('changed');
+    expect(await reconcile([service()], context)).toBe('changed');
     expect(starts).toEqual([unit]);
   });
 
@@ -85,7 +85,7 @@ describe('a service that runs', () => {
     await runs();
     log =
       'level=info starting\nlevel=warning failed to load plugin: too many open files\nlevel=error no network\nlevel=info ready\n';
-    expect(await codeOf(bring([service()], context))).toEqual({
+    expect(await codeOf(reconcile([service()], context))).toEqual({
       code: 'service.silent',
       host: 'm1',
       params: { unit, seconds: 0 },
@@ -95,7 +95,7 @@ describe('a service that runs', () => {
   });
 
   it('and has just started is not started again', async () => {
-    expect(await codeOf(bring([service()], context))).toMatchObject({ code: 'service.silent' });
+    expect(await codeOf(reconcile([service()], context))).toMatchObject({ code: 'service.silent' });
     expect(starts).toEqual([unit]);
   });
 });
@@ -106,13 +106,13 @@ describe('a service that may wait for others', () => {
 
   it('is never restarted because it does not work', async () => {
     await runs();
-    expect(await codeOf(bring([member], context))).toMatchObject({ code: 'service.waits' });
+    expect(await codeOf(reconcile([member], context))).toMatchObject({ code: 'service.waits' });
     expect(starts).toEqual([]);
   });
 
   it('is reported as waiting for the hosts that do not answer', async () => {
     answering.add('m3');
-    expect(await codeOf(bring([member], context))).toMatchObject({
+    expect(await codeOf(reconcile([member], context))).toMatchObject({
       code: 'service.waits',
       params: { unit, others: ['m2'], seconds: 0 },
     });
@@ -127,7 +127,7 @@ describe('a service that may wait for others', () => {
         if (event.type === 'step-waiting') answering.add('x');
       },
     };
-    expect(await bring([patient], context)).toBe('changed');
+    expect(await reconcile([patient], context)).toBe('changed');
     expect(events.filter(({ type }) => type === 'step-waiting')).toEqual([{ type: 'step-waiting', what: 'm2\nm3' }]);
     expect(starts).toEqual([unit]);
   });
@@ -135,14 +135,14 @@ describe('a service that may wait for others', () => {
   it('and is starting with its present files is not started again', async () => {
     await runs();
     node.units.set(unit, { active: 'activating', sub: 'start', enabled: 'enabled', stamp: node.units.get(unit)?.stamp ?? '' });
-    expect(await codeOf(bring([member], context))).toMatchObject({ code: 'service.waits', params: { others: ['m2', 'm3'] } });
+    expect(await codeOf(reconcile([member], context))).toMatchObject({ code: 'service.waits', params: { others: ['m2', 'm3'] } });
     expect(starts).toEqual([]);
   });
 
   it('is still awaited if its test succeeds and then fails again', async () => {
     const answers = [1, 1, 0, 1, 0, 0];
     node.run = ([program]) => ({ status: program === 'ask' ? (answers.shift() ?? 0) : 0 });
-    expect(await bring([service({ restart: false, timeoutSeconds: 60 })], context)).toBe('changed');
+    expect(await reconcile([service({ restart: false, timeoutSeconds: 60 })], context)).toBe('changed');
     expect(answers).toEqual([]);
     expect(starts).toEqual([unit]);
   });
@@ -151,7 +151,7 @@ describe('a service that may wait for others', () => {
     await runs();
     node.put('/etc/x.conf', 'b');
     answering.add('x');
-    expect(await bring([member], context)).toBe('changed');
+    expect(await reconcile([member], context)).toBe('changed');
     expect(starts).toEqual([unit]);
   });
 });
@@ -167,7 +167,7 @@ describe('the start of a service', () => {
       },
     };
     const waits = service({ timeoutSeconds: 60 });
-    expect(await codeOf(bring([waits], context))).toMatchObject({ code: 'service.failed' });
+    expect(await codeOf(reconcile([waits], context))).toMatchObject({ code: 'service.failed' });
   });
 
   it('that failed is reported with its log, even if systemd keeps trying', async () => {
@@ -177,7 +177,7 @@ describe('the start of a service', () => {
       ['activating', 'auto-restart'],
     ] as const) {
       node.starts = () => ({ active, sub });
-      expect(await codeOf(bring([service()], context))).toEqual({
+      expect(await codeOf(reconcile([service()], context))).toEqual({
         code: 'service.failed',
         host: 'm1',
         params: { unit, state: `${active} (${sub})` },

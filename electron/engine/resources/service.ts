@@ -1,19 +1,19 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ServiceResource } from '../../../shared/plan/resources/service.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { amiss } from '../../../shared/problems/amiss.ts';
+import { unmet } from '../../../shared/problems/unmet.ts';
 import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import type { Ask } from '../node/ask.ts';
 import { Deadline } from '../node/deadline.ts';
 import { run, service as startService } from '../node/verbs.ts';
-import { tellingLines } from '../../../shared/problems/causes/telling-lines.ts';
+import { diagnosticLines } from '../../../shared/problems/causes/diagnostic-lines.ts';
 import { evidenceOf } from '../ssh/evidence.ts';
 import type { ResourceContext } from './context.ts';
-import type { Known, Now, SlowKind } from './kind.ts';
-import { look } from './look.ts';
+import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
+import { look } from './observe-batch.ts';
 import { naming } from './naming.ts';
-import { questionKey } from './seen.ts';
-import { differencesOf, type Standing, stampOf, standingOf, wantsOf } from './service-standing.ts';
+import { queryKey } from './seen.ts';
+import { differencesOf, type ServiceState, stampOf, serviceStateOf, probesOf } from './service-state.ts';
 
 /** How many lines of a log are searched for the reason, and how many of the last ones are shown. */
 const LOOKED_AT = 200;
@@ -28,7 +28,7 @@ const ANSWERED = 4;
 async function logOf(unit: string, said: string, { node, signal }: ResourceContext): Promise<string[]> {
   const argv = ['journalctl', '--unit', unit, '--lines', String(LOOKED_AT), '--no-pager', '--output', 'cat'];
   const [log] = await node.ask([run(15, argv)], signal);
-  return [...evidenceOf(said, ANSWERED), ...tellingLines(evidenceOf(log.output, LOOKED_AT), SHOWN)];
+  return [...evidenceOf(said, ANSWERED), ...diagnosticLines(evidenceOf(log.output, LOOKED_AT), SHOWN)];
 }
 
 /** The time limit for the start of a unit without a test, in seconds. */
@@ -40,10 +40,10 @@ const PAUSE_MS = 500;
 const OTHER_SECONDS = 5;
 
 export const service: SlowKind<ServiceResource> = {
-  wants: wantsOf,
+  wants: probesOf,
   differences: differencesOf,
   watches: ({ started, watch }) => (started ? watch : []),
-  bring,
+  reconcile,
 };
 
 /**
@@ -52,11 +52,11 @@ export const service: SlowKind<ServiceResource> = {
  * @throws {ProblemError} `service.failed`, `service.silent`, `service.waits`, each with its log; `resource.failed` if systemd
  * refuses the unit
  */
-async function bring(resource: ServiceResource, context: ResourceContext, { known }: Now): Promise<Known> {
+async function reconcile(resource: ServiceResource, context: ResourceContext, { known }: ReconcileState): Promise<DiffInput> {
   const request = (action: 'start' | 'enable') =>
     naming(startService(resource.unit, action, stampOf(resource, known)), resource, context.node.host);
-  if (!resource.started) return look([wantsOf(resource)], known.contents, context, [request('enable')]);
-  const isStarted = standingOf(resource, known) === 'to-start';
+  if (!resource.started) return look([probesOf(resource)], known.contents, context, [request('enable')]);
+  const isStarted = serviceStateOf(resource, known) === 'to-start';
   const mayRestart = !isStarted && resource.serves?.restart === true;
   const end = await untilItServes(resource, known, context, { first: request(isStarted ? 'start' : 'enable'), mayRestart });
   if (end.standing === 'stands') return end.known;
@@ -68,15 +68,15 @@ async function bring(resource: ServiceResource, context: ResourceContext, { know
 
 /** The result of waiting for a unit: what was observed last, and which other hosts did not answer. */
 interface End {
-  readonly standing: Standing;
-  readonly known: Known;
+  readonly standing: ServiceState;
+  readonly known: DiffInput;
   readonly silent: readonly string[];
 }
 
 /** Sends the first request, and observes the unit until it works, has failed, or the time is up. */
 async function untilItServes(
   resource: ServiceResource,
-  { contents }: Known,
+  { contents }: DiffInput,
   context: ResourceContext,
   { first, mayRestart }: { readonly first: Ask<void>; readonly mayRestart: boolean },
 ): Promise<End> {
@@ -84,28 +84,28 @@ async function untilItServes(
   const { unit, serves } = resource;
   const seconds = serves?.timeoutSeconds ?? START_SECONDS;
   const [deadline, settling] = [new Deadline(seconds, node), new Deadline(SETTLE_SECONDS, node)];
-  let known = await look([wantsOf(resource)], contents, context, [first]);
-  let standing = standingOf(resource, known);
+  let known = await look([probesOf(resource)], contents, context, [first]);
+  let standing = serviceStateOf(resource, known);
   if (standing === 'stands') return { standing, known, silent: [] };
   let told = '';
   for (;;) {
     if (standing === 'stands') {
       // with its files again; on a busy host the test may fail once more
-      known = await look([wantsOf(resource)], contents, context);
-      standing = standingOf(resource, known);
+      known = await look([probesOf(resource)], contents, context);
+      standing = serviceStateOf(resource, known);
     }
     if (standing === 'stands' || standing === 'to-start') return { standing, known, silent: [] };
     const silent = await silentOthers(resource, context);
     deadline.reached([standing, ...silent].join());
     if (deadline.passed || (mayRestart && standing === 'silent' && settling.passed)) return { standing, known, silent };
-    const what = silent.length > 0 ? silent : [amiss(standing === 'starting' ? 'starting' : 'no-answer', unit)];
+    const what = silent.length > 0 ? silent : [unmet(standing === 'starting' ? 'starting' : 'no-answer', unit)];
     if (waitingFor(what) !== told) emit({ type: 'step-waiting', what: waitingFor(what) });
     told = waitingFor(what);
     await sleep(node.pace.pauseMs(PAUSE_MS), undefined, { signal });
     // without its files, which are large and have been observed already
     const unwatched = { ...resource, watch: [] };
-    known = await look([wantsOf(unwatched)], contents, context);
-    standing = standingOf(unwatched, known);
+    known = await look([probesOf(unwatched)], contents, context);
+    standing = serviceStateOf(unwatched, known);
   }
 }
 
@@ -122,7 +122,7 @@ async function silentOthers({ serves }: ServiceResource, { node, signal }: Resou
 async function failure(resource: ServiceResource, end: End, context: ResourceContext): Promise<ProblemError> {
   const { unit, serves } = resource;
   const { host } = context.node;
-  const asked = serves && end.standing === 'silent' ? end.known.seen.runs.get(questionKey(serves.argv)) : undefined;
+  const asked = serves && end.standing === 'silent' ? end.known.seen.runs.get(queryKey(serves.argv)) : undefined;
   const evidence = await logOf(unit, `${asked?.output ?? ''}\n${asked?.errors ?? ''}`, context);
   return new ProblemError({ ...problemOf(resource, end, context.node.pace.factor), host, evidence });
 }

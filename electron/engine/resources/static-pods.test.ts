@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { StaticPodsResource } from '../../../shared/plan/resources/static-pods.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { bring } from './bring.ts';
+import { reconcile } from './reconcile.ts';
 import type { ResourceContext } from './context.ts';
 import { MemoryNode } from './memory-node.fixture.ts';
 import { observeAll } from './observe.ts';
@@ -66,34 +66,34 @@ beforeEach(() => {
     signal: new AbortController().signal,
   };
 });
-const judged = async () => (await observeAll([resource], context)).flatMap((judgement) => judgement.detail);
+const diffed = async () => (await observeAll([resource], context)).flatMap((resourceDiff) => resourceDiff.detail);
 
 describe('static pods', () => {
   test('that are older than their files are ended once, and no others', async () => {
-    expect((await judged()).map((difference) => difference.aspect)).toEqual(['kube-apiserver']);
-    expect(await bring([resource], context)).toBe('changed');
+    expect((await diffed()).map((difference) => difference.aspect)).toEqual(['kube-apiserver']);
+    expect(await reconcile([resource], context)).toBe('changed');
     expect(ended).toEqual([id('a')]);
-    expect(await judged()).toEqual([]);
-    expect(await bring([resource], context)).toBe('satisfied');
+    expect(await diffed()).toEqual([]);
+    expect(await reconcile([resource], context)).toBe('satisfied');
     expect(ended).toHaveLength(1);
   });
 
   test('that do not end within the time limit are killed', async () => {
     deaf = true;
-    expect(await bring([{ ...resource, graceSeconds: 0 }], context)).toBe('changed');
+    expect(await reconcile([{ ...resource, graceSeconds: 0 }], context)).toBe('changed');
     expect(ended).toEqual([id('a'), id('a')]);
     expect(signals).toEqual(['SIGTERM', 'SIGKILL']);
   });
 
   test('that are younger than their files are left alone', async () => {
     pods.set('kube-apiserver', { id: id('a'), started: after });
-    expect(await bring([resource], context)).toBe('satisfied');
+    expect(await reconcile([resource], context)).toBe('satisfied');
     expect(ended).toEqual([]);
   });
 
   test('that are not running are not satisfied; a container that has ended does not count', async () => {
     pods.delete('kube-scheduler');
-    expect((await judged()).map(({ aspect, found }) => `${aspect}: ${found}`)).toEqual([
+    expect((await diffed()).map(({ aspect, found }) => `${aspect}: ${found}`)).toEqual([
       'kube-apiserver: runs with older files',
       'kube-scheduler: not seen running',
     ]);
@@ -101,7 +101,7 @@ describe('static pods', () => {
 
   test('are not up to date while one of their files is missing', async () => {
     node.files.delete(files['kube-scheduler']);
-    expect((await judged()).map((difference) => difference.aspect)).toContain('kube-scheduler');
+    expect((await diffed()).map((difference) => difference.aspect)).toContain('kube-scheduler');
   });
 
   test('are out of date if one of their files is about to change', async () => {
@@ -121,17 +121,17 @@ describe('static pods', () => {
       const line = `/run/containers/${id('b')}/config.json:"args":${JSON.stringify(['kube-scheduler', ...args])},"env":[\n`;
       node.run = (argv) => (argv.includes('grep') ? { status: 0, output: line } : run(argv));
     };
-    const flagsJudged = async () => (await observeAll([flagged], context)).flatMap(({ detail }) => detail);
+    const flagsDiffed = async () => (await observeAll([flagged], context)).flatMap(({ detail }) => detail);
 
     test('are compared by what runs', async () => {
       runningWith('--bind-address=127.0.0.1', '--v=2');
-      expect(await flagsJudged()).toEqual([{ aspect: 'kube-scheduler', found: '--v=2', wanted: '--v=4' }]);
+      expect(await flagsDiffed()).toEqual([{ aspect: 'kube-scheduler', found: '--v=2', wanted: '--v=4' }]);
       runningWith('--v=4');
-      expect(await flagsJudged()).toEqual([]);
+      expect(await flagsDiffed()).toEqual([]);
     });
 
     test('are not held against a container whose flags are not known', async () => {
-      expect(await flagsJudged()).toEqual([]);
+      expect(await flagsDiffed()).toEqual([]);
     });
   });
 
@@ -142,7 +142,7 @@ describe('static pods', () => {
       if (argv[0] === 'find' && ++looks === 2) pods.set('kube-apiserver', { id: id('c'), started: after });
       return run(argv);
     };
-    expect(await bring([{ ...resource, kubeletSeconds: 60 }], context)).toBe('changed');
+    expect(await reconcile([{ ...resource, kubeletSeconds: 60 }], context)).toBe('changed');
     expect(signals).toEqual([]);
   });
 
@@ -153,7 +153,7 @@ describe('static pods', () => {
       return { status: 0, output: [...lines, id('a'), ''].join('\n') };
     };
     const impatient = { ...resource, timeoutSeconds: -1 };
-    const error: unknown = await bring([impatient], context).catch((caught: unknown) => caught);
+    const error: unknown = await reconcile([impatient], context).catch((caught: unknown) => caught);
     expect(error instanceof ProblemError && error.problems[0].code).toBe('resource.not-in-place');
     expect(ended).toEqual([]);
   });

@@ -1,26 +1,26 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { StaticPodsResource } from '../../../shared/plan/resources/static-pods.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { amiss } from '../../../shared/problems/amiss.ts';
+import { unmet } from '../../../shared/problems/unmet.ts';
 import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import { Deadline } from '../node/deadline.ts';
-import { run, type Ran } from '../node/verbs.ts';
+import { run, type CommandResult } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
-import type { Known, Now, SlowKind } from './kind.ts';
+import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
 import { stateOf } from './path-state.ts';
 import { nameOf } from '../../../shared/plan/resources/name.ts';
-import { ctr, flagsIn, flagsQuestion, idsQuestion, type Running, runningOf, startsQuestion } from './running-containers.ts';
-import { questionKey, type Question } from './seen.ts';
+import { ctr, flagsIn, flagsQuery, idsQuery, type Running, runningOf, startsQuery } from './running-containers.ts';
+import { queryKey, type ResourceQuery } from './seen.ts';
 
 type Pod = StaticPodsResource['pods'][number];
 
-const idsOf = ({ node }: StaticPodsResource, { component }: Pod): Question =>
-  idsQuestion({ namespace: 'kube-system', pod: `${component}-${node}`, container: component });
+const idsOf = ({ node }: StaticPodsResource, { component }: Pod): ResourceQuery =>
+  idsQuery({ namespace: 'kube-system', pod: `${component}-${node}`, container: component });
 
-const questionsOf = (resource: StaticPodsResource): Question[] => [
+const questionsOf = (resource: StaticPodsResource): ResourceQuery[] => [
   ...resource.pods.map((pod) => idsOf(resource, pod)),
-  startsQuestion,
-  ...(resource.pods.some(({ flags }) => flags !== undefined) ? [flagsQuestion] : []),
+  startsQuery,
+  ...(resource.pods.some(({ flags }) => flags !== undefined) ? [flagsQuery] : []),
 ];
 
 /** A pod with its latest container; none where none runs. */
@@ -31,14 +31,14 @@ interface PodNow {
   readonly flags: readonly string[] | undefined;
 }
 
-const nowOf = (resource: StaticPodsResource, answerTo: (question: Question) => Ran | undefined): PodNow[] =>
+const nowOf = (resource: StaticPodsResource, answerTo: (question: ResourceQuery) => CommandResult | undefined): PodNow[] =>
   resource.pods.map((pod) => {
-    const [container] = runningOf(answerTo(idsOf(resource, pod)), answerTo(startsQuestion));
-    return { pod, container, flags: container && flagsIn(answerTo(flagsQuestion), container.id) };
+    const [container] = runningOf(answerTo(idsOf(resource, pod)), answerTo(startsQuery));
+    return { pod, container, flags: container && flagsIn(answerTo(flagsQuery), container.id) };
   });
 
 /** The latest change of the files that a pod's containers read at their start. A missing file counts as changed. */
-const changedAt = ({ watch }: Pod, known: Known): number =>
+const changedAt = ({ watch }: Pod, known: DiffInput): number =>
   Math.max(
     ...watch.map((path) => {
       const state = stateOf(known, path);
@@ -54,7 +54,7 @@ interface Lagging extends Omit<Difference, 'aspect'> {
 }
 
 /** What each pod lacks to run with the files that there are, and with its flags. */
-const lagsOf = (pods: readonly PodNow[], known: Known): Lagging[] =>
+const lagsOf = (pods: readonly PodNow[], known: DiffInput): Lagging[] =>
   pods.flatMap(({ pod, container, flags }): Lagging[] => {
     const { component } = pod;
     if (container === undefined) return [{ component, lag: 'not-running', found: 'not seen running', wanted: 'running' }];
@@ -78,12 +78,12 @@ export const staticPods: SlowKind<StaticPodsResource> = {
   differences: (resource, known) =>
     differencesOf(
       lagsOf(
-        nowOf(resource, ({ argv }) => known.seen.runs.get(questionKey(argv))),
+        nowOf(resource, ({ argv }) => known.seen.runs.get(queryKey(argv))),
         known,
       ),
     ),
   watches: ({ pods }) => pods.flatMap((pod) => pod.watch),
-  bring: bring,
+  reconcile,
 };
 
 /** An error about a container that has ended already does not matter: the next look shows the result. */
@@ -94,7 +94,7 @@ const end = (id: string, how: 'SIGTERM' | 'SIGKILL') => run(10, ctr('tasks', 'ki
  * one. Later steps test whether it works.
  * @throws {ProblemError} `resource.not-in-place` after the resource's time limit
  */
-async function bring(resource: StaticPodsResource, context: ResourceContext, { known }: Now): Promise<undefined> {
+async function reconcile(resource: StaticPodsResource, context: ResourceContext, { known }: ReconcileState): Promise<undefined> {
   const { node, signal, emit } = context;
   const { graceSeconds, kubeletSeconds = 0, timeoutSeconds } = resource;
   const questions = questionsOf(resource);
@@ -118,7 +118,7 @@ async function bring(resource: StaticPodsResource, context: ResourceContext, { k
     );
     const pods = nowOf(
       resource,
-      (question) => answers[questions.findIndex(({ argv }) => questionKey(argv) === questionKey(question.argv))],
+      (question) => answers[questions.findIndex(({ argv }) => queryKey(argv) === queryKey(question.argv))],
     );
     const lags = lagsOf(pods, known);
     const [first] = differencesOf(lags);
@@ -136,7 +136,7 @@ async function bring(resource: StaticPodsResource, context: ResourceContext, { k
       const params = { resource: nameOf(resource), ...first };
       throw new ProblemError(problem('resource.not-in-place', params, { host: node.host }));
     }
-    const waits = new Set(lags.map(({ component, lag }) => amiss(lag === 'other-flags' ? 'older-files' : lag, component)));
+    const waits = new Set(lags.map(({ component, lag }) => unmet(lag === 'other-flags' ? 'older-files' : lag, component)));
     emit({ type: 'step-waiting', what: waitingFor([...waits]) });
     if (endings.length === 0) await sleep(node.pace.pauseMs(1000), undefined, { signal });
   }

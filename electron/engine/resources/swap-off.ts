@@ -2,9 +2,9 @@ import type { SwapResource } from '../../../shared/plan/resources/swap-off.ts';
 import { disabledLineMark, unitPath } from '../../../shared/model/layout.ts';
 import { link, put, swapoff } from '../node/verbs.ts';
 import { ownershipOf, sha256 } from './documents.ts';
-import { differs, type Known, type QuickKind } from './kind.ts';
+import { differs, type DiffInput, type QuickKind } from './kind.ts';
 import { stateOf } from './path-state.ts';
-import { questionKey, type Question } from './seen.ts';
+import { queryKey, type ResourceQuery } from './seen.ts';
 
 const fstab = '/etc/fstab';
 const swaps = '/proc/swaps';
@@ -14,7 +14,7 @@ const isSwapLine = (line: string): boolean => !/^\s*#/.test(line) && line.trim()
 const areas = (text: string): number => text.trim().split('\n').length - 1;
 
 /** All loaded swap units of systemd (systemctl(1) accepts a pattern). */
-const unitsQuestion: Question = {
+const unitsQuery: ResourceQuery = {
   seconds: 15,
   argv: ['systemctl', 'show', '-p', 'Id', '-p', 'LoadState', '-p', 'FragmentPath', '-p', 'SourcePath', '--', '*.swap'],
 };
@@ -23,8 +23,8 @@ const unitsQuestion: Question = {
  * The units besides those for /etc/fstab that turn swap on at boot: units with their own files, and generated ones (zram, a GPT
  * partition). Units that systemd created for active areas have no file; those for fstab name it as their source.
  */
-function swapUnits({ seen }: Known): string[] {
-  const said = seen.runs.get(questionKey(unitsQuestion.argv));
+function swapUnits({ seen }: DiffInput): string[] {
+  const said = seen.runs.get(queryKey(unitsQuery.argv));
   if (said?.status !== 0) return [];
   return said.output
     .split(/\n\s*\n/)
@@ -38,7 +38,7 @@ function swapUnits({ seen }: Known): string[] {
  * Swap is off, and no line of /etc/fstab and no unit turns it on again after a reboot. Units are masked, as by `systemctl mask`.
  */
 export const swapOff: QuickKind<SwapResource> = {
-  wants: () => ({ paths: [fstab], files: [fstab, swaps], runs: [unitsQuestion] }),
+  wants: () => ({ paths: [fstab], files: [fstab, swaps], runs: [unitsQuery] }),
   differences: (_, known) => {
     const { files } = known.seen;
     const on = areas(files.get(swaps)?.toString('latin1') ?? '');
@@ -56,7 +56,7 @@ export const swapOff: QuickKind<SwapResource> = {
   },
 };
 
-function withoutSwapLines(known: Known) {
+function withoutSwapLines(known: DiffInput) {
   const before = known.seen.files.get(fstab);
   const lines = (before?.toString('latin1') ?? '').split('\n');
   if (!before || !lines.some(isSwapLine)) return [];

@@ -8,8 +8,8 @@ import { sysctlConf, type SysctlConfResource } from '../../../shared/plan/resour
 import { sysctls } from '../../../shared/templates/sysctl.ts';
 import { siteWith } from '../../../test/fixtures/findings.ts';
 import { read } from '../node/verbs.ts';
-import { bring } from './bring.ts';
-import { bringing } from './bringing.fixture.ts';
+import { reconcile } from './reconcile.ts';
+import { reconciling } from './reconciling.fixture.ts';
 
 const resource: SysctlConfResource = { kind: 'sysctl-conf', path: '/etc/sysctl.conf', settings: sysctls };
 const conflicting = ['net.ipv4.ip_forward=0', '  -net/bridge/bridge-nf-call-iptables =\t0\r', 'net.ipv4.conf.all.forwarding = 0'];
@@ -25,13 +25,13 @@ const before = [...conflicting, ...harmless].join('\n');
 const after = [...conflicting.map((line) => `# off for Kubernetes (Barque): ${line}`), ...harmless].join('\n');
 
 test('only lines that give a setting another value become comments, once', async () => {
-  const { node, context } = bringing();
-  expect(await bring([resource], context)).toBe('satisfied');
+  const { node, context } = reconciling();
+  expect(await reconcile([resource], context)).toBe('satisfied');
   node.put(resource.path, before);
-  expect(await bring([resource], context)).toBe('changed');
+  expect(await reconcile([resource], context)).toBe('changed');
   const [content] = await context.node.ask([read(resource.path, 4096)], context.signal);
   expect(content?.toString('utf8')).toBe(after);
-  expect(await bring([resource], context)).toBe('satisfied');
+  expect(await reconcile([resource], context)).toBe('satisfied');
 });
 
 test.skipIf(process.platform !== 'linux')("the runbook's script changes the same lines", () => {

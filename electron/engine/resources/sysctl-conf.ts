@@ -2,7 +2,7 @@ import { disabledLineMark } from '../../../shared/model/layout.ts';
 import { assignmentOf, type SysctlConfResource } from '../../../shared/plan/resources/sysctl-conf.ts';
 import { put } from '../node/verbs.ts';
 import { ownershipOf, sha256 } from './documents.ts';
-import { differs, type Known, type QuickKind } from './kind.ts';
+import { differs, type DiffInput, type QuickKind } from './kind.ts';
 import { stateOf } from './path-state.ts';
 
 const conflicts = ({ settings }: SysctlConfResource, line: string): boolean =>
@@ -12,7 +12,7 @@ const conflicts = ({ settings }: SysctlConfResource, line: string): boolean =>
   });
 
 /** Latin-1 keeps every byte. A link is left alone: writing would replace it with a file. */
-const linesOf = ({ path }: SysctlConfResource, known: Known): string[] =>
+const linesOf = ({ path }: SysctlConfResource, known: DiffInput): string[] =>
   stateOf(known, path).type === 'file' ? (known.seen.files.get(path)?.toString('latin1').split('\n') ?? []) : [];
 
 export const sysctlConf: QuickKind<SysctlConfResource> = {

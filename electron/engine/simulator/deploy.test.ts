@@ -3,7 +3,7 @@ import { kubeadmPrograms } from '../../../shared/catalog/kubeadm-programs.ts';
 import { keptKeyFiles } from '../../../shared/model/key-files.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { inventoryOf } from '../cluster/certificates/inventory.ts';
-import { keptMaterial } from '../cluster/material/cluster-material.ts';
+import { savedMaterial } from '../cluster/material/cluster-material.ts';
 import { openBundle } from '../bundle/bundle.ts';
 import { prepareDeployment } from '../operations/apply/plan.ts';
 import { paths } from '../node/verbs.ts';
@@ -20,7 +20,7 @@ describe('deploying to practice hosts', () => {
     practice = await practise(3, 1);
     expect((await practice.deploy()).result.outcome).toBe('success');
     const fleet = await practice.reach();
-    const kept = await keptMaterial(practice.workspace);
+    const kept = await savedMaterial(practice.workspace);
     const found = await inventoryOf(practice.spec, kept?.certificates ?? {}, fleet, signal);
     await fleet.close();
     expect(found.filter(({ match }) => match === 'missing' || match === 'unreadable' || match === 'other')).toEqual([]);
@@ -54,7 +54,7 @@ describe('deploying to practice hosts', () => {
     practice = await practise(3, 97);
     const { spec, workspace, hosts } = practice;
     const fleet = await practice.reach();
-    const undertaking = {
+    const options = {
       workspace,
       spec,
       fleet,
@@ -63,7 +63,7 @@ describe('deploying to practice hosts', () => {
       conceal: () => undefined,
       accepted: [],
     };
-    const { plan, warnings } = await prepareDeployment(undertaking, signal);
+    const { plan, warnings } = await prepareDeployment(options, signal);
     await fleet.close();
     expect(warnings).toEqual([]);
     expect(new Set(plan.steps.map((step) => step.host)).size).toBe(100);

@@ -3,7 +3,7 @@ import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import type { RunEnd } from '../operations/runner.ts';
 import type { Practised } from './practise.fixture.ts';
 
-/** Plans a run and carries it out; every call has the same order. */
+/** Plans a run and carries it out; every call has the same request. */
 export type Attempt = (options: { signal: AbortSignal; observer: (event: RunEvent) => void }) => Promise<RunEnd | Practised>;
 
 /** Where a run was interrupted, by the ids of steps. */

@@ -8,7 +8,7 @@ import { concurrently } from '../util/concurrently.ts';
 import type { Transport } from '../ssh/transport.ts';
 import { type Clock, fastClock } from './machine/clock.ts';
 import { PracticeCluster } from './cluster/cluster.ts';
-import { type Harm, harmOf } from './harm.ts';
+import { type FaultInjector, faultInjectorOf } from './fault-injector.ts';
 import { Machine } from './machine/machine.ts';
 import { memoryTransport } from './connection/memory-transport.ts';
 import { makePracticeBundle, practiceKubernetes } from './practice-bundle.ts';
@@ -78,7 +78,7 @@ export interface PracticeHosts {
   readonly inject: (host: string, fault: PracticeFault) => void;
   readonly mend: (host: string, fault: PracticeFault) => void;
   /** Damages a host without the engine, for tests. @throws {RangeError} */
-  readonly harm: (host: string) => Harm;
+  readonly harm: (host: string) => FaultInjector;
   /** Connects to a host without SSH, for large numbers of hosts. @throws {RangeError} */
   readonly transport: (host: string) => Transport;
   /** Ends every connection and every command, and saves the hosts. */
@@ -159,7 +159,7 @@ async function open(
   const closing = new AbortController();
   const document = documentOf(running.map(shownHost));
   const harm = (host: string) =>
-    harmOf({ machine: hostNamed(host).machine, cluster, programs: practicePrograms, signal: closing.signal });
+    faultInjectorOf({ machine: hostNamed(host).machine, cluster, programs: practicePrograms, signal: closing.signal });
   const change = (name: string, fault: PracticeFault, has: boolean) => {
     const { machine } = hostNamed(name);
     if (fault === 'power-off' && has) harm(name).cutPower();

@@ -4,25 +4,25 @@ import { join } from 'node:path';
 import { type ClusterSpec, clusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { practiceRegistry } from '../../../shared/bundle/practice/registry.ts';
 import type { ClusterState } from '../../../shared/cluster/state.ts';
-import type { AnyRequest } from '../../../shared/operations/orders.ts';
+import type { AnyRequest } from '../../../shared/operations/requests.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import type { Skip } from '../../../shared/operations/run/skipping.ts';
-import { carryOut } from '../operations/carry-out.ts';
+import { executePlan } from '../operations/execute-plan.ts';
 import { openBundle } from '../bundle/bundle.ts';
 import { prepareDeployment } from '../operations/apply/plan.ts';
 import { changesOf, type Deployment } from '../operations/deployment.ts';
 import type { Prepare } from '../operations/prepared-run.ts';
 import { executeOperation, type RunEnd, type RunListener, type RunOptions } from '../operations/runner.ts';
 import { type Recovered, recover } from '../operations/recover/recover.ts';
-import { type Fleet, openFleet, type Reach } from '../hosts/fleet.ts';
+import { type Fleet, openFleet, type ConnectOptions } from '../hosts/fleet.ts';
 import { openNode } from '../node/node.ts';
-import { type Ran, run } from '../node/verbs.ts';
+import { type CommandResult, run } from '../node/verbs.ts';
 import type { RunResult } from '../util/scheduler/steps.ts';
 import { openHostKeys } from '../ssh/host-keys.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { statusOf } from '../cluster/status.ts';
 import { type PracticeHosts, restorePracticeHosts, startPracticeHosts } from './practice-hosts.ts';
-import type { Harm } from './harm.ts';
+import type { FaultInjector } from './fault-injector.ts';
 import type { Synced } from '../../../shared/cluster/synced.ts';
 import { syncWorkspace } from '../operations/recover/sync.ts';
 
@@ -65,7 +65,7 @@ export class Practice {
   /** The hosts' spec, with a key algorithm that is fast. */
   readonly spec: ClusterSpec;
   /** Answers in place of the usual ones. */
-  operator: Partial<Reach> = {};
+  operator: Partial<ConnectOptions> = {};
 
   constructor(
     readonly folder: string,
@@ -79,7 +79,7 @@ export class Practice {
   readonly #secrets = (name: string): Promise<string> =>
     Promise.resolve(name === registryLogin.secret ? practiceRegistry.password : this.hosts.credentials.password);
 
-  async #reaching(): Promise<Reach> {
+  async #reaching(): Promise<ConnectOptions> {
     const hostKeys = await openHostKeys(this.workspace.knownHosts);
     const ask = () => Promise.reject(new Error('nobody to ask'));
     const inProcess = this.over === 'memory' ? this.hosts.transport : undefined;
@@ -142,11 +142,11 @@ export class Practice {
     const fleet = await this.reach(spec);
     try {
       const bundle = await openBundle(this.hosts.bundle, signal);
-      const undertaking = { workspace, spec, bundle, fleet, secrets: this.#secrets, conceal: () => undefined, accepted: [] };
-      const deployment = await prepareDeployment(undertaking, signal);
+      const options = { workspace, spec, bundle, fleet, secrets: this.#secrets, conceal: () => undefined, accepted: [] };
+      const deployment = await prepareDeployment(options, signal);
       decided();
       const run = await workspace.newRun();
-      const result = await carryOut(
+      const result = await executePlan(
         deployment,
         { run, who: 'ops@laptop', hide: (text) => text, provePods: false, observer, persistence: soon },
         signal,
@@ -169,7 +169,7 @@ export class Practice {
   }
 
   /** Damages a host without the engine. */
-  harm(host: string): Harm {
+  harm(host: string): FaultInjector {
     return this.hosts.harm(host);
   }
 
@@ -184,7 +184,7 @@ export class Practice {
   }
 
   /** Runs a program on a host. */
-  async run(host: string, ...argv: readonly string[]): Promise<Ran> {
+  async run(host: string, ...argv: readonly string[]): Promise<CommandResult> {
     const node = openNode(this.hosts.transport(host));
     try {
       const [ran] = await node.ask([run(20, argv)], never);

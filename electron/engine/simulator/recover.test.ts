@@ -6,7 +6,7 @@ import { encryptionKey } from '../../../shared/model/pki-names.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import type { ClusterSpec, NodeSpec } from '../../../shared/spec/cluster-spec.ts';
 import { inventoryOf } from '../cluster/certificates/inventory.ts';
-import { keptCertificates } from '../cluster/material/cluster-material.ts';
+import { savedCertificates } from '../cluster/material/cluster-material.ts';
 import { specIn } from '../workspace/spec-text.ts';
 import { createWorkspace, openWorkspace } from '../workspace/workspace.ts';
 import { Practice, practise } from './practise.fixture.ts';
@@ -52,7 +52,7 @@ describe.each(topologies)('a lost workspace, with %s etcd,', (topology) => {
     const anew = new Practice(practice.folder, practice.hosts, opened, 'memory');
     expect(await anew.stateNow(spec)).toEqual({ kind: 'standing' });
     const fleet = await anew.reach(spec);
-    const certificates = await inventoryOf(spec, await keptCertificates(opened), fleet, signal);
+    const certificates = await inventoryOf(spec, await savedCertificates(opened), fleet, signal);
     await fleet.close();
     expect(certificates.filter((one) => needsAttention(one, Date.now(), 30))).toEqual([]);
     for (const of of [spec, kept]) {

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { wait } from '../node/command-verbs.ts';
 import { openNode } from '../node/node.ts';
-import { isWell } from '../../../shared/cluster/status.ts';
+import { isHealthy } from '../../../shared/cluster/status.ts';
 import { statusOf } from '../cluster/status.ts';
 import { type Practice, practise } from './practise.fixture.ts';
 
@@ -84,7 +84,7 @@ describe('a practice cluster', () => {
     await fleet.close();
     expect(status.state).toEqual({ kind: 'standing' });
     expect(status.nodes).toHaveLength(5);
-    expect(isWell(status)).toBe(true);
+    expect(isHealthy(status)).toBe(true);
   });
 
   it('runs etcd in pods if the spec says so', async () => {

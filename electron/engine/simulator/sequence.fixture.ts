@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
 import { nameAt } from '../../../shared/operations/backup/backup.ts';
-import type { OperationOrder } from '../../../shared/operations/orders.ts';
+import type { OperationRequest } from '../../../shared/operations/requests.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
@@ -63,7 +63,7 @@ interface Request {
   readonly outdates?: true;
 }
 
-/** A run that waits for a host that stays away is cancelled after this time, like any other; in ms. */
+/** A run that waits for a host that stays unreachable is cancelled after this time, like any other; in ms. */
 const patience = 12_000;
 
 const plant = (practice: Practice, host: string, paths: readonly string[]): void =>
@@ -233,7 +233,7 @@ class Site {
     const reached = () => names.filter(this.#isReached);
     const backups = await listBackups(workspace);
     const kind = wanted === 'resume' ? 'sync' : wanted === 'restore' && backups.length === 0 ? 'back-up' : wanted;
-    const operate = (order: OperationOrder, of = spec) => ({
+    const operate = (order: OperationRequest, of = spec) => ({
       kind,
       run: (options: Options) => operator.operate(order, { spec: of, ...options }),
     });

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { mayDo } from '../../../shared/operations/orders.ts';
+import { mayDo } from '../../../shared/operations/requests.ts';
 import type { StateKind } from '../../../shared/cluster/state.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';

@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest';
 import { daysLeft } from '../../../shared/cluster/certificates/inventory.ts';
 import { terms } from '../../../shared/cluster/certificates/validity.ts';
 import { inventoryOf } from '../cluster/certificates/inventory.ts';
-import { keptCertificates } from '../cluster/material/cluster-material.ts';
+import { savedCertificates } from '../cluster/material/cluster-material.ts';
 import { type Practice, practise } from './practise.fixture.ts';
 
 const { signal } = new AbortController();
@@ -23,7 +23,7 @@ it('a cluster for ten years has no certificate that expires before, also after a
   for (const spec of [smaller, whole]) expect((await practice.deploy({ spec })).result.problems).toEqual([]);
 
   const fleet = await practice.reach(whole);
-  const entries = await inventoryOf(whole, await keptCertificates(practice.workspace), fleet, signal);
+  const entries = await inventoryOf(whole, await savedCertificates(practice.workspace), fleet, signal);
   await fleet.close();
   const wrong = entries.filter(
     ({ certificate }) => certificate?.length !== 'as-specified' || daysLeft(certificate, Date.now()) < 3640,

@@ -3,7 +3,7 @@ import { kubeletPki } from '../../../shared/cluster/certificates/leaves.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { reportText } from '../../../shared/reports/report.ts';
 import { gatherReport } from '../reports/export/report.ts';
-import type { Harm } from './harm.ts';
+import type { FaultInjector } from './fault-injector.ts';
 import type { Practice } from './practise.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 
@@ -29,7 +29,7 @@ it('a renewal skips an offline worker, also if it is continued after the worker 
   expect(practice.harm('master-1').readFile(`${kubeletPki}/kubelet-client-renewed.pem`)).toBeDefined();
 });
 
-it.each<[string, (host: Harm) => void]>([
+it.each<[string, (host: FaultInjector) => void]>([
   ['calls itself like a master', (host) => host.rename('master-1')],
   [
     'claims to belong to another cluster',

@@ -15,7 +15,7 @@ import { connectTcp, unreachable, type Endpoint } from './tcp.ts';
 type BastionDeps = LoginDeps & { readonly secrets: Secrets };
 
 /** A connection to a bastion in progress; cancelled if nobody waits for it any more. */
-interface Making {
+interface BuildProgress {
   readonly connection: Promise<Connection>;
   readonly abort: AbortController;
   waiting: number;
@@ -26,7 +26,7 @@ interface Making {
  * `close`, so that a lost host can be connected again without another code.
  */
 export class Bastions {
-  readonly #making = new Map<string, Making>();
+  readonly #making = new Map<string, BuildProgress>();
   readonly #open = new Map<string, Connection>();
   readonly #codes = new Map<string, OneTimeCodes>();
 
@@ -76,7 +76,7 @@ export class Bastions {
     }
   }
 
-  #make(key: string, bastion: Bastion, deps: BastionDeps): Making {
+  #make(key: string, bastion: Bastion, deps: BastionDeps): BuildProgress {
     const abort = new AbortController();
     const connection = this.#reach(bastion, deps, abort.signal);
     connection.then(

@@ -39,7 +39,7 @@ export function rootCommand(become: Become, script: RootScript, terminal: boolea
 }
 
 /** The user, the method, and the secret for becoming root. */
-export interface Becoming {
+export interface BecomeOptions {
   readonly user: string;
   readonly become: Become;
   readonly secrets: Secrets;
@@ -54,7 +54,7 @@ export class RootShell {
 
   constructor(
     readonly shell: Shell,
-    readonly becoming: Becoming,
+    readonly becoming: BecomeOptions,
   ) {
     this.#terminal = becoming.become.kind === 'su';
   }

@@ -6,7 +6,7 @@ import { RootShell } from './become.ts';
 import type { CredentialGate } from './credential-gate.ts';
 import type { Exit, HostProcess, Shell } from './host-process.ts';
 import type { Secrets } from './secrets.ts';
-import { patience, type Patience } from './ssh-login.ts';
+import { patience, type SshTimeouts } from './ssh-login.ts';
 import { connectTcp } from './tcp.ts';
 import type { Transport } from './transport.ts';
 
@@ -28,7 +28,7 @@ const currentUser = (): LocalUser => {
 export function openLocal(
   host: string,
   become: Become,
-  deps: { readonly secrets: Secrets; readonly gate: CredentialGate; readonly patience?: Patience },
+  deps: { readonly secrets: Secrets; readonly gate: CredentialGate; readonly patience?: SshTimeouts },
   user: LocalUser = currentUser(),
 ): Transport {
   const shell = new LocalShell(host);

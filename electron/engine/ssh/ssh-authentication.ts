@@ -8,8 +8,8 @@ import { printable } from '../../runtime/printable.ts';
 import { oneLine, type Secrets } from './secrets.ts';
 
 /** Asks a person a host's questions, such as for a one-time code; returns one answer for each prompt. */
-export type Ask = (question: Question, signal: AbortSignal) => Promise<string[]>;
-export interface Question {
+export type Ask = (question: AuthPrompt, signal: AbortSignal) => Promise<string[]>;
+export interface AuthPrompt {
   readonly host: string;
   readonly instruction: string;
   /** If `echo` is false the answer must not be shown while it is typed. */

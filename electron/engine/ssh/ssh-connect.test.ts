@@ -7,7 +7,7 @@ import type { Algorithms, AuthContext } from 'ssh2';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { fingerprint } from './host-keys.ts';
 import { connect, type ConnectDeps } from './ssh-connect.ts';
-import type { Question } from './ssh-authentication.ts';
+import type { AuthPrompt } from './ssh-authentication.ts';
 import {
   byPassword,
   byPrompt,
@@ -92,7 +92,7 @@ describe('logging in', () => {
   });
 
   it('asks a person for a one-time code, as a second factor after the key or together with the password', async () => {
-    const asked: Question[] = [];
+    const asked: AuthPrompt[] = [];
     const host = await server({
       login: (context) => {
         const first = context.method === 'password' && context.password === 'lab';
@@ -101,7 +101,7 @@ describe('logging in', () => {
         else byPrompt({ prompt: '\u001b[31mVerification code: ', echo: true }, '123456', 'Token', 'Look at it')(context);
       },
     });
-    const ask = (question: Question) => {
+    const ask = (question: AuthPrompt) => {
       asked.push(question);
       return Promise.resolve(['123456']);
     };

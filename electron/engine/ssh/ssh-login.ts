@@ -11,7 +11,7 @@ import { fingerprint, type HostKeys } from './host-keys.ts';
 import { unreachable, type Endpoint } from './tcp.ts';
 
 /** Time limits in milliseconds. Questions to a person have none. */
-export interface Patience {
+export interface SshTimeouts {
   /** For connecting and the SSH handshake. */
   readonly connect: number;
   /** For the answer to a login: the host may ask a slow directory service. */
@@ -21,7 +21,7 @@ export interface Patience {
   /** For starting a root shell. */
   readonly shell: number;
 }
-export const patience: Patience = { connect: 15_000, verdict: 60_000, keepAlive: 10_000, shell: 60_000 };
+export const patience: SshTimeouts = { connect: 15_000, verdict: 60_000, keepAlive: 10_000, shell: 60_000 };
 
 export interface LoginDeps {
   readonly hostKeys: HostKeys;
@@ -29,7 +29,7 @@ export interface LoginDeps {
   readonly ask: Ask;
   /** Asks whether a new host can be trusted, with its key's fingerprint, `SHA256:...`. */
   readonly onFirstContact: (host: string, fingerprint: string, address: string) => boolean | Promise<boolean>;
-  readonly patience?: Patience;
+  readonly patience?: SshTimeouts;
 }
 
 /**
@@ -70,7 +70,7 @@ const HEARD = 256;
 class LoginAttempt {
   readonly #client = new ssh2.Client();
   readonly #authentication: Authentication;
-  readonly #patience: Patience;
+  readonly #patience: SshTimeouts;
   readonly #stopListening: () => void;
   #timer: NodeJS.Timeout | undefined;
   #over = false;

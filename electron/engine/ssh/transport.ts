@@ -10,7 +10,7 @@ export interface RootScript {
 }
 
 /** How a root process ended. Both are null if the connection ended first. */
-export interface Ending {
+export interface ExitStatus {
   readonly code: number | null;
   readonly signal: string | null;
   /** The end of stderr: at most 64 KiB, without control sequences. Empty on a terminal, where stderr is part of stdout. */
@@ -29,7 +29,7 @@ export interface RootStream {
   /** Closes the process's input. This does not work on a terminal: there the script has to know when it is done. */
   readonly end: () => void;
   /** Resolves when the process has ended and `output` was read to its end, or the stream was destroyed. Never rejects. */
-  readonly closed: Promise<Ending>;
+  readonly closed: Promise<ExitStatus>;
   /** Closes the process's input and output at once. */
   readonly destroy: () => void;
 }

@@ -1,13 +1,13 @@
 import { packagesFor } from '../../../shared/bundle/os-packages.ts';
 import { ofRegistries } from '../../../shared/catalog/downloads.ts';
-import type { PackageOrder } from '../../../shared/contract/making.ts';
+import type { BundleRequest } from '../../../shared/contract/bundle-builds.ts';
 import type { KnownHost } from '../../../shared/needs/requirements.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { systems as knownSystems } from '../../../shared/catalog/systems/all.ts';
 import { readRepository, type RepositorySource } from '../../../shared/catalog/systems/repository.ts';
 import { createdAt, downloadsAtOnce, downloadsFolder } from '../bundle/build/build-defaults.ts';
-import type { BuildOrder } from '../bundle/build/build.ts';
-import { validateOrder } from '../bundle/build/validate-order.ts';
+import type { BuildOptions } from '../bundle/build/build.ts';
+import { validateRequest } from '../bundle/build/validate-request.ts';
 import { type Login, readCredentials } from '../bundle/fetch/credentials.ts';
 import { readMirrors } from '../bundle/fetch/mirrors.ts';
 import { readPrivateKey } from '../bundle/signature/keys.ts';
@@ -15,7 +15,7 @@ import { readPrivateKey } from '../bundle/signature/keys.ts';
 export { buildBundle } from '../bundle/build/build.ts';
 
 /** What the window can ask for, and the options that only the command line has. */
-export interface BuildRequest extends Omit<PackageOrder, 'addOns'>, Pick<BuildOrder, 'addOns' | 'alone'> {
+export interface BuildRequest extends Omit<BundleRequest, 'addOns'>, Pick<BuildOptions, 'addOns' | 'alone'> {
   /** Logins by host, or the file that has them. */
   readonly logins: ReadonlyMap<string, Login> | { readonly file: string } | undefined;
   /** The hosts of the site's inventory, whose properties are checked against the components. */
@@ -28,9 +28,9 @@ export interface BuildRequest extends Omit<PackageOrder, 'addOns'>, Pick<BuildOr
  * Checks a request and completes it with defaults, logins and the signing key, for `buildBundle`. Downloads nothing.
  * @throws {ProblemError} `build.*`, `bundle.key-unusable`, `secrets.*`, an unmet requirement of a component
  */
-export async function prepareBuild(request: BuildRequest, env: NodeJS.ProcessEnv = process.env): Promise<BuildOrder> {
+export async function prepareBuild(request: BuildRequest, env: NodeJS.ProcessEnv = process.env): Promise<BuildOptions> {
   const { hosts, systems, packages, registry, mirrors, logins, cache, parallel, split, key, ...contents } = request;
-  validateOrder(contents, hosts);
+  validateRequest(contents, hosts);
   // of two equal rules the first one counts
   const standingMirrors = (env['BARQUE_MIRRORS'] ?? '').split(/[\s,]+/).filter((rule) => rule !== '');
   return {

@@ -2,7 +2,7 @@ import type { InventoryEntry } from '../../../shared/cluster/certificates/invent
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { inventoryOf } from '../cluster/certificates/inventory.ts';
 import { withFleet } from '../hosts/fleet.ts';
-import { keptCertificates } from '../cluster/material/cluster-material.ts';
+import { savedCertificates } from '../cluster/material/cluster-material.ts';
 import { readRenewal } from '../operations/renew/renewal-record.ts';
 import type { ClusterAccess } from './session.ts';
 import type { Workspace } from './workspaces.ts';
@@ -16,7 +16,7 @@ export interface CertificateList {
 
 /** The certificates in a workspace, by name. @throws {ProblemError} `certificates.none` before the first deployment */
 export async function issuedCertificates(workspace: Workspace): Promise<Readonly<Record<string, string>>> {
-  const issued = await keptCertificates(workspace);
+  const issued = await savedCertificates(workspace);
   if (Object.keys(issued).length === 0) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   return issued;
 }

@@ -4,7 +4,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import * as tokens from '../cluster/bootstrap-tokens.ts';
 import { userFindings, type UserKubeconfig, type UserRequest, writeUserKubeconfig } from '../cluster/user-kubeconfig.ts';
 import { type Fleet, withFleet } from '../hosts/fleet.ts';
-import { keptCertificates } from '../cluster/material/cluster-material.ts';
+import { savedCertificates } from '../cluster/material/cluster-material.ts';
 import { describe } from '../secrets/pki/inspect.ts';
 import type { ClusterAccess } from './session.ts';
 import type { Cluster } from './workspaces.ts';
@@ -20,7 +20,7 @@ export const isTokenId = (text: string): boolean => tokens.tokenId.safeParse(tex
  */
 export async function createJoinCommand(access: ClusterAccess, minutes: number, signal: AbortSignal): Promise<string> {
   const { workspace, spec } = access;
-  const authority = (await keptCertificates(workspace))[pkiNames.kubernetesAuthority.certificate];
+  const authority = (await savedCertificates(workspace))[pkiNames.kubernetesAuthority.certificate];
   if (authority === undefined) throw new ProblemError(problem('kubeconfig.no-authority', { workspace: workspace.dir }));
   const token = await withMasters(access, signal, (fleet) => tokens.createToken(fleet, minutes, signal));
   return tokens.joinCommand(spec, token, describe(authority).publicKeyPin);

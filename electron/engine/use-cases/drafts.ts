@@ -9,7 +9,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { readWorkbook } from '../reports/documents/read-workbook.ts';
 import { readWithin } from '../util/read-within.ts';
-import { latestDeployOrder } from '../workspace/journal/run-order.ts';
+import { latestDeployRequest } from '../workspace/journal/run-request.ts';
 import { whenIdle } from '../secrets/idle.ts';
 import { specIn } from '../workspace/spec-text.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
@@ -24,8 +24,8 @@ export async function currentDraft(workspace: Workspace): Promise<Draft> {
   if (typed !== undefined) return typed;
   const spec = await soundSpec(workspace);
   if (spec === undefined) return emptyDraft(workspace.cluster.name);
-  const order = await latestDeployOrder(workspace);
-  return { ...draftOf(spec), bundle: order?.bundle ?? '', accepted: [...(order?.accepted ?? [])] };
+  const request = await latestDeployRequest(workspace);
+  return { ...draftOf(spec), bundle: request?.bundle ?? '', accepted: [...(request?.accepted ?? [])] };
 }
 
 /** The stored spec; undefined if there is none or it is invalid, since it could not be shown in fields. */

@@ -5,11 +5,11 @@ import { deliveryDocument } from '../reports/documents/delivery.ts';
 import { readTemplate } from '../reports/documents/own-template.ts';
 import { workbookOf } from '../reports/documents/workbook.ts';
 import { writeClassic } from '../reports/export/classic.ts';
-import { exportCluster, type ExportOrder } from '../reports/export/export.ts';
+import { exportCluster, type ExportRequest } from '../reports/export/export.ts';
 import { gatherReport } from '../reports/export/report.ts';
 import { writeOut } from '../reports/export/write-out.ts';
 import { writeDurably } from '../util/durable-file.ts';
-import { keepOwner } from '../workspace/kept-owner.ts';
+import { saveOwner } from '../workspace/owner.ts';
 import { type Passphrase, passphraseText } from './vault.ts';
 import type { Cluster } from './workspaces.ts';
 
@@ -18,7 +18,7 @@ export interface ExportedFile {
   readonly size: number;
 }
 
-export interface ArchiveRequest extends Omit<ExportOrder, 'passphrase'> {
+export interface ArchiveRequest extends Omit<ExportRequest, 'passphrase'> {
   readonly passphrase: Passphrase | undefined;
   /** Who is to renew the certificates. It is recorded, and named in the report. */
   readonly owner?: string | undefined;
@@ -31,7 +31,7 @@ export async function exportArchive(
   signal: AbortSignal,
 ): Promise<ExportedFile> {
   const passphrase = request.passphrase === undefined ? undefined : await passphraseText(request.passphrase, signal);
-  if (owner !== undefined) await keepOwner(workspace.dir, owner);
+  if (owner !== undefined) await saveOwner(workspace.dir, owner);
   return exportCluster(workspace, spec, { ...request, passphrase }, signal);
 }
 

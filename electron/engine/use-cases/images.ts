@@ -3,7 +3,7 @@ import { throwAll } from '../../../shared/problems/problem.ts';
 import { signatureFindings } from '../bundle/signature/trust.ts';
 import { externalRegistry } from '../cluster/registry/login.ts';
 import { type Pushed, pushImages } from '../cluster/registry/push.ts';
-import type { ExternalRegistry } from '../cluster/registry/talk.ts';
+import type { ExternalRegistry } from '../cluster/registry/client.ts';
 import { connectTcp } from '../ssh/tcp.ts';
 import { type ProgressListener, withBundle } from './bundles.ts';
 import type { ClusterAccess } from './session.ts';

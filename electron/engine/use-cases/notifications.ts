@@ -1,7 +1,7 @@
 import { daysLeft, type InventoryEntry } from '../../../shared/cluster/certificates/inventory.ts';
 import { webhookSecret } from '../../../shared/spec/draft/secret-names.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import { sendNews } from '../reports/notify/send.ts';
+import { sendNotification } from '../reports/notify/send.ts';
 import type { ClusterAccess } from './session.ts';
 import type { Workspace } from './workspaces.ts';
 
@@ -18,7 +18,7 @@ export async function notifyOfExpiry(
   const expiring = certificates.flatMap(({ host, path, certificate }) =>
     certificate !== undefined && daysLeft(certificate, now) < withinDays ? [{ host, path, notAfter: certificate.notAfter }] : [],
   );
-  if (expiring.length > 0) await sendNews(webhook, { cluster: spec.name, withinDays, expiring }, language, signal);
+  if (expiring.length > 0) await sendNotification(webhook, { cluster: spec.name, withinDays, expiring }, language, signal);
 }
 
 /** Sends the webhook the message of a successful deployment. @throws {ProblemError} `notify.*` */
@@ -29,5 +29,10 @@ export async function testWebhook(
 ): Promise<void> {
   const at = Date.now();
   const news = { cluster: cluster.name, startedAt: at, finishedAt: at, problems: [] };
-  await sendNews((await vault.get(webhookSecret)) ?? '', { ...news, operation: 'deploy', outcome: 'success' }, language, signal);
+  await sendNotification(
+    (await vault.get(webhookSecret)) ?? '',
+    { ...news, operation: 'deploy', outcome: 'success' },
+    language,
+    signal,
+  );
 }

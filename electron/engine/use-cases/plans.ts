@@ -1,5 +1,5 @@
 import type { PlannedStep } from '../../../shared/contract/plans.ts';
-import { isClusterRequest } from '../../../shared/operations/orders.ts';
+import { isClusterRequest } from '../../../shared/operations/requests.ts';
 import type { Step } from '../../../shared/plan/plan.ts';
 import { changesOf, type Deployment } from '../operations/deployment.ts';
 import { plannedSteps } from '../operations/planned-steps.ts';
@@ -7,7 +7,7 @@ import { type PlanListener, planOperation, type PlanOptions } from '../operation
 import { takeLease } from '../workspace/lease.ts';
 
 /** A plan, compared with the hosts. */
-export interface PlanResult extends Pick<Deployment, 'plan' | 'judgements' | 'warnings'> {
+export interface PlanResult extends Pick<Deployment, 'plan' | 'diffs' | 'warnings'> {
   /** The differences of each step, in the order of the plan. */
   readonly steps: PlannedStep[];
   /** The steps that would change something. */
@@ -20,8 +20,8 @@ export async function planRun(options: PlanOptions, listener: PlanListener, sign
   const lease = isClusterRequest(options.request) ? undefined : await takeLease(options.workspace.dir, 'preview');
   try {
     return await planOperation(options, listener, signal, async ({ deployment }) => {
-      const { plan, judgements, warnings } = deployment;
-      return { plan, judgements, warnings, steps: await plannedSteps(deployment, signal), changes: changesOf(deployment) };
+      const { plan, diffs, warnings } = deployment;
+      return { plan, diffs, warnings, steps: await plannedSteps(deployment, signal), changes: changesOf(deployment) };
     });
   } finally {
     await lease?.release();

@@ -12,7 +12,7 @@ import { writeDurably } from '../util/durable-file.ts';
 import { openFleet } from '../hosts/fleet.ts';
 import type { Reaching } from '../hosts/reach.ts';
 import { type HostSurveyed, survey, surveyEach } from '../cluster/survey/survey.ts';
-import { keepSeenHosts } from '../workspace/seen-hosts.ts';
+import { saveSeenHosts } from '../workspace/seen-hosts.ts';
 import { inspectBundle } from './bundles.ts';
 import { currentDraft } from './drafts.ts';
 import type { ClusterAccess } from './session.ts';
@@ -80,6 +80,6 @@ export async function surveyHosts(
   } finally {
     // for a survey without a cluster, the facts are the only result
     if (seen.length > 0 && (await workspace.readDraft())?.purpose === 'survey')
-      await keepSeenHosts(workspace.dir, seen, new Set(all.nodes.map(({ name }) => name)));
+      await saveSeenHosts(workspace.dir, seen, new Set(all.nodes.map(({ name }) => name)));
   }
 }

@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs';
 import type { Words } from '../../../shared/model/language.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import { stillToLeave } from '../../../shared/operations/remove-node/still-to-leave.ts';
-import { type AnyRequest, operationOf, type OrderOf, withoutBackup } from '../../../shared/operations/orders.ts';
+import { type AnyRequest, operationOf, type RequestOf, withoutBackup } from '../../../shared/operations/requests.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { Skip } from '../../../shared/operations/run/skipping.ts';
 import { openBundle } from '../bundle/bundle.ts';
-import { type Reaching, thisPerson } from '../hosts/reach.ts';
-import { latestDeployOrder, latestOrder, removedBefore } from '../workspace/journal/run-order.ts';
+import { type Reaching, currentUser } from '../hosts/reach.ts';
+import { latestDeployRequest, latestRequest, removedBefore } from '../workspace/journal/run-request.ts';
 import { decideSkips, withSkips } from '../workspace/journal/skips.ts';
 import type { RunOptions } from '../operations/runner.ts';
 import { openHostKeys } from '../ssh/host-keys.ts';
@@ -18,7 +18,7 @@ import type { Workspace } from '../workspace/workspace.ts';
 /** The path of the bundle for a cluster: the one in the draft, or the one of its latest deployment. */
 export async function findBundle(workspace: Workspace): Promise<string | undefined> {
   const typed = (await workspace.readDraft())?.bundle ?? '';
-  return typed === '' ? (await latestDeployOrder(workspace))?.bundle : typed;
+  return typed === '' ? (await latestDeployRequest(workspace))?.bundle : typed;
 }
 
 /** The version of Kubernetes in a bundle. @throws {ProblemError} `bundle.*` */
@@ -29,13 +29,13 @@ export async function kubernetesIn(path: string, signal: AbortSignal): Promise<s
 }
 
 /** An apply that accepts what the latest one accepted, if its bundle is the same. */
-export async function applyRequest(workspace: Workspace, bundle: string): Promise<OrderOf<'deploy'>> {
-  return { operation: 'deploy', bundle, accepted: (await latestDeployOrder(workspace))?.accepted ?? [] };
+export async function applyRequest(workspace: Workspace, bundle: string): Promise<RequestOf<'deploy'>> {
+  return { operation: 'deploy', bundle, accepted: (await latestDeployRequest(workspace))?.accepted ?? [] };
 }
 
 /** A verification with the given bundle, or with the one that was deployed. Undefined if no bundle is known. */
-export async function verifyRequest(workspace: Workspace, given?: string): Promise<OrderOf<'verify'> | undefined> {
-  const deployed = await latestDeployOrder(workspace);
+export async function verifyRequest(workspace: Workspace, given?: string): Promise<RequestOf<'verify'> | undefined> {
+  const deployed = await latestDeployRequest(workspace);
   // a copy from a hand-over has no runs, and a bundle may have been moved and chosen again
   const bundle = given ?? (deployed !== undefined && existsSync(deployed.bundle) ? deployed.bundle : await findBundle(workspace));
   // a damaged draft must not prevent the tests
@@ -63,9 +63,9 @@ export async function resumeRequest(
   { skip, skipBackup, bundle, askName }: ResumeOptions,
   signal: AbortSignal,
 ): Promise<Pick<RunOptions, 'request' | 'spec' | 'yaml'> & { readonly skipped: Skip[] }> {
-  let request = await latestOrder(workspace);
+  let request = await latestRequest(workspace);
   if (request === undefined) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
-  const skipped = withSkips(request.skipped, await decideSkips(workspace, skip, thisPerson(), Date.now(), signal));
+  const skipped = withSkips(request.skipped, await decideSkips(workspace, skip, currentUser(), Date.now(), signal));
   const spec = specIn(request.spec);
   const { confirmByName } = operationOf(request);
   if (confirmByName && 'cluster' in request && request.cluster === '') {

@@ -1,8 +1,8 @@
 import type { Language } from '../../../shared/model/language.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
-import type { Happening, RunEvent } from '../../../shared/operations/run/event.ts';
+import type { RunEventBody, RunEvent } from '../../../shared/operations/run/event.ts';
 import type { Reaching } from '../hosts/reach.ts';
-import { type Persistence, persistence } from '../hosts/reconnect.ts';
+import { type ReconnectPolicy, persistence } from '../hosts/reconnect.ts';
 import { openJournal } from '../workspace/journal/journal.ts';
 import { announceRun } from '../reports/notify/after-run.ts';
 import { executeOperation, type RunEnd, type RunListener, type RunOptions } from '../operations/runner.ts';
@@ -30,7 +30,7 @@ export interface StartedRun {
 }
 
 /** In practice a lost host is given up sooner. */
-const inPractice: Persistence = { ...persistence, within: 20_000, longestPause: 2_000 };
+const inPractice: ReconnectPolicy = { ...persistence, within: 20_000, longestPause: 2_000 };
 
 /** Starts a run of any operation under the workspace's lease. Does not wait for its end. @throws {ProblemError} `workspace.held` */
 export async function startRun(options: StartOptions, listener: RunListener, signal: AbortSignal): Promise<StartedRun> {
@@ -77,7 +77,7 @@ async function execute(
 async function journalEnd(workspace: Workspace, run: string, isStarted: boolean, problems: readonly Problem[]): Promise<void> {
   const journal = await openJournal(workspace.journalOf(run), (text) => text).catch(() => undefined);
   if (journal === undefined) return;
-  const append = (happening: Happening) => journal.append({ at: Date.now(), ...happening });
+  const append = (happening: RunEventBody) => journal.append({ at: Date.now(), ...happening });
   if (!isStarted) append({ type: 'run-started', run, cluster: workspace.cluster.name, steps: [] });
   append({ type: 'run-finished', outcome: problems.length === 0 ? 'cancelled' : 'failed', problems });
   await journal.close().catch(() => undefined);

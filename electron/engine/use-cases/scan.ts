@@ -1,9 +1,9 @@
 import type { Problem } from '../../../shared/problems/problem.ts';
 import type { Scan } from '../../../shared/cluster/scan/scan.ts';
 import { withFleet } from '../hosts/fleet.ts';
-import { reachableSpec } from '../operations/found-cluster.ts';
+import { reachableSpec } from '../operations/existing-cluster.ts';
 import { scanCluster } from '../cluster/scan/scan-cluster.ts';
-import { keepScan } from '../workspace/kept-scan.ts';
+import { saveScan } from '../workspace/scan.ts';
 import type { ClusterAccess } from './session.ts';
 
 /**
@@ -17,7 +17,7 @@ export async function scanNodes(
   const spec = await reachableSpec(workspace, current);
   return withFleet(spec, reach, signal, async (fleet) => {
     const scan = await scanCluster(spec, fleet, signal);
-    if (scan.items.length > 0) await keepScan(workspace.dir, scan);
+    if (scan.items.length > 0) await saveScan(workspace.dir, scan);
     return { scan, unreachable: fleet.unreachable };
   });
 }

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { openReach, type Operator, type Reaching } from '../hosts/reach.ts';
-import type { DeployOrder } from '../workspace/journal/order-schema.ts';
-import { latestDeployOrder } from '../workspace/journal/run-order.ts';
+import type { DeployRequest } from '../workspace/journal/request-schema.ts';
+import { latestDeployRequest } from '../workspace/journal/run-request.ts';
 import { cutLine } from '../ssh/evidence.ts';
 import { readSecrets } from '../secrets/secrets-file.ts';
 import { takeCopy } from '../secrets/take-copy.ts';
@@ -15,12 +15,12 @@ export interface ClusterAccess extends Cluster, Reaching {}
 /** What a run needs in addition. */
 export interface Session extends ClusterAccess {
   /** The request of the latest deployment. Its acceptances are valid only for its bundle. */
-  readonly deployed: DeployOrder | undefined;
+  readonly deployed: DeployRequest | undefined;
 }
 
 /** Starts a session for an open workspace. No host is contacted yet. */
 export async function startSession(cluster: Cluster, operator: Operator, signal: AbortSignal): Promise<Session> {
-  const deployed = await latestDeployOrder(cluster.workspace);
+  const deployed = await latestDeployRequest(cluster.workspace);
   return { ...(await openReach(cluster.workspace, operator, signal)), ...cluster, deployed };
 }
 

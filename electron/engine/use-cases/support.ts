@@ -1,7 +1,7 @@
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { type Reach, withFleet } from '../hosts/fleet.ts';
+import { type ConnectOptions, withFleet } from '../hosts/fleet.ts';
 import { openReach } from '../hosts/reach.ts';
-import { type SupportOrder, type SupportPackage, writeSupportPackage } from '../reports/support/support-package.ts';
+import { type SupportRequest, type SupportBundle, writeSupportBundle } from '../reports/support/support-bundle.ts';
 import { specIn } from '../workspace/spec-text.ts';
 import { prepareOperator, type SessionOptions } from './session.ts';
 import { clusterAt, type Workspace, workspaceAt } from './workspaces.ts';
@@ -10,7 +10,7 @@ import { clusterAt, type Workspace, workspaceAt } from './workspaces.ts';
 export interface SupportTarget {
   readonly workspace: Workspace;
   readonly spec: ClusterSpec | undefined;
-  readonly reach: Reach;
+  readonly reach: ConnectOptions;
 }
 
 /** The spec in a text; undefined if the text cannot be read. @throws {ProblemError} `spec.*` */
@@ -28,9 +28,9 @@ export async function openSupportTarget(options: SessionOptions, signal: AbortSi
 /** Writes a support bundle from the workspace and the hosts that answer. @throws {ProblemError} `vault.locked`, `export.unwritable` */
 export function createSupportBundle(
   { workspace, spec, reach }: SupportTarget,
-  request: SupportOrder,
+  request: SupportRequest,
   signal: AbortSignal,
-): Promise<SupportPackage> {
-  if (spec === undefined) return writeSupportPackage(workspace, undefined, undefined, request, signal);
-  return withFleet(spec, reach, signal, (fleet) => writeSupportPackage(workspace, spec, fleet, request, signal));
+): Promise<SupportBundle> {
+  if (spec === undefined) return writeSupportBundle(workspace, undefined, undefined, request, signal);
+  return withFleet(spec, reach, signal, (fleet) => writeSupportBundle(workspace, spec, fleet, request, signal));
 }

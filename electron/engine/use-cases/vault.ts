@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { ErasureRecord } from '../../../shared/model/key-records.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { thisPerson } from '../hosts/reach.ts';
+import { currentUser } from '../hosts/reach.ts';
 import { forgetKeys } from '../workspace/key-custody/forget.ts';
 import { type HandedOver, handOverVault } from '../workspace/key-custody/hand-over.ts';
 import { type KeyRecords, readKeyRecords } from '../workspace/key-custody/records.ts';
@@ -107,12 +107,12 @@ export async function handOverKeys(
   { to, passphrase }: { readonly to: string; readonly passphrase: Passphrase },
   signal: AbortSignal,
 ): Promise<HandedOver> {
-  return handOverVault(workspace, { to, passphrase: await passphraseText(passphrase, signal), by: thisPerson() }, signal);
+  return handOverVault(workspace, { to, passphrase: await passphraseText(passphrase, signal), by: currentUser() }, signal);
 }
 
 /** Erases the keys and passwords on this machine. @param confirmed the cluster's name, as typed @throws {ProblemError} `vault.not-confirmed` */
 export const eraseKeys = (workspace: Workspace, confirmed: string): Promise<ErasureRecord> =>
-  forgetKeys(workspace, { confirmed: confirmed.trim(), by: thisPerson() });
+  forgetKeys(workspace, { confirmed: confirmed.trim(), by: currentUser() });
 
 /** The names of the operator's secrets, without the cluster's own keys. */
 export const secretNames = async ({ vault }: Workspace): Promise<string[]> =>

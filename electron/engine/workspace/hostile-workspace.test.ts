@@ -10,19 +10,19 @@ import { emptyDraft } from '../../../shared/spec/draft/draft.ts';
 import { nameAt } from '../../../shared/operations/backup/backup.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
-import { keepAbout, listBackups } from './backups/backups.ts';
+import { saveBackupMetadata, listBackups } from './backups/backups.ts';
 import { contentsOf } from '../reports/export/contents.ts';
 import { gatherReport } from '../reports/export/report.ts';
 import { makeOwnDirectory } from '../util/own-file.ts';
 import { openJournal } from './journal/journal.ts';
-import { keepRunOrder, latestOrder } from './journal/run-order.ts';
+import { saveRunRequest, latestRequest } from './journal/run-request.ts';
 import { forgetKeys } from './key-custody/forget.ts';
 import { handOverVault } from './key-custody/hand-over.ts';
-import { keptCertificates } from '../cluster/material/cluster-material.ts';
+import { savedCertificates } from '../cluster/material/cluster-material.ts';
 import { readRenewal } from '../operations/renew/renewal-record.ts';
 import { openHostKeys } from '../ssh/host-keys.ts';
-import { keepRecord, readRecord } from './record.ts';
-import { keepSeenHosts, readSeenHosts } from './seen-hosts.ts';
+import { saveRecord, readRecord } from './record.ts';
+import { saveSeenHosts, readSeenHosts } from './seen-hosts.ts';
 import { specIn } from './spec-text.ts';
 import { createWorkspace, openWorkspace } from './workspace.ts';
 
@@ -42,10 +42,10 @@ beforeAll(async () => {
   const text = yaml({ ...spec });
   const made = await createWorkspace(dir, 'demo', { spec: text, draft: emptyDraft('demo') }, { cost });
   await made.vault.set('pki.kubernetes-ca.key', 'key of demo');
-  await keepRecord(dir, recordFor(spec));
-  await keepSeenHosts(dir, [{ host: 'm1', address: 'demo', facts: factsOf('m1', '10.0.0.11') }], new Set(['m1']));
+  await saveRecord(dir, recordFor(spec));
+  await saveSeenHosts(dir, [{ host: 'm1', address: 'demo', facts: factsOf('m1', '10.0.0.11') }], new Set(['m1']));
   const run = await made.newRun();
-  await keepRunOrder(made, run, { operation: 'deploy', by, spec: text, bundle: '/demo', accepted: [], skipped: [] });
+  await saveRunRequest(made, run, { operation: 'deploy', by, spec: text, bundle: '/demo', accepted: [], skipped: [] });
   const journal = await openJournal(made.journalOf(run), (line) => line);
   journal.append({ at: 1, type: 'run-started', run, cluster: 'demo', steps: [] });
   journal.append({ at: 2, type: 'run-finished', outcome: 'success', problems: [] });
@@ -53,7 +53,7 @@ beforeAll(async () => {
   const name = nameAt(new Date(0));
   await makeOwnDirectory(dir, join(dir, 'backups', name));
   const { version, revision } = memberOf('m1', ['m1']);
-  await keepAbout(made, {
+  await saveBackupMetadata(made, {
     ...{ schema: 'barque-backup/v1', name, cluster: clusterUid, host: 'demo', etcd: { version, revision } },
     ...{ snapshot: { digest: `sha256:${'0'.repeat(64)}`, size: 1 }, record: recordFor(spec) },
   });
@@ -82,9 +82,9 @@ async function readAll(): Promise<PromiseSettledResult<unknown>[]> {
     readRecord(dir),
     readSeenHosts(dir),
     readRenewal(dir),
-    latestOrder(workspace),
+    latestRequest(workspace),
     listBackups(workspace),
-    keptCertificates(workspace),
+    savedCertificates(workspace),
     openHostKeys(workspace.knownHosts).then((keys) => keys.types('[10.0.0.11]:22')),
     gatherReport(workspace, spec, signal).then(async (report) => {
       const material = { spec, report, certificates: {}, secrets: undefined, passphrase: undefined };
@@ -104,17 +104,23 @@ const scalars = fc.constantFrom(
   '\0',
   '\u001b[2J',
 );
-type Harm =
+type FaultInjector =
   | { readonly how: 'link' | 'dangling' | 'directory' | 'linked-directory' | 'gone' }
   | { readonly content: (of: Buffer) => Buffer };
-const harm: fc.Arbitrary<Harm> = fc.oneof(
-  fc.constantFrom<Harm>({ how: 'link' }, { how: 'dangling' }, { how: 'directory' }, { how: 'linked-directory' }, { how: 'gone' }),
-  scalars.map((text): Harm => ({ content: () => Buffer.from(text) })),
-  fc.uint8Array({ maxLength: 300 }).map((bytes): Harm => ({ content: () => Buffer.from(bytes) })),
+const harm: fc.Arbitrary<FaultInjector> = fc.oneof(
+  fc.constantFrom<FaultInjector>(
+    { how: 'link' },
+    { how: 'dangling' },
+    { how: 'directory' },
+    { how: 'linked-directory' },
+    { how: 'gone' },
+  ),
+  scalars.map((text): FaultInjector => ({ content: () => Buffer.from(text) })),
+  fc.uint8Array({ maxLength: 300 }).map((bytes): FaultInjector => ({ content: () => Buffer.from(bytes) })),
   fc
     .double({ min: 0, max: 1, noNaN: true })
-    .map((part): Harm => ({ content: (of) => of.subarray(0, Math.floor(part * of.length)) })),
-  fc.tuple(fc.nat(), fc.nat(255)).map(([at, byte]): Harm => ({
+    .map((part): FaultInjector => ({ content: (of) => of.subarray(0, Math.floor(part * of.length)) })),
+  fc.tuple(fc.nat(), fc.nat(255)).map(([at, byte]): FaultInjector => ({
     content: (of) => {
       const changed = Buffer.from(of);
       changed[at % Math.max(1, of.length)] = byte;
@@ -122,14 +128,14 @@ const harm: fc.Arbitrary<Harm> = fc.oneof(
     },
   })),
   // another file of the same workspace in its place
-  fc.nat().map((other): Harm => ({ content: () => [...files.values()][other % files.size] ?? Buffer.alloc(0) })),
+  fc.nat().map((other): FaultInjector => ({ content: () => [...files.values()][other % files.size] ?? Buffer.alloc(0) })),
 );
 
 /** Somebody else's file, which reads like the original but for a word. */
 const elsewhere = (of: Buffer) => Buffer.from(of.toString('latin1').replaceAll('demo', 'evil'), 'latin1');
 
 /** Harms a file; returns how to undo that. */
-function inflict(name: string, how: Harm): () => void {
+function inflict(name: string, how: FaultInjector): () => void {
   const path = join(dir, name);
   const [content, outside] = [files.get(name) ?? Buffer.alloc(0), join(root, 'outside')];
   const restore = () => {
@@ -192,7 +198,7 @@ describe('a workspace from somebody else', () => {
   );
 
   it('has nothing copied or erased that lies elsewhere', async () => {
-    const links = fc.constantFrom<Harm>({ how: 'link' }, { how: 'linked-directory' });
+    const links = fc.constantFrom<FaultInjector>({ how: 'link' }, { how: 'linked-directory' });
     await fc.assert(
       fc.asyncProperty(fc.nat(files.size - 1), links, async (at, how) => {
         const name = [...files.keys()][at] ?? '';

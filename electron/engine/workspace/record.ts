@@ -15,13 +15,13 @@ export const readRecord = (dir: string): Promise<ClusterRecord | undefined> => r
 export const recordText = (record: ClusterRecord): string =>
   `${JSON.stringify({ ...record, schema: recordSchema }, undefined, 2)}\n`;
 
-export const keepRecord = (dir: string, record: ClusterRecord): Promise<void> =>
+export const saveRecord = (dir: string, record: ClusterRecord): Promise<void> =>
   writeDurably(fileOf(dir), recordText(record), 0o600);
 
 const formerFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'record-before.json');
 
 /** Stores the present record beside a run that will change it. */
-export async function keepFormer(workspace: Workspace, run: string): Promise<void> {
+export async function saveFormerRecord(workspace: Workspace, run: string): Promise<void> {
   const present = await readRecord(workspace.dir);
   if (present) await writeDurably(formerFile(workspace, run), `${JSON.stringify(present)}\n`, 0o600);
 }

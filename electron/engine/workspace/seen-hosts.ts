@@ -17,7 +17,7 @@ export const readSeenHosts = async (dir: string): Promise<SeenHost[]> => (await 
  * Saves the facts of a survey together with earlier ones of other hosts that still exist. An unreadable file is replaced.
  * @param there the names of all hosts
  */
-export async function keepSeenHosts(dir: string, seen: readonly SeenHost[], there: ReadonlySet<string>): Promise<void> {
+export async function saveSeenHosts(dir: string, seen: readonly SeenHost[], there: ReadonlySet<string>): Promise<void> {
   const now = new Set(seen.map(({ host }) => host));
   const known = await readSeenHosts(dir).catch((error: unknown) => {
     if (error instanceof ProblemError) return [];

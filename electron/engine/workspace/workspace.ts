@@ -53,7 +53,7 @@ export const defaultWorkspace = (specPath: string, clusterName: string): string 
   join(dirname(resolve(specPath)), `${clusterName}.barque`);
 
 /** The initial content of a workspace: the operator's spec, or a draft. */
-export interface Beginning {
+export interface InitialContent {
   readonly spec?: string;
   readonly draft?: Draft;
   readonly practice?: boolean;
@@ -66,7 +66,7 @@ export interface Beginning {
 export async function createWorkspace(
   dir: string,
   name: string,
-  beginning: Beginning,
+  beginning: InitialContent,
   vault?: FileVaultOptions,
 ): Promise<Workspace> {
   const path = resolve(dir);

@@ -1,7 +1,7 @@
 import { Button, SegmentedControl } from '@mantine/core';
 import { startTransition, useDeferredValue, useMemo, useState } from 'react';
-import { inTheWay } from '../../../shared/preflight/accept.ts';
-import { fixesOf } from '../../../shared/preflight/put-right.ts';
+import { unacceptedBlockers } from '../../../shared/preflight/accept.ts';
+import { fixesOf } from '../../../shared/preflight/fixes.ts';
 import { Unreached } from '../../components/unreached.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { saveText } from '../../components/save-file.ts';
@@ -49,7 +49,7 @@ export function Checks() {
     [spec, hosts, bundle, summary, record],
   );
   const failed = [...hosts.values()].flatMap((host) => (host.state === 'failed' ? host.problems : []));
-  const blockers = alike(inTheWay(findings, accepted), accepted);
+  const blockers = alike(unacceptedBlockers(findings, accepted), accepted);
   const weighing = (weight: Weight) => alike(findings, accepted).filter(([one]) => weightOf(one, accepted) === weight);
   const [warnings, taken] = [weighing('warning'), weighing('accepted')];
 

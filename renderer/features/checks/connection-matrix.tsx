@@ -1,8 +1,8 @@
 import { Button } from '@mantine/core';
 import { useMemo } from 'react';
 import { matrixOf, type PairResult, signs } from '../../../shared/preflight/connectivity/matrix.ts';
-import { xrayWords } from '../../../shared/preflight/connectivity/words.ts';
-import type { Xray } from '../../../shared/preflight/connectivity/xray.ts';
+import { connectivityWords } from '../../../shared/preflight/connectivity/words.ts';
+import type { ConnectivityCheck } from '../../../shared/preflight/connectivity/check.ts';
 import { Panel } from '../../components/panel.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { checksWords } from '../../locales/checks.ts';
@@ -17,12 +17,12 @@ export function ConnectionMatrix({
   trying,
   tryNow,
 }: {
-  readonly xray: Xray | 'not-tried';
+  readonly xray: ConnectivityCheck | 'not-tried';
   readonly trying: boolean;
   readonly tryNow: () => void;
 }) {
   const language = useLanguage();
-  const words = xrayWords[language];
+  const words = connectivityWords[language];
   const { notTriedYet, tryConnections } = useWords(checksWords);
   const matrix = useMemo(() => (xray === 'not-tried' ? undefined : matrixOf(xray, language)), [xray, language]);
   const button = (

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { acceptanceOf } from '../../../shared/preflight/accept.ts';
-import { commandsFor } from '../../../shared/preflight/put-right.ts';
+import { commandsFor } from '../../../shared/preflight/fixes.ts';
 import { Commands } from '../../components/copy-button.tsx';
 import { ProblemCard } from '../../components/problem-card.tsx';
 import { useWords } from '../../locales/language.tsx';

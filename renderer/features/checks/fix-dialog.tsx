@@ -1,6 +1,6 @@
 import { Button, Modal } from '@mantine/core';
-import type { DraftFix, Finding, PutRight } from '../../../shared/preflight/check.ts';
-import { commandsFor, fixed } from '../../../shared/preflight/put-right.ts';
+import type { DraftFix, Finding, AutoFix } from '../../../shared/preflight/check.ts';
+import { commandsFor, applyFixes } from '../../../shared/preflight/fixes.ts';
 import { Commands } from '../../components/copy-button.tsx';
 import { useLongList } from '../../components/long-list.tsx';
 import { checksWords } from '../../locales/checks.ts';
@@ -20,7 +20,7 @@ export function FixDialog({
   close,
 }: {
   readonly fixes: readonly DraftFix[];
-  readonly byItself: readonly PutRight[];
+  readonly byItself: readonly AutoFix[];
   readonly findings: readonly Finding[];
   readonly close: () => void;
 }) {
@@ -32,7 +32,7 @@ export function FixDialog({
     return lines.length === 0 ? [] : [{ host, lines: [...new Set(lines)] }];
   });
   const put = () => {
-    edit((draft) => fixed(draft, fixes));
+    edit((draft) => applyFixes(draft, fixes));
     close();
   };
   return (
@@ -108,7 +108,7 @@ function InDraft({ all }: { readonly all: readonly DraftFix[] }) {
 }
 
 /** What the deployment corrects by itself, once for all hosts with the same correction. */
-function ByItself({ all }: { readonly all: readonly PutRight[] }) {
+function ByItself({ all }: { readonly all: readonly AutoFix[] }) {
   const words = useWords(checksWords);
   const { shown, filter, more } = useLongList(same(all, ({ what, found, to }) => [what, found, to]));
   return (
@@ -133,7 +133,7 @@ function ByItself({ all }: { readonly all: readonly PutRight[] }) {
 }
 
 /** A value of a setting that has a few, in words. */
-function valueOf(words: Words, what: DraftFix['what'] | PutRight['what'], value: string): string {
+function valueOf(words: Words, what: DraftFix['what'] | AutoFix['what'], value: string): string {
   const named: Readonly<Record<string, string>> =
     what === 'time' || what === 'firewall' || what === 'cgroupV1' ? words[what] : {};
   return named[value] ?? value;

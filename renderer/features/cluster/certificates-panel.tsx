@@ -18,7 +18,7 @@ import { useClusterStore } from '../../store/use-cluster.tsx';
 type Looked = Extract<Output<'certificates.list'>, { type: 'certificates' }>;
 
 /** As `barque certs list` without `--within`. */
-const amissDays = 30;
+const warningDays = 30;
 
 /** The certificates on the nodes, which are read on request, and the button to renew them. */
 export function CertificatesPanel({
@@ -80,15 +80,15 @@ function Found({ certificates }: Pick<Looked, 'certificates'>) {
   const language = useLanguage();
   const [now] = useState(() => Date.now());
   const [only, setOnly] = useState(false);
-  const amiss = certificates.filter((one) => needsAttention(one, now, amissDays));
-  const { shown, filter, more } = useLongList(only ? amiss : certificates);
+  const flagged = certificates.filter((one) => needsAttention(one, now, warningDays));
+  const { shown, filter, more } = useLongList(only ? flagged : certificates);
   return (
     <>
       <div className="buttons note">
-        <span className={`chip ${amiss.length > 0 ? 'warn' : 'ok'}`} role="status">
-          {amiss.length > 0 ? words.attention(amiss.length) : words.fine}
+        <span className={`chip ${flagged.length > 0 ? 'warn' : 'ok'}`} role="status">
+          {flagged.length > 0 ? words.attention(flagged.length) : words.fine}
         </span>
-        {amiss.length > 0 && (
+        {flagged.length > 0 && (
           <Checkbox
             size="xs"
             label={words.onlyAttention}
@@ -104,7 +104,7 @@ function Found({ certificates }: Pick<Looked, 'certificates'>) {
             <th>{words.path}</th>
             <th>{named.host}</th>
             <th>{named.validUntil}</th>
-            <th aria-label={words.attention(amiss.length)} />
+            <th aria-label={words.attention(flagged.length)} />
             <th>{words.against}</th>
           </tr>
         </thead>

@@ -1,9 +1,9 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
 import type { RunSummary } from '../../../shared/contract/runs.ts';
-import { titlesOf } from '../../../shared/operations/orders.ts';
+import { titlesOf } from '../../../shared/operations/requests.ts';
 import { useCall } from '../../api/use-call.ts';
-import { FilesTable, NodesTable, Standing } from '../../components/hand-over-tables.tsx';
+import { FilesTable, NodesTable, ClusterOverview } from '../../components/hand-over-tables.tsx';
 import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { Screen } from '../../components/screen.tsx';
@@ -73,7 +73,7 @@ export function Cluster() {
       }
       actions={goOn}
     >
-      <Standing facts={[[words.stage, <StageChips key="stage" of={summary} />], ...facts, [words.workspace, dir]]} />
+      <ClusterOverview facts={[[words.stage, <StageChips key="stage" of={summary} />], ...facts, [words.workspace, dir]]} />
       {known && <CertificatesInShort certificates={known.certificates} />}
       <div className={stands ? 'halves' : undefined}>
         <Answer of={asked} again={again}>

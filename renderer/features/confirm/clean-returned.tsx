@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
-import type { OrderOf } from '../../../shared/operations/orders.ts';
+import type { RequestOf } from '../../../shared/operations/requests.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { useLanguage } from '../../locales/language.tsx';
 import { dialogOf } from '../../locales/operations.ts';
@@ -10,7 +10,7 @@ import { OperationDialog } from '../operations/operation-dialog.tsx';
 export function CleanReturned({ problems }: { readonly problems: readonly Problem[] }) {
   const language = useLanguage();
   // the dialog stays open while the plan is made again
-  const [opened, open] = useState<OrderOf<'reset'> | undefined>(undefined);
+  const [opened, open] = useState<RequestOf<'reset'> | undefined>(undefined);
   const nodes = problems.flatMap(({ code, host }) => (code === 'cluster.left-before' ? (host ?? []) : []));
   const order = { operation: 'reset', nodes } as const;
   return (

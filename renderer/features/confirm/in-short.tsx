@@ -2,7 +2,7 @@ import { memo } from 'react';
 import type { PlannedStep } from '../../../shared/contract/plans.ts';
 import { usualTime } from '../../../shared/operations/time-left.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { Standing } from '../../components/hand-over-tables.tsx';
+import { ClusterOverview } from '../../components/hand-over-tables.tsx';
 import { after } from '../../locales/after.ts';
 import { useWords } from '../../locales/language.tsx';
 import { steps as dictionary } from '../../locales/steps.ts';
@@ -25,7 +25,7 @@ export const InShort = memo(function InShort({
   const masters = nodes.filter(({ roles }) => roles.includes('master')).length;
   const minutes = Math.max(1, Math.round(usualTime(open) / 60_000));
   return (
-    <Standing
+    <ClusterOverview
       facts={[
         [named.kubernetes, kubernetes.version],
         [named.endpoint, `${endpoint.address}:${endpoint.port}`],

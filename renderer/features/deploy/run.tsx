@@ -2,7 +2,7 @@ import { Button, SegmentedControl, TextInput } from '@mantine/core';
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { ClusterSummary } from '../../../shared/contract/clusters.ts';
-import { titlesOf } from '../../../shared/operations/orders.ts';
+import { titlesOf } from '../../../shared/operations/requests.ts';
 import { skippedSteps } from '../../../shared/operations/run/selectors.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { useAction } from '../../api/use-action.ts';

@@ -2,7 +2,7 @@ import { Button, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useAction } from '../../api/use-action.ts';
 import { useCall } from '../../api/use-call.ts';
-import { CertificatesTable, FilesTable, NodesTable, Standing } from '../../components/hand-over-tables.tsx';
+import { CertificatesTable, FilesTable, NodesTable, ClusterOverview } from '../../components/hand-over-tables.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { BrowseButton } from '../../components/path-picker.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
@@ -67,7 +67,7 @@ function Summary({ dir }: { readonly dir: string }) {
     <Answer of={summary} again={again}>
       {({ endpoint, kubernetes, nodes, certificates, files, owner, report }) => (
         <>
-          <Standing
+          <ClusterOverview
             facts={[
               [words.endpoint, endpoint],
               [words.kubernetes, kubernetes],

@@ -2,7 +2,7 @@ import { wanted } from '../../components/filter.ts';
 import { type Chapter, sectionText } from './sections.ts';
 
 /** A section that was searched for. */
-export interface Found {
+export interface SearchHit {
   readonly chapter: Chapter;
   /** Its position in the chapter. */
   readonly section: number;
@@ -15,7 +15,7 @@ const before = 40;
 const longest = 180;
 
 /** The sections of all chapters with every typed word; those with the words in their title come first. */
-export function findSections(chapters: readonly Chapter[], typed: string): readonly Found[] {
+export function findSections(chapters: readonly Chapter[], typed: string): readonly SearchHit[] {
   const all = chapters.flatMap((chapter) =>
     chapter.sections.map((section, at) => ({ chapter, section: at, title: section.title, text: sectionText(section) })),
   );

@@ -5,7 +5,7 @@ import { Panel } from '../../components/panel.tsx';
 import { BrowseButton } from '../../components/path-picker.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { makePackage } from '../../locales/make-package.ts';
-import { emptySystem, lines, type SystemForm } from './order-form.ts';
+import { emptySystem, lines, type SystemForm } from './request-form.ts';
 import { PathInput } from './path-input.tsx';
 import type { PartOfForm } from './what-and-where.tsx';
 

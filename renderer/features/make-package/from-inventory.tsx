@@ -9,7 +9,7 @@ import { useChooseFile } from '../../components/choose-file.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { makePackage } from '../../locales/make-package.ts';
-import { forInventory, type OrderForm } from './order-form.ts';
+import { forInventory, type RequestForm } from './request-form.ts';
 
 /** In bytes; the inventory of thousands of hosts is smaller. */
 const largestFile = 8_000_000;
@@ -19,8 +19,8 @@ export function FromInventory({
   form,
   change,
 }: {
-  readonly form: OrderForm;
-  readonly change: (change: Partial<OrderForm>) => void;
+  readonly form: RequestForm;
+  readonly change: (change: Partial<RequestForm>) => void;
 }) {
   const words = useWords(makePackage);
   const [taken, setTaken] = useState<Inventory | undefined>(undefined);
@@ -34,7 +34,7 @@ export function FromInventory({
     setTaken(inventory);
   });
   const { choose, input } = useChooseFile({ label: words.inventory, accept: '.json', take: take.run });
-  // the order has no hosts, so the engine cannot tell this
+  // the request has no hosts, so the engine cannot tell this
   const unmet = componentsNamed(form.network, form.addOns).flatMap(
     (one) => taken?.hosts.flatMap((host) => unmetByHost(one, host)) ?? [],
   );

@@ -8,7 +8,7 @@ import { ProblemList } from '../../components/problem-card.tsx';
 import { Answer } from '../../components/states.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { makePackage } from '../../locales/make-package.ts';
-import { faultsIn, lines } from './order-form.ts';
+import { faultsIn, lines } from './request-form.ts';
 import type { PartOfForm } from './what-and-where.tsx';
 
 /** Mirrors, the proxy, and logins, which are only kept in the engine's memory. */

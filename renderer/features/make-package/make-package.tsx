@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
 import { createStore, useStore } from 'zustand';
-import type { Making } from '../../../shared/contract/making.ts';
+import type { BuildProgress } from '../../../shared/contract/bundle-builds.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useStream } from '../../api/use-stream.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
@@ -14,15 +14,15 @@ import { shared } from '../../locales/shared.ts';
 import { hashOf, welcome } from '../../router/route.ts';
 import { Line } from './line.tsx';
 import { AdditionalContent } from './additional-content.tsx';
-import { emptyForm, formOf, type OrderForm, orderOf } from './order-form.ts';
-import { Finished, GoingOn } from './progress.tsx';
+import { emptyForm, formOf, type RequestForm, requestOf } from './request-form.ts';
+import { Finished, BuildInProgress } from './progress.tsx';
 import { What, Where } from './what-and-where.tsx';
 
 /** Builds a bundle on a machine with internet: the form, the progress and the result. An interrupted build is shown again. */
-export function MakePackage() {
+export function MakeBundle() {
   const words = useWords(makePackage);
   const [round, setRound] = useState(1);
-  const [making, setMaking] = useState<Making | undefined>(undefined);
+  const [making, setMaking] = useState<BuildProgress | undefined>(undefined);
   const followed = useStream(`making ${round}`, (engine, signal) => engine['making.follow']({}, signal), setMaking);
   const again = () => setRound((n) => n + 1);
   const [another, setAnother] = useState(false);
@@ -69,7 +69,7 @@ const Back = () => (
   </Button>
 );
 
-function Watching({ making }: { readonly making: Making }) {
+function Watching({ making }: { readonly making: BuildProgress }) {
   const words = useWords(makePackage);
   const stop = useAction(async (engine, signal) => {
     await engine['making.cancel']({}, signal);
@@ -84,24 +84,24 @@ function Watching({ making }: { readonly making: Making }) {
         </Button>
       }
     >
-      <GoingOn making={making} />
+      <BuildInProgress making={making} />
       <ProblemList problems={stop.problems} />
     </Screen>
   );
 }
 
 /** What was typed, for who leaves the page and comes back; not beyond the window, since an address may contain a password. */
-const typed = createStore<{ readonly form?: OrderForm }>(() => ({}));
+const typed = createStore<{ readonly form?: RequestForm }>(() => ({}));
 
 /** A rule of thumb for the programs and images of one architecture, and a modest line. Only the sources know the exact size. */
 const usual = { bytes: 600e6, mbits: 20 };
 
-function Ordering({ making, begun }: { readonly making: Making; readonly begun: () => void }) {
+function Ordering({ making, begun }: { readonly making: BuildProgress; readonly begun: () => void }) {
   const words = useWords(makePackage);
   const form = useStore(typed, (state) => state.form) ?? (making.order ? formOf(making.order) : emptyForm);
-  const change = (difference: Partial<OrderForm>) =>
+  const change = (difference: Partial<RequestForm>) =>
     typed.setState(({ form: before = form }) => ({ form: { ...before, ...difference } }));
-  const made = orderOf(form);
+  const made = requestOf(form);
   const start = useAction(async (engine, signal) => {
     if (!('order' in made)) return;
     await engine['making.start'](made.order, signal);

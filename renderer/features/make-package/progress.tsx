@@ -1,5 +1,5 @@
 import { Progress } from '@mantine/core';
-import type { Making } from '../../../shared/contract/making.ts';
+import type { BuildProgress } from '../../../shared/contract/bundle-builds.ts';
 import { problem } from '../../../shared/problems/problem.ts';
 import { Commands } from '../../components/copy-button.tsx';
 import { Panel } from '../../components/panel.tsx';
@@ -9,7 +9,7 @@ import { useLanguage, useWords } from '../../locales/language.tsx';
 import { makePackage } from '../../locales/make-package.ts';
 
 /** The progress of a build. */
-export function GoingOn({ making }: { readonly making: Making }) {
+export function BuildInProgress({ making }: { readonly making: BuildProgress }) {
   const words = useWords(makePackage);
   const language = useLanguage();
   const { stage = 'resolve', done, total, rate, left } = making;
@@ -31,7 +31,7 @@ export function GoingOn({ making }: { readonly making: Making }) {
 }
 
 /** The finished bundle: its path, what it took, and what the build doubts. */
-export function Finished({ built }: { readonly built: NonNullable<Making['built']> }) {
+export function Finished({ built }: { readonly built: NonNullable<BuildProgress['built']> }) {
   const words = useWords(makePackage);
   const language = useLanguage();
   // an earlier Barque stored only the unread charts

@@ -9,14 +9,14 @@ import { ProblemList } from '../../components/problem-card.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { makePackage } from '../../locales/make-package.ts';
 import { FromInventory } from './from-inventory.tsx';
-import type { OrderForm } from './order-form.ts';
-import { faultsIn, splitSizes, versions } from './order-form.ts';
+import type { RequestForm } from './request-form.ts';
+import { faultsIn, splitSizes, versions } from './request-form.ts';
 import { PathInput } from './path-input.tsx';
 
 /** A part of the form, with a function that changes some of its fields. */
 export interface PartOfForm {
-  readonly form: OrderForm;
-  readonly change: (change: Partial<OrderForm>) => void;
+  readonly form: RequestForm;
+  readonly change: (change: Partial<RequestForm>) => void;
 }
 
 /** The cluster that the bundle is for. */
@@ -103,7 +103,7 @@ export function Where({ form, change }: PartOfForm) {
           label={words.split}
           value={form.split}
           onChange={(value) => change({ split: value ?? 'whole' })}
-          data={(Object.keys(splitSizes) as OrderForm['split'][]).map((value) => ({ value, label: words.splits[value] }))}
+          data={(Object.keys(splitSizes) as RequestForm['split'][]).map((value) => ({ value, label: words.splits[value] }))}
         />
         <PathInput
           label={words.key}

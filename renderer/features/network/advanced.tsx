@@ -53,13 +53,13 @@ export function Advanced(editing: DraftEditing) {
   const directories = new Map(Object.entries({ ...usualStorage }).map(([key, path]) => [`storage.${key}`, path]));
   const more = wrong.get('more')?.[0];
   const fixed = useFixed();
-  const amiss = [...wrong.keys()].some(isAdvanced);
-  const [opened, setOpened] = useState(amiss);
-  const [told, setTold] = useState(amiss);
-  if (told !== amiss) {
-    setTold(amiss);
+  const hasErrors = [...wrong.keys()].some(isAdvanced);
+  const [opened, setOpened] = useState(hasErrors);
+  const [told, setTold] = useState(hasErrors);
+  if (told !== hasErrors) {
+    setTold(hasErrors);
     // opens if there is an error inside, and does not close while the operator corrects it
-    if (amiss) setOpened(true);
+    if (hasErrors) setOpened(true);
   }
   return (
     <details className="disclosure panel advanced" open={opened} onToggle={({ currentTarget: { open } }) => setOpened(open)}>

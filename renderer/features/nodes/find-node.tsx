@@ -28,7 +28,7 @@ export function FindNode({
   const [typed, setTyped] = useState('');
   if (nodes.length <= mostWithoutFilter) return null;
   const rowsWrong = new Set([...wrong.keys()].flatMap((place) => (place.includes('/') ? [place.split('/')[0]] : [])));
-  const amiss = nodes.filter(({ key, name }) => hosts.get(name)?.state === 'failed' || rowsWrong.has(key));
+  const invalid = nodes.filter(({ key, name }) => hosts.get(name)?.state === 'failed' || rowsWrong.has(key));
   const found = typed.trim() === '' ? [] : wanted(nodes, typed, textIn);
   /** The first of these below the cursor, or else the first of all. */
   const toNext = (among: readonly NodeDraft[]) => {
@@ -60,9 +60,9 @@ export function FindNode({
           {found.length}
         </span>
       )}
-      {amiss.length > 0 && (
-        <Button size="xs" variant="default" onClick={() => toNext(amiss)}>
-          {words.nextAmiss(amiss.length)}
+      {invalid.length > 0 && (
+        <Button size="xs" variant="default" onClick={() => toNext(invalid)}>
+          {words.nextInvalid(invalid.length)}
         </Button>
       )}
     </form>

@@ -11,8 +11,8 @@ import { useCluster } from '../../store/use-cluster.tsx';
 
 const tone = { connecting: 'run', asking: 'warn', connected: 'run', known: 'ok', failed: 'bad' } as const;
 
-/** The network card with the node's address, or else the one of the default route. */
-const cardOf = ({ cards, defaultRoute }: HostFacts, address: string) =>
+/** The NIC with the node's address, or else the one of the default route. */
+const nicOf = ({ cards, defaultRoute }: HostFacts, address: string) =>
   cards.find((card) => card.addresses.some((a) => a.address === address)) ??
   cards.find(({ name }) => name === defaultRoute?.card);
 
@@ -42,7 +42,7 @@ export function HostChip({ node: { name, address, nodeAddress } }: { readonly no
             shortName(host.facts.os.name),
             host.facts.cpus,
             bytes(host.facts.memoryBytes, language),
-            cardOf(host.facts, nodeAddress === '' ? address : nodeAddress)?.name ?? '',
+            nicOf(host.facts, nodeAddress === '' ? address : nodeAddress)?.name ?? '',
           )}
         />
       )}

@@ -3,7 +3,7 @@ import { Fragment } from 'react';
 import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import { assumptions, type Assumed } from '../../../shared/spec/import/assumed.ts';
 import { clusterFields, type FoundSetting } from '../../../shared/spec/import/found.ts';
-import { codeOfLeft, reasons, subjects, type Left } from '../../../shared/spec/import/left.ts';
+import { codeOfLeft, reasons, subjects, type SkippedItem } from '../../../shared/spec/import/left.ts';
 import type { Imported } from '../../../shared/spec/import/rows.ts';
 import type { ProblemText } from '../../../shared/problems/define.ts';
 import { fileKinds } from '../../../shared/problems/file-kinds.ts';
@@ -169,7 +169,7 @@ function Assumptions({ assumed }: { readonly assumed: readonly Assumed[] }) {
 }
 
 /** What will not be imported, grouped by reason. */
-function NotTaken({ left }: { readonly left: readonly Left[] }) {
+function NotTaken({ left }: { readonly left: readonly SkippedItem[] }) {
   const words = useWords(nodesWords);
   const language = useLanguage();
   const whys = [...new Set(left.map(({ why }) => why))];

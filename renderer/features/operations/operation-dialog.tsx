@@ -1,7 +1,7 @@
 import { Button, Checkbox, Modal, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
-import { type OperationOrder, withoutBackup } from '../../../shared/operations/orders.ts';
+import { type OperationRequest, withoutBackup } from '../../../shared/operations/requests.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { useAction } from '../../api/use-action.ts';
 import { type Streaming, useStream } from '../../api/use-stream.ts';
@@ -17,19 +17,19 @@ import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 type Plan = Extract<OperationPreview, { type: 'plan' }>;
 
 /** Shows what an operation would do to an existing cluster, and starts it. Then it is a run like any other. */
-export function OperationDialog({ order: asked, close }: { readonly order: OperationOrder; readonly close: () => void }) {
+export function OperationDialog({ order: asked, close }: { readonly order: OperationRequest; readonly close: () => void }) {
   const words = useWords(operationWords);
   const common = useWords(shared);
   const store = useClusterStore();
   const { dir, name } = useCluster(({ summary }) => summary);
-  const [order, setOrder] = useState(asked);
+  const [request, setRequest] = useState(asked);
   const [round, setRound] = useState(0);
   const [doing, setDoing] = useState<keyof typeof words.doing>('reach');
   const [plan, setPlan] = useState<Plan | undefined>(undefined);
   const [typed, setTyped] = useState('');
   const preview = useStream(
-    `${round} ${JSON.stringify(order)}`,
-    (engine, signal) => engine['operations.preview']({ dir, order }, signal),
+    `${round} ${JSON.stringify(request)}`,
+    (engine, signal) => engine['operations.preview']({ dir, order: request }, signal),
     (item) => {
       if (item.type === 'doing') setDoing(item.what);
       else if (item.type === 'question') store.getState().ask(item.question);
@@ -37,36 +37,36 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
     },
   );
   const begin = useAction(async (engine, signal) => {
-    await engine['operations.begin']({ dir, order }, signal);
+    await engine['operations.begin']({ dir, order: request }, signal);
     await store.getState().refresh();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
-  const { title, lead } = dialogOf(order, useLanguage());
+  const { title, lead } = dialogOf(request, useLanguage());
   const open = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
   // only another restore could undo a restore
-  const forever = order.operation === 'restore' || open.some(({ risk }) => risk === 'irreversible');
+  const forever = request.operation === 'restore' || open.some(({ risk }) => risk === 'irreversible');
   return (
     <Modal opened onClose={close} title={title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
       <div className="stack">
         <p>{lead}</p>
         {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={() => setRound(round + 1)} />}
-        {order.operation === 'leave' && wouldLosePods(preview) && (
-          <Button variant="default" onClick={() => setOrder({ ...order, losePods: true })}>
+        {request.operation === 'leave' && wouldLosePods(preview) && (
+          <Button variant="default" onClick={() => setRequest({ ...request, losePods: true })}>
             {words.losePods}
           </Button>
         )}
         {preview.state === 'failed' && preview.problems.some(({ code }) => code === 'backup.required') && (
-          <Button variant="default" onClick={() => setOrder(withoutBackup(order))}>
+          <Button variant="default" onClick={() => setRequest(withoutBackup(request))}>
             {words.skipBackup}
           </Button>
         )}
-        {order.operation === 'shut-down' && (
+        {request.operation === 'shut-down' && (
           <Checkbox
             label={words.powerOff}
-            checked={order.powerOff ?? false}
+            checked={request.powerOff ?? false}
             onChange={(event) => {
               setPlan(undefined);
-              setOrder({ ...order, powerOff: event.currentTarget.checked });
+              setRequest({ ...request, powerOff: event.currentTarget.checked });
             }}
           />
         )}

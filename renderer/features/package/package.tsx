@@ -23,7 +23,7 @@ import './package.css';
 import { Signature } from './signature.tsx';
 
 /** The bundle for the cluster, its content, and the result of verifying it. The operator can continue while that runs. */
-export function Package() {
+export function BundleScreen() {
   const words = useWords(steps);
   const common = useWords(shared);
   const titles = useWords(shell).steps;

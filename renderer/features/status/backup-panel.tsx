@@ -1,7 +1,7 @@
 import { Button, Menu } from '@mantine/core';
 import { backedUpIn, type ClusterStatus } from '../../../shared/cluster/status.ts';
 import { nameAt } from '../../../shared/operations/backup/backup.ts';
-import { mayDo, type OperationOrder } from '../../../shared/operations/orders.ts';
+import { mayDo, type OperationRequest } from '../../../shared/operations/requests.ts';
 import { mostWithoutFilter } from '../../components/filter.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';
@@ -17,7 +17,7 @@ export function BackupPanel({
   begin,
 }: {
   readonly status: Pick<ClusterStatus, 'backups' | 'scheduled' | 'state'>;
-  readonly begin: (order: OperationOrder) => void;
+  readonly begin: (request: OperationRequest) => void;
 }) {
   const { backups, scheduled, state } = status;
   const backedUp = backedUpIn(status);

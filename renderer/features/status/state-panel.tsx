@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { type Meaning, meaningOf } from '../../../shared/cluster/status.ts';
-import { awayInWords, stateWords } from '../../../shared/problems/cluster-words.ts';
+import { unreachableInWords, stateWords } from '../../../shared/problems/cluster-words.ts';
 import type { ClusterState } from '../../../shared/cluster/state.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { useLongList } from '../../components/long-list.tsx';
@@ -112,7 +112,7 @@ function Why({ state }: { readonly state: ClusterState }) {
 }
 
 function linesOf(state: ClusterState, language: Language): readonly string[] {
-  if (state.kind === 'degraded') return state.away.map(({ host, how }) => awayInWords(`${host} ${how}`, language));
+  if (state.kind === 'degraded') return state.away.map(({ host, how }) => unreachableInWords(`${host} ${how}`, language));
   return 'said' in state ? state.said : [];
 }
 

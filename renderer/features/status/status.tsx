@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { type ClusterStatus, etcdWarnings } from '../../../shared/cluster/status.ts';
 import { plain } from '../../../shared/spec/draft/lists.ts';
 import { nameAt } from '../../../shared/operations/backup/backup.ts';
-import { clusterOperations, mayDo, type OperationOrder } from '../../../shared/operations/orders.ts';
+import { clusterOperations, mayDo, type OperationRequest } from '../../../shared/operations/requests.ts';
 import { drawnStatus } from '../../../shared/reports/topology/cluster.ts';
 import { ProblemCard, ProblemList } from '../../components/problem-card.tsx';
 import { Panel } from '../../components/panel.tsx';
@@ -88,15 +88,15 @@ function Parts({ status }: { readonly status: ClusterStatus }) {
   const missed = isExpected(status);
   const { kind } = status.state;
   const running = useCluster(({ summary }) => summary.stage === 'running');
-  const [order, setOrder] = useState<OperationOrder | undefined>(undefined);
+  const [request, setRequest] = useState<OperationRequest | undefined>(undefined);
   const { name } = useCluster(({ summary }) => summary);
   const language = useLanguage();
-  const leave = mayDo(kind, 'leave') && !running ? setOrder : undefined;
+  const leave = mayDo(kind, 'leave') && !running ? setRequest : undefined;
   const defrag =
-    mayDo(kind, 'defrag') && !running ? () => setOrder({ operation: 'defrag', ordered: nameAt(new Date()) }) : undefined;
+    mayDo(kind, 'defrag') && !running ? () => setRequest({ operation: 'defrag', ordered: nameAt(new Date()) }) : undefined;
   return (
     <>
-      {order !== undefined && <OperationDialog order={order} close={() => setOrder(undefined)} />}
+      {request !== undefined && <OperationDialog order={request} close={() => setRequest(undefined)} />}
       <div className={kind === 'absent' ? undefined : 'halves uneven'}>
         <HostsTable hosts={status.hosts} missed={missed} leave={leave} />
         {kind !== 'absent' && <KubeNodesTable nodes={status.nodes} wanted={status.hosts.length} missed={missed} />}
@@ -107,7 +107,7 @@ function Parts({ status }: { readonly status: ClusterStatus }) {
       ))}
       {kind !== 'absent' && <ApiServersTable status={status} missed={missed} />}
       {isExpected(status) && !running && <VerifyPanel />}
-      {(kind !== 'absent' || status.backups.length > 0) && !running && <BackupPanel status={status} begin={setOrder} />}
+      {(kind !== 'absent' || status.backups.length > 0) && !running && <BackupPanel status={status} begin={setRequest} />}
       {isExpected(status) && !running && <ScanPanel />}
       <SkippedSteps steps={status.skipped} />
       {kind !== 'absent' && !running && (
@@ -116,13 +116,13 @@ function Parts({ status }: { readonly status: ClusterStatus }) {
             ({ button, allowedIn }) =>
               button &&
               (button.shownIn ?? allowedIn).includes(kind) && (
-                <Button key={button.request.operation} variant="default" onClick={() => setOrder(button.request)}>
+                <Button key={button.request.operation} variant="default" onClick={() => setRequest(button.request)}>
                   {offerOf(button.request.operation, language)}
                 </Button>
               ),
           )}
           {mayDo(kind, 'reset') && (
-            <Button variant="outline" color="red" onClick={() => setOrder({ operation: 'reset', cluster: name })}>
+            <Button variant="outline" color="red" onClick={() => setRequest({ operation: 'reset', cluster: name })}>
               {offerOf('reset', language)}
             </Button>
           )}

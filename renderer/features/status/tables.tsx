@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { alarmsOf, type ClusterStatus, isNearlyFull, type MemberStatus } from '../../../shared/cluster/status.ts';
-import type { OrderOf } from '../../../shared/operations/orders.ts';
+import type { RequestOf } from '../../../shared/operations/requests.ts';
 import { binarySizeText } from '../../../shared/model/text/size.ts';
 import { Panel } from '../../components/panel.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
@@ -22,7 +22,7 @@ export function HostsTable({
   hosts,
   missed,
   leave,
-}: Pick<ClusterStatus, 'hosts'> & Missed & { readonly leave: ((order: OrderOf<'leave'>) => void) | undefined }) {
+}: Pick<ClusterStatus, 'hosts'> & Missed & { readonly leave: ((request: RequestOf<'leave'>) => void) | undefined }) {
   const words = useWords(statusWords);
   const dir = useCluster(({ summary }) => summary.dir);
   const heads = [words.name, words.sshAddress, words.connection, words.cluster];
@@ -67,7 +67,13 @@ export function HostsTable({
   );
 }
 
-function LeaveButton({ order, leave }: { readonly order: OrderOf<'leave'>; readonly leave: (order: OrderOf<'leave'>) => void }) {
+function LeaveButton({
+  order,
+  leave,
+}: {
+  readonly order: RequestOf<'leave'>;
+  readonly leave: (request: RequestOf<'leave'>) => void;
+}) {
   const words = useWords(operationWords);
   const language = useLanguage();
   return (

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { clusterState, type ClusterState } from '../../../shared/cluster/state.ts';
-import { type ClusterStatus, isWell, meaningOf } from '../../../shared/cluster/status.ts';
+import { type ClusterStatus, isHealthy, meaningOf } from '../../../shared/cluster/status.ts';
 import { stateWords } from '../../../shared/problems/cluster-words.ts';
 import { drawnStatus } from '../../../shared/reports/topology/cluster.ts';
 import { statusWords } from '../../locales/status.ts';
@@ -25,15 +25,15 @@ const inState = (state: ClusterState) => ({ ...well, state });
 test('every state has a name, an explanation and a suggested action, in both languages', () => {
   expect(kinds).toHaveLength(8);
   for (const language of ['en', 'zh'] as const) {
-    for (const kind of [...kinds, 'founded', 'amiss']) expect(stateWords[language][kind]).toBeTruthy();
+    for (const kind of [...kinds, 'founded', 'unhealthy']) expect(stateWords[language][kind]).toBeTruthy();
     for (const says of Object.values(statusWords[language].says)) expect(says.every((text) => text.length > 3)).toBe(true);
   }
 });
 
 test('only good states are green', () => {
   expect(Object.entries(tones).filter(([, tone]) => tone === 'ok')).toEqual([['standing', 'ok']]);
-  expect([isWell(well), meaningOf(well)]).toEqual([true, 'standing']);
-  const amiss: readonly Partial<ClusterStatus>[] = [
+  expect([isHealthy(well), meaningOf(well)]).toEqual([true, 'standing']);
+  const unhealthy: readonly Partial<ClusterStatus>[] = [
     { vip: { address: '10.0.0.5', holders: [] } },
     { vip: { address: '10.0.0.5', holders: ['m1', 'm2'] } },
     { nodes: [] },
@@ -42,7 +42,7 @@ test('only good states are green', () => {
     { apiServers: [{ host: 'm1', state: 'silent' }] },
     { hosts: [{ name: 'm1', address: '10.0.0.11', reached: false, belongs: 'unknown' }] },
   ];
-  for (const change of amiss) expect(meaningOf({ ...well, ...change })).toBe('amiss');
+  for (const change of unhealthy) expect(meaningOf({ ...well, ...change })).toBe('unhealthy');
 });
 
 test('an unfinished deployment that may have left data is distinguished from one that has not', () => {

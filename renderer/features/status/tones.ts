@@ -6,7 +6,7 @@ export const tones: Readonly<Record<Meaning, '' | 'ok' | 'warn' | 'bad'>> = {
   begun: 'warn',
   founded: 'warn',
   standing: 'ok',
-  amiss: 'warn',
+  unhealthy: 'warn',
   'etcd-full': 'bad',
   degraded: 'warn',
   'locked-out': 'bad',

@@ -1,7 +1,7 @@
 import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
 import { explainInWindow } from '../../../shared/problems/problem.ts';
-import { cardsOf, disksOf, occupantsOf, type Occupant } from '../../../shared/reports/survey/host.ts';
+import { nicsOf, disksOf, occupantsOf, type Occupant } from '../../../shared/reports/survey/host.ts';
 import { surveyWords } from '../../../shared/reports/survey/words.ts';
 import { textIn } from '../../components/filter.ts';
 import { useLongList } from '../../components/long-list.tsx';
@@ -132,7 +132,7 @@ function Cells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string
           ))}
       </td>
       <td>
-        {cardsOf(facts).map(({ name, addresses }) => (
+        {nicsOf(facts).map(({ name, addresses }) => (
           <div key={name}>
             <span className="mono">{name}</span>
             {addresses.map(({ address, prefix }) => (

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { inventoryText } from '../../../shared/needs/inventory.ts';
-import { surveyMarkdown, surveySheets, type Found, type Surveyed } from '../../../shared/reports/survey/document.ts';
+import { surveyMarkdown, surveySheets, type ProbeResult, type Surveyed } from '../../../shared/reports/survey/document.ts';
 import type { Survey } from '../../../shared/reports/survey/survey.ts';
 import { useAction } from '../../api/use-action.ts';
 import { Panel } from '../../components/panel.tsx';
@@ -61,5 +61,5 @@ export function SurveyFiles({ survey, disabled }: { readonly survey: Survey; rea
   );
 }
 
-const foundOf = (host: HostState): Found =>
+const foundOf = (host: HostState): ProbeResult =>
   host.state === 'known' ? { facts: host.facts } : host.state === 'failed' ? { problems: host.problems } : {};

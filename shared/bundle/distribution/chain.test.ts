@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Chain, chainOf, type Held, operatorBytes, type Road, type Shipment } from './chain.ts';
+import { type Chain, chainOf, type Held, operatorBytes, type ChainTopology, type Shipment } from './chain.ts';
 
 const hosts = ['m1', 'm2', 'm3', 'w1', 'w2'];
 const sizes = new Map([1, 0, 7, 300, 20, 4].map((size, i) => [`blob${i}`, size]));
@@ -22,19 +22,19 @@ const heldOf = fc
       ),
   );
 const held = fc.tuple(...hosts.map(() => heldOf)).map((each) => new Map(hosts.map((host, i) => [host, each[i] ?? new Map()])));
-const road: fc.Arbitrary<Road> = fc.record({
+const road: fc.Arbitrary<ChainTopology> = fc.record({
   senders: fc.subarray(hosts).map((some) => new Set(some)),
   receivers: fc.subarray(hosts).map((some) => new Set(some)),
   blocked: fc.array(fc.tuple(fc.constantFrom(...hosts), fc.constantFrom(...hosts)), { maxLength: 6 }),
 });
 const shipment: fc.Arbitrary<Shipment> = fc.record({ wants, held, sizes: fc.constant(sizes) });
-const everyone: Road = { senders: new Set(hosts), receivers: new Set(hosts), blocked: [] };
+const everyone: ChainTopology = { senders: new Set(hosts), receivers: new Set(hosts), blocked: [] };
 
 const lacks = ({ wants: all, held: of }: Shipment, host: string): string[] =>
   (all.get(host) ?? []).filter((digest) => !of.get(host)?.get(digest)?.complete);
 
 /** Simulates a chain and returns the blobs that each host has afterwards. @throws if a host waits for data that nobody sends */
-function carriedOut(of: Shipment, { links }: Chain): Map<string, Map<string, Held>> {
+function executed(of: Shipment, { links }: Chain): Map<string, Map<string, Held>> {
   const after = new Map(hosts.map((host) => [host, new Map(of.held.get(host))]));
   for (const [i, { host, items }] of links.entries()) {
     const before = links[i - 1]?.items.filter(({ onward }) => onward).map(({ digest, from }) => `${digest} ${from}`);
@@ -55,7 +55,7 @@ test('each host receives exactly what the previous one sends, in the same order,
   fc.assert(
     fc.property(shipment, road, (of, on) => {
       const chain = chainOf(of, on);
-      if (chain) carriedOut(of, chain);
+      if (chain) executed(of, chain);
     }),
   );
 });
@@ -69,7 +69,7 @@ test('if every host can forward, one chain is enough, and the operator sends eac
         expect(lacking).toEqual([]);
         return;
       }
-      const after = carriedOut(of, chain);
+      const after = executed(of, chain);
       for (const host of hosts) expect(lacks({ ...of, held: after }, host)).toEqual([]);
       const once = [...new Set(hosts.flatMap((host) => lacks(of, host)))].reduce(
         (sum, digest) => sum + (sizes.get(digest) ?? 0),

@@ -15,7 +15,7 @@ export interface Shipment {
 }
 
 /** Which hosts can take part in a chain, and which pairs cannot be connected. */
-export interface Road {
+export interface ChainTopology {
   /** Hosts that can send to another host. */
   readonly senders: ReadonlySet<string>;
   /** Hosts that another host can send to. */
@@ -47,7 +47,7 @@ export interface Chain {
  * Builds a chain with as many hosts as possible. The operator sends each blob once, and only if no earlier host in the chain has
  * it. Hosts that do not fit are served by the next chain or directly. Undefined if a chain cannot help.
  */
-export function chainOf(shipment: Shipment, road: Road): Chain | undefined {
+export function chainOf(shipment: Shipment, road: ChainTopology): Chain | undefined {
   const lacking = new Map(
     [...shipment.wants].map(([host, digests]) => [host, digests.filter((d) => !isComplete(shipment, host, d))]),
   );
@@ -81,7 +81,7 @@ const partOf = ({ held }: Shipment, host: string, digest: string, size: number):
  * Hosts that lack least come first, since they can send to the others; among equals, the most important ones. Hosts that cannot
  * forward come last.
  */
-function ordered(shipment: Shipment, lacking: ReadonlyMap<string, readonly string[]>, road: Road): string[] {
+function ordered(shipment: Shipment, lacking: ReadonlyMap<string, readonly string[]>, road: ChainTopology): string[] {
   const isIdle = (host: string) => (lacking.get(host) ?? []).length === 0;
   const has = (host: string) =>
     (shipment.wants.get(host) ?? []).reduce(
@@ -104,7 +104,7 @@ function ordered(shipment: Shipment, lacking: ReadonlyMap<string, readonly strin
 }
 
 /** Removes a host that lacks nothing if its neighbours can be connected directly. */
-function withoutIdle(row: readonly string[], isIdle: (host: string) => boolean, road: Road): string[] {
+function withoutIdle(row: readonly string[], isIdle: (host: string) => boolean, road: ChainTopology): string[] {
   return row.reduce<string[]>((kept, host, i) => {
     const [before, after] = [kept.at(-1), row[i + 1]];
     const isLeftOut = isIdle(host) && before !== undefined && after !== undefined && canHand(road, before, after);
@@ -112,5 +112,5 @@ function withoutIdle(row: readonly string[], isIdle: (host: string) => boolean, 
   }, []);
 }
 
-const canHand = ({ senders, receivers, blocked }: Road, from: string, to: string): boolean =>
+const canHand = ({ senders, receivers, blocked }: ChainTopology, from: string, to: string): boolean =>
   senders.has(from) && receivers.has(to) && !blocked.some(([a, b]) => a === from && b === to);

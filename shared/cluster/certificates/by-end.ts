@@ -1,5 +1,5 @@
 /** The certificates that expire on one day. */
-export interface Ending<Certificate> {
+export interface ExpiryGroup<Certificate> {
   /** When the first of them expires, ISO 8601. */
   readonly end: string;
   readonly ending: readonly Certificate[];
@@ -8,10 +8,10 @@ export interface Ending<Certificate> {
 /** Groups certificates by the day (UTC) on which they expire, the soonest first. Within a day they keep their order. */
 export function byEnd<Certificate extends { readonly notAfter: string }>(
   certificates: readonly Certificate[],
-): Ending<Certificate>[] {
+): ExpiryGroup<Certificate>[] {
   const dayOf = ({ notAfter }: Certificate) => new Date(notAfter).toISOString().slice(0, 10);
   const ends = certificates.map(({ notAfter }) => notAfter).sort((a, b) => Date.parse(a) - Date.parse(b));
-  const days = new Map<string, Ending<Certificate>>();
+  const days = new Map<string, ExpiryGroup<Certificate>>();
   for (const end of ends) {
     const on = new Date(end).toISOString().slice(0, 10);
     if (!days.has(on)) days.set(on, { end, ending: certificates.filter((one) => dayOf(one) === on) });

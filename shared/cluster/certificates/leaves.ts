@@ -25,7 +25,7 @@ export interface LeafIdentity {
 /**
  * How a leaf certificate is stored on its node: as two files, as one file with both, or inside a kubeconfig for the given server.
  */
-export type Lies =
+export type LeafStorage =
   | { readonly as: 'pair'; readonly certificate: string; readonly key: string }
   | { readonly as: 'bundle'; readonly path: string }
   | { readonly as: 'kubeconfig'; readonly path: string; readonly server: string };
@@ -37,7 +37,7 @@ export interface Leaf {
   readonly signer: Signer;
   readonly identity: LeafIdentity;
   /** The node (by its name in the spec) and the place on it; the operator's own certificate has none. */
-  readonly on: { readonly host: string; readonly lies: Lies } | undefined;
+  readonly on: { readonly host: string; readonly lies: LeafStorage } | undefined;
 }
 
 /** What the leaf certificates of a cluster are derived from. */
@@ -78,7 +78,7 @@ export const isAutoRenewed = ({ certificates }: ClusterSpec, { on, group }: Pick
   certificates.autoRenew === true && on !== undefined && group !== 'kubelet';
 
 /** A leaf certificate that is stored beside its key. */
-export type PlacedLeaf = Leaf & { readonly on: { readonly host: string; readonly lies: Extract<Lies, { as: 'pair' }> } };
+export type PlacedLeaf = Leaf & { readonly on: { readonly host: string; readonly lies: Extract<LeafStorage, { as: 'pair' }> } };
 
 /** A leaf certificate on a node. */
 type LeafOnNode = Leaf & { readonly on: NonNullable<Leaf['on']> };
@@ -129,7 +129,7 @@ const client = (commonName: string, ...organizations: string[]): LeafIdentity =>
   sans: { dns: [], ip: [] },
   purposes: ['client'],
 });
-const pair = (path: string): Lies => ({ as: 'pair', certificate: `${path}.crt`, key: `${path}.key` });
+const pair = (path: string): LeafStorage => ({ as: 'pair', certificate: `${path}.crt`, key: `${path}.key` });
 
 /**
  * The group of kubeadm's administrators: its own group from 1.29 on, before that system:masters, which bypasses authorization.
@@ -145,7 +145,7 @@ function etcdLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress }: Name
     sans: namesOf([hostname, 'localhost', nodeAddress, '127.0.0.1', ...(external ? [] : ['::1']), ...spec.etcd.extraSans]),
     purposes: ['server', 'client'],
   };
-  const leaf = (names: PairNames, identity: LeafIdentity, lies: Lies): Leaf => ({
+  const leaf = (names: PairNames, identity: LeafIdentity, lies: LeafStorage): Leaf => ({
     group: 'etcd',
     names,
     signer: 'etcd',

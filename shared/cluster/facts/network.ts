@@ -1,8 +1,8 @@
 import ipaddr from 'ipaddr.js';
-import type { Card, HostFacts } from '../../model/facts.ts';
+import type { Nic, HostFacts } from '../../model/facts.ts';
 import { linesOf, oneLine, wholeNumber, type Sections } from './sections.ts';
 
-type Addresses = ReadonlyMap<string, Card['addresses']>;
+type Addresses = ReadonlyMap<string, Nic['addresses']>;
 
 /** /proc contains IPv4 addresses in hexadecimal, in the byte order of the machine: little-endian on amd64 and arm64. */
 const fromHex = (hex: string): string =>
@@ -11,17 +11,17 @@ const fromHex = (hex: string): string =>
     .map((byte) => parseInt(byte, 16))
     .join('.');
 
-/** The network cards; loopback only if it has an additional address (a virtual one for LVS). */
-export function cardsOf(sections: Sections): Card[] {
+/** The NICs; loopback only if it has an additional address (a virtual one for LVS). */
+export function nicsOf(sections: Sections): Nic[] {
   const routes = routesOf(sections);
   const fromIp = addressesByIp(sections);
   // without iproute2 the kernel's own tables are used
   const addresses = fromIp.size > 0 ? fromIp : addressesByFib(sections, routes);
-  return linesOf(sections, 'cards').flatMap((line): Card[] => {
+  return linesOf(sections, 'cards').flatMap((line): Nic[] => {
     const [name = '', flags = '', mtu = '', mac = '', state = '', driver = '-'] = line.split(' ').map(oneLine);
     const own = (addresses.get(name) ?? []).filter((a) => !a.address.startsWith('127.'));
     if (name === '' || (name === 'lo' && own.length === 0)) return [];
-    // IFF_UP is 1; a card without a cable is up, but its state is down
+    // IFF_UP is 1; a NIC without a cable is up, but its state is down
     const up = (parseInt(flags, 16) & 1) === 1 && !/down/.test(state);
     return [{ name, mac: mac === '-' ? '' : mac, mtu: wholeNumber(mtu), up, ...(driver !== '-' && { driver }), addresses: own }];
   });
@@ -29,7 +29,7 @@ export function cardsOf(sections: Sections): Card[] {
 
 /** `2: eth0    inet 10.0.0.11/24 brd ...` */
 function addressesByIp(sections: Sections): Addresses {
-  const found = new Map<string, Card['addresses']>();
+  const found = new Map<string, Nic['addresses']>();
   for (const line of linesOf(sections, 'addresses')) {
     const [, name, address = '', prefix] =
       /^\d+:\s+([^\s@:]{1,64})\S{0,64}\s+inet ([\d.]+)(?: peer [\d.]+)?\/(\d+)/.exec(line) ?? [];
@@ -39,10 +39,10 @@ function addressesByIp(sections: Sections): Addresses {
 }
 
 /**
- * The forwarding table lists the host's own addresses; the connected route that contains an address gives its card and prefix.
+ * The forwarding table lists the host's own addresses; the connected route that contains an address gives its NIC and prefix.
  */
 function addressesByFib(sections: Sections, routes: readonly Route[]): Addresses {
-  const found = new Map<string, Card['addresses']>();
+  const found = new Map<string, Nic['addresses']>();
   const connected = routes.filter((r) => r.gateway === '0.0.0.0' && r.prefix > 0).sort((a, b) => b.prefix - a.prefix);
   const own = new Set<string>();
   let last = '';
@@ -58,7 +58,7 @@ function addressesByFib(sections: Sections, routes: readonly Route[]): Addresses
   return found;
 }
 
-function add(found: Map<string, Card['addresses']>, name: string, address: string, prefix: number): void {
+function add(found: Map<string, Nic['addresses']>, name: string, address: string, prefix: number): void {
   if (!ipaddr.IPv4.isValidFourPartDecimal(address) || prefix > 32) return;
   found.set(name, [...(found.get(name) ?? []), { address, prefix }]);
 }
@@ -78,10 +78,10 @@ export const routedNetworks = (sections: Sections): string[] =>
 /** /proc/net/route: Iface Destination Gateway Flags RefCnt Use Metric Mask */
 function routesOf(sections: Sections): Route[] {
   return linesOf(sections, 'route').flatMap((line) => {
-    const [card = '', network = '', gateway = '', , , , metric, mask = ''] = line.trim().split(/\s+/);
+    const [nic = '', network = '', gateway = '', , , , metric, mask = ''] = line.trim().split(/\s+/);
     if (![network, gateway, mask].every((hex) => /^[0-9A-F]{8}$/i.test(hex))) return [];
     const prefix = parseInt(mask, 16).toString(2).replaceAll('0', '').length;
-    return [{ card: oneLine(card), network: fromHex(network), gateway: fromHex(gateway), metric: wholeNumber(metric), prefix }];
+    return [{ card: oneLine(nic), network: fromHex(network), gateway: fromHex(gateway), metric: wholeNumber(metric), prefix }];
   });
 }
 

@@ -173,8 +173,8 @@ describe('facts', () => {
   });
 });
 
-describe('network cards', () => {
-  const cards =
+describe('NICs', () => {
+  const nics =
     'lo 0x9 65536 00:00:00:00:00:00 unknown\neth0 0x1003 1500 02:00:00:00:00:01 up\neth1 0x1003 9000 02:00:00:00:00:02 down\n';
   const wanted = [
     { name: 'eth0', mac: '02:00:00:00:00:01', mtu: 1500, up: true, addresses: [{ address: '10.0.0.11', prefix: 24 }] },
@@ -185,7 +185,7 @@ describe('network cards', () => {
     const addresses =
       '1: lo    inet 127.0.0.1/8 scope host lo\\ valid\n2: eth0    inet 10.0.0.11/24 brd 10.0.0.255 scope global eth0\\ valid\n' +
       '3: eth1@if5    inet 10.1.0.11/16 scope global eth1\n';
-    expect(facts({ cards, addresses }).cards).toEqual(wanted);
+    expect(facts({ cards: nics, addresses }).cards).toEqual(wanted);
   });
 
   it('have the addresses of the forwarding table if there is no ip(8)', () => {
@@ -196,14 +196,17 @@ describe('network cards', () => {
     const fib =
       'Main:\n  +-- 0.0.0.0/0 3 0 5\n     |-- 10.0.0.0\n        /24 link UNICAST\n     |-- 10.0.0.11\n        /32 host LOCAL\n' +
       '     |-- 10.1.0.11\n        /32 host LOCAL\n     |-- 127.0.0.1\n        /32 host LOCAL\n';
-    const found = facts({ cards, route, fib });
+    const found = facts({ cards: nics, route, fib });
     expect(found.cards).toEqual(wanted);
     expect(found.defaultRoute).toEqual({ card: 'eth1', gateway: '10.1.0.1' });
   });
 
   it('include loopback only if it has an additional address', () => {
     const addresses = '1: lo    inet 127.0.0.1/8 scope host lo\n1: lo    inet 10.0.0.5/32 scope global lo\n';
-    expect(facts({ cards, addresses }).cards[0]).toMatchObject({ name: 'lo', addresses: [{ address: '10.0.0.5', prefix: 32 }] });
+    expect(facts({ cards: nics, addresses }).cards[0]).toMatchObject({
+      name: 'lo',
+      addresses: [{ address: '10.0.0.5', prefix: 32 }],
+    });
   });
 });
 

@@ -1,6 +1,6 @@
 import { firewalls } from '../../components/firewall/opened.ts';
 import type { HostFacts } from '../../model/facts.ts';
-import { answeringOf, cardsOf, defaultRouteOf, listenersOf, routedNetworks } from './network.ts';
+import { answeringOf, nicsOf, defaultRouteOf, listenersOf, routedNetworks } from './network.ts';
 import { newHostFacts } from './new-host.ts';
 import type { FactsQuery } from './query.ts';
 import { linesOf, oneLine, wholeNumber, type Sections } from './sections.ts';
@@ -56,7 +56,7 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
     systemd: present.includes('/run/systemd/system'),
     selinux: selinuxOf(sections, present),
     firewalls: firewallsOf(sections),
-    cards: cardsOf(sections),
+    cards: nicsOf(sections),
     ...(defaultRoute ? { defaultRoute } : {}),
     ...(sections.has('route') && { routes: routedNetworks(sections) }),
     ...(sections.has('resolver') && { resolver: resolverOf(linesOf(sections, 'resolver')) }),

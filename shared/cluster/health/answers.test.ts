@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { etcdAmiss, etcdMembers } from './etcd.ts';
+import { etcdUnmet, etcdMembers } from './etcd.ts';
 import { nodesNotReady, nodesOf } from './nodes-ready.ts';
 import { podsNotReady } from './pods-ready.ts';
 
@@ -9,21 +9,21 @@ const etcdAnswer = (...members: object[]) => JSON.stringify(members);
 
 describe('etcd', () => {
   test('a quorum of healthy members has no fault, also if a warning is printed before the answer', () => {
-    expect(etcdAmiss(`a warning\n${etcdAnswer(member(1), member(2), member(3))}\n`, 3)).toEqual([]);
+    expect(etcdUnmet(`a warning\n${etcdAnswer(member(1), member(2), member(3))}\n`, 3)).toEqual([]);
   });
 
   test('an unhealthy member is named', () => {
-    expect(etcdAmiss(etcdAnswer(member(1), member(2, false), member(3)), 3)).toEqual(['https://10.0.0.2:2379']);
+    expect(etcdUnmet(etcdAnswer(member(1), member(2, false), member(3)), 3)).toEqual(['https://10.0.0.2:2379']);
   });
 
   test('a missing or additional member is reported', () => {
-    expect(etcdAmiss(etcdAnswer(member(1), member(2)), 3)).toEqual(['etcd-members: 2/3']);
-    expect(etcdAmiss(etcdAnswer(member(1), member(2), member(3), member(4)), 3)).toEqual(['etcd-members: 4/3']);
+    expect(etcdUnmet(etcdAnswer(member(1), member(2)), 3)).toEqual(['etcd-members: 2/3']);
+    expect(etcdUnmet(etcdAnswer(member(1), member(2), member(3), member(4)), 3)).toEqual(['etcd-members: 4/3']);
   });
 
   test('no answer, or an unreadable one, is reported', () => {
     for (const answer of ['', 'Error: deadline exceeded', '[', '{}', '[{"endpoint":"x\\u001b[2J","health":true}]'])
-      expect(etcdAmiss(answer, 3)).toEqual(['etcd-silent: ']);
+      expect(etcdUnmet(answer, 3)).toEqual(['etcd-silent: ']);
   });
 });
 
@@ -59,9 +59,9 @@ describe('pods', () => {
 
   test('of many pods the first are named, with the number of the others', () => {
     const many = Array.from({ length: 3000 }, (_, i) => `p-${i} Pending False`).join('\n');
-    const amiss = podsNotReady(many);
-    expect(amiss.slice(0, 2)).toEqual(['p-0', 'p-1']);
-    expect(amiss.at(-1)).toBe('more: 2980');
+    const unmet = podsNotReady(many);
+    expect(unmet.slice(0, 2)).toEqual(['p-0', 'p-1']);
+    expect(unmet.at(-1)).toBe('more: 2980');
   });
 });
 
@@ -72,13 +72,13 @@ describe('any answer of a host', () => {
     fc.array(fc.constantFrom(...pieces), { maxLength: 60 }).map((all) => all.join('')),
     fc.json().map((json) => `[${json}]`),
   );
-  const amissIn = (answer: string) => [...etcdAmiss(answer, 3), ...nodesNotReady(answer, ['m1']), ...podsNotReady(answer)];
+  const unmetIn = (answer: string) => [...etcdUnmet(answer, 3), ...nodesNotReady(answer, ['m1']), ...podsNotReady(answer)];
 
   test('is handled without an exception, and reported in short printable text', () => {
     fc.assert(
       fc.property(hostile, (answer) => {
         const names = [...nodesOf(answer).map((node) => node.name), ...(etcdMembers(answer) ?? []).map((m) => m.endpoint)];
-        for (const text of [...amissIn(answer), ...names]) expect(text).toMatch(/^[\w .:/[\]+-]{1,300}$/);
+        for (const text of [...unmetIn(answer), ...names]) expect(text).toMatch(/^[\w .:/[\]+-]{1,300}$/);
       }),
       { numRuns: 300 },
     );
@@ -91,6 +91,6 @@ describe('any answer of a host', () => {
     ['a flood of pods', 'a Pending False\n'.repeat(100_000)],
     ['a flood of members', `[${Array(50_000).fill('{"endpoint":"https://a:1","health":false}').join()}]`],
   ])('%s is described in a few words', (_, answer) => {
-    expect(amissIn(answer).length).toBeLessThan(70);
+    expect(unmetIn(answer).length).toBeLessThan(70);
   });
 });

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { hashAmiss } from './etcd-hash.ts';
+import { hashUnmet } from './etcd-hash.ts';
 
 const answer = (...members: readonly (readonly [hash: number, revision: string])[]): string =>
   `[${members.map(([hash, revision]) => `{"Endpoint":"https://10.0.0.1:2379","HashKV":{"header":{"revision":${revision}},"hash":${hash}}}`).join(',')}]\n`;
 
 test('members agree if their hashes at the same revision are equal', () => {
   const high = '1000000000000000001';
-  expect(hashAmiss(answer([7, high], [7, high]))).toEqual([]);
-  expect(hashAmiss(answer([7, high], [8, high]))).toEqual(['etcd-differs: 2']);
-  expect(hashAmiss(answer([7, high], [7, '1000000000000000002']))).toEqual(['etcd-differs: 2']);
-  for (const silent of ['', 'context deadline exceeded', '[]', '{}']) expect(hashAmiss(silent)).toEqual(['etcd-silent: ']);
+  expect(hashUnmet(answer([7, high], [7, high]))).toEqual([]);
+  expect(hashUnmet(answer([7, high], [8, high]))).toEqual(['etcd-differs: 2']);
+  expect(hashUnmet(answer([7, high], [7, '1000000000000000002']))).toEqual(['etcd-differs: 2']);
+  for (const silent of ['', 'context deadline exceeded', '[]', '{}']) expect(hashUnmet(silent)).toEqual(['etcd-silent: ']);
 });

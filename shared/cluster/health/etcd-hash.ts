@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { EtcdClientPki } from '../../plan/resources/proof.ts';
-import { amiss } from '../../problems/amiss.ts';
+import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
+import { unmet } from '../../problems/unmet.ts';
 import { etcdctl } from './etcd.ts';
 import { etcdJson, wide } from './etcd-json.ts';
 
@@ -13,9 +13,9 @@ const hashes = z
   .max(50);
 
 /** The members whose data differs. */
-export function hashAmiss(answer: string): string[] {
+export function hashUnmet(answer: string): string[] {
   const found = hashes.safeParse(etcdJson(answer)).data;
-  if (found === undefined) return [amiss('etcd-silent')];
+  if (found === undefined) return [unmet('etcd-silent')];
   const different = new Set(found.map(({ HashKV: { hash, header } }) => `${hash} ${header.revision}`));
-  return different.size === 1 ? [] : [amiss('etcd-differs', different.size)];
+  return different.size === 1 ? [] : [unmet('etcd-differs', different.size)];
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { EtcdClientPki } from '../../plan/resources/proof.ts';
+import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 import { etcdctl } from './etcd.ts';
 import { etcdJson, inHex, wide } from './etcd-json.ts';
 

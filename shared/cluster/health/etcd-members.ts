@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type EtcdMemberName, etcdPeerUrl } from '../../model/etcd-member.ts';
 import type { EtcdMember } from '../../model/observed.ts';
-import type { EtcdClientPki } from '../../plan/resources/proof.ts';
+import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 import { etcdctl } from './etcd.ts';
 import { etcdJson, inHex, wide } from './etcd-json.ts';
 

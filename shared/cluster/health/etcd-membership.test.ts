@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { EtcdMember } from '../../model/observed.ts';
 import type { EtcdMemberResource } from '../../plan/resources/etcd-member.ts';
-import { inTheWayOfAnother, learnt, type Membership, nextChange, stageIn } from './etcd-membership.ts';
+import { obstaclesToNewMember, learnt, type Membership, nextChange, stageIn } from './etcd-membership.ts';
 
 type Wanted = EtcdMemberResource['wanted'];
 const addressOf = (name: string) => `10.0.0.1${name.slice(1)}`;
@@ -36,7 +36,7 @@ const unstarted = { learner: true, started: false };
 const next = (name: string, wanted: Wanted, told: Readonly<Record<string, Told>>): string => {
   const change = nextChange(wish(name, wanted), etcdOf(told));
   if (change.kind === 'nothing') return 'nothing';
-  return change.kind === 'change' ? change.words.join(' ') : `wait ${change.amiss.join(', ')}`;
+  return change.kind === 'change' ? change.words.join(' ') : `wait ${change.unmet.join(', ')}`;
 };
 
 describe('the next change for a member of etcd', () => {
@@ -73,7 +73,7 @@ describe('the next change for a member of etcd', () => {
     expect(nextChange(wish('m3', 'absent'), { ...rest, members: renamed })).toEqual({ kind: 'nothing' });
   });
 
-  test('no change leaves fewer running members than a majority of the voters, whoever is away', () => {
+  test('no change leaves fewer running members than a majority of the voters, whoever is unreachable', () => {
     const told = fc.record({ learner: fc.boolean(), started: fc.boolean(), there: fc.boolean() });
     const etcd = fc.dictionary(fc.constantFrom('m1', 'm2', 'm3', 'm4', 'm5'), told, { minKeys: 1, noNullPrototype: true });
     const wanted = fc.constantFrom<Wanted>('unstarted', 'listed', 'voter', 'absent');
@@ -104,8 +104,8 @@ test('the stage of a member, and whether it is the wanted one', () => {
 
 test('what prevents a new member never includes that member itself', () => {
   const etcd = etcdOf({ ...three, m4: learner });
-  expect(inTheWayOfAnother(etcd, addressOf('m4'))).toEqual([]);
-  expect(inTheWayOfAnother(etcd, addressOf('m5'))).toEqual(['etcd-other-learner: m4']);
+  expect(obstaclesToNewMember(etcd, addressOf('m4'))).toEqual([]);
+  expect(obstaclesToNewMember(etcd, addressOf('m5'))).toEqual(['etcd-other-learner: m4']);
 });
 
 test("the progress of a learner is its share of the leader's data", () => {

@@ -1,7 +1,7 @@
 import { etcdPeerUrl } from '../../model/etcd-member.ts';
 import type { EtcdMember } from '../../model/observed.ts';
 import type { EtcdMemberResource } from '../../plan/resources/etcd-member.ts';
-import { amiss } from '../../problems/amiss.ts';
+import { unmet } from '../../problems/unmet.ts';
 import type { EtcdMemberState } from './etcd-leader.ts';
 
 // Facts: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/ and .../learning/design-learner/
@@ -42,16 +42,16 @@ export function stageIn(members: readonly EtcdMember[], wish: Wish): { readonly 
 }
 
 /**
- * What keeps etcd from taking another member, but for the one at this address: a member that votes and is away would leave a majority that
+ * What keeps etcd from taking another member, but for the one at this address: a member that votes and is unreachable would leave a majority that
  * one more loss ends, and only one at a time may learn.
  */
-export function inTheWayOfAnother({ members, states }: Pick<Membership, 'members' | 'states'>, address: string): string[] {
+export function obstaclesToNewMember({ members, states }: Pick<Membership, 'members' | 'states'>, address: string): string[] {
   return members
     .filter(({ peerAddresses }) => !peerAddresses.includes(address))
     .flatMap((member) => {
       const name = member.name === '' ? (member.peerAddresses[0] ?? member.id) : member.name;
-      if (member.learner) return [amiss('etcd-other-learner', name)];
-      return states.some(({ id }) => id === member.id) ? [] : [amiss('etcd-away', name)];
+      if (member.learner) return [unmet('etcd-other-learner', name)];
+      return states.some(({ id }) => id === member.id) ? [] : [unmet('etcd-away', name)];
     });
 }
 
@@ -59,10 +59,10 @@ export function inTheWayOfAnother({ members, states }: Pick<Membership, 'members
 export type NextChange =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'change'; readonly words: readonly string[] }
-  | { readonly kind: 'wait'; readonly amiss: readonly string[] };
+  | { readonly kind: 'wait'; readonly unmet: readonly string[] };
 
 const nothing: NextChange = { kind: 'nothing' };
-const wait = (...what: readonly string[]): NextChange => ({ kind: 'wait', amiss: what });
+const wait = (...what: readonly string[]): NextChange => ({ kind: 'wait', unmet: what });
 
 /** Decides the next change from the present state of etcd. No change puts the majority at risk. */
 export function nextChange(wish: Wish, membership: Membership): NextChange {
@@ -71,7 +71,7 @@ export function nextChange(wish: Wish, membership: Membership): NextChange {
   const found = listed(members, wish);
   if (stageIn(members, wish).isWanted) return nothing;
   const add = (): NextChange => {
-    const obstacles = inTheWayOfAnother(membership, member.address);
+    const obstacles = obstaclesToNewMember(membership, member.address);
     const words = ['member', 'add', member.name, `--peer-urls=${etcdPeerUrl(member.address)}`, '--learner'];
     return obstacles.length > 0 ? wait(...obstacles) : { kind: 'change', words };
   };
@@ -80,11 +80,11 @@ export function nextChange(wish: Wish, membership: Membership): NextChange {
       return add();
     case 'unstarted':
       if (found === undefined) return add();
-      return states.some(({ id }) => id === found.id) ? wait(amiss('etcd-lives', member.name)) : removal(found, membership);
+      return states.some(({ id }) => id === found.id) ? wait(unmet('etcd-lives', member.name)) : removal(found, membership);
     case 'voter':
-      if (found === undefined) return wait(amiss('etcd-unlisted', member.name));
+      if (found === undefined) return wait(unmet('etcd-unlisted', member.name));
       return found.name === ''
-        ? wait(amiss('etcd-unstarted', member.name))
+        ? wait(unmet('etcd-unstarted', member.name))
         : { kind: 'change', words: ['member', 'promote', found.id] };
     case 'absent':
       return found === undefined ? nothing : removal(found, membership);
@@ -93,12 +93,12 @@ export function nextChange(wish: Wish, membership: Membership): NextChange {
 
 /** Removes a member, unless the remaining voters would have no majority. A learner is always removed. */
 function removal(gone: EtcdMember, { members, states, asked }: Membership): NextChange {
-  if (gone.id === asked) return wait(amiss('etcd-itself', gone.name));
+  if (gone.id === asked) return wait(unmet('etcd-itself', gone.name));
   const rest = members.filter(({ id, learner }) => id !== gone.id && !learner);
   const there = rest.filter(({ id }) => states.some((state) => state.id === id));
   return gone.learner || there.length > rest.length / 2
     ? { kind: 'change', words: ['member', 'remove', gone.id] }
-    : wait(amiss('etcd-majority', `${there.length}/${rest.length}`));
+    : wait(unmet('etcd-majority', `${there.length}/${rest.length}`));
 }
 
 /** The progress of a learner as a share of the leader's data; undefined if one of them does not answer. */
@@ -106,5 +106,5 @@ export function learnt({ member }: Wish, { members, states }: Membership): strin
   const own = states.find(({ id }) => id === at(members, member.address)?.id);
   const leader = states.find(({ leads }) => leads);
   if (own === undefined || leader === undefined || leader.applied === 0) return undefined;
-  return amiss('etcd-learns', `${member.name} ${Math.min(100, Math.floor((100 * own.applied) / leader.applied))}%`);
+  return unmet('etcd-learns', `${member.name} ${Math.min(100, Math.floor((100 * own.applied) / leader.applied))}%`);
 }

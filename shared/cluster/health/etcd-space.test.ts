@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { etcdAmiss } from './etcd.ts';
+import { etcdUnmet } from './etcd.ts';
 import { etcdStates } from './etcd-leader.ts';
 import { etcdDatabases, etcdQuotaIn } from './etcd-space.ts';
 import { nospace } from '../../../test/fixtures/etcd-nospace.ts';
@@ -14,12 +14,12 @@ describe.each(['3.5.12', '3.7.0'] as const)('etcd %s under NOSPACE', (version) =
 });
 
 test('a health check names an alarm, and can overlook NOSPACE but nothing else', () => {
-  expect(etcdAmiss(nospace.health, 1)).toEqual(['etcd-alarm: NOSPACE']);
-  expect(etcdAmiss(nospace.health, 1, true)).toEqual([]);
-  expect(etcdAmiss(nospace.health, 3, true)).toEqual(['etcd-members: 1/3']);
-  expect(etcdAmiss(nospace.health.replace('NOSPACE', 'NOSPACE CORRUPT'), 1, true)).toEqual(['etcd-alarm: CORRUPT']);
+  expect(etcdUnmet(nospace.health, 1)).toEqual(['etcd-alarm: NOSPACE']);
+  expect(etcdUnmet(nospace.health, 1, true)).toEqual([]);
+  expect(etcdUnmet(nospace.health, 3, true)).toEqual(['etcd-members: 1/3']);
+  expect(etcdUnmet(nospace.health.replace('NOSPACE', 'NOSPACE CORRUPT'), 1, true)).toEqual(['etcd-alarm: CORRUPT']);
   const silent = nospace.health.replace('Active Alarm(s): NOSPACE ', 'context deadline exceeded');
-  expect(etcdAmiss(silent, 1, true)).toEqual(['http://127.0.0.1:23791']);
+  expect(etcdUnmet(silent, 1, true)).toEqual(['http://127.0.0.1:23791']);
 });
 
 test('the quota is read from the metrics, and is unknown without them', () => {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { EtcdClientPki } from '../../plan/resources/proof.ts';
-import { amiss, bounded } from '../../problems/amiss.ts';
+import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
+import { unmet, bounded } from '../../problems/unmet.ts';
 import { jsonIn } from '../../model/text/json.ts';
 import { alarmsIn } from './etcd-space.ts';
 
@@ -40,16 +40,16 @@ export const etcdMembers = (answer: string): z.infer<typeof health> | undefined 
  * What is wrong with an etcd that should have this many members; empty if all of them are there and healthy. etcdctl names an alarm
  * only for a member that has answered a read with a quorum.
  */
-export function etcdAmiss(answer: string, members: number, despiteNospace = false): string[] {
+export function etcdUnmet(answer: string, members: number, despiteNospace = false): string[] {
   const found = etcdMembers(answer);
-  if (!found) return [amiss('etcd-silent')];
+  if (!found) return [unmet('etcd-silent')];
   const reasons = found
     .filter((m) => !m.health)
     .flatMap(({ endpoint, error = '' }) => {
       const alarms = alarmsIn([error]);
       if (alarms.length === 0) return [endpoint];
-      return alarms.filter((alarm) => !despiteNospace || alarm !== 'NOSPACE').map((alarm) => amiss('etcd-alarm', alarm));
+      return alarms.filter((alarm) => !despiteNospace || alarm !== 'NOSPACE').map((alarm) => unmet('etcd-alarm', alarm));
     });
   const sick = [...new Set(reasons)];
-  return bounded(found.length === members ? sick : [...sick, amiss('etcd-members', `${found.length}/${members}`)]);
+  return bounded(found.length === members ? sick : [...sick, unmet('etcd-members', `${found.length}/${members}`)]);
 }

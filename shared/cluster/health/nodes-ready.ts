@@ -1,4 +1,4 @@
-import { bounded } from '../../problems/amiss.ts';
+import { bounded } from '../../problems/unmet.ts';
 
 // Facts: https://kubernetes.io/docs/reference/node/node-status/#heartbeats. A kubelet that restarts may leave an unchanged status alone, and
 // one that has just registered has no lease for 10 s. So either counts as its heartbeat.

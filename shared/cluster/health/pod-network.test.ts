@@ -1,7 +1,7 @@
 import { loadAll } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { proofManifest } from './pod-network.ts';
+import { testPodManifest } from './pod-network.ts';
 
 const container = z.object({
   image: z.string(),
@@ -11,8 +11,8 @@ const daemonSet = z.object({
   kind: z.literal('DaemonSet'),
   spec: z.object({ template: z.object({ spec: z.object({ affinity: z.json(), containers: z.tuple([container]) }) }) }),
 });
-const proofNamespace = 'barque-proof-2';
-const objects = loadAll(proofManifest(['m1', 'w1'], 'docker.io/library/busybox:1.36', 'site.local', 1, proofNamespace));
+const testNamespace = 'barque-proof-2';
+const objects = loadAll(testPodManifest(['m1', 'w1'], 'docker.io/library/busybox:1.36', 'site.local', 1, testNamespace));
 const pods = daemonSet.parse(objects.at(-1)).spec.template.spec;
 const [{ env, image }] = pods.containers;
 
@@ -21,8 +21,8 @@ describe('the pods that test the network', () => {
     const [namespace, ...rest] = z
       .array(z.object({ kind: z.string(), metadata: z.object({ name: z.string(), namespace: z.string().optional() }) }))
       .parse(objects);
-    expect(namespace).toMatchObject({ kind: 'Namespace', metadata: { name: proofNamespace } });
-    expect(rest.map((o) => o.metadata.namespace)).toEqual(rest.map(() => proofNamespace));
+    expect(namespace).toMatchObject({ kind: 'Namespace', metadata: { name: testNamespace } });
+    expect(rest.map((o) => o.metadata.namespace)).toEqual(rest.map(() => testNamespace));
   });
 
   test("run on the given nodes, and expect the same number of addresses from the cluster's DNS", () => {

@@ -1,6 +1,6 @@
 import { dump } from 'js-yaml';
 
-const proofNamespace = 'barque-proof';
+const testNamespace = 'barque-proof';
 
 /** Prints the names of all namespaces. */
 export const namespacesQuery: readonly string[] = ['get', 'namespaces', '-o', 'name'];
@@ -9,15 +9,15 @@ export const namespacesQuery: readonly string[] = ['get', 'namespaces', '-o', 'n
  * The namespaces of earlier tests in an answer to `namespacesQuery`, and a free one for the next. An earlier one is never used again: its pods
  * tell of the past, and its deletion may take minutes, or never end while an aggregated API is down.
  */
-export function proofNamespaces(answer: string): { readonly earlier: readonly string[]; readonly next: string } {
+export function testNamespaces(answer: string): { readonly earlier: readonly string[]; readonly next: string } {
   const earlier = new Set(answer.match(/(?<=^namespace\/)barque-proof(?:-\d{1,6})?$/gm));
-  let next = proofNamespace;
-  for (let n = 2; earlier.has(next); n++) next = `${proofNamespace}-${n}`;
+  let next = testNamespace;
+  for (let n = 2; earlier.has(next); n++) next = `${testNamespace}-${n}`;
   return { earlier: [...earlier], next };
 }
 
 /** The largest number of nodes in the test: busybox's nslookup uses UDP, and its 512 bytes have no space for more addresses. */
-export const provenNodes = 25;
+export const testedNodes = 25;
 
 /**
  * The script in each pod. It serves a page, looks up all other pods in DNS (a headless service), fetches the page of each, and
@@ -29,17 +29,17 @@ const script = `
 page=$(seq 4000) factor=\${TIMEOUT_FACTOR:-1}
 mkdir -p /tmp/www && echo "$page" > /tmp/www/index.html && httpd -p 8080 -h /tmp/www
 while :; do
-  amiss=
+  failed=
   peers=$(nslookup "$PEERS" 2>/dev/null | answers)
   n=0
   for ip in $peers; do
     n=$((n + 1))
-    [ "$(timeout $((2 * factor)) wget -q -O - "http://$ip:8080/" 2>/dev/null)" = "$page" ] || amiss="$amiss $ip"
+    [ "$(timeout $((2 * factor)) wget -q -O - "http://$ip:8080/" 2>/dev/null)" = "$page" ] || failed="$failed $ip"
   done
-  [ "$n" = "$WANTED" ] || amiss="$amiss dns:$n/$WANTED"
-  [ "$(timeout $((2 * factor)) wget -q -O - "http://$SERVICE:8080/" 2>/dev/null)" = "$page" ] || amiss="$amiss service"
-  if [ -z "$amiss" ]; then touch /tmp/www/proven; echo proven; sleep 3600; fi
-  echo "amiss:$amiss"
+  [ "$n" = "$WANTED" ] || failed="$failed dns:$n/$WANTED"
+  [ "$(timeout $((2 * factor)) wget -q -O - "http://$SERVICE:8080/" 2>/dev/null)" = "$page" ] || failed="$failed service"
+  if [ -z "$failed" ]; then touch /tmp/www/proven; echo proven; sleep 3600; fi
+  echo "failed:$failed"
   sleep $factor
 done
 `;
@@ -62,12 +62,12 @@ const addresses = `answers() {
  * The pods on the given nodes, and the two services through which they find each other.
  * @param factor what their time limits and pauses are multiplied by
  */
-export function proofManifest(
+export function testPodManifest(
   nodes: readonly string[],
   image: string,
   dnsDomain: string,
   factor = 1,
-  namespace = proofNamespace,
+  namespace = testNamespace,
 ): string {
   const labels = { app: 'barque-proof' };
   const metadata = (name: string) => ({ name, namespace });

@@ -1,4 +1,4 @@
-import { amiss, bounded } from '../../problems/amiss.ts';
+import { unmet, bounded } from '../../problems/unmet.ts';
 
 /** Prints one line for each pod: its name, its phase, the status of its Ready condition, its node and its containers. */
 export const podsQuery = (namespace: string) => [
@@ -15,15 +15,15 @@ const podLine = /^([a-z0-9.-]{1,253}) (\w*) (\w*)(?: ([a-z0-9.-]{0,253})( .*)?)?
 /**
  * The pods that are not Ready, without those that have ended; also reports that there are no pods at all. Unreadable lines of an answer
  * to `podsQuery` are ignored.
- * @param away host names of offline nodes, whose pods are ignored
+ * @param unreachable host names of offline nodes, whose pods are ignored
  * @param of the names of Deployments and the like whose pods count; by default all pods do
  */
-export function podsNotReady(answer: string, away: readonly string[] = [], of?: readonly string[]): string[] {
+export function podsNotReady(answer: string, unreachable: readonly string[] = [], of?: readonly string[]): string[] {
   const pods = [...answer.matchAll(podLine)].filter(
     ([, name = '', , , node]) =>
-      (node === undefined || !away.includes(node)) && (of === undefined || of.some((one) => name.startsWith(`${one}-`))),
+      (node === undefined || !unreachable.includes(node)) && (of === undefined || of.some((one) => name.startsWith(`${one}-`))),
   );
-  if (pods.length === 0) return [amiss('no-pods')];
+  if (pods.length === 0) return [unmet('no-pods')];
   // one whose pods are refused has none
   const without = (of ?? []).filter((one) => !pods.some(([, name = '']) => name.startsWith(`${one}-`)));
   if (without.length > 0) return bounded(without);

@@ -1,4 +1,4 @@
-import { bounded } from '../../problems/amiss.ts';
+import { bounded } from '../../problems/unmet.ts';
 
 /** Prints a line for each DaemonSet: its name, its generation, and of its status the generation and the numbers of pods. */
 export const daemonSetsQuery = (namespace: string): readonly string[] => {

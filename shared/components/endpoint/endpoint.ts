@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import { port } from '../../model/scalars.ts';
 import { setting } from '../../model/setting.ts';
-import type { Proof } from '../../plan/resources/proof.ts';
+import type { HealthCheck } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Words } from '../../plan/step-kind.ts';
 import type { Choice, ComponentNode, Peer, Place, Planned, Port } from '../component.ts';
@@ -36,7 +36,7 @@ export interface EndpointPart {
   /** What each master must know about those that serve; absent if it only has its own API server. */
   readonly serving?: (masters: readonly Peer[], node: ComponentNode) => readonly Resource[];
   /** How a master gives the address to another for a while, and takes part again. */
-  readonly aside?: { readonly proof: Proof; readonly back: readonly Resource[] };
+  readonly aside?: { readonly proof: HealthCheck; readonly back: readonly Resource[] };
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
  * What a firewall of a host is to let through, as the words of a line: a protocol, a port and the network that it comes from. VRRP and IPIP
- * have no port. `from` and `to` are for packets that the host only forwards: those of pods. `routed` names the card at which packets for pods arrive
- * as they are, and the card of the pods: only firewalld needs it beside `to`.
+ * have no port. `from` and `to` are for packets that the host only forwards: those of pods. `routed` names the NIC at which packets for pods arrive
+ * as they are, and the NIC of the pods: only firewalld needs it beside `to`.
  */
 export type Rule =
   `${'tcp' | 'udp'} ${number} ${string}` | `${'vrrp' | 'ipip' | 'from' | 'to'} - ${string}` | `routed ${string} ${string}`;

@@ -25,7 +25,7 @@ export interface NetworkPart {
    * the same network.
    */
   readonly routed?: 'always' | 'in-network';
-  /** The card behind which a node has its pods; a `+` at the end stands for any rest of a name. Needed with `routed`. */
+  /** The NIC behind which a node has its pods; a `+` at the end stands for any rest of a name. Needed with `routed`. */
   readonly podCard?: string;
   /** Whether packets of pods travel between nodes as IPIP, an IP protocol of its own (4). */
   readonly ipip?: boolean;
@@ -49,7 +49,7 @@ export interface NetworkPart {
 /** Defines a pod network. */
 export const network = <const Id extends string, Schema extends z.ZodObject>(
   of: Choice<NetworkPart, Id, Schema> & {
-    /** How the names of the cards begin that it makes on a host: a network on one of these is its own, and no neighbour's. */
+    /** How the names of the NICs begin that it makes on a host: a network on one of these is its own, and no neighbour's. */
     readonly cards: readonly string[];
     /** The VXLAN devices that it makes on a host, with any settings. */
     readonly vxlanDevices?: readonly string[];

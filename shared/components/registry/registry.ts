@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { Content, LateValue } from '../../model/content.ts';
+import type { Content, DeferredValue } from '../../model/content.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Words } from '../../plan/step-kind.ts';
 import type { Choice, ComponentNode, Place, Planned, Port } from '../component.ts';
@@ -19,7 +19,7 @@ export interface Mirror {
   /** How long to wait for a server that does not answer. By default the runtime decides. */
   readonly patienceSeconds?: number;
   /** `user:password` in base64, for HTTP basic authentication. */
-  readonly login?: LateValue | undefined;
+  readonly login?: DeferredValue | undefined;
 }
 
 /** What the settings of a registry mean for the cluster. */

@@ -11,8 +11,8 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import * as steps from '../../plan/steps/backup.ts';
 import { stepId } from '../../plan/step-draft.ts';
-import { servedAside } from './aside.ts';
-import type { Answer, CleanupStep, FoundCluster, Planner } from '../operation.ts';
+import { testRestore } from './test-restore.ts';
+import type { HostQueryResult, CleanupStep, FoundCluster, Planner } from '../operation.ts';
 import type { BackUpRequest } from './request.ts';
 import { etcdutl } from '../restore/new-member.ts';
 import { secondsFor, timeOf } from './backup.ts';
@@ -87,7 +87,7 @@ const writing = (path: string, argv: readonly string[]): string[] => [
 ];
 
 /** Brings the newest snapshot that the masters have made by themselves, unless the workspace has it. */
-function fetched(cluster: FoundCluster, answers: readonly Answer[]): StepDraft[] | { readonly refused: Problem } {
+function fetched(cluster: FoundCluster, answers: readonly HostQueryResult[]): StepDraft[] | { readonly refused: Problem } {
   const { masters, backups } = cluster;
   const { newest, unknown } = scheduledOf(cluster, answers);
   if (newest === undefined && unknown.length > 0) return { refused: problem('backup.scheduled-unknown', { hosts: unknown }) };
@@ -112,7 +112,7 @@ function fetched(cluster: FoundCluster, answers: readonly Answer[]): StepDraft[]
         },
       ],
     },
-    ...provenAndKept(cluster, node, newest.name, path, whoToAsk(cluster)?.size ?? largest),
+    ...verifiedAndSaved(cluster, node, newest.name, path, whoToAsk(cluster)?.size ?? largest),
   ];
 }
 
@@ -156,18 +156,18 @@ export function backupOf(cluster: FoundCluster, name: string): StepDraft[] | { r
         },
       ],
     },
-    ...provenAndKept(cluster, node, name, path, size),
+    ...verifiedAndSaved(cluster, node, name, path, size),
   ];
 }
 
 /** The steps after a snapshot was taken: it is restored beside the cluster, and copied into the workspace. */
-function provenAndKept(cluster: FoundCluster, node: SiteNode, name: string, path: string, size: number): StepDraft[] {
+function verifiedAndSaved(cluster: FoundCluster, node: SiteNode, name: string, path: string, size: number): StepDraft[] {
   const proven: StepDraft = {
     phase: 'etcd',
-    kind: steps.proveSnapshot,
+    kind: steps.verifySnapshot,
     node,
     needs: [stepId(steps.takeSnapshot, node)],
-    resources: servedAside(cluster.spec, node, path, kubeSystemOf(cluster), size),
+    resources: testRestore(cluster.spec, node, path, kubeSystemOf(cluster), size),
   };
   // clusters made by an earlier Barque have none
   const isProvable = node.facts.present.includes(etcdutl);
@@ -177,7 +177,7 @@ function provenAndKept(cluster: FoundCluster, node: SiteNode, name: string, path
       phase: 'etcd',
       kind: steps.keepBackup,
       node,
-      needs: [stepId(isProvable ? steps.proveSnapshot : steps.takeSnapshot, node)],
+      needs: [stepId(isProvable ? steps.verifySnapshot : steps.takeSnapshot, node)],
       resources: [
         { kind: 'backup', name, path },
         // also what interrupted backups have left

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { foundWith } from '../../../test/fixtures/found-cluster.ts';
 import { specOf } from '../../../test/fixtures/site.ts';
-import type { Answer } from '../operation.ts';
+import type { HostQueryResult } from '../operation.ts';
 import { backUp } from './back-up.ts';
 import { nameAt } from './backup.ts';
 
 const cluster = foundWith({ ...specOf(), backup: { interval: '6h', retention: 14 } });
 const madeAgo = (hours: number): string => nameAt(new Date(cluster.observed.at - hours * 3_600_000)).slice(0, 15);
-const listing = (...hours: readonly number[]): Answer => ({
+const listing = (...hours: readonly number[]): HostQueryResult => ({
   status: 0,
   output: hours.map((one) => `${madeAgo(one)}.db\n`).join(''),
 });
-const noDirectory: Answer = { status: 2, output: '' };
-const timedOut: Answer = { status: 124, output: '' };
+const noDirectory: HostQueryResult = { status: 2, output: '' };
+const timedOut: HostQueryResult = { status: 124, output: '' };
 
-function fetch(...answers: readonly Answer[]) {
+function fetch(...answers: readonly HostQueryResult[]) {
   const { refused, warnings, steps } = backUp.plan(cluster, { operation: 'back-up', name: madeAgo(0), fetch: true }, answers);
   const kept = steps.flatMap(({ resources }) => resources.flatMap((one) => (one.kind === 'backup' ? [one.name] : [])));
   return { refused: refused.map(({ code }) => code), warnings, kept };

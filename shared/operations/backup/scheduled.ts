@@ -1,7 +1,7 @@
 import { layout } from '../../model/layout.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { hoursBetween, isOverdue } from '../../spec/backup-interval.ts';
-import type { Answer, FoundCluster } from '../operation.ts';
+import type { HostQueryResult, FoundCluster } from '../operation.ts';
 import { timeOf } from './backup.ts';
 
 /** Lists the snapshots that a master has made by itself. */
@@ -34,7 +34,7 @@ const missing = 2;
  * @param listed the answer of each master to `scheduledQuery`; undefined if it was not reached
  * @param now in ms since the epoch
  */
-export function scheduledIn(listed: ReadonlyMap<string, Answer | undefined>, now: number): Scheduled {
+export function scheduledIn(listed: ReadonlyMap<string, HostQueryResult | undefined>, now: number): Scheduled {
   const [newest] = [...listed]
     .flatMap(([host, answer]) =>
       [...(answer?.output ?? '').matchAll(/^(\d{8}-\d{6})\.db$/gm)].map(([, name = '']) => ({ host, name })),
@@ -46,9 +46,9 @@ export function scheduledIn(listed: ReadonlyMap<string, Answer | undefined>, now
 }
 
 /** The same from the answers of the masters that were reached, in their order. */
-export const scheduledOf = ({ masters, away, observed }: FoundCluster, answers: readonly Answer[]): Scheduled =>
+export const scheduledOf = ({ masters, away, observed }: FoundCluster, answers: readonly HostQueryResult[]): Scheduled =>
   scheduledIn(
-    new Map<string, Answer | undefined>([
+    new Map<string, HostQueryResult | undefined>([
       ...masters.map(({ name }, i) => [name, answers[i]] as const),
       ...away.filter(({ master }) => master).map(({ name }) => [name, undefined] as const),
     ]),

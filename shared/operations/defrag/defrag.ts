@@ -4,9 +4,9 @@ import { layout } from '../../model/layout.ts';
 import type { EtcdView } from '../../model/observed.ts';
 import { idsOf } from '../planner/components.ts';
 import { etcdClientPkiOf } from '../planner/etcd.ts';
-import { disarmStep, etcdTurns, patientEtcdctl, rewritingSeconds } from '../planner/etcd-maintenance.ts';
-import { proof } from '../planner/renew/parts.ts';
-import { standsAfter } from '../planner/stands-after.ts';
+import { disarmStep, etcdRollingUpdate, etcdctlWithLongTimeout, rewritingSeconds } from '../planner/etcd-maintenance.ts';
+import { healthCheck } from '../planner/renew/parts.ts';
+import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { etcdQuotaIn, etcdQuotaQuery } from '../../cluster/health/etcd-space.ts';
@@ -22,11 +22,11 @@ interface Member {
   readonly etcd: EtcdView | undefined;
   /** In bytes. */
   readonly quota: number | undefined;
-  /** Whether an earlier attempt of this order has defragmented it. */
+  /** Whether an earlier attempt of this request has defragmented it. */
   readonly isDone: boolean;
 }
 
-/** Has a file for the order once a master's member is defragmented. */
+/** Has a file for the request once a master's member is defragmented. */
 const progress = `${layout.state}/defrag`;
 const isDoneQuery = (ordered: string): string[] => ['test', '-f', `${progress}/${ordered}`];
 
@@ -64,11 +64,11 @@ function obstacles({ away }: FoundCluster, members: readonly Member[]): Problem[
     ...away.filter(({ master }) => master),
     ...members.filter(({ etcd }) => !isServing(etcd)).map(({ node }) => node),
   ];
-  return [...absent.map(({ name: host }) => problem('etcd.member-away', {}, { host })), ...members.flatMap(lackOfRoom)];
+  return [...absent.map(({ name: host }) => problem('etcd.member-away', {}, { host })), ...members.flatMap(lackOfSpace)];
 }
 
 /** etcd copies the data in use into a new file beside the old one. */
-function lackOfRoom({ node: { name: host, storage, facts }, etcd, isDone }: Member): Problem[] {
+function lackOfSpace({ node: { name: host, storage, facts }, etcd, isDone }: Member): Problem[] {
   const free = mountOf(storage.etcd, facts.mounts)?.freeBytes;
   if (etcd === undefined || free === undefined || isDone) return [];
   const needed = (etcd.dbSizeInUse ?? etcd.dbSize) + spare;
@@ -87,7 +87,7 @@ function stepsOf(cluster: FoundCluster, members: readonly Member[], ordered: str
     {
       kind: 'command',
       unit: 'etcd-defrag',
-      argv: ['sh', '-c', '"$@" && touch "$0"', `${progress}/${ordered}`, ...patientEtcdctl(pki), 'defrag'],
+      argv: ['sh', '-c', '"$@" && touch "$0"', `${progress}/${ordered}`, ...etcdctlWithLongTimeout(pki), 'defrag'],
       done: isDoneQuery(ordered),
       timeoutSeconds: seconds,
       undo: 'none-needed',
@@ -97,10 +97,10 @@ function stepsOf(cluster: FoundCluster, members: readonly Member[], ordered: str
     phase: 'etcd',
     kind: kinds.compact,
     node: cluster.first,
-    resources: [proof({ name: 'etcd-compacted', pki }, seconds)],
+    resources: [healthCheck({ name: 'etcd-compacted', pki }, seconds)],
   };
   const turn = { kind: kinds.defragment, back: kinds.serveAgain, needs: idsOf([compacting]) };
-  const turns = etcdTurns(cluster, inTurn, turn, (node) =>
+  const turns = etcdRollingUpdate(cluster, inTurn, turn, (node) =>
     members.some((member) => member.node === node && member.isDone) ? [] : defragmented,
   );
   // before the sizes are checked: if they are still too large, the user deletes objects, and a resumed run must begin anew
@@ -112,7 +112,7 @@ function stepsOf(cluster: FoundCluster, members: readonly Member[], ordered: str
     resources: [{ kind: 'absent', path: progress }],
   }));
   const disarming = disarmStep(cluster, quotas.length === 0 ? undefined : Math.min(...quotas), idsOf(clearing));
-  return [compacting, ...turns, ...clearing, disarming, ...standsAfter(withoutAilingWorkers(cluster), [disarming])];
+  return [compacting, ...turns, ...clearing, disarming, ...healthChecksAfter(withoutAilingWorkers(cluster), [disarming])];
 }
 
 /** A worker that was not Ready before is no failure of the defragmentation. */

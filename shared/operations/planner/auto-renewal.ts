@@ -3,7 +3,7 @@ import { unitPath } from '../../model/layout.ts';
 import { pkiNames } from '../../model/pki-names.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Site } from '../../cluster/site.ts';
-import { nodesReady } from '../../plan/steps/proofs.ts';
+import { nodesReady } from '../../plan/steps/health-checks.ts';
 import { renewalTimer as kind } from '../../plan/steps/renewal.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { autoRenewal, renewalDocuments, renewalScript, renewalService, renewalTimer } from '../../templates/auto-renewal.ts';

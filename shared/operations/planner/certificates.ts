@@ -23,13 +23,13 @@ export const pair = (directory: string, name: string, names: PairNames, ending =
  * Whether the cluster was created. From then on an apply does not change leaf certificates, because they are renewed one master at
  * a time. Before that they follow the spec.
  */
-export const isFounded = ({ scope }: Pick<Site, 'scope'>): boolean => scope.kind !== 'create' || scope.founded;
+export const isBootstrapped = ({ scope }: Pick<Site, 'scope'>): boolean => scope.kind !== 'create' || scope.founded;
 
 /**
  * Whether the certificates on a node stay as they are. Those that a failed join has left do not: the node's names may have been corrected, and
  * kubeadm refuses certificates without the names of all masters.
  */
-export const keepsLeaves = (site: Site, node: SiteNode): boolean => isFounded(site) && !isJoining(site, node);
+export const keepsLeaves = (site: Site, node: SiteNode): boolean => isBootstrapped(site) && !isJoining(site, node);
 
 /** The leaf certificates of a master that kubeadm would otherwise make; it uses existing files. */
 const leaves = (site: Site, node: SiteNode): FileResource[] =>

@@ -16,7 +16,7 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import type { StepId } from '../../plan/plan.ts';
 import * as core from '../../plan/steps/core.ts';
-import { nodesReady, systemPodsReady } from '../../plan/steps/proofs.ts';
+import { nodesReady, systemPodsReady } from '../../plan/steps/health-checks.ts';
 import { changeEndpoint } from '../../plan/steps/settings.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { yaml } from '../../model/text/yaml.ts';
@@ -60,7 +60,7 @@ function inUse({ spec, bundle }: Site, node: SiteNode, resources: readonly Resou
   ];
 }
 
-/** Brings changed settings of the endpoint to these masters of an existing cluster, one after the other. */
+/** Applies changed settings of the endpoint to these masters of an existing cluster, one after the other. */
 export const changedEndpoint = (site: Site, masters: readonly SiteNode[], needs: readonly StepId[]): StepDraft[] =>
   endpointOf(site.spec.endpoint)
     .steps(placeOf(site))

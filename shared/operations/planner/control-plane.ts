@@ -32,7 +32,7 @@ const kubeletConf = '/etc/kubernetes/kubelet.conf';
  * kubeadm only reports that the kubelet or a component did not answer in time. The reason is in the kubelet's log and in the exit
  * status of containers.
  */
-const tells: NonNullable<CommandResource['tells']> = [
+const diagnostics: NonNullable<CommandResource['tells']> = [
   ['journalctl', '--unit', layout.kubeletUnit, '--since', '-10min', '--lines', '200', '--no-pager', '--output', 'cat'],
   [`${layout.bin}/crictl`, '--config', `${layout.config}/crictl.yaml`, 'ps', '--all'],
   // the end of every log of a control plane container that was written in the last ten minutes
@@ -125,7 +125,7 @@ function init(site: Site, leaves: readonly Resource[]): StepDraft {
           // with stacked etcd kubeadm itself refuses a data directory that is not empty
           ...(spec.etcd.topology === 'external' && { silent: etcdHoldsCluster(spec) }),
         },
-        tells,
+        tells: diagnostics,
         timeoutSeconds: 600,
         undo: 'irreversible',
       },
@@ -190,7 +190,7 @@ function joinMaster(site: Site, node: SiteNode, before: SiteNode, leaves: readon
 
 /**
  * External: the member has its data by now, and is not to start without it again. Stacked: kubeadm adds the member, and fails where any other
- * is away; what it would leave behind then is a learner.
+ * is unreachable; what it would leave behind then is a learner.
  */
 const beforeJoining = ({ spec, first }: Site, node: SiteNode): Resource =>
   spec.etcd.topology === 'external'
@@ -282,7 +282,7 @@ function joinCommand(site: Site, node: SiteNode, kind: Attempt): Omit<CommandRes
       { argv: again },
     ],
     inputs: [{ kind: 'file', path: layout.joinCredential, mode: 0o600, content: [secret(pkiNames.join(node.name).kubeconfig)] }],
-    tells,
+    tells: diagnostics,
     // A load balancer may lead to an API server that has just started: it refuses everything until it has read the roles
     passing: { text: 'is forbidden: User', times: 3, pauseSeconds: 5 },
     timeoutSeconds: 600,

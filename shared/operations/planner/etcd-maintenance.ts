@@ -1,12 +1,12 @@
 import { layout } from '../../model/layout.ts';
 import { etcdctl, etcdctlAccess } from '../../cluster/health/etcd.ts';
-import type { EtcdClientPki } from '../../plan/resources/proof.ts';
+import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { disarm } from '../../plan/steps/etcd.ts';
 import type { StepId } from '../../plan/plan.ts';
 import { etcdClientPkiOf } from './etcd.ts';
-import { api, proof, type RenewalSite } from './renew/parts.ts';
+import { api, healthCheck, type RenewalSite } from './renew/parts.ts';
 import { type RollingUpdate, rollingUpdate } from './rolling-update.ts';
 import type { StepDraft } from './step.ts';
 
@@ -14,7 +14,7 @@ import type { StepDraft } from './step.ts';
 export const rewritingSeconds = (size: number): number => 120 + Math.ceil(size / 5e6);
 
 /** etcdctl for a command whose time Barque limits; by itself it gives up after 5 s. */
-export const patientEtcdctl = (pki: EtcdClientPki): string[] => [
+export const etcdctlWithLongTimeout = (pki: EtcdClientPki): string[] => [
   `${layout.bin}/etcdctl`,
   ...etcdctlAccess(pki),
   '--command-timeout=24h',
@@ -26,7 +26,7 @@ export const patientEtcdctl = (pki: EtcdClientPki): string[] => [
  * @param masters all of them, in the order of their turns
  * @param resourcesOf what is done to a member; nothing if it only has to take part again
  */
-export function etcdTurns(
+export function etcdRollingUpdate(
   site: RenewalSite,
   masters: readonly SiteNode[],
   update: Pick<RollingUpdate, 'kind' | 'back' | 'needs'>,
@@ -45,8 +45,8 @@ export const disarmStep = (site: RenewalSite, quota: number | undefined, needs: 
   node: site.first,
   needs,
   resources: [
-    proof({ name: 'etcd-disarmed', pki: etcdClientPkiOf(site.spec), ...(quota !== undefined && { quota }) }, 60),
-    proof({ name: 'api-servers-ready', servers: site.masters.map((node) => api(site, node)) }, 360),
+    healthCheck({ name: 'etcd-disarmed', pki: etcdClientPkiOf(site.spec), ...(quota !== undefined && { quota }) }, 60),
+    healthCheck({ name: 'api-servers-ready', servers: site.masters.map((node) => api(site, node)) }, 360),
   ],
 });
 
@@ -57,12 +57,12 @@ export const disarmStep = (site: RenewalSite, quota: number | undefined, needs: 
  */
 export function nospaceCleared(pki: EtcdClientPki, members: number, size: number): Resource[] {
   return [
-    proof({ name: 'etcd-quorum', members, pki, despiteNospace: true }, 120),
-    proof({ name: 'etcd-compacted', pki, onlyIfNospace: true }, rewritingSeconds(size)),
+    healthCheck({ name: 'etcd-quorum', members, pki, despiteNospace: true }, 120),
+    healthCheck({ name: 'etcd-compacted', pki, onlyIfNospace: true }, rewritingSeconds(size)),
     {
       kind: 'command',
       unit: 'etcd-disarm',
-      argv: ['sh', '-c', '"$@" defrag --cluster && "$@" alarm disarm', 'sh', ...patientEtcdctl(pki)],
+      argv: ['sh', '-c', '"$@" defrag --cluster && "$@" alarm disarm', 'sh', ...etcdctlWithLongTimeout(pki)],
       done: [`${layout.bin}/etcdctl`, ...etcdctl(pki), 'endpoint', 'health'],
       timeoutSeconds: members * rewritingSeconds(size),
       undo: 'none-needed',

@@ -4,8 +4,8 @@ import { etcdProgram, etcdToolPrograms } from '../../catalog/programs.ts';
 import { layout } from '../../model/layout.ts';
 import type { EtcdMemberResource } from '../../plan/resources/etcd-member.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
-import type { EtcdClientPki } from '../../plan/resources/proof.ts';
-import type { ServiceResource, Serving } from '../../plan/resources/service.ts';
+import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
+import type { ServiceResource, ReadinessProbe } from '../../plan/resources/service.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { etcdctl } from '../../cluster/health/etcd.ts';
 import { etcdOwnStatusQuery } from '../../cluster/health/etcd-leader.ts';
@@ -59,7 +59,7 @@ export const etcdService = (site: Pick<Site, 'spec' | 'masters'>, node: SiteNode
  * would take it away from other members that may just be starting. The members are asked at their peer port, where a waiting
  * member answers too.
  */
-const etcdMemberServes = ({ spec, masters }: Pick<Site, 'spec' | 'masters'>, node: SiteNode): Serving => ({
+const etcdMemberServes = ({ spec, masters }: Pick<Site, 'spec' | 'masters'>, node: SiteNode): ReadinessProbe => ({
   // the read of `endpoint health`, which itself fails under an alarm
   argv: [`${layout.bin}/etcdctl`, ...etcdctl(etcdClientPkiOf(spec)), 'get', 'health'],
   restart: false,
@@ -70,7 +70,7 @@ const etcdMemberServes = ({ spec, masters }: Pick<Site, 'spec' | 'masters'>, nod
 });
 
 /** A learner only answers questions about its own state, and only after it has reached the others. */
-const etcdLearnerServes = ({ spec }: Pick<Site, 'spec'>): Serving => ({
+const etcdLearnerServes = ({ spec }: Pick<Site, 'spec'>): ReadinessProbe => ({
   argv: [`${layout.bin}/etcdctl`, ...etcdOwnStatusQuery(etcdClientPkiOf(spec))],
   restart: false,
   timeoutSeconds: 300,

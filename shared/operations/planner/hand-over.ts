@@ -1,12 +1,12 @@
 import { registryChoices } from '../../components/chosen.ts';
-import * as proofs from '../../plan/steps/proofs.ts';
+import * as healthChecks from '../../plan/steps/health-checks.ts';
 import * as core from '../../plan/steps/core.ts';
 import { keptKeyFiles } from '../../model/key-files.ts';
 import { layout } from '../../model/layout.ts';
 import type { Site } from '../../cluster/site.ts';
 import { noRenewalTimer } from './auto-renewal.ts';
 import { addOnSteps, idsOf } from './components.ts';
-import { othersBack } from './other-cni.ts';
+import { restoreOtherCnis } from './other-cni.ts';
 import { noScheduledBackup } from './scheduled-backup.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { yaml } from '../../model/text/yaml.ts';
@@ -25,7 +25,7 @@ export function handOver(site: Site): StepDraft[] {
   const addOns = addOnSteps(site);
   const unwanted = registryChoices.filter(({ id }) => id !== spec.registry?.kind).flatMap(({ leftovers }) => leftovers);
   const applied = { kind: 'file', path: layout.applied, mode: 0o600, content: yaml(spec) } as const;
-  const pods = stepId(proofs.systemPodsReady, first);
+  const pods = stepId(healthChecks.systemPodsReady, first);
   return nodes.flatMap((node): StepDraft[] => {
     const own = addOns.filter((draft) => draft.node === node);
     // what protects the cluster's data must not wait for a pod that may never be Ready
@@ -34,13 +34,13 @@ export function handOver(site: Site): StepDraft[] {
       phase: 'hand-over',
       kind: core.handOver,
       node,
-      needs: [stepId(proofs.nodesReady, first), ...idsOf(own.filter((draft) => !late.includes(draft)))],
+      needs: [stepId(healthChecks.nodesReady, first), ...idsOf(own.filter((draft) => !late.includes(draft)))],
       resources: [
         { kind: 'absent', path: layout.superAdminConf },
         ...(late.length === 0 ? noStores : []),
         { kind: 'absent', path: layout.etcdFounding },
         ...keptKeyFiles(node).map((path) => ({ kind: 'absent', path }) as const),
-        ...othersBack(spec, node),
+        ...restoreOtherCnis(spec, node),
         ...(node.master ? unwanted : []),
         ...(node.master && spec.backup === undefined ? noScheduledBackup : []),
         ...(node.master ? [...noRenewalTimer(site), applied] : []),

@@ -1,7 +1,7 @@
 import * as core from '../../plan/steps/core.ts';
 import { layout } from '../../model/layout.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
-import type { Serving } from '../../plan/resources/service.ts';
+import type { ReadinessProbe } from '../../plan/resources/service.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { stepId } from '../../plan/step-draft.ts';
@@ -17,7 +17,7 @@ const healthz = { address: '127.0.0.1', port: 10248 };
  * Checks the kubelet's health endpoint on its own host; undefined if the site's settings disable it. Only after the node has
  * joined: before that the kubelet has no configuration and cannot start. kubectl serves as HTTP client, since every node has it.
  */
-export function kubeletServing({ merge }: Pick<ClusterSpec, 'merge'>): Serving | undefined {
+export function kubeletServing({ merge }: Pick<ClusterSpec, 'merge'>): ReadinessProbe | undefined {
   const { healthzPort, healthzBindAddress } = merge.kubeadm.kubelet;
   const port = typeof healthzPort === 'number' ? healthzPort : healthz.port;
   if (port === 0) return undefined;

@@ -18,8 +18,8 @@ function others({ network }: ClusterSpec, { facts: { cniConfigurations = [] } }:
   return names.filter((name) => plain.test(name) && name > configuration);
 }
 
-export const othersAside = (spec: ClusterSpec, node: SiteNode): MovedResource[] =>
+export const disableOtherCnis = (spec: ClusterSpec, node: SiteNode): MovedResource[] =>
   others(spec, node).map((name) => ({ kind: 'moved', from: `${directory}/${name}`, to: `${directory}/${name}${suffix}` }));
 
-export const othersBack = (spec: ClusterSpec, node: SiteNode): MovedResource[] =>
+export const restoreOtherCnis = (spec: ClusterSpec, node: SiteNode): MovedResource[] =>
   others(spec, node).map((name) => ({ kind: 'moved', from: `${directory}/${name}${suffix}`, to: `${directory}/${name}` }));

@@ -11,11 +11,11 @@ import type { Site, SiteNode } from '../../cluster/site.ts';
 import { hostLines, hostsTemplates } from '../../templates/hosts.ts';
 import { modules, modulesFile } from '../../templates/modules.ts';
 import { noProxyDropIn } from '../../templates/no-proxy.ts';
-import { unmanagedCards } from '../../templates/unmanaged-cards.ts';
+import { unmanagedNics } from '../../templates/unmanaged-nics.ts';
 import { changedSettings, laterSysctlFiles, ofOldKernels, raisedLimits, sysctlFile, sysctls } from '../../templates/sysctl.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { openings } from './firewall.ts';
-import { othersAside } from './other-cni.ts';
+import { disableOtherCnis } from './other-cni.ts';
 import { placeOf } from './place.ts';
 import type { StepDraft } from './step.ts';
 import { newMachineIds } from '../../preflight/clones.ts';
@@ -103,9 +103,9 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   ...hostNames(node, lines),
   // an earlier try may have had another endpoint, which the kubelet would start
   ...endpointChoices.filter(({ id }) => id !== site.spec.endpoint.kind).flatMap(({ leftovers }) => leftovers),
-  ...othersAside(site.spec, node),
+  ...disableOtherCnis(site.spec, node),
   { kind: 'swap-off' },
-  { kind: 'file', ...unmanagedCards(choiceOf(networkChoices, site.spec.network.plugin.kind).cards), mode: 0o644 },
+  { kind: 'file', ...unmanagedNics(choiceOf(networkChoices, site.spec.network.plugin.kind).cards), mode: 0o644 },
   ...vxlanPreparation(site, node),
   ...withoutProxy(site, node),
   ...(waitsForModules(site, node) ? [] : kernel(site, node)),

@@ -2,7 +2,7 @@ import { endpointOf } from '../../components/chosen.ts';
 import { layout } from '../../model/layout.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import type { DrainedResource } from '../../plan/resources/drained.ts';
-import { proofHosts } from '../../plan/resources/proof.ts';
+import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import * as leaving from '../../plan/steps/leaving.ts';
@@ -10,7 +10,7 @@ import type { Phase, StepId } from '../../plan/plan.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { etcdClientPkiOf } from './etcd.ts';
-import { api, proof, type RenewalSite } from './renew/parts.ts';
+import { api, healthCheck, type RenewalSite } from './renew/parts.ts';
 import type { StepDraft } from './step.ts';
 
 export interface RollingUpdate {
@@ -62,23 +62,23 @@ function turnSteps(site: RenewalSite, node: SiteNode, update: RollingUpdate, tur
   const others = site.masters.filter((master) => master !== node);
   const lenient = despiteNospace && { unlessNospace: pki };
   const ready = (masters: readonly SiteNode[]): Resource => ({
-    ...proof({ name: 'api-servers-ready', servers: masters.map((master) => api(site, master)) }, 120),
+    ...healthCheck({ name: 'api-servers-ready', servers: masters.map((master) => api(site, master)) }, 120),
     ...lenient,
   });
   const quorum = (seconds: number): Resource =>
-    proof({ name: 'etcd-quorum', members: site.masters.length, pki, ...(despiteNospace && { despiteNospace }) }, seconds);
+    healthCheck({ name: 'etcd-quorum', members: site.masters.length, pki, ...(despiteNospace && { despiteNospace }) }, seconds);
 
   const hasPeers = node.master && others.length > 0;
   const vipReleased =
-    hasPeers && releasesVip ? [ready(others), ...(aside ? [{ ...proof(aside.proof, 60), ...lenient }] : [])] : [];
-  const leaderMoved = hasPeers ? [proof({ name: 'follows', pki }, 60)] : [];
+    hasPeers && releasesVip ? [ready(others), ...(aside ? [{ ...healthCheck(aside.proof, 60), ...lenient }] : [])] : [];
+  const leaderMoved = hasPeers ? [healthCheck({ name: 'follows', pki }, 60)] : [];
   const etcdChanged =
     node.master && etcdChanges.length > 0
       ? [quorum(despiteNospace ? 120 : 60), ...leaderMoved, ...etcdChanges, quorum(120)]
       : etcdChanges;
   const returned = [
     ...(node.master ? [...(aside?.back ?? []), ready([node])] : []),
-    ...(drain ? [proof({ name: 'nodes-ready', nodes: proofHosts([node]) }, 240), uncordoned(node)] : []),
+    ...(drain ? [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), uncordoned(node)] : []),
     // after the uncordon: system pods may have no other node to run on
     ...healthChecks,
   ];

@@ -2,7 +2,7 @@ import { layout, unitPath } from '../../model/layout.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { scheduledBackup as kind } from '../../plan/steps/backup.ts';
-import { nodesReady } from '../../plan/steps/proofs.ts';
+import { nodesReady } from '../../plan/steps/health-checks.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { systemOf } from '../../catalog/systems/all.ts';
 import { backupScript, backupService, backupTimer, scheduledBackups } from '../../templates/scheduled-backup.ts';

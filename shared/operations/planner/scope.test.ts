@@ -7,7 +7,7 @@ import type { Plan } from '../../plan/plan.ts';
 import { clusterSpec } from '../../spec/cluster-spec.ts';
 import { siteOf } from '../../cluster/site.ts';
 import { planSite } from './plan.ts';
-import { leftForAway } from './scope.ts';
+import { deferredForUnreachable } from './scope.ts';
 
 const spec = clusterSpec.parse({ ...specOf({ workers: 2 }), registry: { kind: 'cluster' }, mutualTrust: true });
 const trust = new Map(spec.nodes.map(({ name }) => [name, `ssh-ed25519 ${name}`]));
@@ -15,15 +15,15 @@ const trust = new Map(spec.nodes.map(({ name }) => [name, `ssh-ed25519 ${name}`]
 /** The file that exists if a master can learn about others without a restart. */
 const noted = '/run/barque/keepalived/revision';
 
-/** A cluster of m1 to m3, w1 and w2; the hosts in `away` were not reached. */
-function siteFor(scope: Scope, away: readonly string[], present: readonly string[] = [noted]) {
+/** A cluster of m1 to m3, w1 and w2; the hosts in `unreachable` were not reached. */
+function siteFor(scope: Scope, unreachable: readonly string[], present: readonly string[] = [noted]) {
   const stage = scope.kind === 'create' ? 'founding' : 'standing';
-  const facts = new Map([...factsOfAll(spec, { m1: { present: [...present] } })].filter(([name]) => !away.includes(name)));
+  const facts = new Map([...factsOfAll(spec, { m1: { present: [...present] } })].filter(([name]) => !unreachable.includes(name)));
   return { ...siteOf(spec, clusterUid, facts, bundleOf(spec), { record: recordFor(spec, stage), scope }), trust };
 }
 
-function planFor(scope: Scope, away: readonly string[] = [], present: readonly string[] = [noted]): Plan {
-  return planSite(siteFor(scope, away, present));
+function planFor(scope: Scope, unreachable: readonly string[] = [], present: readonly string[] = [noted]): Plan {
+  return planSite(siteFor(scope, unreachable, present));
 }
 const work = ({ steps }: Plan) => steps.filter(({ phase }) => phase !== 'verify');
 const ids = (plan: Plan) => work(plan).map(({ id }) => id);
@@ -66,13 +66,13 @@ describe('a plan for an existing cluster', () => {
     expect(Object.fromEntries(turnsOf(plan, 'runtime'))).toMatchObject({ w1: [], w2: ['runtime/m3'] });
   });
 
-  test('owes the new spec to a master that is away, and the new names to every node that is', () => {
+  test('owes the new spec to a master that is unreachable, and the new names to every node that is', () => {
     const changed = follow({ settings: new Set(['mutualTrust']) });
-    expect(leftForAway(siteFor(changed, ['m3', 'w1']))).toEqual(['hand-over/m3']);
-    const owed = leftForAway(siteFor(follow({ joining: new Set(['w2']) }), ['m3', 'w1']));
+    expect(deferredForUnreachable(siteFor(changed, ['m3', 'w1']))).toEqual(['hand-over/m3']);
+    const owed = deferredForUnreachable(siteFor(follow({ joining: new Set(['w2']) }), ['m3', 'w1']));
     expect(owed).toEqual(expect.arrayContaining(['hand-over/m3', 'prepare/m3', 'prepare/w1']));
     expect(owed).not.toContain('hand-over/w1');
-    expect(leftForAway(siteFor(follow({}), ['m3']))).toEqual([]);
+    expect(deferredForUnreachable(siteFor(follow({}), ['m3']))).toEqual([]);
   });
 
   test('changes the SSH trust of existing nodes only if all of them answer', () => {
@@ -82,10 +82,10 @@ describe('a plan for an existing cluster', () => {
   });
 
   test("skips only the test of etcd's health if a member is offline", () => {
-    const proofs = (plan: Plan) => plan.steps.filter(({ phase }) => phase === 'verify').map(({ title }) => title);
-    expect(proofs(planFor(follow({})))).toContain('etcd-health');
-    expect(proofs(planFor(follow({}), ['w2']))).toContain('etcd-health');
-    const without = proofs(planFor(follow({}), ['m3']));
+    const healthChecks = (plan: Plan) => plan.steps.filter(({ phase }) => phase === 'verify').map(({ title }) => title);
+    expect(healthChecks(planFor(follow({})))).toContain('etcd-health');
+    expect(healthChecks(planFor(follow({}), ['w2']))).toContain('etcd-health');
+    const without = healthChecks(planFor(follow({}), ['m3']));
     expect(without).not.toContain('etcd-health');
     expect(without).toContain('nodes-ready');
   });

@@ -1,6 +1,6 @@
 import { endpointChoices, registryChoices } from '../../components/chosen.ts';
 import * as preparations from '../../components/preparations.ts';
-import { etcdHealth, nodesReady, systemPodsReady } from '../../plan/steps/proofs.ts';
+import { etcdHealth, nodesReady, systemPodsReady } from '../../plan/steps/health-checks.ts';
 import { renewalTimer } from '../../plan/steps/renewal.ts';
 import { storeSettings } from '../../plan/steps/settings.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
@@ -81,28 +81,28 @@ function followed(site: Site, scope: Extract<Scope, { kind: 'follow' }>, drafts:
     if (names && (isLeft || come[names.whom])) return [{ ...draft, resources: names.resources }];
     return isLeft ? [draft] : [];
   });
-  const proofs = drafts.filter(
+  const healthChecks = drafts.filter(
     ({ phase, kind }) => phase === 'verify' && (kind !== etcdHealth || !away.some(({ master }) => master)),
   );
   const steps = inTurns(afterOthers(onceKnown(kept, joining)), joining);
-  // what comes after the proof that all nodes are Ready cannot come before these changes
+  // what comes after the check that all nodes are Ready cannot come before these changes
   const before = steps.filter(({ phase }) => phase !== 'add-ons' && phase !== 'hand-over').map(idOf);
   const changes = reconfigure(site, scope, before);
-  if (steps.length + changes.length === 0) return sideBySide(site, proofs);
+  if (steps.length + changes.length === 0) return sideBySide(site, healthChecks);
   const rolled = rolledOut(site, changes);
   const after = [...changes, ...rolled].map(idOf);
   return [
     ...withStored(steps, changes),
     ...changes,
     ...rolled,
-    ...proofs.map((draft) => (draft.kind === nodesReady ? { ...draft, needs: [...(draft.needs ?? []), ...after] } : draft)),
+    ...healthChecks.map((draft) => (draft.kind === nodesReady ? { ...draft, needs: [...(draft.needs ?? []), ...after] } : draft)),
   ];
 }
 
 /** Where nothing is changed, no system pod is still to come. So their test does not wait for that of the nodes. */
-function sideBySide({ first }: Site, proofs: readonly StepDraft[]): StepDraft[] {
+function sideBySide({ first }: Site, healthChecks: readonly StepDraft[]): StepDraft[] {
   const [nodes, pods] = [stepId(nodesReady, first), stepId(systemPodsReady, first)];
-  return proofs.map((draft) => {
+  return healthChecks.map((draft) => {
     if (draft.kind === systemPodsReady) return { ...draft, needs: [] };
     return draft.needs?.includes(pods) === true ? { ...draft, needs: [nodes, ...draft.needs] } : draft;
   });
@@ -118,7 +118,7 @@ function withStored(steps: readonly StepDraft[], changes: readonly StepDraft[]):
  * Steps on existing nodes that have to wait until all are online. Masters that are offline would keep an old spec. When nodes join,
  * offline nodes would miss the new names, and SSH keys are exchanged between all nodes.
  */
-export function leftForAway(site: Site): StepId[] {
+export function deferredForUnreachable(site: Site): StepId[] {
   const { away, nodes, masters, scope, trust } = site;
   if (scope.kind !== 'follow' || scope.joining.size + scope.settings.size === 0 || away.length === 0) return [];
   const kept = away.filter(({ master }) => master).map((node) => stepId(core.handOver, node));

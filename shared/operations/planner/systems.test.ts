@@ -26,7 +26,7 @@ test("NetworkManager is told to leave the pod network's cards alone, and none of
   const [, names = ''] = /^SUBSYSTEM=="net", KERNEL=="(.+)", ENV\{NM_UNMANAGED\}="1"\n$/.exec(shown(rule?.content ?? '')) ?? [];
   const matches = new RegExp(`^(${names.replaceAll('.', '\\.').replaceAll('*', '.*')})$`);
   const ofPods = ['cni0', 'flannel.1', 'veth1a2b3c4d'];
-  expect([...ofPods, 'eth0', 'ens192', 'bond0', 'br0', 'vlan10'].filter((card) => matches.test(card))).toEqual(ofPods);
+  expect([...ofPods, 'eth0', 'ens192', 'bond0', 'br0', 'vlan10'].filter((nic) => matches.test(nic))).toEqual(ofPods);
 });
 
 test('SELinux is changed only if the spec asks for it, and only where it is on', () => {

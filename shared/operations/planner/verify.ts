@@ -2,11 +2,11 @@ import { endpointOf, networkOf, registryOf } from '../../components/chosen.ts';
 import { placesOf } from '../../cluster/certificates/inventory.ts';
 import { daysFor } from '../../cluster/certificates/validity.ts';
 import { endpoint, idsOf, network } from './components.ts';
-import * as proofs from '../../plan/steps/proofs.ts';
+import * as healthChecks from '../../plan/steps/health-checks.ts';
 import * as core from '../../plan/steps/core.ts';
 import { repositories } from '../../catalog/repositories.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
-import { type CertificatePlace, type Proof, proofHosts } from '../../plan/resources/proof.ts';
+import { type CertificatePlace, type HealthCheck, healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Site } from '../../cluster/site.ts';
 import { etcdClientPkiOf } from './etcd.ts';
 import { layout } from '../../model/layout.ts';
@@ -16,10 +16,10 @@ import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 
 /** Every system pod is Ready, except those on nodes that are offline. */
-export const systemPodsReady = ({ spec, nodes, away }: Pick<Site, 'spec' | 'nodes' | 'away'>): Proof => ({
+export const systemPodsReady = ({ spec, nodes, away }: Pick<Site, 'spec' | 'nodes' | 'away'>): HealthCheck => ({
   name: 'system-pods-ready',
   namespaces: ['kube-system', ...networkOf(spec.network.plugin).namespaces],
-  hosts: proofHosts(nodes),
+  hosts: healthCheckHosts(nodes),
   ...(away.length > 0 && { away: away.map(({ hostname }) => hostname) }),
 });
 
@@ -32,7 +32,7 @@ const certificatePlaces = (site: Site): CertificatePlace[] =>
 
 /**
  * The customer's load balancer must pass TLS on, lead to API servers that are ready, and also lead a master to itself, which many cannot
- * (hairpin). Each master asks it so often that all are met. One that knows no health checks fails while a master is away, so nobody asks then.
+ * (hairpin). Each master asks it so often that all are met. One that knows no health checks fails while a master is unreachable, so nobody asks then.
  * Nor does an apply that brings no new master.
  */
 function balancerTests({ spec, masters, away, scope }: Site, needs: readonly string[]): StepDraft[] {
@@ -41,7 +41,14 @@ function balancerTests({ spec, masters, away, scope }: Site, needs: readonly str
   if (balancer === undefined || !hasNew || away.some(({ master }) => master)) return [];
   const servers = new Array<string>(3 * masters.length).fill(`https://${balancer}:${spec.endpoint.port}`);
   const resources = [{ kind: 'proof', proof: { name: 'api-servers-ready', servers }, timeoutSeconds: 90 } as const];
-  return masters.map((node) => ({ phase: 'verify', kind: proofs.balancerServes, node, needs, risk: 'read-only', resources }));
+  return masters.map((node) => ({
+    phase: 'verify',
+    kind: healthChecks.balancerServes,
+    node,
+    needs,
+    risk: 'read-only',
+    resources,
+  }));
 }
 
 /** Phase 14: the tests that the cluster works, run on the first master. */
@@ -50,37 +57,44 @@ export function verify(site: Site): StepDraft[] {
   const { virtualAddress } = endpointOf(spec.endpoint);
   const { vxlanPort } = networkOf(spec.network.plugin);
   const joined = nodes.map((node) => stepId(core.kubelet, node));
-  const prove = (kind: StepKind, proof: Proof, needs: readonly string[], timeoutSeconds = 240): StepDraft => ({
+  const prove = (kind: StepKind, healthCheck: HealthCheck, needs: readonly string[], timeoutSeconds = 240): StepDraft => ({
     phase: 'verify',
     kind,
     node: first,
     needs,
     risk: 'read-only',
-    resources: [{ kind: 'proof', proof, timeoutSeconds }],
+    resources: [{ kind: 'proof', proof: healthCheck, timeoutSeconds }],
   });
-  const ready = [stepId(proofs.nodesReady, first)];
+  const ready = [stepId(healthChecks.nodesReady, first)];
   return [
-    prove(proofs.nodesReady, { name: 'nodes-ready', nodes: proofHosts(nodes) }, [
+    prove(healthChecks.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, [
       ...joined,
       ...idsOf(endpoint(site).filter(({ node }) => node !== first)),
       ...idsOf(network(site)),
     ]),
-    prove(proofs.systemPodsReady, systemPodsReady(site), ready),
-    prove(proofs.etcdHealth, { name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec) }, ready, 60),
+    prove(healthChecks.systemPodsReady, systemPodsReady(site), ready),
+    prove(healthChecks.etcdHealth, { name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec) }, ready, 60),
     ...(virtualAddress === undefined
       ? []
-      : [prove(proofs.singleVip, { name: 'single-vip', address: virtualAddress, hosts: masters.map((m) => m.name) }, ready, 60)]),
+      : [
+          prove(
+            healthChecks.singleVip,
+            { name: 'single-vip', address: virtualAddress, hosts: masters.map((m) => m.name) },
+            ready,
+            60,
+          ),
+        ]),
     ...balancerTests(site, ready),
     // an earlier Barque made clusters on which some certificates are valid for a year, whatever the spec says: `certs list` shows them
     ...(site.scope.kind === 'create'
-      ? [prove(proofs.certificateValidity, { name: 'certificate-validity', places: certificatePlaces(site) }, ready)]
+      ? [prove(healthChecks.certificateValidity, { name: 'certificate-validity', places: certificatePlaces(site) }, ready)]
       : []),
     ...registryOf(spec.registry).proofs(placeOf(site)),
     {
       phase: 'verify',
-      kind: proofs.podNetwork,
+      kind: healthChecks.podNetwork,
       node: first,
-      needs: [stepId(proofs.systemPodsReady, first)],
+      needs: [stepId(healthChecks.systemPodsReady, first)],
       resources: [
         {
           kind: 'proof',

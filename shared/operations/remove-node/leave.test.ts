@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { foundWith } from '../../../test/fixtures/found-cluster.ts';
 import { specOf } from '../../../test/fixtures/site.ts';
-import type { Answer } from '../operation.ts';
+import type { HostQueryResult } from '../operation.ts';
 import { leave } from './leave.ts';
 
-const empty: Answer = { status: 0, output: '{"items":[]}' };
-const planWith = (...answers: Answer[]) => leave.plan(foundWith(specOf()), { operation: 'leave', nodes: ['w1'] }, answers);
+const empty: HostQueryResult = { status: 0, output: '{"items":[]}' };
+const planWith = (...answers: HostQueryResult[]) =>
+  leave.plan(foundWith(specOf()), { operation: 'leave', nodes: ['w1'] }, answers);
 
 test('a removal is planned if the cluster says that nothing is lost', () => {
   expect(planWith(empty, empty, empty).refused).toEqual([]);

@@ -10,9 +10,9 @@ import * as leaving from '../../plan/steps/leaving.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { cleaning } from '../cleaning.ts';
 import { withoutEmptied } from '../emptied.ts';
-import { following, owedToAway, stayingSite } from '../following.ts';
+import { following, missedByUnreachable, stayingSite } from '../following.ts';
 import { nodeRemoved, podsRemoved } from '../node-removed.ts';
-import type { Answer, FoundCluster, Planner } from '../operation.ts';
+import type { HostQueryResult, FoundCluster, Planner } from '../operation.ts';
 import type { LeaveRequest } from './request.ts';
 import { lostQuorum, masterSteps, stillBalanced, withoutTime } from './master.ts';
 
@@ -21,41 +21,43 @@ export const leave: Planner<LeaveRequest> = {
   // those whose join was cut off may have a place in etcd, and a kubelet that runs
   alsoOn: ({ nodes }) => nodes,
   nodesMayBeGone: true,
-  asks: (cluster, order) =>
-    [volumesQuery, budgetsQuery, ...leavingOf(cluster, order).map(({ hostname }) => podsQuery(hostname))].map((argv) => ({
+  asks: (cluster, request) =>
+    [volumesQuery, budgetsQuery, ...leavingOf(cluster, request).map(({ hostname }) => podsQuery(hostname))].map((argv) => ({
       host: cluster.first.name,
       argv,
     })),
-  plan: (cluster, order, [volumes, budgets, ...pods]) => {
-    const nodes = leavingOf(cluster, order);
+  plan: (cluster, request, [volumes, budgets, ...pods]) => {
+    const nodes = leavingOf(cluster, request);
     const masters = nodes.filter(({ master }) => master);
-    const staying = stayingSite(withoutEmptied(cluster), ({ name }) => !order.nodes.includes(name));
-    const gone = isGone(order)
+    const staying = stayingSite(withoutEmptied(cluster), ({ name }) => !request.nodes.includes(name));
+    const gone = isGone(request)
       ? [...new Set([...(cluster.gone ?? []), ...masters.map((node) => node.nodeAddress)])]
       : cluster.gone;
     const site = staying && { ...staying, gone };
-    const unasked = unanswered(order, { volumes, budgets, pods });
-    const costs = nodes.flatMap((node, at) => costOf(node, order, { volumes, budgets, pods: pods[at] }));
+    const unasked = unanswered(request, { volumes, budgets, pods });
+    const costs = nodes.flatMap((node, at) => costOf(node, request, { volumes, budgets, pods: pods[at] }));
     const refused = [
-      ...unfit(cluster, order),
+      ...unfit(cluster, request),
       ...unasked,
-      ...(masters.length > 0 ? lostQuorum(cluster, order) : []),
+      ...(masters.length > 0 ? lostQuorum(cluster, request) : []),
       ...costs.filter(({ code }) => code === 'leave.bare-pods'),
       // who replaces a lost master has no choice: the nodes keep their clocks until the time's source is changed
-      ...(masters.length > 0 && site && !isGone(order) ? withoutTime(site) : []),
+      ...(masters.length > 0 && site && !isGone(request) ? withoutTime(site) : []),
     ];
     return {
       refused,
       warnings: [
         ...costs.filter(({ code }) => code !== 'leave.bare-pods'),
         ...masters.flatMap((node) => stillBalanced(cluster, node)),
-        ...(isGone(order) ? nodes.map(({ name }) => problem('leave.comes-back', {}, { host: name })) : []),
+        ...(isGone(request) ? nodes.map(({ name }) => problem('leave.comes-back', {}, { host: name })) : []),
       ],
-      steps: site === undefined || refused.length > 0 ? [] : stepsOf(cluster, site, order, nodes),
-      ...(order.gone === 'replaced' && { replaced: order.nodes }),
+      steps: site === undefined || refused.length > 0 ? [] : stepsOf(cluster, site, request, nodes),
+      ...(request.gone === 'replaced' && { replaced: request.nodes }),
       after: (record) => {
-        const left = { ...without(record, order.nodes), ...(gone && { gone: [...gone] }) };
-        return site ? { ...left, left: [...new Set([...(left.left ?? []), ...owedToAway(site, masters.length > 0)])] } : left;
+        const left = { ...without(record, request.nodes), ...(gone && { gone: [...gone] }) };
+        return site
+          ? { ...left, left: [...new Set([...(left.left ?? []), ...missedByUnreachable(site, masters.length > 0)])] }
+          : left;
       },
     };
   },
@@ -63,18 +65,18 @@ export const leave: Planner<LeaveRequest> = {
 
 const isGone = ({ gone = false }: LeaveRequest): boolean => gone !== false;
 
-const leavingOf = ({ nodes, away }: FoundCluster, order: LeaveRequest): NamedNode[] =>
-  [...nodes, ...away].filter(({ name }) => order.nodes.includes(name));
+const leavingOf = ({ nodes, away }: FoundCluster, request: LeaveRequest): NamedNode[] =>
+  [...nodes, ...away].filter(({ name }) => request.nodes.includes(name));
 
 /** Why these nodes may not leave so. */
-function unfit(cluster: FoundCluster, order: LeaveRequest): Problem[] {
+function unfit(cluster: FoundCluster, request: LeaveRequest): Problem[] {
   const { away, record } = cluster;
   const known = record.nodes.map(({ name }) => name);
-  return order.nodes.flatMap((node): Problem[] => {
+  return request.nodes.flatMap((node): Problem[] => {
     if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
     // its join was cut off, and its row, which says how to reach it, is gone
-    if (leavingOf(cluster, { ...order, nodes: [node] }).length === 0) return [problem('cluster.row-removed', { node })];
-    if (isGone(order)) return stillThere(cluster, node);
+    if (leavingOf(cluster, { ...request, nodes: [node] }).length === 0) return [problem('cluster.row-removed', { node })];
+    if (isGone(request)) return stillThere(cluster, node);
     return away.some(({ name }) => name === node) ? [problem('leave.unreached', {}, { host: node })] : [];
   });
 }
@@ -91,19 +93,19 @@ function stillThere({ record, observed: { hosts } }: FoundCluster, node: string)
 }
 
 interface Said {
-  readonly volumes: Answer | undefined;
-  readonly budgets: Answer | undefined;
-  readonly pods: Answer | undefined;
+  readonly volumes: HostQueryResult | undefined;
+  readonly budgets: HostQueryResult | undefined;
+  readonly pods: HostQueryResult | undefined;
 }
 
 /** A query that failed is no proof that a removal loses nothing. */
 function unanswered(
-  order: LeaveRequest,
-  { volumes, budgets, pods }: Omit<Said, 'pods'> & { readonly pods: readonly Answer[] },
+  request: LeaveRequest,
+  { volumes, budgets, pods }: Omit<Said, 'pods'> & { readonly pods: readonly HostQueryResult[] },
 ): Problem[] {
   const asked = [
     ['persistentvolumes', volumes] as const,
-    ...(isGone(order) ? [] : [['poddisruptionbudgets', budgets] as const, ...pods.map((answer) => ['pods', answer] as const)]),
+    ...(isGone(request) ? [] : [['poddisruptionbudgets', budgets] as const, ...pods.map((answer) => ['pods', answer] as const)]),
   ];
   const failed = asked.filter(([kind, answer]) => answer?.status !== 0 || !isListOf(kind, answer.output));
   if (failed.length === 0) return [];
@@ -122,25 +124,25 @@ function unanswered(
 }
 
 /** What is lost with a node, and what holds its pods there. */
-function costOf({ name, hostname }: NamedNode, order: LeaveRequest, { volumes, budgets, pods }: Said): Problem[] {
+function costOf({ name, hostname }: NamedNode, request: LeaveRequest, { volumes, budgets, pods }: Said): Problem[] {
   const where = { host: name };
   const claims = claimsBoundTo(hostname, volumes?.output ?? '');
   // what ran on a host that is gone is lost already
-  if (isGone(order)) return claims.length > 0 ? [problem('leave.local-volumes', { claims }, where)] : [];
+  if (isGone(request)) return claims.length > 0 ? [problem('leave.local-volumes', { claims }, where)] : [];
   const eviction = evictionOf(pods?.output ?? '', budgets?.output ?? '');
   const { bare = [], scratch = [], budgets: holding = [] } = eviction ?? {};
   return [
-    ...(bare.length > 0 && order.losePods !== true ? [problem('leave.bare-pods', { pods: bare }, where)] : []),
+    ...(bare.length > 0 && request.losePods !== true ? [problem('leave.bare-pods', { pods: bare }, where)] : []),
     ...(holding.length > 0 ? [problem('leave.budget', { budgets: holding }, where)] : []),
     ...(scratch.length > 0 ? [problem('leave.scratch', { pods: scratch }, where)] : []),
     ...(claims.length > 0 ? [problem('leave.local-volumes', { claims }, where)] : []),
   ];
 }
 
-function stepsOf(cluster: FoundCluster, site: Site, order: LeaveRequest, nodes: readonly NamedNode[]): StepDraft[] {
+function stepsOf(cluster: FoundCluster, site: Site, request: LeaveRequest, nodes: readonly NamedNode[]): StepDraft[] {
   let before: readonly StepId[] = [];
   const steps = nodes.flatMap((of): StepDraft[] => {
-    const host = isGone(order) ? undefined : cluster.nodes.find(({ name }) => name === of.name);
+    const host = isGone(request) ? undefined : cluster.nodes.find(({ name }) => name === of.name);
     const drain: StepDraft = {
       phase: 'leave',
       kind: leaving.drain,
@@ -149,7 +151,7 @@ function stepsOf(cluster: FoundCluster, site: Site, order: LeaveRequest, nodes: 
       resources: [
         {
           ...{ kind: 'drained', node: of.hostname, timeoutSeconds: 300 },
-          ...{ losesPods: order.losePods === true || isGone(order), isOff: isGone(order) },
+          ...{ losesPods: request.losePods === true || isGone(request), isOff: isGone(request) },
         },
       ],
     };

@@ -3,7 +3,7 @@ import { endpointOf } from '../../components/chosen.ts';
 import { chronyd } from '../../components/preparation/time/definition.ts';
 import type { StepId } from '../../plan/plan.ts';
 import { etcdClientPkiOf } from '../planner/etcd.ts';
-import { api, proof } from '../planner/renew/parts.ts';
+import { api, healthCheck } from '../planner/renew/parts.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
@@ -63,11 +63,11 @@ export function masterSteps(
       ? []
       : [
           {
-            ...{ ...step, kind: leaving.standAside, node: host, needs },
+            ...{ ...step, kind: leaving.releaseVip, node: host, needs },
             resources: [
-              proof({ name: 'api-servers-ready', servers: site.masters.map((one) => api(site, one)) }, 120),
-              ...(aside ? [proof(aside.proof, 60)] : []),
-              proof({ name: 'follows', pki }, 60),
+              healthCheck({ name: 'api-servers-ready', servers: site.masters.map((one) => api(site, one)) }, 120),
+              ...(aside ? [healthCheck(aside.proof, 60)] : []),
+              healthCheck({ name: 'follows', pki }, 60),
             ],
           },
         ];
@@ -75,7 +75,7 @@ export function masterSteps(
     ...asides,
     {
       ...{ ...step, kind: leaving.leaveEtcd, node: site.first, risk: 'irreversible' as const },
-      needs: asides.length > 0 ? [stepId(leaving.standAside, of)] : needs,
+      needs: asides.length > 0 ? [stepId(leaving.releaseVip, of)] : needs,
       resources: [{ kind: 'etcd-member', member: memberName(of), wanted: 'absent', pki, timeoutSeconds: 120 }],
     },
   ];

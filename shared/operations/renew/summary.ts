@@ -1,6 +1,6 @@
 import type { Leaf } from '../../cluster/certificates/leaves.ts';
 import type { Language } from '../../model/language.ts';
-import type { Manner } from '../planner/renew/renew.ts';
+import type { RenewalStrategy } from '../planner/renew/renew.ts';
 import type { Problem } from '../../problems/problem.ts';
 
 /** What a renewal will do, before it starts. */
@@ -8,7 +8,7 @@ interface RenewalOutline {
   readonly leaves: readonly Leaf[];
   /** When an interrupted renewal that is now resumed was started. */
   readonly begun: string | undefined;
-  readonly manner: Manner;
+  readonly manner: RenewalStrategy;
   /** Why some workers are left out: they were not reached. */
   readonly unreached: readonly Problem[];
 }
@@ -19,7 +19,7 @@ interface Texts {
   readonly here: string;
   readonly goesOn: (begun: string) => string;
   readonly leftOut: (host: string) => string;
-  readonly how: Readonly<Record<Manner, string>>;
+  readonly how: Readonly<Record<RenewalStrategy, string>>;
   readonly nothing: string;
 }
 

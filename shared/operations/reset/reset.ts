@@ -1,4 +1,4 @@
-import { isServing, isStranger } from '../../cluster/state.ts';
+import { isServing, isForeignHost } from '../../cluster/state.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import { cleaning } from '../cleaning.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
@@ -7,24 +7,24 @@ import type { ResetRequest } from './request.ts';
 /** Undoes everything that Barque changed, on all hosts at the same time. No pods are moved to other nodes first. */
 export const reset: Planner<ResetRequest> = {
   alsoOn: ({ nodes = [] }) => nodes,
-  // hosts that were away when their cluster was deleted can be reset when they are back
+  // hosts that were unreachable when their cluster was deleted can be reset when they are back
   worksOnDeleted: true,
   failsOnFaultyWorker: true,
   // after an interruption the cluster goes on falling apart
   mayBecome: (state, { nodes }) => nodes === undefined && (state === 'degraded' || state === 'silent'),
-  plan: (cluster, order) => {
+  plan: (cluster, request) => {
     const { nodes, away } = cluster;
-    const isMeant = ({ name }: { readonly name: string }) => order.nodes?.includes(name) !== false;
+    const isMeant = ({ name }: { readonly name: string }) => request.nodes?.includes(name) !== false;
     // one that came back after it was removed is now as good as any other host
     const notCleaned = (gone: readonly string[]) =>
       gone.filter((address) => !nodes.some((node) => isMeant(node) && node.nodeAddress === address));
     const unreached = away.filter(isMeant).map(({ name }) => problem('reset.unreached', {}, { host: name }));
     return {
-      refused: order.nodes === undefined ? notNamed(cluster, order) : unfit(cluster, order.nodes),
+      refused: request.nodes === undefined ? notNamed(cluster, request) : unfit(cluster, request.nodes),
       warnings: unreached,
       steps: nodes.filter(isMeant).flatMap((node) => cleaning(cluster, node)),
       after: (record) =>
-        order.nodes === undefined ? undefined : { ...record, ...(record.gone && { gone: notCleaned(record.gone) }) },
+        request.nodes === undefined ? undefined : { ...record, ...(record.gone && { gone: notCleaned(record.gone) }) },
     };
   },
 };
@@ -43,7 +43,7 @@ function unfit({ cluster, nodes, away, record, state, observed, isEnded }: Found
   return names.flatMap((node): Problem[] => {
     if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
     const view = observed.hosts.find(({ host }) => host === node);
-    if (view && isStranger(cluster, view)) return [problem('reset.not-ours', { paths: view.signs }, { host: node })];
+    if (view && isForeignHost(cluster, view)) return [problem('reset.not-ours', { paths: view.signs }, { host: node })];
     const isMember = record.nodes.some(({ name, joined }) => name === node && joined);
     const votes = isServing(view?.etcd);
     return lives && (isMember || votes) ? [problem('reset.member', {}, { host: node })] : [];

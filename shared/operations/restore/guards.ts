@@ -8,7 +8,7 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import { etcdctl } from '../../cluster/health/etcd.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { type Backup, isScheduled } from '../backup/backup.ts';
-import type { Answer, FoundCluster } from '../operation.ts';
+import type { HostQueryResult, FoundCluster } from '../operation.ts';
 
 // What a restore must not do: split the cluster, or bring back Secrets that no API server can read.
 
@@ -19,7 +19,7 @@ export const memberQuery = (spec: ClusterSpec, { nodeAddress }: NodeIdentity): s
 ];
 
 /** Only a connection that was refused or never answered shows that no member runs. A failed handshake shows that one does. */
-const isDown = ({ status, errors = '' }: Answer): boolean =>
+const isDown = ({ status, errors = '' }: HostQueryResult): boolean =>
   status !== 0 && /deadline exceeded|connection refused|no route to host/i.test(errors) && !/handshake|x509|tls:/i.test(errors);
 
 /**
@@ -30,7 +30,7 @@ const isDown = ({ status, errors = '' }: Answer): boolean =>
 export function stillRunning(
   { observed: { hosts }, record }: FoundCluster,
   leftOut: readonly string[],
-  answers: ReadonlyMap<string, Answer>,
+  answers: ReadonlyMap<string, HostQueryResult>,
   isResumed: boolean,
 ): Problem[] {
   const isReady = (name: string): boolean =>

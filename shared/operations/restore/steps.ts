@@ -1,13 +1,13 @@
 import { endpointOf, networkOf } from '../../components/chosen.ts';
 import { layout } from '../../model/layout.ts';
 import type { LabelsResource } from '../../plan/resources/labels.ts';
-import { proofHosts } from '../../plan/resources/proof.ts';
+import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { etcdClientPkiOf, etcdService } from '../planner/etcd.ts';
 import { nospaceCleared } from '../planner/etcd-maintenance.ts';
-import { api, proof, staticPods } from '../planner/renew/parts.ts';
+import { api, healthCheck, staticPods } from '../planner/renew/parts.ts';
 import type { StepDraft } from '../planner/step.ts';
-import { standsAfter } from '../planner/stands-after.ts';
+import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import * as steps from '../../plan/steps/backup.ts';
@@ -81,15 +81,15 @@ export function restoreSteps(cluster: FoundCluster, restoring: Restoring): StepD
   ];
 
   const all = [
-    ...each(steps.bringSnapshot, left, [], () => [
+    ...each(steps.sendSnapshot, left, [], () => [
       { kind: 'directory', path: layout.snapshots, mode: 0o700 },
       { kind: 'binary', path: snapshot, mode: 0o600, blob: { digest, size, compression: 'none' }, installed: digest },
     ]),
-    ...each(steps.stopControlPlane, left.length > 0 ? masters : [], of(steps.bringSnapshot, left), (node) => [
+    ...each(steps.stopControlPlane, left.length > 0 ? masters : [], of(steps.sendSnapshot, left), (node) => [
       // static pods only end while the kubelet runs
       { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [] },
       ...pods.map((pod) => ({ kind: 'moved', from: manifest(pod), to: aside(pod) }) as const),
-      proof({ name: 'ended', node: node.hostname, components: pods }, 180),
+      healthCheck({ name: 'ended', node: node.hostname, components: pods }, 180),
     ]),
     ...each(steps.forgetRange, forgetting, of(steps.stopControlPlane, masters), () => range),
     ...each(steps.restoreEtcd, left, [...of(steps.stopControlPlane, masters), ...of(steps.forgetRange, forgetting)], (node) => [
@@ -102,14 +102,14 @@ export function restoreSteps(cluster: FoundCluster, restoring: Restoring): StepD
     ),
     ...each(steps.etcdAgrees, [asked], of(steps.startEtcd, masters), () => [
       ...nospaceCleared(pki, masters.length, size),
-      proof({ name: 'etcd-quorum', members: masters.length, pki }, secondsFor(size, 120)),
-      proof({ name: 'etcd-agrees', pki }, secondsFor(size, 60)),
+      healthCheck({ name: 'etcd-quorum', members: masters.length, pki }, secondsFor(size, 120)),
+      healthCheck({ name: 'etcd-agrees', pki }, secondsFor(size, 60)),
     ]),
     ...each(steps.startControlPlane, masters, of(steps.etcdAgrees, [asked]), (node) => [
       // masters that were off still have the old data when they come back
       ...(endpointOf(spec.endpoint).serving?.(masters, node) ?? []),
       ...startPods(node, controlPlane),
-      proof({ name: 'api-servers-ready', servers: [api(cluster, node)] }, 240),
+      healthCheck({ name: 'api-servers-ready', servers: [api(cluster, node)] }, 240),
     ]),
     ...each(steps.restartKubelet, nodes, of(steps.startControlPlane, masters), () => [
       { kind: 'file', path: restoredFile, mode: 0o600, content: `${ordered}\n` },
@@ -121,7 +121,7 @@ export function restoreSteps(cluster: FoundCluster, restoring: Restoring): StepD
       steps.registerAgain,
       nodes.filter((node) => joined.has(node)),
       of(steps.restartKubelet, nodes),
-      (node) => [proof({ name: 'nodes-ready', nodes: proofHosts([node]) }, 240), registered(spec, node)],
+      (node) => [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), registered(spec, node)],
     ).map((step): StepDraft => ({ ...step, node: asked, of: step.node })),
     ...each(steps.removeFormer, gone.length > 0 ? [asked] : [], of(steps.startControlPlane, masters), () =>
       gone.map((hostname) => nodeRemoved(hostname, `former-${ordered}-${hostname}`)),
@@ -131,7 +131,7 @@ export function restoreSteps(cluster: FoundCluster, restoring: Restoring): StepD
       { kind: 'absent', path: `${layout.state}/blobs/${digest.replace('sha256:', '')}` },
     ]),
   ];
-  return [...all, ...standsAfter({ ...cluster, masters, first: asked }, all)];
+  return [...all, ...healthChecksAfter({ ...cluster, masters, first: asked }, all)];
 }
 
 /** The labels and taints that a node has from its join, which a kubelet does not set when it registers again. */

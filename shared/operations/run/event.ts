@@ -5,7 +5,7 @@ import type { Phase, StepId } from '../../plan/plan.ts';
 export type Outcome = 'satisfied' | 'changed' | 'skipped' | 'failed' | 'cancelled';
 
 /** Everything that can happen in a run. */
-export type Happening =
+export type RunEventBody =
   | {
       readonly type: 'run-started';
       readonly run: string;
@@ -26,7 +26,7 @@ export type Happening =
   | { readonly type: 'resource-changed'; readonly step: StepId; readonly what: string }
   /** A line that a supervised command printed; sanitised and bounded. */
   | { readonly type: 'step-output'; readonly step: StepId; readonly line: string }
-  /** What a running step waits for, in the words of a proof (`nodes-ready: w1`). */
+  /** What a running step waits for, in the words of a health check (`nodes-ready: w1`). */
   | { readonly type: 'step-waiting'; readonly step: StepId; readonly what: string }
   /** The step is left out: who decided that, and when (ms since the epoch). */
   | { readonly type: 'step-skipped'; readonly step: StepId; readonly by: string; readonly decided: number }
@@ -45,7 +45,7 @@ export type RunOutcome = 'success' | 'failed' | 'cancelled';
  * An event of a run with its time: the lines of the journal, the output of `--json`, and the updates for the interface. `at` is
  * in ms since the epoch.
  */
-export type RunEvent = { readonly at: number } & Happening;
+export type RunEvent = { readonly at: number } & RunEventBody;
 
 export interface StepSummary {
   readonly id: StepId;

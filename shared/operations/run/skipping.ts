@@ -23,12 +23,12 @@ export function skipsIn(steps: readonly Step[], decided: readonly Skip[]): Reado
   const works = new Set<StepId>();
   for (const step of steps) {
     if (!step.skippable) continue;
-    const isProof = step.phase === 'verify';
-    const proven = isProof ? step.needs.find((need) => works.has(need)) : undefined;
+    const isHealthCheck = step.phase === 'verify';
+    const proven = isHealthCheck ? step.needs.find((need) => works.has(need)) : undefined;
     const why = asked.get(step.id) ?? (proven === undefined ? undefined : skips.get(proven));
     if (why === undefined) continue;
     skips.set(step.id, { ...why, step: step.id });
-    if (!isProof) works.add(step.id);
+    if (!isHealthCheck) works.add(step.id);
   }
   return skips;
 }

@@ -1,8 +1,8 @@
 import type { Language } from '../../model/language.ts';
-import { amissWords } from '../../problems/amiss.ts';
+import { unmetWords } from '../../problems/unmet.ts';
 
 /** What a step waits for, as stored in its event: one reason for each line. */
-export const waitingFor = (amiss: readonly string[]): string => amiss.slice(0, 5).join('\n');
+export const waitingFor = (unmet: readonly string[]): string => unmet.slice(0, 5).join('\n');
 
 const separator = { en: ', ', zh: '、' } as const;
 
@@ -10,5 +10,5 @@ const separator = { en: ', ', zh: '、' } as const;
 export const waitingWords = (what: string, language: Language): string =>
   what
     .split('\n')
-    .map((line) => amissWords(line, language))
+    .map((line) => unmetWords(line, language))
     .join(separator[language]);

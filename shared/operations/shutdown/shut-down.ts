@@ -2,7 +2,7 @@ import { networkOf } from '../../components/chosen.ts';
 import { isServing } from '../../cluster/state.ts';
 import { layout } from '../../model/layout.ts';
 import { etcdClientPkiOf } from '../planner/etcd.ts';
-import { proof } from '../planner/renew/parts.ts';
+import { healthCheck } from '../planner/renew/parts.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { problem } from '../../problems/problem.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
@@ -47,7 +47,7 @@ function stepsOf(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
   const etcd = isStacked ? [{ namespace: 'kube-system', container: 'etcd' }] : [];
   const systemPods = each(power.stopSystemPods, nodes, workloads, [noKubelet, { kind: 'no-containers', but: etcd }]);
   const level = isWhole(cluster)
-    ? each(power.etcdLevel, [first], systemPods, [proof({ name: 'etcd-agrees', pki: etcdClientPkiOf(spec) }, 60)]).map(
+    ? each(power.etcdLevel, [first], systemPods, [healthCheck({ name: 'etcd-agrees', pki: etcdClientPkiOf(spec) }, 60)]).map(
         (step): StepDraft => ({ ...step, phase: 'verify', risk: 'read-only' }),
       )
     : [];

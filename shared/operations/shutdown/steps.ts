@@ -1,4 +1,4 @@
-import { notProven, type StepKind } from '../../plan/step-kind.ts';
+import { notVerified, type StepKind } from '../../plan/step-kind.ts';
 
 export const stopWorkloads: StepKind = {
   title: 'stop-workloads',
@@ -21,7 +21,7 @@ export const stopSystemPods: StepKind = {
 export const etcdLevel: StepKind = {
   title: 'etcd-level',
   words: { en: 'test: all members of etcd have the same data', zh: '验证：所有 etcd 成员数据一致' },
-  without: notProven('all members of etcd have the same data', '所有 etcd 成员数据一致'),
+  without: notVerified('all members of etcd have the same data', '所有 etcd 成员数据一致'),
 };
 
 export const stopEtcd: StepKind = {

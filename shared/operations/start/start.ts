@@ -1,8 +1,8 @@
 import { layout } from '../../model/layout.ts';
 import { etcdService } from '../planner/etcd.ts';
 import { kubeletServing } from '../planner/kubelet.ts';
-import { api, proof } from '../planner/renew/parts.ts';
-import { standsAfter } from '../planner/stands-after.ts';
+import { api, healthCheck } from '../planner/renew/parts.ts';
+import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { problem } from '../../problems/problem.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
@@ -35,7 +35,7 @@ export const start: Planner<StartRequest> = {
     return {
       refused: [],
       warnings: [...found.away.map(({ name }) => problem('start.unreached', {}, { host: name })), ...emptiedIn(found)],
-      steps: [...steps, ...standsAfter(cluster, steps)],
+      steps: [...steps, ...healthChecksAfter(cluster, steps)],
       after: (record) => record,
     };
   },
@@ -48,6 +48,6 @@ function resourcesOf(cluster: FoundCluster, node: SiteNode): Resource[] {
     // a member that runs is left alone, also if its files are newer: all of them would restart at once
     ...(node.master && spec.etcd.topology === 'external' ? [{ ...etcdService({ spec, masters }, node), watch: [] }] : []),
     { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [], ...(serves && { serves }) },
-    ...(node.master ? [proof({ name: 'api-servers-ready', servers: [api(cluster, node)] }, 300)] : []),
+    ...(node.master ? [healthCheck({ name: 'api-servers-ready', servers: [api(cluster, node)] }, 300)] : []),
   ];
 }

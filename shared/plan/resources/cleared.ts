@@ -3,21 +3,21 @@ import { commandLine, quoted } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** What a host gets rid of when it leaves a cluster. What each takes and does, node/helper/clean.sh says. */
-export type Remains =
+export type Leftovers =
   'pods' | 'mounts' | 'tree' | 'cards' | 'routes' | 'rules' | 'firewall' | 'files' | 'settings' | 'swap' | 'lines';
 
 /** Something that a cluster has left on a host, and that must be removed. */
 export interface ClearedResource {
   readonly kind: 'cleared';
-  readonly what: Remains;
-  /** Which ones: the directory of mounts, or the names of network cards. */
+  readonly what: Leftovers;
+  /** Which ones: the directory of mounts, or the names of NICs. */
   readonly of: readonly string[];
 }
 
 const kept = `${layout.state}/before/kept`;
 
 /** The commands for a person. They lack the checks of the node helper, which looks for mounts and for changes by others. */
-const byHand: Readonly<Record<Remains, (of: readonly string[]) => string>> = {
+const byHand: Readonly<Record<Leftovers, (of: readonly string[]) => string>> = {
   pods: ([socket = '']) => `crictl --runtime-endpoint ${quoted(`unix://${socket}`)} rmp --all --force`,
   mounts: ([below = '']) =>
     `grep -o ${quoted(` ${below}/[^ ]*`)} /proc/self/mounts | sort -r | while read -r mounted; do umount "$mounted"; done`,

@@ -16,20 +16,20 @@ export interface CommandResource {
   readonly kind: 'command';
   readonly unit: string;
   readonly argv: readonly string[];
-  readonly again?: readonly Again[];
+  readonly again?: readonly ResumeCommand[];
   readonly done: readonly string[];
   readonly donePrints?: string;
   readonly watch?: readonly string[];
   readonly guard?: Guard;
   readonly inputs?: readonly FileResource[];
   readonly tells?: readonly (readonly string[])[];
-  readonly passing?: Passing;
+  readonly passing?: TransientFailure;
   readonly timeoutSeconds: number;
   readonly undo: 'irreversible' | 'none-needed';
 }
 
 /** If the output of a failed attempt has this text, the command is run again after a pause, at most so many `times`. */
-export interface Passing {
+export interface TransientFailure {
   readonly text: string;
   readonly times: number;
   readonly pauseSeconds: number;
@@ -48,7 +48,7 @@ export interface Guard {
  * How a command goes on after an attempt that was cut off: fits where the read-only `when` exits 0, or always without one. If the entry
  * without a condition fails and another one fits by then, the command is run once more.
  */
-export interface Again {
+export interface ResumeCommand {
   readonly when?: readonly string[];
   readonly argv: readonly string[];
 }

@@ -1,6 +1,6 @@
 import { type EtcdMemberName, etcdPeerUrl } from '../../model/etcd-member.ts';
 import { commandLine, quoted } from '../../model/text/shell-words.ts';
-import { type EtcdClientPki, etcdctl } from './proof.ts';
+import { type EtcdClientPki, etcdctl } from './health-check.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**

@@ -10,7 +10,7 @@ export interface MachineIdResource {
 export const machineIdFile = '/etc/machine-id';
 /** A link to it on most systems, but a copy on some. */
 export const dbusIdFile = '/var/lib/dbus/machine-id';
-/** udev makes MAC addresses of new cards from the id that it has read, and journalctl finds only logs that are kept under the present one. */
+/** udev makes MAC addresses of new NICs from the id that it has read, and journalctl finds only logs that are kept under the present one. */
 export const readIdAgain = ['systemctl', 'try-restart', 'systemd-udevd.service', 'systemd-journald.service'];
 
 export const machineId: ResourceKind<MachineIdResource> = {

@@ -20,7 +20,7 @@ export interface ResourceKind<R extends { readonly kind: string }> {
   readonly isTest?: true;
   /** Chinese words for its differences, in addition to those in words.ts. */
   readonly chinese?: Readonly<Record<string, string>>;
-  /** The names of the late values in its documents. The runbook's script asks for them first. */
+  /** The names of the deferred values in its documents. The runbook's script asks for them first. */
   readonly values?: (resource: R) => readonly string[];
   /** The commands that apply it in the runbook's script. They can use the functions in shared/reports/runbook/script-prelude.ts. */
   readonly shell: (resource: R) => string;

@@ -1,15 +1,15 @@
-import { type Content, lateName } from '../../model/content.ts';
+import { type Content, deferredName } from '../../model/content.ts';
 import { quoted } from '../../model/text/shell-words.ts';
 
-/** The names of the late values in a document. */
+/** The names of the deferred values in a document. */
 export const valuesIn = (content: Content): string[] =>
-  typeof content === 'string' ? [] : content.flatMap((part) => (typeof part === 'string' ? [] : lateName(part)));
+  typeof content === 'string' ? [] : content.flatMap((part) => (typeof part === 'string' ? [] : deferredName(part)));
 
-/** Shell commands that print a document, with variables for its late values. */
+/** Shell commands that print a document, with variables for its deferred values. */
 export function printed(content: Content): string {
   const parts = typeof content === 'string' ? [content] : content;
   const lines = parts.map((part) =>
-    typeof part === 'string' ? `printf '%s' ${quoted(part)}` : `late ${quoted(lateName(part))} ${part.encoding}`,
+    typeof part === 'string' ? `printf '%s' ${quoted(part)}` : `late ${quoted(deferredName(part))} ${part.encoding}`,
   );
   return `{\n${lines.join('\n')}\n}`;
 }

@@ -10,11 +10,11 @@ export interface ServiceResource {
   readonly unit: string;
   readonly started: boolean;
   readonly watch: readonly string[];
-  readonly serves?: Serving;
+  readonly serves?: ReadinessProbe;
 }
 
 /** How a unit that runs shows that it does its work. `active` says only that its process is there. */
-export interface Serving {
+export interface ReadinessProbe {
   /** A read-only command: the unit serves where it exits 0 and, with `prints`, prints a line that has these words in this order. */
   readonly argv: readonly string[];
   readonly prints?: readonly string[];

@@ -1,6 +1,6 @@
-import { notProven, type StepKind } from '../step-kind.ts';
+import { notVerified, type StepKind } from '../step-kind.ts';
 
-export const bringSnapshot: StepKind = {
+export const sendSnapshot: StepKind = {
   title: 'bring-snapshot',
   words: { en: 'bring the snapshot to the master', zh: '将快照传到 master' },
 };
@@ -76,10 +76,10 @@ export const takeSnapshot: StepKind = {
   without,
 };
 
-export const proveSnapshot: StepKind = {
+export const verifySnapshot: StepKind = {
   title: 'prove-snapshot',
   words: { en: 'test: the snapshot can be restored', zh: '验证：etcd 能从快照启动' },
-  without: notProven('the cluster can be restored from the snapshot', '可用该快照恢复集群'),
+  without: notVerified('the cluster can be restored from the snapshot', '可用该快照恢复集群'),
 };
 
 export const keepBackup: StepKind = {

@@ -10,7 +10,7 @@ export const drain: StepKind = {
   },
 };
 
-export const standAside: StepKind = {
+export const releaseVip: StepKind = {
   title: 'stand-aside',
   words: { en: 'give the address and the lead of etcd to another master', zh: '将虚拟地址和 etcd 的 leader 身份交给其他 master' },
 };

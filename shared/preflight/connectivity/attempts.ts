@@ -24,7 +24,7 @@ export const triedAs = (spec: ClusterSpec, node: SiteNode): string =>
   [node.nodeAddress, node.hostname, ...receivedBy(spec, node).map(({ protocol, port }) => `${protocol}${port ?? ''}`)].join(' ');
 
 /**
- * What each node is to try with the others: all that it will send there, packets as large as its card takes, and the name. Two nodes that are both in
+ * What each node is to try with the others: all that it will send there, packets as large as its NIC takes, and the name. Two nodes that are both in
  * the cluster try nothing.
  */
 export function attemptsOf({ spec, nodes }: Pick<SurveyedSite, 'spec' | 'nodes'>): (from: SiteNode) => Attempt[] {

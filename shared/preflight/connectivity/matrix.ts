@@ -1,7 +1,7 @@
 import type { Language } from '../../model/language.ts';
 import { notTriedWords } from '../../problems/preflight/connections.ts';
-import { xrayWords } from './words.ts';
-import type { Gap, Xray } from './xray.ts';
+import { connectivityWords } from './words.ts';
+import type { Gap, ConnectivityCheck } from './check.ts';
 
 /** The most nodes that fit side by side on a page. */
 const widest = 10;
@@ -10,7 +10,7 @@ const widest = 10;
 export const signs = { passed: '✓', failed: '✗', untried: '?', none: '–' } as const;
 export type PairResult = keyof typeof signs;
 
-/** An X-ray in words, for the screen and the report. */
+/** a connectivity check in words, for the screen and the report. */
 export interface Matrix {
   readonly columns: readonly string[];
   readonly rows: readonly { readonly from: string; readonly cells: readonly PairResult[]; readonly clock: string }[];
@@ -23,8 +23,8 @@ export interface Matrix {
 const weightOf = ({ outcome }: Gap) => (outcome === 'failed' ? 2 : 1);
 
 /** A row for each node that sends. If not all fit as columns, those with the worst results are taken. */
-export function matrixOf({ nodes, gaps }: Xray, language: Language): Matrix {
-  const words = xrayWords[language];
+export function matrixOf({ nodes, gaps }: ConnectivityCheck, language: Language): Matrix {
+  const words = connectivityWords[language];
   const worstFirst = [...gaps].sort((a, b) => weightOf(b) - weightOf(a));
   const newFirst = [...nodes.filter(({ state }) => state === 'new'), ...nodes].map(({ name }) => name);
   const taken = [...new Set([...worstFirst.flatMap(({ to }) => to), ...newFirst])].slice(0, widest);

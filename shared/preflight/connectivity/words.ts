@@ -15,7 +15,7 @@ const en = {
 };
 
 /** The texts of the matrix, on the screen and in the report. */
-export const xrayWords: Readonly<Record<Language, typeof en>> = {
+export const connectivityWords: Readonly<Record<Language, typeof en>> = {
   en,
   zh: {
     title: '节点之间的连接',

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { knownCauses } from './causes.ts';
-import { causesIn, isTelling } from './recognise.ts';
+import { causesIn, hasKnownCause } from './recognise.ts';
 
 test('every cause has its own name', () => {
   expect(new Set(knownCauses.map(({ id }) => id)).size).toBe(knownCauses.length);
@@ -78,6 +78,6 @@ describe('for any output of a host', () => {
     ['beginnings without an end', 'rejected connection error execution phase plugin/kubernetes: dial tcp '.repeat(20_000)],
     ['an address without an end', '1.'.repeat(500_000)],
   ])('matching %s ends', (_, line) => {
-    expect(isTelling(line)).toBe(false);
+    expect(hasKnownCause(line)).toBe(false);
   });
 });

@@ -19,7 +19,7 @@ import { registryRefuses } from './containerd/registry-refuses.ts';
 import { sandboxImageMissing } from './containerd/sandbox-image-missing.ts';
 import { seccompOld } from './containerd/seccomp-old.ts';
 import { balancerCannotListen } from './endpoint/balancer-cannot-listen.ts';
-import { cardMissing } from './endpoint/card-missing.ts';
+import { nicMissing } from './endpoint/nic-missing.ts';
 import { routerIdTaken } from './endpoint/router-id-taken.ts';
 import { etcdCertificateRefused } from './etcd/etcd-certificate-refused.ts';
 import { etcdDataDamaged } from './etcd/etcd-data-damaged.ts';
@@ -150,7 +150,7 @@ export const knownCauses: readonly KnownCause[] = [
   imageMissing,
   // networks
   routerIdTaken,
-  cardMissing,
+  nicMissing,
   balancerCannotListen,
   bridgeAddress,
   cniProgramMissing,

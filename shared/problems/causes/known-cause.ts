@@ -2,7 +2,7 @@ import type { Language } from '../../model/language.ts';
 import type { Sentence } from '../../model/sentence.ts';
 
 /** Who says it: a program, or what lies below all of them. The names are the same in every language. */
-export type Speaker =
+export type LogSource =
   | 'APT'
   | 'CNI'
   | 'containerd'
@@ -31,7 +31,7 @@ export interface CauseText {
 /** A cause of failures that people report often, known by a line that says it. */
 export interface KnownCause {
   readonly id: string;
-  readonly of: Speaker;
+  readonly of: LogSource;
   /**
    * The line that says it, and in its groups what the texts name. A group takes a bounded number of harmless characters, since it comes from
    * a host; nothing that is repeated holds a repetition, so that no line takes long.

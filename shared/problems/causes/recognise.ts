@@ -26,6 +26,6 @@ export const causesIn = (lines: readonly string[]): Recognised[] =>
   });
 
 /** Whether a line contains a known cause. */
-export const isTelling = (line: string): boolean => knownCauses.some((cause) => says(cause, line) !== null);
+export const hasKnownCause = (line: string): boolean => knownCauses.some((cause) => says(cause, line) !== null);
 
 const says = ({ line }: KnownCause, text: string): RegExpExecArray | null => line.exec(text.slice(0, LONGEST));

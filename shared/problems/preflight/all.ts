@@ -1,5 +1,5 @@
 import { auditLog } from './audit-log.ts';
-import { cards } from './cards.ts';
+import { nics } from './nics.ts';
 import { certificates } from './certificates.ts';
 import { clock } from './clock.ts';
 import { clones } from './clones.ts';
@@ -43,7 +43,7 @@ import { vxlan } from './vxlan.ts';
 /** The problems that checks report. Each file has the name of its check in shared/preflight. */
 export const checkProblems = {
   ...auditLog,
-  ...cards,
+  ...nics,
   ...certificates,
   ...clock,
   ...clones,

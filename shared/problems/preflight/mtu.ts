@@ -1,6 +1,6 @@
 import { kind } from '../define.ts';
 
-/** Network cards that take frames of different sizes. */
+/** NICs that take frames of different sizes. */
 export const mtu = {
   'check.mtu': kind<{ sizes: readonly string[] }>({
     retry: true,

@@ -1,13 +1,13 @@
 import { apiPort } from '../../spec/resolve.ts';
 import { balancedPort } from './haproxy.ts';
 import { kubeadmFile } from './host-files.ts';
-import { unknownCard } from './keepalived.ts';
+import { unknownNic } from './keepalived.ts';
 import { type Point, remote } from './point.ts';
 import { type ClassicSite, versions } from './site.ts';
 
 /**
- * Flannel finds its network card by the node's address (the kubelet's `--node-ip`), because a card may have another name on another host.
- * Without `--iface` it takes the card of the default route.
+ * Flannel finds its NIC by the node's address (the kubelet's `--node-ip`), because a NIC may have another name on another host.
+ * Without `--iface` it takes the NIC of the default route.
  */
 const flannel = (podSubnet: string): string[] => [
   `sed -e 's|"Network": ".*"|"Network": "${podSubnet}"|' \\`,
@@ -136,7 +136,7 @@ export function clusterPoints({ spec, nodes, masters, first, workers, virtual }:
           lines: [
             '. /etc/etcd.env',
             `card=$(ip -o -4 address show to "$PRIVATE_IP" | awk '{ print $2; exit }')`,
-            `sed -i "s/${unknownCard}/$card/" /etc/keepalived/keepalived.conf`,
+            `sed -i "s/${unknownNic}/$card/" /etc/keepalived/keepalived.conf`,
             'systemctl enable keepalived',
             'systemctl restart keepalived',
           ],

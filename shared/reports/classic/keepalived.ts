@@ -4,8 +4,8 @@ import type { ClassicSite } from './site.ts';
 
 // Facts: keepalived.conf(5) of version 1.3, which CentOS 7 has. It lacks much that the configuration for current clusters uses.
 
-/** Stands for the network card where the spec names none; point 16 replaces it. */
-export const unknownCard = 'CARD';
+/** Stands for the NIC where the spec names none; point 16 replaces it. */
+export const unknownNic = 'CARD';
 
 /** keepalived.conf: the master with the address keeps it as long as its API server answers. */
 export const keepalivedConf = ({ virtual }: ClassicSite, node: NamedNode): string => `global_defs {
@@ -24,7 +24,7 @@ vrrp_script api {
 
 vrrp_instance api {
     state BACKUP
-    interface ${node.interface ?? unknownCard}
+    interface ${node.interface ?? unknownNic}
     virtual_router_id ${virtual.routerId}
     priority 100
     advert_int 1

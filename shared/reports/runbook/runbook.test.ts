@@ -46,7 +46,7 @@ test('a comment stays one line', () => {
   );
 });
 
-test('a plan that changes nothing says so, and proofs are no changes', () => {
+test('a plan that changes nothing says so, and health checks are no changes', () => {
   const done = planned.map((step) => (step.changes.every(({ kind }) => kind === 'proof') ? step : { ...step, satisfied: true }));
   expect(changesByHost(done, 'en')).toEqual([]);
   expect(runbookMarkdown({ name: 'demo' }, done, 'en')).toContain('Nothing is to be changed');

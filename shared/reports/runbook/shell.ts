@@ -47,7 +47,7 @@ function hostBody(steps: readonly Step[], host: string, language: Language): str
   return [...need, ...lines].join('\n');
 }
 
-/** The names of the late values in what these steps bring, each once. */
+/** The names of the deferred values in what these steps bring, each once. */
 const valuesOf = (steps: readonly Step[]): string[] => {
   const resources = steps.flatMap((step) => step.resources);
   return [...new Set(resources.flatMap((resource) => kindOf(resource).values?.(resource) ?? []))].sort();

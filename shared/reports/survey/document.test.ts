@@ -5,7 +5,7 @@ import { sheet } from '../../contract/documents.ts';
 import { emptyDraft, emptyNode } from '../../spec/draft/draft.ts';
 import type { HostFacts } from '../../model/facts.ts';
 import { problem } from '../../problems/problem.ts';
-import { type Found, surveyMarkdown, surveySheets, type Surveyed } from './document.ts';
+import { type ProbeResult, surveyMarkdown, surveySheets, type Surveyed } from './document.ts';
 import { surveyOf } from './survey.ts';
 
 const uid = 'c0ffee00c0ffee00c0ffee00c0ffee00';
@@ -24,7 +24,7 @@ function surveyed(change: Partial<Record<(typeof names)[number], Partial<HostFac
   return {
     ...surveyOf(draft, facts, uid),
     ...{ site: 'site', cluster: uid, nodes },
-    found: new Map<string, Found>([
+    found: new Map<string, ProbeResult>([
       ...[...facts].map(([name, of]) => [name, { facts: of }] as const),
       ['c', { problems: [failed] }],
     ]),

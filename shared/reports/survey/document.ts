@@ -5,12 +5,12 @@ import type { Draft } from '../../spec/draft/draft.ts';
 import type { HostFacts } from '../../model/facts.ts';
 import { explain, type Problem } from '../../problems/problem.ts';
 import type { Language } from '../../model/language.ts';
-import { cardsOf, disksOf, occupantsOf, seenAt } from './host.ts';
+import { nicsOf, disksOf, occupantsOf, seenAt } from './host.ts';
 import { surveyWords } from './words.ts';
 import { markdownCell } from '../../model/text/markdown.ts';
 
 /** The facts of a host, or why there are none. Both are absent if it was not probed yet. */
-export interface Found {
+export interface ProbeResult {
   readonly facts?: HostFacts | undefined;
   readonly problems?: readonly Problem[] | undefined;
 }
@@ -21,7 +21,7 @@ export interface Surveyed {
   /** The workspace's uid. */
   readonly cluster: string;
   readonly nodes: Draft['nodes'];
-  readonly found: ReadonlyMap<string, Found>;
+  readonly found: ReadonlyMap<string, ProbeResult>;
   readonly newest: Newest;
   readonly findings: readonly Finding[];
 }
@@ -89,8 +89,8 @@ function cellsOf(name: string, { found, cluster }: Surveyed, language: Language)
     disksOf(facts)
       .map((disk) => w.disk(disk.path, disk.type, gigabytes(disk.freeBytes), gigabytes(disk.sizeBytes)))
       .join('; '),
-    cardsOf(facts)
-      .map(({ name: card, addresses }) => [card, ...addresses.map((a) => `${a.address}/${a.prefix}`)].join(' '))
+    nicsOf(facts)
+      .map(({ name: nic, addresses }) => [nic, ...addresses.map((a) => `${a.address}/${a.prefix}`)].join(' '))
       .join('; '),
     Math.round(skewMs / 100) / 10,
     facts.selinux,

@@ -1,5 +1,5 @@
 import { leftoverPaths } from '../../preflight/leftovers.ts';
-import type { Card, HostFacts } from '../../model/facts.ts';
+import type { Nic, HostFacts } from '../../model/facts.ts';
 import { runtimesIn } from './runtimes.ts';
 
 /** Something on a host that may conflict with a cluster. */
@@ -35,8 +35,8 @@ export const disksOf = ({ mounts }: Pick<HostFacts, 'mounts'>): HostFacts['mount
     .filter(({ path, type, sizeBytes }) => sizeBytes > 0 && !noDisk.test(type) && !/^\/boot(\/|$)/.test(path))
     .sort((a, b) => b.sizeBytes - a.sizeBytes);
 
-/** The network cards that connect a host to others. */
-export const cardsOf = ({ cards }: Pick<HostFacts, 'cards'>): readonly Card[] => cards.filter(({ name }) => name !== 'lo');
+/** The NICs that connect a host to others. */
+export const nicsOf = ({ cards }: Pick<HostFacts, 'cards'>): readonly Nic[] => cards.filter(({ name }) => name !== 'lo');
 
 /** When a host was probed, by the operator's clock, in ms since the epoch. */
 export const seenAt = ({ clockMs, skewMs }: Pick<HostFacts, 'clockMs' | 'skewMs'>): number => clockMs - skewMs;

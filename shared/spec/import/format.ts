@@ -1,8 +1,8 @@
 import type { FileKind } from '../../problems/file-kinds.ts';
-import type { Found } from './found.ts';
+import type { ImportResult } from './found.ts';
 
 /** What was found in a file. `kind` is set if the content tells more exactly which file it is. */
-export type Read = Found & { readonly kind?: FileKind };
+export type Read = ImportResult & { readonly kind?: FileKind };
 
 /**
  * A kind of YAML or JSON document. If it has no `read`, it contains no nodes, and the file is refused by the name of its kind.

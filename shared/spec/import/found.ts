@@ -2,7 +2,7 @@ import type { AccessDraft, NodeDraft } from '../draft/draft.ts';
 import type { Words } from '../../model/language.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { Assumption } from './assumed.ts';
-import type { Left } from './left.ts';
+import type { SkippedItem } from './left.ts';
 
 export type Roles = NodeDraft['roles'];
 
@@ -93,12 +93,12 @@ export interface FoundSetting {
 }
 
 /** The result of a reader. */
-export interface Found {
+export interface ImportResult {
   readonly hosts: readonly FoundHost[];
   /** The first one is used. */
   readonly bastions?: readonly FoundBastion[];
   readonly settings?: readonly FoundSetting[];
-  readonly left: readonly Left[];
+  readonly left: readonly SkippedItem[];
   readonly problems: readonly Problem[];
 }
 

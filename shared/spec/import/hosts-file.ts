@@ -1,7 +1,7 @@
 import type { TextFormat } from './format.ts';
 import { limits } from '../../model/limits.ts';
 import type { FoundHost } from './found.ts';
-import { left, type Left } from './left.ts';
+import { left, type SkippedItem } from './left.ts';
 
 const ipv4 = /^\d{1,3}(\.\d{1,3}){3}$/;
 const ipv6 = /^[\da-f]*:[\da-f:.%\w]*$/i;
@@ -52,7 +52,7 @@ export const hostsFile: TextFormat = {
   },
   read: (text) => {
     const lines = linesOf(text);
-    const notes: Left[] = (lines?.others ?? []).map(({ at }) => left('line', at, 'not-understood'));
+    const notes: SkippedItem[] = (lines?.others ?? []).map(({ at }) => left('line', at, 'not-understood'));
     const hosts = (lines?.hosts ?? []).flatMap((line): FoundHost[] => {
       const { address, names } = line;
       const own = shortNameOf(line) ?? names.find((one) => !one.includes('.')) ?? names[0] ?? '';

@@ -1,8 +1,8 @@
 import type { Assumption } from './assumed.ts';
 import { limits } from '../../model/limits.ts';
 import type { Roles } from './found.ts';
-import { left, type Left, type Reason } from './left.ts';
-import { dutiesOf, isControlNode, isMasterByName, isVague, rolesIn, saysMaster, type Duty } from './roles.ts';
+import { left, type SkippedItem, type Reason } from './left.ts';
+import { nodeRolesOf, isControlNode, isMasterByName, isVague, rolesIn, saysMaster, type NodeRole } from './roles.ts';
 
 /** A group of hosts and of other groups. */
 export interface Group {
@@ -57,18 +57,18 @@ export class Inventory {
   }
 
   /** The roles that a group's name stands for; empty if it names none. `server` means a master only if there are agents too. */
-  dutiesOfGroup(name: string): ReadonlySet<Duty> {
+  dutiesOfGroup(name: string): ReadonlySet<NodeRole> {
     if (general.has(name) || (/^servers?$/i.test(name) && !this.hasAgents)) return new Set();
-    return dutiesOf(name) ?? new Set();
+    return nodeRolesOf(name) ?? new Set();
   }
 
   /** Whether a group or one below it names a role in the cluster. */
   isOfCluster(name: string): boolean {
-    return [...this.withBelow(name)].some((group) => general.has(group) || dutiesOf(group) !== undefined);
+    return [...this.withBelow(name)].some((group) => general.has(group) || nodeRolesOf(group) !== undefined);
   }
 
   /** Whether a group such as `nodes` stands above masters and workers, so it says nothing about a single host. */
-  private isEveryNode(name: string, named: ReadonlyMap<string, ReadonlySet<Duty>>): boolean {
+  private isEveryNode(name: string, named: ReadonlyMap<string, ReadonlySet<NodeRole>>): boolean {
     if (!isVague(name)) return false;
     const below = [...this.withBelow(name)].filter((group) => group !== name);
     return rolesIn(new Set(below.flatMap((group) => [...(named.get(group) ?? [])]))) === 'both';
@@ -80,7 +80,7 @@ export class Inventory {
 
   /** Sorts the hosts into nodes and bastions, and lists why the others are neither. */
   sorted(): Sorted & { readonly assumed: ReadonlyMap<string, Assumption> } {
-    const duties = new Map<string, Set<Duty>>([...this.hosts.keys()].map((name) => [name, new Set()]));
+    const duties = new Map<string, Set<NodeRole>>([...this.hosts.keys()].map((name) => [name, new Set()]));
     const unknown: string[] = [];
     const named = new Map([...this.groups.keys()].map((name) => [name, this.dutiesOfGroup(name)] as const));
     const areMastersNamed = [...named].some(([name, own]) => own.has('master') && !isVague(name));
@@ -90,12 +90,12 @@ export class Inventory {
       [...named].flatMap(([name, own]) => (own.has('master') && saysMaster(name) ? [...this.membersOf(name)] : [])),
     );
     for (const [name, said] of named) {
-      const own = this.isEveryNode(name, named) ? new Set<Duty>() : said;
+      const own = this.isEveryNode(name, named) ? new Set<NodeRole>() : said;
       // if there are only `nodes`, their own names tell which of them are masters
       const isByName = areHostsNamed && isVague(name) && rolesIn(own) !== undefined;
       const members = this.membersOf(name);
       for (const host of members) {
-        const meant = isByName ? new Set<Duty>([isMasterByName(host) ? 'master' : 'worker']) : own;
+        const meant = isByName ? new Set<NodeRole>([isMasterByName(host) ? 'master' : 'worker']) : own;
         if (isByName) assumed.set(host, 'role-from-name');
         else if (masters.size > 0 && !masters.has(host) && isControlNode(name)) assumed.set(host, 'control-node');
         meant.forEach((duty) => duties.get(host)?.add(duty));
@@ -121,17 +121,17 @@ export interface Sorted {
   readonly nodes: ReadonlyMap<string, Roles | undefined>;
   readonly bastions: readonly string[];
   readonly areRolesKnown: boolean;
-  readonly left: readonly Left[];
+  readonly left: readonly SkippedItem[];
 }
 
-const others = ['etcd', 'registry', 'vip', 'balancer', 'storage', 'deployer'] as const satisfies readonly (Duty & Reason)[];
+const others = ['etcd', 'registry', 'vip', 'balancer', 'storage', 'deployer'] as const satisfies readonly (NodeRole & Reason)[];
 
 /** Sorts hosts by their duties. If no host is a master or a worker, all hosts without another duty are nodes. */
-export function sortedBy(duties: ReadonlyMap<string, ReadonlySet<Duty>>): Sorted {
+export function sortedBy(duties: ReadonlyMap<string, ReadonlySet<NodeRole>>): Sorted {
   const areRolesKnown = [...duties.values()].some((own) => rolesIn(own) !== undefined);
   const nodes = new Map<string, Roles | undefined>();
   const bastions: string[] = [];
-  const untaken: Left[] = [];
+  const untaken: SkippedItem[] = [];
   for (const [name, own] of duties) {
     const roles = rolesIn(own);
     const other = others.find((duty) => own.has(duty));

@@ -78,7 +78,7 @@ export const subjects = {
 } as const satisfies Record<string, Words>;
 
 /** Something in a list that was not imported. It has the name, and never the value. */
-export interface Left {
+export interface SkippedItem {
   readonly what: keyof typeof subjects;
   readonly name: string;
   readonly why: Reason;
@@ -92,15 +92,19 @@ const codes: Partial<Record<Reason, ProblemCode>> = {
 };
 
 /** The problem code of what was left out, if it has one. It is no problem of the import, which a problem would stop. */
-export const codeOfLeft = ({ what, why }: Left): ProblemCode | undefined =>
+export const codeOfLeft = ({ what, why }: SkippedItem): ProblemCode | undefined =>
   what === 'column' && why === 'unused' ? 'import.column-unknown' : codes[why];
 
 /** The maximum length of a name. */
 const longest = 120;
 
-export const left = (what: Left['what'], name: string, why: Reason): Left => ({ what, name: name.slice(0, longest), why });
+export const left = (what: SkippedItem['what'], name: string, why: Reason): SkippedItem => ({
+  what,
+  name: name.slice(0, longest),
+  why,
+});
 
 /** Removes duplicates, and keeps the order. */
-export const eachOnce = (all: readonly Left[]): Left[] => [
+export const eachOnce = (all: readonly SkippedItem[]): SkippedItem[] => [
   ...new Map(all.map((one) => [JSON.stringify([one.what, one.name, one.why]), one])).values(),
 ];

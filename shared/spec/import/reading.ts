@@ -1,6 +1,6 @@
 import { isComputed, isComputedSecret, isEncrypted } from './computed.ts';
 import type { ClusterField, FoundSetting } from './found.ts';
-import { left, type Left } from './left.ts';
+import { left, type SkippedItem } from './left.ts';
 import { entriesOf, isMap } from './yaml.ts';
 
 /** What was read from a document: the keys of each map and list. */
@@ -8,7 +8,7 @@ interface Ledger {
   readonly taken: Map<object, Set<string>>;
   /** Maps whose keys are names chosen by users. */
   readonly named: Set<object>;
-  readonly left: Left[];
+  readonly left: SkippedItem[];
 }
 
 /**
@@ -104,7 +104,7 @@ export class Reading {
   }
 
   /** Everything in the document that was not read. A map of which nothing was read is one entry. */
-  rest(): Left[] {
+  rest(): SkippedItem[] {
     const seen = new Set<object>();
     const walk = (value: unknown, path: string): { untold: readonly string[]; touched: boolean } => {
       if (typeof value === 'string') return { untold: value === '' ? [] : [path], touched: false };

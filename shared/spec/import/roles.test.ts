@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { dutiesOf, rolesOf } from './roles.ts';
+import { nodeRolesOf, rolesOf } from './roles.ts';
 
 test.each([
   [
@@ -27,6 +27,6 @@ test.each([
   ['', 'k8s_cluster'],
   [undefined, 'rabbitmq_cluster db_master postgres_servers calico_rr chrony'],
 ])('the duty of groups: %s', (duty, groups) => {
-  const read = (group: string) => dutiesOf(group) && [...(dutiesOf(group) ?? [])].join();
+  const read = (group: string) => nodeRolesOf(group) && [...(nodeRolesOf(group) ?? [])].join();
   expect(groups.split(' ').map((group) => [group, read(group)])).toEqual(groups.split(' ').map((group) => [group, duty]));
 });

@@ -3,10 +3,10 @@ import type { Roles } from './found.ts';
 
 /** The duties that a host in a list may have. Only masters and workers become nodes. */
 const duties = ['master', 'worker', 'etcd', 'bastion', 'registry', 'balancer', 'vip', 'deployer', 'storage'] as const;
-export type Duty = (typeof duties)[number];
+export type NodeRole = (typeof duties)[number];
 
 /** The words for each duty in cells and in names of groups, in lower case; several words are written as one. */
-const words: Readonly<Record<Duty, readonly string[]>> = {
+const words: Readonly<Record<NodeRole, readonly string[]>> = {
   master: [
     'master',
     'controlplane',
@@ -34,7 +34,7 @@ const words: Readonly<Record<Duty, readonly string[]>> = {
 };
 const dutyOf = new Map(duties.flatMap((duty) => words[duty].map((word) => [word, duty] as const)));
 /** Words that only count if no other word names a duty: `nodes` are workers, but `master nodes` are not. */
-const weak: ReadonlyMap<string, Duty> = new Map([
+const weak: ReadonlyMap<string, NodeRole> = new Map([
   ['node', 'worker'],
   ['节点', 'worker'],
   ['server', 'master'],
@@ -80,7 +80,7 @@ const wordsOf = (phrase: string): string[] =>
  * The duties in a cell or in a group's name: `kube_control_plane`, `Master Node`, `管理+计算`. Empty if it names none; undefined if
  * it contains an unknown word.
  */
-export function dutiesOf(typed: string): ReadonlySet<Duty> | undefined {
+export function nodeRolesOf(typed: string): ReadonlySet<NodeRole> | undefined {
   // `master节点 * 3` stands beside a range
   const text = plain(typed)
     .toLowerCase()
@@ -90,8 +90,8 @@ export function dutiesOf(typed: string): ReadonlySet<Duty> | undefined {
   return dutiesIn(text.replace(/[()]/g, ' ')) ?? (bare === text ? undefined : dutiesIn(bare));
 }
 
-function dutiesIn(text: string): ReadonlySet<Duty> | undefined {
-  const found = new Set<Duty>();
+function dutiesIn(text: string): ReadonlySet<NodeRole> | undefined {
+  const found = new Set<NodeRole>();
   const phrases = text.split(/[,;+/&|\n和与及]+/);
   for (const phrase of phrases) {
     const all = wordsOf(phrase);
@@ -111,14 +111,14 @@ function dutiesIn(text: string): ReadonlySet<Duty> | undefined {
 export const isVague = (group: string): boolean => !wordsOf(group.toLowerCase()).some((word) => dutyOf.has(word));
 
 /** The roles of a node with these duties; undefined if the host is not a node. */
-export const rolesIn = (duties: ReadonlySet<Duty>): Roles | undefined =>
+export const rolesIn = (duties: ReadonlySet<NodeRole>): Roles | undefined =>
   duties.has('master') ? (duties.has('worker') ? 'both' : 'master') : duties.has('worker') ? 'worker' : undefined;
 
 /** The roles in a cell, also by their first letters; undefined if it contains another word. */
 export function rolesOf(typed: string): Roles | undefined {
   const letter = { m: 'master', w: 'worker', b: 'both' } as const;
   const initial = Object.entries(letter).find(([short]) => short === plain(typed).toLowerCase())?.[1];
-  const duties = dutiesOf(typed);
+  const duties = nodeRolesOf(typed);
   return initial ?? (duties && rolesIn(duties));
 }
 
@@ -129,7 +129,7 @@ export const isMasterByName = (name: string): boolean => {
     .toLowerCase()
     .replace(/\..*/, '')
     .replace(/^(?:(?!master|control).)*?(?=k8s|k3s|kube)/, '');
-  return /master|control-?plane|(^|[-_])cp[-_]?\d/.test(first) && (dutiesOf(first)?.has('master') ?? false);
+  return /master|control-?plane|(^|[-_])cp[-_]?\d/.test(first) && (nodeRolesOf(first)?.has('master') ?? false);
 };
 
 /** Whether a role only says "control node", as guides call both a master and the machine that runs Ansible. */
@@ -140,10 +140,10 @@ export const isControlNode = (role: string): boolean =>
 export const saysMaster = (role: string): boolean => /master|control[\s_-]*plane|主节点/i.test(role);
 
 /** What a host is for if its own name says that it is no node: `harbor`, `k8s-vip`. */
-export function dutyByName(name: string): Exclude<Duty, 'master' | 'worker'> | undefined {
+export function dutyByName(name: string): Exclude<NodeRole, 'master' | 'worker'> | undefined {
   // `apiserver.cluster.local`, `k8s-api`: what the masters are reached by, which may be one of them
   const first = (name.split('.')[0] ?? '').replace(/^(?:(?:k8s|kube)-?api(?:-?server)?|api-?server)$/i, 'lb');
-  const own = dutiesOf(first);
+  const own = nodeRolesOf(first);
   if (own === undefined || rolesIn(own) !== undefined) return undefined;
   return (['vip', 'balancer', 'registry', 'storage', 'etcd', 'deployer', 'bastion'] as const).find((duty) => own.has(duty));
 }

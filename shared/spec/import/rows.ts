@@ -9,14 +9,14 @@ import { wrongCell } from './table/cell.ts';
 import { limits } from '../../model/limits.ts';
 import {
   endpointOf,
-  type Found,
+  type ImportResult,
   type FoundBastion,
   type FoundColumns,
   type FoundHost,
   type FoundLogin,
   type FoundSetting,
 } from './found.ts';
-import { eachOnce, left, type Left, type Reason } from './left.ts';
+import { eachOnce, left, type SkippedItem, type Reason } from './left.ts';
 import { dutyByName, isMasterByName } from './roles.ts';
 import { settled } from './settings.ts';
 
@@ -41,7 +41,7 @@ export interface Imported {
   /** The roles and names that the list does not state. */
   readonly assumed: readonly Assumed[];
   /** What was not imported, with the reasons. */
-  readonly left: readonly Left[];
+  readonly left: readonly SkippedItem[];
   /** What is wrong with the list or should be reviewed. The nodes can be used anyway. */
   readonly problems: readonly Problem[];
 }
@@ -54,7 +54,7 @@ export const isEmpty = ({ nodes, settings, bastion }: Imported): boolean =>
  * Makes rows and secrets from the hosts of a list.
  * @param taken rows that are in the table already; their keys and names are not used again
  */
-export function importedFrom(kind: FileKind | undefined, found: Found, taken: readonly NodeDraft[]): Imported {
+export function importedFrom(kind: FileKind | undefined, found: ImportResult, taken: readonly NodeDraft[]): Imported {
   const others = found.hosts.filter((host) => otherDuty(host) !== undefined);
   const inside = others.length < found.hosts.length ? found.hosts.filter((host) => !others.includes(host)) : found.hosts;
   const outside = inside === found.hosts ? [] : others;
@@ -135,7 +135,7 @@ function withoutIpv6(host: FoundHost): FoundHost {
 }
 
 /** What was decided about each node, grouped. A missing role that is listed as left out is not told twice. */
-function assumedOf(hosts: readonly FoundHost[], table: readonly NodeDraft[], told: readonly Left[]): Assumed[] {
+function assumedOf(hosts: readonly FoundHost[], table: readonly NodeDraft[], told: readonly SkippedItem[]): Assumed[] {
   const roleless = new Set(told.flatMap(({ name, why }) => (why === 'role-empty' ? [name] : [])));
   const all = new Map<Assumption, string[]>();
   hosts.forEach(({ name = '', address = '', roles, assumed, isNumbered }, i) => {
@@ -267,7 +267,7 @@ function secretsOf(login: FoundLogin, scope: string): FoundSecret[] {
 }
 
 /** The parts of a login that a draft cannot use. */
-function unusable(login: FoundLogin): Left[] {
+function unusable(login: FoundLogin): SkippedItem[] {
   const { key, keyFile, password, becomePassword } = login;
   const isRoot = accessOf(login).become === 'none';
   return [

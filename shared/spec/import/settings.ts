@@ -1,11 +1,11 @@
 import { backup, keyAlgorithm } from '../cluster-spec.ts';
 import type { ClusterField, FoundHost, FoundSetting } from './found.ts';
-import { left, type Left, type Reason } from './left.ts';
+import { left, type SkippedItem, type Reason } from './left.ts';
 
 /** The settings of a list in the form of the draft's fields, at most one for each field. */
 export interface Settled {
   readonly settings: readonly FoundSetting[];
-  readonly left: readonly Left[];
+  readonly left: readonly SkippedItem[];
 }
 
 /** Settings that may occur several times; all values are used. */
@@ -17,7 +17,7 @@ export const cnis = ['flannel', 'calico', 'canal'] as const;
 export function settled(found: readonly FoundSetting[], hosts: readonly FoundHost[]): Settled {
   const nodes = new Set(hosts.flatMap(({ address, nodeAddress }) => [address, nodeAddress]));
   const taken = new Map<ClusterField, FoundSetting>();
-  const untaken: Left[] = [];
+  const untaken: SkippedItem[] = [];
   for (const setting of found) {
     const { settings, why } = read(setting, nodes);
     // the name of a CNI is no secret, and says more than that of its setting

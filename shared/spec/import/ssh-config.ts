@@ -1,7 +1,7 @@
 import type { TextFormat } from './format.ts';
 import { limits } from '../../model/limits.ts';
 import { loginOf, type FoundBastion, type FoundHost } from './found.ts';
-import { left, type Left } from './left.ts';
+import { left, type SkippedItem } from './left.ts';
 import { hopOf, hopOfCommand } from './proxy.ts';
 
 interface Block {
@@ -20,7 +20,7 @@ export const sshConfig: TextFormat = {
   recognises: (text) =>
     /^\s*Host(\s+|\s*=\s*)\S/im.test(text) && /^\s*(HostName|User|Port|IdentityFile|Proxy\w+)(\s+|\s*=\s*)\S/im.test(text),
   read: (text) => {
-    const notes: Left[] = [];
+    const notes: SkippedItem[] = [];
     const blocks = blocksOf(text, notes);
     const names = [...new Set(blocks.flatMap((block) => namesOf(block, notes)))].slice(0, limits.nodes + 1);
     const blocksFor = indexOf(blocks);
@@ -61,7 +61,7 @@ export const sshConfig: TextFormat = {
 };
 
 /** The hosts of a block. Several names with one address are one host. */
-function namesOf({ patterns, options }: Block, notes: Left[]): string[] {
+function namesOf({ patterns, options }: Block, notes: SkippedItem[]): string[] {
   const names = patterns.filter((name) => !isPattern(name));
   const address = options.get('hostname');
   if (address === undefined || address.includes('%h')) return names;
@@ -69,7 +69,7 @@ function namesOf({ patterns, options }: Block, notes: Left[]): string[] {
   return names.slice(0, 1);
 }
 
-function blocksOf(text: string, notes: Left[]): Block[] {
+function blocksOf(text: string, notes: SkippedItem[]): Block[] {
   const blocks: Block[] = [{ at: '1', patterns: ['*'], options: new Map() }];
   let isMatch = false;
   for (const [i, raw] of text.split(/\r\n?|\n/).entries()) {

@@ -1,5 +1,5 @@
 // Asks pages every 100 ms, each on a new connection. Usage: page-client.ts URL...; when its input ends, it prints one line of JSON for each
-// page: `Asked`.
+// page: `RegistryRequest`.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Asked } from './neighbours.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
-import { amiss } from '../../../shared/problems/amiss.ts';
+import { unmet } from '../../../shared/problems/unmet.ts';
 import { cut, mend, onNode } from '../lab.ts';
 import { prepare, succeeded } from './deploy.ts';
 import { proveFromOutside } from './proofs.ts';
@@ -85,7 +85,7 @@ export const reconnect: Scenario = {
     await step('each mishap befell its node, and whose connection broke was waited for', async () => {
       assert.deepEqual([...left], []);
       for (const { node, breaks } of mishaps)
-        if (breaks) assert.ok(waited.has(amiss('connection', node)), `${node} was not waited for`);
+        if (breaks) assert.ok(waited.has(unmet('connection', node)), `${node} was not waited for`);
       await Promise.resolve();
     });
     await proveFromOutside(stage, cluster);

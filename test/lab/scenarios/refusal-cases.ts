@@ -13,7 +13,7 @@ import type { Stage } from './stage.ts';
 
 /** An error that `apply` must refuse before it changes anything. */
 export interface Refusal {
-  readonly amiss: string;
+  readonly fault: string;
   readonly code: ProblemCode;
   /** The host in the problem; undefined for errors in the bundle, the spec or the operator's clock. */
   readonly host?: RegExp;
@@ -58,17 +58,17 @@ const onHost =
 const vip = `${virtualAddress(1)}/24`;
 
 export const refusals: readonly Refusal[] = [
-  { amiss: 'a wrong password', code: 'ssh.login-refused', host: /^[mw]\d$/, arrange: withSecrets({ ssh: 'wrong' }) },
-  { amiss: 'a wrong sudo password', code: 'root.refused', host: /^[mw]\d$/, arrange: withSecrets({ sudo: 'wrong' }) },
+  { fault: 'a wrong password', code: 'ssh.login-refused', host: /^[mw]\d$/, arrange: withSecrets({ ssh: 'wrong' }) },
+  { fault: 'a wrong sudo password', code: 'root.refused', host: /^[mw]\d$/, arrange: withSecrets({ sudo: 'wrong' }) },
   {
-    amiss: 'a host that cannot be reached',
+    fault: 'a host that cannot be reached',
     code: 'ssh.unreachable',
     host: /^w1$/,
     arrange: async ({ stage, operator }) => cut(stage.lab, 'w1').then(() => operator),
     mend: ({ stage }) => mend(stage.lab, 'w1'),
   },
   {
-    amiss: 'a changed host key',
+    fault: 'a changed host key',
     code: 'ssh.host-key-changed',
     host: /^m3$/,
     arrange: async ({ cluster, operator }) => {
@@ -79,14 +79,14 @@ export const refusals: readonly Refusal[] = [
     },
   },
   {
-    amiss: 'a duplicate host name',
+    fault: 'a duplicate host name',
     code: 'check.hostname-duplicate',
     host: /^m2$/,
     arrange: onHost('m2', 'hostname m1'),
     mend: ({ stage }) => onNode(stage.lab, 'm2', 'hostname m2'),
   },
   {
-    amiss: 'a virtual address that a stranger has',
+    fault: 'a virtual address that a stranger has',
     code: 'check.vip-taken',
     host: /^[mw]\d$/,
     arrange: ({ stage, operator }) => inLab(stage.lab, ['ip', 'address', 'add', vip, 'dev', 'br0']).then(() => operator),
@@ -96,7 +96,7 @@ export const refusals: readonly Refusal[] = [
     },
   },
   {
-    amiss: 'a virtual address that a node has already',
+    fault: 'a virtual address that a node has already',
     code: 'check.vip-on-node',
     host: /^w1$/,
     arrange: onHost('w1', `ip address add ${vip} dev eth0`),
@@ -106,30 +106,30 @@ export const refusals: readonly Refusal[] = [
     },
   },
   {
-    amiss: 'a podSubnet that overlaps a network of a node',
+    fault: 'a podSubnet that overlaps a network of a node',
     code: 'check.network-overlap',
     host: /^m1$/,
     arrange: withSpec({ network: { podSubnet: `${networks[1]}.0/16` } }),
   },
   {
-    amiss: 'a podSubnet that holds the nodes themselves',
+    fault: 'a podSubnet that holds the nodes themselves',
     code: 'spec.address-in-network',
     arrange: withSpec({ network: { podSubnet: `${networks[0]}.0/16` } }),
   },
   {
-    amiss: "the operator's clock an hour ahead",
+    fault: "the operator's clock an hour ahead",
     code: 'check.operator-clock',
     preload: join(import.meta.dirname, 'shift-clock.mjs'),
     arrange: ({ operator }) => Promise.resolve(operator),
   },
   {
-    amiss: 'a bundle with one flipped bit',
+    fault: 'a bundle with one flipped bit',
     code: 'bundle.blob-corrupt',
     arrange: async ({ stage, operator }) =>
       operator.with({ bundle: await damagedCopy(operator.bundle, await stage.directory()) }),
   },
   {
-    amiss: 'a version that the bundle does not hold',
+    fault: 'a version that the bundle does not hold',
     code: 'bundle.version-missing',
     arrange: withSpec({ kubernetes: { version: '1.35.4' } }),
   },

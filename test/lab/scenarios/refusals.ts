@@ -11,7 +11,7 @@ import type { Scenario } from './stage.ts';
 /** Checks that every refusal happens before anything was changed on any node. */
 export const refusals: Scenario = {
   name: 'refusals',
-  shows: 'what is amiss is refused before anything is changed, with a problem that says where, what, and what to do',
+  shows: 'a fault is refused before anything is changed, with a problem that says where, what, and what to do',
   minutes: 15,
   run: async (stage) => {
     const cluster = await prepare(stage, { bare: true, cards: 2 });
@@ -31,7 +31,7 @@ export const refusals: Scenario = {
       assert.deepEqual(changesBetween(before, await footprints(stage, names)), []);
     });
     for (const refusal of cases)
-      await stage.check(`${refusal.amiss}: ${refusal.code}`, async () =>
+      await stage.check(`${refusal.fault}: ${refusal.code}`, async () =>
         refused(refusal, { stage, cluster, operator: await fresh() }),
       );
     await stage.check('a refused password was tried on one host only', async () => {

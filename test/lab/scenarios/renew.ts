@@ -37,8 +37,8 @@ async function renewOn(stage: Stage, etcd: 'external' | 'stacked'): Promise<void
   const before = await step('barque certs list', () => certificatesOf(stage, cluster));
   await check('no certificate is another than it should be', async () => {
     await Promise.resolve();
-    const amiss = [...before].filter(([, one]) => !['same', 'not-kept', 'rotated'].includes(one.match));
-    assert.deepEqual(amiss, []);
+    const mismatched = [...before].filter(([, one]) => !['same', 'not-kept', 'rotated'].includes(one.match));
+    assert.deepEqual(mismatched, []);
   });
   await kubectl(['create', 'namespace', namespace]);
   const writer = startWriter(lab, cluster.operator.adminConf, namespace);

@@ -11,7 +11,7 @@ import { explain, ProblemError } from '../../../../shared/problems/problem.ts';
 import { bundleOf, specOf } from '../../../../test/fixtures/site.ts';
 import { openBundle } from '../bundle.ts';
 import { readMirror } from '../fetch/mirrors.ts';
-import { type BuildOrder, buildBundle } from './build.ts';
+import { type BuildOptions, buildBundle } from './build.ts';
 import { tarOf } from './published.fixture.ts';
 import { serveImage, startServer, type TestServer } from './server.fixture.ts';
 
@@ -48,7 +48,7 @@ async function saved(name: string, content: string | Buffer): Promise<string> {
   return join(dir, name);
 }
 
-async function build(change: Partial<BuildOrder>) {
+async function build(change: Partial<BuildOptions>) {
   const out = join(dir, 'site.barque');
   const built = await buildBundle(
     {
@@ -92,7 +92,7 @@ async function build(change: Partial<BuildOrder>) {
 }
 
 /** The problems of a build that must fail and write nothing. */
-async function refusal(change: Partial<BuildOrder>) {
+async function refusal(change: Partial<BuildOptions>) {
   const error: unknown = await build(change).catch((thrown: unknown) => thrown);
   expect(existsSync(join(dir, 'site.barque'))).toBe(false);
   return error instanceof ProblemError ? error.problems : error;

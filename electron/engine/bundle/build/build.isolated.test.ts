@@ -14,7 +14,7 @@ import { wantedOf } from '../../../../shared/needs/wanted.ts';
 import { specOf } from '../../../../test/fixtures/site.ts';
 import { openBundle } from '../bundle.ts';
 import { readMirror } from '../fetch/mirrors.ts';
-import { type BuildOrder, buildBundle } from './build.ts';
+import { type BuildOptions, buildBundle } from './build.ts';
 import { checksumIn } from './program.ts';
 import { mirrorsTo, publishAll, tarOf } from './published.fixture.ts';
 import { digestOf, serveImage, serveManifest, startServer, type TestServer } from './server.fixture.ts';
@@ -39,10 +39,10 @@ afterEach(async () => {
 
 const { signal } = new AbortController();
 const kubernetes = '1.34.4';
-const onlooker = { stage: () => undefined, progress: () => undefined };
+const listener = { stage: () => undefined, progress: () => undefined };
 const oci = 'application/vnd.oci.image';
 
-const order = (change: Partial<BuildOrder> = {}): BuildOrder => ({
+const options = (change: Partial<BuildOptions> = {}): BuildOptions => ({
   kubernetes,
   network: 'flannel',
   archs: ['amd64'],
@@ -60,7 +60,7 @@ const order = (change: Partial<BuildOrder> = {}): BuildOrder => ({
   created: '1970-01-01T00:00:00Z',
   ...change,
 });
-const build = (change?: Partial<BuildOrder>) => buildBundle(order(change), onlooker, signal);
+const build = (change?: Partial<BuildOptions>) => buildBundle(options(change), listener, signal);
 const problemsOf = (work: Promise<unknown>) =>
   work.then(
     () => [],
@@ -108,7 +108,7 @@ describe('building a bundle', () => {
     const told: { done: number; total: number }[] = [];
     let stage = '';
     const stages = (now: string) => (stage = now);
-    await buildBundle(order(), { stage: stages, progress: (p) => stage === 'fetch' && told.push({ ...p }) }, signal);
+    await buildBundle(options(), { stage: stages, progress: (p) => stage === 'fetch' && told.push({ ...p }) }, signal);
     const first = told.find(({ done }) => done > 0);
     expect(told.some(({ done, total }) => total > 300_000 && done < 100_000)).toBe(true);
     expect(told.every(({ done, total }) => done <= total)).toBe(true);
@@ -123,7 +123,7 @@ describe('building a bundle', () => {
     }));
     const list = Buffer.from(JSON.stringify({ schemaVersion: 2, manifests: [arm64, amd64] }));
     serveManifest(server, 'own/app', '1.0', list, 'application/vnd.docker.distribution.manifest.list.v2+json');
-    const mirrors = [...order().mirrors, readMirror(`registry.example.com=http://${server.host}`)];
+    const mirrors = [...options().mirrors, readMirror(`registry.example.com=http://${server.host}`)];
     await build({ images: ['registry.example.com/own/app:1.0'], mirrors });
     const app = (await partsOf()).parts.find(({ name }) => name === 'registry.example.com/own/app:1.0');
     expect(app).toMatchObject({ arch: 'amd64', digest: amd64?.digest, mediaType: type });
@@ -134,7 +134,7 @@ describe('building a bundle', () => {
     const list = { schemaVersion: 2, manifests: [{ ...wrong, platform: { architecture: 'amd64', os: 'linux' } }] };
     serveManifest(server, 'own/app', '1.0', Buffer.from(JSON.stringify(list)), `${oci}.index.v1+json`);
     serveManifest(server, 'own/app', '2.0', Buffer.from(JSON.stringify({ ...list, manifests: [] })), `${oci}.index.v1+json`);
-    const mirrors = [...order().mirrors, readMirror(`r.io=http://${server.host}`)];
+    const mirrors = [...options().mirrors, readMirror(`r.io=http://${server.host}`)];
     const problems = await problemsOf(build({ images: ['r.io/own/app:1.0', 'r.io/own/app:2.0'], mirrors }));
     expect(problems).toMatchObject([{ code: 'build.no-platform' }, { code: 'build.no-platform' }]);
   });

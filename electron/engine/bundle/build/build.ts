@@ -11,8 +11,8 @@ import type { Arch } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import { readChecksums } from '../packages/iso/checksums.ts';
-import { openIsoShelf } from '../packages/iso/repositories.ts';
-import { type PackageOrder, providePackages } from '../packages/provide.ts';
+import { openIsoCache } from '../packages/iso/repositories.ts';
+import { type OsPackageRequest, providePackages } from '../packages/provide.ts';
 import { withSignature } from '../signature/signature.ts';
 import { largestDocument } from '../store/store.ts';
 import { documentsFor } from '../write/documents.ts';
@@ -22,13 +22,13 @@ import { httpClient } from '../fetch/client.ts';
 import type { Login } from '../fetch/credentials.ts';
 import type { Mirror } from '../fetch/mirrors.ts';
 import { distinct, partOf, resolveMentioned, summaryOf } from './application-images.ts';
-import { type ImageOrder, provideImage, resolveImage } from './image.ts';
+import { type ImageRequest, provideImage, resolveImage } from './image.ts';
 import { provideKeepalived } from './keepalived-image.ts';
 import { chartOf, fileOf, publishedFile } from './local-file.ts';
-import { type ProgramOrder, providePrograms } from './program.ts';
+import { type ProgramRequest, providePrograms } from './program.ts';
 
 /** The content of a bundle and where to get it. */
-export interface BuildOrder {
+export interface BuildOptions {
   /** 1.34.4, or 1.34 for the newest patch version in the catalogue. */
   readonly kubernetes: string;
   readonly network: NetworkId;
@@ -44,7 +44,7 @@ export interface BuildOrder {
   readonly alone?: boolean | undefined;
   /** Names of catalogue components that are included only on request. */
   readonly onDemand?: readonly string[];
-  readonly packages: readonly PackageOrder[];
+  readonly packages: readonly OsPackageRequest[];
   readonly mirrors: readonly Mirror[];
   /** SHA-256 checksums of programs that the catalogue does not pin, or files that list them. */
   readonly programSums?: readonly string[] | undefined;
@@ -65,7 +65,7 @@ export interface BuildOrder {
 }
 
 /** Receives the progress of a build. */
-export interface BuildOnlooker {
+export interface BuildListener {
   readonly stage: (stage: 'resolve' | 'fetch' | 'write') => void;
   readonly progress: (progress: { readonly done: number; readonly total: number }) => void;
 }
@@ -86,49 +86,49 @@ export interface Built extends BuildSummary {
  * interrupted build continues in the middle of one. The same inputs give the same bytes.
  * @throws {ProblemError} `build.*`, `bundle.*`, with the problems of all failed downloads
  */
-export async function buildBundle(order: BuildOrder, onlooker: BuildOnlooker, signal: AbortSignal): Promise<Built> {
-  const kubernetes = versionOf(order.kubernetes);
+export async function buildBundle(options: BuildOptions, listener: BuildListener, signal: AbortSignal): Promise<Built> {
+  const kubernetes = versionOf(options.kubernetes);
   const release = releaseOf(kubernetes);
-  if (!release) throw unknownVersion(order.kubernetes);
-  const client = httpClient(order.logins, signal, order.proxy);
-  const cache = openCache(order.cache);
-  const isos = openIsoShelf(signal);
-  const { mirrors, parallel } = order;
+  if (!release) throw unknownVersion(options.kubernetes);
+  const client = httpClient(options.logins, signal, options.proxy);
+  const cache = openCache(options.cache);
+  const isos = openIsoCache(signal);
+  const { mirrors, parallel } = options;
   const counted = { fetched: 0, present: 0, total: 0 };
 
-  onlooker.stage('resolve');
-  const { alone = false } = order;
-  const addOns = addOnChoices.filter(({ id }) => order.addOns?.includes(id));
-  const ofNetwork = alone ? undefined : choiceOf(networkChoices, order.network).published;
+  listener.stage('resolve');
+  const { alone = false } = options;
+  const addOns = addOnChoices.filter(({ id }) => options.addOns?.includes(id));
+  const ofNetwork = alone ? undefined : choiceOf(networkChoices, options.network).published;
   const ofOthers = [...(ofNetwork ? [ofNetwork] : []), ...addOns.flatMap(({ manifests }) => manifests)];
-  const vouched = await readChecksums(order.programSums ?? []);
+  const vouched = await readChecksums(options.programSums ?? []);
   const readers = [
     ...ofOthers.map((file) => () => publishedFile(file, { cache, client, mirrors })),
-    ...order.files.map((path) => () => fileOf(path, cache)),
-    ...order.charts.map((path) => () => chartOf(path, kubernetes, cache, signal)),
+    ...options.files.map((path) => () => fileOf(path, cache)),
+    ...options.charts.map((path) => () => chartOf(path, kubernetes, cache, signal)),
   ];
   const sources = distinct(await concurrently(readers, parallel, (begin) => begin()));
   refuseUnopenable(sources.map(({ part }) => part));
-  const own = [...order.images, ...sources.flatMap((source) => source.images)];
+  const own = [...options.images, ...sources.flatMap((source) => source.images)];
   const published = [
-    ...(alone ? [] : publishedImages(release, order.network)),
+    ...(alone ? [] : publishedImages(release, options.network)),
     ...publishedOf(addOns.flatMap(({ images }) => images)),
   ];
-  const resolve = (orders: readonly ImageOrder[], atOnce: number) =>
+  const resolve = (orders: readonly ImageRequest[], atOnce: number) =>
     concurrently(orders, atOnce, (image) => resolveImage(image, client, mirrors));
-  const needed = await resolve(imageOrders(own, published, order.archs), parallel);
+  const needed = await resolve(imageRequests(own, published, options.archs), parallel);
   const mentioned = await resolveMentioned(
     sources,
     needed.map(({ part }) => part.name),
     parallel,
-    (image) => resolve(imageOrders([image], [], order.archs), 1),
+    (image) => resolve(imageRequests([image], [], options.archs), 1),
   );
   const images = [...needed, ...mentioned.images];
   const bundled = new Set(images.map(({ part }) => part.name));
   const sizes = new Map(images.flatMap(({ blobs }) => blobs.map(({ digest, size }) => [digest, size] as const)));
   counted.total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
 
-  onlooker.stage('fetch');
+  listener.stage('fetch');
   /**
    * @param known whether the total already includes it; otherwise the size that a server announces is added, and any bytes beyond
    * that
@@ -142,15 +142,15 @@ export async function buildBundle(order: BuildOrder, onlooker: BuildOnlooker, si
         counted.total += bytes;
         if (kind === 'expected') announced += bytes;
       }
-      onlooker.progress({ done: counted.fetched + counted.present, total: counted.total });
+      listener.progress({ done: counted.fetched + counted.present, total: counted.total });
     };
   };
-  const chosen = components.filter(({ name, onDemand }) => !onDemand || order.onDemand?.includes(name));
-  const ofKubernetes = alone ? [] : order.archs;
+  const chosen = components.filter(({ name, onDemand }) => !onDemand || options.onDemand?.includes(name));
+  const ofKubernetes = alone ? [] : options.archs;
   const programs = ofKubernetes.flatMap((arch) =>
     chosen.map((component) => ({ component, version: component.version(release), arch })),
   );
-  const unproven = new Map<ProgramOrder, string>();
+  const unproven = new Map<ProgramRequest, string>();
   const work: (() => Promise<readonly BundlePart[]>)[] = [
     // the largest downloads first
     ...programs.map((program) => async () => {
@@ -165,23 +165,23 @@ export async function buildBundle(order: BuildOrder, onlooker: BuildOnlooker, si
     ...ofKubernetes.map((arch) => async () => [
       await provideKeepalived(arch, { cache, client, mirrors, onBytes: counting(false) }),
     ]),
-    ...order.packages.map(
+    ...options.packages.map(
       (packages) => () => providePackages(packages, { cache, client, mirrors, isos, onBytes: counting(false) }),
     ),
   ];
   const provided = await concurrently(work, parallel, (begin) => begin()).finally(isos.close);
   const parts = [...sources.map((source) => partOf(source, bundled)), ...provided.flat()];
 
-  onlooker.stage('write');
-  const documents = new Map(documentsFor(kubernetes, parts, order.created));
+  listener.stage('write');
+  const documents = new Map(documentsFor(kubernetes, parts, options.created));
   const manifest = documents.get('barque.json') ?? Buffer.alloc(0);
-  if (order.key) documents.set('barque.json.sig', withSignature(manifest, undefined, order.key, order.out));
+  if (options.key) documents.set('barque.json.sig', withSignature(manifest, undefined, options.key, options.out));
   const listed = blobsOf(bundleManifest.parse(JSON.parse(manifest.toString('utf8'))));
   if ('fault' in listed) throw new Error(listed.fault);
   const files = await writeBundle(
-    order.out,
+    options.out,
     { documents, blobs: listed.blobs, open: cache.read },
-    { signal, split: order.split, onProgress: onlooker.progress },
+    { signal, split: options.split, onProgress: listener.progress },
   );
   const unread = sources.flatMap(({ part, unread: reason }) => (reason === undefined ? [] : [{ chart: part.name, reason }]));
   const unpinned = programs.flatMap((program) => {
@@ -211,7 +211,7 @@ function versionOf(asked: string): string {
 const unknownVersion = (version: string) =>
   new ProblemError(problem('build.unknown-version', { version, known: releases.map(newestOf) }));
 
-function imageOrders(images: readonly string[], published: readonly PublishedImage[], archs: readonly Arch[]): ImageOrder[] {
+function imageRequests(images: readonly string[], published: readonly PublishedImage[], archs: readonly Arch[]): ImageRequest[] {
   const names = new Set(images.map((name) => referenceName(referenceOf(name))));
   for (const { name } of published) names.delete(name);
   const own = [...names].map((name) => ({ name, licence: undefined }));

@@ -7,10 +7,10 @@ import { jsonIn } from '../../../../shared/model/text/json.ts';
 import type { Cache, OnBytes, Wanted } from '../fetch/cache.ts';
 import { type Client, shown } from '../fetch/client.ts';
 import type { Mirror } from '../fetch/mirrors.ts';
-import { blobUrl, fetchManifest, type Found, type ImageManifest, mediaTypes, repositoryPlace } from './registry.ts';
+import { blobUrl, fetchManifest, type FetchedManifest, type ImageManifest, mediaTypes, repositoryPlace } from './registry.ts';
 
 /** An image to include in a bundle. */
-export interface ImageOrder {
+export interface ImageRequest {
   /** Its name in the bundle. */
   readonly name: string;
   readonly from: Reference;
@@ -34,7 +34,7 @@ const largestConfig = 4 * 1024 * 1024;
  * @throws {ProblemError} `build.no-platform`, `build.malformed`, `build.corrupt`, and those of the client
  */
 export async function resolveImage(
-  { name, from, arch, licence }: ImageOrder,
+  { name, from, arch, licence }: ImageRequest,
   client: Client,
   mirrors: readonly Mirror[],
 ): Promise<ResolvedImage> {
@@ -85,12 +85,12 @@ export async function provideImage(
 
 /** Follows manifest lists to the manifest for an architecture; a list may refer to another list. */
 async function forPlatform(
-  found: Found,
+  found: FetchedManifest,
   arch: Arch,
   name: string,
-  fetch: (digest: string) => Promise<Found>,
+  fetch: (digest: string) => Promise<FetchedManifest>,
   depth = 0,
-): Promise<{ readonly found: Found; readonly image: ImageManifest }> {
+): Promise<{ readonly found: FetchedManifest; readonly image: ImageManifest }> {
   const { content } = found;
   if ('image' in content) return { found, image: content.image };
   const { manifests } = content.index;

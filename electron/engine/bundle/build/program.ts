@@ -15,7 +15,7 @@ import { gunzipped, gzipped } from './gzip.ts';
 import { untar } from './untar.ts';
 
 /** A component of the catalogue, with version and architecture. */
-export interface ProgramOrder {
+export interface ProgramRequest {
   readonly component: Component;
   readonly version: string;
   readonly arch: Arch;
@@ -40,12 +40,12 @@ interface Provided {
  * Downloads a component, verifies its digest, and extracts its programs.
  * @throws {ProblemError} `build.*`
  */
-export async function providePrograms(order: ProgramOrder, means: Means): Promise<Provided> {
-  const { component, version, arch } = order;
+export async function providePrograms(request: ProgramRequest, means: Means): Promise<Provided> {
+  const { component, version, arch } = request;
   const { cache, client, mirrors, onBytes } = means;
   const source = component.url(version, arch);
   const url = placeOfUrl(source, mirrors);
-  const expected = await expectedDigest(order, means);
+  const expected = await expectedDigest(request, means);
   const download = await cache.provide({ url, digest: expected }, client, onBytes);
   const programs = await (component.programs === 'itself'
     ? packed(cache, [[component.name, download]])
@@ -69,7 +69,10 @@ export async function providePrograms(order: ProgramOrder, means: Means): Promis
  * The digest that a download must have: the catalogue's, or else that of the document beside it. Over plain HTTP anybody on the way can change
  * both, so there it counts only if the operator has given it too. A mirror on this machine is the operator's own and may have programs of its own.
  */
-async function expectedDigest({ component, version, arch }: ProgramOrder, { client, mirrors, vouched }: Means): Promise<string> {
+async function expectedDigest(
+  { component, version, arch }: ProgramRequest,
+  { client, mirrors, vouched }: Means,
+): Promise<string> {
   const source = component.url(version, arch);
   const url = placeOfUrl(source, mirrors);
   const checksum = component.checksum(version, arch);

@@ -41,7 +41,7 @@ export type ImageIndex = z.infer<typeof index>;
 const largestManifest = 4 * 1024 * 1024;
 
 /** An unchanged manifest or index, with the digest of its bytes. */
-export interface Found {
+export interface FetchedManifest {
   readonly bytes: Buffer;
   readonly digest: string;
   readonly mediaType: string;
@@ -65,7 +65,7 @@ export const blobUrl = ({ scheme, host, path }: Place, blob: string): URL =>
  * Downloads a manifest by tag or digest.
  * @throws {ProblemError} `build.corrupt` if the digest is wrong, `build.malformed`, and those of the client
  */
-export async function fetchManifest(client: Client, { scheme, host, path }: Place, which: string): Promise<Found> {
+export async function fetchManifest(client: Client, { scheme, host, path }: Place, which: string): Promise<FetchedManifest> {
   const url = new URL(`${scheme}://${host}/v2/${path}/manifests/${which}`);
   const { bytes, headers } = await client.document(url, { accept }, largestManifest);
   const found = `sha256:${createHash('sha256').update(bytes).digest('hex')}`;

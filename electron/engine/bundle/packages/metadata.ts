@@ -21,7 +21,7 @@ import type { Cache, OnBytes } from '../fetch/cache.ts';
 import { shown } from '../fetch/client.ts';
 import type { Origin } from './origin.ts';
 import { refuseOutdated, wasSigned } from './outdated.ts';
-import { clearText, isWeak, proveDetached, untrusted } from './signature.ts';
+import { clearText, isWeak, verifyDetached, untrusted } from './signature.ts';
 
 /** What is needed to read a repository's metadata. */
 export interface Reading {
@@ -48,7 +48,7 @@ export async function debianRepository(
   { cache, keys, onBytes }: Reading,
 ): Promise<RepositoryPackage[]> {
   const below = (path: string) => `dists/${suite}/${path}`;
-  const release = await provenRelease(origin, below, keys);
+  const release = await verifiedRelease(origin, below, keys);
   const where = shown(origin.url(below('Release')));
   // an image has what there was when it was made
   if (!origin.isLocal) {
@@ -79,14 +79,14 @@ export async function debianRepository(
  * The Release file of a suite: with an embedded or a separate signature. If the whole medium was verified, either is accepted
  * unsigned.
  */
-async function provenRelease(origin: Origin, below: (path: string) => string, keys: PublicKey[]): Promise<string> {
+async function verifiedRelease(origin: Origin, below: (path: string) => string, keys: PublicKey[]): Promise<string> {
   const [inline, plain, signature] = [below('InRelease'), below('Release'), below('Release.gpg')];
   const read = async (path: string) => (await origin.client.document(origin.url(path))).bytes;
   if (origin.isProven && (await origin.has(plain))) return (await read(plain)).toString('utf8');
   if (await origin.has(inline)) return await clearText(await read(inline), keys, shown(origin.url(inline)));
   if (!(await origin.has(signature))) throw origin.unproven(signature);
   const release = await read(plain);
-  await proveDetached(release, await read(signature), keys, shown(origin.url(plain)));
+  await verifyDetached(release, await read(signature), keys, shown(origin.url(plain)));
   return release.toString('utf8');
 }
 
@@ -107,7 +107,7 @@ export async function rpmRepository(origin: Origin, { cache, keys, onBytes }: Re
   const bytes = await read(index);
   const signature = !origin.isProven && (await origin.has(asc)) ? await read(asc) : undefined;
   const isSigned = signature !== undefined && !isWeak(signature);
-  if (isSigned) await proveDetached(bytes, signature, keys, of);
+  if (isSigned) await verifyDetached(bytes, signature, keys, of);
   else if (!origin.isProven) {
     if (origin.isLocal || keys.length === 0) throw origin.unproven(asc);
     // a mirror must not get rid of the signature by hiding it

@@ -17,9 +17,9 @@ import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { digestOf, startServer, type TestServer } from '../build/server.fixture.ts';
 import { openCache } from '../fetch/cache.ts';
 import { httpClient } from '../fetch/client.ts';
-import { openIsoShelf } from './iso/repositories.ts';
-import { type PackageOrder, providePackages } from './provide.ts';
-import { proveRpm } from './rpm-signature.ts';
+import { openIsoCache } from './iso/repositories.ts';
+import { type OsPackageRequest, providePackages } from './provide.ts';
+import { verifyRpm } from './rpm-signature.ts';
 import { oldSigner, rpmOf } from './signed.fixture.ts';
 
 let dir: string;
@@ -38,15 +38,15 @@ afterEach(async () => {
 });
 
 const { signal } = new AbortController();
-const order = (repositories: PackageOrder['repositories'], names = ['app']): PackageOrder => ({
+const order = (repositories: OsPackageRequest['repositories'], names = ['app']): OsPackageRequest => ({
   os: 'debian12',
   arch: 'amd64',
   names,
   repositories,
   keys: join(dir, 'keys.asc'),
 });
-const provide = async (what: PackageOrder) => {
-  const isos = openIsoShelf(signal);
+const provide = async (what: OsPackageRequest) => {
+  const isos = openIsoCache(signal);
   return await providePackages(what, {
     cache: openCache(join(dir, 'cache')),
     client: httpClient(new Map(), signal),
@@ -60,9 +60,9 @@ const codesOf = (work: Promise<unknown>) =>
     () => [],
     (error: unknown) => (error instanceof ProblemError ? error.problems.map((one) => one.code) : [String(error)]),
   );
-const debs = (): PackageOrder =>
+const debs = (): OsPackageRequest =>
   order([{ kind: 'deb', url: `http://${server.host}/debian`, suite: 'stable', components: ['main'] }]);
-const rpms = (): PackageOrder => order([{ kind: 'rpm', url: `http://${server.host}/{arch}` }]);
+const rpms = (): OsPackageRequest => order([{ kind: 'rpm', url: `http://${server.host}/{arch}` }]);
 
 /** A Debian repository with `app`, which depends on `lib`. */
 async function publishDebs(release = (text: string) => text, times = ''): Promise<void> {
@@ -315,6 +315,6 @@ describe('an rpm repository without signed metadata', () => {
     const header = rpm.lastIndexOf(Buffer.from('8eade801', 'hex'));
     for (let at = 0; at < rpm.length; at++)
       for (const broken of at < header ? [rpm.subarray(0, at)] : [rpm.subarray(0, at), flipped(rpm, at)])
-        await expect(proveRpm(broken, 'app', keys, 'app.rpm')).rejects.toThrow('build.repository-untrusted');
+        await expect(verifyRpm(broken, 'app', keys, 'app.rpm')).rejects.toThrow('build.repository-untrusted');
   });
 });

@@ -9,14 +9,14 @@ import type { Cache, OnBytes } from '../fetch/cache.ts';
 import type { Client } from '../fetch/client.ts';
 import type { Mirror } from '../fetch/mirrors.ts';
 import { readChecksums } from './iso/checksums.ts';
-import type { IsoRepository, IsoShelf } from './iso/repositories.ts';
+import type { IsoRepository, IsoCache } from './iso/repositories.ts';
 import { debianRepository, type Listed, type Reading, rpmRepository } from './metadata.ts';
 import { type Origin, webOrigin } from './origin.ts';
-import { proveRpm } from './rpm-signature.ts';
+import { verifyRpm } from './rpm-signature.ts';
 import { readRepositoryKeys, untrusted } from './signature.ts';
 
 /** Packages for an operating system, with all dependencies. */
-export interface PackageOrder {
+export interface OsPackageRequest {
   readonly os: string;
   readonly arch: Arch;
   readonly names: readonly string[];
@@ -31,7 +31,7 @@ interface Means {
   readonly cache: Cache;
   readonly client: Client;
   readonly mirrors: readonly Mirror[];
-  readonly isos: IsoShelf;
+  readonly isos: IsoCache;
   readonly onBytes: OnBytes;
 }
 
@@ -47,11 +47,11 @@ type Repository = IsoRepository & { readonly components?: readonly string[] };
  * Reads repositories, verifies their metadata, resolves dependencies and downloads the packages.
  * @throws {ProblemError} `build.repository-untrusted`, `build.packages-missing`, `build.iso-*`, and those of downloads
  */
-export async function providePackages(order: PackageOrder, means: Means): Promise<OsPackagePart[]> {
-  const { os, arch, names } = order;
+export async function providePackages(request: OsPackageRequest, means: Means): Promise<OsPackagePart[]> {
+  const { os, arch, names } = request;
   const { cache, onBytes } = means;
-  const keys = order.keys === undefined ? [] : await readRepositoryKeys(order.keys);
-  const repositories = await repositoriesOf(order, means);
+  const keys = request.keys === undefined ? [] : await readRepositoryKeys(request.keys);
+  const repositories = await repositoriesOf(request, means);
   const available: Placed[] = [];
   for (const repository of repositories) {
     const { origin } = repository;
@@ -73,7 +73,7 @@ export async function providePackages(order: PackageOrder, means: Means): Promis
     await cache.provide({ url: origin.url(path), digest, size }, origin.client, countedFor(origin, onBytes));
     if (one.needsSignature) {
       if (size > largestSigned) throw untrusted(source, `more than ${largestSigned} bytes`);
-      await proveRpm(await buffer(cache.read(digest)), name, keys, source);
+      await verifyRpm(await buffer(cache.read(digest)), name, keys, source);
     }
     const file = path.slice(path.lastIndexOf('/') + 1).replaceAll('%', '_');
     const part = osPackagePart.safeParse({
@@ -105,7 +105,7 @@ function usual(available: readonly Placed[]): readonly Placed[] {
   return available.filter((one) => !isOfModule(one) || !ofSystem.has(one.name));
 }
 
-async function repositoriesOf({ repositories, arch, isoSums }: PackageOrder, means: Means): Promise<Repository[]> {
+async function repositoriesOf({ repositories, arch, isoSums }: OsPackageRequest, means: Means): Promise<Repository[]> {
   const sums = await readChecksums(isoSums ?? []);
   const all: Repository[] = [];
   for (const source of repositories) {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { PublicKey } from 'openpgp';
-import { proveDetached, untrusted } from './signature.ts';
+import { verifyDetached, untrusted } from './signature.ts';
 
 // Facts: https://rpm-software-management.github.io/rpm/manual/format_v4.html and signatures_digests.html
 
@@ -41,7 +41,7 @@ function headerAt(rpm: Buffer, start: number): Header | undefined {
  * Verifies a package by its own signature, as `gpgcheck=1` does, and that it is the package that the unsigned metadata named.
  * @throws {ProblemError} `build.repository-untrusted`
  */
-export async function proveRpm(rpm: Buffer, name: string, keys: PublicKey[], where: string): Promise<void> {
+export async function verifyRpm(rpm: Buffer, name: string, keys: PublicKey[], where: string): Promise<void> {
   const signatures = headerAt(rpm, leadBytes);
   const start = Math.ceil((signatures?.end ?? 0) / 8) * 8;
   const header = signatures && headerAt(rpm, start);
@@ -50,8 +50,8 @@ export async function proveRpm(rpm: Buffer, name: string, keys: PublicKey[], whe
   const ofAll = signatures.bytes(signatureTags.rsaWithPayload) ?? signatures.bytes(signatureTags.dsaWithPayload);
   // since rpm 4.14 the header has the payload's digest, so its signature covers everything
   const isCovered = header.text(tags.payloadSha256) === createHash('sha256').update(rpm.subarray(header.end)).digest('hex');
-  if (ofHeader && isCovered) await proveDetached(rpm.subarray(start, header.end), ofHeader, keys, where);
-  else if (ofAll) await proveDetached(rpm.subarray(start), ofAll, keys, where);
+  if (ofHeader && isCovered) await verifyDetached(rpm.subarray(start, header.end), ofHeader, keys, where);
+  else if (ofAll) await verifyDetached(rpm.subarray(start), ofAll, keys, where);
   else throw untrusted(where, ofHeader ? 'its signature does not cover its content' : 'no signature');
   if (header.text(tags.name) !== name) throw untrusted(where, `it is not the package ${name}`);
 }

@@ -38,7 +38,7 @@ export async function clearText(document: Buffer, keys: PublicKey[], where: stri
 }
 
 /** Verifies the separate signature of a document. @throws {ProblemError} `build.repository-untrusted` */
-export async function proveDetached(document: Buffer, signature: Buffer, keys: PublicKey[], where: string): Promise<void> {
+export async function verifyDetached(document: Buffer, signature: Buffer, keys: PublicKey[], where: string): Promise<void> {
   if (await verifies(document, unarmored(signature), keys).catch(() => false)) return;
   throw untrusted(where, isWeak(signature) ? 'its signature uses SHA-1 or MD5' : 'no valid signature of a key that is given');
 }

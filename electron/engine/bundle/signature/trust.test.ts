@@ -2,7 +2,7 @@ import { chmod, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { inTheWay } from '../../../../shared/preflight/accept.ts';
+import { unacceptedBlockers } from '../../../../shared/preflight/accept.ts';
 import type { BundleManifest } from '../../../../shared/model/bundle.ts';
 import { makeKeys, readPrivateKey, readPublicKeys, publicKeyOf } from './keys.ts';
 import { distrustKey, signatureFindings, trustedKeys, trustedKeysFile, trustKeysOf, unsignedAllowed } from './trust.ts';
@@ -92,7 +92,7 @@ it('reports bundles without a signature, or without a trusted one; both can be a
   ]);
   expect(await found(stranger, publicKey)).toEqual([]);
   for (const findings of [await found(), await found(stranger)]) {
-    expect(inTheWay(findings, [])).toHaveLength(1);
-    expect(inTheWay(findings, unsignedAllowed('ops', `sha256:${'0'.repeat(64)}`))).toEqual([]);
+    expect(unacceptedBlockers(findings, [])).toHaveLength(1);
+    expect(unacceptedBlockers(findings, unsignedAllowed('ops', `sha256:${'0'.repeat(64)}`))).toEqual([]);
   }
 });

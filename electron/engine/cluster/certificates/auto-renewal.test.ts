@@ -44,7 +44,7 @@ describe.skipIf(process.platform !== 'linux')('the renewal on a master', () => {
     expect(ended.told).toContain('"status":"False"');
   });
 
-  test('replaces all files, and restarts the control plane while the master stands aside', async () => {
+  test('replaces all files, and restarts the control plane while the master releases the VIP', async () => {
     expect(await runWith(121)).toMatchObject(renewed);
   });
 

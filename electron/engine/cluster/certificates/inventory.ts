@@ -15,7 +15,7 @@ import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { Ask } from '../../node/ask.ts';
 import type { Node } from '../../node/node.ts';
-import { type Ran, run } from '../../node/verbs.ts';
+import { type CommandResult, run } from '../../node/verbs.ts';
 import { describe } from '../../secrets/pki/inspect.ts';
 
 /**
@@ -86,7 +86,7 @@ const authoritiesOf = (kept: Readonly<Record<string, string>>): Authorities =>
 type FilePlace = Pick<Place, 'as' | 'path'>;
 
 /** sed prints only certificates, so nothing else leaves the host. */
-const look = ({ as, path }: FilePlace): Ask<Ran> =>
+const look = ({ as, path }: FilePlace): Ask<CommandResult> =>
   run(10, [
     'sed',
     '-n',

@@ -1,17 +1,17 @@
 import { X509Certificate } from 'node:crypto';
 import { lengthOf } from '../../../../shared/cluster/certificates/validity.ts';
-import { amiss, bounded } from '../../../../shared/problems/amiss.ts';
-import type { CertificatePlace, Proof } from '../../../../shared/plan/resources/proof.ts';
+import { unmet, bounded } from '../../../../shared/problems/unmet.ts';
+import type { CertificatePlace, HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
 import { readPlaces, timesOf } from '../certificates/inventory.ts';
 import { concurrently } from '../../util/concurrently.ts';
-import type { Look, Nodes } from './look.ts';
+import type { HealthProbe, Nodes } from './probe.ts';
 
 /**
  * Every certificate on these hosts is valid for as long as the spec says. The kubelet of the first master replaces the one that
  * kubeadm gave it soon after its start, so this can take a moment.
  */
 export const certificateValidity =
-  (nodes: Nodes, { places }: Extract<Proof, { name: 'certificate-validity' }>): Look =>
+  (nodes: Nodes, { places }: Extract<HealthCheck, { name: 'certificate-validity' }>): HealthProbe =>
   async (signal) => {
     const found = await concurrently([...nodes], Math.max(1, nodes.size), async ([host, node]) => {
       const here = places.filter((place) => place.host === host);
@@ -27,12 +27,12 @@ function wrongOf(places: readonly CertificatePlace[], texts: readonly (string | 
   return places.flatMap(({ host, path, days }, i) => {
     const certificate = certificates[i];
     const about = `${host} ${path}`;
-    if (certificate === undefined) return [amiss('no-certificate', about)];
+    if (certificate === undefined) return [unmet('no-certificate', about)];
     const signer = authorities.find((one) => one !== certificate && certificate.checkIssued(one));
     const length = lengthOf(timesOf(certificate), days, signer && timesOf(signer));
     return length === 'as-specified'
       ? []
-      : [amiss('certificate-validity', `${about} ${timesOf(certificate).notAfter.slice(0, 10)}`)];
+      : [unmet('certificate-validity', `${about} ${timesOf(certificate).notAfter.slice(0, 10)}`)];
   });
 }
 

@@ -1,21 +1,21 @@
-import type { Proof } from '../../../../shared/plan/resources/proof.ts';
-import { amiss } from '../../../../shared/problems/amiss.ts';
+import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
+import { unmet } from '../../../../shared/problems/unmet.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
-import { idsQuestion, runningOf, startsQuestion } from '../../resources/running-containers.ts';
-import type { Look } from './look.ts';
+import { idsQuery, runningOf, startsQuery } from '../../resources/running-containers.ts';
+import type { HealthProbe } from './probe.ts';
 
 /** Tests that these static pods no longer run on this host. */
-export const ended =
-  (node: Node, { node: name, components }: Extract<Proof, { name: 'ended' }>): Look =>
+export const podsStopped =
+  (node: Node, { node: name, components }: Extract<HealthCheck, { name: 'ended' }>): HealthProbe =>
   async (signal) => {
-    const ids = components.map((one) => idsQuestion({ namespace: 'kube-system', pod: `${one}-${name}`, container: one }));
+    const ids = components.map((one) => idsQuery({ namespace: 'kube-system', pod: `${one}-${name}`, container: one }));
     const answers = await node.ask(
-      [...ids, startsQuestion].map(({ seconds, argv }) => run(seconds, argv)),
+      [...ids, startsQuery].map(({ seconds, argv }) => run(seconds, argv)),
       signal,
     );
     const starts = answers.at(-1);
     // `find` ends with 1 where nothing has run since the host started; without an answer it is unknown whether they run
-    if (answers.some(({ status }, i) => status > (i < ids.length ? 0 : 1))) return [amiss('no-answer', 'containerd')];
-    return components.filter((_, i) => runningOf(answers[i], starts).length > 0).map((one) => amiss('still-runs', one));
+    if (answers.some(({ status }, i) => status > (i < ids.length ? 0 : 1))) return [unmet('no-answer', 'containerd')];
+    return components.filter((_, i) => runningOf(answers[i], starts).length > 0).map((one) => unmet('still-runs', one));
   };

@@ -1,14 +1,14 @@
 import { layout } from '../../../../shared/model/layout.ts';
-import { amiss } from '../../../../shared/problems/amiss.ts';
+import { unmet } from '../../../../shared/problems/unmet.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { etcdctl } from '../../../../shared/cluster/health/etcd.ts';
 import { etcdOwnStatusQuery, etcdStatusQuery } from '../../../../shared/cluster/health/etcd-leader.ts';
 import { type EtcdDatabase, etcdDatabases, fitsQuota } from '../../../../shared/cluster/health/etcd-space.ts';
-import type { EtcdClientPki, Proof } from '../../../../shared/plan/resources/proof.ts';
+import type { EtcdClientPki, HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
 import { evidenceOf } from '../../ssh/evidence.ts';
-import type { Look } from './look.ts';
+import type { HealthProbe } from './probe.ts';
 
 const program = `${layout.bin}/etcdctl`;
 
@@ -28,11 +28,11 @@ export const hasNospace = async (node: Node, pki: EtcdClientPki, signal: AbortSi
  * Compacts etcd up to its present revision. Each member frees the space in its own time. A physical compaction returns when the member
  * that was asked has done so, also if it refuses the revision as compacted already: so the request is repeated to wait for it.
  */
-export function etcdCompacted(node: Node, { pki, onlyIfNospace }: Extract<Proof, { name: 'etcd-compacted' }>): Look {
+export function etcdCompacted(node: Node, { pki, onlyIfNospace }: Extract<HealthCheck, { name: 'etcd-compacted' }>): HealthProbe {
   let revision: string | undefined;
   return async (signal) => {
     const databases = await databasesOf(node, etcdStatusQuery(pki), signal);
-    if (databases === undefined) return [amiss('etcd-silent')];
+    if (databases === undefined) return [unmet('etcd-silent')];
     if (onlyIfNospace && !isFull(databases)) return [];
     revision ??= databases[0]?.revision ?? '0';
     for (const { endpoint } of databases) {
@@ -40,7 +40,7 @@ export function etcdCompacted(node: Node, { pki, onlyIfNospace }: Extract<Proof,
       const [{ status, errors }] = await node.ask([run(10, compaction)], signal);
       if (status === 0 || errors.includes('required revision has been compacted')) continue;
       const reason = errors.includes('deadline exceeded') ? undefined : evidenceOf(errors).at(-1);
-      return [reason ?? amiss('etcd-compacts', endpoint)];
+      return [reason ?? unmet('etcd-compacts', endpoint)];
     }
     return [];
   };
@@ -48,16 +48,16 @@ export function etcdCompacted(node: Node, { pki, onlyIfNospace }: Extract<Proof,
 
 /** Disarms NOSPACE. @throws {ProblemError} `etcd.still-full` if the next write would raise it again */
 export const etcdDisarmed =
-  (node: Node, { pki, quota }: Extract<Proof, { name: 'etcd-disarmed' }>): Look =>
+  (node: Node, { pki, quota }: Extract<HealthCheck, { name: 'etcd-disarmed' }>): HealthProbe =>
   async (signal, saw) => {
     const databases = await databasesOf(node, etcdStatusQuery(pki), signal);
-    if (databases === undefined) return [amiss('etcd-silent')];
+    if (databases === undefined) return [unmet('etcd-silent')];
     // `alarm disarm` would silence this one too
-    if (databases.some(({ alarms }) => alarms.includes('CORRUPT'))) return [amiss('etcd-alarm', 'CORRUPT')];
+    if (databases.some(({ alarms }) => alarms.includes('CORRUPT'))) return [unmet('etcd-alarm', 'CORRUPT')];
     const size = Math.max(...databases.map((database) => database.size));
     if (quota !== undefined && !fitsQuota(size, quota)) throw new ProblemError(problem('etcd.still-full', { size, quota }));
     saw?.(databases.map((database) => `${database.endpoint} dbSize=${database.size}`).join(', '));
     if (!isFull(databases)) return [];
     await node.ask([run(10, [program, ...etcdctl(pki), 'alarm', 'disarm'])], signal);
-    return [amiss('etcd-alarm', 'NOSPACE')];
+    return [unmet('etcd-alarm', 'NOSPACE')];
   };

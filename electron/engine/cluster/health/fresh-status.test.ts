@@ -58,7 +58,7 @@ describe('a pod that the API shows as Ready', () => {
     master.run = () =>
       listing(`dns Running True w1 containerd://${a} containerd://${b}`, `job Succeeded False w1 containerd://${'c'.repeat(64)}`);
     worker.run = ([program]) => (program === 'find' ? find : ctr);
-    const proof = { name: 'system-pods-ready', namespaces: ['kube-system'], hosts } as const;
-    expect(await systemPodsReady(master, proof, new Map([['row-1', worker]]))(signal)).toEqual(expected);
+    const healthCheck = { name: 'system-pods-ready', namespaces: ['kube-system'], hosts } as const;
+    expect(await systemPodsReady(master, healthCheck, new Map([['row-1', worker]]))(signal)).toEqual(expected);
   });
 });

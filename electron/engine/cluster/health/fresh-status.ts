@@ -1,13 +1,13 @@
 import { layout } from '../../../../shared/model/layout.ts';
-import { amiss, bounded } from '../../../../shared/problems/amiss.ts';
+import { unmet, bounded } from '../../../../shared/problems/unmet.ts';
 import { hasReported, heartbeatsOf, type KubeletSample } from '../../../../shared/cluster/health/nodes-ready.ts';
 import type { ReadyPod } from '../../../../shared/cluster/health/pods-ready.ts';
-import type { ProofHost } from '../../../../shared/plan/resources/proof.ts';
+import type { HealthCheckHost } from '../../../../shared/plan/resources/health-check.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { Node } from '../../node/node.ts';
 import { run, units } from '../../node/verbs.ts';
-import { ctr, tasksQuestion } from '../../resources/running-containers.ts';
-import type { Nodes } from './look.ts';
+import { ctr, tasksQuery } from '../../resources/running-containers.ts';
+import type { Nodes } from './probe.ts';
 
 // After a shutdown or a restore the API shows nodes and pods as they were before, until their kubelets report. The hosts tell which is which.
 
@@ -26,18 +26,18 @@ async function kubeletTimes(node: Node | undefined, signal: AbortSignal): Promis
 
 /** Follows the kubelets of these hosts until each has reported since it started. */
 export class KubeletReports {
-  #pending: readonly ProofHost[];
+  #pending: readonly HealthCheckHost[];
   readonly #nodes: Nodes;
   readonly #samples = new Map<string, KubeletSample>();
 
-  constructor(hosts: readonly ProofHost[], nodes: Nodes) {
+  constructor(hosts: readonly HealthCheckHost[], nodes: Nodes) {
     this.#pending = hosts;
     this.#nodes = nodes;
   }
 
   /** Asks the hosts whose kubelets have not reported yet. */
   async ask(signal: AbortSignal): Promise<ReadonlyMap<string, KubeletTimes>> {
-    const timesOf = async ({ name }: ProofHost) => [name, await kubeletTimes(this.#nodes.get(name), signal)] as const;
+    const timesOf = async ({ name }: HealthCheckHost) => [name, await kubeletTimes(this.#nodes.get(name), signal)] as const;
     return new Map(await concurrently(this.#pending, AT_ONCE, timesOf));
   }
 
@@ -54,7 +54,7 @@ export class KubeletReports {
     });
     return bounded(
       this.#pending.map(({ name, hostname }) =>
-        kubelets.get(name) === undefined ? amiss('not-running', `kubelet@${hostname}`) : amiss('not-reported', hostname),
+        kubelets.get(name) === undefined ? unmet('not-running', `kubelet@${hostname}`) : unmet('not-reported', hostname),
       ),
     );
   }
@@ -63,7 +63,7 @@ export class KubeletReports {
 /** The ids of the containers that run on a host; none if it does not tell. */
 async function runningOn(node: Node | undefined, signal: AbortSignal): Promise<ReadonlySet<string>> {
   if (!node) return new Set();
-  const [found] = await node.ask([run(tasksQuestion.seconds, tasksQuestion.argv)], signal);
+  const [found] = await node.ask([run(tasksQuery.seconds, tasksQuery.argv)], signal);
   // slower, but it also knows them if the site has moved containerd's state
   const [{ output }] = found.status === 0 ? [found] : await node.ask([run(15, ctr('tasks', 'ls', '--quiet'))], signal);
   return new Set(output.match(/[0-9a-f]{64}$/gm));
@@ -72,7 +72,7 @@ async function runningOn(node: Node | undefined, signal: AbortSignal): Promise<R
 /** Names the pods whose status is about containers that no longer run. One that has outlived its kubelet's restart is not among them. */
 export async function stalePods(
   pods: readonly ReadyPod[],
-  hosts: readonly ProofHost[],
+  hosts: readonly HealthCheckHost[],
   nodes: Nodes,
   signal: AbortSignal,
 ): Promise<string[]> {
@@ -82,5 +82,5 @@ export async function stalePods(
     const running = await runningOn(nodes.get(name), signal);
     return own.filter(({ containers }) => !containers.every((id) => running.has(id)));
   });
-  return bounded(stale.flat().map(({ name }) => amiss('stale-status', name)));
+  return bounded(stale.flat().map(({ name }) => unmet('stale-status', name)));
 }

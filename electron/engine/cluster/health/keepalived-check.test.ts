@@ -170,7 +170,7 @@ describe('the health check with HAProxy', () => {
     expect(await read('haproxy-revision')).toBe('f00\n');
   });
 
-  test('a master that stands aside does so with HAProxy too, and still records what it runs with', async () => {
+  test('a master that releases the VIP does so with HAProxy too, and still records what it runs with', async () => {
     await writeFile(join(dir, 'aside'), '1500\n');
     await answers('haproxy', 'f00 up 200');
     expect(await passes()).toBe(false);

@@ -5,14 +5,14 @@ import { systemPodsReady } from './kubernetes.ts';
 const { signal } = new AbortController();
 
 /** Looks twice at namespaces with these pods, and returns what was waited for in between. */
-async function awaited(pods: Readonly<Record<string, string>>, away: readonly string[] = []): Promise<string[]> {
+async function awaited(pods: Readonly<Record<string, string>>, unreachable: readonly string[] = []): Promise<string[]> {
   const node = new MemoryNode();
   const waits: string[] = [];
   node.run = (argv) => {
     if (argv.includes('wait')) waits.push(argv.slice(argv.indexOf('pod')).join(' '));
     return { status: 0, output: pods[argv[argv.indexOf('-n') + 1] ?? ''] ?? '' };
   };
-  const look = systemPodsReady(node, { name: 'system-pods-ready', namespaces: Object.keys(pods), away }, new Map());
+  const look = systemPodsReady(node, { name: 'system-pods-ready', namespaces: Object.keys(pods), away: unreachable }, new Map());
   await look(signal);
   expect(waits).toEqual([]);
   await look(signal);
@@ -24,7 +24,7 @@ test('between two looks, one pod is waited for: the first that is not Ready', as
   expect(await awaited(pods)).toEqual(['pod one -n b']);
 });
 
-test('a pod on a node that is away is not waited for', async () => {
+test('a pod on a node that is unreachable is not waited for', async () => {
   expect(await awaited({ a: 'one Running False w1\ntwo Running False m1\n' }, ['w1'])).toEqual(['pod two -n a']);
 });
 

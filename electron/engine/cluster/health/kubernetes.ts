@@ -1,6 +1,6 @@
 import { layout } from '../../../../shared/model/layout.ts';
-import type { Proof } from '../../../../shared/plan/resources/proof.ts';
-import { amiss } from '../../../../shared/problems/amiss.ts';
+import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
+import { unmet } from '../../../../shared/problems/unmet.ts';
 import { nodesNotReady, nodesOf, nodesQuery } from '../../../../shared/cluster/health/nodes-ready.ts';
 import { podsNotReady, podsQuery, readyPods, readyPodsIn } from '../../../../shared/cluster/health/pods-ready.ts';
 import { daemonSetsQuery, notRolledOut } from '../../../../shared/cluster/health/rolled-out.ts';
@@ -8,7 +8,7 @@ import { concurrently } from '../../util/concurrently.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
 import { KubeletReports, stalePods } from './fresh-status.ts';
-import type { Look, Nodes } from './look.ts';
+import type { HealthProbe, Nodes } from './probe.ts';
 
 /** Runs kubectl on a master, with the administrator's kubeconfig. */
 export const kubectl = (...args: readonly string[]): readonly string[] => [
@@ -35,7 +35,7 @@ const watch = (...objects: readonly string[]) =>
   ]);
 
 /** Every node of the cluster exists and is Ready, by a status that its present kubelet stands for. */
-export function nodesReady(node: Node, { nodes }: Extract<Proof, { name: 'nodes-ready' }>, connected: Nodes): Look {
+export function nodesReady(node: Node, { nodes }: Extract<HealthCheck, { name: 'nodes-ready' }>, connected: Nodes): HealthProbe {
   const names = nodes.map(({ hostname }) => hostname);
   const reports = new KubeletReports(nodes, connected);
   let waiting: readonly string[] = [];
@@ -47,7 +47,7 @@ export function nodesReady(node: Node, { nodes }: Extract<Proof, { name: 'nodes-
     const listed = nodesOf(answer.output);
     saw?.(`${listed.filter(({ ready }) => ready).length}/${listed.length} Ready`);
     waiting = answer.status === 0 ? nodesNotReady(answer.output, names) : [];
-    if (answer.status !== 0) return [amiss('api-silent')];
+    if (answer.status !== 0) return [unmet('api-silent')];
     const unreported = reports.missing(kubelets, answer.output);
     return waiting.length > 0 ? waiting : unreported;
   };
@@ -61,8 +61,12 @@ export const watchPod = (namespace: string, answer: string, waiting: readonly st
 };
 
 /** Every pod of these namespaces is Ready. */
-export function systemPodsReady(node: Node, proof: Extract<Proof, { name: 'system-pods-ready' }>, connected: Nodes): Look {
-  const { namespaces, away, of, hosts = [] } = proof;
+export function systemPodsReady(
+  node: Node,
+  healthCheck: Extract<HealthCheck, { name: 'system-pods-ready' }>,
+  connected: Nodes,
+): HealthProbe {
+  const { namespaces, away, of, hosts = [] } = healthCheck;
   // one pod only: kubectl waits for several in turn, with requests for each, and at five requests a second
   let watching: ReturnType<typeof watchPod> = [];
   return async (signal, saw) => {
@@ -72,7 +76,7 @@ export function systemPodsReady(node: Node, proof: Extract<Proof, { name: 'syste
     const found = answers.map(({ status, output }, at) => ({
       namespace: namespaces[at] ?? '',
       output,
-      waiting: status === 0 ? podsNotReady(output, away, of) : [amiss('api-silent')],
+      waiting: status === 0 ? podsNotReady(output, away, of) : [unmet('api-silent')],
     }));
     saw?.(found.map(({ namespace, output }) => `${namespace}: ${readyPods(output)}`).join(', '));
     watching = found.flatMap(({ namespace, output, waiting }) => watchPod(namespace, output, waiting));
@@ -85,11 +89,11 @@ export function systemPodsReady(node: Node, proof: Extract<Proof, { name: 'syste
 
 /** Every node has the latest pods of all DaemonSets in these namespaces. */
 export const rolledOut =
-  (node: Node, { namespaces }: Extract<Proof, { name: 'rolled-out' }>): Look =>
+  (node: Node, { namespaces }: Extract<HealthCheck, { name: 'rolled-out' }>): HealthProbe =>
   async (signal) => {
     const answers = await node.ask(
       namespaces.map((namespace) => run(10, kubectl(...daemonSetsQuery(namespace)))),
       signal,
     );
-    return answers.flatMap((answer) => (answer.status === 0 ? notRolledOut(answer.output) : [amiss('api-silent')]));
+    return answers.flatMap((answer) => (answer.status === 0 ? notRolledOut(answer.output) : [unmet('api-silent')]));
   };

@@ -137,8 +137,8 @@ esac`),
   test.each([
     ['eth1', 'internal'],
     ['eth0', 'public'],
-  ])("where packets for pods arrive at %s by routes, the pods' card joins the zone %s", async (card, joined) => {
-    expect((await open('firewalld', [`routed ${card} cni0`])).calls).toEqual([
+  ])("where packets for pods arrive at %s by routes, the pods' card joins the zone %s", async (nic, joined) => {
+    expect((await open('firewalld', [`routed ${nic} cni0`])).calls).toEqual([
       `firewall-cmd --zone=${joined} --add-interface=cni0`,
       `firewall-cmd --permanent --zone=${joined} --add-interface=cni0`,
     ]);

@@ -1,44 +1,44 @@
 import { layout } from '../../../../shared/model/layout.ts';
-import type { Proof } from '../../../../shared/plan/resources/proof.ts';
-import { amiss } from '../../../../shared/problems/amiss.ts';
-import { namespacesQuery, proofManifest, proofNamespaces, provenNodes } from '../../../../shared/cluster/health/pod-network.ts';
+import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
+import { unmet } from '../../../../shared/problems/unmet.ts';
+import { namespacesQuery, testPodManifest, testNamespaces, testedNodes } from '../../../../shared/cluster/health/pod-network.ts';
 import { podsNotReady, podsQuery, readyPods } from '../../../../shared/cluster/health/pods-ready.ts';
 import type { Node } from '../../node/node.ts';
 import { put, run } from '../../node/verbs.ts';
 import { evidenceOf } from '../../ssh/evidence.ts';
 import { kubectl, watchPod } from './kubernetes.ts';
-import type { Look, Nodes } from './look.ts';
-import { type Why, whyPods } from './why.ts';
+import type { HealthProbe, Nodes } from './probe.ts';
+import { type Diagnose, diagnosePods } from './diagnose.ts';
 
 /** Runs a pod on every node until each has reached every other pod, DNS and a service; then removes them. */
 export function podNetwork(
   node: Node,
-  { nodes, image, dnsDomain }: Extract<Proof, { name: 'pod-network' }>,
+  { nodes, image, dnsDomain }: Extract<HealthCheck, { name: 'pod-network' }>,
   hosts: Nodes = new Map(),
-): { look: Look; why: Why; done: (signal: AbortSignal) => Promise<void> } {
-  const proven = nodes.slice(0, provenNodes);
+): { look: HealthProbe; why: Diagnose; done: (signal: AbortSignal) => Promise<void> } {
+  const proven = nodes.slice(0, testedNodes);
   const path = `${layout.manifests}/proof.yaml`;
-  let namespaces: ReturnType<typeof proofNamespaces> | undefined;
+  let namespaces: ReturnType<typeof testNamespaces> | undefined;
   let applied = false;
   let watching: ReturnType<typeof watchPod> = [];
   return {
     look: async (signal, saw) => {
       if (namespaces === undefined) {
         const [listed] = await node.ask([run(10, kubectl(...namespacesQuery))], signal);
-        if (listed.status !== 0) return [amiss('api-silent')];
-        namespaces = proofNamespaces(listed.output);
+        if (listed.status !== 0) return [unmet('api-silent')];
+        namespaces = testNamespaces(listed.output);
       }
       const namespace = namespaces.next;
       if (!applied) {
         const factor = Math.max(node.pace.factor, ...[...hosts.values()].map(({ pace }) => pace.factor));
-        const manifest = Buffer.from(proofManifest(proven, image, dnsDomain, factor, namespace));
+        const manifest = Buffer.from(testPodManifest(proven, image, dnsDomain, factor, namespace));
         const [, answer] = await node.ask([put(path, 0o600, manifest, 'own'), run(20, kubectl('apply', '-f', path))], signal);
         if (answer.status !== 0) return [evidenceOf(answer.errors, 1)[0] ?? 'kubectl apply failed'];
         applied = true;
       }
       if (!node.pace.isSlow) await node.ask(watching, signal);
       const [pods] = await node.ask([run(10, kubectl(...podsQuery(namespace)))], signal);
-      if (pods.status !== 0) return [amiss('api-silent')];
+      if (pods.status !== 0) return [unmet('api-silent')];
       saw?.(`${namespace}: ${readyPods(pods.output)}`);
       const waiting = podsNotReady(pods.output);
       const missing = proven.length - pods.output.trim().split('\n').length;
@@ -48,13 +48,13 @@ export function podNetwork(
         [run(10, kubectl('-n', namespace, 'logs', '-l', 'app=barque-proof', '--tail=1', '--prefix'))],
         signal,
       );
-      const unreached = evidenceOf(logs.output, provenNodes)
-        .filter((line) => line.includes('amiss:'))
-        .map((line) => amiss('unreached', line.replace(/^\[pod\/(\S+?)\/proof\] amiss:/, '$1')))
+      const unreached = evidenceOf(logs.output, testedNodes)
+        .filter((line) => line.includes('failed:'))
+        .map((line) => unmet('unreached', line.replace(/^\[pod\/(\S+?)\/proof\] failed:/, '$1')))
         .sort();
-      return unreached.length > 0 ? unreached : [...waiting, ...(missing > 0 ? [amiss('pods-to-come', missing)] : [])];
+      return unreached.length > 0 ? unreached : [...waiting, ...(missing > 0 ? [unmet('pods-to-come', missing)] : [])];
     },
-    why: (reasons, signal) => whyPods(node, namespaces ? [namespaces.next] : [])(reasons, signal),
+    why: (reasons, signal) => diagnosePods(node, namespaces ? [namespaces.next] : [])(reasons, signal),
     done: async (signal) => {
       if (namespaces === undefined) return;
       const names = [namespaces.next, ...namespaces.earlier];

@@ -1,10 +1,10 @@
-import type { Proof } from '../../../../shared/plan/resources/proof.ts';
-import { amiss } from '../../../../shared/problems/amiss.ts';
+import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
+import { unmet } from '../../../../shared/problems/unmet.ts';
 import { run } from '../../node/verbs.ts';
-import type { Nodes } from './look.ts';
-import type { Look } from './look.ts';
+import type { Nodes } from './probe.ts';
+import type { HealthProbe } from './probe.ts';
 
-/** The hosts that have an address on a network card, by their names in the spec. */
+/** The hosts that have an address on a NIC, by their names in the spec. */
 export async function holdersOf(nodes: Nodes, hosts: readonly string[], address: string, signal: AbortSignal): Promise<string[]> {
   const held = await Promise.all(
     hosts.map(async (host) => {
@@ -22,10 +22,10 @@ export async function holdersOf(nodes: Nodes, hosts: readonly string[], address:
  * (split brain).
  */
 export const singleVip =
-  (nodes: Nodes, { address, hosts }: Extract<Proof, { name: 'single-vip' }>): Look =>
+  (nodes: Nodes, { address, hosts }: Extract<HealthCheck, { name: 'single-vip' }>): HealthProbe =>
   async (signal, saw) => {
     const holders = await holdersOf(nodes, hosts, address, signal);
     saw?.(`${address}: ${holders.join(', ')}`);
     if (holders.length === 1) return [];
-    return [holders.length === 0 ? amiss('held-by-none', address) : amiss('held-by-several', `${address} ${holders.join(' ')}`)];
+    return [holders.length === 0 ? unmet('held-by-none', address) : unmet('held-by-several', `${address} ${holders.join(' ')}`)];
   };

@@ -1,21 +1,21 @@
 import { layout } from '../../../../shared/model/layout.ts';
-import { quietly } from '../../../../shared/operations/backup/aside.ts';
-import { amiss } from '../../../../shared/problems/amiss.ts';
+import { quietly } from '../../../../shared/operations/backup/test-restore.ts';
+import { unmet } from '../../../../shared/problems/unmet.ts';
 import { etcdctl } from '../../../../shared/cluster/health/etcd.ts';
-import type { Proof } from '../../../../shared/plan/resources/proof.ts';
+import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
 import { start, stop } from '../../node/command-verbs.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
-import { idsQuestion, rootOf, runningOf, startsQuestion } from '../../resources/running-containers.ts';
-import type { Look } from './look.ts';
+import { idsQuery, rootOf, runningOf, startsQuery } from '../../resources/running-containers.ts';
+import type { HealthProbe } from './probe.ts';
 
 const unit = 'etcd-aside';
 
 /** Starts a temporary member with the snapshot, tests that it serves the data of this cluster, and ends it. */
 export function snapshotServes(
   node: Node,
-  { pod, options, pki, kubeSystem, seconds }: Extract<Proof, { name: 'snapshot-serves' }>,
-): { look: Look; done: (signal: AbortSignal) => Promise<void> } {
+  { pod, options, pki, kubeSystem, seconds }: Extract<HealthCheck, { name: 'snapshot-serves' }>,
+): { look: HealthProbe; done: (signal: AbortSignal) => Promise<void> } {
   const question = [`${layout.bin}/etcdctl`, ...etcdctl(pki, 'https://127.0.0.1:22379'), 'get'];
   const uid = run(10, [...question, '/registry/namespaces/kube-system', '--print-value-only']);
   let isFirst = true;
@@ -25,10 +25,10 @@ export function snapshotServes(
       if (isFirst) await node.ask([stop(unit)], signal);
       isFirst = false;
       const program = pod === undefined ? `${layout.bin}/etcd` : await programOf(node, pod, signal);
-      if (program === undefined) return [amiss('not-running', 'etcd')];
+      if (program === undefined) return [unmet('not-running', 'etcd')];
       const [, found] = await node.ask([start(unit, 'backup', [...quietly(seconds), program, ...options]), uid], signal);
-      if (found.status !== 0) return [amiss('etcd-silent')];
-      return found.output.includes(kubeSystem ?? 'kube-system') ? [] : [amiss('other-data')];
+      if (found.status !== 0) return [unmet('etcd-silent')];
+      return found.output.includes(kubeSystem ?? 'kube-system') ? [] : [unmet('other-data')];
     },
     done: async (signal) => {
       await node.ask([stop(unit)], signal);
@@ -38,7 +38,7 @@ export function snapshotServes(
 
 /** The path of etcd in the running container of a stacked member. It is linked statically, so it also runs on the host. */
 async function programOf(node: Node, pod: string, signal: AbortSignal): Promise<string | undefined> {
-  const questions = [idsQuestion({ namespace: 'kube-system', pod, container: 'etcd' }), startsQuestion];
+  const questions = [idsQuery({ namespace: 'kube-system', pod, container: 'etcd' }), startsQuery];
   const [ids, starts] = await node.ask(
     questions.map(({ seconds, argv }) => run(seconds, argv)),
     signal,

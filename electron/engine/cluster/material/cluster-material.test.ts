@@ -8,13 +8,13 @@ import { siteWith } from '../../../../test/fixtures/findings.ts';
 import { specOf } from '../../../../test/fixtures/site.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
 import { recordAtBegin } from '../record.ts';
-import { clusterMaterial, keptMaterial, materialFindings } from './cluster-material.ts';
+import { clusterMaterial, savedMaterial, materialFindings } from './cluster-material.ts';
 import { createAuthority } from '../../secrets/pki/authority.ts';
 import { DAY, validFor } from '../../secrets/pki/certificate.ts';
 import { joining } from '../../secrets/pki/identities.ts';
 import { describe as describeCertificate } from '../../secrets/pki/inspect.ts';
 import { joinCredential } from '../../secrets/pki/join-credential.ts';
-import { keepRecord } from '../../workspace/record.ts';
+import { saveRecord } from '../../workspace/record.ts';
 import { createWorkspace, type Workspace } from '../../workspace/workspace.ts';
 
 const clock = new Date('2026-01-02T03:04:05Z');
@@ -35,16 +35,16 @@ const nobody = (name: string) => Promise.reject(new Error(`asked for ${name}`));
 const make = () => clusterMaterial({ workspace, site, secrets: nobody }, clock, signal);
 
 /** A workspace after a deployment has started on hosts. */
-const begun = () => keepRecord(workspace.dir, recordAtBegin(site, undefined));
+const begun = () => saveRecord(workspace.dir, recordAtBegin(site, undefined));
 
 describe('the certificates and keys of a cluster', () => {
   test('do not exist before the first run', async () => {
-    expect(await keptMaterial(workspace)).toBeUndefined();
+    expect(await savedMaterial(workspace)).toBeUndefined();
   });
 
   test('are saved before they are returned, and stay the same afterwards', async () => {
     const made = await make();
-    expect(await keptMaterial(workspace)).toEqual(made);
+    expect(await savedMaterial(workspace)).toEqual(made);
     expect(await make()).toEqual(made);
   });
 
@@ -63,7 +63,7 @@ describe('the certificates and keys of a cluster', () => {
   test("do not include the operator's secrets in the same vault", async () => {
     await workspace.vault.set('ssh', 'a password');
     await make();
-    expect(Object.keys((await keptMaterial(workspace))?.secrets ?? {})).not.toContain('ssh');
+    expect(Object.keys((await savedMaterial(workspace))?.secrets ?? {})).not.toContain('ssh');
   });
 
   test('do not include join credentials, which are signed when a node joins and are not saved', async () => {
@@ -87,10 +87,10 @@ describe('the certificates and keys of a cluster', () => {
   test('are made again if the first run was killed while saving them, since no host has them yet', async () => {
     const first = await make();
     await rm(join(workspace.pki, authority.certificate));
-    expect(await keptMaterial(workspace)).toBeUndefined();
+    expect(await savedMaterial(workspace)).toBeUndefined();
     const second = await make();
     expect(second.certificates[authority.certificate]).not.toBe(first.certificates[authority.certificate]);
-    expect(await keptMaterial(workspace)).toEqual(second);
+    expect(await savedMaterial(workspace)).toEqual(second);
   });
 
   test('are refused if a CA is lost after the deployment started on hosts, and never replaced', async () => {
@@ -114,7 +114,7 @@ describe('the certificates and keys of a cluster', () => {
     const made = await make();
     await writeFile(join(workspace.pki, `${authority.certificate}.0123456789ab.tmp`), 'half');
     await writeFile(join(workspace.pki, '.DS_Store'), '');
-    expect(await keptMaterial(workspace)).toEqual(made);
+    expect(await savedMaterial(workspace)).toEqual(made);
   });
 });
 

@@ -65,13 +65,13 @@ export async function whileMakingKeys<T>(
  */
 export async function clusterMaterial(context: MaterialContext, clock: Date, signal: AbortSignal): Promise<ClusterPki> {
   const { workspace, site } = context;
-  const existing = await keptMaterial(workspace);
+  const existing = await savedMaterial(workspace);
   const joining = site.nodes.filter((node) => node.identity === undefined && node !== site.first);
   const leaves = wantedLeaves(site, new Set(joining.map(({ name }) => name)), stageOf(site), newGroups(site));
   const pki = await ensurePki(existing, wantedPki(context, leaves, clock), clock, signal);
   if (context.keyInUse !== undefined) pki.secrets[encryptionKey] = context.keyInUse;
   if (site.spec.hardening === 'strict') pki.secrets[encryptionKey] ??= randomBytes(32).toString('base64');
-  await keepMaterial(workspace, pki, existing);
+  await saveMaterial(workspace, pki, existing);
   return pki;
 }
 
@@ -114,7 +114,7 @@ const newGroups = ({ scope }: Site): LeafGroup[] =>
 const stageOf = ({ scope }: Site): LeafStage => (scope.kind === 'follow' ? 'standing' : scope.founded ? 'founding' : 'preparing');
 
 /** Saves new certificates and keys; they are synced to disk when the promise resolves. */
-export async function keepMaterial(workspace: Workspace, pki: ClusterPki, existing: ClusterPki | undefined): Promise<void> {
+export async function saveMaterial(workspace: Workspace, pki: ClusterPki, existing: ClusterPki | undefined): Promise<void> {
   const isNew = (now: Readonly<Record<string, string>>, before: Readonly<Record<string, string>> | undefined) =>
     Object.entries(now).filter(([name, value]) => before?.[name] !== value);
   // keys first: a certificate without its key would be useless, while a key without its certificate is only made again
@@ -150,7 +150,7 @@ const authorities = [etcdAuthority, kubernetesAuthority, frontProxyAuthority, se
  * The certificates and keys of earlier runs; undefined before the first. If saving the CAs was interrupted before anything was
  * started on a host, they are ignored, since nobody trusts them yet. Later `ensurePki` has to refuse them.
  */
-export async function keptMaterial(workspace: Workspace): Promise<ClusterPki | undefined> {
+export async function savedMaterial(workspace: Workspace): Promise<ClusterPki | undefined> {
   await refuseForgotten(workspace.dir);
   const { pki, vault } = workspace;
   const files = await certificateNames(pki);
@@ -160,7 +160,7 @@ export async function keptMaterial(workspace: Workspace): Promise<ClusterPki | u
   if (names.length === 0 && (await isBegun(workspace.dir)))
     throw new ProblemError(problem('workspace.broken', { path: join(workspace.dir, 'vault.json'), reason: 'missing' }));
   const secrets = await vault.getAll(names);
-  return { certificates: await keptCertificates(workspace), secrets };
+  return { certificates: await savedCertificates(workspace), secrets };
 }
 
 const certificateNames = async (pki: string): Promise<string[]> => {
@@ -169,7 +169,7 @@ const certificateNames = async (pki: string): Promise<string[]> => {
 };
 
 /** The certificates that the workspace keeps, as PEM by name; the vault stays locked. */
-export async function keptCertificates({ pki }: Pick<Workspace, 'pki'>): Promise<Readonly<Record<string, string>>> {
+export async function savedCertificates({ pki }: Pick<Workspace, 'pki'>): Promise<Readonly<Record<string, string>>> {
   const files = await certificateNames(pki);
   const read = await Promise.all(files.map(async (name) => [name, await readOwn(join(pki, name))] as const));
   return Object.fromEntries(read.flatMap(([name, pem]) => (pem === undefined ? [] : [[name, pem] as const])));

@@ -1,5 +1,5 @@
 import type { EtcdMemberName } from '../../../../shared/model/etcd-member.ts';
-import type { EtcdClientPki } from '../../../../shared/plan/resources/proof.ts';
+import type { EtcdClientPki } from '../../../../shared/plan/resources/health-check.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { initialClusterWith } from '../../../../shared/cluster/health/etcd-members.ts';
 import type { Node } from '../../node/node.ts';

@@ -7,7 +7,7 @@ import type { Fleet } from '../../hosts/fleet.ts';
 import type { Node } from '../../node/node.ts';
 import type { Secrets } from '../../ssh/secrets.ts';
 import { probeRegistry } from './probe.ts';
-import type { ExternalRegistry } from './talk.ts';
+import type { ExternalRegistry } from './client.ts';
 
 /** The customer's registry with its login. */
 export interface RegistryLogin {

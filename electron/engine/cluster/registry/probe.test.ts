@@ -9,7 +9,7 @@ import { createAuthorities } from '../../secrets/pki/authorities.ts';
 import { lasting } from '../../secrets/pki/identities.ts';
 import { issue } from '../../secrets/pki/leaf.ts';
 import { probeRegistry } from './probe.ts';
-import type { ExternalRegistry } from './talk.ts';
+import type { ExternalRegistry } from './client.ts';
 import type { Dial } from '../../ssh/transport.ts';
 
 const signal = new AbortController().signal;

@@ -4,7 +4,15 @@ import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { type Mask, mask } from '../../workspace/journal/mask.ts';
 import { evidenceOf } from '../../ssh/evidence.ts';
 import type { Dial } from '../../ssh/transport.ts';
-import { basicOf, type ExternalRegistry, manifestType, refusedBy, talk, type Talk, Verdict } from './talk.ts';
+import {
+  basicOf,
+  type ExternalRegistry,
+  manifestType,
+  refusedBy,
+  registryClient,
+  type RegistryClient,
+  Verdict,
+} from './client.ts';
 
 /**
  * Pushes an image of a few bytes into the customer's registry, pulls it back and deletes it if that is allowed. The connections
@@ -19,7 +27,7 @@ export async function probeRegistry(
   if (!dial) return { outcome: 'not-asked', detail: '' };
   const login = registry.login && password !== undefined ? { user: registry.login.user, password } : undefined;
   try {
-    await pushAndPull(talk({ registry, dial, login, signal }), registry);
+    await pushAndPull(registryClient({ registry, dial, login, signal }), registry);
     return { outcome: 'served', detail: '' };
   } catch (error) {
     signal.throwIfAborted();
@@ -41,7 +49,7 @@ function answerOf(error: unknown, hide: Mask): RegistryAnswer {
 
 const sha256 = (bytes: Buffer) => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
 
-async function pushAndPull(ask: Talk, { project }: ExternalRegistry): Promise<void> {
+async function pushAndPull(ask: RegistryClient, { project }: ExternalRegistry): Promise<void> {
   const repository = `${project}/barque-probe`;
   const config = Buffer.from('{}');
   const layer = randomBytes(32);
@@ -72,7 +80,7 @@ async function pushAndPull(ask: Talk, { project }: ExternalRegistry): Promise<vo
   }
 }
 
-async function pushBlob(ask: Talk, repository: string, bytes: Buffer): Promise<void> {
+async function pushBlob(ask: RegistryClient, repository: string, bytes: Buffer): Promise<void> {
   const begun = await ask({ method: 'POST' }, `/v2/${repository}/blobs/uploads/`);
   const { location } = begun.headers;
   if (begun.status !== 202 || location === undefined) throw refusedBy(begun);

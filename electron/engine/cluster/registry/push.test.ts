@@ -6,7 +6,7 @@ import type { ImagePart } from '../../../../shared/model/bundle.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { registry as registrySpec } from '../../../../shared/spec/cluster-spec.ts';
 import { largeLayer, pushImages, type PushOptions } from './push.ts';
-import type { ExternalRegistry } from './talk.ts';
+import type { ExternalRegistry } from './client.ts';
 
 const digestOf = (bytes: Buffer) => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
 const { signal } = new AbortController();

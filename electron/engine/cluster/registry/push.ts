@@ -11,7 +11,16 @@ import { slots } from '../../util/slots.ts';
 import { mask } from '../../workspace/journal/mask.ts';
 import { evidenceOf } from '../../ssh/evidence.ts';
 import { imagesUnder, indexType, type Tagged } from './tagged.ts';
-import { basicOf, type Line, manifestType, refusedBy, type Said, talk, type Talk, Verdict } from './talk.ts';
+import {
+  basicOf,
+  type RegistryConnection,
+  manifestType,
+  refusedBy,
+  type RegistryResponse,
+  registryClient,
+  type RegistryClient,
+  Verdict,
+} from './client.ts';
 
 // Facts: https://github.com/opencontainers/distribution-spec/blob/v1.1.0/spec.md#pushing-blobs
 
@@ -37,7 +46,7 @@ export interface Pushed {
   readonly present: number;
 }
 
-export interface PushOptions extends Line {
+export interface PushOptions extends RegistryConnection {
   readonly onProgress: (progress: { readonly done: number; readonly total: number }) => void;
   /** How long a line may be cut; shorter in tests. */
   readonly patienceMs?: number;
@@ -77,7 +86,13 @@ export async function pushImages(
       // nodes ask the registry for its own images by their names as they are
       const repository = [...(host === authority(registry) ? [] : [registry.project]), ...path].join('/');
       // a token is for one repository
-      const to = { ...options, ask: patientlyAsked(talk(options), () => (line.hasWorked = true)), line, repository, count };
+      const to = {
+        ...options,
+        ask: patientlyAsked(registryClient(options), () => (line.hasWorked = true)),
+        line,
+        repository,
+        count,
+      };
       const tag = tagOf(name);
       const held = await whileCut(to)(() => imagesUnder(to.ask, repository, tag));
       const others = held.filter(({ platform }) => !parts.some(({ arch }) => isFor(arch, platform)));
@@ -112,7 +127,7 @@ const layersOf = ({ blobs }: ImagePart): string[] => [...new Set(blobs.map(({ di
 
 /** An overloaded registry is like one that does not answer: it is asked again. */
 const patientlyAsked =
-  (ask: Talk, hasAnswered: () => void): Talk =>
+  (ask: RegistryClient, hasAnswered: () => void): RegistryClient =>
   async (...asked) => {
     const said = await ask(...asked);
     hasAnswered();
@@ -123,7 +138,7 @@ const patientlyAsked =
 const tagOf = (name: string): string => name.slice(name.lastIndexOf(':') + 1);
 
 interface Target extends PushOptions {
-  readonly ask: Talk;
+  readonly ask: RegistryClient;
   readonly line: {
     /** Whether the registry has answered yet: nobody waits for a wrong address. */
     readonly hasWorked: boolean;
@@ -207,7 +222,7 @@ async function pushBlob(
 }
 
 /** The registry chooses the URL of an upload, but on the same host: the login is only for that. */
-function uploadIn({ headers: { location } }: Said, before?: string): string {
+function uploadIn({ headers: { location } }: RegistryResponse, before?: string): string {
   if (location === undefined) {
     if (before !== undefined) return before;
     throw new Verdict('corrupt', 'no location for an upload');

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { jsonIn } from '../../../../shared/model/text/json.ts';
-import { manifestType, type Said, type Talk, Verdict } from './talk.ts';
+import { manifestType, type RegistryResponse, type RegistryClient, Verdict } from './client.ts';
 
 // Facts: https://github.com/opencontainers/image-spec/blob/v1.1.0/image-index.md
 
@@ -30,7 +30,7 @@ export type Tagged = z.infer<typeof tagged>;
  * object storage on another host.
  * @throws {Verdict} `unreachable`
  */
-export async function imagesUnder(ask: Talk, repository: string, tag: string): Promise<Tagged[]> {
+export async function imagesUnder(ask: RegistryClient, repository: string, tag: string): Promise<Tagged[]> {
   const said = await got(ask, `/v2/${repository}/manifests/${tag}`);
   if (!said) return [];
   const document = jsonIn(said.body.toString());
@@ -46,7 +46,7 @@ export async function imagesUnder(ask: Talk, repository: string, tag: string): P
 }
 
 /** Undefined if it is not there, or too large. The requests that follow report a refused login. */
-async function got(ask: Talk, path: string): Promise<Said | undefined> {
+async function got(ask: RegistryClient, path: string): Promise<RegistryResponse | undefined> {
   try {
     const said = await ask({ method: 'GET', headers: { accept } }, path);
     return said.status === 200 ? said : undefined;

@@ -27,7 +27,7 @@ test('a host tries what it will send: only masters ask etcd and speak VRRP', asy
   expect([toM2('m2'), missed('m1')]).toEqual(['', []]);
 });
 
-test('a host that is away is not tried: that would say nothing about the network', async () => {
+test('a host that is unreachable is not tried: that would say nothing about the network', async () => {
   const facts = factsOfAll(spec);
   facts.delete('m2');
   expect(String((await tried(facts)).sent['w1'])).toMatch(/^([^,]+:10.0.0.11,?)+$/);
@@ -62,7 +62,7 @@ test('what a host did not get to has not passed', async () => {
   expect(missed('m1')?.filter((one) => one.endsWith(' program')).length).toBe(sent['m1']?.length);
 });
 
-test('a name may lead to another card of its host, but nowhere else', async () => {
+test('a name may lead to another NIC of its host, but nowhere else', async () => {
   const facts = factsOfAll(spec, { m1: { cards: [card('eth0', '10.0.0.11'), card('eth1', '10.5.0.11')] } });
   const { missed } = await tried(facts, { w1: ['name:m1:10.0.0.11 failed 10.5.0.11\nname:m2:10.0.0.12 failed 10.5.0.11'] });
   expect(missed('w1')).toEqual(['name m2 failed 10.5.0.11']);

@@ -5,7 +5,7 @@ import { surveyedSite } from '../../../../shared/cluster/site.ts';
 import { type Attempt, attemptsOf, flowOf, isSwallowed, triedAs } from '../../../../shared/preflight/connectivity/attempts.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
-import { type Ran, run } from '../../node/verbs.ts';
+import { type CommandResult, run } from '../../node/verbs.ts';
 import { attemptsScript } from './attempts-script.ts';
 
 /** For all of a host's attempts together, in seconds. */
@@ -15,7 +15,7 @@ const timedOut = 124;
 const argumentOf = ({ kind, what, to }: Attempt) => `${kind}:${what}:${to.nodeAddress}`;
 
 /** Runs the script on a host with these arguments. */
-export type Trying = (host: string, attempts: readonly string[]) => Promise<Pick<Ran, 'status' | 'output'>>;
+export type Trying = (host: string, attempts: readonly string[]) => Promise<Pick<CommandResult, 'status' | 'output'>>;
 
 /** What did not succeed. An attempt has succeeded only if the script says that it got that far. */
 function missedOf(sent: readonly Attempt[], { status, output }: Awaited<ReturnType<Trying>>): Missed[] {
@@ -25,7 +25,7 @@ function missedOf(sent: readonly Attempt[], { status, output }: Awaited<ReturnTy
     const [outcome, found] = said.get(argumentOf(attempt)) ?? [];
     if (outcome === undefined && at < done) return [];
     const { name: to, address: reachedAt, facts } = attempt.to;
-    // a name may lead to another card of the same host
+    // a name may lead to another NIC of the same host
     const own = [reachedAt, ...facts.cards.flatMap(({ addresses }) => addresses.map(({ address }) => address))];
     if (found !== undefined && !found.startsWith('127.') && own.includes(found)) return [];
     const about = { flow: flowOf(attempt), to };
@@ -34,7 +34,7 @@ function missedOf(sent: readonly Attempt[], { status, output }: Awaited<ReturnTy
   });
 }
 
-/** Has new hosts and all others try each other, and adds the results to their facts. A host that is away is left out. */
+/** Has new hosts and all others try each other, and adds the results to their facts. A host that is unreachable is left out. */
 export async function tryNeighbours(spec: ClusterSpec, facts: Map<string, HostFacts>, trying: Trying): Promise<void> {
   if (facts.size < 2 || [...facts.values()].every(({ cluster }) => cluster !== undefined)) return;
   const { nodes } = surveyedSite({ ...spec, nodes: spec.nodes.filter(({ name }) => facts.has(name)) }, '', facts);

@@ -10,7 +10,7 @@ import { resolveNode, resolveStorage } from '../../../../shared/spec/resolve.ts'
 import { runtimeNeeds } from '../../../../shared/reports/survey/runtimes.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import { slots } from '../../util/slots.ts';
-import { type Fleet, handshakesFor, type Reach, reaching } from '../../hosts/fleet.ts';
+import { type Fleet, handshakesFor, type ConnectOptions, reaching } from '../../hosts/fleet.ts';
 import { probe } from '../../node/facts.ts';
 import type { Node } from '../../node/node.ts';
 import type { Reaching } from '../../hosts/reach.ts';
@@ -66,7 +66,7 @@ export async function surveyEach(
   // kind: those of the first may all be held by hosts that wait for this very answer, behind one bastion.
   const [toBegin, toGoOn] = [slots(handshakesFor(hosts)), slots(handshakesFor(hosts))];
   const free = new Map<string, () => void>();
-  const onFirstContact: Reach['onFirstContact'] = async (host, ...key) => {
+  const onFirstContact: ConnectOptions['onFirstContact'] = async (host, ...key) => {
     free.get(host)?.();
     const isTrusted = await reach.onFirstContact(host, ...key);
     if (free.has(host)) free.set(host, await toGoOn());

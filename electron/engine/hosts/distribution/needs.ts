@@ -1,23 +1,23 @@
 import type { Plan, StepId } from '../../../../shared/plan/plan.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
-import type { Judgement } from '../../resources/context.ts';
+import type { ResourceDiff } from '../../resources/context.ts';
 import { kindOf } from '../../resources/kind-of.ts';
 
 /** A plan whose resources were compared with the hosts. */
-interface Judged {
+interface DiffedPlan {
   readonly plan: Plan;
-  readonly judgements: ReadonlyMap<StepId, readonly Judgement[]>;
+  readonly diffs: ReadonlyMap<StepId, readonly ResourceDiff[]>;
   readonly site: Site;
 }
 
 /** The digests of the blobs that each host lacks, in the order in which the plan needs them; the most important hosts first. */
-export function needsOf({ plan, judgements, site }: Judged): Map<string, readonly string[]> {
+export function needsOf({ plan, diffs, site }: DiffedPlan): Map<string, readonly string[]> {
   const needs = new Map([...site.masters, ...site.workers].map(({ name }) => [name, new Set<string>()]));
   for (const step of plan.steps)
-    for (const judgement of judgements.get(step.id) ?? [])
-      for (const digest of blobsOf(judgement)) needs.get(step.host)?.add(digest);
+    for (const resourceDiff of diffs.get(step.id) ?? [])
+      for (const digest of blobsOf(resourceDiff)) needs.get(step.host)?.add(digest);
   return new Map([...needs].flatMap(([host, digests]) => (digests.size > 0 ? [[host, [...digests]] as const] : [])));
 }
 
-const blobsOf = ({ resource, state, detail }: Judgement): readonly string[] =>
+const blobsOf = ({ resource, state, detail }: ResourceDiff): readonly string[] =>
   state === 'satisfied' ? [] : (kindOf(resource).blobs?.(resource, detail) ?? []);

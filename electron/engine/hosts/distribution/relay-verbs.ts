@@ -4,7 +4,7 @@ import { evidenceOf } from '../../ssh/evidence.ts';
 import { okay, type Ask, type Payload } from '../../node/ask.ts';
 
 /** What a host supports in a chain. */
-export interface Abilities {
+export interface RelayCapabilities {
   readonly receives: boolean;
   readonly sends: boolean;
 }
@@ -31,7 +31,7 @@ export interface Feeder {
 const linesOf = (output: Buffer): string[] => output.toString('utf8').split('\n').slice(0, 100_000);
 
 /** Removes what interrupted relays have left, and returns what the host supports. */
-export const relays = (user: string): Ask<Abilities> => ({
+export const relays = (user: string): Ask<RelayCapabilities> => ({
   verb: 'relays',
   args: [user],
   seconds: 60,

@@ -60,7 +60,7 @@ const isWanted = (entry: readonly [string, readonly string[] | undefined]): entr
 
 function memberOf({ name, access, address, nodeAddress, port, facts }: SiteNode, node: Node | undefined): [string, Member][] {
   if (!node) return [];
-  const from = [...new Set([nodeAddress, address, ...facts.cards.flatMap((card) => card.addresses.map((one) => one.address))])];
+  const from = [...new Set([nodeAddress, address, ...facts.cards.flatMap((nic) => nic.addresses.map((one) => one.address))])];
   return [
     [name, { node, user: access.user, address: nodeAddress, port, hostKeys: facts.sshHostKeys ?? [], from: from.slice(0, 16) }],
   ];

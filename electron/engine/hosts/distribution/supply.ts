@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Chain, chainOf, type Held, type Road } from '../../../../shared/bundle/distribution/chain.ts';
+import { type Chain, chainOf, type Held, type ChainTopology } from '../../../../shared/bundle/distribution/chain.ts';
 import type { Arrivals, Blobs, Source } from '../../resources/context.ts';
 import { onAbort } from '../../ssh/abort.ts';
 import type { KeyPair } from '../../ssh/ssh-key-pair.ts';
 import { relays, stored } from './relay-verbs.ts';
-import { carry, type ChainEnd, type Member } from './transfer.ts';
+import { runChain, type ChainEnd, type Member } from './transfer.ts';
 
 /** Sends the hosts of a run the blobs that they lack, in the background. */
 export interface Supply extends Arrivals {
@@ -111,7 +111,7 @@ export class ChainSupply implements Supply {
     for (let round = 0, blameless = 0; round < 2 * wants.size + 4 && blameless < 3; round++) {
       await this.#look(undefined, signal);
       const left = new Map([...wants].filter(([host]) => !this.#direct.has(host)));
-      const road: Road = { senders, receivers, blocked: this.#blocked };
+      const road: ChainTopology = { senders, receivers, blocked: this.#blocked };
       const chain = chainOf({ wants: left, sizes, held: this.#held }, road);
       if (chain === undefined) return;
       const [head, second] = chain.links;
@@ -124,7 +124,7 @@ export class ChainSupply implements Supply {
       const watching = new AbortController();
       const moving = AbortSignal.any([signal, watching.signal]);
       const watch = this.#watch(chain, token, moving);
-      const carried = carry(chain, { members, blobs, key, token, ready }, moving);
+      const carried = runChain(chain, { members, blobs, key, token, ready }, moving);
       const end = await Promise.race([carried, watch]).finally(() => {
         watching.abort();
         carried.catch(() => undefined);

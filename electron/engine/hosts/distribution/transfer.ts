@@ -20,7 +20,7 @@ export interface Member extends Hop {
 export type ChainEnd = readonly (RelayEnd | undefined)[];
 
 /** What is needed to run a chain. */
-export interface Carriage {
+export interface ChainContext {
   readonly members: ReadonlyMap<string, Member>;
   readonly blobs: Blobs;
   readonly key: KeyPair;
@@ -37,7 +37,7 @@ const AFTERMATH = 2_000;
  * Runs a chain: every host gets its list, the name of the next host and the run's key, and becomes ready to receive; then all
  * start at the same time. When one fails, the others are ended. Received data stay, and another chain continues from there.
  */
-export async function carry(chain: Chain, carriage: Carriage, signal: AbortSignal): Promise<ChainEnd> {
+export async function runChain(chain: Chain, carriage: ChainContext, signal: AbortSignal): Promise<ChainEnd> {
   const { links } = chain;
   const over = new AbortController();
   const all = AbortSignal.any([signal, over.signal]);
@@ -72,7 +72,7 @@ export async function carry(chain: Chain, carriage: Carriage, signal: AbortSigna
 async function takePart(
   chain: Chain,
   at: number,
-  carriage: Carriage,
+  carriage: ChainContext,
   ready: Promise<void>,
   signal: AbortSignal,
 ): Promise<RelayEnd> {

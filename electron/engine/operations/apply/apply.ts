@@ -3,9 +3,9 @@ import { acceptanceOf } from '../../../../shared/preflight/accept.ts';
 import { changeSummary } from '../../../../shared/operations/summary.ts';
 import type { BundleFields } from '../../../../shared/operations/bundle-fields.ts';
 import { writeDurably } from '../../util/durable-file.ts';
-import { keepChecks } from '../../workspace/journal/kept-checks.ts';
+import { saveChecks } from '../../workspace/journal/saved-checks.ts';
 import { type Mask, maskProblem } from '../../workspace/journal/mask.ts';
-import { keepApplied } from '../../workspace/keep-applied.ts';
+import { saveApplied } from '../../workspace/save-applied.ts';
 import { changesOf, type Deployment } from '../deployment.ts';
 import { writeReport } from '../hand-over.ts';
 import type { Prepare } from '../prepared-run.ts';
@@ -27,10 +27,10 @@ export const prepareApply: Prepare<BundleFields> = async (request, context, sign
     summary: (language) => (changes.length > 0 ? [changeSummary(changes, language)] : []),
     beforeStart: async (run) => {
       if (changes.length > 0) {
-        await keepApplied(workspace, yaml, { bundle: request.bundle, accepted: request.accepted });
+        await saveApplied(workspace, yaml, { bundle: request.bundle, accepted: request.accepted });
         await keepAcceptances(deployment, run, hide);
       }
-      await keepChecks(deployment, run, hide);
+      await saveChecks(deployment, run, hide);
     },
     afterSuccess: async () => {
       await writeReport(workspace, spec, signal);

@@ -4,7 +4,7 @@ import { changesBetween, type Scope } from '../../../../shared/cluster/changes.t
 import { withFrozenDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
 import type { ClusterRecord } from '../../../../shared/cluster/record.ts';
 import { seenIn, stateOf } from '../../../../shared/cluster/state.ts';
-import { acceptedFor, inTheWay } from '../../../../shared/preflight/accept.ts';
+import { acceptedFor, unacceptedBlockers } from '../../../../shared/preflight/accept.ts';
 import { runChecks } from '../../../../shared/preflight/run.ts';
 import { type Finding, warning } from '../../../../shared/preflight/check.ts';
 import { etcdProgram } from '../../../../shared/catalog/programs.ts';
@@ -15,14 +15,14 @@ import { changesHardening } from '../../../../shared/operations/planner/hardenin
 import { planSite } from '../../../../shared/operations/planner/plan.ts';
 import { type Problem, problem, throwAll } from '../../../../shared/problems/problem.ts';
 import { siteOf } from '../../../../shared/cluster/site.ts';
-import { xrayOf } from '../../../../shared/preflight/connectivity/xray.ts';
+import { connectivityCheckOf } from '../../../../shared/preflight/connectivity/check.ts';
 import { signatureFindings } from '../../bundle/signature/trust.ts';
 import { firstAsked } from '../first-asked.ts';
 import { handOver } from '../hand-over.ts';
 import { dropRenewal, refuseUnfinishedRenewal } from '../renew/renewal-record.ts';
 import {
   clusterMaterial,
-  keepMaterial,
+  saveMaterial,
   materialFindings,
   renamedMaterial,
   whileMakingKeys,
@@ -32,7 +32,7 @@ import { withoutFaulty, workersOf } from '../../hosts/faulty-hosts.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import { membersWith } from '../../cluster/material/etcd-members.ts';
 import { nodeTrust } from '../../cluster/material/node-trust.ts';
-import { type Look, lookForChecks } from '../../cluster/look.ts';
+import { type Observation, observeForPreflight } from '../../cluster/observe.ts';
 import { joining } from '../../secrets/pki/identities.ts';
 import { joinCredential } from '../../secrets/pki/join-credential.ts';
 import { objectConflicts } from '../../cluster/object-conflicts.ts';
@@ -41,12 +41,12 @@ import { keyOnMasters } from '../../cluster/material/encryption-key.ts';
 import { askRegistry, externalRegistry } from '../../cluster/registry/login.ts';
 import { askNeighbours } from '../../cluster/survey/neighbours.ts';
 import { refuseForgotten } from '../../workspace/key-custody/forget.ts';
-import { keepXray } from '../../workspace/kept-xrays.ts';
-import { keepRecord, readRecord } from '../../workspace/record.ts';
+import { saveConnectivityCheck } from '../../workspace/connectivity-checks.ts';
+import { saveRecord, readRecord } from '../../workspace/record.ts';
 import { isClusterSecret } from '../../secrets/cluster-secrets.ts';
 import { type Recording, refuseStale, refuseUnsafe } from '../current-record.ts';
-import { leftForAway } from '../../../../shared/operations/planner/scope.ts';
-import { contextsOf, type Deployment, judgePlan, type Preparing, type Undertaking } from '../deployment.ts';
+import { deferredForUnreachable } from '../../../../shared/operations/planner/scope.ts';
+import { contextsOf, type Deployment, diffPlan, type PreparationStage, type DeploymentOptions } from '../deployment.ts';
 
 /**
  * Phases 1 and 2, and the plan. Observes the hosts and their cluster, decides what to change, runs the checks, creates missing
@@ -55,19 +55,19 @@ import { contextsOf, type Deployment, judgePlan, type Preparing, type Undertakin
  * accepted
  */
 export async function prepareDeployment(
-  undertaking: Undertaking,
+  options: DeploymentOptions,
   signal: AbortSignal,
-  at: (what: Preparing) => void = () => undefined,
+  at: (what: PreparationStage) => void = () => undefined,
 ): Promise<Deployment> {
-  const { workspace, spec: ordered, bundle } = undertaking;
+  const { workspace, spec: ordered, bundle } = options;
   const { uid } = workspace.cluster;
-  const accepted = acceptedFor(bundle.digest, undertaking.accepted);
+  const accepted = acceptedFor(bundle.digest, options.accepted);
   await refuseForgotten(workspace.dir);
   at('survey');
-  const registry = await externalRegistry(ordered, undertaking);
+  const registry = await externalRegistry(ordered, options);
   const [{ found, fleet }, keys] = await whileMakingKeys(workspace, ordered, async () => {
-    const look = (hosts: Fleet) => lookForChecks(ordered, hosts, signal);
-    const [found, fleet] = await withoutFaulty(undertaking.fleet, workersOf(ordered), look);
+    const look = (hosts: Fleet) => observeForPreflight(ordered, hosts, signal);
+    const [found, fleet] = await withoutFaulty(options.fleet, workersOf(ordered), look);
     if (registry) await askRegistry(registry, fleet, found.facts, signal);
     await askNeighbours(ordered, fleet, found.facts, signal);
     return { found, fleet };
@@ -75,11 +75,11 @@ export async function prepareDeployment(
   at('check');
   const before = await recordOf(workspace, found);
   // one that was derived from an earlier workspace: the spec that it comes from is replaced when the run begins
-  if (before && (await readRecord(workspace.dir)) === undefined) await keepRecord(workspace.dir, before);
+  if (before && (await readRecord(workspace.dir)) === undefined) await saveRecord(workspace.dir, before);
   await refuseStale(workspace, before, fleet, found.observed, signal);
   const spec = withFrozenDefaults(ordered, before);
   if (before?.stage !== 'standing') throwAll(fleet.unreachable);
-  const decide = ({ observed }: Look, record: ClusterRecord | undefined) => {
+  const decide = ({ observed }: Observation, record: ClusterRecord | undefined) => {
     const state = stateOf(uid, record, observed);
     return { state, ...changesBetween({ spec, record, state, observed, etcdVersion: etcdVersionIn(bundle.manifest, spec) }) };
   };
@@ -90,7 +90,7 @@ export async function prepareDeployment(
   if (state.kind !== 'foreign' && refused.length > 0)
     // the cluster may only be silent because these hosts were not reached
     throwAll(state.kind === 'silent' ? [...fleet.unreachable, ...refused] : [...refused, ...fleet.unreachable]);
-  throwAll(awayFrom(fleet, scope));
+  throwAll(unreachableFrom(fleet, scope));
   const trust = await nodeTrust(workspace, spec);
   // a cluster that is created anew has nothing of an earlier one on the same hosts
   const record = scope.kind === 'create' && !scope.founded ? undefined : before;
@@ -101,8 +101,8 @@ export async function prepareDeployment(
   const all = [...(await signatureFindings(bundle, workspace.cluster.practice === true)), ...runChecks(site)];
   // other findings on hosts of another cluster are irrelevant here
   const findings = state.kind === 'foreign' ? all.filter(({ check }) => check === 'leftovers') : all;
-  const blockers = inTheWay(findings, accepted);
-  if (blockers.length > 0) undertaking.blocked?.(blockers);
+  const blockers = unacceptedBlockers(findings, accepted);
+  if (blockers.length > 0) options.blocked?.(blockers);
   throwAll(blockers.map((f) => f.problem));
   throwAll(refused);
 
@@ -110,10 +110,10 @@ export async function prepareDeployment(
   const plan = planSite(site);
   const atBegin = { ...recordAtBegin(site, before), ...(scope.kind === 'follow' && newer(found, before)) };
   const recording: Recording = { found: before, atBegin, atEnd: (of) => recordAtEnd(site, atBegin, of) };
-  refuseUnsafe(recording, leftForAway(site), found.observed);
+  refuseUnsafe(recording, deferredForUnreachable(site), found.observed);
   const now = () => new Date();
   const keyInUse = changesHardening(site) ? await keyOnMasters(site, fleet, signal) : undefined;
-  const making = { workspace, site, secrets: undertaking.secrets, keyInUse, keys };
+  const making = { workspace, site, secrets: options.secrets, keyInUse, keys };
   const kept = await clusterMaterial(making, now(), signal);
   const pki = await renamedMaterial(kept, making, now(), signal);
   const late = { ...pki, secrets: { ...pki.secrets, ...trust?.secrets, ...registry?.late } };
@@ -122,7 +122,7 @@ export async function prepareDeployment(
     joinBy: async (node) => {
       const hostname = site.nodes.find(({ name }) => name === node)?.hostname ?? node;
       const credential = await joinCredential(pki, spec, joining(hostname), now());
-      undertaking.conceal([credential]);
+      options.conceal([credential]);
       return credential;
     },
     membersWith: async (member) => {
@@ -132,19 +132,19 @@ export async function prepareDeployment(
   });
 
   at('compare');
-  const judgements = await judgePlan(plan, (host) => contextOf(host, () => undefined, signal));
-  const conflicts = await objectConflicts(site, [...judgements.values()].flat(), fleet, signal);
-  if (conflicts.length > 0) undertaking.blocked?.(conflicts);
+  const diffs = await diffPlan(plan, (host) => contextOf(host, () => undefined, signal));
+  const conflicts = await objectConflicts(site, [...diffs.values()].flat(), fleet, signal);
+  if (conflicts.length > 0) options.blocked?.(conflicts);
   throwAll(conflicts.map((f) => f.problem));
   const warnings = [...findings, ...fleet.unreachable.map(unreached), ...materialFindings(spec, pki)];
-  const xray = xrayOf(site);
-  const confirm = async (again: Look): Promise<void> => {
+  const connectivityCheck = connectivityCheckOf(site);
+  const confirm = async (again: Observation): Promise<void> => {
     const now = decide(again, await recordOf(workspace, again));
     if (now.refused.length > 0 || !isSameScope(now.scope, scope))
       throwAll([problem('cluster.changed-meanwhile', { was: state.kind, is: now.state.kind }), ...now.refused]);
     if (state.kind === 'absent') await dropRenewal(workspace.dir);
-    await keepMaterial(workspace, pki, kept);
-    if (xray) await keepXray(workspace.dir, { ...xray, at: new Date().toISOString() });
+    await saveMaterial(workspace, pki, kept);
+    if (connectivityCheck) await saveConnectivityCheck(workspace.dir, { ...connectivityCheck, at: new Date().toISOString() });
   };
   const finish = async () => {
     await handOver({ workspace, plan, spec });
@@ -155,7 +155,7 @@ export async function prepareDeployment(
     const own = [parent.secret, parent.passphrase ?? []].flat();
     await workspace.vault.remove(own.filter((name) => !isClusterSecret(name) && !others.includes(JSON.stringify(name))));
   };
-  return { ...undertaking, fleet, accepted, site, state, recording, plan, warnings, judgements, confirm, finish, contextOf };
+  return { ...options, fleet, accepted, site, state, recording, plan, warnings, diffs, confirm, finish, contextOf };
 }
 
 /** Which members of etcd and which nodes work meanwhile makes no difference: each is looked at again when its step begins. */
@@ -172,7 +172,7 @@ const etcdVersionIn = (manifest: BundleManifest, { etcd }: ClusterSpec): string 
     : undefined;
 
 /** Unreachable hosts that prevent the deployment: all of them, but if nodes join an existing cluster, only those nodes. */
-const awayFrom = ({ unreachable }: Fleet, scope: Scope): readonly Problem[] =>
+const unreachableFrom = ({ unreachable }: Fleet, scope: Scope): readonly Problem[] =>
   scope.kind === 'follow' && scope.joining.size > 0
     ? unreachable.filter(({ host }) => host !== undefined && scope.joining.has(host))
     : unreachable;
@@ -180,7 +180,7 @@ const awayFrom = ({ unreachable }: Fleet, scope: Scope): readonly Problem[] =>
 const unreached = (found: Problem): Finding => ({ check: 'unreached', ...warning(found) });
 
 /** The latest observation of the cluster. It never goes back to an earlier one. */
-function newer({ observed }: Look, before: ClusterRecord | undefined): Pick<ClusterRecord, 'seen'> {
+function newer({ observed }: Observation, before: ClusterRecord | undefined): Pick<ClusterRecord, 'seen'> {
   const seen = before?.stage === 'standing' ? (seenIn(observed) ?? before.seen) : before?.seen;
   return seen === undefined ? {} : { seen };
 }

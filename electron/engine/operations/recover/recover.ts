@@ -1,6 +1,6 @@
 import { type ClusterRecord, identityOf, inRecordedOrder, recordSchema } from '../../../../shared/cluster/record.ts';
 import { differencesOf } from '../../../../shared/cluster/spec-differences.ts';
-import { cards } from '../../../../shared/preflight/cards.ts';
+import { nics } from '../../../../shared/preflight/nics.ts';
 import { answeringMasters, seenIn, stateOf } from '../../../../shared/cluster/state.ts';
 import { draftOf } from '../../../../shared/spec/draft/draft-of.ts';
 import { specOf } from '../../../../shared/spec/draft/spec.ts';
@@ -11,23 +11,23 @@ import { type Site, siteOf } from '../../../../shared/cluster/site.ts';
 import { withAccessOf, withoutLogins } from '../../../../shared/spec/with-access.ts';
 import { otherThanUploaded, uploadedQuery } from '../../../../shared/templates/uploaded-config.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
-import { type Look, lookAt } from '../../cluster/look.ts';
+import { type Observation, observeCluster } from '../../cluster/observe.ts';
 import { identity, nodeAddressOf, nodeObjectOf } from '../../cluster/record.ts';
-import { type Fleet, withFleet, type Reach } from '../../hosts/fleet.ts';
-import { clusterMaterial, keepMaterial } from '../../cluster/material/cluster-material.ts';
+import { type Fleet, withFleet, type ConnectOptions } from '../../hosts/fleet.ts';
+import { clusterMaterial, saveMaterial } from '../../cluster/material/cluster-material.ts';
 import { run } from '../../node/verbs.ts';
 import { describe } from '../../secrets/pki/inspect.ts';
-import { keptAuthorities } from '../../secrets/pki/authorities.ts';
+import { savedAuthorities } from '../../secrets/pki/authorities.ts';
 import { kubectl } from '../../cluster/health/kubernetes.ts';
 import { isClusterSecret } from '../../secrets/cluster-secrets.ts';
-import { isBegun, keepRecord } from '../../workspace/record.ts';
+import { isBegun, saveRecord } from '../../workspace/record.ts';
 import { adoptCluster, type Workspace } from '../../workspace/workspace.ts';
 import { firstAsked } from '../first-asked.ts';
 import { readMaterial } from './read-material.ts';
 import { differ, nextGeneration, unknownGenerations } from '../../../../shared/cluster/generation.ts';
 import type { NodeIdentity } from '../../../../shared/model/identity.ts';
 import { mastersIn, newestIn, type ReadReplica, readReplicas } from '../../cluster/replicas.ts';
-import { thisPerson } from '../../hosts/reach.ts';
+import { currentUser } from '../../hosts/reach.ts';
 import { newRunId } from '../../workspace/run-id.ts';
 
 export interface Recovering {
@@ -37,7 +37,7 @@ export interface Recovering {
   readonly spec: ClusterSpec;
   /** The text of that spec, which is kept where it says the same as the cluster's own. */
   readonly yaml?: string;
-  readonly reach: Reach;
+  readonly reach: ConnectOptions;
   /** Secrets of the lost workspace's vault, of which those of the cluster are used. They are only stored if they fit the cluster. */
   readonly lost?: Readonly<Record<string, string>>;
   /** Called once all of it fits together, and before anything is kept. */
@@ -69,9 +69,9 @@ export async function recover(
   const also = given.nodes.map(({ name }) => name);
   const spec = applied === undefined ? given : withAccessOf(applied, given, also);
   return withHosts(spec, reach, signal, async (fleet) => {
-    const look = await lookAt(spec, fleet, signal);
+    const look = await observeCluster(spec, fleet, signal);
     const uid = uidIn(look);
-    throwAll(cards.run(siteOf(spec, uid, look.facts, noBundle.manifest)).map((finding) => finding.problem));
+    throwAll(nics.run(siteOf(spec, uid, look.facts, noBundle.manifest)).map((finding) => finding.problem));
     const seen = recordIn(uid, look, spec);
     const record = withHistory(seen, await readReplicas(uid, mastersIn(seen), fleet, signal));
     const known = { record, scope: following, first: firstAsked(look.observed, record) };
@@ -83,14 +83,14 @@ export async function recover(
     const kept = { ...(await vault.getAll((await vault.names()).filter(isClusterSecret))), ...lost };
     const pki = { certificates: found.certificates, secrets: { ...kept, ...found.secrets } };
     // what does not belong together is refused before anything is kept
-    keptAuthorities((names) => ({ certificate: pki.certificates[names.certificate], key: pki.secrets[names.key] }), new Date());
+    savedAuthorities((names) => ({ certificate: pki.certificates[names.certificate], key: pki.secrets[names.key] }), new Date());
     await before?.(record);
     await adoptCluster(workspace, { uid, name: record.spec.name });
-    await keepMaterial(workspace, pki, undefined);
+    await saveMaterial(workspace, pki, undefined);
     // the operator's own certificate, which no host has
     await clusterMaterial({ workspace, site, secrets: reach.secrets }, new Date(), signal);
     await workspace.keepSpec(yaml !== undefined && isSame(record.spec, given) ? yaml : textOf(record.spec));
-    await keepRecord(workspace.dir, record);
+    await saveRecord(workspace.dir, record);
     return { record, warnings: [...fleet.unreachable, ...lacking(pki.certificates, pki.secrets)] };
   });
 }
@@ -105,7 +105,12 @@ const following: Site['scope'] = {
 };
 
 /** Does work with the hosts that answer. @throws {ProblemError} `ssh.*`, `root.*` if there are none */
-const withHosts = <T>(spec: ClusterSpec, reach: Reach, signal: AbortSignal, work: (fleet: Fleet) => Promise<T>): Promise<T> =>
+const withHosts = <T>(
+  spec: ClusterSpec,
+  reach: ConnectOptions,
+  signal: AbortSignal,
+  work: (fleet: Fleet) => Promise<T>,
+): Promise<T> =>
   withFleet(spec, reach, signal, (fleet) => {
     if (fleet.nodes.size === 0) throwAll(fleet.unreachable);
     return work(fleet);
@@ -124,7 +129,7 @@ async function appliedSpec(given: ClusterSpec, fleet: Fleet, signal: AbortSignal
 const isUid = (text: string): boolean => /^[0-9a-f]{32}$/.test(text);
 
 /** The uid that all hosts are marked with. @throws {ProblemError} `recover.no-cluster`, `recover.several` */
-function uidIn({ facts }: Look): string {
+function uidIn({ facts }: Observation): string {
   const marks = new Map([...facts].flatMap(([host, { cluster = '' }]) => (isUid(cluster) ? [[host, cluster] as const] : [])));
   const [uid, ...others] = new Set(marks.values());
   if (uid === undefined) throw new ProblemError(problem('recover.no-cluster', { hosts: [...facts.keys()] }));
@@ -134,7 +139,7 @@ function uidIn({ facts }: Look): string {
 }
 
 /** What the lost workspace knew of its nodes. @throws {ProblemError} `recover.not-standing`, `recover.unknown-nodes` */
-function recordIn(uid: string, { observed, facts }: Look, spec: ClusterSpec): ClusterRecord {
+function recordIn(uid: string, { observed, facts }: Observation, spec: ClusterSpec): ClusterRecord {
   const state = stateOf(uid, undefined, observed);
   if (answeringMasters(observed).length === 0 || state.kind !== 'standing')
     throw new ProblemError(problem('recover.not-standing', { state: state.kind }));
@@ -174,7 +179,7 @@ function withHistory(seen: ClusterRecord, replicas: readonly ReadReplica[]): Clu
   const others = unknownGenerations(record, replicas);
   const earlier = [...others, ...(held.generations ?? [])];
   return others.length > 0 || differ(held, record)
-    ? nextGeneration(record, earlier, { run: newRunId(), by: thisPerson() })
+    ? nextGeneration(record, earlier, { run: newRunId(), by: currentUser() })
     : record;
 }
 

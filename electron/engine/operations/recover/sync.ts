@@ -16,19 +16,19 @@ import { type ClusterSpec, nodeSpec } from '../../../../shared/spec/cluster-spec
 import { siteOf } from '../../../../shared/cluster/site.ts';
 import { withAccessOf, withoutLogins } from '../../../../shared/spec/with-access.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
-import { type Look, lookAt } from '../../cluster/look.ts';
+import { type Observation, observeCluster } from '../../cluster/observe.ts';
 import { identity, nodeAddressOf, nodeObjectOf, recordOf } from '../../cluster/record.ts';
 import { mastersIn, newestIn, type ReadReplica, readReplicas } from '../../cluster/replicas.ts';
-import { type Fleet, type Reach, withFleet } from '../../hosts/fleet.ts';
-import { latestDeployOrder } from '../../workspace/journal/run-order.ts';
-import { forgetNodes, keepMaterial, keptMaterial } from '../../cluster/material/cluster-material.ts';
-import { keptAuthorities } from '../../secrets/pki/authorities.ts';
-import { keepApplied } from '../../workspace/keep-applied.ts';
-import { keepFormer, keepRecord, markSynced } from '../../workspace/record.ts';
+import { type Fleet, type ConnectOptions, withFleet } from '../../hosts/fleet.ts';
+import { latestDeployRequest } from '../../workspace/journal/run-request.ts';
+import { forgetNodes, saveMaterial, savedMaterial } from '../../cluster/material/cluster-material.ts';
+import { savedAuthorities } from '../../secrets/pki/authorities.ts';
+import { saveApplied } from '../../workspace/save-applied.ts';
+import { saveFormerRecord, saveRecord, markSynced } from '../../workspace/record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
-import { reachableSpec } from '../found-cluster.ts';
+import { reachableSpec } from '../existing-cluster.ts';
 import { handOverKubeconfig } from '../hand-over.ts';
-import { keepRenewal, readRenewal } from '../renew/renewal-record.ts';
+import { saveRenewal, readRenewal } from '../renew/renewal-record.ts';
 import { readMaterial } from './read-material.ts';
 import { textOf } from './recover.ts';
 
@@ -36,7 +36,7 @@ export interface SyncOptions {
   readonly workspace: Workspace;
   /** How the operator reaches the hosts today. */
   readonly spec: ClusterSpec;
-  readonly reach: Reach;
+  readonly reach: ConnectOptions;
   /** `user@machine`. */
   readonly who: string;
 }
@@ -49,10 +49,10 @@ export interface SyncOptions {
  */
 export async function syncWorkspace({ workspace, spec: today, reach, who }: SyncOptions, signal: AbortSignal): Promise<Synced> {
   const { uid } = workspace.cluster;
-  const withHosts = <T>(spec: ClusterSpec, work: (fleet: Fleet, look: Look) => Promise<T>): Promise<T> =>
+  const withHosts = <T>(spec: ClusterSpec, work: (fleet: Fleet, look: Observation) => Promise<T>): Promise<T> =>
     withFleet(spec, reach, signal, async (fleet) => {
       if (!mastersOf(spec).some((name) => fleet.nodes.has(name))) throwAll(fleet.unreachable);
-      return work(fleet, await lookAt(spec, fleet, signal));
+      return work(fleet, await observeCluster(spec, fleet, signal));
     });
 
   const known = await reachableSpec(workspace, today);
@@ -80,13 +80,13 @@ export async function syncWorkspace({ workspace, spec: today, reach, who }: Sync
         : merged;
     const summary = summaryOf(own, record, true);
     await takeMaterial(workspace, record, summary.removed, fleet, look, signal);
-    const deployed = await latestDeployOrder(workspace);
+    const deployed = await latestDeployRequest(workspace);
     const { bundle = '', accepted = [] } = (await workspace.readDraft()) ?? deployed ?? {};
-    await keepApplied(workspace, textOf(withJoining(record, today)), { bundle, accepted });
+    await saveApplied(workspace, textOf(withJoining(record, today)), { bundle, accepted });
     await handOverKubeconfig(workspace, record.spec);
-    await keepFormer(workspace, run);
+    await saveFormerRecord(workspace, run);
     await markSynced(workspace, run);
-    await keepRecord(workspace.dir, record);
+    await saveRecord(workspace.dir, record);
     return summary;
   });
 }
@@ -128,7 +128,7 @@ function withOwnAccess(held: ClusterSpec, today: ClusterSpec, also: readonly str
 }
 
 /** The record after a change by an earlier release, which kept none on the masters: its nodes are the rows that Kubernetes knows. */
-function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { observed }: Look): ClusterRecord {
+function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { observed }: Observation): ClusterRecord {
   if (answeringMasters(observed).length === 0)
     throw new ProblemError(problem('recover.not-standing', { state: stateOf(uid, base, observed).kind }));
   const nodes = spec.nodes.flatMap((row) => {
@@ -152,7 +152,7 @@ async function takeMaterial(
   record: ClusterRecord,
   removed: readonly string[],
   fleet: Fleet,
-  { facts }: Look,
+  { facts }: Observation,
   signal: AbortSignal,
 ): Promise<void> {
   const ours = new Map([...facts].filter(([, { cluster }]) => cluster === workspace.cluster.uid));
@@ -161,7 +161,7 @@ async function takeMaterial(
     throw new ProblemError(problem('recover.no-cluster', { hosts: mastersIn(record) }));
   const site = siteOf(spec, workspace.cluster.uid, record.stage === 'preparing' ? facts : ours, noBundle.manifest, { record });
   const found = await readMaterial(site, fleet, signal);
-  const before = await keptMaterial(workspace);
+  const before = await savedMaterial(workspace);
   const others = authorities
     .map(({ certificate }) => certificate)
     .filter((name) => [before?.certificates[name], found.certificates[name]].every((pem) => pem !== undefined))
@@ -169,12 +169,12 @@ async function takeMaterial(
   if (others.length > 0) throw new ProblemError(problem('cluster.foreign', { said: others }));
   const secrets = { ...before?.secrets, ...found.secrets };
   const certificates = { ...before?.certificates, ...found.certificates };
-  keptAuthorities((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }), new Date());
+  savedAuthorities((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }), new Date());
   // the certificates that an unfinished renewal has made are replaced here, so it must make new ones
   const renewal = await readRenewal(workspace.dir);
-  if (renewal) await keepRenewal(workspace.dir, { ...renewal, made: false });
+  if (renewal) await saveRenewal(workspace.dir, { ...renewal, made: false });
   await forgetNodes(workspace, removed);
-  await keepMaterial(workspace, found, await keptMaterial(workspace));
+  await saveMaterial(workspace, found, await savedMaterial(workspace));
 }
 
 /** What has changed from one record to the next. A node that was replaced counts as removed and added. */

@@ -2,7 +2,7 @@ import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { outsideUrl } from '../../../../shared/spec/resolve.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { keptAuthorities, signerIn } from '../../secrets/pki/authorities.ts';
+import { savedAuthorities, signerIn } from '../../secrets/pki/authorities.ts';
 import { type ClusterPki, trustOf } from '../../secrets/pki/cluster-pki.ts';
 import { lasting } from '../../secrets/pki/identities.ts';
 import { kubeconfig } from '../../secrets/pki/kubeconfig.ts';
@@ -20,7 +20,7 @@ export async function withNewLeaves(
   clock: Date,
   signal: AbortSignal,
 ): Promise<ClusterPki> {
-  const authorities = keptAuthorities(
+  const authorities = savedAuthorities(
     (names) => ({ certificate: kept.certificates[names.certificate], key: kept.secrets[names.key] }),
     clock,
   );

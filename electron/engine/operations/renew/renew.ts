@@ -1,31 +1,40 @@
 import { leafGroups } from '../../../../shared/cluster/certificates/leaves.ts';
 import { identity } from '../../../../shared/preflight/identity.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { type Manner, planRenewal, type Renewal, renewedLeaves } from '../../../../shared/operations/planner/renew/renew.ts';
+import {
+  type RenewalStrategy,
+  planRenewal,
+  type Renewal,
+  renewedLeaves,
+} from '../../../../shared/operations/planner/renew/renew.ts';
 import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import type { ClusterState } from '../../../../shared/cluster/state.ts';
-import { mayDo, type OrderOf } from '../../../../shared/operations/orders.ts';
+import { mayDo, type RequestOf } from '../../../../shared/operations/requests.ts';
 import { renewalSummary } from '../../../../shared/operations/renew/summary.ts';
 import { describe } from '../../secrets/pki/inspect.ts';
-import { keepMaterial, keptMaterial } from '../../cluster/material/cluster-material.ts';
-import { findCluster, type Found, reachableSpec } from '../found-cluster.ts';
+import { saveMaterial, savedMaterial } from '../../cluster/material/cluster-material.ts';
+import { findCluster, type ExistingCluster, reachableSpec } from '../existing-cluster.ts';
 import { handOver } from '../hand-over.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
-import { contextsOf, type Deployment, judgePlan } from '../deployment.ts';
+import { contextsOf, type Deployment, diffPlan } from '../deployment.ts';
 import { withoutFaulty, workersOf } from '../../hosts/faulty-hosts.ts';
 import type { Prepare } from '../prepared-run.ts';
 import { withNewLeaves } from './new-leaves.ts';
-import { dropRenewal, keepRenewal, readRenewal } from './renewal-record.ts';
+import { dropRenewal, saveRenewal, readRenewal } from './renewal-record.ts';
 
 /**
  * Renews certificates: creates them here, signed by the cluster's existing CAs, and installs them on one master after the other,
  * while the endpoint stays available. An interrupted renewal is continued, whatever the new request says: its certificates exist
  * already, and the hosts show which are installed.
  */
-export const prepareRenewal: Prepare<OrderOf<'renew'>> = async (request, { workspace, spec, reach, connect, stage }, signal) => {
+export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
+  request,
+  { workspace, spec, reach, connect, stage },
+  signal,
+) => {
   const begun = await readRenewal(workspace.dir);
   const wanted = begun?.made ? begun : renewalOf(request, spec);
-  const kept = await keptMaterial(workspace);
+  const kept = await savedMaterial(workspace);
   if (!kept) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   const reachable = await reachableSpec(workspace, spec);
   const reached = await connect(reachable);
@@ -68,7 +77,7 @@ export const prepareRenewal: Prepare<OrderOf<'renew'>> = async (request, { works
   const plan = planRenewal(site, renewal, manner);
   const contextOf = contextsOf({ fleet, bundle: noBundle }, site.cluster, { pki: () => pki });
   stage('compare');
-  const judgements = await judgePlan(plan, (host) => contextOf(host, () => undefined, signal));
+  const diffs = await diffPlan(plan, (host) => contextOf(host, () => undefined, signal));
   const deployment: Deployment = {
     workspace,
     spec,
@@ -81,7 +90,7 @@ export const prepareRenewal: Prepare<OrderOf<'renew'>> = async (request, { works
       atEnd: ({ seen }) => ({ ...record, renewedAt: Date.now(), ...(seen && { seen }) }),
     },
     plan,
-    judgements,
+    diffs,
     confirm: (again) => {
       const now = stateIn(again);
       if (!mayRenew(now) || (now.kind === 'locked-out' && manner === 'in-turns'))
@@ -104,17 +113,17 @@ export const prepareRenewal: Prepare<OrderOf<'renew'>> = async (request, { works
       if (!isMade) {
         const started = { begun: new Date().toISOString(), groups: [...renewal.groups], nodes: [...renewal.nodes], manner };
         // recorded first: an apply in between would install the certificates on all masters at once
-        await keepRenewal(workspace.dir, { ...started, made: false });
-        await keepMaterial(workspace, pki, kept);
-        await keepRenewal(workspace.dir, { ...started, made: true });
-      } else if (manner !== begun.manner) await keepRenewal(workspace.dir, { ...begun, manner });
+        await saveRenewal(workspace.dir, { ...started, made: false });
+        await saveMaterial(workspace, pki, kept);
+        await saveRenewal(workspace.dir, { ...started, made: true });
+      } else if (manner !== begun.manner) await saveRenewal(workspace.dir, { ...begun, manner });
     },
     afterSuccess: () => dropRenewal(workspace.dir),
   };
 };
 
 /** Where a certificate of any master has expired, no master can wait until the others are ready: they refuse each other. */
-const mannerFor = ({ state, look }: Found): Manner =>
+const mannerFor = ({ state, look }: ExistingCluster): RenewalStrategy =>
   state.kind === 'locked-out' || look.observed.hosts.some(({ expired = [] }) => expired.length > 0) ? 'together' : 'in-turns';
 
 /** In ms. New certificates are valid from a day before. */
@@ -124,7 +133,7 @@ const worstClock = 23 * 3_600_000;
  * Certificates are made by this machine's clock. If it is ahead, good ones seem to have expired, and no host accepts the new ones.
  * @throws {ProblemError} `check.operator-clock`
  */
-function refuseWrongClock({ look: { facts } }: Found): void {
+function refuseWrongClock({ look: { facts } }: ExistingCluster): void {
   const skews = [...facts.values()].map(({ skewMs }) => skewMs).sort((a, b) => a - b);
   const median = skews[Math.floor((skews.length - 1) / 2)] ?? 0;
   if (Math.abs(median) <= worstClock) return;
@@ -132,18 +141,18 @@ function refuseWrongClock({ look: { facts } }: Found): void {
   throw new ProblemError(problem('check.operator-clock', params));
 }
 
-const hasSilentMaster = ({ record: { nodes }, look }: Found): boolean =>
+const hasSilentMaster = ({ record: { nodes }, look }: ExistingCluster): boolean =>
   look.observed.hosts.some(
     ({ host, api }) => api?.kind === 'silent' && nodes.some(({ name, master, joined }) => name === host && master && joined),
   );
 
 /** A renewal restarts the kubelet, which would not come back under a name that it has no certificate for. @throws {ProblemError} */
-function refuseRenamed({ site }: Found): void {
+function refuseRenamed({ site }: ExistingCluster): void {
   throwAll(identity.run(site).flatMap((found) => (found.problem.code === 'cluster.host-renamed' ? [found.problem] : [])));
 }
 
 /** @throws {ProblemError} `certificates.unknown-node` */
-function renewalOf({ groups = [...leafGroups], nodes = [] }: OrderOf<'renew'>, spec: ClusterSpec): Renewal {
+function renewalOf({ groups = [...leafGroups], nodes = [] }: RequestOf<'renew'>, spec: ClusterSpec): Renewal {
   const known = spec.nodes.map((node) => node.name);
   const strange = nodes.filter((name) => !known.includes(name));
   if (strange.length > 0) throw new ProblemError(problem('certificates.unknown-node', { nodes: strange, known }));

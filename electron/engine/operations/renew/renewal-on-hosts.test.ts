@@ -6,11 +6,11 @@ import { planRenewal, renewedLeaves } from '../../../../shared/operations/planne
 import { siteOf } from '../../../../shared/cluster/site.ts';
 import { keepalivedPaths } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
 import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../../test/fixtures/site.ts';
-import { isSatisfied, judgePlan } from '../deployment.ts';
-import { materialOf } from '../../cluster/material/late-values.ts';
-import { prove } from '../../cluster/health/prove.ts';
+import { isSatisfied, diffPlan } from '../deployment.ts';
+import { materialOf } from '../../cluster/material/deferred-values.ts';
+import { runHealthCheck } from '../../cluster/health/health-check.ts';
 import { type ClusterPki, ensurePki } from '../../secrets/pki/cluster-pki.ts';
-import { bring } from '../../resources/bring.ts';
+import { reconcile } from '../../resources/reconcile.ts';
 import type { ResourceContext } from '../../resources/context.ts';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
 import { withNewLeaves } from './new-leaves.ts';
@@ -158,23 +158,23 @@ class Masters {
       blobs: { size: () => 0, open: async function* () {} },
       cluster: clusterUid,
       emit: () => undefined,
-      prove: (resource, context) => prove(resource, context, this.nodes),
+      prove: (resource, context) => runHealthCheck(resource, context, this.nodes),
       signal,
     };
   }
 
-  /** Runs the plan as carry-out.ts does: steps that are done are skipped, unless something before them was changed. */
+  /** Runs the plan as execute-plan.ts does: steps that are done are skipped, unless something before them was changed. */
   async renew(): Promise<void> {
-    const judgements = await judgePlan({ ...plan, steps }, (host) => this.contextOf(host));
+    const diffs = await diffPlan({ ...plan, steps }, (host) => this.contextOf(host));
     const touched = new Set<string>();
-    for (const step of steps) await this.#perform(step, isSatisfied(judgements, step), touched);
+    for (const step of steps) await this.#perform(step, isSatisfied(diffs, step), touched);
   }
 
   async #perform(step: Step, satisfied: boolean, touched: Set<string>): Promise<void> {
     const disturbed = step.needs.some((need) => touched.has(need));
     if (disturbed) touched.add(step.id);
     if (!disturbed && satisfied) return;
-    if ((await bring(step.resources, this.contextOf(step.host))) === 'changed') touched.add(step.id);
+    if ((await reconcile(step.resources, this.contextOf(step.host))) === 'changed') touched.add(step.id);
   }
 
   /** The number of round trips. */

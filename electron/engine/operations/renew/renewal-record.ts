@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { leafGroups } from '../../../../shared/cluster/certificates/leaf-groups.ts';
-import { manners } from '../../../../shared/operations/planner/renew/renew.ts';
+import { renewalStrategies } from '../../../../shared/operations/planner/renew/renew.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { syncDirectory, unusable, writeDurably } from '../../util/durable-file.ts';
 import { readOwnJson } from '../../util/own-file.ts';
@@ -17,7 +17,7 @@ const record = z.strictObject({
   /** Whether all new certificates are created and stored. From then on they may be on nodes, so no others are created. */
   made: z.boolean(),
   /** How it was begun, which it keeps: half of it may have mended what decided this. Absent in records of earlier versions. */
-  manner: z.enum(manners).optional(),
+  manner: z.enum(renewalStrategies).optional(),
 });
 /** An unfinished renewal, with everything that is needed to resume it. */
 export type RenewalRecord = Omit<z.infer<typeof record>, 'schema'>;
@@ -32,7 +32,7 @@ export async function readRenewal(dir: string): Promise<RenewalRecord | undefine
   return { begun, groups, nodes, made, ...(manner && { manner }) };
 }
 
-export const keepRenewal = (dir: string, content: RenewalRecord): Promise<void> =>
+export const saveRenewal = (dir: string, content: RenewalRecord): Promise<void> =>
   writeDurably(fileOf(dir), `${JSON.stringify({ schema: 'barque-renewal/v1', ...content }, undefined, 2)}\n`, 0o600);
 
 /** Deletes the record of a finished renewal. */

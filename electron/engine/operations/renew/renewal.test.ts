@@ -10,7 +10,7 @@ import { specOf } from '../../../../test/fixtures/site.ts';
 import { type ClusterPki, ensurePki, type WantedPki } from '../../secrets/pki/cluster-pki.ts';
 import { describe as inspect } from '../../secrets/pki/inspect.ts';
 import { withNewLeaves } from './new-leaves.ts';
-import { dropRenewal, keepRenewal, readRenewal, refuseUnfinishedRenewal } from './renewal-record.ts';
+import { dropRenewal, saveRenewal, readRenewal, refuseUnfinishedRenewal } from './renewal-record.ts';
 import { wantedLeaves } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
 import { unsurveyed } from '../../../../shared/cluster/certificates/unsurveyed.ts';
 
@@ -97,7 +97,7 @@ describe('the record of a renewal', () => {
 
   test('exists until it is deleted, and prevents everything else', async () => {
     await refuseUnfinishedRenewal(dir);
-    await keepRenewal(dir, record);
+    await saveRenewal(dir, record);
     expect(await readRenewal(dir)).toEqual(record);
     const error: unknown = await refuseUnfinishedRenewal(dir).catch((caught: unknown) => caught);
     expect(error instanceof ProblemError && error.problems[0].code).toBe('certificates.renewal-unfinished');

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { type Practice, practise } from '../../simulator/practise.fixture.ts';
-import { keepRenewal, readRenewal } from './renewal-record.ts';
+import { saveRenewal, readRenewal } from './renewal-record.ts';
 
 let practice: Practice;
 afterEach(() => practice.close());
@@ -9,7 +9,7 @@ test('an unfinished renewal holds up every apply, but not the next cluster on th
   practice = await practise(1, 0, 1000, 'memory');
   const { dir } = practice.workspace;
   expect((await practice.deploy()).result.problems).toEqual([]);
-  await keepRenewal(dir, { begun: '2026-01-01T00:00:00Z', groups: ['etcd'], nodes: ['master-1'], made: false });
+  await saveRenewal(dir, { begun: '2026-01-01T00:00:00Z', groups: ['etcd'], nodes: ['master-1'], made: false });
   await expect(practice.deploy()).rejects.toThrow('certificates.renewal-unfinished');
   expect(await practice.operate({ operation: 'reset', cluster: practice.spec.name })).toMatchObject({ outcome: 'success' });
   expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });

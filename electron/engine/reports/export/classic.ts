@@ -7,7 +7,7 @@ import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { endpointUrl } from '../../../../shared/spec/resolve.ts';
 import { reasonOf } from '../../util/durable-file.ts';
-import { materialOf } from '../../cluster/material/late-values.ts';
+import { materialOf } from '../../cluster/material/deferred-values.ts';
 import { defaultPolicy } from '../../secrets/pki/authorities.ts';
 import { ensurePki } from '../../secrets/pki/cluster-pki.ts';
 import { render } from '../../resources/documents.ts';
@@ -30,11 +30,11 @@ export async function writeClassic(spec: ClusterSpec, to: string, clock: Date): 
   if (there.length > 0) throw new ProblemError(problem('export.not-empty', { path: directory }));
 
   const pki = await ensurePki(undefined, { clusterName: spec.name, endpoint: endpointUrl(spec), leaves, policy }, clock);
-  const resolveLate = materialOf({ pki: () => pki });
+  const resolveDeferred = materialOf({ pki: () => pki });
   for (const { path, mode, content } of classicDocuments(site)) {
     const file = join(directory, path);
     await mkdir(dirname(file), { recursive: true, mode: 0o700 }).catch(unwritable);
-    await writeFile(file, await render(content, { resolve: resolveLate }), { mode, flag: 'wx' }).catch(unwritable);
+    await writeFile(file, await render(content, { resolve: resolveDeferred }), { mode, flag: 'wx' }).catch(unwritable);
   }
   await mkdir(join(directory, 'packages')).catch(unwritable);
   return directory;

@@ -19,7 +19,7 @@ import { joinCredential } from '../../secrets/pki/join-credential.ts';
 import { withServer } from '../../secrets/pki/kubeconfig.ts';
 import { pkcs12 } from './pkcs12.ts';
 import type { ArchiveFile } from './zip.ts';
-import { checksFileOf } from '../../workspace/journal/kept-checks.ts';
+import { checksFileOf } from '../../workspace/journal/saved-checks.ts';
 import { evidenceFiles } from '../../../../shared/reports/records.ts';
 
 /** The content of an export besides the workspace's own files. */

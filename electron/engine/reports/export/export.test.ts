@@ -11,7 +11,7 @@ import { exampleSpec } from '../../../../shared/spec/example.ts';
 import { parseSpec } from '../../../../shared/spec/parse.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import { keptMaterial } from '../../cluster/material/cluster-material.ts';
+import { savedMaterial } from '../../cluster/material/cluster-material.ts';
 import { handOverSummary } from '../../operations/hand-over.ts';
 import { ensurePki } from '../../secrets/pki/cluster-pki.ts';
 import { openJournal } from '../../workspace/journal/journal.ts';
@@ -62,8 +62,8 @@ async function filesOf(path: string, password?: string): Promise<Map<string, str
   }
   return files;
 }
-const exported = (order: { keys: boolean; passphrase?: string }, name = 'out.zip') =>
-  exportCluster(workspace, spec, { ...order, to: join(dir, name) }, signal);
+const exported = (request: { keys: boolean; passphrase?: string }, name = 'out.zip') =>
+  exportCluster(workspace, spec, { ...request, to: join(dir, name) }, signal);
 
 describe('an export', () => {
   test('without keys has no private key, but everything else', async () => {
@@ -114,7 +114,7 @@ describe('an export', () => {
 
   test('with keys has exactly the files that the plan’s script refers to', async () => {
     const files = await filesOf((await exported({ keys: true })).path);
-    const { certificates, secrets } = (await keptMaterial(workspace)) ?? {};
+    const { certificates, secrets } = (await savedMaterial(workspace)) ?? {};
     const kept = Object.entries({ ...certificates, ...secrets }).map(([name, content]) => [`values/${name}`, content]);
     const inValues = [...files].filter(([name]) => name.startsWith('values/'));
     expect(inValues.filter(([name]) => !name.startsWith('values/join.'))).toEqual(kept.sort());

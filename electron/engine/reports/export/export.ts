@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { passphraseFault } from '../../../../shared/model/export-passphrase.ts';
-import { keptCertificates, keptMaterial } from '../../cluster/material/cluster-material.ts';
+import { savedCertificates, savedMaterial } from '../../cluster/material/cluster-material.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { contentsOf } from './contents.ts';
 import { gatherReport } from './report.ts';
@@ -12,7 +12,7 @@ import { writeOut } from './write-out.ts';
 import { zipOf } from './zip.ts';
 
 /** The options of an export. */
-export interface ExportOrder {
+export interface ExportRequest {
   /** The path of the file; by default in the workspace's exports. An existing file is replaced. */
   readonly to?: string | undefined;
   /** Whether to include private keys and the administrator's kubeconfig. */
@@ -30,15 +30,15 @@ export interface ExportOrder {
 export async function exportCluster(
   workspace: Workspace,
   spec: ClusterSpec,
-  { to, keys, passphrase }: ExportOrder,
+  { to, keys, passphrase }: ExportRequest,
   signal: AbortSignal,
 ): Promise<{ readonly path: string; readonly size: number }> {
   const fault = passphrase === undefined ? undefined : passphraseFault(passphrase);
   if (fault !== undefined) throw new ProblemError(problem('export.passphrase', { fault }));
-  const certificates = await keptCertificates(workspace);
+  const certificates = await savedCertificates(workspace);
   if (Object.keys(certificates).length === 0) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   const report = await gatherReport(workspace, spec, signal);
-  const secrets = keys ? ((await keptMaterial(workspace))?.secrets ?? {}) : undefined;
+  const secrets = keys ? ((await savedMaterial(workspace))?.secrets ?? {}) : undefined;
   if (secrets !== undefined)
     refuseForeignKeys((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }));
   const files = await contentsOf(workspace, { spec, report, certificates, secrets, passphrase });

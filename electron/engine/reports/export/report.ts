@@ -11,22 +11,22 @@ import * as core from '../../../../shared/plan/steps/core.ts';
 import { openBundle } from '../../bundle/bundle.ts';
 import { summariesOf } from '../../cluster/certificates/summaries.ts';
 import { readOwnJson, readPlain } from '../../util/own-file.ts';
-import { keptCertificates } from '../../cluster/material/cluster-material.ts';
-import { latestDeployOrder } from '../../workspace/journal/run-order.ts';
+import { savedCertificates } from '../../cluster/material/cluster-material.ts';
+import { latestDeployRequest } from '../../workspace/journal/run-request.ts';
 import { runState } from '../../workspace/journal/run-state.ts';
 import { readKeyRecords } from '../../workspace/key-custody/records.ts';
-import { readScan } from '../../workspace/kept-scan.ts';
-import { readXrays } from '../../workspace/kept-xrays.ts';
+import { readScan } from '../../workspace/scan.ts';
+import { readConnectivityChecks } from '../../workspace/connectivity-checks.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { finding } from '../../../../shared/contract/plans.ts';
 import { type Accepted, type Tested, testsOf } from '../../../../shared/reports/records.ts';
-import { checksFileOf, readChecks } from '../../workspace/journal/kept-checks.ts';
-import { readOwner } from '../../workspace/kept-owner.ts';
+import { checksFileOf, readChecks } from '../../workspace/journal/saved-checks.ts';
+import { readOwner } from '../../workspace/owner.ts';
 
 /** The content of a cluster's report, from its workspace only: the vault stays locked, and no host is contacted. */
 export async function gatherReport(workspace: Workspace, spec: ClusterSpec, signal: AbortSignal): Promise<Report> {
   const { network } = spec;
-  const order = await latestDeployOrder(workspace);
+  const request = await latestDeployRequest(workspace);
   const { erased } = await readKeyRecords(workspace.dir);
   const runs: RunState[] = [];
   const unreadable: string[] = [];
@@ -57,15 +57,15 @@ export async function gatherReport(workspace: Workspace, spec: ClusterSpec, sign
       roles,
       hardware: hardware.get(name),
     })),
-    versions: await versionsOf(order?.bundle, spec, signal),
-    certificates: summariesOf(spec, await keptCertificates(workspace)),
+    versions: await versionsOf(request?.bundle, spec, signal),
+    certificates: summariesOf(spec, await savedCertificates(workspace)),
     runs,
     unreadable,
     checked: await checksIn(workspace, runs),
     tested: await testsIn(workspace, runs),
     owner: await readOwner(workspace.dir),
     accepted: await acceptedIn(workspace),
-    xrays: await readXrays(workspace.dir),
+    xrays: await readConnectivityChecks(workspace.dir),
     scan: await readScan(workspace.dir),
     erasure: erased && { at: erased.at, by: erased.by, erased: [...erased.secrets, ...erased.files] },
   };
@@ -89,7 +89,7 @@ async function checksIn(workspace: Workspace, runs: readonly RunState[]): Promis
   return undefined;
 }
 
-/** Each node as it was last seen: one that is away is not in the latest run. */
+/** Each node as it was last seen: one that is unreachable is not in the latest run. */
 async function hardwareIn(workspace: Workspace, { nodes }: ClusterSpec, runs: readonly RunState[]) {
   const hardware = new Map<string, Report['nodes'][number]['hardware']>();
   for (const { run } of runs.toReversed()) {

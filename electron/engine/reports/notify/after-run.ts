@@ -2,9 +2,9 @@ import { webhookSecret } from '../../../../shared/spec/draft/secret-names.ts';
 import type { Language } from '../../../../shared/model/language.ts';
 import { type Problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { journalEnds } from '../../workspace/journal/journal-ends.ts';
-import { readRunOrder } from '../../workspace/journal/run-order.ts';
+import { readRunRequest } from '../../workspace/journal/run-request.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
-import { sendNews } from './send.ts';
+import { sendNotification } from './send.ts';
 
 /**
  * Tells the webhook of a cluster how a run ended, if it has one. Never fails and takes at most some seconds, so that nothing depends
@@ -26,10 +26,10 @@ export async function announceRun(
     const ends = await journalEnds(workspace.journalOf(run));
     if (ends?.end === undefined) return [];
     const { at, outcome, problems } = ends.end;
-    const operation = (await readRunOrder(workspace, run))?.operation ?? 'deploy';
+    const operation = (await readRunRequest(workspace, run))?.operation ?? 'deploy';
     const { name: cluster } = workspace.cluster;
     const news = { cluster, operation, outcome, startedAt: ends.startedAt, finishedAt: at, problems };
-    await sendNews(webhook, news, language, new AbortController().signal);
+    await sendNotification(webhook, news, language, new AbortController().signal);
     return [];
   } catch (error) {
     return error instanceof ProblemError ? error.problems : [];

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { problem } from '../../../../shared/problems/problem.ts';
-import { bodyFor, newsText, type RunNews, serviceAt } from './message.ts';
+import { bodyFor, notificationText, type RunNotification, serviceAt } from './message.ts';
 
 const lost = problem('ssh.connection-lost', { address: '10.0.0.13', reason: 'closed' }, { host: 'm3', evidence: ['a secret'] });
-const news: RunNews = {
+const news: RunNotification = {
   cluster: 'prod',
   operation: 'deploy',
   outcome: 'failed',
@@ -13,11 +13,13 @@ const news: RunNews = {
 };
 
 test('the end of a run is told in a few lines, with the first problems and their hosts', () => {
-  const [title, first, ...rest] = newsText(news, 'en').split('\n');
+  const [title, first, ...rest] = notificationText(news, 'en').split('\n');
   expect(title).toBe('Barque · prod: The deployment stopped (took 14 min)');
   expect(first).toMatch(/^- m3: /);
   expect(rest.at(-1)).toBe('- and 2 more');
-  expect(newsText({ ...news, outcome: 'success', problems: [] }, 'zh')).toBe('Barque · prod: 集群部署完成 (用时 14 分钟)');
+  expect(notificationText({ ...news, outcome: 'success', problems: [] }, 'zh')).toBe(
+    'Barque · prod: 集群部署完成 (用时 14 分钟)',
+  );
 });
 
 test('each service gets the message in its own form, by the host of its address alone', () => {

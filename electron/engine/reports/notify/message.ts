@@ -1,10 +1,10 @@
 import type { Language } from '../../../../shared/model/language.ts';
 import { explain, type Problem } from '../../../../shared/problems/problem.ts';
 import type { RunOutcome } from '../../../../shared/operations/run/event.ts';
-import { titlesOf, type RunOperation } from '../../../../shared/operations/orders.ts';
+import { titlesOf, type RunOperation } from '../../../../shared/operations/requests.ts';
 
 /** The end of a run, as far as somebody elsewhere has to know it. Contains no secrets: problems are masked in the journal. */
-export interface RunNews {
+export interface RunNotification {
   readonly cluster: string;
   readonly operation: RunOperation;
   readonly outcome: RunOutcome;
@@ -14,13 +14,13 @@ export interface RunNews {
 }
 
 /** Certificates that expire soon or have expired, the first one first. */
-export interface ExpiryNews {
+export interface ExpiryNotification {
   readonly cluster: string;
   readonly withinDays: number;
   readonly expiring: readonly { readonly host?: string | undefined; readonly path: string; readonly notAfter: string }[];
 }
 
-export type News = RunNews | ExpiryNews;
+export type Notification = RunNotification | ExpiryNotification;
 
 const expiryTitle = {
   en: (count: number, days: number) => `certificates that have expired or expire within ${days} days: ${count}`,
@@ -36,16 +36,16 @@ const words = {
 const most = 3;
 
 /** The news in a few lines. Each begins with the program's name, which DingTalk can require of a message. */
-export const newsText = (news: News, language: Language): string =>
+export const notificationText = (news: Notification, language: Language): string =>
   'expiring' in news ? expiryText(news, language) : runText(news, language);
 
-const expiryText = ({ cluster, withinDays, expiring }: ExpiryNews, language: Language): string =>
+const expiryText = ({ cluster, withinDays, expiring }: ExpiryNotification, language: Language): string =>
   [
     `Barque · ${cluster}: ${expiryTitle[language](expiring.length, withinDays)}`,
     ...expiring.slice(0, most).map(({ host, path, notAfter }) => ['-', notAfter.slice(0, 10), host ?? [], path].flat().join(' ')),
   ].join('\n');
 
-function runText({ cluster, operation, outcome, startedAt, finishedAt, problems }: RunNews, language: Language): string {
+function runText({ cluster, operation, outcome, startedAt, finishedAt, problems }: RunNotification, language: Language): string {
   const w = words[language];
   const titles = titlesOf(operation, language);
   const title = outcome === 'cancelled' ? `${titles.name}: ${w.cancelled}` : titles[outcome];
@@ -71,7 +71,7 @@ export function serviceAt({ hostname }: URL): Service {
 }
 
 /** The message as each service takes it. */
-export function bodyFor(service: Service, text: string, news: News): object {
+export function bodyFor(service: Service, text: string, news: Notification): object {
   switch (service) {
     case 'wecom':
     case 'dingtalk':

@@ -1,13 +1,20 @@
 import { expect, test } from 'vitest';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import type { RunNews } from './message.ts';
-import { sendNews } from './send.ts';
+import type { RunNotification } from './message.ts';
+import { sendNotification } from './send.ts';
 import { service } from './service.fixture.ts';
 
-const news: RunNews = { cluster: 'prod', operation: 'verify', outcome: 'success', startedAt: 0, finishedAt: 1, problems: [] };
+const news: RunNotification = {
+  cluster: 'prod',
+  operation: 'verify',
+  outcome: 'success',
+  startedAt: 0,
+  finishedAt: 1,
+  problems: [],
+};
 
 const sent = (url: string) =>
-  sendNews(url, news, undefined, new AbortController().signal).then(
+  sendNotification(url, news, undefined, new AbortController().signal).then(
     () => 'sent',
     (error: unknown) => (error instanceof ProblemError ? error.problems[0] : error),
   );

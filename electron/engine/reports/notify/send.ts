@@ -6,7 +6,7 @@ import { jsonIn } from '../../../../shared/model/text/json.ts';
 import { post } from '../../bundle/fetch/request.ts';
 import { ProxyError } from '../../bundle/fetch/tunnel.ts';
 import { codeOf } from '../../util/durable-file.ts';
-import { bodyFor, newsText, type News, serviceAt } from './message.ts';
+import { bodyFor, notificationText, type Notification, serviceAt } from './message.ts';
 
 /** How long a service may take to answer, in ms. */
 const patience = 10_000;
@@ -26,13 +26,18 @@ const verdict = z.object({
  * @param language that of the text; by default the one that the service is used in
  * @throws {ProblemError} `notify.not-sent`, `notify.no-address`
  */
-export async function sendNews(webhook: string, news: News, language: Language | undefined, signal: AbortSignal): Promise<void> {
+export async function sendNotification(
+  webhook: string,
+  news: Notification,
+  language: Language | undefined,
+  signal: AbortSignal,
+): Promise<void> {
   const url = URL.canParse(webhook) ? new URL(webhook) : undefined;
   if (url === undefined || !/^https?:$/.test(url.protocol)) throw new ProblemError(problem('notify.no-address', {}));
   const refused = (reason: string) =>
     new ProblemError(problem('notify.not-sent', { host: url.host, reason: reason.slice(0, 200) }));
   const service = serviceAt(url);
-  const text = newsText(news, language ?? (service === 'json' ? 'en' : 'zh'));
+  const text = notificationText(news, language ?? (service === 'json' ? 'en' : 'zh'));
   const limit = AbortSignal.any([signal, AbortSignal.timeout(patience)]);
   let answer: string;
   try {

@@ -19,7 +19,7 @@ const looks: readonly (readonly [pattern: RegExp, by: string])[] = [
 ];
 
 /** Replaces whatever looks like a secret. */
-export const concealLooks: Mask = (text) => looks.reduce((said, [pattern, by]) => said.replace(pattern, by), text);
+export const redactSecretLike: Mask = (text) => looks.reduce((said, [pattern, by]) => said.replace(pattern, by), text);
 
 /** In JSON an address may follow `\n`. */
 const addresses =

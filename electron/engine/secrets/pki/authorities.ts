@@ -67,7 +67,7 @@ export async function createAuthorities(clock: Date, policy = defaultPolicy, par
  * The CAs of an existing cluster; undefined if it has none at all. A damaged or expired CA is a `ProblemError` and never
  * replaced, since that would lock out the existing cluster.
  */
-export function keptAuthorities(kept: (names: PairNames) => KeptPair, clock: Date): Authorities | undefined {
+export function savedAuthorities(kept: (names: PairNames) => KeptPair, clock: Date): Authorities | undefined {
   const all = Object.values(authorityNames).map(kept);
   if (all.every(({ certificate, key }) => certificate === undefined && key === undefined)) return undefined;
   const sound = (names: PairNames) => soundAuthority(names.certificate, kept(names), clock);

@@ -7,7 +7,7 @@ import {
   authorityNames,
   createAuthorities,
   defaultPolicy,
-  keptAuthorities,
+  savedAuthorities,
   signerIn,
   type Authorities,
   type KeptPair,
@@ -77,7 +77,7 @@ export async function ensurePki(
   };
 
   const { policy = defaultPolicy, parent } = wanted;
-  const before = keptAuthorities(kept, clock);
+  const before = savedAuthorities(kept, clock);
   if (before) refuseOtherParent(before, parent?.certificate);
   const authorities = before ?? (await createAuthorities(clock, policy, await parent?.read()));
   for (const role of ['etcd', 'kubernetes', 'front-proxy', 'serviceAccount'] as const) {

@@ -1,7 +1,7 @@
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { endpointUrl } from '../../../../shared/spec/resolve.ts';
-import { keptAuthorities } from './authorities.ts';
+import { savedAuthorities } from './authorities.ts';
 import type { ClusterPki } from './cluster-pki.ts';
 import { kubeconfig } from './kubeconfig.ts';
 import { type Identity, issue } from './leaf.ts';
@@ -13,7 +13,7 @@ import { type Identity, issue } from './leaf.ts';
  * @throws {ProblemError} `pki.authority-*`, `certificates.none`
  */
 export async function joinCredential(pki: ClusterPki, spec: ClusterSpec, identity: Identity, now: Date): Promise<string> {
-  const authorities = keptAuthorities(
+  const authorities = savedAuthorities(
     (names) => ({ certificate: pki.certificates[names.certificate], key: pki.secrets[names.key] }),
     now,
   );

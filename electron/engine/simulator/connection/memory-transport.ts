@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { onAbort } from '../../ssh/abort.ts';
-import type { Ending, RootStream, Transport } from '../../ssh/transport.ts';
+import type { ExitStatus, RootStream, Transport } from '../../ssh/transport.ts';
 import { cut, serveHelper } from '../helper/serve.ts';
 import type { Host } from '../program/program.ts';
 import { Input } from '../helper/wire.ts';
@@ -54,7 +54,7 @@ function start(name: string, powerCut: AbortSignal, serve: Serve): RootStream {
     });
   const closed = serve(new Input(stdin), (text) => send(stdout, text), over.signal)
     .catch(() => 1)
-    .then((status): Ending => {
+    .then((status): ExitStatus => {
       stdin.destroy();
       if (status === cut) stdout.destroy(ended());
       else stdout.end();

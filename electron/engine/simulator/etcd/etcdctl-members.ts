@@ -42,7 +42,7 @@ export function changeMembers(call: Call, own: RunningMember, [, verb, what = ''
   return done(member, 'promoted in');
 }
 
-/** etcd adds no member while a voter is away, or has only just come back. */
+/** etcd adds no member while a voter is unreachable, or has only just come back. */
 function areConnected({ cluster }: Call, etcd: Etcd): boolean {
   const lasting = runningMembers(cluster, etcd).filter((running) => upFor(running) >= durations.etcdHealthInterval);
   return etcd.voters.every(({ id }) => lasting.some(({ member }) => member.id === id));

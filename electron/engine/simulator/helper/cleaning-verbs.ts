@@ -1,4 +1,4 @@
-import type { Remains } from '../../../../shared/plan/resources/cleared.ts';
+import type { Leftovers } from '../../../../shared/plan/resources/cleared.ts';
 import { settleEtcd } from '../etcd/running.ts';
 import { swapSize } from '../machine/bare-debian.ts';
 import { componentsOf, containerOf } from '../machine/containers.ts';
@@ -15,7 +15,7 @@ interface Cleaning {
 /** For things that practice hosts never have, such as mounts and packet filters. */
 const never: Cleaning = { left: () => [], clear: () => undefined };
 
-const cleanings: Readonly<Record<Remains, Cleaning>> = {
+const cleanings: Readonly<Record<Leftovers, Cleaning>> = {
   pods: {
     left: ({ machine }) => componentsOf(machine).filter((component) => containerOf(machine, component) !== undefined),
     clear: ({ machine }) => machine.containers.clear(),
@@ -62,7 +62,7 @@ function markedFiles({ machine }: Helper, [mark = '', ...paths]: readonly string
   return paths.filter((path) => machine.files.text(path)?.includes(mark));
 }
 
-const isRemains = (what: string): what is Remains => Object.hasOwn(cleanings, what);
+const isRemains = (what: string): what is Leftovers => Object.hasOwn(cleanings, what);
 
 /** The verb `left`; undefined for an unknown kind. */
 export function left(helper: Helper, [what = '', ...of]: readonly string[]): readonly string[] | undefined {

@@ -78,9 +78,9 @@ function daemonReadyAt(view: KubeView, node: KubeNode, kept: Kept): number | und
   const images = workloadOf(kept)?.template.spec.containers.map(({ image }) => image) ?? [];
   const machine = view.machineOf(node);
   if (!machine || !view.isReported(node) || images.some((image) => !machine.images.has(image))) return undefined;
-  const proof = object.metadata.namespace !== 'kube-system' && !isNetwork(kept);
-  const began = latest(since, node.registered, proof ? nodeReadyAt(view, node) : 0);
-  return after(began, proof ? durations.proofPod : durations.daemonPod);
+  const healthCheck = object.metadata.namespace !== 'kube-system' && !isNetwork(kept);
+  const began = latest(since, node.registered, healthCheck ? nodeReadyAt(view, node) : 0);
+  return after(began, healthCheck ? durations.proofPod : durations.daemonPod);
 }
 
 /** All pods of the cluster. */

@@ -10,11 +10,11 @@ import { receives } from '../machine/firewall.ts';
 import type { Machine } from '../machine/machine.ts';
 import { apiAnswers } from './api-server.ts';
 
-/** The virtual address for a machine's Keepalived, with its prefix and network card. */
+/** The virtual address for a machine's Keepalived, with its prefix and NIC. */
 export function virtualAddressOf(machine: Machine): { address: string; prefix: string; card: string } | undefined {
   const config = machine.files.text(keepalivedPaths.config) ?? '';
-  const [, address, prefix, card] = /virtual_ipaddress \{\s*([\d.]+)\/(\d+) dev (\S+)/.exec(config) ?? [];
-  return address === undefined || prefix === undefined || card === undefined ? undefined : { address, prefix, card };
+  const [, address, prefix, nic] = /virtual_ipaddress \{\s*([\d.]+)\/(\d+) dev (\S+)/.exec(config) ?? [];
+  return address === undefined || prefix === undefined || nic === undefined ? undefined : { address, prefix, card: nic };
 }
 
 const revisions = [

@@ -1,12 +1,12 @@
 /** Whether a run may start further steps. */
-export interface Pausing {
+export interface PauseGate {
   readonly paused: boolean;
   /** Called when steps may start again. */
   readonly onContinue: (goOn: () => void) => void;
 }
 
 /** Pauses a run. Running steps continue to their end. */
-export class Pause implements Pausing {
+export class Pause implements PauseGate {
   #paused = false;
   readonly #told: (() => void)[] = [];
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Step } from '../../../../shared/plan/plan.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import type { Happening, Outcome } from '../../../../shared/operations/run/event.ts';
+import type { RunEventBody, Outcome } from '../../../../shared/operations/run/event.ts';
 import { Pause } from './pause.ts';
 import { runSteps } from './scheduler.ts';
 import type { Limits } from './steps.ts';
@@ -58,7 +58,7 @@ const sends = (s: Step) => s.resources.length > 0;
 class Watched {
   readonly started: string[] = [];
   readonly finished = new Map<string, Outcome>();
-  readonly events: Happening[] = [];
+  readonly events: RunEventBody[] = [];
   readonly faults: string[] = [];
   readonly steps: readonly Step[];
   readonly limits: Limits;
@@ -84,7 +84,7 @@ class Watched {
       }
       return how;
     };
-    const emit = (happening: Happening) => void this.events.push(happening);
+    const emit = (happening: RunEventBody) => void this.events.push(happening);
     return scheduler.waitFor(runSteps(this.steps, perform, this.limits, emit, signal));
   }
 
@@ -198,7 +198,7 @@ describe('runSteps', () => {
   });
 
   it('reports a failure with its problems, also if a step throws an unexpected error', async () => {
-    const events: Happening[] = [];
+    const events: RunEventBody[] = [];
     const perform = (s: Step): Promise<Outcome> => {
       if (s.id === 'a') throw refusal();
       return Promise.reject(new TypeError('x is not a function'));

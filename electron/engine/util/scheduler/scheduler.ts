@@ -2,9 +2,9 @@ import type { Step, StepId } from '../../../../shared/plan/plan.ts';
 import { problem, type Problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Outcome, RunOutcome } from '../../../../shared/operations/run/event.ts';
 import { graphOf, type Node } from './graph.ts';
-import type { Pausing } from './pause.ts';
+import type { PauseGate } from './pause.ts';
 import { ReadyQueue } from './ready-queue.ts';
-import type { Emit, Limits, Perform, RunResult } from './steps.ts';
+import type { Emit, Limits, StepExecutor, RunResult } from './steps.ts';
 
 /**
  * Runs steps: each once, after all that it needs, by priority, within the limits.
@@ -15,11 +15,11 @@ import type { Emit, Limits, Perform, RunResult } from './steps.ts';
  */
 export async function runSteps(
   steps: readonly Step[],
-  perform: Perform,
+  perform: StepExecutor,
   limits: Limits,
   emit: Emit,
   signal: AbortSignal,
-  pausing?: Pausing,
+  pausing?: PauseGate,
 ): Promise<RunResult> {
   if (!(Math.min(limits.perHost, limits.overall, limits.sending) >= 1)) throw new RangeError('a limit below 1 lets no step run');
   const nodes = graphOf(steps);
@@ -75,7 +75,7 @@ interface Ending {
 }
 
 /** The result of a step; never rejects. */
-async function ending(step: Step, perform: Perform, signal: AbortSignal): Promise<Ending> {
+async function ending(step: Step, perform: StepExecutor, signal: AbortSignal): Promise<Ending> {
   try {
     return { outcome: await perform(step, signal), why: [] };
   } catch (error) {

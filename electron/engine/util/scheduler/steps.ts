@@ -1,12 +1,12 @@
 import type { Plan, Step, StepId } from '../../../../shared/plan/plan.ts';
 import type { Problem } from '../../../../shared/problems/problem.ts';
-import type { Happening, Outcome, RunOutcome, StepSummary } from '../../../../shared/operations/run/event.ts';
+import type { RunEventBody, Outcome, RunOutcome, StepSummary } from '../../../../shared/operations/run/event.ts';
 
 /**
  * Runs a step. A `ProblemError` makes the step fail. It must settle soon after `signal` is aborted, with `cancelled` or the
  * signal's reason.
  */
-export type Perform = (step: Step, signal: AbortSignal) => Promise<Outcome>;
+export type StepExecutor = (step: Step, signal: AbortSignal) => Promise<Outcome>;
 
 /** How many steps may run in parallel: on one host, on all hosts, and among those that send blobs from this machine. */
 export interface Limits {
@@ -16,7 +16,7 @@ export interface Limits {
 }
 
 /** Receives events without a time; must not throw. */
-export type Emit = (happening: Happening) => void;
+export type Emit = (happening: RunEventBody) => void;
 
 export interface RunResult {
   readonly outcome: RunOutcome;

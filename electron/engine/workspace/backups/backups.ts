@@ -30,7 +30,7 @@ export async function listBackups(workspace: Pick<Workspace, 'dir'>): Promise<Ba
 }
 
 /** Writes the description of a backup. It is written last: a folder without it is not a backup. */
-export const keepAbout = (workspace: Pick<Workspace, 'dir'>, about: Backup): Promise<void> =>
+export const saveBackupMetadata = (workspace: Pick<Workspace, 'dir'>, about: Backup): Promise<void> =>
   writeDurably(join(folderOf(workspace, about.name), aboutFile), `${JSON.stringify(about, undefined, 2)}\n`, 0o600);
 
 /** The encrypted snapshot in the folder of a backup. */

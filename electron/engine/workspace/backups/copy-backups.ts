@@ -3,8 +3,8 @@ import type { Backup } from '../../../../shared/operations/backup/backup.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { makeOwnDirectory } from '../../util/own-file.ts';
 import type { Workspace } from '../workspace.ts';
-import { folderOf, keepAbout, keyOf, listBackups, snapshotFile } from './backups.ts';
-import { refuseWithoutRoom } from './keep-snapshot.ts';
+import { folderOf, saveBackupMetadata, keyOf, listBackups, snapshotFile } from './backups.ts';
+import { requireDiskSpace } from './keep-snapshot.ts';
 import { SealedWriter } from './sealed-file.ts';
 import { snapshotBlobs } from './snapshot-blobs.ts';
 
@@ -18,7 +18,7 @@ type Place = Pick<Workspace, 'dir'>;
  */
 export async function copyBackups(from: Workspace, to: Place, signal: AbortSignal): Promise<string[]> {
   const backups = await listBackups(from);
-  await refuseWithoutRoom(
+  await requireDiskSpace(
     to,
     backups.reduce((bytes, { snapshot }) => bytes + snapshot.size, 0),
   );
@@ -47,6 +47,6 @@ async function copyBackup(from: Workspace, to: Place, about: Backup, signal: Abo
   } finally {
     await writer.close();
   }
-  await keepAbout(to, about);
+  await saveBackupMetadata(to, about);
   return true;
 }

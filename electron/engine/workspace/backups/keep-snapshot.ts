@@ -15,21 +15,21 @@ import type { ResourceContext } from '../../resources/context.ts';
 import { evidenceOf } from '../../ssh/evidence.ts';
 import { recordAt } from '../record.ts';
 import type { Workspace } from '../workspace.ts';
-import { ensureKey, folderOf, keepAbout, readBackup, snapshotFile } from './backups.ts';
+import { ensureKey, folderOf, saveBackupMetadata, readBackup, snapshotFile } from './backups.ts';
 import { contentOf, Damaged, pieceSize, type SealedFile, SealedWriter } from './sealed-file.ts';
 import { SnapshotSums } from './snapshot-sums.ts';
 import { SecretsScan } from './secrets-scan.ts';
-import { asideOf } from '../../../../shared/operations/backup/aside.ts';
+import { testRestoreDirectory } from '../../../../shared/operations/backup/test-restore.ts';
 import { etcdutl } from '../../../../shared/operations/restore/new-member.ts';
 
 type Keep = NonNullable<ResourceContext['keep']>;
 
 /** `tested` is false after a test restore that failed; otherwise the host tells. */
-export type Keeper = (...args: [...Parameters<Keep>, tested?: false]) => Promise<void>;
+export type SnapshotStore = (...args: [...Parameters<Keep>, tested?: false]) => Promise<void>;
 
 /** Copies snapshots of this cluster from its hosts into the workspace. */
-export const keeperOf =
-  (workspace: Workspace, found: FoundCluster): Keeper =>
+export const snapshotStoreOf =
+  (workspace: Workspace, found: FoundCluster): SnapshotStore =>
   async (backup, node, signal, progress, tested) => {
     const { cluster, observed, secretsKey } = found;
     // one that the masters made by themselves may be older than the latest changes
@@ -67,7 +67,7 @@ async function keepSnapshot(
   progress: Parameters<Keep>[3],
 ): Promise<void> {
   if ((await readBackup(workspace, name)) === undefined) {
-    const [[found, aside]] = await node.ask([paths([path, asideOf(path)])], signal);
+    const [[found, aside]] = await node.ask([paths([path, testRestoreDirectory(path)])], signal);
     const damaged = (evidence: readonly string[]) =>
       new ProblemError(problem('backup.damaged', { path }, { host: node.host, evidence }));
     if (found?.type !== 'file') throw damaged([]);
@@ -80,12 +80,12 @@ async function keepSnapshot(
     if (status.status !== 127 && counted === undefined) throw damaged(evidenceOf(status.errors || status.output, 10));
     const { digest, size } = found;
     await makeOwnDirectory(workspace.dir, folderOf(workspace, name));
-    await refuseWithoutRoom(workspace, size);
+    await requireDiskSpace(workspace, size);
     const file = snapshotFile(workspace, name, await ensureKey(workspace, name), { digest, size });
     if (!(await fetch(node, path, file, signal, progress(size)))) throw damaged([]);
     const keys = await readBack(file, signal);
     const { version, revision } = origin.etcd;
-    await keepAbout(workspace, {
+    await saveBackupMetadata(workspace, {
       ...{ schema: 'barque-backup/v2', name, host: node.host, snapshot: { digest, size } },
       ...{ cluster: origin.cluster, record: origin.record },
       ...(origin.kubeSystem !== undefined && { kubeSystem: origin.kubeSystem }),
@@ -125,7 +125,7 @@ const answer = z.object({ revision: z.int().min(0).transform(String), totalKey: 
 const spare = 64 * 1024 * 1024;
 
 /** @throws {ProblemError} `backup.no-room-here` */
-export async function refuseWithoutRoom({ dir }: Pick<Workspace, 'dir'>, size: number): Promise<void> {
+export async function requireDiskSpace({ dir }: Pick<Workspace, 'dir'>, size: number): Promise<void> {
   const { bavail, bsize } = await statfs(dir).catch((error: unknown) => Promise.reject(unusable(dir, error)));
   const free = bavail * bsize;
   if (free < size + spare) throw new ProblemError(problem('backup.no-room-here', { path: dir, free, needed: size + spare }));

@@ -1,24 +1,24 @@
-import { amiss } from '../../../../shared/problems/amiss.ts';
+import { unmet } from '../../../../shared/problems/unmet.ts';
 import { type Problem, problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { keepBackup, proveSnapshot } from '../../../../shared/plan/steps/backup.ts';
+import { keepBackup, verifySnapshot } from '../../../../shared/plan/steps/backup.ts';
 import type { Step } from '../../../../shared/plan/plan.ts';
 import type { Node } from '../../node/node.ts';
 import type { RunResult } from '../../util/scheduler/steps.ts';
-import type { Keeper } from './keep-snapshot.ts';
+import type { SnapshotStore } from './keep-snapshot.ts';
 
 /** Keeps a snapshot whose test restore has failed as an untested backup, unless it has another cluster's data. */
 export async function keepUntested(
   steps: readonly Step[],
   { steps: outcomes, problems }: RunResult,
   nodes: ReadonlyMap<string, Node>,
-  keep: Keeper,
+  keep: SnapshotStore,
   signal: AbortSignal,
 ): Promise<Problem[]> {
   const last = steps.find(({ title }) => title === keepBackup.title);
   const backup = last?.resources.find((resource) => resource.kind === 'backup');
   const node = last && nodes.get(last.host);
-  if (!backup || !node || outcomes.get(`${proveSnapshot.title}/${last.host}`) !== 'failed') return [];
-  if (problems.some(({ params }) => [params['amiss']].flat().includes(amiss('other-data')))) return [];
+  if (!backup || !node || outcomes.get(`${verifySnapshot.title}/${last.host}`) !== 'failed') return [];
+  if (problems.some(({ params }) => [params['amiss']].flat().includes(unmet('other-data')))) return [];
   try {
     signal.throwIfAborted();
     await keep(backup, node, signal, () => () => undefined, false);

@@ -6,11 +6,11 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { recordFor } from '../../../../test/fixtures/cluster.ts';
 import { clusterUid, specOf } from '../../../../test/fixtures/site.ts';
 import type { Backup } from '../../../../shared/operations/backup/backup.ts';
-import { ensureKey, folderOf, keepAbout, listBackups, snapshotFile } from '../backups/backups.ts';
+import { ensureKey, folderOf, saveBackupMetadata, listBackups, snapshotFile } from '../backups/backups.ts';
 import { pieceSize, SealedWriter } from '../backups/sealed-file.ts';
 import { snapshotBlobs } from '../backups/snapshot-blobs.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import { keptMaterial } from '../../cluster/material/cluster-material.ts';
+import { savedMaterial } from '../../cluster/material/cluster-material.ts';
 import { takeLease } from '../lease.ts';
 import { createWorkspace, openWorkspace, type Workspace } from '../workspace.ts';
 import { forgetKeys } from './forget.ts';
@@ -78,7 +78,7 @@ describe('a hand-over', () => {
       ...{ name, cluster: clusterUid, host: 'm1', snapshot },
       ...{ etcd: { version: '3.6.5', revision: '9' }, record: recordFor(specOf(), 'standing') },
     };
-    await keepAbout(workspace, about);
+    await saveBackupMetadata(workspace, about);
 
     await handOver();
     const theirs = await openWorkspace(copy, { cost });
@@ -164,7 +164,7 @@ describe('erasing the keys', () => {
     expect(await readdir(workspace.exports)).toEqual(['report.en.md']);
     expect(await readdir(workspace.pki)).toEqual(['pki.kubernetes-ca.crt']);
     expect(await workspace.vault.state()).toBe('plain');
-    const refused = await problemOf(keptMaterial(workspace));
+    const refused = await problemOf(savedMaterial(workspace));
     expect(refused).toMatchObject({ code: 'vault.forgotten', params: { by, at: record.at, to: [copy] } });
   });
 

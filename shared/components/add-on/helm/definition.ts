@@ -1,6 +1,6 @@
 import { archOf, programs } from '../../../bundle/resources.ts';
 import { layout } from '../../../model/layout.ts';
-import { nodesReady } from '../../../plan/steps/proofs.ts';
+import { nodesReady } from '../../../plan/steps/health-checks.ts';
 import { stepId } from '../../../plan/step-draft.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
 import type { AddOn } from '../add-on.ts';

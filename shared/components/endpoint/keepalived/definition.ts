@@ -13,7 +13,7 @@ import { endpoint, portSetting } from '../endpoint.ts';
 import { balancers } from './balancers.ts';
 import { keepalivedCheck } from './health-check.ts';
 import {
-  asideSeconds,
+  vipReleaseSeconds,
   keepalivedConfig,
   keepalivedContainer,
   keepalivedPaths,
@@ -144,7 +144,7 @@ export const keepalived = endpoint({
       proof: {
         name: 'stands-aside',
         until: keepalivedPaths.aside,
-        seconds: asideSeconds,
+        seconds: vipReleaseSeconds,
         marker: keepalivedPaths.asideBefore,
         address: settings.address,
       },

@@ -1,6 +1,6 @@
 import { layout } from '../../../model/layout.ts';
 import type { ComponentNode } from '../../component.ts';
-import { asideSeconds, keepalivedPaths, keepalivedRun, type Settings } from './keepalived.ts';
+import { vipReleaseSeconds, keepalivedPaths, keepalivedRun, type Settings } from './keepalived.ts';
 
 // Facts: curl(1), proc_pid_stat(5), proc_uptime(5).
 
@@ -78,7 +78,7 @@ export interface HealthPage {
 }
 
 /**
- * The health check. It succeeds if the master does not stand aside, and its own API server with its own etcd has answered lately
+ * The health check. It succeeds if the master does not release the VIP, and its own API server with its own etcd has answered lately
  * and has not failed twice in a row. With HAProxy, any API server that HAProxy reaches is enough. Its argument is the revision of
  * the configuration.
  */
@@ -94,7 +94,7 @@ poll api https://${node.nodeAddress}:${port}/readyz --output /dev/null --cacert 
 ${haproxy ? haproxyAsked(haproxy) : ''}# a clock that was set back makes nobody stand aside for long
 if read -r until <${keepalivedPaths.aside}; then
   now=$(date +%s)
-  [ "$until" -gt "$now" ] && [ "$until" -le $((now + ${2 * asideSeconds})) ] && exit 1
+  [ "$until" -gt "$now" ] && [ "$until" -le $((now + ${2 * vipReleaseSeconds})) ] && exit 1
 fi
 ${haproxy ? `[ "$backends" = up ] && exit 0\n` : ''}# after one failure the next answer decides; a line that was read while it was written is read again
 healthy api && [ "$failures" = 0 ] && exit 0

@@ -34,7 +34,7 @@ test('a single master has no peers', () => {
   expect(keepalivedConfig(settings, [s.first], s.first)).not.toContain('unicast');
 });
 
-test('the address, router id and port are those of the spec, the card and its prefix those of the host', () => {
+test('the address, router id and port are those of the spec, the NIC and its prefix those of the host', () => {
   const other = { ...settings, port: 8443, virtualRouterId: 77 };
   const config = keepalivedConfig(other, s.masters, { ...s.first, card: { name: 'bond0.20' }, prefix: 20 });
   expect(config).toContain('virtual_router_id 77\n');
@@ -52,6 +52,6 @@ test('another peer changes the revision, which the check gets as its argument; t
   expect(keepalivedPod(image)).not.toContain('10.0.0.');
 });
 
-test('a master without a known network card gets no configuration', () => {
+test('a master without a known NIC gets no configuration', () => {
   expect(() => configOf({ ...s.first, card: undefined })).toThrow('m1');
 });

@@ -18,7 +18,7 @@ export const keepalivedPaths = {
    * another.
    */
   aside: `${run}/aside`,
-  /** The file that the health check of an earlier Barque reads instead. The master stands aside while it exists. */
+  /** The file that the health check of an earlier Barque reads instead. The master releases the VIP while it exists. */
   asideBefore: `${directory}/aside`,
   /** The revision of the configuration that Keepalived is using, written by the health check. */
   revision: `${run}/revision`,
@@ -117,8 +117,8 @@ ${unicast}    virtual_ipaddress {
 `;
 }
 
-/** The time limit for standing aside, in seconds. It is longer than the renewal of one master takes. */
-export const asideSeconds = 600;
+/** The time limit for releasing the VIP, in seconds. It is longer than the renewal of one master takes. */
+export const vipReleaseSeconds = 600;
 
 /** Keepalived as a static pod, so the host needs no package for it. The image has keepalived, sh, date, sleep and curl. */
 export function keepalivedPod(image: string): string {

@@ -3,7 +3,7 @@ import { imageOf } from '../../../bundle/resources.ts';
 import { layout } from '../../../model/layout.ts';
 import { dnsName } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
-import type { Proof } from '../../../plan/resources/proof.ts';
+import type { HealthCheck } from '../../../plan/resources/health-check.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import { join } from '../../../plan/steps/core.ts';
 import { stepId } from '../../../plan/step-draft.ts';
@@ -27,7 +27,7 @@ const localBalancer: StepKind = {
 };
 
 /**
- * A load balancer on every worker, and no address that masters share: for networks that let neither VRRP through nor a card have another's
+ * A load balancer on every worker, and no address that masters share: for networks that let neither VRRP through nor a NIC have another's
  * address. Every node knows the endpoint by a name in its /etc/hosts. The name is its own address first, where a worker has HAProxy and a master its API
  * server, and then each master's. Programs of Kubernetes try the addresses in this order, so the name works before HAProxy runs, which is when the
  * node joins, and while it restarts.
@@ -88,7 +88,7 @@ export const nodeLocal = endpoint({
 });
 
 /** An API server answers at the balancer. */
-const answers = (port: number): Proof => {
+const answers = (port: number): HealthCheck => {
   const certificate = `${layout.kubernetesPki}/ca.crt`;
   const trusting = ['--server', `https://127.0.0.1:${port}`, '--certificate-authority', certificate];
   const query = [`${layout.bin}/kubectl`, '--request-timeout=5s', '--token=none', ...trusting, 'get', '--raw', '/readyz'];

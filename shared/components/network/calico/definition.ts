@@ -10,7 +10,7 @@ import type { Requirements } from '../../requirements.ts';
 import { fromBundle, network, portField, portSetting, vxlanPort } from '../network.ts';
 
 // Facts: Calico's manifests/calico-vxlan.yaml; docs "Configuring calico/node", "IP autodetection" and "System requirements";
-// felix/config/config_params.go for the names of cards whose MTU counts.
+// felix/config/config_params.go for the names of NICs whose MTU counts.
 
 const podNetwork: StepKind = {
   title: 'calico',
@@ -90,9 +90,9 @@ export const calico = network({
           variables: {
             CALICO_IPV4POOL_CIDR: place.podSubnet,
             CALICO_IPV4POOL_VXLAN: vxlan === 'always' ? 'Always' : 'CrossSubnet',
-            // the address that the kubelet has, also on masters with the virtual address and on hosts with several cards
+            // the address that the kubelet has, also on masters with the virtual address and on hosts with several NICs
             IP_AUTODETECTION_METHOD: 'kubernetes-internal-ip',
-            ...mtuCards(place),
+            ...mtuNics(place),
             ...(port !== usualPort && { FELIX_VXLANPORT: String(port) }),
           },
         }),
@@ -132,12 +132,12 @@ export const reachesApi = ({ endpoint }: Pick<Place, 'endpoint'>): Change =>
     ...{ data: { KUBERNETES_SERVICE_HOST: endpoint.address, KUBERNETES_SERVICE_PORT: String(endpoint.port) } },
   });
 
-/** The cards whose MTU Calico looks at by itself, and others that servers often have. */
-const usualCards = '(en|wl|ww|sl|ib)[Pcopsvx].*|(eth|wlan|wwan|bond|team|em|br|vlan).*|p[0-9]+p[0-9]+.*';
+/** The NICs whose MTU Calico looks at by itself, and others that servers often have. */
+const usualNics = '(en|wl|ww|sl|ib)[Pcopsvx].*|(eth|wlan|wwan|bond|team|em|br|vlan).*|p[0-9]+p[0-9]+.*';
 
-/** The cards whose MTU counts, also on nodes that join later: without this, Calico would overlook bond0. */
-export function mtuCards({ nodes }: Pick<Place, 'nodes'>): { readonly FELIX_MTUIFACEPATTERN: string } {
+/** The NICs whose MTU counts, also on nodes that join later: without this, Calico would overlook bond0. */
+export function mtuNics({ nodes }: Pick<Place, 'nodes'>): { readonly FELIX_MTUIFACEPATTERN: string } {
   const names = new Set(nodes.flatMap(({ card }) => card?.name ?? []));
-  const others = [...names].filter((name) => !new RegExp(`^(${usualCards})$`).test(name)).sort();
-  return { FELIX_MTUIFACEPATTERN: `^(${[usualCards, ...others.map((name) => name.replace(/[^\w-]/g, '\\$&'))].join('|')})$` };
+  const others = [...names].filter((name) => !new RegExp(`^(${usualNics})$`).test(name)).sort();
+  return { FELIX_MTUIFACEPATTERN: `^(${[usualNics, ...others.map((name) => name.replace(/[^\w-]/g, '\\$&'))].join('|')})$` };
 }

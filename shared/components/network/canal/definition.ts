@@ -3,7 +3,7 @@ import { tags } from '../../../catalog/releases.ts';
 import { layout } from '../../../model/layout.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
 import { withContainer, withData } from '../../bundled-manifest.ts';
-import { calicoRequirements, calicoTraces, keepsPlugins, mtuCards, reachesApi } from '../calico/definition.ts';
+import { calicoRequirements, calicoTraces, keepsPlugins, mtuNics, reachesApi } from '../calico/definition.ts';
 import { flannelPort, fromBundle, network, portField, portSetting, vxlanPort } from '../network.ts';
 
 // Facts: Calico's manifests/canal.yaml, and those of Flannel (see flannel/manifest.ts).
@@ -54,7 +54,7 @@ export const canal = network({
           veth_mtu: String(Math.min(...place.nodes.map(({ card }) => card?.mtu ?? 1500)) - 50),
           'net-conf.json': JSON.stringify({ Network: place.podSubnet, Backend: { Type: 'vxlan', Port: port } }),
         }),
-        withContainer('canal', 'calico-node', { variables: { CALICO_IPV4POOL_CIDR: place.podSubnet, ...mtuCards(place) } }),
+        withContainer('canal', 'calico-node', { variables: { CALICO_IPV4POOL_CIDR: place.podSubnet, ...mtuNics(place) } }),
         withContainer('canal', 'kube-flannel', {
           variables: {
             NODE_IP: { field: 'status.hostIP' },

@@ -19,7 +19,7 @@ export interface FlannelImages {
 }
 
 /**
- * Flannel on every node. One DaemonSet cannot name each node's network card, so flanneld finds it by the node's address
+ * Flannel on every node. One DaemonSet cannot name each node's NIC, so flanneld finds it by the node's address
  * (`status.hostIP`, the kubelet's `node-ip`).
  */
 export function flannelManifest(

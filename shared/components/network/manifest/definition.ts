@@ -19,7 +19,7 @@ const ports = z
  * The bridges and tunnels of known pod networks. One that stays keeps its address, and the next pods of the host, which then has another range,
  * do not start.
  */
-const knownCards = ['cni0', 'flannel.1', 'vxlan.calico', 'weave', 'vxlan-6784', 'kube-bridge', 'cilium_vxlan', 'cilium_host'];
+const knownNics = ['cni0', 'flannel.1', 'vxlan.calico', 'weave', 'vxlan-6784', 'kube-bridge', 'cilium_vxlan', 'cilium_host'];
 
 /** Any other pod network: the operator's own manifest, applied as it is. */
 export const manifest = network({
@@ -78,7 +78,7 @@ export const manifest = network({
     namespaces: namespace === 'kube-system' ? [] : [namespace],
     configuration,
     traces: [
-      { kind: 'cleared', what: 'cards', of: knownCards },
+      { kind: 'cleared', what: 'cards', of: knownNics },
       { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', configuration] },
     ],
     range: [{ kind: 'cleared', what: 'cards', of: ['cni0'] }],

@@ -5,13 +5,13 @@ import { registryProgram } from '../../../catalog/programs.ts';
 import { certificate, secret } from '../../../model/content.ts';
 import { layout, unitPath } from '../../../model/layout.ts';
 import { pkiNames } from '../../../model/pki-names.ts';
-import type { Proof } from '../../../plan/resources/proof.ts';
+import type { HealthCheck } from '../../../plan/resources/health-check.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import { port } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
-import { nodesReady } from '../../../plan/steps/proofs.ts';
+import { nodesReady } from '../../../plan/steps/health-checks.ts';
 import { stepId } from '../../../plan/step-draft.ts';
-import { notProven, type StepKind } from '../../../plan/step-kind.ts';
+import { notVerified, type StepKind } from '../../../plan/step-kind.ts';
 import type { ComponentNode } from '../../component.ts';
 import { registry } from '../registry.ts';
 import { below, registryConfig, registryFiles, registryPair, registryRoot, registryUnit } from './distribution.ts';
@@ -27,7 +27,7 @@ const install: StepKind = {
 const isProven: StepKind = {
   title: 'registry-serves',
   words: { en: 'test: the image registry serves', zh: '验证：镜像仓库可用' },
-  without: notProven('the image registry on this master serves', '此 master 上的镜像仓库可用'),
+  without: notVerified('the image registry on this master serves', '此 master 上的镜像仓库可用'),
 };
 
 const program = `${layout.bin}/${registryProgram}`;
@@ -137,7 +137,7 @@ const service = (port: number, node: ComponentNode): Resource => ({
 });
 
 /** Tests that the registry on a master uses the certificate on the host and serves a path. */
-const answers = (port: number, node: ComponentNode, path: string): Proof => ({
+const answers = (port: number, node: ComponentNode, path: string): HealthCheck => ({
   name: 'serves',
   certificate: served,
   query: query(port, node, path),

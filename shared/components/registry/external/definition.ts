@@ -34,7 +34,7 @@ const schema = z.strictObject({
   }),
 });
 
-/** The name of the late value with `user:password` in base64, for HTTP basic authentication. */
+/** The name of the deferred value with `user:password` in base64, for HTTP basic authentication. */
 export const registryAuthorization = 'registry.authorization';
 
 type Address = Pick<z.output<typeof schema>, 'address' | 'port' | 'plainHttp'>;

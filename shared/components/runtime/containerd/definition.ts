@@ -10,7 +10,7 @@ import { layout, unitPath } from '../../../model/layout.ts';
 import { namespace, path as absolutePath } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
-import type { Serving } from '../../../plan/resources/service.ts';
+import type { ReadinessProbe } from '../../../plan/resources/service.ts';
 import { systemOf, systems } from '../../../catalog/systems/all.ts';
 import type { Place } from '../../component.ts';
 import * as registries from '../../registries.ts';
@@ -25,7 +25,7 @@ const unit = unitPath(layout.containerdUnit);
  * Tests that containerd has loaded its CRI plugin, which the kubelet needs. If the plugin fails to load, for example because of
  * the inotify limit, containerd starts without it and never tries again. `ctr` shows this; crictl is not on every node.
  */
-const serves: Serving = {
+const serves: ReadinessProbe = {
   argv: ['ctr', '--address', layout.containerdSocket, 'plugins', 'ls', 'type==io.containerd.grpc.v1,id==cri'],
   prints: ['io.containerd.grpc.v1', 'cri', 'ok'],
   restart: true,

@@ -9,7 +9,7 @@ import * as kinds from '../../../plan/steps/settings.ts';
 import { controlPlaneDocuments, flagsOf } from '../../../templates/kubeadm.ts';
 import { changesHardening, hardeningFiles, wasUnhardened } from '../hardening.ts';
 import { filesOf } from '../leaf-files.ts';
-import { apiServerReady, of, proof, staticPods, withEtcdRestart } from '../renew/parts.ts';
+import { apiServerReady, of, healthCheck, staticPods, withEtcdRestart } from '../renew/parts.ts';
 import { rollingUpdate } from '../rolling-update.ts';
 import type { StepDraft } from '../step.ts';
 import { systemPodsReady } from '../verify.ts';
@@ -46,7 +46,7 @@ const components: readonly Component[] = [
 ];
 
 /**
- * Brings changed settings and certificate names to the control plane.
+ * Applies changed settings and certificate names to the control plane.
  * @param masters those that are part of the cluster already, in the order of their turns
  */
 export function changeControlPlane(site: Site, masters: readonly SiteNode[], needs: readonly StepId[]): StepDraft[] {
@@ -85,7 +85,7 @@ export const switchEncryption = (site: Site, needs: readonly StepId[]): StepDraf
   );
 
 /** Stops the update at the first master if a component cannot run with the settings. */
-const healthChecks = (site: Site): Resource[] => [proof(systemPodsReady(site), 240)];
+const healthChecks = (site: Site): Resource[] => [healthCheck(systemPodsReady(site), 240)];
 
 /** Restarts these components with the settings of the site, and the API server with these certificates. */
 function restarted(site: Site, node: SiteNode, changed: readonly Component[], certificates: readonly FileResource[]): Resource[] {

@@ -9,7 +9,7 @@ import { memberName } from '../../../templates/etcd.ts';
 import { controlPlaneDocuments, withClusterSettings } from '../../../templates/kubeadm.ts';
 import { idsOf } from '../components.ts';
 import { etcdService, etcdSettings } from '../etcd.ts';
-import { disarmStep, etcdTurns } from '../etcd-maintenance.ts';
+import { disarmStep, etcdRollingUpdate } from '../etcd-maintenance.ts';
 import { staticPods } from '../renew/parts.ts';
 import type { StepDraft } from '../step.ts';
 import { kubeletSeconds, manifestOf, writtenByKubeadm } from './written-by-kubeadm.ts';
@@ -36,7 +36,7 @@ export function etcdFlags(site: Site, node: SiteNode): Resource[] {
  */
 export function changeQuota(site: Site, joining: ReadonlySet<string>, needs: readonly StepId[]): StepDraft[] {
   const { spec, masters } = site;
-  const turns = etcdTurns(site, masters, { kind: kinds.changeQuota, back: kinds.serveAgain, needs }, (node) =>
+  const turns = etcdRollingUpdate(site, masters, { kind: kinds.changeQuota, back: kinds.serveAgain, needs }, (node) =>
     joining.has(node.name)
       ? []
       : [...etcdFlags(site, node), ...(spec.etcd.topology === 'external' ? [etcdService(site, node)] : [])],

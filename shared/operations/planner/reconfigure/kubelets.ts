@@ -9,7 +9,7 @@ import { changesHardening } from '../hardening.ts';
 import { kubeletFiles, kubeletServing } from '../kubelet.ts';
 import { filesOf } from '../leaf-files.ts';
 import { kernelSettings } from '../prepare.ts';
-import { api, of, proof } from '../renew/parts.ts';
+import { api, of, healthCheck } from '../renew/parts.ts';
 import type { StepDraft } from '../step.ts';
 import { renamedLeaves } from './renamed-leaves.ts';
 
@@ -19,7 +19,7 @@ const settings = `${layout.config}/kubelet.yaml`;
 const configuration = '/var/lib/kubelet/config.yaml';
 
 /**
- * Brings changed settings to the kubelets, one node after the other. kubeadm makes the configuration of each from what the cluster stores
+ * Applies changed settings to the kubelets, one node after the other. kubeadm makes the configuration of each from what the cluster stores
  * (`kubeletSettings`). Pods go on running while their kubelet restarts.
  * @param nodes those that are part of the cluster already, in the order of their turns
  */
@@ -30,7 +30,7 @@ export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: re
   return nodes.map((node, i) => {
     const certificate = of(leaves, node, 'kubelet').flatMap(filesOf);
     const before = nodes[i - 1];
-    // a master's own API server, which its kubelet uses, may be what is to be put right
+    // a master's own API server, which its kubelet uses, may be what is to be fixed
     const access = node.master ? ['--kubeconfig', layout.adminConf] : [];
     return {
       phase: node.master ? 'control-plane' : 'workers',
@@ -63,9 +63,9 @@ export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: re
         // reserved memory may leave too little for the pods of a master: the next one must not follow then
         ...(node.master
           ? [
-              proof({ name: 'api-servers-ready', servers: [api(site, node)] }, 120),
-              // its own pods only: another node may be what this change is to put right
-              proof({ name: 'system-pods-ready', namespaces: ['kube-system'], away: othersThan(site, node) }, 240),
+              healthCheck({ name: 'api-servers-ready', servers: [api(site, node)] }, 120),
+              // its own pods only: another node may be what this change is to fixed
+              healthCheck({ name: 'system-pods-ready', namespaces: ['kube-system'], away: othersThan(site, node) }, 240),
             ]
           : []),
       ],

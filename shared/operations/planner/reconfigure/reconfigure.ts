@@ -6,7 +6,7 @@ import type { Resource } from '../../../plan/resources/resource.ts';
 import type { Site } from '../../../cluster/site.ts';
 import type { NamedNode } from '../../../spec/resolve.ts';
 import type { StepId } from '../../../plan/plan.ts';
-import * as proofs from '../../../plan/steps/proofs.ts';
+import * as healthChecks from '../../../plan/steps/health-checks.ts';
 import * as kinds from '../../../plan/steps/settings.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
 import { kubeadmSettings, kubeletSettings, kubeProxySettings } from '../../../templates/cluster-settings.ts';
@@ -35,7 +35,7 @@ const ofKubeadm: readonly Followed[] = [
 const ofKubelets: readonly Followed[] = ['hardening', 'merge.kubeadm.kubelet'];
 
 /**
- * The steps that bring changed settings to a cluster in use. One part follows the other, and within a part one node: kube-proxy, the kubelets, the
+ * The steps that apply changed settings to a cluster in use. One part follows the other, and within a part one node: kube-proxy, the kubelets, the
  * control plane, the encryption of Secrets, the endpoint, and the pod network. Before all others come the masters that do not work since an earlier attempt.
  * @param before all other steps of the plan that change nodes; they come first
  */
@@ -125,7 +125,7 @@ export function rolledOut({ spec, nodes, first }: Site, steps: readonly StepDraf
   return [
     {
       phase: 'verify',
-      kind: proofs.rolledOut,
+      kind: healthChecks.rolledOut,
       node: first,
       needs: idsOf(rolling),
       risk: 'read-only',

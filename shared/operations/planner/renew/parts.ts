@@ -3,7 +3,7 @@ import { kubeletClient, type Leaf, type LeafGroup } from '../../../cluster/certi
 import { registryOf } from '../../../components/chosen.ts';
 import { layout } from '../../../model/layout.ts';
 import type { StepId } from '../../../plan/plan.ts';
-import type { ProofResource } from '../../../plan/resources/proof.ts';
+import type { HealthCheckResource } from '../../../plan/resources/health-check.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import type { StaticPodsResource } from '../../../plan/resources/static-pods.ts';
 import type { Site, SiteNode } from '../../../cluster/site.ts';
@@ -23,7 +23,7 @@ export const of = (leaves: readonly Leaf[], node: SiteNode, ...groups: LeafGroup
 export const controlPlaneLeaves = (leaves: readonly Leaf[], node: SiteNode) =>
   of(leaves, node, 'etcd', 'apiserver', 'front-proxy', 'kubeconfigs', 'registry');
 
-export const proof = (what: ProofResource['proof'], timeoutSeconds: number): ProofResource => ({
+export const healthCheck = (what: HealthCheckResource['proof'], timeoutSeconds: number): HealthCheckResource => ({
   kind: 'proof',
   proof: what,
   timeoutSeconds,
@@ -39,16 +39,16 @@ export const etcdPod: Pod = {
   component: 'etcd',
   watch: ['server', 'peer'].flatMap((name) => [`${stackedDirectory}/${name}.crt`, `${stackedDirectory}/${name}.key`]),
 };
-export const etcdServesNew = ({ spec }: RenewalSite): ProofResource =>
-  proof(
+export const etcdServesNew = ({ spec }: RenewalSite): HealthCheckResource =>
+  healthCheck(
     etcdServes(
       etcdClientPkiOf(spec),
       spec.etcd.topology === 'external' ? etcdFiles(spec).server.certificate : `${stackedDirectory}/server.crt`,
     ),
     60,
   );
-export const etcdQuorum = ({ spec, masters }: RenewalSite, seconds: number): ProofResource =>
-  proof({ name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec) }, seconds);
+export const etcdQuorum = ({ spec, masters }: RenewalSite, seconds: number): HealthCheckResource =>
+  healthCheck({ name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec) }, seconds);
 
 /** The turn of a master whose etcd member restarts with new certificates or flags, if there are any, before the other changes. */
 export function withEtcdRestart(
@@ -96,9 +96,14 @@ export function apiServerResources(site: RenewalSite, node: SiteNode, leaves: re
   ];
 }
 
-export const apiServerReady = (site: RenewalSite, node: SiteNode, leaves: readonly Leaf[], seconds = 120): ProofResource[] => [
-  proof({ name: 'api-servers-ready', servers: [api(site, node)] }, seconds),
-  ...(isServing(leaves, node) ? [proof(apiServerServes(api(site, node)), 60)] : []),
+export const apiServerReady = (
+  site: RenewalSite,
+  node: SiteNode,
+  leaves: readonly Leaf[],
+  seconds = 120,
+): HealthCheckResource[] => [
+  healthCheck({ name: 'api-servers-ready', servers: [api(site, node)] }, seconds),
+  ...(isServing(leaves, node) ? [healthCheck(apiServerServes(api(site, node)), 60)] : []),
 ];
 
 export function registryResources({ spec }: RenewalSite, node: SiteNode, leaves: readonly Leaf[]): Resource[] {
@@ -129,7 +134,7 @@ export function kubeletResources({ spec }: RenewalSite, node: SiteNode, leaves: 
       watch: files.map((file) => file.path),
       ...(serves && { serves }),
     },
-    ...(servesKept(spec) ? [proof(kubeletServes(node.nodeAddress), 60)] : []),
+    ...(servesKept(spec) ? [healthCheck(kubeletServes(node.nodeAddress), 60)] : []),
   ];
 }
 
@@ -145,7 +150,7 @@ export function kubeletStep(site: RenewalSite, node: SiteNode, leaves: readonly 
     needs,
     resources: [
       ...kubeletResources(site, node, leaves),
-      ...(site.masters.includes(node) ? [proof({ name: 'api-servers-ready', servers: [api(site, node)] }, 120)] : []),
+      ...(site.masters.includes(node) ? [healthCheck({ name: 'api-servers-ready', servers: [api(site, node)] }, 120)] : []),
     ],
   };
 }

@@ -38,7 +38,7 @@ describe('the plan of a renewal', () => {
     await expect(`${text}\n`).toMatchFileSnapshot(`golden/renew-${topology}.txt`);
   });
 
-  test('is always the same for the same site and order', () => {
+  test('is always the same for the same site and request', () => {
     expect(plan()).toEqual(plan());
   });
 

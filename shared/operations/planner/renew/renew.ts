@@ -5,7 +5,7 @@ import type { SiteNode } from '../../../cluster/site.ts';
 import { step, stepId } from '../../../plan/step-draft.ts';
 import { filesOf } from '../leaf-files.ts';
 import { rollingUpdate } from '../rolling-update.ts';
-import { standsAfter } from '../stands-after.ts';
+import { healthChecksAfter } from '../health-checks-after.ts';
 import {
   apiServerResources,
   controlPlaneLeaves,
@@ -16,7 +16,7 @@ import {
   type RenewalSite,
   withEtcdRestart,
 } from './parts.ts';
-import { togetherStep } from './together.ts';
+import { allAtOnceStep } from './all-at-once.ts';
 
 /** What to renew. The certificates are made before the renewal starts. */
 export interface Renewal {
@@ -29,8 +29,8 @@ export interface Renewal {
  * One master after the other, so that the endpoint stays available; or all masters at once, if the cluster accepts no credentials
  * anyway.
  */
-export const manners = ['in-turns', 'together'] as const;
-export type Manner = (typeof manners)[number];
+export const renewalStrategies = ['in-turns', 'together'] as const;
+export type RenewalStrategy = (typeof renewalStrategies)[number];
 
 /**
  * The leaf certificates that a renewal replaces. One that is on several nodes (the API servers' client certificate for an
@@ -52,13 +52,13 @@ export function renewedLeaves({ spec, nodes }: LeafCluster, renewal: Renewal): L
  * kubelets follow. With `together` all masters are changed at once. Pure: an interrupted renewal continues by making the same
  * plan again and comparing it with the hosts.
  */
-export function planRenewal(site: RenewalSite, renewal: Renewal, manner: Manner = 'in-turns'): Plan {
+export function planRenewal(site: RenewalSite, renewal: Renewal, manner: RenewalStrategy = 'in-turns'): Plan {
   const { spec, nodes, masters, first } = site;
   const leaves = renewedLeaves(site, renewal);
   const turn = masters.filter((node) => renewal.nodes.includes(node.name) && controlPlaneLeaves(leaves, node).length > 0);
   const controlPlane =
     manner === 'together'
-      ? turn.map((node) => togetherStep(site, node, leaves))
+      ? turn.map((node) => allAtOnceStep(site, node, leaves))
       : rollingUpdate(
           site,
           turn,
@@ -84,7 +84,7 @@ export function planRenewal(site: RenewalSite, renewal: Renewal, manner: Manner 
     .filter((node) => hasKubelet(node) && !(manner === 'together' && turn.includes(node)))
     .map((node) => kubeletStep(site, node, leaves, after));
   const steps = [...controlPlane, ...kubelets];
-  const drafts = steps.length === 0 ? [] : [...steps, ...standsAfter(site, steps)];
+  const drafts = steps.length === 0 ? [] : [...steps, ...healthChecksAfter(site, steps)];
   return {
     cluster: spec.name,
     kubernetes: spec.kubernetes.version,

@@ -1,12 +1,12 @@
 import { kubeletPki } from '../../../cluster/certificates/leaves.ts';
 import { layout } from '../../../model/layout.ts';
-import type { EtcdClientPki, Proof } from '../../../plan/resources/proof.ts';
+import type { EtcdClientPki, HealthCheck } from '../../../plan/resources/health-check.ts';
 import { etcdctl } from '../../../cluster/health/etcd.ts';
 
 // Go accepts a certificate that is itself in the list of trusted ones. If a client trusts only one leaf certificate and no CA, a
 // successful connection proves that exactly this leaf is served (crypto/x509, Certificate.Verify), without openssl on the host.
 
-type Serves = Extract<Proof, { name: 'serves' }>;
+type Serves = Extract<HealthCheck, { name: 'serves' }>;
 
 /** The API server at a URL serves the certificate that is on its node. */
 export function apiServerServes(server: string): Serves {

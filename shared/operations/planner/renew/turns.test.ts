@@ -6,7 +6,7 @@ import type { Plan } from '../../../plan/plan.ts';
 import { clusterSpec } from '../../../spec/cluster-spec.ts';
 import { siteOf } from '../../../cluster/site.ts';
 import { planRenewal } from './renew.ts';
-import { turnsOf } from './turns.ts';
+import { renewalOutline } from './turns.ts';
 
 const siteWith = (topology: 'external' | 'stacked', workers = 2) => {
   const spec = clusterSpec.parse({ ...specOf({ topology, workers }), registry: { kind: 'cluster' } });
@@ -29,14 +29,14 @@ const restartedBy = ({ steps }: Plan, host: string): string[] =>
 describe('the summary of a renewal', () => {
   test("lists hosts with the same changes together, masters first, and the operator's own certificates last", () => {
     const site = siteWith('external');
-    const turns = turnsOf(site, { groups: leafGroups, nodes: site.nodes.map(({ name }) => name) });
+    const turns = renewalOutline(site, { groups: leafGroups, nodes: site.nodes.map(({ name }) => name) });
     expect(turns.map(({ hosts }) => hosts)).toEqual([['m1', 'm2', 'm3'], ['w1', 'w2'], []]);
     expect(turns[1]).toEqual({ hosts: ['w1', 'w2'], certificates: 2, restarts: ['kubelet.service'] });
     expect(turns[2]).toMatchObject({ certificates: 1, restarts: [] });
   });
 
   test('is empty if nothing is selected', () => {
-    expect(turnsOf(siteWith('stacked'), { groups: [], nodes: ['m1'] })).toEqual([]);
+    expect(renewalOutline(siteWith('stacked'), { groups: [], nodes: ['m1'] })).toEqual([]);
   });
 
   test('names exactly the services that the plan restarts on each host', () => {
@@ -47,7 +47,7 @@ describe('the summary of a renewal', () => {
         const site = siteWith(topology);
         const renewal = { groups: someGroups, nodes: someNodes };
         const plan = planRenewal(site, renewal);
-        const turns = turnsOf(site, renewal);
+        const turns = renewalOutline(site, renewal);
         for (const { name } of site.nodes) {
           const told = turns.find(({ hosts }) => hosts.includes(name))?.restarts ?? [];
           expect([...told].sort()).toEqual([...new Set(restartedBy(plan, name))].sort());

@@ -24,7 +24,7 @@ const readers: Readonly<Record<LeafGroup, (spec: LeafCluster['spec']) => readonl
 const order = ['etcd', 'apiserver', 'front-proxy', 'kubeconfigs', 'registry', 'kubelet'] as const;
 
 /** What a renewal will change, computed from the spec alone, so that it can be shown before any host is asked. */
-export function turnsOf(cluster: LeafCluster, renewal: Renewal): Turn[] {
+export function renewalOutline(cluster: LeafCluster, renewal: Renewal): Turn[] {
   const leaves = renewedLeaves(cluster, renewal);
   const turns = new Map<string, Turn>();
   const masters = cluster.nodes.filter((node) => node.master);

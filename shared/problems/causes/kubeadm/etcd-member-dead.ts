@@ -1,6 +1,6 @@
 import type { KnownCause } from '../known-cause.ts';
 
-/** No master can join while a listed member of etcd is away. weaveworks/wksctl#284, kubernetes/kubeadm#1432. */
+/** No master can join while a listed member of etcd is unreachable. weaveworks/wksctl#284, kubernetes/kubeadm#1432. */
 export const etcdMemberDead: KnownCause = {
   id: 'etcd-member-dead',
   of: 'kubeadm',

@@ -2,7 +2,7 @@ import type { FileKind } from '../../../problems/file-kinds.ts';
 import type { Read } from '../format.ts';
 import type { FoundBastion, FoundHost, FoundSetting, ClusterField } from '../found.ts';
 import type { Inventory } from '../inventory.ts';
-import { left, type Left } from '../left.ts';
+import { left, type SkippedItem } from '../left.ts';
 import { isOff } from '../settings.ts';
 import { textOf } from '../yaml.ts';
 import { connectionOf, nodeNames } from './connection.ts';
@@ -42,7 +42,7 @@ const tools: readonly AnsibleTool[] = [kubeasz, k3sAnsible, kubespray, playbooks
 /** Reads the nodes of an inventory: the groups decide the roles, the variables how to connect. */
 export function hostsOfInventory(inventory: Inventory): Read {
   const { nodes, assumed, bastions, left: untaken } = inventory.sorted();
-  const notes: Left[] = [...untaken];
+  const notes: SkippedItem[] = [...untaken];
   const levels = groupsByDepth(inventory);
   const variablesOf = (host: string): Variables => {
     const inherited = levels.flatMap(({ name: group, members, variables }) =>
@@ -97,7 +97,7 @@ export function hostsOfInventory(inventory: Inventory): Read {
 
 /** Reads the settings of variables without hosts: a file of group_vars. */
 export function settingsOfVariables(variables: ReadonlyMap<string, unknown>): Read {
-  const notes: Left[] = [];
+  const notes: SkippedItem[] = [];
   const asked = new Set<string>();
   const all = new Map([...variables].map(([name, value]) => [name, [value]]));
   const settings = settingsOf(all, notes, asked);
@@ -128,7 +128,7 @@ function allVariables(
   return all;
 }
 
-function settingsOf(all: ReadonlyMap<string, readonly unknown[]>, notes: Left[], asked: Set<string>): FoundSetting[] {
+function settingsOf(all: ReadonlyMap<string, readonly unknown[]>, notes: SkippedItem[], asked: Set<string>): FoundSetting[] {
   const plain = tools.flatMap(({ settings }) =>
     settings.flatMap(([field, path, isOn = '']) => {
       const [name = '', ...inside] = path.split('.');

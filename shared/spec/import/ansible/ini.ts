@@ -2,7 +2,7 @@ import { problem, type Problem } from '../../../problems/problem.ts';
 import type { Read, TextFormat } from '../format.ts';
 import { limits } from '../../../model/limits.ts';
 import { Inventory } from '../inventory.ts';
-import { left, type Left } from '../left.ts';
+import { left, type SkippedItem } from '../left.ts';
 import { expand } from '../ranges.ts';
 import { rolesOf } from '../roles.ts';
 import { isIpv6 } from '../table/address.ts';
@@ -17,7 +17,7 @@ export const ansibleIni: TextFormat = {
     /\sansible_\w+=/.test(text) || (text.split(/\r\n?|\n/).some((line) => header.test(line.trim())) && !isTable(text)),
   read: (text) => {
     const inventory = new Inventory();
-    const notes: Left[] = [];
+    const notes: SkippedItem[] = [];
     const problems: Problem[] = [];
     let section = { group: 'ungrouped', kind: 'hosts' };
     for (const [i, raw] of text.split(/\r\n?|\n/).entries()) {
@@ -51,7 +51,14 @@ function isTable(text: string): boolean {
   );
 }
 
-function addHosts(inventory: Inventory, group: string, line: string, at: string, notes: Left[], problems: Problem[]): void {
+function addHosts(
+  inventory: Inventory,
+  group: string,
+  line: string,
+  at: string,
+  notes: SkippedItem[],
+  problems: Problem[],
+): void {
   const [pattern = '', ...settings] = words(line);
   // a sentence, or a setting in the configuration of another program
   if (

@@ -1,5 +1,5 @@
 import type { FileKind } from '../../../problems/file-kinds.ts';
-import type { ClusterField, Found } from '../found.ts';
+import type { ClusterField, ImportResult } from '../found.ts';
 
 /** An installer based on Ansible: how its inventories are recognised, and which variables contain the cluster's settings. */
 export interface AnsibleTool {
@@ -14,5 +14,5 @@ export interface AnsibleTool {
    */
   readonly settings: readonly (readonly [field: ClusterField, variable: string, isOn?: string])[];
   /** Variables whose text holds further settings, with their readers. */
-  readonly embedded?: Readonly<Record<string, (text: string) => Found | undefined>>;
+  readonly embedded?: Readonly<Record<string, (text: string) => ImportResult | undefined>>;
 }

@@ -1,5 +1,5 @@
 import { isComputed, isComputedSecret, isEncrypted } from '../computed.ts';
-import { left, type Left } from '../left.ts';
+import { left, type SkippedItem } from '../left.ts';
 import { textOf, under } from '../yaml.ts';
 
 /** The variables of one host. It records which were used, and which are encrypted or filled in by a template. */
@@ -9,7 +9,7 @@ export class Variables {
   constructor(
     private readonly all: ReadonlyMap<string, unknown>,
     private readonly host: string,
-    private readonly notes: Left[],
+    private readonly notes: SkippedItem[],
   ) {}
 
   has(name: string): boolean {
@@ -60,7 +60,7 @@ export class Variables {
     return why === undefined;
   }
 
-  private note(name: string, why: Left['why']): void {
+  private note(name: string, why: SkippedItem['why']): void {
     this.notes.push(left('variable', this.host === '' ? name : `${name} (${this.host})`, why));
   }
 }

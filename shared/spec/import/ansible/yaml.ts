@@ -1,9 +1,9 @@
 import type { DocumentFormat } from '../format.ts';
 import { limits } from '../../../model/limits.ts';
 import { Inventory } from '../inventory.ts';
-import { left, type Left } from '../left.ts';
+import { left, type SkippedItem } from '../left.ts';
 import { expand } from '../ranges.ts';
-import { dutiesOf } from '../roles.ts';
+import { nodeRolesOf } from '../roles.ts';
 import { entriesOf, isMap, listOf, textOf, under } from '../yaml.ts';
 import { hostsOfInventory, isToolVariable, settingsOfVariables } from './hosts.ts';
 
@@ -14,14 +14,14 @@ export const ansibleYaml: DocumentFormat = {
     entriesOf(document).some(([name, group]) =>
       [under(group, 'hosts'), under(group, 'children')].some(
         // other documents have lists of `hosts` too
-        (members) => isMap(members) || (Array.isArray(members) && dutiesOf(name) !== undefined),
+        (members) => isMap(members) || (Array.isArray(members) && nodeRolesOf(name) !== undefined),
       ),
     ),
   read: (document) => {
     const inventory = new Inventory();
     // with aliases, a small text could repeat the same groups very often
     let budget = 4 * limits.nodes;
-    const notes: Left[] = [];
+    const notes: SkippedItem[] = [];
     const open = entriesOf(document).map(([name, group]) => ({ name, group, at: name }));
     for (let next = open.shift(); next !== undefined && budget > 0; next = open.shift(), budget--) {
       const { name, group, at } = next;
@@ -47,7 +47,7 @@ export const ansibleYaml: DocumentFormat = {
 };
 
 /** The hosts or children of a group. Ansible wants a map; people also write one name, or a list of names or of maps. */
-function membersOf(members: unknown, at: string, notes: Left[]): [string, unknown][] {
+function membersOf(members: unknown, at: string, notes: SkippedItem[]): [string, unknown][] {
   if (isMap(members)) return entriesOf(members);
   const items = typeof members === 'string' ? members.split(/[\s,]+/) : listOf(members);
   return items.slice(0, limits.nodes + 1).flatMap((item): [string, unknown][] => {
@@ -66,7 +66,7 @@ function membersOf(members: unknown, at: string, notes: Left[]): [string, unknow
 }
 
 /** Unknown keys of a group, such as `var` instead of `vars`. Ansible ignores them too. */
-export const unknownIn = (group: unknown, at: string): Left[] =>
+export const unknownIn = (group: unknown, at: string): SkippedItem[] =>
   group !== null && !isMap(group)
     ? [left('setting', at, 'unused')]
     : entriesOf(group)

@@ -3,7 +3,7 @@ import { limits } from '../../../model/limits.ts';
 import { loginOf, type FoundHost, type Roles } from '../found.ts';
 import { Inventory } from '../inventory.ts';
 import { labelsIn } from '../labels.ts';
-import { left, type Left } from '../left.ts';
+import { left, type SkippedItem } from '../left.ts';
 import { expand } from '../ranges.ts';
 import { Reading } from '../reading.ts';
 import { textOf, under } from '../yaml.ts';
@@ -28,7 +28,7 @@ export const kubekey: DocumentFormat = {
     for (const [group, members] of spec.at('roleGroups').entries())
       for (const name of members.texts().flatMap(namesOf)) inventory.group(group).hosts.add(name);
     const { nodes, assumed, left: untaken } = inventory.sorted();
-    const addresses: Left[] = [];
+    const addresses: SkippedItem[] = [];
     const hosts = rows.flatMap((row, i) => {
       const name = names[i] ?? '';
       const host = hostOf(row, name, nodes.get(name), addresses);
@@ -78,7 +78,7 @@ function namesOf(member: string): readonly string[] {
   return 'all' in expanded ? expanded.all : [member];
 }
 
-function hostOf(row: Reading, name: string, roles: Roles | undefined, untaken: Left[]): FoundHost {
+function hostOf(row: Reading, name: string, roles: Roles | undefined, untaken: SkippedItem[]): FoundHost {
   // after a comma, there may be a second internal address for IPv6
   const inside = (row.at('internalAddress').text() ?? '').split(/[\s,]+/).filter(Boolean);
   if (inside.some((address) => address.includes(':'))) untaken.push(left('setting', `${name}: internalAddress`, 'ipv6'));

@@ -4,7 +4,7 @@ import { loginOf, type FoundLogin } from '../found.ts';
 import { sortedBy } from '../inventory.ts';
 import { labelsIn, taintsIn } from '../labels.ts';
 import { Reading } from '../reading.ts';
-import { dutiesOf } from '../roles.ts';
+import { nodeRolesOf } from '../roles.ts';
 import { isOff } from '../settings.ts';
 import { isMap, listOf, under } from '../yaml.ts';
 
@@ -25,7 +25,7 @@ export const rke: DocumentFormat = {
       (row, i) => [row.at('hostname_override').text() ?? row.at('address').text() ?? `nodes[${i}]`, row] as const,
     );
     const { nodes, left } = sortedBy(
-      new Map(named.map(([name, row]) => [name, dutiesOf(row.at('role').texts().join(',')) ?? new Set()])),
+      new Map(named.map(([name, row]) => [name, nodeRolesOf(row.at('role').texts().join(',')) ?? new Set()])),
     );
     const hosts = named.map(([name, row], i) => {
       const hostname = row.at('hostname_override').text() ?? '';

@@ -4,7 +4,7 @@ import { loginOf, type FoundHost, type FoundLogin, type FoundSetting } from '../
 import { sortedBy } from '../inventory.ts';
 import { left as untaken } from '../left.ts';
 import { Reading } from '../reading.ts';
-import { dutiesOf } from '../roles.ts';
+import { nodeRolesOf } from '../roles.ts';
 import { textOf, under } from '../yaml.ts';
 
 /** A Clusterfile of sealos or sealer: addresses by role, and one login for all. */
@@ -33,7 +33,7 @@ export const sealos: DocumentFormat = {
     ]
       .flatMap(({ row, ips, roles, at }) => {
         // a host may have roles of its own: `[node, db]`
-        const duties = new Set(roles.flatMap((role) => [...(dutiesOf(role) ?? [])]));
+        const duties = new Set(roles.flatMap((role) => [...(nodeRolesOf(role) ?? [])]));
         const own = row.at('ssh');
         const ownLogin = loginOf(loginAt(own)).login;
         const ownPort = own.at('port').text();

@@ -1,6 +1,6 @@
 import { plain } from '../../draft/lists.ts';
 import type { ClusterField, FoundSetting } from '../found.ts';
-import { dutiesOf, dutyByName, isControlNode, isMasterByName, rolesIn, type Duty } from '../roles.ts';
+import { nodeRolesOf, dutyByName, isControlNode, isMasterByName, rolesIn, type NodeRole } from '../roles.ts';
 import type { Row } from './row.ts';
 
 // Planning tables also list what is around a cluster: the VIP, the deployment machine, a registry, the networks.
@@ -10,7 +10,7 @@ const deployer =
   /ansible|kubespray|kubeasz|部署(?:机|节点|主机|服务器)|运维机|操作机|中控机|deploy(?:ment)? (?:host|machine|node|server)/i;
 
 /** What a remark may say that a host is for. The first that matches counts. */
-const mentions: readonly (readonly [Duty, RegExp])[] = [
+const mentions: readonly (readonly [NodeRole, RegExp])[] = [
   ['deployer', deployer],
   ['registry', /harbor|registry|镜像仓库|私有仓库/i],
   ['balancer', /load[\s_-]*balanc|负载均衡|haproxy|(?<![a-z])s?lb(?![a-z])/i],
@@ -26,14 +26,14 @@ export interface Described {
 }
 
 /** What a row is for, if it is no node although its role is missing, unknown or ambiguous. */
-export function otherUse({ name, role, remarks }: Described): Duty | undefined {
+export function otherUse({ name, role, remarks }: Described): NodeRole | undefined {
   const named = dutyByName(name);
   // a bastion is only used if its role says so
   const byName = named === 'bastion' ? undefined : named;
   if (byName === 'vip') return byName;
   const said = [role, ...remarks].join('\n');
   if (ofNodes.test(said) || isMasterByName(name) || /(?<![a-z])(node|worker)[-_]?\d/i.test(name)) return undefined;
-  const duties = role === '' ? undefined : dutiesOf(role);
+  const duties = role === '' ? undefined : nodeRolesOf(role);
   if (isControlNode(role)) return byName === 'deployer' || deployer.test(said) ? 'deployer' : undefined;
   if (duties !== undefined && rolesIn(duties) !== undefined) return undefined;
   // the remark of a load balancer may mention the VIP that it holds; that of the VIP says little else

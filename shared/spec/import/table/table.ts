@@ -1,10 +1,10 @@
 import { problem, type Problem } from '../../../problems/problem.ts';
 import { limits } from '../../../model/limits.ts';
-import { endpointOf, loginOf, type Found, type FoundHost } from '../found.ts';
+import { endpointOf, loginOf, type ImportResult, type FoundHost } from '../found.ts';
 import { sortedBy } from '../inventory.ts';
-import { left, type Left, type Reason } from '../left.ts';
+import { left, type SkippedItem, type Reason } from '../left.ts';
 import { expand } from '../ranges.ts';
-import { dutiesOf, isControlNode, isMasterByName, rolesIn, rolesOf, saysMaster, type Duty } from '../roles.ts';
+import { nodeRolesOf, isControlNode, isMasterByName, rolesIn, rolesOf, saysMaster, type NodeRole } from '../roles.ts';
 import { isIpv6, looksLikeAddress, partsOfAddress, severalIn } from './address.ts';
 import { unformatted, wrongCell } from './cell.ts';
 import type { Column } from './columns.ts';
@@ -17,7 +17,7 @@ import { columnsOf, sortedByTitles, titlesAt, unknownTitles, withoutComments } f
 const mostColumns = 64;
 
 /** Reads the hosts of a table. The titles name the columns; without titles, the columns are guessed from their cells. */
-export function hostsOfTable(rows: readonly Row[]): Found {
+export function hostsOfTable(rows: readonly Row[]): ImportResult {
   const all = withRepeated(withoutComments(rows.filter(({ cells }) => cells.some(Boolean))));
   const filled = all.filter((row) => settingOfRow(row) === undefined).flatMap(eachAddress);
   const wide = Math.max(0, ...filled.slice(0, limits.nodes).map(({ cells }) => cells.length));
@@ -28,7 +28,7 @@ export function hostsOfTable(rows: readonly Row[]): Found {
   const body = at === undefined ? filled : filled.slice(at + 1);
   const titles = head && columnsOf(head, body);
   const vips = head ? vipsBelow(head, body) : [];
-  const notes: Left[] = [
+  const notes: SkippedItem[] = [
     ...filled.slice(0, at ?? 0).map((row) => leftAt(row.at(0), 'heading')),
     ...(head && titles ? unknownTitles(head, titles, body) : []).filter(({ name }) => !vips.some(({ from }) => from === name)),
   ];
@@ -82,7 +82,7 @@ function withRepeated(rows: readonly Row[]): Row[] {
 function headingOf({ cells, at }: Row): Cell | undefined {
   const [only = '', ...others] = cells.filter(Boolean);
   const text = only.replace(/^[[【#]+|[\]】:：]+$/g, '');
-  const isRole = rolesOf(text) !== undefined || (dutiesOf(text)?.size ?? 0) > 0;
+  const isRole = rolesOf(text) !== undefined || (nodeRolesOf(text)?.size ?? 0) > 0;
   return others.length === 0 && text.length < 40 && isRole ? { text, at: at(0) } : undefined;
 }
 
@@ -93,18 +93,18 @@ const eachAddress = (row: Row): Row[] =>
     : [row];
 
 /** A line of a text, or a cell of a sheet, that was not used. */
-const leftAt = (at: string, why: Reason): Left => left(/^\d+$/.test(at) ? 'line' : 'cell', at, why);
+const leftAt = (at: string, why: Reason): SkippedItem => left(/^\d+$/.test(at) ? 'line' : 'cell', at, why);
 
 interface FoundRow {
   readonly host: FoundHost;
   /** Undefined if the row has no role, or an unknown one. */
-  readonly duties: ReadonlySet<Duty> | undefined;
+  readonly duties: ReadonlySet<NodeRole> | undefined;
   /** What its cell for the role says. */
   readonly role: string | undefined;
 }
 
 /** Sorts the rows into nodes, bastions and others. A row without a role is a node, and a master if it is named so. */
-function sortedRows(rows: readonly FoundRow[]): Pick<Found, 'hosts' | 'bastions' | 'left'> {
+function sortedRows(rows: readonly FoundRow[]): Pick<ImportResult, 'hosts' | 'bastions' | 'left'> {
   const nameOf = ({ name, address }: FoundHost): string => name ?? address ?? '';
   const known = rows.map(({ host, duties, role }) => duties ?? (role === undefined ? dutiesByName(nameOf(host)) : undefined));
   const hasMasters = rows.some(({ role = '' }) => saysMaster(role));
@@ -135,12 +135,12 @@ function sortedRows(rows: readonly FoundRow[]): Pick<Found, 'hosts' | 'bastions'
 }
 
 /** The roles that a host's name stands for: `k8s-master01`, `cp1`, `k8s-node01`. */
-function dutiesByName(name: string): ReadonlySet<Duty> | undefined {
+function dutiesByName(name: string): ReadonlySet<NodeRole> | undefined {
   if (isMasterByName(name)) return new Set(['master']);
   return /(?<![a-z])(worker|agent)|k8s[_-]?node/i.test(name) && rolesOf(name) === 'worker' ? new Set(['worker']) : undefined;
 }
 
-function hostsOfRow({ cells, unknown, remarks }: SortedRow, notes: Left[], problems: Problem[]): FoundRow[] {
+function hostsOfRow({ cells, unknown, remarks }: SortedRow, notes: SkippedItem[], problems: Problem[]): FoundRow[] {
   notes.push(...unknown.map((at) => leftAt(at, 'not-understood')));
   const found = new Map(cells);
   for (const column of ['address', 'nodeAddress'] as const) keepOneAddress(found, column, notes);
@@ -169,16 +169,16 @@ function hostsOfRow({ cells, unknown, remarks }: SortedRow, notes: Left[], probl
 }
 
 /** The duties in a role's cell; first letters are abbreviations of roles. */
-function dutiesOfCell(cell: string): ReadonlySet<Duty> | undefined {
+function dutiesOfCell(cell: string): ReadonlySet<NodeRole> | undefined {
   const roles = rolesOf(cell);
-  return dutiesOf(cell) ?? (roles && new Set(roles === 'both' ? (['master', 'worker'] as const) : [roles]));
+  return nodeRolesOf(cell) ?? (roles && new Set(roles === 'both' ? (['master', 'worker'] as const) : [roles]));
 }
 
 /**
  * A host may have several addresses in one cell, of which the first is used. Without a name, they are hosts of their own. Addresses
  * of IPv6 are never used.
  */
-function keepOneAddress(found: Map<Column, Cell>, column: 'address' | 'nodeAddress', notes: Left[]): void {
+function keepOneAddress(found: Map<Column, Cell>, column: 'address' | 'nodeAddress', notes: SkippedItem[]): void {
   const typed = found.get(column);
   const { ipv4, ipv6 } = severalIn(typed?.text ?? '');
   if (typed === undefined || ipv4.length === 0) return;

@@ -1,5 +1,5 @@
 import { plain } from '../../draft/lists.ts';
-import { left, type Left } from '../left.ts';
+import { left, type SkippedItem } from '../left.ts';
 import { isVague, rolesOf } from '../roles.ts';
 import { looksLikeAddress } from './address.ts';
 import { columnOf, type Column } from './columns.ts';
@@ -97,7 +97,7 @@ function areNames(rows: readonly Row[], column: number): boolean {
 const isBlank = (text: string): boolean => /^(?:[-–—/]*|无|n\/a)$/i.test(text);
 
 /** Columns with an unknown title, as long as they have any cells. */
-export const unknownTitles = ({ cells }: Row, titles: Titles, body: readonly Row[]): Left[] =>
+export const unknownTitles = ({ cells }: Row, titles: Titles, body: readonly Row[]): SkippedItem[] =>
   cells.flatMap((title, i) =>
     titles[i] !== undefined || !body.some((row) => row.cells[i])
       ? []

@@ -35,7 +35,7 @@ export async function lead(
 }
 
 /** Waits until a master's own API server is ready and every node is Ready. */
-export async function isWell({ signal }: Stage, { nodes, card }: Cluster, kubectl: Kubectl, master: string): Promise<void> {
+export async function isHealthy({ signal }: Stage, { nodes, card }: Cluster, kubectl: Kubectl, master: string): Promise<void> {
   const address = nodes.find((node) => node.name === master)?.addresses[card - 1] ?? '';
   await until(
     `${master} is well`,

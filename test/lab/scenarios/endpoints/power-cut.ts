@@ -13,7 +13,7 @@ import { until } from '../until.ts';
 import { startWriters } from '../writer.ts';
 import { keptConnection } from './kept-connection.ts';
 import type { Endpoint } from './kinds.ts';
-import { holderOf, isWell, lead } from './masters.ts';
+import { holderOf, isHealthy, lead } from './masters.ts';
 
 /** The longest time without a successful write, in ms. */
 const longest = 3000;
@@ -70,7 +70,7 @@ export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, vic
         report('power cut', cutAt, [`Kubernetes' client ${((answered - cutAt) / 1000).toFixed(1)} s`]);
         const onAt = now();
         await on(lab, name, { signal });
-        await isWell(stage, cluster, kubectl, name);
+        await isHealthy(stage, cluster, kubectl, name);
         await sleep(5000, undefined, { signal });
         report('back again', onAt);
       } finally {

@@ -7,7 +7,7 @@ import type { Requirements } from '../../../../shared/components/requirements.ts
 import type { FilePart } from '../../../../shared/model/bundle.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { planSite } from '../../../../shared/operations/planner/plan.ts';
-import { proofManifest } from '../../../../shared/cluster/health/pod-network.ts';
+import { testPodManifest } from '../../../../shared/cluster/health/pod-network.ts';
 import { clusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { type Site, siteOf } from '../../../../shared/cluster/site.ts';
 import { kubeadmSettings, kubeletSettings, kubeProxySettings } from '../../../../shared/templates/cluster-settings.ts';
@@ -87,7 +87,7 @@ export const manifests: Scenario = {
           const site = siteWith({}, version, files);
           await kubectl(['create', '-f', '-'], { input: JSON.stringify(kubeProxy) });
           await apply([
-            proofManifest(['m1', 'w1'], 'busybox:1', 'cluster.local'),
+            testPodManifest(['m1', 'w1'], 'busybox:1', 'cluster.local'),
             kubeadmSettings(site),
             kubeletSettings(site.spec),
             kubeProxySettings(site.spec),

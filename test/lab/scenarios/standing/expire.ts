@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { keptMaterial, keepMaterial } from '../../../../electron/engine/cluster/material/cluster-material.ts';
+import { savedMaterial, saveMaterial } from '../../../../electron/engine/cluster/material/cluster-material.ts';
 import { HOUR, partsOf, signCertificate } from '../../../../electron/engine/secrets/pki/certificate.ts';
 import { openWorkspace } from '../../../../electron/engine/workspace/workspace.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
@@ -92,7 +92,7 @@ export async function expireCertificates(
   const all = (texts: Readonly<Record<string, string>>) =>
     Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, expired(text)]));
   await onNodes(lab, masters, kubelets, expired);
-  await keepMaterial(workspace, { certificates: all(kept.certificates), secrets: all(kept.secrets) }, kept);
+  await saveMaterial(workspace, { certificates: all(kept.certificates), secrets: all(kept.secrets) }, kept);
   const adminConf = join(workspace.exports, 'admin.conf');
   await writeFile(adminConf, expired(await readFile(adminConf, 'utf8')));
 }
@@ -105,7 +105,7 @@ export async function backdateLeaves(lab: Lab, masters: readonly string[], works
 
 async function materialOf(path: string) {
   const workspace = await openWorkspace(path);
-  const kept = await keptMaterial(workspace);
+  const kept = await savedMaterial(workspace);
   assert.ok(kept, 'the workspace has no certificates');
   const authorities = [pkiNames.etcdAuthority, pkiNames.kubernetesAuthority, pkiNames.frontProxyAuthority].map((names) => ({
     certificate: kept.certificates[names.certificate] ?? '',

@@ -30,7 +30,7 @@ export async function playCase(ground: Ground, one: Case): Promise<void> {
   const { stage, masters, cluster, spec } = ground;
   const { lab, say } = stage;
   const expected = expectationOf(one, ground.cluster.topology);
-  const amiss: string[] = [];
+  const faults: string[] = [];
   try {
     await one.harm?.(ground);
     const looked = masters.filter((name) => name !== one.away);
@@ -42,18 +42,18 @@ export async function playCase(ground: Ground, one: Case): Promise<void> {
     const kubeadms = ground.kubeadm.seen().length;
 
     const ended = await applied(operator);
-    amiss.push(...endedWrongly(one, expected, ended));
-    amiss.push(...lifeChanges(life, await lifeOf(lab, looked), one.restarted));
+    faults.push(...endedWrongly(one, expected, ended));
+    faults.push(...lifeChanges(life, await lifeOf(lab, looked), one.restarted));
     const touched = expected === 'refused' ? changesBetween(hosts, await footprints(stage, names, livingPaths)) : [];
-    amiss.push(...touched.filter((line) => !movesByItself.some((one) => line.includes(one))).slice(0, 20));
-    amiss.push(
+    faults.push(...touched.filter((line) => !movesByItself.some((one) => line.includes(one))).slice(0, 20));
+    faults.push(
       ...ground.kubeadm
         .seen()
         .slice(kubeadms)
         .map(({ node, verb }) => `kubeadm ${verb} ran on ${node}`),
     );
-    amiss.push(...(await lostWrites(ground, looked)));
-    if (amiss.length === 0) {
+    faults.push(...(await lostWrites(ground, looked)));
+    if (faults.length === 0) {
       for (const { code, host, params } of ended.problems) say(`        ${host ?? '-'} ${code} ${JSON.stringify(params)}`);
       await one.then?.(ground);
     }
@@ -61,7 +61,7 @@ export async function playCase(ground: Ground, one: Case): Promise<void> {
     await cluster.operator.writeSpec(spec);
     await one.mend?.(ground);
   }
-  if (amiss.length > 0) throw new Error(amiss.join('\n'));
+  if (faults.length > 0) throw new Error(faults.join('\n'));
 }
 
 /** Applies, and kills the program after the time limit. */

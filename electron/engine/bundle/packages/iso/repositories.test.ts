@@ -8,9 +8,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ProblemError } from '../../../../../shared/problems/problem.ts';
 import { openCache } from '../../fetch/cache.ts';
 import { httpClient } from '../../fetch/client.ts';
-import { type PackageOrder, providePackages } from '../provide.ts';
+import { type OsPackageRequest, providePackages } from '../provide.ts';
 import { isoImage } from './iso.fixture.ts';
-import { openIsoShelf } from './repositories.ts';
+import { openIsoCache } from './repositories.ts';
 
 let dir: string;
 let key: PrivateKey;
@@ -69,11 +69,11 @@ async function detached(content: Buffer): Promise<Buffer> {
 }
 
 /** Gets the package `app` from an image with these files. */
-async function provided(files: Record<string, Buffer>, order: Partial<PackageOrder> = {}) {
+async function provided(files: Record<string, Buffer>, order: Partial<OsPackageRequest> = {}) {
   const path = join(dir, 'medium 1.iso');
   const image = isoImage(files, { joliet: true });
   await writeFile(path, image);
-  const isos = openIsoShelf(signal);
+  const isos = openIsoCache(signal);
   return await providePackages(
     { os: 'debian12', arch: 'amd64', names: ['app'], repositories: [{ kind: 'iso', path }], isoSums: [sha256(image)], ...order },
     {

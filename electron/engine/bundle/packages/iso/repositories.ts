@@ -9,7 +9,7 @@ import { type IsoImage, openIso } from './image.ts';
 export type Checksums = ReadonlySet<string>;
 
 /** The ISO images of a build; each is opened and hashed once. */
-export interface IsoShelf {
+export interface IsoCache {
   /**
    * The repositories in an image: every suite below `dists` with a Release file, and every top-level directory (or the root) with
    * `repodata`.
@@ -22,7 +22,7 @@ export interface IsoShelf {
 export type IsoRepository =
   { readonly kind: 'deb'; readonly suite: string; readonly origin: Origin } | { readonly kind: 'rpm'; readonly origin: Origin };
 
-export function openIsoShelf(signal: AbortSignal): IsoShelf {
+export function openIsoCache(signal: AbortSignal): IsoCache {
   const opened: IsoImage[] = [];
   const images = new Map<string, Promise<{ readonly image: IsoImage; readonly digest: () => Promise<string> }>>();
 

@@ -1,0 +1,15 @@
+import { componentsNamed, type KnownHost, unmetRequirements } from '../../../../shared/needs/requirements.ts';
+import { throwAll } from '../../../../shared/problems/problem.ts';
+import type { BuildOptions } from './build.ts';
+
+/**
+ * Refuses a request whose pod network or add-ons could not be installed, before anything is downloaded.
+ * @param hosts those of the site's inventory, if there is one
+ * @throws {ProblemError} with every requirement that is not met
+ */
+export function validateRequest(
+  { kubernetes, network, addOns, alone }: Pick<BuildOptions, 'kubernetes' | 'network' | 'addOns' | 'alone'>,
+  hosts: readonly KnownHost[] = [],
+): void {
+  throwAll(unmetRequirements(componentsNamed(alone === true ? undefined : network, addOns), kubernetes, hosts));
+}

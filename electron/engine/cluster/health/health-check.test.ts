@@ -1,0 +1,58 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { Pace } from '../../node/pace.ts';
+import { reconciling, codeOf } from '../../resources/reconciling.fixture.ts';
+import { runHealthCheck } from './health-check.ts';
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }));
+afterEach(() => void vi.useRealTimers());
+
+class WithoutPauses extends Pace {
+  override pauseMs(): number {
+    return 0;
+  }
+}
+
+/** Waits with a limit of 240 s for 30 pods, of which so many are Ready after each minute. */
+async function awaited(readyAfter: (minutes: number) => number, factor = 1) {
+  const { node, context, events } = reconciling();
+  node.pace = new WithoutPauses(factor);
+  let minutes = 0;
+  node.run = (argv) => {
+    if (!argv.join().includes('.status.phase')) return { status: 0 };
+    vi.advanceTimersByTime(60_000);
+    const ready = readyAfter(++minutes);
+    return {
+      status: 0,
+      output: Array.from({ length: 30 }, (_, i) => `p${i} Running ${i < ready ? 'True' : 'False'} m1\n`).join(''),
+    };
+  };
+  const healthCheck = { name: 'system-pods-ready', namespaces: ['kube-system'] } as const;
+  const end = await codeOf(runHealthCheck({ kind: 'proof', proof: healthCheck, timeoutSeconds: 240 }, context, new Map()));
+  return { end, minutes, events };
+}
+
+test('waiting goes on past the limit while pods become Ready, and says for which', async () => {
+  const { end, minutes, events } = await awaited((minutes) => 27 + Math.floor(minutes / 3));
+  expect([end, minutes]).toEqual(['none', 9]);
+  expect(events.flatMap((event) => (event.type === 'step-waiting' ? [event.what] : []))).toEqual([
+    'p27\np28\np29',
+    'p28\np29',
+    'p29',
+  ]);
+});
+
+test('waiting ends at the limit if nothing advances', async () => {
+  expect(await awaited(() => 29)).toMatchObject({ end: { code: 'proof.failed', params: { seconds: 240 } }, minutes: 4 });
+});
+
+test('a pod that is Ready and not Ready in turn is no advance', async () => {
+  expect(await awaited((minutes) => 28 + (minutes % 2))).toMatchObject({ end: { code: 'proof.failed' }, minutes: 6 });
+});
+
+test('waiting ends after four times the limit, whatever advances', async () => {
+  expect(await awaited((minutes) => minutes)).toMatchObject({ end: { code: 'proof.failed' }, minutes: 16 });
+});
+
+test("the operator's factor multiplies the limit", async () => {
+  expect(await awaited(() => 29, 3)).toMatchObject({ end: { params: { seconds: 720 } }, minutes: 12 });
+});

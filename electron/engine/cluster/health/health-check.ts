@@ -1,0 +1,113 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import type { HealthCheck, HealthCheckResource } from '../../../../shared/plan/resources/health-check.ts';
+import { waitingFor } from '../../../../shared/operations/run/waiting.ts';
+import { Deadline } from '../../node/deadline.ts';
+import type { Node } from '../../node/node.ts';
+import type { ResourceContext } from '../../resources/context.ts';
+import { podsStopped } from './ended.ts';
+import { etcdAgrees } from './etcd-agrees.ts';
+import { etcdCompacted, etcdDisarmed, hasNospace } from './etcd-space.ts';
+import { certificateValidity } from './certificate-validity.ts';
+import { apiServersReady, isEtcdFollower, servesCertificate, vipReleased } from './maintenance.ts';
+import type { HealthProbe, Nodes } from './probe.ts';
+import { etcdQuorum, etcdTakesMember } from './etcd-quorum.ts';
+import { nodesReady, rolledOut, systemPodsReady } from './kubernetes.ts';
+import { podNetwork } from './pod-network.ts';
+import { snapshotServes } from './snapshot-serves.ts';
+import { singleVip } from './single-vip.ts';
+import { type Diagnose, diagnoseNodes, diagnosePods } from './diagnose.ts';
+
+const pauseMs = 500;
+
+/** How a health check is made. */
+interface HealthCheckRunner {
+  readonly look: HealthProbe;
+  /** Tells more of what is wrong, once it is given up. */
+  readonly why?: Diagnose;
+  /** Cleans up when no more looks are taken. */
+  readonly done?: (signal: AbortSignal) => Promise<void>;
+}
+
+/** How a health check is made from its host. */
+export function healthProbeOf(healthCheck: HealthCheck, node: Node, nodes: Nodes): HealthCheckRunner {
+  switch (healthCheck.name) {
+    case 'etcd-quorum':
+      return { look: etcdQuorum(node, healthCheck) };
+    case 'etcd-compacted':
+      return { look: etcdCompacted(node, healthCheck) };
+    case 'etcd-disarmed':
+      return { look: etcdDisarmed(node, healthCheck) };
+    case 'etcd-takes-member':
+      return { look: etcdTakesMember(nodes, healthCheck) };
+    case 'nodes-ready':
+      return { look: nodesReady(node, healthCheck, nodes), why: diagnoseNodes(node, nodes) };
+    case 'system-pods-ready':
+      return { look: systemPodsReady(node, healthCheck, nodes), why: diagnosePods(node, healthCheck.namespaces) };
+    case 'rolled-out':
+      return { look: rolledOut(node, healthCheck), why: diagnosePods(node, healthCheck.namespaces) };
+    case 'single-vip':
+      return { look: singleVip(nodes, healthCheck) };
+    case 'api-servers-ready':
+      return apiServersReady(node, healthCheck);
+    case 'stands-aside':
+      return { look: vipReleased(node, healthCheck) };
+    case 'follows':
+      return { look: isEtcdFollower(node, healthCheck) };
+    case 'ended':
+      return { look: podsStopped(node, healthCheck) };
+    case 'etcd-agrees':
+      return { look: etcdAgrees(node, healthCheck) };
+    case 'snapshot-serves':
+      return snapshotServes(node, healthCheck);
+    case 'serves':
+      return { look: servesCertificate(node, healthCheck) };
+    case 'certificate-validity':
+      return { look: certificateValidity(nodes, healthCheck) };
+    case 'pod-network':
+      return podNetwork(node, healthCheck, nodes);
+  }
+}
+
+/**
+ * Repeats the check until the test passes, for as long as something advances.
+ * @throws {ProblemError} `healthCheck.failed` with the remaining reasons after the time limit
+ */
+export async function runHealthCheck(resource: HealthCheckResource, context: ResourceContext, nodes: Nodes): Promise<void> {
+  const { proof, timeoutSeconds, unlessNospace } = resource;
+  const { node, signal, emit } = context;
+  const { look, why, done } = healthProbeOf(proof, node, nodes);
+  const deadline = new Deadline(timeoutSeconds, node, ...nodes.values());
+  try {
+    for (let told = ''; ;) {
+      const seen: string[] = [];
+      const unmet = await look(signal, (line) => seen.push(line));
+      if (unmet.length === 0) {
+        for (const line of seen) emit({ type: 'step-output', line });
+        return;
+      }
+      if (unlessNospace && (await hasNospace(node, unlessNospace, signal))) return;
+      const what = waitingFor(unmet);
+      if (what !== told) emit({ type: 'step-waiting', what });
+      told = what;
+      deadline.reached([...unmet, ...seen].join());
+      if (deadline.passed) {
+        // a cluster that cannot tell why is no other failure
+        const evidence = await why?.(unmet, signal).catch(() => []);
+        signal.throwIfAborted();
+        const params = { proof: proof.name, amiss: unmet, seconds: deadline.seconds, ...suspectedVxlan(proof, unmet) };
+        throw new ProblemError(problem('proof.failed', params, { host: node.host, evidence }));
+      }
+      await sleep(node.pace.pauseMs(pauseMs), undefined, { signal });
+    }
+  } finally {
+    // also after a failure; a cancelled run does not wait for it
+    if (!signal.aborted) await done?.(signal);
+  }
+}
+
+/** VXLAN is suspected only if the pods run, and do not reach each other. */
+const suspectedVxlan = (healthCheck: HealthCheck, unmet: readonly string[]): { vxlanPort?: number } =>
+  healthCheck.name === 'pod-network' && healthCheck.vxlanPort !== undefined && unmet.some((one) => one.startsWith('unreached: '))
+    ? { vxlanPort: healthCheck.vxlanPort }
+    : {};

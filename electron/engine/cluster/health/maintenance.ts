@@ -1,0 +1,87 @@
+import { z } from 'zod';
+import { layout } from '../../../../shared/model/layout.ts';
+import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
+import { unmet } from '../../../../shared/problems/unmet.ts';
+import {
+  etcdMoveLeader,
+  etcdStates,
+  etcdStatusQuery,
+  etcdOwnStatusQuery,
+} from '../../../../shared/cluster/health/etcd-leader.ts';
+import type { Node } from '../../node/node.ts';
+import { put, run } from '../../node/verbs.ts';
+import { evidenceOf } from '../../ssh/evidence.ts';
+import { kubectl } from './kubernetes.ts';
+import type { HealthProbe } from './probe.ts';
+import type { Diagnose } from './diagnose.ts';
+
+/** All of these API servers report that they are ready. */
+export function apiServersReady(
+  node: Node,
+  { servers }: Extract<HealthCheck, { name: 'api-servers-ready' }>,
+): { look: HealthProbe; why: Diagnose } {
+  let errors = '';
+  return {
+    look: async (signal) => {
+      const answers = await node.ask(
+        servers.map((server) => run(10, kubectl('--server', server, 'get', '--raw', '/readyz'))),
+        signal,
+      );
+      errors = answers.map((answer) => answer.errors).join('\n');
+      return [...new Set(servers.filter((_, i) => answers[i]?.status !== 0))].map((server) => unmet('not-ready', server));
+    },
+    why: () => Promise.resolve([...new Set(evidenceOf(errors))]),
+  };
+}
+
+const seconds = z.stringFormat('seconds since the epoch', /^\d{1,12}\n$/).transform(Number);
+
+/**
+ * The master does not hold the virtual address: it is marked as out of service, and Keepalived's health check moves the address
+ * away.
+ */
+export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name: 'stands-aside' }>): HealthProbe {
+  const { until, marker, address } = healthCheck;
+  const held = run(5, ['ip', '-o', '-4', 'address', 'show', 'to', `${address}/32`]);
+  return async (signal) => {
+    const [clock] = await node.ask([run(5, ['date', '+%s'])], signal);
+    const now = seconds.safeParse(clock.output).data;
+    if (now === undefined) return [unmet('no-clock')];
+    const marks = [
+      put(until, 0o644, Buffer.from(`${now + healthCheck.seconds}\n`), 'own'),
+      put(marker, 0o644, Buffer.from(''), 'own'),
+    ] as const;
+    const [, , answer] = await node.ask([...marks, held], signal);
+    return answer.output.includes(` ${address}/`) ? [unmet('still-held', address)] : [];
+  };
+}
+
+/** This host's member is not the leader; if it is, the leadership is moved to another member. */
+export function isEtcdFollower(node: Node, { pki }: Extract<HealthCheck, { name: 'follows' }>): HealthProbe {
+  const etcdctl = `${layout.bin}/etcdctl`;
+  return async (signal) => {
+    const [one, all] = await node.ask(
+      [run(10, [etcdctl, ...etcdOwnStatusQuery(pki)]), run(10, [etcdctl, ...etcdStatusQuery(pki)])],
+      signal,
+    );
+    const own = etcdStates(one.output)?.[0];
+    if (!own) return [unmet('etcd-silent')];
+    if (!own.leads) return [];
+    const other = etcdStates(all.output)?.find((member) => member.id !== own.id && !member.learner);
+    if (!other) return [unmet('no-other-member')];
+    const [moved] = await node.ask([run(10, [etcdctl, ...etcdMoveLeader(pki, other.id)])], signal);
+    return moved.status === 0 ? [] : [evidenceOf(moved.errors, 1)[0] ?? unmet('leader-stays')];
+  };
+}
+
+/** kubectl's errors when the server refuses the user. They mean that the server's certificate was accepted. */
+const refusal = /You must be logged in to the server|Unauthorized|Forbidden/;
+
+/** A server has the certificate that the request trusts. */
+export const servesCertificate =
+  (node: Node, { certificate, query }: Extract<HealthCheck, { name: 'serves' }>): HealthProbe =>
+  async (signal) => {
+    const [{ status, errors }] = await node.ask([run(10, query)], signal);
+    if (status === 0 || refusal.test(errors)) return [];
+    return [unmet('not-served', `${certificate}: ${evidenceOf(errors, 1)[0] ?? `status ${status}`}`)];
+  };

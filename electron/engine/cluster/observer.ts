@@ -1,0 +1,44 @@
+import { type Problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { concurrently } from '../util/concurrently.ts';
+import { handshakesFor, type ConnectOptions, reaching } from '../hosts/fleet.ts';
+import type { Node } from '../node/node.ts';
+import { presentSpec } from '../workspace/present-spec.ts';
+import { specIn } from '../workspace/spec-text.ts';
+import type { Workspace } from '../workspace/workspace.ts';
+import { statusOf } from './status.ts';
+import type { ClusterObserver } from './watch.ts';
+
+/**
+ * Looks at the hosts of the latest deployment, whichever these are at the time. A host is connected to when it is first looked at,
+ * and stays connected.
+ * @throws {ProblemError} `workspace.broken` before the first deployment
+ */
+export async function clusterObserver(
+  workspace: Workspace,
+  reach: ConnectOptions,
+  isBusy: () => boolean,
+): Promise<ClusterObserver> {
+  const { open, reconnect, close } = reaching(specIn(await presentSpec(workspace)), reach);
+  const nodes = new Map<string, Node>();
+  let unreachable: readonly Problem[] = [];
+  return {
+    look: async (signal) => {
+      const spec = specIn(await presentSpec(workspace));
+      const known = new Set([...nodes.keys(), ...unreachable.map(({ host }) => host)]);
+      const rows = spec.nodes.filter(({ name }) => !known.has(name));
+      try {
+        await concurrently(rows, handshakesFor(spec), async (row) => void nodes.set(row.name, await open(row, signal)));
+      } catch (error) {
+        if (!(error instanceof ProblemError)) throw error;
+        unreachable = [...unreachable, ...error.problems];
+      }
+      return statusOf(workspace, spec, { nodes, unreachable, reconnect, close }, signal);
+    },
+    tryAgain: (hosts) => {
+      for (const host of hosts) nodes.delete(host);
+      unreachable = unreachable.filter(({ host = '' }) => !hosts.includes(host));
+    },
+    isBusy,
+    close,
+  };
+}

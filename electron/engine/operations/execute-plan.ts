@@ -1,0 +1,255 @@
+import { init } from '../../../shared/plan/steps/core.ts';
+import type { Step, StepId } from '../../../shared/plan/plan.ts';
+import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import type { RunEventBody, Outcome, RunEvent } from '../../../shared/operations/run/event.ts';
+import { type Skip, skipsIn } from '../../../shared/operations/run/skipping.ts';
+import type { ClusterRecord } from '../../../shared/cluster/record.ts';
+import { seenIn } from '../../../shared/cluster/state.ts';
+import { deferredForUnreachable } from '../../../shared/operations/planner/scope.ts';
+import { unmet } from '../../../shared/problems/unmet.ts';
+import { verifyNeeded } from '../bundle/verify-contents.ts';
+import { concurrently } from '../util/concurrently.ts';
+import { type PerformCleanup, runCleanup } from './cleanup.ts';
+import { changesOf, type Deployment, isSatisfied } from './deployment.ts';
+import { needsOf } from '../hosts/distribution/needs.ts';
+import { startSupply } from '../hosts/distribution/start-supply.ts';
+import type { Supply } from '../hosts/distribution/supply.ts';
+import { dropLease, showLease, takeLease } from '../node/lease.ts';
+import type { Node } from '../node/node.ts';
+import { observeCluster } from '../cluster/observe.ts';
+import { type ReconnectPolicy, Reconnecting } from '../hosts/reconnect.ts';
+import { boundedOutput } from '../resources/bounded-output.ts';
+import { reconcile } from '../resources/reconcile.ts';
+import { kindOf } from '../resources/kind-of.ts';
+import { type Journal, openJournal } from '../workspace/journal/journal.ts';
+import { type Mask, maskEvent } from '../workspace/journal/mask.ts';
+import type { PauseGate } from '../util/scheduler/pause.ts';
+import { runSteps } from '../util/scheduler/scheduler.ts';
+import { type RunResult, summaries } from '../util/scheduler/steps.ts';
+import { saveFormerRecord, retireRecord } from '../workspace/record.ts';
+import { RecordStore } from '../cluster/replicas.ts';
+import { changesRecord, refuseReplaced, refuseStale, refuseUnsafe } from './current-record.ts';
+
+/** How to carry out a deployment. */
+export interface ExecutionOptions {
+  readonly run: string;
+  /** Who starts it, in the form that is shown to others: `user@machine`. */
+  readonly who: string;
+  readonly hide: Mask;
+  /** Whether the test of the pod network runs even if nothing was changed. */
+  readonly provePods: boolean;
+  /** Is told everything, without secrets. */
+  readonly observer: (event: RunEvent) => void;
+  /** Pauses the run. */
+  readonly pausing?: PauseGate;
+  /** The end of the maintenance window, in ms since the epoch: after it the run stops before the next step that cannot be undone. */
+  readonly until?: number | undefined;
+  /** How long to wait for lost hosts; the default is `persistence`. */
+  readonly persistence?: ReconnectPolicy | undefined;
+  /** The steps that a person has decided to skip. */
+  readonly skipped?: readonly Skip[] | undefined;
+  /** In practice: how many times faster the hosts are than real ones. */
+  readonly speed?: number | undefined;
+}
+
+/**
+ * The node helper opens at most three channels to a host. Only a few hosts are sent to at the same time, the first master before
+ * all others: if all shared the line, its init, which everything waits for, would have to wait for the images of the last worker.
+ */
+const limits = { perHost: 3, overall: 64, sending: 4 };
+
+/**
+ * Carries out a deployment: verifies the blobs that it needs, takes the lease of every node, runs the steps, and writes the files
+ * for the hand-over into the workspace. If there is nothing to change, only the tests run. After a failure or a cancel the
+ * clean-up steps run.
+ * @throws {ProblemError} `bundle.*`, `node.held`, `workspace.stale`, `cluster.*` before anything was changed; a failed step is part
+ * of the result
+ */
+export async function executePlan(deployment: Deployment, options: ExecutionOptions, signal: AbortSignal): Promise<RunResult> {
+  const { workspace, fleet, site, plan, bundle, recording } = deployment;
+  const changes = changesOf(deployment);
+  const blobs = neededBlobs(deployment);
+  if (blobs.length > 0) await verifyNeeded(bundle, blobs, { signal });
+
+  const nodes = [...fleet.nodes.values()];
+  const lease = changes.length > 0 || changesRecord(recording, deferredForUnreachable(site));
+  const store = new RecordStore(workspace, fleet, { run: options.run, by: options.who }, recording.found);
+  const take = (node: Node, abort: AbortSignal) => takeLease(node, site.cluster, options.run, options.who, abort);
+  const drop = () =>
+    Promise.allSettled(nodes.map((node) => node.ask([dropLease(site.cluster, options.run)], AbortSignal.timeout(10_000))));
+  let journal: Journal;
+  try {
+    if (lease) {
+      await concurrently(nodes, nodes.length, (node) => take(node, signal));
+      const again = await observeCluster(site.spec, fleet, signal);
+      await refuseStale(workspace, recording.found, fleet, again.observed, signal);
+      await deployment.confirm(again);
+      refuseUnsafe(recording, deferredForUnreachable(site), again.observed);
+      await saveFormerRecord(workspace, options.run);
+      await store.keep(recording.atBegin);
+      throwAll(await store.replicate(signal));
+    }
+    journal = await openJournal(workspace.journalOf(options.run), options.hide);
+  } catch (error) {
+    if (lease) await drop();
+    throw error;
+  }
+  const emit = (happening: RunEventBody) => {
+    const event = { at: Date.now(), ...happening };
+    journal.append(event);
+    options.observer(maskEvent(event, options.hide));
+  };
+  // a lease ends with its connection, so it must be taken again
+  const reach = async (host: string, abort: AbortSignal) => {
+    await fleet.reconnect(host, abort);
+    const node = fleet.nodes.get(host);
+    if (node === undefined) return;
+    await (lease ? take(node, abort) : node.ask([showLease()], abort));
+    // another copy of the workspace may have had the lease meanwhile
+    if (lease) await refuseReplaced(workspace, store.current, node, abort);
+  };
+  const reconnecting = new Reconnecting(reach, (host) => fleet.nodes.has(host), options.persistence);
+  let supply: Supply | undefined;
+  try {
+    const { run, speed } = options;
+    emit({
+      type: 'run-started',
+      run,
+      cluster: plan.cluster,
+      steps: summaries(plan),
+      ...(fleet.unreachable.length > 0 && { leftOut: fleet.unreachable }),
+      ...(speed !== undefined && { speed }),
+    });
+    const all = AbortSignal.any([signal, journal.broken]);
+    supply = lease ? await supplyOf(deployment, all) : undefined;
+    const lanes = supply ? { ...limits, sending: limits.overall } : limits;
+    const perform = performer(deployment, options, emit, reconnecting, supply, store);
+    const late: StepId[] = [];
+    const inTime: typeof perform = (step, abort) => {
+      if (Date.now() < (options.until ?? Infinity) || step.risk !== 'irreversible' || !changes.includes(step))
+        return perform(step, abort);
+      late.push(step.id);
+      return Promise.resolve('cancelled');
+    };
+    let result = await runSteps(plan.steps, inTime, lanes, emit, all, options.pausing);
+    if (late.length > 0) result = { ...result, problems: [...result.problems, problem('run.window-over', { steps: late })] };
+    if (result.outcome === 'success') {
+      const ended = await reconnecting
+        .lasting(
+          async () => {
+            await deployment.finish(all);
+            const left = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
+            const seen = lease ? await seenNow(deployment, all) : recording.atBegin.seen;
+            const record = recording.atEnd({ seen, left });
+            await (record === undefined ? retireRecord(workspace, options.run) : store.keep(record));
+            // the work is done, so this is not cancelled; the next run brings masters up to date that have missed it
+            return { problems: lease && record ? await store.replicate(new AbortController().signal) : [] };
+          },
+          () => undefined,
+          all,
+        )
+        .catch((error: unknown) => endedBy(error, signal));
+      result = { ...result, ...ended };
+    }
+    if (result.outcome !== 'success') {
+      const cleanUp: PerformCleanup = (step, awaitsHost, abort) => {
+        const output = boundedOutput((event) => emit({ ...event, step: step.id }));
+        const context = deployment.contextOf(step.host, output, abort);
+        const waiting = (host: string) => emit({ type: 'step-waiting', step: step.id, what: unmet('connection', host) });
+        const work = async () => {
+          // another run may have got the host while it was lost
+          await take(context.node, abort);
+          return reconcile(step.resources, context);
+        };
+        return awaitsHost ? reconnecting.lasting(work, waiting, abort) : work();
+      };
+      const problems = [...result.problems];
+      try {
+        problems.push(...((await deployment.salvage?.(result, signal)) ?? []));
+      } finally {
+        // without a lease the run has changed nothing
+        if (lease) problems.push(...(await runCleanup(deployment.cleanup ?? [], result, cleanUp, emit)));
+      }
+      result = { ...result, problems };
+    }
+    const { outcome, problems, skipped } = result;
+    emit({ type: 'run-finished', outcome, problems, ...(skipped.length > 0 && { skipped }) });
+    return result;
+  } finally {
+    await supply?.close();
+    if (lease) await drop();
+    await journal.close();
+  }
+}
+
+/** What is observed of the cluster now; later observations must not be older. */
+async function seenNow({ site, fleet }: Deployment, signal: AbortSignal): Promise<ClusterRecord['seen']> {
+  const masters = site.spec.nodes.filter(({ roles }) => roles.includes('master'));
+  return seenIn((await observeCluster({ ...site.spec, nodes: masters }, fleet, signal)).observed);
+}
+
+/** The end of a run that failed or was cancelled after its last step. */
+function endedBy(error: unknown, signal: AbortSignal): Pick<RunResult, 'outcome' | 'problems'> {
+  if (error instanceof ProblemError) return { outcome: 'failed', problems: error.problems };
+  if (signal.aborted) return { outcome: 'cancelled', problems: [] };
+  throw error;
+}
+
+/**
+ * Runs one step. It does nothing if the step was done already and nothing before it was changed, or if it is to be skipped.
+ * Otherwise its resources are observed again and applied.
+ */
+function performer(
+  deployment: Deployment,
+  options: ExecutionOptions,
+  emit: (happening: RunEventBody) => void,
+  reconnecting: Reconnecting,
+  supply: Supply | undefined,
+  store: RecordStore,
+) {
+  const { diffs, contextOf } = deployment;
+  const skips = skipsIn(deployment.plan.steps, options.skipped ?? []);
+  // steps that were changed in this run, and those that come after them
+  const touched = new Set<StepId>();
+  return async (step: Step, signal: AbortSignal): Promise<Outcome> => {
+    const disturbed = step.needs.some((need) => touched.has(need));
+    if (disturbed) touched.add(step.id);
+    const again = options.provePods && step.phase === 'verify';
+    if (!disturbed && !again && isSatisfied(diffs, step)) return 'satisfied';
+    const skip = skips.get(step.id);
+    if (skip) {
+      emit({ type: 'step-skipped', step: step.id, by: skip.by, decided: skip.at });
+      return 'skipped';
+    }
+    // from here on there may be data: on disk before kubeadm starts
+    if (step.title === init.title) {
+      await store.keep({ ...deployment.recording.atBegin, stage: 'founding' });
+      await store.replicate(signal);
+    }
+    const told = boundedOutput((event) => emit({ ...event, step: step.id }));
+    const context = { ...contextOf(step.host, told, signal), supply };
+    const lost = new Set<string>();
+    const waiting = (host: string) => {
+      lost.add(host);
+      emit({ type: 'step-waiting', step: step.id, what: unmet('connection', host) });
+    };
+    const brought = await reconnecting.lasting(() => reconcile(step.resources, context), waiting, signal);
+    // changes from before a lost connection are not reported again afterwards
+    const outcome = lost.size > 0 ? 'changed' : brought;
+    if (outcome === 'changed') touched.add(step.id);
+    return outcome;
+  };
+}
+
+/** The digests of all blobs that a host lacks. */
+function neededBlobs({ plan, diffs }: Deployment): string[] {
+  const lacking = plan.steps.flatMap((step) => diffs.get(step.id) ?? []).filter(({ state }) => state === 'unsatisfied');
+  return [...new Set(lacking.flatMap(({ resource }) => kindOf(resource).blobs?.(resource) ?? []))];
+}
+
+/** Starts to send the blobs that a deployment needs to its hosts. */
+function supplyOf(deployment: Deployment, signal: AbortSignal): Promise<Supply | undefined> {
+  const { fleet, site, bundle, spec } = deployment;
+  const { distribution } = spec;
+  return startSupply({ nodes: site.nodes, fleet, blobs: bundle, wants: needsOf(deployment), distribution }, signal);
+}

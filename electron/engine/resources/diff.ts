@@ -1,0 +1,31 @@
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
+import type { ResourceDiff } from './context.ts';
+import { kindOf } from './kind-of.ts';
+import type { DiffInput } from './kind.ts';
+import type { Probes } from './seen.ts';
+
+/** What must be observed to compare a resource. */
+export const probesOf = (resource: Resource): Probes => kindOf(resource).wants(resource);
+
+/** Compares a resource with what was observed. Pure. */
+export function diffResource(resource: Resource, known: DiffInput): ResourceDiff {
+  const detail = kindOf(resource).differences(resource, known);
+  return { resource, state: detail.length === 0 ? 'satisfied' : 'unsatisfied', detail };
+}
+
+/** Compares the resources of one host together, because a file that will change also affects the services that watch it. */
+export function diffResources(resources: readonly Resource[], known: DiffInput): ResourceDiff[] {
+  const diffs = resources.map((resource) => diffResource(resource, known));
+  const changing = new Set(
+    diffs.flatMap(({ resource, state }) => (state === 'unsatisfied' && 'path' in resource ? [resource.path] : [])),
+  );
+  return diffs.map((resourceDiff) => {
+    const { resource } = resourceDiff;
+    if (resourceDiff.state === 'unsatisfied') return resourceDiff;
+    const watched = kindOf(resource).watches?.(resource) ?? [];
+    const detail = watched
+      .filter((path) => changing.has(path))
+      .map((path) => ({ aspect: 'runs with', found: `the present ${path}`, wanted: 'the new one' }));
+    return detail.length === 0 ? resourceDiff : { resource, state: 'unsatisfied', detail };
+  });
+}

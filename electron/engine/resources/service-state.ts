@@ -1,0 +1,95 @@
+import type { ServiceResource } from '../../../shared/plan/resources/service.ts';
+import type { UnitState } from '../node/verbs.ts';
+import type { Difference } from './context.ts';
+import { sha256 } from './documents.ts';
+import { differs, type DiffInput } from './kind.ts';
+import { stateOf } from './path-state.ts';
+import { queryKey, type Probes } from './seen.ts';
+
+/** systemd's states of units that start with the host, or that cannot be enabled because other units start them. */
+const enabledStates = ['enabled', 'static', 'alias', 'indirect', 'generated'];
+
+/** A digest of the files that a service runs with. */
+export const stampOf = ({ watch }: ServiceResource, known: DiffInput): string =>
+  sha256(
+    watch
+      .map((path) => {
+        const state = stateOf(known, path);
+        return `${path} ${state.type === 'file' ? state.digest : state.type}\n`;
+      })
+      .join(''),
+  );
+
+/** The time limit for the test whether a service works, in seconds. */
+const ANSWER_SECONDS = 10;
+
+/** What must be observed to know the state of a service. */
+export const probesOf = ({ unit, started, watch, serves }: ServiceResource): Probes => ({
+  units: [unit],
+  paths: watch,
+  runs: started && serves ? [{ seconds: ANSWER_SECONDS, argv: serves.argv }] : [],
+});
+
+/** The differences between a service and what is wanted. */
+export function differencesOf(resource: ServiceResource, known: DiffInput): Difference[] {
+  const unit = known.seen.units.get(resource.unit);
+  if (!unit || unit.load === 'not-found') return [{ aspect: 'unit', found: 'not found', wanted: 'loaded' }];
+  const enabled = enabledStates.includes(unit.enabled) ? [] : differs('enabled', unit.enabled, 'enabled');
+  if (!resource.started) return enabled;
+  if (unit.active !== 'active') return [...enabled, { aspect: 'state', found: `${unit.active} (${unit.sub})`, wanted: 'active' }];
+  const older = stale(resource, unit, known);
+  if (older.length > 0) return [...enabled, ...older];
+  return [...enabled, ...(doesServe(resource, known) ? [] : [{ aspect: 'serves', found: 'no', wanted: 'yes' }])];
+}
+
+/** Whether the test of a service succeeded; true if it has none. */
+function doesServe({ serves }: ServiceResource, known: DiffInput): boolean {
+  if (serves === undefined) return true;
+  const ran = known.seen.runs.get(queryKey(serves.argv));
+  if (ran?.status !== 0) return false;
+  const { prints } = serves;
+  return prints === undefined || ran.output.split('\n').some((line) => hasWords(line, prints));
+}
+
+/** Whether a line contains these words in this order. */
+function hasWords(line: string, words: readonly string[]): boolean {
+  const rest = [...words];
+  for (const word of line.split(/\s+/)) if (word === rest[0]) rest.shift();
+  return rest.length === 0;
+}
+
+/**
+ * The progress of a service: `to-start` if it does not run or runs with older files, `starting` while systemd starts it, `silent`
+ * if it runs but its test fails.
+ */
+export type ServiceState = 'stands' | 'to-start' | 'starting' | 'silent';
+
+/**
+ * The progress of a service. A unit that has ended and will be restarted by systemd is `to-start`, because that may go on for
+ * ever. Pure.
+ */
+export function serviceStateOf(resource: ServiceResource, known: DiffInput): ServiceState {
+  const unit = known.seen.units.get(resource.unit);
+  if (!unit || unit.load === 'not-found' || (unit.active !== 'active' && !isStarting(unit))) return 'to-start';
+  if (stale(resource, unit, known).length > 0) return 'to-start';
+  // while systemd works on the unit, the previous process may still be running
+  if (unit.active !== 'active' || unit.job) return 'starting';
+  return doesServe(resource, known) ? 'stands' : 'silent';
+}
+
+const isStarting = ({ active, sub, job }: UnitState): boolean =>
+  job || ((active === 'activating' || active === 'reloading') && !sub.startsWith('auto-restart'));
+
+/**
+ * A service that Barque has started has a stamp until the next reboot. Without a stamp, the times of files and start are
+ * compared.
+ */
+function stale(resource: ServiceResource, unit: UnitState, known: DiffInput): Difference[] {
+  if (resource.watch.length === 0) return [];
+  if (unit.stamp !== undefined) return differs('runs with', unit.stamp, stampOf(resource, known));
+  const changed = resource.watch.filter((path) => {
+    const state = stateOf(known, path);
+    return state.type === 'missing' || unit.since === undefined || state.changed > unit.since;
+  });
+  return changed.map((path) => ({ aspect: 'runs with', found: `an older ${path}`, wanted: 'this one' }));
+}

@@ -1,0 +1,173 @@
+import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { RunEvent } from '../../../../shared/operations/run/event.ts';
+import { newRunId } from '../run-id.ts';
+import { createWorkspace, type Workspace } from '../workspace.ts';
+import { openJournal } from './journal.ts';
+import type { RunRequest } from './request-schema.ts';
+import { saveRunRequest, latestDeployRequest, latestRequest, readRunRequest } from './run-request.ts';
+
+let folder: string;
+let workspace: Workspace;
+let minute = 0;
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'barque-order-'));
+  workspace = await createWorkspace(join(folder, 'demo.barque'), 'demo', { spec: 'kept spec' });
+});
+afterEach(() => rm(folder, { recursive: true }));
+
+type Outcome = Extract<RunEvent, { type: 'run-finished' }>['outcome'];
+const common = { by: 'ops@laptop', skipped: [] };
+const deployment = (spec: string): RunRequest => ({
+  ...common,
+  operation: 'deploy',
+  spec,
+  bundle: `/${spec}.barque`,
+  accepted: [],
+});
+
+/** Creates a run with a journal, one minute after the previous one; without an outcome it was interrupted. */
+async function ran(outcome?: Outcome): Promise<string> {
+  const run = newRunId(new Date(Date.UTC(2026, 0, 1, 0, (minute += 1))));
+  const journal = await openJournal(workspace.journalOf(run), (text) => text);
+  journal.append({ at: 1, type: 'run-started', run, cluster: 'demo', steps: [] });
+  if (outcome !== undefined) journal.append({ at: 2, type: 'run-finished', outcome, problems: [] });
+  await journal.close();
+  return run;
+}
+async function ordered(request: RunRequest, outcome?: Outcome): Promise<string> {
+  const run = await ran(outcome);
+  await saveRunRequest(workspace, run, request);
+  return run;
+}
+/** Writes the files of earlier versions. */
+const earlierRequest = (run: string, spec: string) =>
+  writeFile(
+    join(dirname(workspace.journalOf(run)), 'order.json'),
+    JSON.stringify({ schema: 'barque-run/v1', spec, bundle: `/${spec}.barque`, accepted: [] }),
+    { mode: 0o600 },
+  );
+const earlierIntent = (more: object) =>
+  writeFile(
+    join(workspace.dir, 'intent.json'),
+    JSON.stringify({ schema: 'barque-intent/v1', bundle: '/intent.barque', accepted: [], ...more }),
+    { mode: 0o600 },
+  );
+
+describe('the run that can be resumed', () => {
+  it('does not exist before the first run', async () => {
+    expect(await latestRequest(workspace)).toBeUndefined();
+  });
+
+  it('is the latest run that started, whether from the command line or the wizard', async () => {
+    await ordered(deployment('window'), 'failed');
+    await ordered(deployment('command-line'), 'failed');
+    // it was ordered and then declined, so there is no journal
+    await saveRunRequest(workspace, await workspace.newRun(), deployment('declined'));
+    expect(await latestRequest(workspace)).toEqual(deployment('command-line'));
+  });
+
+  it('is never a verification', async () => {
+    await ordered(deployment('built'), 'success');
+    await ordered({ ...common, operation: 'verify', spec: 'looked at', bundle: '/b', accepted: [] }, 'failed');
+    expect(await latestRequest(workspace)).toEqual(deployment('built'));
+    expect(await latestDeployRequest(workspace)).toEqual(deployment('built'));
+  });
+
+  it('is none once nodes have left: an earlier deployment would bring them back', async () => {
+    await ordered(deployment('with w2'), 'success');
+    await ordered({ ...common, operation: 'leave', nodes: ['w2'], spec: 'with w2' }, 'success');
+    await ordered({ ...common, operation: 'verify', spec: 'without w2', bundle: '/b', accepted: [] }, 'failed');
+    expect(await latestRequest(workspace)).toBeUndefined();
+    await ordered(deployment('with w3'), 'failed');
+    expect(await latestRequest(workspace)).toEqual(deployment('with w3'));
+  });
+
+  it('is no operation that had failed before a later one succeeded: nobody wants to shut a site down again that was started', async () => {
+    const of = (operation: 'shut-down' | 'start') => ({ ...common, operation, spec: 'built' }) satisfies RunRequest;
+    await ordered(deployment('built'), 'success');
+    await ordered(of('shut-down'), 'failed');
+    expect(await latestRequest(workspace)).toEqual(of('shut-down'));
+    await ordered(of('start'), 'success');
+    await ordered({ ...common, operation: 'verify', spec: 'built', bundle: '/b', accepted: [] }, 'failed');
+    expect(await latestRequest(workspace)).toEqual(deployment('built'));
+  });
+
+  it('is no cancelled reset once anything has succeeded after it', async () => {
+    const reset = { ...common, operation: 'reset', cluster: 'prod', spec: 'built' } satisfies RunRequest;
+    await ordered(deployment('built'), 'success');
+    await ordered(reset, 'cancelled');
+    expect(await latestRequest(workspace)).toEqual({ ...reset, cluster: '' });
+    await ordered({ ...common, operation: 'verify', spec: 'built', bundle: '/b', accepted: [] }, 'success');
+    expect(await latestRequest(workspace)).toEqual(deployment('built'));
+  });
+
+  it('may be a renewal of certificates, until it has succeeded', async () => {
+    const renewal = { ...common, operation: 'renew', spec: 'built', groups: ['etcd'], nodes: ['m1'] } satisfies RunRequest;
+    await ordered(deployment('built'), 'success');
+    await ordered(renewal);
+    expect(await latestRequest(workspace)).toEqual(renewal);
+    expect(await latestDeployRequest(workspace)).toEqual(deployment('built'));
+    await ordered(renewal, 'success');
+    await ordered(deployment('later'), 'failed');
+    expect(await latestRequest(workspace)).toEqual(deployment('later'));
+    await ordered(renewal, 'success');
+    expect(await latestRequest(workspace)).toEqual(deployment('later'));
+  });
+});
+
+describe('a workspace of an earlier version', () => {
+  it('resumes the wizard’s run', async () => {
+    await earlierRequest(await ran('failed'), 'window');
+    await earlierIntent({});
+    expect(await latestRequest(workspace)).toMatchObject({
+      operation: 'deploy',
+      spec: 'window',
+      bundle: '/window.barque',
+      by: '',
+    });
+  });
+
+  it('resumes what the command line applied after that', async () => {
+    await earlierRequest(await ran('success'), 'window');
+    await ran('failed');
+    await earlierIntent({ local: 'm1', skipped: [{ step: 'helm/m1', by: 'ops', at: 1 }] });
+    expect(await latestRequest(workspace)).toEqual({
+      operation: 'deploy',
+      by: '',
+      spec: 'kept spec',
+      bundle: '/intent.barque',
+      accepted: [],
+      skipped: [{ step: 'helm/m1', by: 'ops', at: 1 }],
+    });
+    await ordered(deployment('new'), 'failed');
+    expect(await latestRequest(workspace)).toEqual(deployment('new'));
+  });
+
+  it('resumes the wizard’s renewal', async () => {
+    const run = await ran();
+    const renewal = { schema: 'barque-run/v1', spec: 's', bundle: '/b', accepted: [], renewal: { nodes: ['m1'] } };
+    await writeFile(join(dirname(workspace.journalOf(run)), 'order.json'), JSON.stringify(renewal), { mode: 0o600 });
+    expect(await latestRequest(workspace)).toEqual({ operation: 'renew', by: '', spec: 's', skipped: [], nodes: ['m1'] });
+  });
+});
+
+it('is refused if it is damaged, newer, or a link', async () => {
+  const run = await ran();
+  const path = join(dirname(workspace.journalOf(run)), 'order.json');
+  const forms = [
+    ['{}', 'workspace.broken'],
+    ['{"schema":"barque-run/v9"}', 'workspace.newer'],
+    ['{"schema":"barque-run/v2","order":{"operation":"reset"}}', 'workspace.broken'],
+  ] as const;
+  for (const [text, code] of forms) {
+    await writeFile(path, text, { mode: 0o600 });
+    await expect(readRunRequest(workspace, run)).rejects.toMatchObject({ problems: [{ code }] });
+  }
+  await rm(path);
+  await writeFile(join(folder, 'planted'), '{}', { mode: 0o600 });
+  await symlink(join(folder, 'planted'), path);
+  await expect(readRunRequest(workspace, run)).rejects.toMatchObject({ problems: [{ code: 'workspace.link' }] });
+});

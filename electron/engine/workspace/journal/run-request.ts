@@ -1,0 +1,114 @@
+import { dirname, join } from 'node:path';
+import { z } from 'zod';
+import { parseJson, writeDurably } from '../../util/durable-file.ts';
+import { readOwn } from '../../util/own-file.ts';
+import { hasEndedCluster, isSynced } from '../record.ts';
+import type { Workspace } from '../workspace.ts';
+import { earlierDeployment, earlierRunRequest, fromEarlier } from './earlier-requests.ts';
+import { journalEnds } from './journal-ends.ts';
+import { type DeployRequest, type RunRequest, runRequestFile } from './request-schema.ts';
+import { type OperationRequest, operationOf } from '../../../../shared/operations/requests.ts';
+import type { RunOutcome } from '../../../../shared/operations/run/event.ts';
+import { timeOfRun } from '../run-id.ts';
+
+const anyRequest = z.looseObject({ schema: z.enum(['barque-run/v1', 'barque-run/v2', 'barque-run/v3']) });
+
+const fileOf = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'order.json');
+
+/** Saves the request of a run beside its journal. @throws {ProblemError} `workspace.unusable` */
+export const saveRunRequest = (workspace: Workspace, run: string, request: RunRequest): Promise<void> =>
+  writeDurably(fileOf(workspace, run), `${JSON.stringify({ schema: 'barque-run/v3', order: request }, undefined, 2)}\n`, 0o600);
+
+/** The request of a run; undefined if none was saved. @throws {ProblemError} `workspace.broken`, `workspace.link` */
+export async function readRunRequest(workspace: Workspace, run: string): Promise<RunRequest | undefined> {
+  const path = fileOf(workspace, run);
+  const text = await readOwn(path);
+  if (text === undefined) return undefined;
+  if (parseJson(path, text, anyRequest).schema === 'barque-run/v1') return fromEarlier(parseJson(path, text, earlierRunRequest));
+  return parseJson(path, text, runRequestFile).order;
+}
+
+/** An earlier run with its request. */
+interface PastRun {
+  readonly order: RunRequest;
+  /** Undefined if it was killed. */
+  readonly outcome?: RunOutcome | undefined;
+  /** When it was started, in ms since the epoch. */
+  readonly at: number;
+  /** Whether the workspace has taken over changes of another copy since. */
+  readonly isOutdated: boolean;
+}
+
+/** How long the typed name of a cluster confirms a reset or a restore, and how long its backup is fresh, in ms. */
+export const confirmationLasts = 60 * 60_000;
+
+/**
+ * The request that `resume` continues: that of the latest run that has a journal and can still be resumed, as its operation defines it.
+ * Undefined if there is none. One that was confirmed with the cluster's name, and was cancelled or is old, comes without the name.
+ * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
+ */
+export async function latestRequest(workspace: Workspace, now: number = Date.now()): Promise<RunRequest | undefined> {
+  let [wasChanged, wasUsed] = [false, false];
+  for await (const { order, outcome, at, isOutdated } of requestsOf(workspace)) {
+    const { resumable = 'until-changed', readOnly, supersedesEarlierRuns } = operationOf(order);
+    const succeeded = outcome === 'success';
+    // an outdated run would bring back the settings that another copy of the workspace has changed
+    if (isOutdated || (supersedesEarlierRuns && succeeded)) return undefined;
+    const isOpen = { never: false, 'until-used': !wasUsed, 'until-changed': !wasChanged, 'until-done': true };
+    if (resumable === 'always' || (!succeeded && isOpen[resumable])) {
+      const isConfirmed = outcome !== 'cancelled' && Math.abs(now - at) < confirmationLasts;
+      return 'cluster' in order && !isConfirmed ? { ...order, cluster: '' } : order;
+    }
+    wasUsed ||= succeeded;
+    wasChanged ||= succeeded && !readOnly;
+  }
+  return undefined;
+}
+
+/** When the first unfinished attempt at this request was started, if nothing has succeeded since; in ms since the epoch. */
+export async function firstAttemptAt(workspace: Workspace, request: OperationRequest): Promise<number | undefined> {
+  const keyOf = (one: RunRequest | OperationRequest): string =>
+    JSON.stringify([one.operation, 'nodes' in one ? one.nodes : undefined, 'ordered' in one ? one.ordered : undefined]);
+  let first: number | undefined;
+  for await (const { order, outcome, at, isOutdated } of requestsOf(workspace)) {
+    if (outcome === 'success' || isOutdated) break;
+    if (keyOf(order) === keyOf(request)) first = at;
+  }
+  return first;
+}
+
+/** The nodes that earlier runs were to remove or replace. */
+export async function removedBefore(workspace: Workspace): Promise<string[]> {
+  const names: string[] = [];
+  for await (const { order } of requestsOf(workspace)) if (order.operation === 'leave') names.push(...order.nodes);
+  return names;
+}
+
+/** The request of the latest deployment. @throws {ProblemError} `workspace.broken`, `workspace.unusable` */
+export async function latestDeployRequest(workspace: Workspace): Promise<DeployRequest | undefined> {
+  for await (const { order } of requestsOf(workspace)) if (order.operation === 'deploy') return order;
+  return undefined;
+}
+
+/**
+ * The requests of earlier runs, newest first, back to the end of the previous cluster. Runs from the command line of an earlier
+ * Barque share one request.
+ */
+async function* requestsOf(workspace: Workspace): AsyncGenerator<PastRun, undefined> {
+  let earlier = await earlierDeployment(workspace);
+  let isOutdated = false;
+  for (const run of (await workspace.runs()).toReversed()) {
+    const ends = await journalEnds(workspace.journalOf(run));
+    if (ends === undefined) {
+      isOutdated ||= await isSynced(workspace, run);
+      continue;
+    }
+    if (await hasEndedCluster(workspace, run)) return undefined;
+    const own = await readRunRequest(workspace, run);
+    const request = own ?? earlier;
+    if (request === undefined) continue;
+    if (own === undefined) earlier = undefined;
+    yield { order: request, outcome: ends.end?.outcome, at: timeOfRun(run), isOutdated };
+  }
+  if (earlier !== undefined) yield { order: earlier, at: 0, isOutdated };
+}

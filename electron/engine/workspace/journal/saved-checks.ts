@@ -1,0 +1,48 @@
+import { join } from 'node:path';
+import { z } from 'zod';
+import { checks } from '../../../../shared/preflight/all.ts';
+import type { Finding } from '../../../../shared/preflight/check.ts';
+import { finding } from '../../../../shared/contract/plans.ts';
+import { hostFacts } from '../../../../shared/model/facts.ts';
+import { ProblemError } from '../../../../shared/problems/problem.ts';
+import type { Site } from '../../../../shared/cluster/site.ts';
+import { writeDurably } from '../../util/durable-file.ts';
+import { readOwnJson } from '../../util/own-file.ts';
+import type { Workspace } from '../workspace.ts';
+import { type Mask, maskProblem } from './mask.ts';
+
+const { os, cpus, memoryBytes } = hostFacts.shape;
+/** Of the facts only those are read that the report shows; the others are evidence. */
+const kept = z.object({
+  schema: z.literal('barque-checks/v1'),
+  checks: z.array(z.string()),
+  findings: z.array(finding),
+  hosts: z.array(z.object({ name: z.string(), facts: z.object({ os, cpus, memoryBytes }) })),
+});
+export type SavedChecks = z.infer<typeof kept>;
+
+export const checksFileOf = ({ dir }: Workspace, run: string): string => join(dir, 'runs', run, 'checks.json');
+
+/** Stores beside a run's journal which checks were made, on which facts, and what they found. */
+export function saveChecks(
+  { workspace, site, warnings }: { readonly workspace: Workspace; readonly site: Site; readonly warnings: readonly Finding[] },
+  run: string,
+  hide: Mask,
+): Promise<void> {
+  const masked = (_: string, value: unknown) => (typeof value === 'string' ? hide(value) : value);
+  const hidden = (facts: object): unknown => JSON.parse(JSON.stringify(facts, masked));
+  const content = {
+    schema: 'barque-checks/v1',
+    checks: checks.map(({ id }) => id),
+    findings: warnings.map((one) => ({ ...one, problem: maskProblem(one.problem, hide) })),
+    hosts: site.nodes.map(({ name, facts }) => ({ name, facts: hidden(facts) })),
+  };
+  return writeDurably(checksFileOf(workspace, run), `${JSON.stringify(content)}\n`, 0o600);
+}
+
+/** The checks of a run; undefined if it made none, or if the file is damaged, which must not prevent a hand-over. */
+export const readChecks = (workspace: Workspace, run: string): Promise<SavedChecks | undefined> =>
+  readOwnJson(checksFileOf(workspace, run), kept).catch((error: unknown) => {
+    if (error instanceof ProblemError) return undefined;
+    throw error;
+  });

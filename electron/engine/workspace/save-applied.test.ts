@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { specOf as fixture } from '../../../test/fixtures/site.ts';
+import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
+import { type Draft, emptyNode } from '../../../shared/spec/draft/draft.ts';
+import { specOf } from '../../../shared/spec/draft/spec.ts';
+import { yaml } from '../../../shared/model/text/yaml.ts';
+import { saveApplied } from './save-applied.ts';
+
+const before = fixture();
+const after = {
+  ...before,
+  network: { ...before.network, nodePorts: '20000-22767' },
+  nodes: before.nodes.map((row, at) => (at === 0 ? { ...row, labels: { rack: 'a' } } : at === 3 ? { ...row, name: 'new' } : row)),
+};
+const order = { bundle: '/media/new.barque', accepted: [] };
+
+/** What the workspace has after `after` was applied to one with this draft. */
+async function kept(draft: Draft | undefined) {
+  const stored = { text: yaml(before), draft };
+  await saveApplied(
+    {
+      readSpec: () => Promise.resolve(stored.text),
+      keepSpec: (text) => Promise.resolve(void (stored.text = text)),
+      readDraft: () => Promise.resolve(stored.draft),
+      keepDraft: (typed) => Promise.resolve(void (stored.draft = typed)),
+    },
+    yaml(after),
+    order,
+  );
+  expect(stored.text).toBe(yaml(after));
+  return stored.draft;
+}
+
+test('a draft without changes follows a spec that the command line applies', async () => {
+  const draft = await kept({ ...draftOf(before), bundle: '/media/old.barque' });
+  expect(draft && specOf(draft)).toMatchObject({ spec: after });
+  expect(draft?.bundle).toBe('/media/new.barque');
+  expect(await kept(undefined)).toBeUndefined();
+});
+
+test('a draft with changes keeps them, and does not offer to undo what the command line applied', async () => {
+  const draft = draftOf(before);
+  const own = { ...emptyNode('n7'), name: 'half typed' };
+  const nodes = [...draft.nodes.map((row) => ({ ...row, taints: 'a=b:NoSchedule' })), own];
+  const found = await kept({ ...draft, network: { ...draft.network, dnsDomain: 'half ty' }, nodes });
+  expect(found?.network).toMatchObject({ dnsDomain: 'half ty', nodePorts: '20000-22767' });
+  expect(found?.nodes[0]).toMatchObject({ key: 'n1', labels: 'rack=a', taints: 'a=b:NoSchedule' });
+  expect(found?.nodes.map(({ name }) => name).sort()).toEqual([...after.nodes.map(({ name }) => name), own.name].sort());
+  expect(new Set(found?.nodes.map(({ key }) => key)).size).toBe(after.nodes.length + 1);
+});

@@ -1,0 +1,163 @@
+import { networkChoices, networkIds } from '../../../shared/components/chosen.ts';
+import { archesOf, systemsOf } from '../../../shared/needs/inventory.ts';
+import { mirrorRule } from '../../../shared/catalog/mirror-rule.ts';
+import { defaultVersion, newestOf, releases } from '../../../shared/catalog/releases.ts';
+import { readRepository } from '../../../shared/catalog/systems/repository.ts';
+import { bundleRequest, type BundleRequest } from '../../../shared/contract/bundle-builds.ts';
+import { forKernels } from '../../../shared/bundle/os-packages.ts';
+import type { Inventory } from '../../../shared/model/inventory.ts';
+import type { Arch } from '../../../shared/model/scalars.ts';
+
+/** The form fields for a system whose packages are included. */
+export interface SystemForm {
+  readonly system: string;
+  /** One a line. */
+  readonly repositories: string;
+  readonly keys: string;
+  /** One a line. */
+  readonly isoSums: string;
+}
+
+/** A system with empty fields. */
+export const emptySystem = (system: string): SystemForm => ({ system, repositories: '', keys: '', isoSums: '' });
+
+/** The content of the form, valid or not. Lists have one entry on each line. */
+export interface RequestForm {
+  readonly kubernetes: string;
+  readonly network: BundleRequest['network'];
+  readonly registry: boolean;
+  readonly addOns: NonNullable<BundleRequest['addOns']>;
+  readonly archs: readonly Arch[];
+  readonly out: string;
+  readonly split: keyof typeof splitSizes;
+  readonly key: string;
+  readonly mirrors: string;
+  readonly programSums: string;
+  readonly proxy: string;
+  readonly images: string;
+  readonly charts: string;
+  readonly files: string;
+  readonly packages: string;
+  readonly systems: readonly SystemForm[];
+}
+
+/** Sizes of parts in bytes; FAT32 does not support files of 4 GiB. */
+export const splitSizes = { whole: undefined, fat32: 4000 * 1024 ** 2, cd: 600 * 1024 ** 2 } as const;
+
+/** The available versions, the newest first. */
+export const versions = (): string[] => releases.map(newestOf).reverse();
+
+export const emptyForm: RequestForm = {
+  kubernetes: defaultVersion,
+  network: networkChoices[0].id,
+  registry: false,
+  addOns: [],
+  archs: ['amd64'],
+  out: '',
+  split: 'whole',
+  key: '',
+  mirrors: '',
+  programSums: '',
+  proxy: '',
+  images: '',
+  charts: '',
+  files: '',
+  packages: '',
+  systems: [],
+};
+
+/** Why the form is not complete yet. */
+export type Lack = 'out' | 'archs' | 'manifest' | 'systems' | 'order';
+
+/** The entries of a list, one on each line. */
+export const lines = (text: string): string[] =>
+  text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
+
+/** Repositories on the network are signed. An ISO image is verified with its checksum, or with keys if it is signed. */
+const lacksKeys = ({ keys, repositories }: SystemForm): boolean => {
+  const named = lines(repositories);
+  return keys.trim() === '' && (named.length === 0 || named.some((text) => readRepository(text)?.kind !== 'iso'));
+};
+
+/** What is typed wrongly: the version, the proxy, and the first rule for mirrors that is none. */
+export const faultsIn = ({ kubernetes, proxy, mirrors }: Pick<RequestForm, 'kubernetes' | 'proxy' | 'mirrors'>) => ({
+  kubernetes: !bundleRequest.shape.kubernetes.safeParse(kubernetes.trim()).success,
+  proxy: proxy.trim() !== '' && !bundleRequest.shape.proxy.safeParse(proxy.trim()).success,
+  mirror: lines(mirrors).find((rule) => !mirrorRule.test(rule)),
+});
+
+/** The request in the form. */
+export function requestOf(form: RequestForm): { readonly order: BundleRequest } | { readonly lacks: Lack } {
+  const { out, key, split, systems, packages, mirrors, proxy, images, charts, files, archs, kubernetes, network, registry } =
+    form;
+  if (archs.length === 0) return { lacks: 'archs' };
+  if (out.trim() === '') return { lacks: 'out' };
+  if (network === 'manifest' && lines(files).length === 0) return { lacks: 'manifest' };
+  const wanted = lines(packages.replaceAll(',', '\n'));
+  if (wanted.length > 0 && (systems.length === 0 || systems.some(lacksKeys))) return { lacks: 'systems' };
+  if (faultsIn(form).mirror !== undefined) return { lacks: 'order' };
+  const size = splitSizes[split];
+  const { data } = bundleRequest.safeParse({
+    kubernetes: kubernetes.trim(),
+    network,
+    registry,
+    ...(form.addOns.length > 0 && { addOns: form.addOns }),
+    archs,
+    images: lines(images),
+    charts: lines(charts),
+    files: lines(files),
+    packages: wanted,
+    systems: systems.map(({ system, repositories, keys, isoSums }) => ({
+      system,
+      repositories: lines(repositories),
+      ...(keys.trim() !== '' && { keys: keys.trim() }),
+      ...(isoSums.trim() !== '' && { isoSums: lines(isoSums) }),
+    })),
+    mirrors: lines(mirrors),
+    ...(form.programSums.trim() !== '' && { programSums: lines(form.programSums) }),
+    ...(proxy.trim() !== '' && { proxy: proxy.trim() }),
+    out: out.trim(),
+    ...(size !== undefined && { split: size }),
+    ...(key.trim() !== '' && { key: key.trim() }),
+  });
+  return data ? { order: data } : { lacks: 'order' };
+}
+
+/** The fields that a site's inventory fills in. OS packages are included only if the inventory requests some. */
+export const forInventory = ({ kubernetes, network, packages, hosts }: Inventory): Partial<RequestForm> => ({
+  kubernetes,
+  ...networkIds.filter((id) => id === network).map((known) => ({ network: known }))[0],
+  archs: archesOf(hosts),
+  ...(packages.length > 0 && {
+    packages: forKernels(packages, hosts).join('\n'),
+    systems: systemsOf(hosts).map(emptySystem),
+  }),
+});
+
+/** The form for an existing request. */
+export function formOf({ split, key, systems, proxy = '', ...request }: BundleRequest): RequestForm {
+  const text = (entries: readonly string[]) => entries.join('\n');
+  const { images, charts, files, packages, mirrors, ...rest } = request;
+  return {
+    ...rest,
+    addOns: request.addOns ?? [],
+    images: text(images),
+    charts: text(charts),
+    files: text(files),
+    packages: text(packages),
+    mirrors: text(mirrors),
+    programSums: text(request.programSums ?? []),
+    proxy,
+    split: split === undefined ? 'whole' : split === splitSizes.cd ? 'cd' : 'fat32',
+    key: key ?? '',
+    systems: systems.map(({ system, repositories, keys: signers = '', isoSums = [] }) => ({
+      system,
+      repositories: text(repositories),
+      keys: signers,
+      isoSums: text(isoSums),
+    })),
+  };
+}

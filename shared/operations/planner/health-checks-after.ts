@@ -1,0 +1,41 @@
+import { endpointOf } from '../../components/chosen.ts';
+import { healthCheckHosts, type HealthCheckResource } from '../../plan/resources/health-check.ts';
+import type { Site } from '../../cluster/site.ts';
+import * as healthCheckKinds from '../../plan/steps/health-checks.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import type { StepKind } from '../../plan/step-kind.ts';
+import { etcdClientPkiOf } from './etcd.ts';
+import type { StepDraft } from './step.ts';
+import { systemPodsReady } from './verify.ts';
+
+/** Tests after all of these steps that the cluster still works. etcd is not tested while a master is unreachable. */
+export function healthChecksAfter(
+  { spec, nodes, masters, first, away }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'away'>,
+  steps: readonly StepDraft[],
+): StepDraft[] {
+  const { virtualAddress } = endpointOf(spec.endpoint);
+  const done = (kind: StepKind, healthCheck: HealthCheckResource['proof'], timeoutSeconds: number): StepDraft => ({
+    phase: 'verify',
+    kind,
+    node: first,
+    needs: steps.map(({ kind: before, node, of = node }) => stepId(before, of)),
+    risk: 'read-only',
+    resources: [{ kind: 'proof', proof: healthCheck, timeoutSeconds }],
+  });
+  return [
+    done(healthCheckKinds.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, 240),
+    done(healthCheckKinds.systemPodsReady, systemPodsReady({ spec, nodes, away }), 240),
+    ...(away.some(({ master }) => master)
+      ? []
+      : [done(healthCheckKinds.etcdHealth, { name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec) }, 60)]),
+    ...(virtualAddress === undefined
+      ? []
+      : [
+          done(
+            healthCheckKinds.singleVip,
+            { name: 'single-vip', address: virtualAddress, hosts: masters.map((m) => m.name) },
+            60,
+          ),
+        ]),
+  ];
+}

@@ -1,0 +1,58 @@
+import { z } from 'zod';
+import type { StateKind } from '../cluster/state.ts';
+import type { Language } from '../model/language.ts';
+import type { ClusterOperation, Operation, Titles } from './operation.ts';
+import * as operations from './operations.ts';
+
+export const allOperations = Object.values(operations);
+
+/** The operations that are planned from the observed cluster alone. */
+export const clusterOperations = allOperations.filter((operation) => 'planner' in operation);
+
+function unionOf<S extends z.ZodObject>([first, ...others]: readonly S[]): z.ZodDiscriminatedUnion<[S, ...S[]]> {
+  if (first === undefined) throw new Error('there is no operation');
+  return z.discriminatedUnion('operation', [first, ...others]);
+}
+
+/** The request of any run. */
+export const anyRequest = unionOf(allOperations.map(({ request }) => request));
+export type AnyRequest = z.infer<typeof anyRequest>;
+
+/** The name of any operation. */
+export const runOperation = z.enum(allOperations.map(({ request }) => request.shape.operation.value));
+export type RunOperation = z.infer<typeof runOperation>;
+
+/** The request of an operation on an existing cluster. */
+export const operationRequest = unionOf(clusterOperations.map(({ request }) => request));
+export type OperationRequest = z.infer<typeof operationRequest>;
+export type OperationId = OperationRequest['operation'];
+
+/** The requests of these operations, typed by their names. */
+export type RequestOf<K extends RunOperation = OperationId> = {
+  [P in K]: Extract<AnyRequest, { operation: P }> & { readonly operation: P };
+}[K];
+
+const byName: { readonly [K in RunOperation]: Operation<RequestOf<K>> } = operations;
+const clusterOperationsByName: { readonly [K in OperationId]: ClusterOperation<RequestOf<K>> } = operations;
+
+export const operationOf = <K extends RunOperation>({ operation }: { readonly operation: K }): Operation<RequestOf<K>> =>
+  byName[operation];
+
+export const clusterOperationOf = <K extends OperationId>({
+  operation,
+}: {
+  readonly operation: K;
+}): ClusterOperation<RequestOf<K>> => clusterOperationsByName[operation];
+
+export const isClusterRequest = (request: AnyRequest): request is OperationRequest => 'planner' in operationOf(request);
+
+export const titlesOf = (operation: RunOperation, language: Language): Titles => byName[operation].titles[language];
+
+/** Whether an operation may start in this state of the cluster. */
+export const mayDo = (state: StateKind, operation: RunOperation): boolean => byName[operation].allowedIn?.includes(state) ?? true;
+
+/** The same request without the backup at its beginning, if its operation allows that. */
+export const withoutBackup = <R extends { readonly operation: RunOperation }>(request: R): R =>
+  allOperations.some(({ request: { shape } }) => shape.operation.value === request.operation && 'skipBackup' in shape)
+    ? { ...request, skipBackup: true }
+    : request;
