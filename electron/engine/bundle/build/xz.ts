@@ -1,4 +1,4 @@
-import { XzReadableStream } from 'xz-decompress';
+import xz from 'xz-decompress';
 
 /** The stream header names the type of the blocks' checksums at this offset (https://tukaani.org/xz/xz-file-format.txt, 2.1.1.2). */
 const checkTypeAt = 7;
@@ -13,7 +13,7 @@ export async function unxz(input: Uint8Array, limit: number): Promise<Buffer> {
   const chunks: Uint8Array[] = [];
   let size = 0;
   try {
-    for await (const chunk of new XzReadableStream(new Blob([input]).stream())) {
+    for await (const chunk of new xz.XzReadableStream(new Blob([input]).stream())) {
       size += chunk.length;
       if (size > limit) throw new SyntaxError(`more than ${limit} bytes`);
       chunks.push(chunk);
