@@ -120,8 +120,21 @@ describe('the arguments', () => {
 });
 
 describe('completion', () => {
-  test.each(['bash', 'zsh', 'powershell'] as const)('is generated for %s', async (shell) => {
-    await expect(completionScript(shell, definitions, 'en')).toMatchFileSnapshot(`golden/completion.${shell}.golden`);
+  const shells = ['bash', 'zsh', 'powershell'] as const;
+  // one command of each shape, so that a new command changes no golden file
+  const sample = definitions.filter(({ words }) => ['apply', 'certs list', 'certs renew', 'completion'].includes(words));
+
+  test.each(shells)('is generated for %s', async (shell) => {
+    await expect(completionScript(shell, sample, 'en')).toMatchFileSnapshot(`golden/completion.${shell}.golden`);
+  });
+
+  test.each(shells)('names every command and option for %s', (shell) => {
+    const script = completionScript(shell, definitions, 'en');
+    const names = definitions.flatMap(({ words, options }) => [
+      words,
+      ...options.flatMap((name) => (typeof name === 'string' ? `--${name}` : [])),
+    ]);
+    expect(names.filter((name) => !script.includes(name))).toEqual([]);
   });
 
   test.each([
