@@ -55,7 +55,7 @@ export async function applyAgain({ step, say }: Stage, operator: Operator): Prom
   return await step('applied again: nothing is changed', async () => {
     const ended = await succeeded(operator.run('apply'));
     assert.deepEqual(changedSteps(ended), []);
-    say(`        applied again in ${ended.seconds.toFixed(2)} s (goal: 3 s or less)`);
+    say(`        applied again in ${ended.seconds.toFixed(2)} s`);
     return ended.seconds;
   });
 }

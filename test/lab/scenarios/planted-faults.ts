@@ -11,7 +11,7 @@ const toldBy = ({ problems, warnings }: Ended) => [...problems, ...warnings.map(
 /** Faults of hosts that the checks find before anything is changed, each planted on a node that has none. */
 export const plantedFaults: Scenario = {
   name: 'planted-faults',
-  shows: 'of forty faults on hosts, each is told of before anything is changed; ten hosts without a fault have no blocker',
+  shows: 'each planted fault on a host is reported before anything is changed; ten hosts without a fault have no blocker',
   minutes: 20,
   run: async (stage) => {
     const { step, say } = stage;
