@@ -1,8 +1,17 @@
 // Bundles the interface into dist/face: index.html, and scripts and styles whose names contain a hash of their content.
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { build } from 'esbuild';
+import { build, type Plugin } from 'esbuild';
 import { directImports } from './direct-imports.ts';
+
+/** Only the engine loads an operation's planner. As chunks, planners would cut the shared code into many small files. */
+const withoutPlanners: Plugin = {
+  name: 'without-planners',
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /^\.\// }, ({ kind, importer }) =>
+      kind === 'dynamic-import' && /shared[\\/]operations[\\/]/.test(importer) ? { external: true } : undefined,
+    ),
+};
 
 /** Builds renderer/app/main.tsx, and returns the paths of its sources. `face.js` and `face.css` in `index.html` are replaced with the names of the built files. */
 export async function buildRenderer(out = 'dist/face'): Promise<readonly string[]> {
@@ -26,7 +35,7 @@ export async function buildRenderer(out = 'dist/face'): Promise<readonly string[
     legalComments: 'none',
     define: { 'process.env.NODE_ENV': '"production"' },
     loader: { '.woff2': 'file', '.svg': 'file', '.png': 'file', '.xlsx': 'file', '.md': 'text' },
-    plugins: [directImports],
+    plugins: [directImports, withoutPlanners],
     logLevel: 'warning',
   });
   const [entry] = Object.entries(metafile.outputs).flatMap(([path, { entryPoint, cssBundle }]) =>

@@ -152,7 +152,8 @@ export interface Operation<Request> {
 /** An operation whose plan follows from the observed cluster alone, so that it needs no code in the engine. */
 export interface ClusterOperation<Request> extends Operation<Request> {
   readonly allowedIn: readonly StateKind[];
-  readonly planner: Planner<Request>;
+  /** Loaded on demand: the window needs every definition at its start, and no planner. */
+  readonly planner: () => Promise<Planner<Request>>;
   readonly dialog: Readonly<Record<Language, DialogTexts<Request>>>;
   /** A button below the cluster's status; by default it is shown in all allowed states. */
   readonly button?: { readonly request: NoInfer<Request>; readonly shownIn?: readonly StateKind[] };

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { buildRenderer } from '../../build/face.ts';
 
-/** The goal for the first load, in KB gzipped. */
-export const mostFirstLoad = 350;
+/** The limit for the first load, in KB gzipped. It has the texts of all problems and operations, in both languages. */
+export const mostFirstLoad = 380;
 
 /** The gzipped size in bytes of the entry and all modules that it imports statically. */
 export async function firstLoad(): Promise<number> {

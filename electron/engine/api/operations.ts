@@ -11,8 +11,8 @@ import { progressStream } from './feed.ts';
 import { reachBy } from './operator.ts';
 
 /** The text of the applied spec, with the rows of the draft that a request is about. */
-const specFor = (workspace: Workspace, request: OperationRequest): Promise<string> =>
-  presentSpec(workspace, clusterOperationOf(request).planner.alsoOn?.(request));
+const specFor = async (workspace: Workspace, request: OperationRequest): Promise<string> =>
+  presentSpec(workspace, (await clusterOperationOf(request).planner()).alsoOn?.(request));
 
 export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof operations> => ({
   'operations.preview': ({ dir, order: request }, signal) =>

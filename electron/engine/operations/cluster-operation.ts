@@ -44,7 +44,8 @@ export async function prepareClusterOperation<Request extends OperationRequest>(
   signal: AbortSignal,
 ): Promise<PreparedRun> {
   const { workspace, reach, stage } = context;
-  const { planner, allowedIn, titles } = operation;
+  const { allowedIn, titles } = operation;
+  const planner = await operation.planner();
   const also = planner.alsoOn?.(request) ?? [];
   const spec = await reachableSpec(workspace, context.spec, also);
   const reached = await context.connect(spec, planner);

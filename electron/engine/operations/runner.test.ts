@@ -25,7 +25,7 @@ afterEach(() => practice.close());
 const preparing =
   (planner: Planner<OperationRequest>, request: OperationRequest = { operation: 'start' }): Prepare<AnyRequest> =>
   (_, context, abort) =>
-    prepareClusterOperation({ ...clusterOperationOf(request), planner }, request, context, abort);
+    prepareClusterOperation({ ...clusterOperationOf(request), planner: () => Promise.resolve(planner) }, request, context, abort);
 
 const latestState = async () => runState(practice.workspace, (await practice.workspace.runs()).at(-1) ?? '', signal);
 

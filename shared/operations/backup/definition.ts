@@ -1,9 +1,8 @@
 import { clusterOperation } from '../operation.ts';
 import { backUpRequest } from './request.ts';
-import { backUp } from './back-up.ts';
 
 export const backUpOperation = clusterOperation(backUpRequest, {
-  planner: backUp,
+  planner: async () => (await import('./back-up.ts')).backUp,
   allowedIn: ['standing', 'degraded', 'locked-out', 'silent'],
   readOnly: true,
   resumable: 'until-done',

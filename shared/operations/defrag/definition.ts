@@ -1,9 +1,8 @@
 import { clusterOperation } from '../operation.ts';
 import { defragRequest } from './request.ts';
-import { defrag } from './defrag.ts';
 
 export const defragOperation = clusterOperation(defragRequest, {
-  planner: defrag,
+  planner: async () => (await import('./defrag.ts')).defrag,
   allowedIn: ['standing', 'degraded', 'silent'],
   titles: {
     en: {

@@ -1,9 +1,8 @@
 import { clusterOperation } from '../operation.ts';
 import { leaveRequest } from './request.ts';
-import { leave } from './leave.ts';
 
 export const leaveOperation = clusterOperation(leaveRequest, {
-  planner: leave,
+  planner: async () => (await import('./leave.ts')).leave,
   allowedIn: ['standing', 'degraded'],
   // an earlier deployment would bring the nodes back
   supersedesEarlierRuns: true,

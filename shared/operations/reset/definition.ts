@@ -1,10 +1,9 @@
 import { problem } from '../../problems/problem.ts';
 import { clusterOperation } from '../operation.ts';
 import { resetRequest } from './request.ts';
-import { reset } from './reset.ts';
 
 export const resetOperation = clusterOperation(resetRequest, {
-  planner: reset,
+  planner: async () => (await import('./reset.ts')).reset,
   // after an interrupted reset there is a record, but no cluster on the hosts
   allowedIn: ['absent', 'begun', 'standing', 'degraded', 'locked-out', 'silent'],
   // a cluster that was used after a reset was cancelled is not to be deleted by a resume

@@ -2,10 +2,9 @@ import { problem } from '../../problems/problem.ts';
 import { timeOf } from '../backup/backup.ts';
 import { clusterOperation } from '../operation.ts';
 import { restoreRequest } from './request.ts';
-import { restore } from './restore.ts';
 
 export const restoreOperation = clusterOperation(restoreRequest, {
-  planner: restore,
+  planner: async () => (await import('./restore.ts')).restore,
   // if the masters disagree, a person decides which data is wanted: that of a backup may be
   allowedIn: ['absent', 'standing', 'degraded', 'locked-out', 'silent', 'split'],
   confirmByName: {

@@ -1,10 +1,9 @@
 import { clusterOperation } from '../operation.ts';
 import { shutDownRequest } from './request.ts';
-import { shutDown } from './shut-down.ts';
 import * as steps from './steps.ts';
 
 export const shutDownOperation = clusterOperation(shutDownRequest, {
-  planner: shutDown,
+  planner: async () => (await import('./shut-down.ts')).shutDown,
   // an interrupted shutdown leaves the cluster silent
   allowedIn: ['standing', 'degraded', 'locked-out', 'silent'],
   button: { request: { operation: 'shut-down' }, shownIn: ['standing', 'degraded', 'locked-out'] },

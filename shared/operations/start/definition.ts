@@ -1,9 +1,9 @@
 import { clusterOperation } from '../operation.ts';
 import { startRequest } from './request.ts';
-import { start, startNode } from './start.ts';
+import { startNode } from './steps.ts';
 
 export const startOperation = clusterOperation(startRequest, {
-  planner: start,
+  planner: async () => (await import('./start.ts')).start,
   allowedIn: ['standing', 'degraded', 'silent'],
   button: { request: { operation: 'start' }, shownIn: ['degraded', 'silent'] },
   steps: [startNode],

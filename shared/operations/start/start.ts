@@ -7,15 +7,10 @@ import type { StepDraft } from '../planner/step.ts';
 import { problem } from '../../problems/problem.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import type { StepKind } from '../../plan/step-kind.ts';
 import { emptiedIn, withoutEmptied } from '../emptied.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import type { StartRequest } from './request.ts';
-
-export const startNode: StepKind = {
-  title: 'start-node',
-  words: { en: 'start Kubernetes on the host', zh: '启动主机上的 Kubernetes' },
-};
+import { startNode } from './steps.ts';
 
 /**
  * A cluster starts, or is seen to have started by itself. All hosts at once: a member of etcd waits for a majority, an API server for its member,
