@@ -43,6 +43,12 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
       expect(await codeOf(one(clear('tree', ['/var'])))).toContain('node.verb-failed');
     });
 
+    it("removes a checkpoint's temporary file by its digits, and no other hidden file", async () => {
+      await node.ask([put('kubelet/.4239407093', 'x'), put('kubelet/.gitconfigs', 'x')], signal);
+      await one(clear('tree', [at('kubelet'), `.${'[0-9]'.repeat(10)}`]));
+      expect(await one(left('tree', [at('kubelet')]))).toEqual([at('kubelet/.gitconfigs')]);
+    });
+
     it('keeps what the first inventory of a directory has found, whatever its name', async () => {
       const [used, empty, fresh] = [at('used'), at('empty'), at('fresh')];
       await node.ask([put('used/pki/theirs', 'x'), put('used/-odd name', 'x'), verbs.mkdir(empty, 0o755)], signal);

@@ -41,6 +41,8 @@ function kubelet(directory: string): Owned[] {
       'graceful_node_shutdown_state',
     ],
     ...[...states.map((name) => `${name}_state`), 'config.yaml', 'instance-config.yaml', 'kubeadm-flags.env'],
+    // the temporary file of a checkpoint, if the kubelet was stopped while writing it
+    ...[8, 9, 10].map((digits) => `.${'[0-9]'.repeat(digits)}`),
   ];
   return [
     [`${directory}/pods`, anyOf(32), [8, 4, 4, 4, 12].map(anyOf).join('-')],

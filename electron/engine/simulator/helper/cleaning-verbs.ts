@@ -86,7 +86,7 @@ const fits = (name: string, patterns: readonly string[]): boolean =>
   patterns.some((pattern) =>
     new RegExp(
       `^${pattern
-        .replace(/[.+^${}()|[\]\\]/g, '\\$&')
+        .replace(/[.+^${}()|\\]/g, '\\$&')
         .replaceAll('*', '.*')
         .replaceAll('?', '.')}$`,
     ).test(name),
