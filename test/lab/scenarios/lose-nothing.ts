@@ -98,16 +98,18 @@ export const loseNothing: Scenario = {
     const restore = ['restore', backup?.name ?? '', '--confirm', 'lab'];
     await check('SSH fails to two healthy masters: the restore is refused, and etcd is the same', async () => {
       const before = await etcdSays(lab, 'm1', 'external');
-      for (const master of ['m2', 'm3']) await on(master, 'chsh -s /bin/false ops');
+      const nodes = spec.nodes.map((node) => (['m2', 'm3'].includes(node.name) ? { ...node, port: 2222 } : node));
+      await b.writeSpec({ ...withPorts, hardening: 'strict', nodes });
+      const withoutSsh = () =>
+        refused(b.operate([...restore, '-f', b.specFile]).ended, 'restore.still-running', 'restore.still-running');
       try {
-        await refused(b.operate(restore).ended, 'restore.still-running', 'restore.still-running');
+        await withoutSsh();
         assert.equal((await etcdSays(lab, 'm1', 'external')).cluster, before.cluster);
         // now neither its etcd member nor its API server can tell
         await on('m1', 'systemctl stop barque-etcd');
-        await refused(b.operate(restore).ended, 'restore.still-running', 'restore.still-running');
+        await withoutSsh();
       } finally {
         await on('m1', 'systemctl start barque-etcd');
-        for (const master of ['m2', 'm3']) await on(master, 'chsh -s /bin/bash ops');
       }
     });
     await check('a master that is off does not prevent it', async () => {
