@@ -24,7 +24,7 @@ const faults: readonly (readonly [file: string, text: string, partOfMessage: str
   ['electron/engine/api/x.ts', using('../../../test/lab/lab.ts'), 'tests'],
   ['electron/cli/x.ts', using('../engine/hosts/fleet.ts'), 'use-cases'],
   ['electron/cli/commands/x.ts', using('../../engine/api/engine.ts'), 'use-cases'],
-  ['electron/cli/x.ts', using('../engine/hosts/fleet.ts'), 'use-cases'],
+  ['electron/cli/x.ts', using('../engine/use-cases/../hosts/fleet.ts'), 'use-cases'],
   ['electron/cli/x.ts', "import type { Fleet } from '../engine/hosts/fleet.ts'; export type Used = Fleet;", 'use-cases'],
   ['electron/cli/x.ts', value("import('../engine/hosts/fleet.ts')"), 'use-cases'],
   ['electron/cli/x.ts', using('electron'), 'electron'],
