@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { crc32 } from 'node:zlib';
 import type { ImagePackage } from '../../../../shared/catalog/keepalived-image.ts';
 import { tarStream } from '../../util/tar.ts';
 import { keepalivedLayer } from './keepalived-layer.ts';
@@ -12,10 +13,18 @@ function xzOf(content: Buffer): Buffer {
     const part = content.subarray(at, at + 65_536);
     chunks.push(Buffer.from([1, (part.length - 1) >> 8, (part.length - 1) & 255]), part);
   }
-  const head = Buffer.from('fd377a585a000000000000000200210100000000000000'.padEnd(48, '0'), 'hex');
-  const body = Buffer.concat([...chunks, Buffer.from([0])]);
-  return Buffer.concat([head, body, Buffer.alloc((4 - (body.length % 4)) % 4), Buffer.alloc(32)]);
+  const block = Buffer.concat([withCrc(Buffer.from('0200210116000000', 'hex')), ...chunks, Buffer.from([0])]);
+  const index = withCrc(padded(Buffer.from([0, 1, ...varint(block.length), ...varint(content.length)])));
+  const flags = Buffer.alloc(2);
+  const footer = Buffer.concat([uint32(index.length / 4 - 1), flags]);
+  const magic = Buffer.from('fd377a585a00', 'hex');
+  return Buffer.concat([magic, withCrc(flags), padded(block), index, uint32(crc32(footer)), footer, Buffer.from('YZ')]);
 }
+
+const uint32 = (value: number): Buffer => Buffer.from([0, 8, 16, 24].map((bits) => (value >>> bits) & 255));
+const withCrc = (bytes: Buffer): Buffer => Buffer.concat([bytes, uint32(crc32(bytes))]);
+const padded = (bytes: Buffer): Buffer => Buffer.concat([bytes, Buffer.alloc((4 - (bytes.length % 4)) % 4)]);
+const varint = (value: number): number[] => (value < 128 ? [value] : [(value & 127) | 128, ...varint(value >>> 7)]);
 
 const member = (name: string, content: Buffer): Buffer =>
   Buffer.concat([
