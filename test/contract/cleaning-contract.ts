@@ -44,9 +44,9 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
     });
 
     it("removes a checkpoint's temporary file by its digits, and no other hidden file", async () => {
-      await node.ask([put('kubelet/.4239407093', 'x'), put('kubelet/.gitconfigs', 'x')], signal);
-      await one(clear('tree', [at('kubelet'), `.${'[0-9]'.repeat(10)}`]));
-      expect(await one(left('tree', [at('kubelet')]))).toEqual([at('kubelet/.gitconfigs')]);
+      await node.ask([put('checkpoints/.4239407093', 'x'), put('checkpoints/.gitconfigs', 'x')], signal);
+      await one(clear('tree', [at('checkpoints'), `.${'[0-9]'.repeat(10)}`]));
+      expect(await one(left('tree', [at('checkpoints')]))).toEqual([at('checkpoints/.gitconfigs')]);
     });
 
     it('keeps what the first inventory of a directory has found, whatever its name', async () => {
