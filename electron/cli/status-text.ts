@@ -1,4 +1,11 @@
-import { alarmsOf, backedUpIn, type ClusterStatus, meaningOf, type MemberStatus } from '../../shared/cluster/status.ts';
+import {
+  alarmsOf,
+  backedUpIn,
+  type ClusterStatus,
+  meaningOf,
+  supportOf,
+  type MemberStatus,
+} from '../../shared/cluster/status.ts';
 import { unreachableInWords, stateWords } from '../../shared/problems/cluster-words.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { titleIn } from '../../shared/operations/run/skipping.ts';
@@ -51,6 +58,9 @@ const words = {
     ago: (hours: number) => (hours < 1 ? 'less than an hour ago' : `${hours} h ago`),
     disks: 'disks of etcd',
     free: (free: string, size: string) => `${free} of ${size} free`,
+    support: 'upstream support',
+    until: (day: string) => `until ${day}`,
+    ended: (day: string) => `ENDED on ${day}`,
     expires: 'first certificate to expire',
   },
   zh: {
@@ -92,6 +102,9 @@ const words = {
     ago: (hours: number) => (hours < 1 ? '不到 1 小时前' : `${hours} 小时前`),
     disks: 'etcd 所在磁盘',
     free: (free: string, size: string) => `可用 ${free}，共 ${size}`,
+    support: '上游支持',
+    until: (day: string) => `至 ${day}`,
+    ended: (day: string) => `已于 ${day} 结束`,
     expires: '最早到期的证书',
   },
 };
@@ -102,6 +115,7 @@ export function statusText(found: ClusterStatus, language: Language): string {
   const backedUp = backedUpIn(found);
   const w = words[language];
   const meaning = meaningOf(found);
+  const support = supportOf(found);
   const row = (...cells: string[]) =>
     `  ${cells
       .map((cell) => padTo(cell, 26))
@@ -149,6 +163,7 @@ export function statusText(found: ClusterStatus, language: Language): string {
     ...(etcdDisks.length === 0 ? [] : [w.disks]),
     ...etcdDisks.map(({ host, free, size }) => row(host, w.free(sizeText(free), sizeText(size)))),
     ...(expires === undefined ? [] : [w.expires, row(expires.until.slice(0, 10), expires.certificate, expires.host ?? '')]),
+    ...(support === undefined ? [] : [w.support, row(support.version, (support.hasEnded ? w.ended : w.until)(support.until))]),
     ...(skipped.length === 0
       ? []
       : [w.skipped, ...skipped.map((step) => `  ${step}  ${skipCost(titleIn(step), language) ?? ''}`)]),

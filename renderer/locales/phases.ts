@@ -22,6 +22,7 @@ const en: Heads = {
   'hand-over': ['Hand', 'Hand-over'],
   leave: ['Leave', 'Removal'],
   power: ['Power', 'Power'],
+  maintenance: ['Nodes', 'Node maintenance'],
 };
 
 const zh: Heads = {
@@ -42,6 +43,7 @@ const zh: Heads = {
   'hand-over': ['交付', '交付'],
   leave: ['移除', '移除'],
   power: ['启停', '启停'],
+  maintenance: ['维护', '节点维护'],
 };
 
 /** Short names of the phases, so that all fit above the matrix; their full names are `phaseWords` (shared/operations/run). */

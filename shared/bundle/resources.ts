@@ -8,7 +8,10 @@ import { problem, ProblemError } from '../problems/problem.ts';
 
 /** Programs from the bundle as resources that install them into Barque's own directory. */
 export const programs = (bundle: BundleManifest, arch: Arch, names: readonly string[]): BinaryResource[] =>
-  names.map((name) => asResource(findBinary(bundle, name, arch) ?? missing(bundle, arch, name), `${layout.bin}/${name}`));
+  names.map((name) => programAt(bundle, arch, name, `${layout.bin}/${name}`));
+
+export const programAt = (bundle: BundleManifest, arch: Arch, name: string, path: string): BinaryResource =>
+  asResource(findBinary(bundle, name, arch) ?? missing(bundle, arch, name), path);
 
 /** The CNI plugins of the bundle (binaries named `cni-*`), installed where every pod network looks for them. */
 export const cniPlugins = (bundle: BundleManifest, arch: Arch): BinaryResource[] =>

@@ -1,3 +1,4 @@
+import { versionIn } from '../catalog/upgrade-path.ts';
 import type { Observed } from '../model/observed.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { problem, type Problem } from '../problems/problem.ts';
@@ -251,8 +252,6 @@ function lostFounder({ hosts }: Observed, { founder, nodes }: ClusterRecord): Pr
     ? [problem('cluster.founder-lost', { others: joined.map(({ host }) => host) }, { host: founder })]
     : [];
 }
-
-const versionIn = (text: string): string | undefined => /^v?(\d+\.\d+\.\d+)/.exec(text)?.[1];
 
 /** Members have to be upgraded one at a time and in order, which an apply does not do. */
 function otherEtcd({ hosts }: Observed, bundled: string | undefined): Problem[] {

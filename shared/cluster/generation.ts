@@ -69,7 +69,11 @@ export function differ(a: ClusterRecord | undefined, b: ClusterRecord | undefine
     ]);
     return JSON.stringify([stage, founder, identities, attempted.length, left.toSorted(), gone, restore?.ordered, renewedAt]);
   };
-  return shared(a) !== shared(b) || settingsChanged(a.spec, b.spec).length > 0;
+  return (
+    shared(a) !== shared(b) ||
+    a.spec.kubernetes.version !== b.spec.kubernetes.version ||
+    settingsChanged(a.spec, b.spec).length > 0
+  );
 }
 
 /** The Kubernetes nodes that a record lacks. */

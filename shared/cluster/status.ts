@@ -12,6 +12,8 @@ import { resolveNode } from '../spec/resolve.ts';
 import { type ClusterRecord, isOfFormer } from './record.ts';
 import { clusterState, isServing, isForeignHost, seenIn, type StateKind, stateOf } from './state.ts';
 import { limits } from '../model/limits.ts';
+import { releases } from '../catalog/releases.ts';
+import { compareVersions, minorOf, versionIn } from '../catalog/upgrade-path.ts';
 
 // The state of a cluster as `barque status` prints it and the interface shows it. The schema limits text that came from hosts.
 
@@ -255,4 +257,15 @@ export function meaningOf(status: ClusterStatus): Meaning {
   const isFull = status.etcd.length > 0 && status.etcd.every((member) => alarmsOf(member).includes('NOSPACE'));
   if (isFull && ['standing', 'degraded', 'silent'].includes(state.kind)) return 'etcd-full';
   return state.kind === 'standing' && !isHealthy(status) ? 'unhealthy' : state.kind;
+}
+
+/** The oldest version among the nodes, and the last day of its upstream support; undefined if either is unknown. */
+export function supportOf({
+  at,
+  nodes = [],
+}: Pick<ClusterStatus, 'at' | 'nodes'>): { version: string; until: string; hasEnded: boolean } | undefined {
+  const [version] = nodes.flatMap((node) => versionIn(node.version) ?? []).sort(compareVersions);
+  const until = releases.find(({ minor }) => minor === minorOf(version ?? ''))?.endOfLife;
+  if (version === undefined || until === undefined) return undefined;
+  return { version, until, hasEnded: until < new Date(at).toISOString().slice(0, 10) };
 }

@@ -24,12 +24,16 @@ export const systemRequest = z.strictObject({
   isoSums: z.array(line).max(20).optional(),
 });
 
+const version = z.string().regex(/^1\.\d{1,3}(\.\d{1,3})?$/);
+
 /**
  * A request for a bundle: its content, its sources and its destination. It contains no secrets. Paths are on the engine's machine.
  */
 export const bundleRequest = z.strictObject({
   /** 1.34.4, or 1.34 for the newest patch version of the catalogue. */
-  kubernetes: z.string().regex(/^1\.\d{1,3}(\.\d{1,3})?$/),
+  kubernetes: version,
+  /** The version of the clusters that it is to upgrade. */
+  from: version.optional(),
   /** `none` is the first release's name for a bundle without a built-in pod network. */
   network: z.enum([...networkIds, 'none']).transform((id) => (id === 'none' ? 'manifest' : id)),
   /** Whether to include the registry program, for a spec with a registry on the masters. */

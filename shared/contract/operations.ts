@@ -11,7 +11,12 @@ export const operationPreview = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('doing'), what: z.enum(['reach', 'survey', 'check', 'plan', 'compare']) }),
   z.strictObject({ type: z.literal('question'), question }),
   /** The last item, if the operation is allowed. `warnings` are shown before it starts. */
-  z.strictObject({ type: z.literal('plan'), steps: z.array(plannedStep), warnings: z.array(finding) }),
+  z.strictObject({
+    type: z.literal('plan'),
+    steps: z.array(plannedStep),
+    warnings: z.array(finding),
+    notes: z.array(z.strictObject({ en: z.string(), zh: z.string() })),
+  }),
 ]);
 export type OperationPreview = z.infer<typeof operationPreview>;
 

@@ -35,6 +35,10 @@ export const layout = {
   registry: '/etc/barque/registry',
   registryUnit: 'barque-registry.service',
   kubeadmConfig: '/etc/barque/kubeadm.yaml',
+  /** Where kubeadm writes the kubelet's files, wherever the kubelet has its data. */
+  kubeletConfig: '/var/lib/kubelet/config.yaml',
+  kubeletInstanceConfig: '/var/lib/kubelet/instance-config.yaml',
+  kubeletFlags: '/var/lib/kubelet/kubeadm-flags.env',
   joinCredential: '/etc/barque/join.conf',
   manifests: '/etc/barque/manifests',
   etcdPki: '/etc/etcd/pki',

@@ -3,10 +3,12 @@ import type { ComponentImage } from '../components/component.ts';
 import { endpointChoices, imagesOfChoice, type NetworkId } from '../components/chosen.ts';
 import { kubeadmTags, type Release, tags } from '../catalog/releases.ts';
 
-/** An image that is published under the same name as in a bundle. */
+/** An image of the catalogue. */
 export interface PublishedImage {
   /** With its tag. */
   readonly name: string;
+  /** Where it is published, if that is another name. */
+  readonly from?: string;
   /** SPDX's identifier. */
   readonly licence: string;
 }

@@ -138,7 +138,9 @@ export interface Operation<Request> {
   readonly readOnly?: true;
   /** After its success no earlier run can be resumed, because that would undo it. */
   readonly supersedesEarlierRuns?: true;
-  /** It can stop before any irreversible step when a maintenance window ends. */
+  /** A host that is lost during the run is waited for as long as a boot may take. */
+  readonly rebootsHosts?: true;
+  /** It can stop before any irreversible or gated step when a maintenance window ends. */
   readonly stopsAtWindowEnd?: true;
   /** The request's `cluster` must be the cluster's name, typed by the user. */
   readonly confirmByName?: {

@@ -19,6 +19,7 @@ export const phases = [
   'hand-over',
   'leave',
   'power',
+  'maintenance',
 ] as const;
 export type Phase = (typeof phases)[number];
 
@@ -38,6 +39,8 @@ export interface Step {
   readonly host: string;
   readonly needs: readonly StepId[];
   readonly risk: Risk;
+  /** It does not begin after the end of a maintenance window, like a step that cannot be undone. */
+  readonly gated?: true;
   /** Whether a run may skip it; its kind describes the consequences. */
   readonly skippable: boolean;
   readonly resources: readonly Resource[];

@@ -16,6 +16,7 @@ export interface StepDraft<Node extends Named = Named> {
   readonly of?: Named;
   readonly needs?: readonly string[];
   readonly risk?: Risk;
+  readonly gated?: true;
   /** Whether a run may skip it; by default its kind decides. */
   readonly skippable?: boolean;
   readonly resources: readonly Resource[];
@@ -45,6 +46,7 @@ export const step = ({ kind, node, of = node, ...draft }: StepDraft, priority: n
   host: node.name,
   needs: draft.needs ?? [],
   risk: draft.risk ?? 'reversible',
+  ...(draft.gated && { gated: true }),
   skippable: draft.skippable ?? kind.without !== undefined,
   resources: draft.resources,
   priority,

@@ -167,14 +167,14 @@ export const leavingProblems = {
       expected: 'pods of a Deployment, StatefulSet, Job or the like',
       remedies: [
         'Save their data, and delete them',
-        { cli: 'Or accept their loss: barque node remove --lose-pods', window: 'Or accept their loss' },
+        { cli: 'Or accept their loss with --lose-pods', window: 'Or accept their loss' },
       ],
     }),
     zh: (p) => ({
       what: '节点上有 Pod 会丢失：没有控制器会重新创建它们',
       found: some(p.pods, '、'),
       expected: '由 Deployment、StatefulSet、Job 等管理的 Pod',
-      remedies: ['保存其中的数据后删除这些 Pod', { cli: '或允许丢失：barque node remove --lose-pods', window: '或允许丢失' }],
+      remedies: ['保存其中的数据后删除这些 Pod', { cli: '或加 --lose-pods 允许丢失', window: '或允许丢失' }],
     }),
   }),
   'leave.scratch': kind<Pods>({
@@ -210,7 +210,7 @@ export const leavingProblems = {
   'leave.budget': kind<{ budgets: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'A disruption budget prevents pods from leaving the node now, so the removal will wait',
+      what: 'A disruption budget prevents pods from leaving the node now, so the drain will wait',
       found: some(p.budgets, ', '),
       expected: 'budgets that allow a disruption',
       remedies: ['Run one more replica elsewhere, or find out why some are not Ready'],
@@ -329,7 +329,7 @@ export const leavingProblems = {
   'leave.query-failed': kind<{ kinds: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'It is not known what would be lost with the node',
+      what: 'It is not known what a drain of the node would lose',
       found: `the API server did not list ${list(p.kinds)}`,
       expected: 'its pods, their disruption budgets and its volumes; nothing was changed',
       remedies: [

@@ -14,6 +14,7 @@ import { documentProblems } from './documents.ts';
 import { etcdProblems } from './etcd.ts';
 import { importProblems } from './import.ts';
 import { leavingProblems } from './leaving.ts';
+import { maintenanceProblems } from './maintenance.ts';
 import { nodeProblems } from './node.ts';
 import { notifyProblems } from './notify.ts';
 import { pkiProblems } from './pki.ts';
@@ -26,6 +27,7 @@ import { rootProblems } from './root.ts';
 import { specProblems } from './spec.ts';
 import { specValueProblems } from './spec-values.ts';
 import { sshProblems } from './ssh.ts';
+import { upgradeProblems } from './upgrade.ts';
 import { vaultProblems } from './vault.ts';
 import { workspaceOwnerProblems } from './workspace-owner.ts';
 import { workspaceProblems } from './workspace.ts';
@@ -45,6 +47,7 @@ const catalog = {
   ...etcdProblems,
   ...importProblems,
   ...leavingProblems,
+  ...maintenanceProblems,
   ...nodeProblems,
   ...notifyProblems,
   ...pkiProblems,
@@ -56,6 +59,7 @@ const catalog = {
   ...specProblems,
   ...specValueProblems,
   ...sshProblems,
+  ...upgradeProblems,
   ...vaultProblems,
   ...workspaceOwnerProblems,
   ...workspaceProblems,

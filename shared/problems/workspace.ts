@@ -140,13 +140,21 @@ export const workspaceProblems = {
       what: 'The spec changes something that cannot be changed in an existing cluster',
       found: `${p.path} is now ${p.wanted}`,
       expected: `${p.was}, as the cluster was built`,
-      remedies: [`Set ${p.path} back to ${p.was}`, otherValue[p.way].en],
+      remedies: [
+        `Set ${p.path} back to ${p.was}`,
+        p.path === 'kubernetes.version'
+          ? 'To change the version, upgrade the cluster. After an upgrade, the spec must have the new version'
+          : otherValue[p.way].en,
+      ],
     }),
     zh: (p) => ({
       what: '配置修改了已建成集群中不可更改的内容',
       found: `${p.path} 现在是 ${p.wanted}`,
       expected: `${p.was}（集群建成时的值）`,
-      remedies: [`将 ${p.path} 改回 ${p.was}`, otherValue[p.way].zh],
+      remedies: [
+        `将 ${p.path} 改回 ${p.was}`,
+        p.path === 'kubernetes.version' ? '要更改版本请升级集群。升级之后，配置中必须是新版本' : otherValue[p.way].zh,
+      ],
     }),
   }),
   'secrets.missing': kind<{ name: string }>({

@@ -1,3 +1,4 @@
+import type { JsonObject } from '../model/merge.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { yaml } from '../model/text/yaml.ts';
 import { minor, patchDirectory } from './kubeadm.ts';
@@ -8,7 +9,7 @@ import { minor, patchDirectory } from './kubeadm.ts';
  */
 export function kubeProxyPatches(spec: ClusterSpec): { readonly path: string; readonly content: string }[] {
   if (minor(spec) < 37) return [];
-  const containers = [{ name: 'kube-proxy', resources: { requests: { cpu: '100m' } } }];
+  const containers = [{ name: 'kube-proxy', ...kubeProxyResources(spec) }];
   return [
     {
       path: `${patchDirectory}/kubeproxydaemonset+strategic.yaml`,
@@ -16,3 +17,7 @@ export function kubeProxyPatches(spec: ClusterSpec): { readonly path: string; re
     },
   ];
 }
+
+/** What that patch adds to the container. */
+export const kubeProxyResources = (spec: ClusterSpec): JsonObject =>
+  minor(spec) < 37 ? {} : { resources: { requests: { cpu: '100m' } } };

@@ -1,5 +1,8 @@
 import { basename } from 'node:path';
 import { type LeafGroup, leafGroups } from '../../../shared/cluster/certificates/leaf-groups.ts';
+import type { Words } from '../../../shared/model/language.ts';
+import { limits } from '../../../shared/model/limits.ts';
+import type { MaintenanceRequest } from '../../../shared/operations/node-maintenance/request.ts';
 import { type Arguments, missing, UsageError, wrongValue } from '../arguments.ts';
 import type { Command } from '../commands/command.ts';
 import type { RequestMaker } from '../commands/operation.ts';
@@ -9,6 +12,25 @@ import type { CommandDefinition } from './definition.ts';
 /** Loads the command that runs the request that `requestOf` makes from the arguments. */
 const operation = (requestOf: RequestMaker) => async (): Promise<Command> =>
   (await import('../commands/operation.ts')).operationCommand(requestOf);
+
+const drainOptions = (given: Arguments) => ({ skipDrain: given['skip-drain'], losePods: given['lose-pods'] });
+
+const maintenance = (action: MaintenanceRequest['action'], about: Words): CommandDefinition =>
+  define(
+    {
+      words: `node ${action}`,
+      about,
+      operand: { name: { en: 'NODE[,NODE]', zh: '节点[,节点]' } },
+      oneOf: ['file', 'workspace'],
+      options: action === 'drain' ? [...hosts, 'lose-pods'] : [...hosts],
+      json: ['run'],
+      examples: [`node ${action} w1 -w prod.barque`, `node ${action} w1,w2 -f cluster.yaml --yes`],
+    },
+    operation(({ operand, 'lose-pods': losePods }) => {
+      if (operand === undefined) throw missing('NODE', '节点');
+      return { operation: 'node-maintenance', action, nodes: operand.split(','), losePods };
+    }),
+  );
 
 /** What is done to an existing cluster. */
 export const operationDefinitions: readonly CommandDefinition[] = [
@@ -42,6 +64,49 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       examples: ['node replace m2 -f cluster.yaml -b site.barque', 'node replace m2 -w prod.barque -b site.barque --yes'],
     },
     async () => (await import('../commands/operation.ts')).nodeReplace,
+  ),
+  maintenance('cordon', { en: 'schedule no new pods on nodes', zh: '停止向节点调度新的 Pod' }),
+  maintenance('drain', { en: 'cordon nodes and evict their pods, for maintenance', zh: '停止调度并驱逐节点上的 Pod，以便维护' }),
+  maintenance('uncordon', { en: 'schedule pods again on nodes that Barque has cordoned', zh: '恢复由 Barque 停止调度的节点' }),
+  define(
+    {
+      words: 'reboot',
+      about: { en: 'drain and reboot nodes, one at a time; by default all', zh: '逐个排空并重启节点；默认全部节点' },
+      oneOf: ['file', 'workspace'],
+      options: [...hosts, 'node', 'run', 'skip-drain', 'lose-pods', 'until', 'dry-run', 'markdown'],
+      json: ['run', 'plan'],
+      examples: ['reboot -w prod.barque', 'reboot -w prod.barque --node w1 --run /root/patch.sh'],
+    },
+    operation((given, now) => {
+      if (given.run === '' || (given.run?.length ?? 0) > 4096)
+        throw wrongValue('--run', { en: 'a command of 1 to 4096 characters', zh: '1 到 4096 个字符的命令' });
+      return { operation: 'reboot', ordered: now, nodes: given.node, command: given.run, ...drainOptions(given) };
+    }),
+  ),
+  define(
+    {
+      words: 'upgrade',
+      about: {
+        en: 'upgrade the cluster to the versions of a bundle, as a rolling update',
+        zh: '以滚动方式将集群升级到离线包中的版本',
+      },
+      oneOf: ['file', 'workspace'],
+      required: ['bundle'],
+      options: [
+        ...([...hosts, 'bundle', 'allow-unsigned', 'dry-run', 'markdown', 'until', 'batch'] as const),
+        ...(['skip-drain', 'lose-pods', 'discard-edits', 'skip-backup'] as const),
+      ],
+      json: ['run', 'plan'],
+      examples: ['upgrade -w prod.barque -b 1.37.barque --dry-run', 'upgrade -w prod.barque -b 1.37.barque --until 05:30'],
+    },
+    operation((given) => {
+      const { bundle, batch, 'discard-edits': discardEdits } = given;
+      if (bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
+      if (batch !== undefined && !(/^[1-9]\d*$/.test(batch) && Number(batch) <= limits.nodes))
+        throw wrongValue(`--batch ${batch}`, `1 … ${limits.nodes}`);
+      const size = batch === undefined ? undefined : Number(batch);
+      return { operation: 'upgrade', bundle, accepted: [], batch: size, discardEdits, ...drainOptions(given) };
+    }),
   ),
   define(
     {

@@ -195,6 +195,27 @@ export const options = define({
   'lose-pods': {
     about: { en: 'accept the loss of pods that no controller would create again', zh: '允许丢失没有控制器管理的 Pod' },
   },
+  'dry-run': { about: { en: 'print the plan and its risks, and change nothing', zh: '只输出计划和风险，不做任何更改' } },
+  batch: {
+    value: 'N',
+    about: {
+      en: 'how many workers at once, after a first one alone (a tenth)',
+      zh: '第一台 worker 之后，每批同时处理的数量（默认十分之一）',
+    },
+  },
+  'discard-edits': {
+    about: { en: 'overwrite manifests of the control plane that were edited by hand', zh: '覆盖手动修改过的控制平面清单' },
+  },
+  'skip-drain': {
+    about: { en: 'leave the pods on a node during its turn', zh: '不排空节点，Pod 留在原处' },
+  },
+  run: {
+    value: { en: 'COMMAND', zh: '命令' },
+    about: {
+      en: 'a shell command to run as root before each reboot, such as an OS update; it is logged, so it must hold no secret',
+      zh: '每次重启前以 root 执行的 shell 命令，例如系统更新；命令会写入日志，不得包含机密',
+    },
+  },
   'skip-backup': {
     about: { en: 'begin without a fresh backup of etcd', zh: '不先备份 etcd，直接开始' },
   },
@@ -226,6 +247,13 @@ export const options = define({
     about: {
       en: `the version (${defaultVersion}); 1.36 means the newest known 1.36`,
       zh: `版本（默认 ${defaultVersion}）；写 1.36 则取已知的最新 1.36`,
+    },
+  },
+  from: {
+    value: { en: 'VERSION', zh: '版本' },
+    about: {
+      en: 'for an upgrade from this version: include the versions in between',
+      zh: '用于从此版本升级：包含中间版本',
     },
   },
   network: {

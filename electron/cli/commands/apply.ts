@@ -56,7 +56,7 @@ export const resume: Command = async (invocation) => {
     signal,
   );
   if (until !== undefined && !operationOf(request).stopsAtWindowEnd)
-    throw new UsageError({ en: '--until is only for deployments', zh: '--until 仅用于部署' });
+    throw new UsageError({ en: '--until is only for deployments, upgrades and reboots', zh: '--until 仅用于部署、升级和重启' });
   if (yaml !== session.yaml) console.note(otherSpec[console.language]);
   return runInTerminal(invocation, { ...session, spec, yaml }, request, { skipped, until });
 };

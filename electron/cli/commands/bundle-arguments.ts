@@ -13,6 +13,7 @@ export const bundleArguments = z.object({
   split: text,
   for: text,
   kubernetes: text,
+  from: text,
   network: text,
   arch: text,
   programs: flag,

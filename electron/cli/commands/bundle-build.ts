@@ -56,6 +56,7 @@ export async function build(given: BundleArguments, console: Console, signal: Ab
   if (unknown !== undefined) throw wrongValue(`--add-on ${unknown}`, addOnIds.join(' | '));
   const request: BuildRequest = {
     kubernetes: kubernetes.replace(/^v/, ''),
+    from: given.from?.replace(/^v/, ''),
     network,
     addOns,
     alone: given.alone,

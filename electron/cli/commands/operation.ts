@@ -4,7 +4,9 @@ import { replacementRuns } from '../../engine/use-cases/run-requests.ts';
 import { type Arguments, missing } from '../arguments.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
+import { untilOf } from '../until.ts';
 import type { Command } from './command.ts';
+import { dryRun } from './dry-run.ts';
 import { askName, runInTerminal } from './run.ts';
 
 /** Makes a request from a command's arguments. `now` is the time in the format of a backup's name. @throws {UsageError} */
@@ -16,11 +18,14 @@ export const operationCommand =
   async (invocation) => {
     const { arguments: given, console, signal } = invocation;
     let request = requestOf(given, nameAt(new Date()));
+    const until = untilOf(given.until);
+    if (given.markdown && !given['dry-run']) throw missing('--dry-run');
     const session = await openSession(given, console, false, signal);
+    if (given['dry-run']) return dryRun(invocation, session, request);
     const { confirmByName } = operationOf(request);
     if (confirmByName && 'cluster' in request)
       request = { ...request, cluster: await askName(invocation, confirmByName.prompt(session.spec.name)) };
-    return runInTerminal(invocation, session, request);
+    return runInTerminal(invocation, session, request, { until });
   };
 
 /** `barque node replace`: the lost nodes leave, then the hosts that their rows in the spec name now join. Given again, it goes on. */

@@ -30,7 +30,7 @@ export const plan: Command = async ({ arguments: given, console, signal }) => {
   return exit.success;
 };
 
-function planLine({ plan: { cluster, kubernetes, steps }, steps: compared, diffs: all }: PlanResult): JsonLine {
+export function planLine({ plan: { cluster, kubernetes, steps }, steps: compared, diffs: all }: PlanResult): JsonLine {
   const planned = new Map(compared.map((step) => [step.id, step]));
   const whole = steps.flatMap(({ id, needs, skippable, priority, resources }) => {
     const step = planned.get(id);

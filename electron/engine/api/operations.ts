@@ -20,8 +20,8 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
       const workspace = await engine.clusters.of(dir);
       const yaml = await specFor(workspace, request);
       const options = { ...(await reachBy(engine, workspace, put, abort)), workspace, spec: specIn(yaml), yaml, request };
-      const { steps, warnings } = await planRun(options, { stage: (what) => put({ type: 'doing', what }) }, abort);
-      put({ type: 'plan', steps, warnings: [...warnings] });
+      const { steps, warnings, notes } = await planRun(options, { stage: (what) => put({ type: 'doing', what }) }, abort);
+      put({ type: 'plan', steps, warnings: [...warnings], notes: [...notes] });
     }, signal),
   'operations.begin': async ({ dir, order: request }) => {
     const workspace = await engine.clusters.of(dir);

@@ -1,5 +1,7 @@
 import { join } from 'node:path';
+import { upgradeBundleOf } from '../../../shared/bundle/practice/practice.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { makePracticeBundle, practiceUpgrade } from '../simulator/practice-bundle.ts';
 import { type PracticeHosts, restorePracticeHosts, startPracticeHosts } from '../simulator/practice-hosts.ts';
 import type { Transport } from '../ssh/transport.ts';
 import type { Workspace } from '../workspace/workspace.ts';
@@ -18,7 +20,7 @@ export class PracticeHostsOfWorkspaces {
     size: Pick<Parameters<typeof startPracticeHosts>[0], 'masters' | 'workers' | 'speed'>,
     signal: AbortSignal,
   ): Promise<PracticeHosts> {
-    const started = startPracticeHosts({ dir: folderOf(workspace), ...size }, signal);
+    const started = startPracticeHosts({ dir: folderOf(workspace), ...size }, signal).then(withUpgradeBundle);
     this.#byWorkspace.set(workspace.dir, started);
     started.catch(() => this.#byWorkspace.delete(workspace.dir));
     return started;
@@ -54,7 +56,9 @@ export class PracticeHostsOfWorkspaces {
     if (workspace.cluster.practice !== true) return Promise.resolve(undefined);
     const known = this.#byWorkspace.get(workspace.dir);
     if (known !== undefined) return known;
-    const restored = restorePracticeHosts(folderOf(workspace), this.#closing.signal);
+    const restored = restorePracticeHosts(folderOf(workspace), this.#closing.signal).then(
+      (hosts) => hosts && withUpgradeBundle(hosts),
+    );
     this.#byWorkspace.set(workspace.dir, restored);
     restored.catch(() => this.#byWorkspace.delete(workspace.dir));
     return restored;
@@ -62,3 +66,13 @@ export class PracticeHostsOfWorkspaces {
 }
 
 const folderOf = ({ dir }: Workspace): string => join(dir, 'practice');
+
+async function withUpgradeBundle(hosts: PracticeHosts): Promise<PracticeHosts> {
+  try {
+    await makePracticeBundle(upgradeBundleOf(hosts.bundle), practiceUpgrade);
+    return hosts;
+  } catch (error) {
+    await hosts.close();
+    throw error;
+  }
+}

@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { identityOf } from '../../../shared/cluster/record.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
 import type { HostQueryResult, ClusterOperation, FoundCluster, HostQuery } from '../../../shared/operations/operation.ts';
@@ -28,6 +29,7 @@ import { run } from '../node/verbs.ts';
 import { forgetHostKey } from '../ssh/host-keys.ts';
 import { dropRows } from '../workspace/drop-rows.ts';
 import { endedRecord, readRecord } from '../workspace/record.ts';
+import { saveVersion } from '../workspace/save-applied.ts';
 import { changesOf, contextsOf, type Deployment, diffPlan } from './deployment.ts';
 import { handOverKubeconfig } from './hand-over.ts';
 import { findCluster, reachableSpec } from './existing-cluster.ts';
@@ -134,6 +136,9 @@ export async function prepareClusterOperation<Request extends OperationRequest>(
       for (const { address, port } of gone.map((row) => resolveNode(spec, row)))
         await forgetHostKey(workspace.knownHosts, `[${address}]:${port}`);
       await forgetNodes(workspace, left);
+      const { version } = (intent.after(record) ?? record).spec.kubernetes;
+      if (needsBundle(request))
+        await saveVersion(workspace, version, { bundle: resolve(request.bundle), accepted: [...accepted] });
       await dropRows(
         workspace,
         left.filter((name) => intent.replaced?.includes(name) !== true),
@@ -150,6 +155,7 @@ export async function prepareClusterOperation<Request extends OperationRequest>(
   return {
     deployment,
     start: 'if-confirmed',
+    notes,
     summary: (language) => [...notes.map((note) => note[language]), ...changeList(changesOf(deployment), language)],
   };
 }

@@ -126,8 +126,8 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     const perform = performer(deployment, options, emit, reconnecting, supply, store);
     const late: StepId[] = [];
     const inTime: typeof perform = (step, abort) => {
-      if (Date.now() < (options.until ?? Infinity) || step.risk !== 'irreversible' || !changes.includes(step))
-        return perform(step, abort);
+      const isGated = step.gated === true || step.risk === 'irreversible';
+      if (Date.now() < (options.until ?? Infinity) || !isGated || !changes.includes(step)) return perform(step, abort);
       late.push(step.id);
       return Promise.resolve('cancelled');
     };

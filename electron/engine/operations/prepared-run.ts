@@ -1,6 +1,6 @@
 import type { Finding } from '../../../shared/preflight/check.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
-import type { Language } from '../../../shared/model/language.ts';
+import type { Language, Words } from '../../../shared/model/language.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Bundle } from '../bundle/bundle.ts';
@@ -33,6 +33,8 @@ export interface PreparedRun {
   readonly start: 'if-confirmed' | 'unasked' | 'never';
   /** What it will do, in lines for the operator who confirms it. */
   readonly summary: (language: Language) => readonly string[];
+  /** What the operation says of its plan. The summary begins with it. */
+  readonly notes?: readonly Words[];
   /** Why hosts are left out, if that is more than a warning. */
   readonly leftOut?: readonly Problem[];
   /** Whether the test of the pod network runs even if nothing was changed. */

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { acceptedFor } from '../../../shared/preflight/accept.ts';
 import type { Finding } from '../../../shared/preflight/check.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
-import type { AnyRequest } from '../../../shared/operations/requests.ts';
+import { type AnyRequest, operationOf } from '../../../shared/operations/requests.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { openBundle } from '../bundle/bundle.ts';
@@ -132,7 +132,8 @@ async function execute(
     listener.event(event);
   };
   try {
-    const end = await executePlan(deployment, { ...options, provePods: provePods === true, observer }, signal);
+    const { persistence = operationOf(options.request).rebootsHosts && booting } = options;
+    const end = await executePlan(deployment, { ...options, persistence, provePods: provePods === true, observer }, signal);
     progress.skipped = end.skipped;
     if (end.outcome === 'success') await afterSuccess?.();
     return end;

@@ -26,8 +26,11 @@ export async function renderAll(
 
 const ownRoots = [layout.state, layout.config, layout.run, layout.bin].map((root) => `${root}/`);
 
+/** An upgrade rewrites these files of kubeadm. What they held before was never the host's own. */
+const ownFiles: readonly string[] = [layout.programStore, layout.kubeletFlags, layout.kubeletInstanceConfig];
+
 /** Whether the original file at a path is kept: not in Barque's own directories, and never if it may contain a private key. */
 export const ownershipOf = (path: string): Ownership => {
-  if (path === layout.programStore || ownRoots.some((root) => path.startsWith(root))) return 'own';
+  if (ownFiles.includes(path) || ownRoots.some((root) => path.startsWith(root))) return 'own';
   return holdsKeys(path) ? 'secret' : 'keep';
 };

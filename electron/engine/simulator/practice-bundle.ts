@@ -23,9 +23,14 @@ import { applicationManifest, practiceApplication } from '../../../shared/bundle
 import { practiceVersion } from '../../../shared/bundle/practice/practice.ts';
 import { objectsIn } from '../../../shared/model/text/kubernetes-yaml.ts';
 import { renamed } from '../util/durable-file.ts';
+import { versioned, waypoints } from '../../../shared/catalog/upgrade-path.ts';
+import { waypointImages, waypointPrograms } from '../../../shared/needs/waypoints.ts';
 
 /** The Kubernetes version for practice. */
 export const practiceKubernetes = '1.34.4';
+
+/** The version that practice upgrades to: as far as one upgrade goes. */
+export const practiceUpgrade = '1.37.3';
 
 const arch = 'amd64';
 const oci = 'application/vnd.oci.image';
@@ -85,16 +90,17 @@ function image(name: string): { part: ImagePart; blobs: Blob[] } {
 }
 
 /** The content of a practice bundle: everything that a cluster needs, by name and version, but with empty programs and images. */
-function contents() {
-  const release = releaseOf(practiceKubernetes);
-  if (!release) throw new Error('the catalogue has the version that is practised with');
+function contents(kubernetes: string) {
+  const release = releaseOf(kubernetes);
+  const between = waypoints(practiceKubernetes, kubernetes);
+  if (!release || !between) throw new Error('the catalogue has the version that is practised with');
   const { programs } = release;
   const kubeadm = kubeadmTags(release);
   const etcd = kubeadm.etcd.replace(/-\d+$/, '');
   const versionOf = (name: string): string => {
     if (name.startsWith('cni-')) return programs.cni;
     if (name === 'runc') return programs.runc;
-    return (runtimePrograms as readonly string[]).includes(name) ? programs.containerd : practiceKubernetes;
+    return (runtimePrograms as readonly string[]).includes(name) ? programs.containerd : kubernetes;
   };
   const published = publishedImages(release, 'flannel').map(({ name }) => name);
   const busybox = published.find((name) => name.startsWith(`${repositories.busybox}:`)) ?? '';
@@ -105,9 +111,11 @@ function contents() {
       program('crictl', programs.crictl),
       program('helm', programs.helm),
       program(registryProgram, distribution),
+      ...waypointPrograms(between).map(({ name, version }) => program(versioned(name, version), version)),
     ],
     images: [
       ...published,
+      ...waypointImages(between).map(({ name }) => name),
       `${keepalived}:${keepalivedImage.version}`,
       ...podsOf(Object.values(practiceManifests).flatMap(objectsIn)).images,
     ].map(image),
@@ -140,8 +148,8 @@ function manifest(name: string, text: string): { part: FilePart; blobs: Blob[] }
 }
 
 /** Creates the practice bundle in a directory, unless there is one with the same parts: another version may have made it. */
-export async function makePracticeBundle(dir: string): Promise<void> {
-  const { programs, images, files } = contents();
+export async function makePracticeBundle(dir: string, kubernetes = practiceKubernetes): Promise<void> {
+  const { programs, images, files } = contents(kubernetes);
   const parts = [...programs, ...images, ...files].map(({ part }) => part);
   const held = await readFile(join(dir, 'barque.json'), 'utf8')
     .then((text) => bundleManifest.parse(JSON.parse(text)))
@@ -160,7 +168,7 @@ export async function makePracticeBundle(dir: string): Promise<void> {
     annotations: { 'io.containerd.image.name': name },
   }));
   const index = { schemaVersion: 2, mediaType: `${oci}.index.v1+json`, manifests: listed };
-  const manifest = bundleManifest.parse({ schema: 'barque-bundle/v1', kubernetes: practiceKubernetes, parts });
+  const manifest = bundleManifest.parse({ schema: 'barque-bundle/v1', kubernetes, parts });
   await writeFile(join(draft, 'oci-layout'), JSON.stringify({ imageLayoutVersion: '1.0.0' }));
   await writeFile(join(draft, 'index.json'), JSON.stringify(index));
   await writeFile(join(draft, 'barque.json'), `${JSON.stringify(manifest, undefined, 1)}\n`);

@@ -1,4 +1,5 @@
 import type { PlannedStep } from '../../../shared/contract/plans.ts';
+import type { Words } from '../../../shared/model/language.ts';
 import { isClusterRequest } from '../../../shared/operations/requests.ts';
 import type { Step } from '../../../shared/plan/plan.ts';
 import { changesOf, type Deployment } from '../operations/deployment.ts';
@@ -12,6 +13,8 @@ export interface PlanResult extends Pick<Deployment, 'plan' | 'diffs' | 'warning
   readonly steps: PlannedStep[];
   /** The steps that would change something. */
   readonly changes: readonly Step[];
+  /** What the operation says of its plan, such as the path of an upgrade. */
+  readonly notes: readonly Words[];
 }
 
 /** Plans a request of any operation. Changes nothing on any host. @throws {ProblemError} why it could not run now */
@@ -19,9 +22,9 @@ export async function planRun(options: PlanOptions, listener: PlanListener, sign
   // the others create missing certificates in the workspace, as their runs do
   const lease = isClusterRequest(options.request) ? undefined : await takeLease(options.workspace.dir, 'preview');
   try {
-    return await planOperation(options, listener, signal, async ({ deployment }) => {
+    return await planOperation(options, listener, signal, async ({ deployment, notes = [] }) => {
       const { plan, diffs, warnings } = deployment;
-      return { plan, diffs, warnings, steps: await plannedSteps(deployment, signal), changes: changesOf(deployment) };
+      return { plan, diffs, warnings, notes, steps: await plannedSteps(deployment, signal), changes: changesOf(deployment) };
     });
   } finally {
     await lease?.release();

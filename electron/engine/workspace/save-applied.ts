@@ -1,10 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
+import { load } from 'js-yaml';
+import { z } from 'zod';
+import { yaml } from '../../../shared/model/text/yaml.ts';
 import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
 import type { Draft } from '../../../shared/spec/draft/draft.ts';
 import { following } from '../../../shared/spec/draft/follow.ts';
 import { specOf } from '../../../shared/spec/draft/spec.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { parseSpec } from '../../../shared/spec/parse.ts';
+import { parseSpec, specYaml } from '../../../shared/spec/parse.ts';
 import type { Workspace } from './workspace.ts';
 
 type Kept = Pick<Workspace, 'readSpec' | 'keepSpec' | 'readDraft' | 'keepDraft'>;
@@ -24,6 +27,17 @@ export async function saveApplied(workspace: Kept, text: string, order: Pick<Dra
   if (isDraftOf(draft, after.spec) || isDeepStrictEqual(before.spec, after.spec)) return;
   const next = isDraftOf(draft, before.spec) ? draftOf(after.spec) : following(draft, before.spec, after.spec);
   await workspace.keepDraft({ ...next, ...order });
+}
+
+const specDocument = z.looseObject({ kubernetes: z.looseObject({ version: z.unknown() }).optional() });
+
+/** Stores the version and the bundle of an upgraded cluster in its spec and its draft. The operator's own spec file is not changed. */
+export async function saveVersion(workspace: Kept, version: string, bundle: Pick<Draft, 'bundle' | 'accepted'>): Promise<void> {
+  const document = specDocument.parse(load(specYaml(await workspace.readSpec())));
+  if (document.kubernetes?.version !== version)
+    await workspace.keepSpec(yaml({ ...document, kubernetes: { ...document.kubernetes, version } }));
+  const draft = await workspace.readDraft().catch(() => undefined);
+  if (draft) await workspace.keepDraft({ ...draft, ...bundle, kubernetes: version });
 }
 
 function isDraftOf(draft: Draft, spec: ClusterSpec): boolean {

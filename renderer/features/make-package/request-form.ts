@@ -24,6 +24,8 @@ export const emptySystem = (system: string): SystemForm => ({ system, repositori
 /** The content of the form, valid or not. Lists have one entry on each line. */
 export interface RequestForm {
   readonly kubernetes: string;
+  /** Empty for a bundle that only deploys. */
+  readonly from: string;
   readonly network: BundleRequest['network'];
   readonly registry: boolean;
   readonly addOns: NonNullable<BundleRequest['addOns']>;
@@ -49,6 +51,7 @@ export const versions = (): string[] => releases.map(newestOf).reverse();
 
 export const emptyForm: RequestForm = {
   kubernetes: defaultVersion,
+  from: '',
   network: networkChoices[0].id,
   registry: false,
   addOns: [],
@@ -102,6 +105,7 @@ export function requestOf(form: RequestForm): { readonly order: BundleRequest } 
   const size = splitSizes[split];
   const { data } = bundleRequest.safeParse({
     kubernetes: kubernetes.trim(),
+    ...(form.from !== '' && { from: form.from }),
     network,
     registry,
     ...(form.addOns.length > 0 && { addOns: form.addOns }),
@@ -143,6 +147,7 @@ export function formOf({ split, key, systems, proxy = '', ...request }: BundleRe
   const { images, charts, files, packages, mirrors, ...rest } = request;
   return {
     ...rest,
+    from: request.from ?? '',
     addOns: request.addOns ?? [],
     images: text(images),
     charts: text(charts),

@@ -1,5 +1,6 @@
-import { Autocomplete, Button, Checkbox, Select } from '@mantine/core';
+import { Autocomplete, Button, Checkbox, NativeSelect, Select } from '@mantine/core';
 import { useId, useState } from 'react';
+import { releases } from '../../../shared/catalog/releases.ts';
 import { addOnChoices, addOnIds } from '../../../shared/components/chosen.ts';
 import { arch } from '../../../shared/model/scalars.ts';
 import { useAction } from '../../api/use-action.ts';
@@ -39,6 +40,13 @@ export function What({ form, change }: PartOfForm) {
             filter={({ options }) => options}
           />
           <EndOfLife version={form.kubernetes} />
+          <NativeSelect
+            label={words.from}
+            description={words.fromHint}
+            data={[{ value: '', label: words.noUpgrade }, ...releases.map(({ minor }) => `1.${minor}`).toReversed()]}
+            value={form.from}
+            onChange={(event) => change({ from: event.currentTarget.value })}
+          />
         </div>
         <div role="group" aria-labelledby={archs} className="stack">
           <span id={archs} className="label">

@@ -3,10 +3,13 @@ import { useState } from 'react';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
 import { type OperationRequest, withoutBackup } from '../../../shared/operations/requests.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
+import type { Problem } from '../../../shared/problems/problem.ts';
+import { changeRequest } from '../../../shared/reports/change-request.ts';
 import { useAction } from '../../api/use-action.ts';
-import { type Streaming, useStream } from '../../api/use-stream.ts';
+import { useStream } from '../../api/use-stream.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { ProblemCard, ProblemList } from '../../components/problem-card.tsx';
+import { saveText } from '../../components/save-file.ts';
 import { Loading } from '../../components/states.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { dialogOf, operationWords } from '../../locales/operations.ts';
@@ -21,7 +24,7 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
   const words = useWords(operationWords);
   const common = useWords(shared);
   const store = useClusterStore();
-  const { dir, name } = useCluster(({ summary }) => summary);
+  const { dir, name, practice } = useCluster(({ summary }) => summary);
   const [request, setRequest] = useState(asked);
   const [round, setRound] = useState(0);
   const [doing, setDoing] = useState<keyof typeof words.doing>('reach');
@@ -41,7 +44,8 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
     await store.getState().refresh();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
-  const { title, lead } = dialogOf(request, useLanguage());
+  const language = useLanguage();
+  const { title, lead } = dialogOf(request, language);
   const open = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
   // only another restore could undo a restore
   const forever = request.operation === 'restore' || open.some(({ risk }) => risk === 'irreversible');
@@ -50,16 +54,12 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
       <div className="stack">
         <p>{lead}</p>
         {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={() => setRound(round + 1)} />}
-        {request.operation === 'leave' && wouldLosePods(preview) && (
-          <Button variant="default" onClick={() => setRequest({ ...request, losePods: true })}>
-            {words.losePods}
-          </Button>
-        )}
-        {preview.state === 'failed' && preview.problems.some(({ code }) => code === 'backup.required') && (
-          <Button variant="default" onClick={() => setRequest(withoutBackup(request))}>
-            {words.skipBackup}
-          </Button>
-        )}
+        {preview.state === 'failed' &&
+          overridesOf(request, preview.problems).map(([label, overridden]) => (
+            <Button key={label} variant="default" onClick={() => setRequest(overridden)}>
+              {words[label]}
+            </Button>
+          ))}
         {request.operation === 'shut-down' && (
           <Checkbox
             label={words.powerOff}
@@ -71,6 +71,13 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
           />
         )}
         {plan === undefined && preview.state !== 'failed' && <Loading what={`${words.doing[doing]}…`} />}
+        {plan !== undefined && plan.notes.length > 0 && (
+          <ul>
+            {plan.notes.map((note) => (
+              <li key={note.en}>{note[language]}</li>
+            ))}
+          </ul>
+        )}
         {plan?.warnings.map(({ problem }, index) => (
           <ProblemCard key={index} problem={problem} severity="warning" />
         ))}
@@ -85,6 +92,20 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
               value={typed}
               onChange={(event) => setTyped(event.currentTarget.value)}
             />
+          )}
+          {plan !== undefined && (request.operation === 'upgrade' || request.operation === 'reboot') && (
+            <Button
+              variant="default"
+              onClick={() =>
+                saveText(
+                  `${name}-${request.operation}.md`,
+                  'text/markdown',
+                  changeRequest({ ...plan, operation: request.operation, cluster: name, practice }),
+                )
+              }
+            >
+              {words.saveChangeRequest}
+            </Button>
           )}
           <Button variant="default" onClick={close}>
             {common.cancel}
@@ -128,6 +149,18 @@ function Steps({ steps }: { readonly steps: Plan['steps'] }) {
   );
 }
 
-/** Whether pods without a controller are the only obstacle. */
-const wouldLosePods = (preview: Streaming): boolean =>
-  preview.state === 'failed' && preview.problems.every(({ code }) => code === 'leave.bare-pods');
+type Override = readonly [label: 'losePods' | 'discardEdits' | 'skipBackup', request: OperationRequest];
+
+/** The refusals that the operator may overrule, each with the request that does so. */
+function overridesOf(request: OperationRequest, problems: readonly Problem[]): Override[] {
+  const has = (wanted: Problem['code']): boolean => problems.some(({ code }) => code === wanted);
+  const { operation } = request;
+  const drains = operation === 'leave' || operation === 'node-maintenance' || operation === 'reboot' || operation === 'upgrade';
+  return [
+    ...(drains && has('leave.bare-pods') ? [['losePods', { ...request, losePods: true }] as const] : []),
+    ...(operation === 'upgrade' && has('upgrade.edited-manifests')
+      ? [['discardEdits', { ...request, discardEdits: true }] as const]
+      : []),
+    ...(has('backup.required') ? [['skipBackup', withoutBackup(request)] as const] : []),
+  ];
+}

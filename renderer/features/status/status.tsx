@@ -20,12 +20,14 @@ import { wasBegun } from '../../store/was-begun.ts';
 import { OperationDialog } from '../operations/operation-dialog.tsx';
 import { ApiServersTable } from './api-servers-table.tsx';
 import { BackupPanel } from './backup-panel.tsx';
+import { MaintenancePanel } from './maintenance-panel.tsx';
 import { ScanPanel } from './scan-panel.tsx';
 import { SkippedSteps } from './skipped-steps.tsx';
 import { StatePanel } from './state-panel.tsx';
 import { EtcdTable, HostsTable, KubeNodesTable } from './tables.tsx';
 import { isExpected } from './tones.ts';
 import { Unreached } from '../../components/unreached.tsx';
+import { UpgradePanel } from './upgrade-panel.tsx';
 import { useLook } from './use-look.ts';
 import { VerifyPanel } from './verify-panel.tsx';
 
@@ -108,6 +110,12 @@ function Parts({ status }: { readonly status: ClusterStatus }) {
       {kind !== 'absent' && <ApiServersTable status={status} missed={missed} />}
       {isExpected(status) && !running && <VerifyPanel />}
       {(kind !== 'absent' || status.backups.length > 0) && !running && <BackupPanel status={status} begin={setRequest} />}
+      {mayDo(kind, 'node-maintenance') && !running && (
+        <div className="halves">
+          <MaintenancePanel names={status.hosts.map((host) => host.name)} begin={setRequest} />
+          <UpgradePanel status={status} begin={setRequest} />
+        </div>
+      )}
       {isExpected(status) && !running && <ScanPanel />}
       <SkippedSteps steps={status.skipped} />
       {kind !== 'absent' && !running && (

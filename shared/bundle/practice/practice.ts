@@ -19,3 +19,6 @@ function isForPractice(part: BundlePart): boolean {
   if (part.kind === 'file') return part.text?.startsWith(practiceMark) ?? false;
   return part.kind === 'image';
 }
+
+/** The path of the practice bundle that upgrades a practice cluster, beside the one that deploys it. */
+export const upgradeBundleOf = (bundle: string): string => bundle.replace(/(-upgrade)?$/, '-upgrade');

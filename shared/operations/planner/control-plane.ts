@@ -32,7 +32,7 @@ const kubeletConf = '/etc/kubernetes/kubelet.conf';
  * kubeadm only reports that the kubelet or a component did not answer in time. The reason is in the kubelet's log and in the exit
  * status of containers.
  */
-const diagnostics: NonNullable<CommandResource['tells']> = [
+export const diagnostics: NonNullable<CommandResource['tells']> = [
   ['journalctl', '--unit', layout.kubeletUnit, '--since', '-10min', '--lines', '200', '--no-pager', '--output', 'cat'],
   [`${layout.bin}/crictl`, '--config', `${layout.config}/crictl.yaml`, 'ps', '--all'],
   // the end of every log of a control plane container that was written in the last ten minutes
@@ -134,7 +134,7 @@ function init(site: Site, leaves: readonly Resource[]): StepDraft {
 }
 
 /** What kubeadm installs last. The site's settings may leave it out, for example where the pod network replaces kube-proxy. */
-function addOnsOf({ merge }: Pick<ClusterSpec, 'merge'>): string[] {
+export function addOnsOf({ merge }: Pick<ClusterSpec, 'merge'>): string[] {
   const { init, cluster } = merge.kubeadm;
   const skipped = Array.isArray(init['skipPhases']) ? init['skipPhases'] : [];
   const isOff = (section: Json | undefined) => isObject(section) && section['disabled'] === true;

@@ -12,7 +12,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import { yaml } from '../../model/text/yaml.ts';
 import type { StepDraft } from './step.ts';
 
-const noStores = [`${layout.state}/blobs`, layout.programStore].map((path) => ({ kind: 'absent', path }) as const);
+export const noStores = [`${layout.state}/blobs`, layout.programStore].map((path) => ({ kind: 'absent', path }) as const);
 
 /**
  * Phase 15: removes what no node should keep: the super-administrator's kubeconfig, the blob stores, copies of private keys from

@@ -108,7 +108,7 @@ export const programPaths = (spec: ClusterSpec): Owned[] => [
     ...['backup-etcd', 'balancer', 'containerd.toml', 'control-plane.yaml', 'crictl.yaml', 'etcd.yaml', 'firewall', 'join.conf'],
     ...['keepalived', 'kubeadm.yaml', 'kubelet.yaml', 'manifests', 'patches', 'registry', 'renewal', 'resolv.conf', 'time.conf'],
   ],
-  [layout.bin, partial, ...new Set([...wantedOf(spec).binaries, etcdProgram, registryProgram, 'crictl', 'helm'])],
+  [layout.bin, partial, ...new Set([...wantedOf(spec).binaries, etcdProgram, registryProgram, 'crictl', 'helm']), 'kubeadm-1.*'],
 ];
 
 /** Barque's state. The notes of what was there before, and the mark, go last. */
@@ -116,12 +116,12 @@ export const statePaths: readonly Owned[] = [
   // containerd makes it, empty, beside the programs
   [`${parentOf(layout.bin)}/lib`, partial],
   [parentOf(layout.bin), baseName(layout.programStore)],
-  [layout.run, 'containerd', 'nri', 'keepalived', 'stamps', 'digests', '.kube'],
+  [layout.run, 'containerd', 'nri', 'keepalived', 'stamps', 'digests', '.kube', 'reboot-pending'],
   [
     layout.state,
     partial,
     ...['blobs', 'commands', 'firewall', 'proven', 'registries', 'registry', 'renewal-begun', 'restored*'],
-    ...['secrets-rewritten', 'defrag'],
+    ...['secrets-rewritten', 'defrag', 'reboot', 'upgrade'],
     ...[layout.applied, layout.record, layout.completed, layout.identity, layout.etcdFounding, layout.snapshots].map(baseName),
   ],
   [layout.state, 'before', baseName(layout.mark)],

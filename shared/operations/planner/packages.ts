@@ -17,7 +17,7 @@ export function packages(site: Site): StepDraft[] {
   return site.nodes.flatMap((node) => [runtime, kubernetes].map((part) => ({ ...part(site, node), needs: after(node) })));
 }
 
-function runtime(site: Site, node: SiteNode): StepDraft {
+export function runtime(site: Site, node: SiteNode): StepDraft {
   const { runtime, registry } = site.spec;
   const place = placeOf(site);
   const { mirror: mirrorOf, serves } = registryOf(registry);
@@ -35,7 +35,7 @@ function runtime(site: Site, node: SiteNode): StepDraft {
   };
 }
 
-function kubernetes(site: Site, node: SiteNode): StepDraft {
+export function kubernetes(site: Site, node: SiteNode): StepDraft {
   const { spec, bundle } = site;
   const unit = `${layout.units}/${layout.kubeletUnit}`;
   const dropIn = `${unit}.d/10-kubeadm.conf`;

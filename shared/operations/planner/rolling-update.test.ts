@@ -21,7 +21,7 @@ const stepsOf = (turn: NodeTurn): Step[] =>
   rollingUpdate(site, nodes, { phase: 'etcd', kind: renew, back: takePart, needs: ['start'], drain }, () => turn).map((draft) =>
     step(draft, 1),
   );
-const nameOf = (one: Resource): string => (one.kind === 'proof' ? one.proof.name : one.kind === 'command' ? one.unit : one.kind);
+const nameOf = (one: Resource): string => (one.kind === 'proof' ? one.proof.name : one.kind === 'command' ? one.unit.replace(/-.*/, '') : one.kind);
 const lineOf = ({ id, host, needs, resources }: Step): string =>
   `${id} on ${host} after ${needs.join()}: ${resources.map(nameOf).join(' ')}`;
 
@@ -46,7 +46,7 @@ test('a node that an interrupted run has changed is not drained again, but is un
 test('only a schedulable node gets the label, and only a node with the label is uncordoned', () => {
   const [cordon, uncordon] = stepsOf(restart)
     .flatMap(({ resources }) => resources)
-    .flatMap((one): unknown[] => (one.kind === 'command' ? [JSON.parse(one.argv.at(-1) ?? '')] : []));
+    .flatMap((one): unknown[] => (one.kind === 'command' ? [JSON.parse(one.argv.at(-1)?.replace('--patch=', '') ?? '')] : []));
   const path = '/metadata/labels/barque-cordoned';
   expect(cordon).toMatchObject([{ op: 'test', value: null }, { value: true }, { op: 'add', path }]);
   expect(uncordon).toMatchObject([{ op: 'remove', path }, { value: false }]);

@@ -1,17 +1,18 @@
 import { endpointOf } from '../../components/chosen.ts';
-import { layout } from '../../model/layout.ts';
-import type { CommandResource } from '../../plan/resources/command.ts';
-import type { DrainedResource } from '../../plan/resources/drained.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import * as leaving from '../../plan/steps/leaving.ts';
-import type { Phase, StepId } from '../../plan/plan.ts';
+import type { Phase, Risk, StepId } from '../../plan/plan.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
+import { type Problem, problem } from '../../problems/problem.ts';
+import type { CleanupStep, FoundCluster } from '../operation.ts';
+import { cordoned, cordonLabels, type Drain, uncordoned } from './drain.ts';
 import { etcdClientPkiOf } from './etcd.ts';
 import { api, healthCheck, type RenewalSite } from './renew/parts.ts';
 import type { StepDraft } from './step.ts';
+import { systemPodsReady } from './verify.ts';
 
 export interface RollingUpdate {
   readonly phase: Phase;
@@ -22,7 +23,13 @@ export interface RollingUpdate {
   /** What the first node waits for. */
   readonly needs: readonly StepId[];
   /** Evicts a node's pods before it is changed. A plan can have only one update that drains. */
-  readonly drain?: Pick<DrainedResource, 'losesPods' | 'timeoutSeconds'>;
+  readonly drain?: Drain;
+  /** How many workers have their turns at once, after a first one alone. By default one. */
+  readonly batch?: number;
+  /** The risk of the step that changes a node. */
+  readonly risk?: Risk;
+  /** No turn begins after the end of a maintenance window. */
+  readonly gated?: true;
   /** Lets the update proceed under etcd's NOSPACE alarm, when no API server may be ready and no master takes the VIP. */
   readonly despiteNospace?: true;
 }
@@ -31,9 +38,15 @@ export interface RollingUpdate {
 export interface NodeTurn {
   /** Whether the changes interrupt a master's API server. */
   readonly releasesVip: boolean;
+  /** The changes leave the node's pods running, so it is not drained. */
+  readonly keepsPods?: boolean;
+  /** A step of its own after the drain, for work that may take longer than the VIP stays released. */
+  readonly before?: Pick<StepDraft, 'kind' | 'resources'>;
   /** Changes that interrupt a master's etcd member. They come first. */
   readonly etcdChanges?: readonly Resource[];
   readonly changes?: readonly Resource[];
+  /** A step of its own after the changes, for work that loses the connection: a step is then repeated from its beginning. */
+  readonly after?: Pick<StepDraft, 'kind' | 'resources'>;
   /** What must hold before the next node has its turn. They run on the node if it is a master, else on the first master. */
   readonly healthChecks?: readonly Resource[];
 }
@@ -42,27 +55,41 @@ export interface NodeTurn {
  * Updates one node after the other: drain if asked, release the VIP, move etcd's leader, change, check health, return to service.
  * The drain is first because a disruption budget can block it for longer than the VIP stays released.
  */
-export const rollingUpdate = (
+export function rollingUpdate(
   site: RenewalSite,
   nodes: readonly SiteNode[],
   update: RollingUpdate,
   turnOf: (node: SiteNode) => NodeTurn,
-): StepDraft[] =>
-  nodes.flatMap((node, i) => {
-    const previous = nodes[i - 1];
-    const needs = previous ? [stepId(update.back, previous)] : update.needs;
-    return turnSteps(site, node, { ...update, needs }, turnOf(node));
+): StepDraft[] {
+  const batches = batchesOf(nodes, update.batch ?? 1);
+  return batches.flatMap((batch, i) => {
+    const needs = batches[i - 1]?.map((previous) => stepId(update.back, previous)) ?? update.needs;
+    return batch.flatMap((node) => turnSteps(site, node, { ...update, needs }, turnOf(node)));
   });
+}
+
+/** Each master and the first worker are alone. */
+function batchesOf(nodes: readonly SiteNode[], size: number): SiteNode[][] {
+  const canary = nodes.find(({ master }) => !master);
+  const isAlone = (node: SiteNode): boolean => node.master || node === canary;
+  const batches: SiteNode[][] = [];
+  for (const node of nodes) {
+    const last = batches.at(-1);
+    if (last && last.length < size && ![...last, node].some(isAlone)) last.push(node);
+    else batches.push([node]);
+  }
+  return batches;
+}
 
 function turnSteps(site: RenewalSite, node: SiteNode, update: RollingUpdate, turn: NodeTurn): StepDraft[] {
-  const { phase, kind, back, needs, drain, despiteNospace } = update;
-  const { releasesVip, etcdChanges = [], changes = [], healthChecks = [] } = turn;
+  const { phase, kind, back, needs, drain, risk, gated, despiteNospace } = update;
+  const { releasesVip, keepsPods = false, before, after, etcdChanges = [], changes = [], healthChecks = [] } = turn;
   const { aside } = endpointOf(site.spec.endpoint);
   const pki = etcdClientPkiOf(site.spec);
   const others = site.masters.filter((master) => master !== node);
   const lenient = despiteNospace && { unlessNospace: pki };
-  const ready = (masters: readonly SiteNode[]): Resource => ({
-    ...healthCheck({ name: 'api-servers-ready', servers: masters.map((master) => api(site, master)) }, 120),
+  const ready = (masters: readonly SiteNode[], seconds = 120): Resource => ({
+    ...healthCheck({ name: 'api-servers-ready', servers: masters.map((master) => api(site, master)) }, seconds),
     ...lenient,
   });
   const quorum = (seconds: number): Resource =>
@@ -77,71 +104,54 @@ function turnSteps(site: RenewalSite, node: SiteNode, update: RollingUpdate, tur
       ? [quorum(despiteNospace ? 120 : 60), ...leaderMoved, ...etcdChanges, quorum(120)]
       : etcdChanges;
   const returned = [
-    ...(node.master ? [...(aside?.back ?? []), ready([node])] : []),
-    ...(drain ? [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), uncordoned(node)] : []),
+    ...(node.master ? [...(aside?.back ?? []), ready([node], after ? 360 : 120)] : []),
+    ...(drain
+      ? [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), uncordoned(node, cordonLabels.turn)]
+      : []),
     // after the uncordon: system pods may have no other node to run on
     ...healthChecks,
   ];
 
   // only masters have credentials for kubectl
   const onMaster = { phase, node: node.master ? node : site.first, of: node };
-  const drains = drain !== undefined && etcdChanges.length + changes.length > 0;
-  const draining: StepDraft[] = drains
-    ? [
-        {
-          ...onMaster,
-          kind: leaving.drain,
-          needs,
-          resources: [cordoned(node), { kind: 'drained', node: node.hostname, isOff: false, ...drain }],
-        },
-      ]
-    : [];
-  return [
-    ...draining,
-    {
-      phase,
-      kind,
-      node,
-      needs: drains ? [stepId(leaving.drain, node)] : needs,
-      resources: [...vipReleased, ...etcdChanged, ...changes],
-    },
-    { ...onMaster, kind: back, needs: [stepId(kind, node)], resources: returned },
+  const hasChanges = etcdChanges.length + changes.length > 0;
+  const draining = drain &&
+    hasChanges &&
+    !keepsPods && [cordoned(node, cordonLabels.turn), { kind: 'drained', node: node.hostname, isOff: false, ...drain } as const];
+  const steps: StepDraft[] = [
+    ...(draining ? [{ ...onMaster, kind: leaving.drain, resources: draining }] : []),
+    ...(before ? [{ phase, node, ...before }] : []),
+    { phase, kind, node, ...(risk && { risk }), resources: [...vipReleased, ...etcdChanged, ...changes] },
+    ...(after ? [{ phase, node, ...after }] : []),
+    { ...onMaster, kind: back, resources: returned },
   ];
+  return steps.map((step, i) => {
+    const previous = steps[i - 1];
+    return previous ? { ...step, needs: [stepId(previous.kind, node)] } : { ...step, needs, ...(gated && { gated }) };
+  });
 }
 
-/** Marks the nodes that Barque has cordoned. It is set and removed in the same request as the cordon, so it survives any interruption. */
-const cordonLabel = 'barque-cordoned';
+/** A drain that fails or is cancelled leaves no node cordoned. A node whose change has failed stays so. */
+export const uncordonAfterFailedDrain = (steps: readonly StepDraft[]): CleanupStep[] =>
+  steps.flatMap(({ phase, kind, node, of = node, resources }) =>
+    resources.flatMap((resource): CleanupStep[] => {
+      if (resource.kind !== 'drained') return [];
+      const drain = stepId(kind, of);
+      const resources = [uncordoned({ name: of.name, hostname: resource.node }, cordonLabels.turn)];
+      return [{ phase, kind: leaving.uncordon, node, of, after: drain, unless: drain, timeoutSeconds: 60, resources }];
+    }),
+  );
 
-/** Leaves a node that is cordoned already without the label. */
-const cordoned = (node: SiteNode): CommandResource =>
-  nodePatched(node, 'cordon', { field: '.spec.unschedulable', wanted: 'true' }, [
-    { op: 'test', path: '/spec/unschedulable', value: null },
-    { op: 'add', path: '/spec/unschedulable', value: true },
-    { op: 'add', path: `/metadata/labels/${cordonLabel}`, value: 'true' },
-  ]);
-
-/** Leaves a node without the label cordoned. */
-const uncordoned = (node: SiteNode): CommandResource =>
-  nodePatched(node, 'uncordon', { field: `.metadata.labels.${cordonLabel}`, wanted: '' }, [
-    { op: 'remove', path: `/metadata/labels/${cordonLabel}` },
-    { op: 'add', path: '/spec/unschedulable', value: false },
-  ]);
-
-/** Applies a JSON patch to the Node object unless the field has the wanted value. */
-function nodePatched(
-  { hostname }: SiteNode,
-  unit: string,
-  { field, wanted }: { readonly field: string; readonly wanted: string },
-  patch: readonly object[],
-): CommandResource {
-  const kubectl = [`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, '--request-timeout=10s'];
-  return {
-    kind: 'command',
-    unit,
-    argv: [...kubectl, 'patch', 'node', hostname, '--type=json', '--patch', JSON.stringify(patch)],
-    done: [...kubectl, 'get', 'node', hostname, '-o', `jsonpath=value={${field}}`],
-    donePrints: `value=${wanted}`,
-    timeoutSeconds: 60,
-    undo: 'none-needed',
-  };
+/** The masters among these nodes, with etcd's leader last: then the leadership moves only once. */
+export function leaderLast({ observed }: Pick<FoundCluster, 'observed'>, nodes: readonly SiteNode[]): SiteNode[] {
+  const leads = ({ name }: SiteNode): number => Number(observed.hosts.some(({ host, etcd }) => host === name && etcd?.leads));
+  return nodes.filter(({ master }) => master).toSorted((a, b) => leads(a) - leads(b));
 }
+
+/** Warns if the API has no quorum while one master has its turn. */
+export const apiOutage = ({ masters: { length: masters } }: Pick<RenewalSite, 'masters'>): Problem[] =>
+  masters < 3 ? [problem('cluster.api-outage', { masters })] : [];
+
+/** The system pods on one node are Ready. */
+export const nodePodsReady = ({ spec, nodes, away }: RenewalSite, node: SiteNode): Resource =>
+  healthCheck(systemPodsReady({ spec, nodes: [node], away: [...away, ...nodes.filter((other) => other !== node)] }), 240);

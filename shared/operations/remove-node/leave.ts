@@ -1,7 +1,7 @@
 import { networkOf } from '../../components/chosen.ts';
-import { budgetsQuery, claimsBoundTo, evictionOf, isListOf, podsQuery, volumesQuery } from '../../cluster/eviction.ts';
 import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
 import type { StepId } from '../../plan/plan.ts';
+import { drainCosts, drainQueries } from '../planner/drain.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import type { Site } from '../../cluster/site.ts';
@@ -12,7 +12,7 @@ import { cleaning } from '../cleaning.ts';
 import { withoutEmptied } from '../emptied.ts';
 import { following, missedByUnreachable, stayingSite } from '../following.ts';
 import { nodeRemoved, podsRemoved } from '../node-removed.ts';
-import type { HostQueryResult, FoundCluster, Planner } from '../operation.ts';
+import type { FoundCluster, Planner } from '../operation.ts';
 import type { LeaveRequest } from './request.ts';
 import { lostQuorum, masterSteps, stillBalanced, withoutTime } from './master.ts';
 
@@ -21,12 +21,8 @@ export const leave: Planner<LeaveRequest> = {
   // those whose join was cut off may have a place in etcd, and a kubelet that runs
   alsoOn: ({ nodes }) => nodes,
   nodesMayBeGone: true,
-  asks: (cluster, request) =>
-    [volumesQuery, budgetsQuery, ...leavingOf(cluster, request).map(({ hostname }) => podsQuery(hostname))].map((argv) => ({
-      host: cluster.first.name,
-      argv,
-    })),
-  plan: (cluster, request, [volumes, budgets, ...pods]) => {
+  asks: (cluster, request) => drainQueries(cluster.first.name, leavingOf(cluster, request)),
+  plan: (cluster, request, answers) => {
     const nodes = leavingOf(cluster, request);
     const masters = nodes.filter(({ master }) => master);
     const staying = stayingSite(withoutEmptied(cluster), ({ name }) => !request.nodes.includes(name));
@@ -34,20 +30,18 @@ export const leave: Planner<LeaveRequest> = {
       ? [...new Set([...(cluster.gone ?? []), ...masters.map((node) => node.nodeAddress)])]
       : cluster.gone;
     const site = staying && { ...staying, gone };
-    const unasked = unanswered(request, { volumes, budgets, pods });
-    const costs = nodes.flatMap((node, at) => costOf(node, request, { volumes, budgets, pods: pods[at] }));
+    const costs = drainCosts(nodes, answers, { losePods: request.losePods, isOff: isGone(request) });
     const refused = [
       ...unfit(cluster, request),
-      ...unasked,
       ...(masters.length > 0 ? lostQuorum(cluster, request) : []),
-      ...costs.filter(({ code }) => code === 'leave.bare-pods'),
+      ...costs.refused,
       // who replaces a lost master has no choice: the nodes keep their clocks until the time's source is changed
       ...(masters.length > 0 && site && !isGone(request) ? withoutTime(site) : []),
     ];
     return {
       refused,
       warnings: [
-        ...costs.filter(({ code }) => code !== 'leave.bare-pods'),
+        ...costs.warnings,
         ...masters.flatMap((node) => stillBalanced(cluster, node)),
         ...(isGone(request) ? nodes.map(({ name }) => problem('leave.comes-back', {}, { host: name })) : []),
       ],
@@ -90,53 +84,6 @@ function stillThere({ record, observed: { hosts } }: FoundCluster, node: string)
     ({ api }) => api?.kind === 'answers' && api.nodes.some(({ name, ready }) => name === hostname && ready),
   );
   return isReady ? [problem('leave.still-ready', {}, host)] : [];
-}
-
-interface Said {
-  readonly volumes: HostQueryResult | undefined;
-  readonly budgets: HostQueryResult | undefined;
-  readonly pods: HostQueryResult | undefined;
-}
-
-/** A query that failed is no proof that a removal loses nothing. */
-function unanswered(
-  request: LeaveRequest,
-  { volumes, budgets, pods }: Omit<Said, 'pods'> & { readonly pods: readonly HostQueryResult[] },
-): Problem[] {
-  const asked = [
-    ['persistentvolumes', volumes] as const,
-    ...(isGone(request) ? [] : [['poddisruptionbudgets', budgets] as const, ...pods.map((answer) => ['pods', answer] as const)]),
-  ];
-  const failed = asked.filter(([kind, answer]) => answer?.status !== 0 || !isListOf(kind, answer.output));
-  if (failed.length === 0) return [];
-  const evidence = failed.flatMap(
-    ([, answer]) =>
-      answer?.errors
-        ?.trim()
-        .split('\n')
-        .at(-1)
-        ?.replace(/\P{ASCII}|\p{Cc}/gu, '')
-        .slice(0, 300) || [],
-  );
-  return [
-    problem('leave.query-failed', { kinds: [...new Set(failed.map(([kind]) => kind))] }, { evidence: [...new Set(evidence)] }),
-  ];
-}
-
-/** What is lost with a node, and what holds its pods there. */
-function costOf({ name, hostname }: NamedNode, request: LeaveRequest, { volumes, budgets, pods }: Said): Problem[] {
-  const where = { host: name };
-  const claims = claimsBoundTo(hostname, volumes?.output ?? '');
-  // what ran on a host that is gone is lost already
-  if (isGone(request)) return claims.length > 0 ? [problem('leave.local-volumes', { claims }, where)] : [];
-  const eviction = evictionOf(pods?.output ?? '', budgets?.output ?? '');
-  const { bare = [], scratch = [], budgets: holding = [] } = eviction ?? {};
-  return [
-    ...(bare.length > 0 && request.losePods !== true ? [problem('leave.bare-pods', { pods: bare }, where)] : []),
-    ...(holding.length > 0 ? [problem('leave.budget', { budgets: holding }, where)] : []),
-    ...(scratch.length > 0 ? [problem('leave.scratch', { pods: scratch }, where)] : []),
-    ...(claims.length > 0 ? [problem('leave.local-volumes', { claims }, where)] : []),
-  ];
 }
 
 function stepsOf(cluster: FoundCluster, site: Site, request: LeaveRequest, nodes: readonly NamedNode[]): StepDraft[] {

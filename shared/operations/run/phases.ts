@@ -20,4 +20,5 @@ export const phaseWords: Readonly<Record<Phase, Words>> = {
   'hand-over': { en: 'hand-over', zh: '交付' },
   leave: { en: 'removal', zh: '移除' },
   power: { en: 'shutdown and start', zh: '停机与启动' },
+  maintenance: { en: 'node maintenance', zh: '节点维护' },
 };

@@ -24,6 +24,7 @@ export { noService as 'no-service' } from './no-service.ts';
 export { noted } from './noted.ts';
 export { packages } from './packages.ts';
 export { healthCheck as proof } from './health-check.ts';
+export { rebooted } from './rebooted.ts';
 export { reload } from './reload.ts';
 export { restarted } from './restarted.ts';
 export { selinux } from './selinux.ts';

@@ -1,8 +1,17 @@
 import type { StepKind } from '../step-kind.ts';
 
+export const cordon: StepKind = { title: 'cordon', words: { en: 'cordon the node', zh: '停止调度' }, usualMs: 500 };
+export const uncordon: StepKind = { title: 'uncordon', words: { en: 'uncordon the node', zh: '恢复调度' }, usualMs: 500 };
+
+export const returnToService: StepKind = {
+  title: 'return-to-service',
+  words: { en: 'check the node and return it to service', zh: '健康检查并恢复服务' },
+  usualMs: 10_000,
+};
+
 export const drain: StepKind = {
   title: 'drain',
-  words: { en: 'move the pods to other nodes', zh: '将 Pod 迁移到其他节点' },
+  words: { en: 'drain the node', zh: '排空节点' },
   usualMs: 3_300,
   without: {
     en: 'The pods that are left on the node are ended with it, without asking their disruption budgets. Those that no controller makes anew are lost.',

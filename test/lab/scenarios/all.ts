@@ -52,6 +52,7 @@ import { wizard } from './wizard/wizard.ts';
 import { xray } from './xray.ts';
 import { largeBackup } from './large-backup.ts';
 import { loseNothing } from './lose-nothing.ts';
+import { upgrade, upgradeEqualsNew, upgradeStacked } from './upgrade/upgrade.ts';
 
 /** Every scenario, the shortest complete deployment first. */
 export const scenarios: readonly Scenario[] = [
@@ -104,6 +105,9 @@ export const scenarios: readonly Scenario[] = [
   members,
   membersStacked,
   reconfigure,
+  upgrade,
+  upgradeStacked,
+  upgradeEqualsNew,
   nodeLocal,
   ...endpoints,
   old,

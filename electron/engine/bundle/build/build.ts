@@ -6,6 +6,8 @@ import { components } from '../../../../shared/catalog/downloads.ts';
 import { addOnChoices, choiceOf, networkChoices, type NetworkId } from '../../../../shared/components/chosen.ts';
 import { type PublishedImage, publishedImages, publishedOf } from '../../../../shared/needs/published.ts';
 import { newestOf, releaseOf, releases } from '../../../../shared/catalog/releases.ts';
+import { versioned, waypoints } from '../../../../shared/catalog/upgrade-path.ts';
+import { waypointImages, waypointPrograms } from '../../../../shared/needs/waypoints.ts';
 import { bundleManifest, type BundlePart } from '../../../../shared/model/bundle.ts';
 import type { Arch } from '../../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
@@ -31,6 +33,8 @@ import { type ProgramRequest, providePrograms } from './program.ts';
 export interface BuildOptions {
   /** 1.34.4, or 1.34 for the newest patch version in the catalogue. */
   readonly kubernetes: string;
+  /** The version of the clusters that it is to upgrade: the bundle also gets the versions in between. */
+  readonly from?: string | undefined;
   readonly network: NetworkId;
   readonly archs: readonly Arch[];
   /** Additional images, by name. */
@@ -90,6 +94,8 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
   const kubernetes = versionOf(options.kubernetes);
   const release = releaseOf(kubernetes);
   if (!release) throw unknownVersion(options.kubernetes);
+  const between = options.from === undefined ? { kubernetes: [], etcd: undefined } : waypoints(options.from, kubernetes);
+  if (!between) throw new ProblemError(problem('build.no-upgrade-path', { from: options.from ?? '', to: kubernetes }));
   const client = httpClient(options.logins, signal, options.proxy);
   const cache = openCache(options.cache);
   const isos = openIsoCache(signal);
@@ -111,7 +117,8 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
   refuseUnopenable(sources.map(({ part }) => part));
   const own = [...options.images, ...sources.flatMap((source) => source.images)];
   const published = [
-    ...(alone ? [] : publishedImages(release, options.network)),
+    // the bundle's own versions come first: they are what a repository's name finds
+    ...(alone ? [] : [...publishedImages(release, options.network), ...waypointImages(between)]),
     ...publishedOf(addOns.flatMap(({ images }) => images)),
   ];
   const resolve = (orders: readonly ImageRequest[], atOnce: number) =>
@@ -147,16 +154,26 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
   };
   const chosen = components.filter(({ name, onDemand }) => !onDemand || options.onDemand?.includes(name));
   const ofKubernetes = alone ? [] : options.archs;
-  const programs = ofKubernetes.flatMap((arch) =>
-    chosen.map((component) => ({ component, version: component.version(release), arch })),
+  const ofWaypoints = ofKubernetes.flatMap((arch) =>
+    waypointPrograms(between).flatMap(({ name, version }) =>
+      components.filter((component) => component.name === name).map((component) => ({ component, version, arch })),
+    ),
   );
+  const programs = [
+    ...ofKubernetes.flatMap((arch) => chosen.map((component) => ({ component, version: component.version(release), arch }))),
+    ...ofWaypoints,
+  ];
   const unproven = new Map<ProgramRequest, string>();
   const work: (() => Promise<readonly BundlePart[]>)[] = [
     // the largest downloads first
     ...programs.map((program) => async () => {
       const { parts, unpinnedAt } = await providePrograms(program, { cache, client, mirrors, vouched, onBytes: counting(false) });
       if (unpinnedAt !== undefined) unproven.set(program, unpinnedAt);
-      return parts;
+      if (!ofWaypoints.includes(program)) return parts;
+      const { component, version } = program;
+      return parts
+        .filter(({ name }) => name === component.name)
+        .map((part) => ({ ...part, name: versioned(part.name, version) }));
     }),
     ...images.map((image) => async () => {
       await provideImage(image, cache, client, counting(true));
@@ -214,9 +231,9 @@ const unknownVersion = (version: string) =>
 function imageRequests(images: readonly string[], published: readonly PublishedImage[], archs: readonly Arch[]): ImageRequest[] {
   const names = new Set(images.map((name) => referenceName(referenceOf(name))));
   for (const { name } of published) names.delete(name);
-  const own = [...names].map((name) => ({ name, licence: undefined }));
-  return [...published, ...own].flatMap(({ name, licence }) =>
-    archs.map((arch) => ({ name, from: referenceOf(name), arch, licence })),
+  const own = [...names].map((name) => ({ name, licence: undefined, from: name }));
+  return [...published, ...own].flatMap(({ name, licence, from = name }) =>
+    archs.map((arch) => ({ name, from: referenceOf(from), arch, licence })),
   );
 }
 

@@ -47,6 +47,7 @@ import { isClusterSecret } from '../../secrets/cluster-secrets.ts';
 import { type Recording, refuseStale, refuseUnsafe } from '../current-record.ts';
 import { deferredForUnreachable } from '../../../../shared/operations/planner/scope.ts';
 import { contextsOf, type Deployment, diffPlan, type PreparationStage, type DeploymentOptions } from '../deployment.ts';
+import { refuseOtherVersion } from './other-version.ts';
 
 /**
  * Phases 1 and 2, and the plan. Observes the hosts and their cluster, decides what to change, runs the checks, creates missing
@@ -105,6 +106,7 @@ export async function prepareDeployment(
   if (blockers.length > 0) options.blocked?.(blockers);
   throwAll(blockers.map((f) => f.problem));
   throwAll(refused);
+  if (scope.kind === 'follow') await refuseOtherVersion(site, fleet, signal);
 
   at('plan');
   const plan = planSite(site);

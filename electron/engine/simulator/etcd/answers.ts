@@ -1,6 +1,7 @@
 import { asNumber } from '../cluster/etcd-ids.ts';
 import { type RunningMember, shareOf } from './running.ts';
 import { configuredQuota, sizesOf } from './space.ts';
+import { etcdVersion } from '../machine/versions.ts';
 
 // Facts: etcd's api/etcdserverpb/rpc.proto; fields with the value zero or false are not printed.
 
@@ -28,7 +29,7 @@ export function statusOf(running: RunningMember, endpoint: string, serves: boole
     Endpoint: endpoint,
     Status: {
       header: headerOf(running),
-      version: '3.6.5',
+      version: etcdVersion(running.machine),
       dbSize,
       ...(serves && etcd.leader !== undefined ? { leader: asNumber(etcd.leader) } : {}),
       raftIndex: index,

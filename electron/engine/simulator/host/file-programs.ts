@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { settleEtcd } from '../etcd/running.ts';
 import type { Call, Program } from '../program/program.ts';
 
@@ -23,6 +24,31 @@ const ln: Program = ({ machine: { files }, argv: [, from = '', to = ''] }) => {
   return 0;
 };
 
+/** `cp FROM TO`. */
+const cp: Program = (call) => {
+  const [from = '', to = ''] = operandsOf(call);
+  const content = call.machine.files.read(from);
+  if (content === undefined) return 1;
+  call.machine.files.write(to, 0o600, content);
+  return 0;
+};
+
+/** `grep [-q] [-h] PATTERN FILE...`. */
+const grep: Program = (call) => {
+  const [pattern = '', ...paths] = operandsOf(call);
+  const texts = paths.map((path) => call.machine.files.text(path));
+  const lines = texts.flatMap((text = '') => text.split('\n')).filter((line) => new RegExp(pattern).test(line));
+  if (!call.argv.includes('-q')) for (const line of lines) call.print(`${line}\n`);
+  return texts.includes(undefined) ? 2 : Number(lines.length === 0);
+};
+
+const sha256sum: Program = (call) => {
+  const contents = operandsOf(call).map((path) => [path, call.machine.files.read(path)] as const);
+  for (const [path, content] of contents)
+    if (content) call.print(`${createHash('sha256').update(content).digest('hex')}  ${path}\n`);
+  return Number(contents.some(([, content]) => content === undefined));
+};
+
 /** Programs for files, as far as scripts use them. */
 export const filePrograms: readonly (readonly [string, Program])[] = [
   ['test', (call) => (call.machine.files.at(operandsOf(call)[0] ?? '', true) === undefined ? 1 : 0)],
@@ -31,6 +57,9 @@ export const filePrograms: readonly (readonly [string, Program])[] = [
   ['touch', (call) => (operandsOf(call).forEach((path) => call.machine.files.write(path, 0o644, '')), 0)],
   ['mkdir', (call) => (operandsOf(call).forEach((path) => call.machine.files.makeDirectories(path, 0o700)), 0)],
   ['sync', () => 0],
+  ['cp', cp],
+  ['grep', grep],
+  ['sha256sum', sha256sum],
   ['ln', ln],
   ['mv', mv],
 ];

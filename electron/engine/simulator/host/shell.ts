@@ -20,7 +20,7 @@ const expansions: readonly (readonly [string, (zero: string) => string])[] = [
 
 /**
  * The script of the firewall, or `sh -c SCRIPT NAME ARGUMENT...`, where the script is commands with `&&` between them, of plain words
- * and words in double quotes. A command may end with `| grep PATTERN`.
+ * and words in double quotes. A command may begin with `!`, and end with `| grep [-E] PATTERN`.
  */
 export const sh: Program = async (call) => {
   if (call.argv[1] === firewallPaths.script) return openFirewall(call);
@@ -29,18 +29,20 @@ export const sh: Program = async (call) => {
   for (const command of script.split('&&')) {
     const words = [...command.matchAll(/"([^"]*)"|([^\s"]+)/g)].map(([, quoted, plain = '']) => quoted ?? plain);
     const argv = words.flatMap((word) => (word === '$@' ? args : [expand(word)]));
-    const isPiped = argv.at(-3) === '|' && argv.at(-2) === 'grep';
-    const status = await (isPiped
-      ? grepped({ ...call, argv: argv.slice(0, -3) }, argv.at(-1) ?? '')
-      : perform({ ...call, argv }));
+    const status = await (argv[0] === '!'
+      ? piped({ ...call, argv: argv.slice(1) }).then((inner) => Number(inner === 0))
+      : piped({ ...call, argv }));
     if (status !== 0) return status;
   }
   return 0;
 };
 
-async function grepped(call: Call, pattern: string): Promise<number> {
+async function piped(call: Call): Promise<number> {
+  const pipe = call.argv.indexOf('|');
+  if (pipe < 0) return perform(call);
+  const pattern = call.argv.at(-1) ?? '';
   let output = '';
-  await perform({ ...call, print: (text) => void (output += text.toString()) });
+  await perform({ ...call, argv: call.argv.slice(0, pipe), print: (text) => void (output += text.toString()) });
   const lines = output.split('\n').filter((line) => new RegExp(pattern).test(line));
   for (const line of lines) call.print(`${line}\n`);
   return lines.length > 0 ? 0 : 1;

@@ -3,7 +3,7 @@ import { sh } from './shell.ts';
 import { componentsOf, containerOf, endContainer, idOf, runningCommand } from '../machine/containers.ts';
 import { noteConfiguration } from '../kubernetes/virtual-address.ts';
 import { addressesOf } from './addresses.ts';
-import { systemdRun } from './power-off.ts';
+import { reboot, systemdRun } from './power-off.ts';
 import { balancer } from '../../../../shared/components/endpoint/keepalived/haproxy.ts';
 import { nginx } from '../../../../shared/components/endpoint/keepalived/nginx.ts';
 import { keepalivedContainer } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
@@ -30,7 +30,9 @@ function printf(format: string, args: readonly string[]): Buffer {
   return Buffer.concat(bytes);
 }
 
-const systemctl: Program = ({ argv: [, verb = '', ...rest], machine, print }) => {
+const systemctl: Program = (call) => {
+  const { machine, print } = call;
+  const [, verb = '', ...rest] = call.argv;
   const unit = rest.filter((word) => !word.startsWith('-')).at(-1) ?? '';
   switch (verb) {
     case 'is-active': {
@@ -43,6 +45,8 @@ const systemctl: Program = ({ argv: [, verb = '', ...rest], machine, print }) =>
       print(`ExecStart={ path=${runs.split(' ')[0] ?? ''} ; argv[]=${runs} ; ignore_errors=no }\n`);
       return 0;
     }
+    case 'reboot':
+      return reboot(call);
     case 'is-system-running':
       print('running\n');
       return 0;

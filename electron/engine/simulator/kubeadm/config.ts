@@ -1,6 +1,7 @@
 import { dump, loadAll } from 'js-yaml';
 import { z } from 'zod';
 import type { KubeObject } from '../cluster/kube-store.ts';
+import { kubeadmTags, releaseOf } from '../../../../shared/catalog/releases.ts';
 
 const taint = z.object({ key: z.string(), value: z.string().optional(), effect: z.string() });
 /** Extra arguments: a map up to v1beta3, a list of names and values since v1beta4. */
@@ -18,7 +19,7 @@ const registration = z.object({
 });
 const etcd = z.union([
   z.object({ external: z.object({ endpoints: z.array(z.string()) }) }),
-  z.object({ local: z.object({ dataDir: z.string(), extraArgs: extraArguments.default({}) }) }),
+  z.object({ local: z.object({ dataDir: z.string(), imageTag: z.string().optional(), extraArgs: extraArguments.default({}) }) }),
 ]);
 const init = z.object({
   kind: z.literal('InitConfiguration'),
@@ -99,6 +100,15 @@ export const stackedDataDir = (config: z.infer<typeof etcd>): string | undefined
 /** The extra flags of a stacked etcd. */
 export const stackedFlags = (config: z.infer<typeof etcd>): string[] =>
   Object.entries('local' in config ? config.local.extraArgs : {}).map(([flag, value]) => `--${flag}=${value}`);
+
+/** The tags of the images that belong to a configuration's version. */
+export function tagsOf({ kubernetesVersion }: ClusterDocument): ReturnType<typeof kubeadmTags> | undefined {
+  const release = releaseOf(kubernetesVersion.slice(1));
+  return release && kubeadmTags(release);
+}
+
+export const stackedTag = (document: ClusterDocument): string | undefined =>
+  ('local' in document.etcd ? document.etcd.local.imageTag : undefined) ?? tagsOf(document)?.etcd;
 
 /** The labels and taints of a new node. A list of taints replaces the default one of the control plane. */
 export function nodeMarks(registration: Registration | undefined, controlPlane: boolean) {

@@ -2,7 +2,7 @@ import { reachApi } from '../kubernetes/reach-api.ts';
 import type { KubeObject } from '../cluster/kube-store.ts';
 import { servedEtcd } from '../etcd/running.ts';
 import { kubeletCertificates, masterCertificates, masterKubeconfigs } from './certificates.ts';
-import { configMapOf, type InitDocuments, signedDaysOf, stackedDataDir, stackedFlags } from './config.ts';
+import { configMapOf, type InitDocuments, signedDaysOf, stackedDataDir } from './config.ts';
 import { etcdPod } from './stacked-etcd.ts';
 import { Fatal } from './fatal.ts';
 import { checkNode, controlPlane, ignoredBy, register, startKubelet, untilHealthy, urlOf } from './node.ts';
@@ -27,7 +27,7 @@ export async function init(call: Call, documents: InitDocuments, ignored: readon
   controlPlane(call, wanted);
   if (dataDir !== undefined) {
     print('[etcd] Creating static Pod manifest for local etcd in "/etc/kubernetes/manifests"\n');
-    etcdPod(call, name, dataDir, stackedFlags(wanted.etcd));
+    etcdPod(call, name, dataDir, wanted);
   }
   await startKubelet(call);
   const signedDays = signedDaysOf(wanted);

@@ -3,7 +3,7 @@ import type { Etcd } from '../cluster/etcd.ts';
 import { KubeView, serverIn } from '../kubernetes/kube-view.ts';
 import { isReady } from '../kubernetes/pods.ts';
 import { kubeletCertificates, masterCertificates, masterKubeconfigs } from './certificates.ts';
-import { type JoinDocument, signedDaysOf, stackedDataDir, stackedFlags, uploadedConfig } from './config.ts';
+import { type JoinDocument, signedDaysOf, stackedDataDir, uploadedConfig } from './config.ts';
 import { checkEtcd, joinEtcd } from './stacked-etcd.ts';
 import { Fatal } from './fatal.ts';
 import { checkNode, controlPlane, ignoredBy, register, startKubelet, untilHealthy, urlOf } from './node.ts';
@@ -53,7 +53,7 @@ export async function joinNode(
   await kubeletCertificates(call, asked, server, signedDaysOf(config));
   register(call, etcd, nodeRegistration, version, false);
   if (isMaster) {
-    if (dataDir !== undefined) await joinEtcd(call, etcd, nodeRegistration.name, dataDir, stackedFlags(config.etcd));
+    if (dataDir !== undefined) await joinEtcd(call, etcd, nodeRegistration.name, dataDir, config);
     await untilHealthy(call);
     register(call, etcd, nodeRegistration, version, true);
     print(

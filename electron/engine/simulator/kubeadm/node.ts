@@ -42,13 +42,17 @@ export const urlOf = (local: { readonly advertiseAddress: string; readonly bindP
   local ? `https://${local.advertiseAddress}:${local.bindPort}` : '';
 
 /** The manifest of a static pod. */
-export const podManifest = (component: string, command: readonly string[]): string =>
+export const podManifest = (component: string, command: readonly string[], tag?: string): string =>
   dump(
     {
       apiVersion: 'v1',
       kind: 'Pod',
       metadata: { name: component, namespace: 'kube-system' },
-      spec: { containers: [{ name: component, command: [...command] }] },
+      spec: {
+        containers: [
+          { name: component, command: [...command], ...(tag !== undefined && { image: `registry.k8s.io/${component}:${tag}` }) },
+        ],
+      },
     },
     { lineWidth: -1, noRefs: true },
   );
@@ -64,7 +68,7 @@ export function controlPlane(call: Call, document: ClusterDocument): void {
   call.print(`[control-plane] Using manifest folder "${layout.staticPods}"\n`);
   for (const component of components) {
     call.print(`[control-plane] Creating static Pod manifest for "${component}"\n`);
-    staticPod(call, component, podManifest(component, commandOf(document, component)));
+    staticPod(call, component, podManifest(component, commandOf(document, component), document.kubernetesVersion));
   }
 }
 

@@ -1,10 +1,11 @@
 import { z } from 'zod';
+import { repositories } from '../../../../shared/catalog/repositories.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { etcdManifest } from '../etcd/settings.ts';
 import { reachApi } from '../kubernetes/reach-api.ts';
 import { serverIn } from '../kubernetes/kube-view.ts';
 import { type Call, takes } from '../program/program.ts';
-import { commandOf, components, type InitDocuments, stackedDataDir, stackedFlags } from './config.ts';
+import { commandOf, components, type InitDocuments, stackedDataDir, stackedFlags, stackedTag, tagsOf } from './config.ts';
 import { Fatal } from './fatal.ts';
 import { podManifest } from './node.ts';
 import { etcdManifestOf } from './stacked-etcd.ts';
@@ -19,20 +20,44 @@ export async function controlPlanePhase(
   if (component === undefined) throw new Fatal(`invalid phase "${name}"`);
   print(`[control-plane] Creating static Pod manifest for "${component}"\n`);
   await takes({ machine, signal }, 300);
-  machine.files.write(`${layout.staticPods}/${component}.yaml`, 0o600, podManifest(component, commandOf(wanted, component)));
+  machine.files.write(
+    `${layout.staticPods}/${component}.yaml`,
+    0o600,
+    podManifest(component, commandOf(wanted, component), wanted.kubernetesVersion),
+  );
   machine.touch();
   cluster.tell();
 }
 
 /** `kubeadm init phase etcd local`: writes the manifest of a stacked member anew. @throws {Fatal} */
-export async function etcdPhase(call: Call, { nodeRegistration, cluster: { etcd } }: InitDocuments): Promise<void> {
-  const { machine, cluster } = call;
+export async function etcdPhase(call: Call, { nodeRegistration, cluster }: InitDocuments): Promise<void> {
+  const { machine } = call;
+  const { etcd } = cluster;
   const dataDir = stackedDataDir(etcd);
   if (dataDir === undefined) throw new Fatal('etcd static pod manifest cannot be generated for cluster using external etcd');
   await takes(call, 300);
-  machine.files.write(etcdManifest, 0o600, etcdManifestOf(machine, nodeRegistration.name, dataDir, [], stackedFlags(etcd)));
+  machine.files.write(
+    etcdManifest,
+    0o600,
+    etcdManifestOf(machine, nodeRegistration.name, dataDir, [], stackedFlags(etcd), stackedTag(cluster)),
+  );
   machine.touch();
-  cluster.tell();
+  call.cluster.tell();
+}
+
+/** `kubeadm init phase addon coredns`: gives the Deployment the image of this version. @throws {Fatal} */
+export async function corednsPhase(call: Call, { cluster: wanted }: InitDocuments): Promise<void> {
+  const [address = '', port = ''] = wanted.controlPlaneEndpoint.split(':');
+  const reached = reachApi(call.cluster, address, port, call.machine);
+  if ('silent' in reached) throw new Fatal(`error execution phase addon/coredns: ${reached.silent}`);
+  await takes(call, 500);
+  const containers = [{ name: 'coredns', image: `${repositories.coredns}:${tagsOf(wanted)?.coredns ?? ''}` }];
+  const metadata = { name: 'coredns', namespace: 'kube-system' };
+  reached.etcd.store.put(
+    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { template: { spec: { containers } } } },
+    call.cluster.clock.now(),
+  );
+  call.cluster.tell();
 }
 
 const kubeletConfig = z.object({ data: z.object({ kubelet: z.string() }) });
@@ -47,8 +72,8 @@ export async function kubeletConfigPhase(
   const reached = reachApi(cluster, address, port);
   if ('silent' in reached) throw new Fatal(`error: unable to fetch the kubeadm-config ConfigMap: ${reached.silent}`);
   const stored = reached.etcd.store.object('ConfigMap', 'kube-system', 'kubelet-config')?.object;
-  const text = kubeletConfig.safeParse(stored).data?.data.kubelet;
-  if (text === undefined) throw new Fatal('error: configmaps "kubelet-config" not found');
+  // the simulated init stores none, so until the settings change the node's own is the cluster's
+  const text = kubeletConfig.safeParse(stored).data?.data.kubelet ?? machine.files.text(layout.kubeletConfig) ?? '';
   await takes({ machine, signal }, 300);
   machine.files.write('/var/lib/kubelet/config.yaml', 0o644, text);
   print('[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\n');

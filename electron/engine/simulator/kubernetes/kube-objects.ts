@@ -4,6 +4,7 @@ import type { PracticeCluster } from '../cluster/cluster.ts';
 import type { Kept, KubeNode, KubeObject } from '../cluster/kube-store.ts';
 import type { KubeView } from './kube-view.ts';
 import { daemonPods, disruptionsAllowed, isCordoned, isReady, type Pod, reached } from './pods.ts';
+import { kubeletVersion } from '../machine/versions.ts';
 
 const condition = (type: string, holds: boolean) => ({ type, status: holds ? 'True' : 'False' });
 
@@ -62,6 +63,7 @@ export function nodeObject(view: KubeView, node: KubeNode): KubeObject & { reado
     ...(node.controlPlane ? { [controlPlane]: '' } : {}),
   };
   const machine = view.machineOf(node);
+  const upgraded = machine && kubeletVersion(machine);
   return {
     apiVersion: 'v1',
     kind: 'Node',
@@ -77,7 +79,7 @@ export function nodeObject(view: KubeView, node: KubeNode): KubeObject & { reado
       ],
       conditions: conditionsOf(view, node),
       nodeInfo: {
-        kubeletVersion: node.version,
+        kubeletVersion: upgraded === undefined ? node.version : `v${upgraded}`,
         kernelVersion: practiceKernel,
         osImage: 'Debian GNU/Linux 12 (bookworm)',
         containerRuntimeVersion: 'containerd://2.1.4',

@@ -24,6 +24,7 @@ export const kinds: Readonly<Record<string, string>> = {
   deployment: 'Deployment',
   deployments: 'Deployment',
   deploy: 'Deployment',
+  statefulsets: 'StatefulSet',
   secret: 'Secret',
   secrets: 'Secret',
   service: 'Service',

@@ -16,6 +16,7 @@ import { type Line, parseLine } from './kubectl-line.ts';
 import { otherAnswers, serverOf } from './kubectl-server.ts';
 import { type Call, type Program, takes } from '../program/program.ts';
 import { readsSecrets, stored } from './secrets.ts';
+import { patch } from './kubectl-patch.ts';
 
 /** kubectl with the commands that Barque uses. */
 export const kubectl: Program = async (call) => {
@@ -44,6 +45,7 @@ export const kubectl: Program = async (call) => {
   }
   switch (verb) {
     case 'get':
+      if (line.option('--raw') === '/metrics') return (call.print(`process_start_time_seconds ${call.machine.seconds()}\n`), 0);
       if (line.option('--raw') !== undefined) return (call.print('ok'), 0);
       return line.option('--filename') === undefined ? get(call, view, line, words) : getFile(call, view, line);
     case 'apply':
@@ -52,6 +54,8 @@ export const kubectl: Program = async (call) => {
       return waitFor(call, line, words);
     case 'drain':
       return drain(call, line, words[0] ?? '');
+    case 'patch':
+      return patch(call, view, line, words);
     case 'taint':
       return taint(call, view, words);
     case 'label':

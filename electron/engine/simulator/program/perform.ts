@@ -32,7 +32,7 @@ function find({ machine, programs }: Call, path: string): Program | undefined {
   const container = path.includes('/rootfs/') ? containerOf(machine, name) : undefined;
   if (container && path.includes(`/${idOf(machine, name, container)}/`)) return programs.brought.get(name);
   const isThere = machine.files.at(`${layout.bin}/${name}`)?.type === 'file';
-  if (path.startsWith(`${layout.bin}/`)) return isThere ? programs.brought.get(name) : undefined;
+  if (path.startsWith(`${layout.bin}/`)) return isThere ? programs.brought.get(name.replace(/-[\d.]+$/, '')) : undefined;
   return (isThere ? programs.brought.get(name) : undefined) ?? programs.system.get(name);
 }
 

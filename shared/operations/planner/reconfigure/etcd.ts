@@ -1,5 +1,6 @@
 import { layout } from '../../../model/layout.ts';
 import { initialCluster } from '../../../cluster/health/etcd-members.ts';
+import type { FileResource } from '../../../plan/resources/file.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import type { Site, SiteNode } from '../../../cluster/site.ts';
 import { quotaOf } from '../../../spec/etcd-quota.ts';
@@ -16,14 +17,19 @@ import { kubeletSeconds, manifestOf, writtenByKubeadm } from './written-by-kubea
 
 const documents = `${layout.config}/etcd.yaml`;
 
-/** Gives a master's member of etcd the flags of the spec. */
-export function etcdFlags(site: Site, node: SiteNode): Resource[] {
-  if (site.spec.etcd.topology === 'external') return [etcdSettings(site, node)];
+/** What kubeadm makes the manifest of a stacked member from, once the cluster exists. */
+export function stackedEtcdDocuments(site: Site, node: SiteNode): FileResource {
   // with kubeadm's own values a member that has lost its data would found another etcd
   const extraArgs = { 'initial-cluster': initialCluster(site.masters.map(memberName)), 'initial-cluster-state': 'existing' };
   const spec = withClusterSettings(site.spec, { etcd: { local: { extraArgs } } });
+  return { kind: 'file', path: documents, mode: 0o600, content: controlPlaneDocuments({ ...site, spec }, node) };
+}
+
+/** Gives a master's member of etcd the flags of the spec. */
+export function etcdFlags(site: Site, node: SiteNode): Resource[] {
+  if (site.spec.etcd.topology === 'external') return [etcdSettings(site, node)];
   return [
-    { kind: 'file', path: documents, mode: 0o600, content: controlPlaneDocuments({ ...site, spec }, node) },
+    stackedEtcdDocuments(site, node),
     writtenByKubeadm('etcd', ['etcd', 'local'], documents),
     { ...staticPods(node, [{ component: 'etcd', watch: [documents, manifestOf('etcd')] }]), kubeletSeconds },
   ];

@@ -1,6 +1,7 @@
 import { layout } from '../../../model/layout.ts';
 import type { Site, SiteNode } from '../../../cluster/site.ts';
 import type { StepId } from '../../../plan/plan.ts';
+import type { CommandResource } from '../../../plan/resources/command.ts';
 import * as kinds from '../../../plan/steps/settings.ts';
 import { stepId } from '../../../plan/step-draft.ts';
 import { kubeletDocument, patchDirectory } from '../../../templates/kubeadm.ts';
@@ -15,8 +16,22 @@ import { renamedLeaves } from './renamed-leaves.ts';
 
 /** The settings that the kubelet's configuration was last made from. */
 const settings = `${layout.config}/kubelet.yaml`;
-/** Where kubeadm writes the configuration, wherever the kubelet has its data. */
-const configuration = '/var/lib/kubelet/config.yaml';
+
+/** kubeadm makes a kubelet's configuration from what the cluster stores, unless it is newer than the file `since`. */
+export function kubeletConfigWritten({ master }: SiteNode, since: string): CommandResource {
+  // a master's own API server, which its kubelet uses, may be what is to be fixed
+  const access = master ? ['--kubeconfig', layout.adminConf] : [];
+  return {
+    kind: 'command',
+    unit: 'settings-kubelet',
+    argv: [`${layout.bin}/kubeadm`, 'upgrade', 'node', 'phase', 'kubelet-config', ...access, '--patches', patchDirectory],
+    done: ['find', layout.kubeletConfig, '-newer', since],
+    donePrints: layout.kubeletConfig,
+    watch: [since],
+    timeoutSeconds: 60,
+    undo: 'none-needed',
+  };
+}
 
 /**
  * Applies changed settings to the kubelets, one node after the other. kubeadm makes the configuration of each from what the cluster stores
@@ -30,8 +45,6 @@ export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: re
   return nodes.map((node, i) => {
     const certificate = of(leaves, node, 'kubelet').flatMap(filesOf);
     const before = nodes[i - 1];
-    // a master's own API server, which its kubelet uses, may be what is to be fixed
-    const access = node.master ? ['--kubeconfig', layout.adminConf] : [];
     return {
       phase: node.master ? 'control-plane' : 'workers',
       kind: kinds.changeKubelet,
@@ -43,21 +56,12 @@ export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: re
         // a node that an earlier Barque deployed may have none
         ...kubeletFiles(spec, node),
         { kind: 'file', path: settings, mode: 0o644, content: yaml(kubeletDocument(spec)) },
-        {
-          kind: 'command',
-          unit: 'settings-kubelet',
-          argv: [`${layout.bin}/kubeadm`, 'upgrade', 'node', 'phase', 'kubelet-config', ...access, '--patches', patchDirectory],
-          done: ['find', configuration, '-newer', settings],
-          donePrints: configuration,
-          watch: [settings],
-          timeoutSeconds: 60,
-          undo: 'none-needed',
-        },
+        kubeletConfigWritten(node, settings),
         {
           kind: 'service',
           unit: layout.kubeletUnit,
           started: true,
-          watch: [settings, configuration, ...certificate.map(({ path }) => path)],
+          watch: [settings, layout.kubeletConfig, ...certificate.map(({ path }) => path)],
           ...(serves && { serves }),
         },
         // reserved memory may leave too little for the pods of a master: the next one must not follow then

@@ -114,8 +114,8 @@ export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'follow' }
   ];
 }
 
-/** In seconds: how long a DaemonSet may take to replace its pod on one node. */
-const perNode = 45;
+/** How long a DaemonSet may take to replace its pods on so many nodes. */
+export const rollOutSeconds = (nodes: number): number => 120 + 45 * nodes;
 
 /** Proves that the DaemonSets of these steps run with their new settings on every node; nothing if there are none. */
 export function rolledOut({ spec, nodes, first }: Site, steps: readonly StepDraft[]): StepDraft[] {
@@ -129,7 +129,7 @@ export function rolledOut({ spec, nodes, first }: Site, steps: readonly StepDraf
       node: first,
       needs: idsOf(rolling),
       risk: 'read-only',
-      resources: [{ kind: 'proof', proof: { name: 'rolled-out', namespaces }, timeoutSeconds: 120 + perNode * nodes.length }],
+      resources: [{ kind: 'proof', proof: { name: 'rolled-out', namespaces }, timeoutSeconds: rollOutSeconds(nodes.length) }],
     },
   ];
 }

@@ -6,13 +6,16 @@ export const documents = `${layout.config}/control-plane.yaml`;
 
 export const manifestOf = (pod: string): string => `${layout.staticPods}/${pod}.yaml`;
 
+/** The supervised command that writes a pod's manifest after the deployment. */
+export const unitOf = (pod: string): string => `settings-${pod.replace('kube-', '')}`;
+
 /** How long the kubelet may take to end a pod whose manifest has changed, in seconds. */
 export const kubeletSeconds = 10;
 
 /** A phase of `kubeadm init` writes a pod's manifest anew, as it did when the cluster was created. The kubelet starts what is in it. */
 export const writtenByKubeadm = (pod: string, phase: readonly string[], from = documents): CommandResource => ({
   kind: 'command',
-  unit: `settings-${pod.replace('kube-', '')}`,
+  unit: unitOf(pod),
   argv: [`${layout.bin}/kubeadm`, 'init', 'phase', ...phase, '--config', from],
   done: ['find', manifestOf(pod), '-newer', from],
   donePrints: manifestOf(pod),

@@ -1,0 +1,89 @@
+import { afterEach, expect, it } from 'vitest';
+import { layout } from '../../../shared/model/layout.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import type { Practice } from '../simulator/practise.fixture.ts';
+import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
+
+let practice: Practice;
+let spec: ClusterSpec;
+afterEach(() => practice.close());
+
+const success = { outcome: 'success', problems: [] };
+const reboot = { operation: 'reboot', ordered: '20260131-093005' } as const;
+
+const kubectl = (...args: string[]) =>
+  practice.run('master-1', `${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, ...args);
+
+async function cordoned() {
+  const { output } = await kubectl(
+    'get',
+    'nodes',
+    '-o',
+    'jsonpath={range .items[*]}{.metadata.name}={.spec.unschedulable} {end}',
+  );
+  return [...output.matchAll(/(\S+)=true/g)].map(([, name]) => name);
+}
+
+const maintain = (action: 'cordon' | 'drain' | 'uncordon', ...nodes: string[]) =>
+  practice.operate({ operation: 'node-maintenance', action, nodes }, { spec });
+
+/** The steps with these titles that changed something, in order. */
+function watching(...titles: string[]) {
+  const steps: string[] = [];
+  const observer = (event: RunEvent) => {
+    if (event.type === 'step-finished' && event.outcome === 'changed' && titles.includes(event.step.split('/')[0] ?? ''))
+      steps.push(event.step);
+  };
+  return { steps, observer };
+}
+
+it('a node stays cordoned from its drain until it is uncordoned, also across a reboot', async () => {
+  ({ practice, spec } = await savedCluster(3, 1, { over: 'SSH' }));
+  expect(await maintain('drain', 'worker-1')).toMatchObject(success);
+  expect(await practice.operate({ ...reboot, nodes: ['worker-1'] }, { spec })).toMatchObject(success);
+  expect(await cordoned()).toEqual(['worker-1']);
+  expect(await maintain('uncordon', 'worker-1')).toMatchObject(success);
+  expect(await cordoned()).toEqual([]);
+});
+
+it('a node that somebody else has cordoned is not uncordoned, and an unknown node is refused', async () => {
+  ({ practice, spec } = await savedCluster(3, 1));
+  await kubectl('drain', 'worker-1', '--timeout=20s');
+  expect(await maintain('cordon', 'worker-1')).toMatchObject(success);
+  await expect(maintain('uncordon', 'worker-1')).rejects.toMatchObject({ problems: [{ code: 'node.cordoned-by-other' }] });
+  await expect(maintain('cordon', 'nobody')).rejects.toMatchObject({ problems: [{ code: 'leave.unknown' }] });
+  expect(await cordoned()).toEqual(['worker-1']);
+});
+
+it.each(['external', 'stacked'] as const)(
+  'an interrupted reboot goes on, and reboots each node once, the worker first: %s',
+  async (topology) => {
+    ({ practice, spec } = await savedCluster(3, 1, { topology, over: 'SSH' }));
+    const { steps, observer } = watching('run-command', 'reboot');
+    const request = { ...reboot, command: 'touch /root/patched' };
+    const stop = new AbortController();
+    const stopping = (event: RunEvent) => {
+      observer(event);
+      if (steps.length === 4) stop.abort();
+    };
+    expect(await practice.operate(request, { spec, observer: stopping, signal: stop.signal })).toMatchObject({
+      outcome: 'cancelled',
+    });
+    expect(await practice.operate(request, { spec, observer })).toMatchObject(success);
+    expect(steps.slice(0, 2)).toEqual(['run-command/worker-1', 'reboot/worker-1']);
+    expect(steps.toSorted()).toEqual(spec.nodes.flatMap(({ name }) => [`reboot/${name}`, `run-command/${name}`]).toSorted());
+    expect((await practice.run('master-2', 'test', '-f', '/root/patched')).status).toBe(0);
+    expect([await cordoned(), (await practice.stateNow(spec)).kind]).toEqual([[], 'standing']);
+  },
+);
+
+it('a command that fails stops the run before the reboot', async () => {
+  ({ practice, spec } = await savedCluster(3, 1));
+  const { steps, observer } = watching('reboot');
+  expect(await practice.operate({ ...reboot, command: 'false' }, { spec, observer })).toMatchObject({
+    outcome: 'failed',
+    problems: [{ code: 'command.failed', host: 'worker-1' }],
+  });
+  expect([steps, await cordoned()]).toEqual([[], ['worker-1']]);
+});

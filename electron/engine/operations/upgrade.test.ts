@@ -1,0 +1,145 @@
+import { join } from 'node:path';
+import { afterEach, expect, it } from 'vitest';
+import { controlPlaneQuery, controlPlaneVersionsIn } from '../../../shared/cluster/control-plane-versions.ts';
+import { layout } from '../../../shared/model/layout.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import { withVersion } from '../../../shared/operations/upgrade/control-plane.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { statusOf } from '../cluster/status.ts';
+import { makePracticeBundle } from '../simulator/practice-bundle.ts';
+import type { OperateOptions, Practice } from '../simulator/practise.fixture.ts';
+import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
+import { listBackups } from '../workspace/backups/backups.ts';
+import { latestDeployRequest } from '../workspace/journal/run-request.ts';
+import { readRecord } from '../workspace/record.ts';
+import { specIn } from '../workspace/spec-text.ts';
+import { changesOf, type Deployment } from './deployment.ts';
+
+let practice: Practice;
+let spec: ClusterSpec;
+afterEach(() => practice.close());
+
+const { signal } = new AbortController();
+const success = { outcome: 'success', problems: [] };
+const masters = ['master-1', 'master-2', 'master-3'];
+
+async function bundleOf(version: string) {
+  const bundle = join(practice.folder, version);
+  await makePracticeBundle(bundle, version);
+  return bundle;
+}
+
+const upgrade = async (version: string, options: OperateOptions = {}) =>
+  practice.operate({ operation: 'upgrade', bundle: await bundleOf(version), accepted: [] }, { spec, ...options });
+
+async function versions() {
+  const fleet = await practice.reach(spec);
+  const status = await statusOf(practice.workspace, spec, fleet, signal).finally(() => fleet.close());
+  const manifests = await Promise.all(masters.map((host) => practice.run(host, ...controlPlaneQuery)));
+  return {
+    state: status.state.kind,
+    controlPlane: [...new Set(manifests.flatMap(({ output }) => controlPlaneVersionsIn(output)))].sort(),
+    etcd: [...new Set(status.etcd.map((member) => 'version' in member && member.version))],
+    kubelets: [...new Set(status.nodes?.map(({ version }) => version))],
+  };
+}
+
+const changedIn = (steps: string[]) => (event: RunEvent) => {
+  if (event.type === 'step-finished' && event.outcome === 'changed') steps.push(event.step);
+};
+const labelsOf = (steps: readonly string[], title: string) =>
+  steps.filter((id) => id.startsWith(`${title}/`)).map((id) => id.split('@')[1]);
+
+it.each(['external', 'stacked'] as const)(
+  'three minor versions in one run: masters take each, a node is drained once: %s',
+  async (topology) => {
+    ({ practice, spec } = await savedCluster(3, 1, { topology }));
+    const steps: string[] = [];
+    expect(await upgrade('1.37.3', { observer: changedIn(steps) })).toMatchObject(success);
+    expect(await versions()).toEqual({ state: 'standing', controlPlane: ['1.37.3'], etcd: ['3.7.0'], kubelets: ['v1.37.3'] });
+    const thrice = (...all: string[]) => all.flatMap((version) => [version, version, version]);
+    expect(labelsOf(steps, 'upgrade-control-plane')).toEqual(thrice('1.35.12', '1.36.8', '1.37.3'));
+    expect(labelsOf(steps, 'upgrade-etcd')).toEqual(thrice('3.6.16', '3.7.0'));
+    expect(labelsOf(steps, 'drain')).toHaveLength(4);
+    expect((await listBackups(practice.workspace)).map(({ tested }) => tested)).toEqual([true, true, true, true]);
+
+    const stored = [(await readRecord(practice.workspace.dir))?.spec, specIn(await practice.workspace.readSpec())];
+    expect(stored.map((one) => one?.kubernetes.version)).toEqual(['1.37.3', '1.37.3']);
+    let again: Deployment | undefined;
+    expect(await upgrade('1.37.3', { decided: (deployment) => (again = deployment) })).toMatchObject(success);
+    expect(
+      again &&
+        changesOf(again)
+          .map(({ id }) => id)
+          .filter((id) => /^(upgrade|drain)/.test(id)),
+    ).toEqual([]);
+    await expect(upgrade('1.36.8')).rejects.toMatchObject({ problems: [{ code: 'upgrade.downgrade' }] });
+  },
+);
+
+it('a patch release drains no node; afterwards a node joins with the new bundle, and a reset leaves nothing', async () => {
+  const saved = await savedCluster(3, 1, { spare: ['worker-1'] });
+  ({ practice, spec } = saved);
+  const apply = (bundle: string, wanted: ClusterSpec) =>
+    practice.operate({ operation: 'deploy', bundle, accepted: [] }, { spec: wanted });
+  expect(await apply(practice.hosts.bundle, spec)).toMatchObject(success);
+  const steps: string[] = [];
+  expect(await upgrade('1.34.11', { observer: changedIn(steps) })).toMatchObject(success);
+  expect([labelsOf(steps, 'drain'), (await versions()).kubelets]).toEqual([[], ['v1.34.11']]);
+  const bundle = await bundleOf('1.34.11');
+  expect((await latestDeployRequest(practice.workspace))?.bundle).toBe(bundle);
+
+  spec = withVersion({ ...spec, nodes: practice.spec.nodes }, '1.34.11');
+  expect(await apply(bundle, spec)).toMatchObject(success);
+  expect(await practice.operate({ operation: 'reset', cluster: spec.name }, { spec })).toMatchObject(success);
+  expect(practice.harm('master-2').disks()).toEqual(saved.before.get('master-2'));
+});
+
+it.each(['upgrade-control-plane', 'upgrade-etcd', 'drain', 'upgrade-node', 'upgrade-system-pods'])(
+  'an upgrade that is cancelled after %s goes on from what the nodes have, and no apply downgrades them meanwhile',
+  async (title) => {
+    ({ practice, spec } = await savedCluster(3, 1));
+    const stop = new AbortController();
+    const observer = (event: RunEvent) => {
+      if (event.type === 'step-finished' && event.step.startsWith(`${title}/`)) stop.abort();
+    };
+    expect(await upgrade('1.37.3', { observer, signal: stop.signal })).toMatchObject({ outcome: 'cancelled' });
+    await expect(practice.deploy({ spec })).rejects.toMatchObject({
+      problems: expect.arrayContaining([
+        expect.objectContaining({ code: expect.stringMatching(/upgrade.unfinished|cluster.other-etcd/) }),
+      ]),
+    });
+    expect(await upgrade('1.37.3')).toMatchObject(success);
+    expect(await versions()).toEqual({ state: 'standing', controlPlane: ['1.37.3'], etcd: ['3.7.0'], kubelets: ['v1.37.3'] });
+    const { output } = await practice.run(
+      'master-1',
+      `${layout.bin}/kubectl`,
+      '--kubeconfig',
+      layout.adminConf,
+      'get',
+      'nodes',
+      '-o',
+      'json',
+    );
+    expect(output).not.toMatch(/unschedulable|barque-cordoned/);
+  },
+);
+
+it('a master whose API server cannot start is rolled back, the run stops there, and the cluster can be applied as before', async () => {
+  ({ practice, spec } = await savedCluster(3, 1));
+  const breaking = ({ plan }: Deployment) => {
+    for (const resource of plan.steps.flatMap(({ resources }) => resources))
+      if (resource.kind === 'static-pods') Object.assign(resource, { timeoutSeconds: 0.5 });
+      else if (resource.kind === 'file' && resource.path.endsWith('control-plane.yaml') && typeof resource.content === 'string')
+        Object.assign(resource, { content: resource.content.replace('name: service-node-port-range', 'name: v') });
+  };
+  const steps: string[] = [];
+  expect(await upgrade('1.35.12', { decided: breaking, observer: changedIn(steps) })).toMatchObject({
+    outcome: 'failed',
+    problems: [{ code: 'resource.not-in-place' }],
+  });
+  expect([labelsOf(steps, 'upgrade-control-plane'), labelsOf(steps, 'roll-back-control-plane')]).toEqual([[], ['1.35.12']]);
+  expect(await versions()).toMatchObject({ state: 'standing', controlPlane: ['1.34.4'] });
+  expect((await practice.deploy({ spec })).result).toMatchObject(success);
+  expect(await upgrade('1.35.12')).toMatchObject(success);
+});

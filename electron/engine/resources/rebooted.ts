@@ -1,0 +1,47 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { RebootedResource } from '../../../shared/plan/resources/rebooted.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { Deadline } from '../node/deadline.ts';
+import { paths, put, run } from '../node/verbs.ts';
+import { evidenceOf } from '../ssh/evidence.ts';
+import type { ResourceContext } from './context.ts';
+import { differs, type SlowKind } from './kind.ts';
+import { stateOf } from './path-state.ts';
+
+/** How long a host may take to end its sessions, in seconds. */
+const shutdownSeconds = 300;
+
+export const rebooted: SlowKind<RebootedResource> = {
+  wants: ({ requested, pending }) => ({ paths: [requested, pending] }),
+  differences: ({ requested, pending }, known) => {
+    const isDone = stateOf(known, requested).type !== 'missing' && stateOf(known, pending).type === 'missing';
+    return differs('rebooted', isDone ? 'yes' : 'no', 'yes');
+  },
+  reconcile,
+};
+
+/**
+ * Requests the reboot, and waits until the connection ends. The runner then connects again and repeats the step.
+ * @throws {ProblemError} `ssh.connection-lost` when the host goes down; `node.not-rebooted` if it does not
+ */
+async function reconcile({ requested, pending }: RebootedResource, { node, signal }: ResourceContext): Promise<undefined> {
+  const { host } = node;
+  // in this order: `requested` alone would mean that it is done
+  for (const path of [pending, requested]) await node.ask([put(path, 0o600, Buffer.alloc(0), 'own')], signal);
+  const deadline = new Deadline(shutdownSeconds, node);
+  let errors: string;
+  try {
+    const [answer] = await node.ask([run(30, ['systemctl', 'reboot'])], signal);
+    errors = answer.errors;
+    // systemctl also fails if a shutdown is under way already
+    while (!deadline.passed) {
+      await sleep(node.pace.pauseMs(1000), undefined, { signal });
+      await node.ask([paths([pending])], signal);
+    }
+  } catch (error) {
+    if (!(error instanceof ProblemError)) throw error;
+    // a shutdown may end the helper before the connection
+    throw new ProblemError(problem('ssh.connection-lost', { address: host, reason: 'closed' }, { host }));
+  }
+  throw new ProblemError(problem('node.not-rebooted', { seconds: deadline.seconds }, { host, evidence: evidenceOf(errors, 10) }));
+}

@@ -1,0 +1,33 @@
+import { dictionary } from './dictionary.ts';
+
+export const maintenanceWords = dictionary({
+  en: {
+    maintenance: 'Node maintenance',
+    nodes: 'Nodes to maintain',
+    cordon: 'Cordon…',
+    drain: 'Drain…',
+    uncordon: 'Uncordon…',
+    reboot: 'Reboot…',
+    rebootAll: 'Reboot all…',
+    upgrade: 'Upgrade',
+    supported: (version: string, until: string) => `Kubernetes ${version} has upstream support until ${until}.`,
+    supportEnded: (version: string, until: string) =>
+      `Upstream support for Kubernetes ${version} ended on ${until}. It gets no security fixes.`,
+    bundle: 'Bundle of the new version',
+    bundleHint: 'Build it with “Upgrade from” set to the present version.',
+  },
+  zh: {
+    maintenance: '节点维护',
+    nodes: '要维护的节点',
+    cordon: '停止调度…',
+    drain: '排空…',
+    uncordon: '恢复调度…',
+    reboot: '重启…',
+    rebootAll: '全部重启…',
+    upgrade: '升级',
+    supported: (version, until) => `Kubernetes ${version} 的上游支持到 ${until} 为止。`,
+    supportEnded: (version, until) => `Kubernetes ${version} 的上游支持已于 ${until} 结束，不再有安全修复。`,
+    bundle: '新版本的离线包',
+    bundleHint: '制作离线包时，请将“升级起点”设为当前版本。',
+  },
+});

@@ -1,0 +1,16 @@
+import { compareVersions } from '../catalog/upgrade-path.ts';
+import { layout } from '../model/layout.ts';
+
+export const controlPlanePods = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
+
+/** Prints the images in a master's manifests. They say which version it runs, whatever a record says, also while its API server is down. */
+export const controlPlaneQuery: readonly string[] = [
+  ...['grep', '-h', 'image:'],
+  ...controlPlanePods.map((pod) => `${layout.staticPods}/${pod}.yaml`),
+];
+
+/** The versions in the output of `controlPlaneQuery`, the oldest first. */
+export const controlPlaneVersionsIn = (output: string): string[] =>
+  [...output.matchAll(/\/kube-(?:apiserver|controller-manager|scheduler):v(\d{1,4}\.\d{1,4}\.\d{1,4})\s*?$/gm)]
+    .map(([, version = '']) => version)
+    .sort(compareVersions);

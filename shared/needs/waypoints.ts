@@ -1,0 +1,24 @@
+import { repositories as r } from '../catalog/repositories.ts';
+import type { Waypoints } from '../catalog/upgrade-path.ts';
+import type { PublishedImage } from './published.ts';
+
+const licence = 'Apache-2.0';
+
+export const controlPlaneImages = (version: string): string[] =>
+  [r.apiServer, r.controllerManager, r.scheduler].map((repository) => `${repository}:v${version}`);
+
+/** The name by which kubeadm knows a version of etcd. */
+export const etcdImage = (version: string): string => `${r.etcd}:${version}-0`;
+
+/** The images of the versions that an upgrade passes through. Kubelets, kube-proxy and CoreDNS skip those. */
+export const waypointImages = ({ kubernetes, etcd }: Waypoints): PublishedImage[] => [
+  ...kubernetes.flatMap(controlPlaneImages).map((name) => ({ name, licence })),
+  // Kubernetes publishes only some versions of etcd; etcd's own image has its programs in the same places
+  ...(etcd === undefined ? [] : [{ name: etcdImage(etcd), licence, from: `quay.io/coreos/etcd:v${etcd}` }]),
+];
+
+/** Their programs. Each is the only one that is taken from the catalogue's component of that name. */
+export const waypointPrograms = ({ kubernetes, etcd }: Waypoints): { readonly name: string; readonly version: string }[] => [
+  ...kubernetes.map((version) => ({ name: 'kubeadm', version })),
+  ...(etcd === undefined ? [] : [{ name: 'etcd', version: etcd }]),
+];

@@ -1,0 +1,49 @@
+import { clusterOperation } from '../operation.ts';
+import { maintenanceRequest } from './request.ts';
+
+const en = {
+  cordon: ['Cordon', 'No new pods are scheduled on the node. Those that run there stay.'],
+  drain: [
+    'Drain',
+    'Cordons the node and evicts its pods, as their disruption budgets allow. It stays cordoned until you uncordon it.',
+  ],
+  uncordon: ['Uncordon', 'Pods are scheduled on the node again. Those that were evicted do not move back by themselves.'],
+} as const;
+const zh = {
+  cordon: ['停止调度', '不再向该节点调度新的 Pod，正在运行的 Pod 不受影响。'],
+  drain: ['排空', '停止调度，并在 PodDisruptionBudget 允许的范围内驱逐 Pod。恢复调度之前，节点一直不可调度。'],
+  uncordon: ['恢复调度', '重新向该节点调度 Pod。已驱逐的 Pod 不会自动迁回。'],
+} as const;
+
+export const maintenanceOperation = clusterOperation(maintenanceRequest, {
+  planner: async () => (await import('./maintenance.ts')).maintenance,
+  allowedIn: ['standing', 'degraded'],
+  titles: {
+    en: {
+      name: 'Node maintenance',
+      running: 'Updating the nodes',
+      success: 'Nodes updated',
+      failed: 'The node maintenance stopped',
+    },
+    zh: { name: '节点维护', running: '正在维护节点', success: '节点维护完成', failed: '节点维护已停止' },
+  },
+  dialog: {
+    en: {
+      offer: 'Node maintenance',
+      title: ({ action, nodes }) => `${en[action][0]} ${nodes.join(', ')}`,
+      lead: ({ action }) => en[action][1],
+    },
+    zh: {
+      offer: '节点维护',
+      title: ({ action, nodes }) => `${zh[action][0]}：${nodes.join('、')}`,
+      lead: ({ action }) => zh[action][1],
+    },
+  },
+  done: ({ action, nodes }) =>
+    action === 'uncordon'
+      ? undefined
+      : {
+          en: `Done. After the maintenance: barque node uncordon ${nodes.join(',')}`,
+          zh: `已完成。维护结束后执行：barque node uncordon ${nodes.join(',')}`,
+        },
+});

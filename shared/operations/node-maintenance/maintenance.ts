@@ -1,0 +1,66 @@
+import { stepId } from '../../plan/step-draft.ts';
+import * as kinds from '../../plan/steps/leaving.ts';
+import { type Problem, problem } from '../../problems/problem.ts';
+import type { NamedNode } from '../../spec/resolve.ts';
+import type { FoundCluster, HostQueryResult, Planner } from '../operation.ts';
+import { cordoned, cordonLabels, drainCosts, drainQueries, drainSeconds, kubectl, uncordoned } from '../planner/drain.ts';
+import type { StepDraft } from '../planner/step.ts';
+import { unknownNodes } from '../unknown-nodes.ts';
+import type { MaintenanceRequest } from './request.ts';
+
+const labels = Object.values(cordonLabels);
+
+/** Prints `true/` for a cordoned node, followed by the values of Barque's labels. */
+const cordonQuery = ({ hostname }: NamedNode): string[] => [
+  ...[...kubectl, 'get', 'node', hostname, '-o'],
+  `jsonpath={.spec.unschedulable}/${labels.map((label) => `{.metadata.labels.${label}}`).join('')}`,
+];
+
+const chosen = ({ nodes, away }: FoundCluster, request: MaintenanceRequest): NamedNode[] =>
+  [...nodes, ...away].filter(({ name }) => request.nodes.includes(name));
+
+/** Cordons, drains or uncordons nodes. Only the API is used, so their hosts may be unreachable. */
+export const maintenance: Planner<MaintenanceRequest> = {
+  mayBecome: () => true,
+  asks: (cluster, request) => {
+    const [host, nodes] = [cluster.first.name, chosen(cluster, request)];
+    if (request.action === 'uncordon') return nodes.map((node) => ({ host, argv: cordonQuery(node) }));
+    return request.action === 'drain' ? drainQueries(host, nodes) : [];
+  },
+  plan: (cluster, request, answers) => {
+    const nodes = chosen(cluster, request);
+    const { refused, warnings } =
+      request.action === 'drain'
+        ? drainCosts(nodes, answers, request)
+        : { refused: request.action === 'uncordon' ? cordonedByOthers(nodes, answers) : [], warnings: [] };
+    return {
+      refused: [...unknownNodes(cluster, request.nodes), ...refused],
+      warnings,
+      steps: stepsOf(cluster, nodes, request),
+      after: (record) => record,
+    };
+  },
+};
+
+const cordonedByOthers = (nodes: readonly NamedNode[], answers: readonly HostQueryResult[]): Problem[] =>
+  nodes.flatMap(({ name: host, hostname }, at) =>
+    answers[at]?.output.trim() === 'true/' ? [problem('node.cordoned-by-other', { hostname }, { host })] : [],
+  );
+
+function stepsOf({ first }: FoundCluster, nodes: readonly NamedNode[], { action, losePods = false }: MaintenanceRequest): StepDraft[] {
+  const onMaster = { phase: 'maintenance', node: first } as const;
+  if (action === 'uncordon')
+    return nodes.map((of) => ({ ...onMaster, of, kind: kinds.uncordon, resources: labels.map((label) => uncordoned(of, label)) }));
+  const cordons = nodes.map((of): StepDraft => ({ ...onMaster, of, kind: kinds.cordon, resources: [cordoned(of, cordonLabels.maintenance)] }));
+  if (action === 'cordon') return cordons;
+  // all are cordoned first, so that no pod is evicted twice
+  const drains = nodes.map((of, at): StepDraft => {
+    const previous = nodes[at - 1];
+    return {
+      ...{ ...onMaster, of, kind: kinds.drain },
+      needs: previous ? [stepId(kinds.drain, previous)] : nodes.map((node) => stepId(kinds.cordon, node)),
+      resources: [{ kind: 'drained', node: of.hostname, isOff: false, losesPods: losePods, timeoutSeconds: drainSeconds }],
+    };
+  });
+  return [...cordons, ...drains];
+}

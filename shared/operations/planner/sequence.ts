@@ -1,0 +1,41 @@
+import type { StepId } from '../../plan/plan.ts';
+import type { CleanupStep } from '../operation.ts';
+import { idsOf } from './components.ts';
+import type { StepDraft } from './step.ts';
+
+/** A part of a plan that is complete before the next one begins. */
+export interface Stage {
+  /** Added to the ids of its steps, where several stages have steps of the same kind: `upgrade-etcd/m1@3.6.16`. */
+  readonly label?: string;
+  /** What they need outside the stage is ignored. */
+  readonly steps: readonly StepDraft[];
+  readonly cleanup?: readonly CleanupStep[];
+}
+
+/** Joins stages into one plan. */
+export function inSequence(stages: readonly Stage[]): { readonly steps: StepDraft[]; readonly cleanup: CleanupStep[] } {
+  let previous: readonly StepId[] = [];
+  const joined = stages.map(({ label, steps, cleanup = [] }) => {
+    const labelled = (name: string): string => (label === undefined ? name : `${name}@${label}`);
+    const renamed = <S extends Omit<StepDraft, 'needs'>>(step: S): S => ({
+      ...step,
+      of: { name: labelled((step.of ?? step.node).name) },
+    });
+    const own = new Set(idsOf(steps));
+    const drafts = steps.map((step): StepDraft => {
+      const needs = (step.needs ?? []).filter((id) => own.has(id)).map(labelled);
+      return { ...renamed(step), needs: needs.length > 0 ? needs : previous };
+    });
+    const needed = new Set(drafts.flatMap(({ needs = [] }) => needs));
+    if (drafts.length > 0) previous = idsOf(drafts).filter((id) => !needed.has(id));
+    return {
+      drafts,
+      cleanup: cleanup.map((step): CleanupStep => ({
+        ...renamed(step),
+        after: labelled(step.after),
+        ...(step.unless !== undefined && { unless: labelled(step.unless) }),
+      })),
+    };
+  });
+  return { steps: joined.flatMap(({ drafts }) => drafts), cleanup: joined.flatMap(({ cleanup }) => cleanup) };
+}

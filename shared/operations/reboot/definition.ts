@@ -1,0 +1,28 @@
+import { clusterOperation } from '../operation.ts';
+import { rebootRequest } from './request.ts';
+import * as steps from './steps.ts';
+
+export const rebootOperation = clusterOperation(rebootRequest, {
+  planner: async () => (await import('./reboot.ts')).reboot,
+  // an interrupted reboot may leave the only master silent
+  allowedIn: ['standing', 'degraded', 'silent'],
+  steps: Object.values(steps),
+  rebootsHosts: true,
+  stopsAtWindowEnd: true,
+  titles: {
+    en: { name: 'Reboot', running: 'Rebooting the nodes', success: 'Nodes rebooted', failed: 'The rolling reboot stopped' },
+    zh: { name: '重启', running: '正在重启节点', success: '节点已重启', failed: '滚动重启已停止' },
+  },
+  dialog: {
+    en: {
+      offer: 'Reboot…',
+      title: ({ nodes = [] }) => `Reboot ${nodes.length > 0 ? nodes.join(', ') : 'all nodes'}`,
+      lead: () => 'One node after the other is drained, rebooted, checked and uncordoned. The first failure stops the run.',
+    },
+    zh: {
+      offer: '重启…',
+      title: ({ nodes = [] }) => `重启${nodes.length > 0 ? ` ${nodes.join('、')}` : '全部节点'}`,
+      lead: () => '逐个节点排空、重启、健康检查并恢复调度。一旦失败即停止。',
+    },
+  },
+});

@@ -1,0 +1,120 @@
+import type { SiteNode } from '../../cluster/site.ts';
+import { layout } from '../../model/layout.ts';
+import type { CommandResource } from '../../plan/resources/command.ts';
+import { healthCheckHosts } from '../../plan/resources/health-check.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import { returnToService } from '../../plan/steps/leaving.ts';
+import { type Problem, problem } from '../../problems/problem.ts';
+import type { FoundCluster, Planner } from '../operation.ts';
+import { idsOf } from '../planner/components.ts';
+import { drainCosts, drainOf, drainQueries } from '../planner/drain.ts';
+import { healthChecksAfter } from '../planner/health-checks-after.ts';
+import { etcdQuorum, healthCheck } from '../planner/renew/parts.ts';
+import {
+  apiOutage,
+  leaderLast,
+  nodePodsReady,
+  type NodeTurn,
+  rollingUpdate,
+  uncordonAfterFailedDrain,
+} from '../planner/rolling-update.ts';
+import type { StepDraft } from '../planner/step.ts';
+import { unknownNodes } from '../unknown-nodes.ts';
+import type { RebootRequest } from './request.ts';
+import * as kinds from './steps.ts';
+
+/** What was done to a host for a request: it survives the reboot. */
+const progress = `${layout.state}/reboot`;
+/** Exists from the request of a reboot until the host has booted, because /run is in memory. */
+const pending = `${layout.run}/reboot-pending`;
+/** An operating system's update over a slow line. */
+const commandSeconds = 3600;
+
+const isChosen = ({ nodes = [] }: RebootRequest, name: string): boolean => nodes.length === 0 || nodes.includes(name);
+const chosen = ({ nodes }: FoundCluster, request: RebootRequest): SiteNode[] =>
+  nodes.filter(({ name }) => isChosen(request, name));
+
+/** Reboots nodes one after the other: workers first, so that a bad kernel shows before it reaches a master, and etcd's leader last. */
+export const reboot: Planner<RebootRequest> = {
+  awaitsHosts: true,
+  mayBecome: () => true,
+  asks: (cluster, request) => [
+    ...chosen(cluster, request).flatMap(({ name: host }) =>
+      [`${progress}/${request.ordered}`, pending].map((path) => ({ host, argv: ['test', '-f', path] })),
+    ),
+    ...drainQueries(cluster.first.name, chosen(cluster, request)),
+  ],
+  plan: (cluster, request, answers) => {
+    const nodes = chosen(cluster, request);
+    const requested = nodes.filter((_, at) => answers[2 * at]?.status === 0);
+    const done = requested.filter((node) => answers[2 * nodes.indexOf(node) + 1]?.status === 1);
+    const drain = drainOf(cluster, request);
+    const costs = drain ? drainCosts(nodes, answers.slice(2 * nodes.length), request) : { refused: [], warnings: [] };
+    const inTurn = [
+      ...done,
+      ...[...nodes.filter(({ master }) => !master), ...leaderLast(cluster, nodes)].filter((node) => !done.includes(node)),
+    ];
+    const update = {
+      phase: 'maintenance',
+      kind: kinds.prepareReboot,
+      back: returnToService,
+      needs: [],
+      gated: true,
+      ...(drain && { drain }),
+    } as const;
+    const turns = rollingUpdate(cluster, inTurn, update, (node) => turnOf(cluster, node, request, done.includes(node)));
+    const clearing = nodes.map((node): StepDraft => ({
+      ...{ phase: 'maintenance', kind: kinds.clearProgress, node, needs: idsOf(turns.slice(-1)) },
+      resources: [{ kind: 'absent', path: progress }],
+    }));
+    const isResumed = requested.length > 0;
+    return {
+      refused: [
+        ...unknownNodes(cluster, request.nodes ?? []),
+        ...unavailable(cluster, request),
+        // a resumed run may find no API server; its drains still stop at pods without a controller
+        ...(isResumed ? [] : costs.refused),
+      ],
+      warnings: [...costs.warnings, ...(nodes.some(({ master }) => master) ? apiOutage(cluster) : [])],
+      steps: [...turns, ...clearing, ...healthChecksAfter(cluster, clearing)],
+      cleanup: uncordonAfterFailedDrain(turns),
+      after: (record) => record,
+    };
+  },
+};
+
+/** A master is rebooted only while all others are there. */
+function unavailable({ away, masters }: FoundCluster, request: RebootRequest): Problem[] {
+  const rebootsMaster = masters.some(({ name }) => isChosen(request, name));
+  return away
+    .filter(({ name, master }) => isChosen(request, name) || (master && rebootsMaster))
+    .map(({ name: host }) => problem('node.unavailable', {}, { host }));
+}
+
+function turnOf(cluster: FoundCluster, node: SiteNode, { ordered, command }: RebootRequest, isDone: boolean): NodeTurn {
+  const healthChecks = [
+    healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240),
+    ...(node.master ? [etcdQuorum(cluster, 240)] : []),
+    nodePodsReady(cluster, node),
+  ];
+  if (isDone) return { releasesVip: false, healthChecks };
+  const directory: Resource = { kind: 'directory', path: progress, mode: 0o700 };
+  return {
+    releasesVip: true,
+    ...(command !== undefined && {
+      before: { kind: kinds.runCommand, resources: [directory, ranOnce(command, `${progress}/${ordered}.ran`)] },
+    }),
+    etcdChanges: [directory],
+    after: { kind: kinds.reboot, resources: [{ kind: 'rebooted', requested: `${progress}/${ordered}`, pending }] },
+    healthChecks,
+  };
+}
+
+const ranOnce = (command: string, mark: string): CommandResource => ({
+  kind: 'command',
+  unit: 'before-reboot',
+  argv: ['sh', '-c', '"$@" && touch "$0"', mark, 'sh', '-c', command],
+  done: ['test', '-f', mark],
+  timeoutSeconds: commandSeconds,
+  undo: 'none-needed',
+});

@@ -1,0 +1,119 @@
+import { archOf, programAt } from '../../bundle/resources.ts';
+import { minorOf, versioned } from '../../catalog/upgrade-path.ts';
+import { controlPlanePods } from '../../cluster/control-plane-versions.ts';
+import type { Site, SiteNode } from '../../cluster/site.ts';
+import { endpointOf } from '../../components/chosen.ts';
+import { layout } from '../../model/layout.ts';
+import type { BinaryResource } from '../../plan/resources/binary.ts';
+import type { CommandResource } from '../../plan/resources/command.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import { returnToService } from '../../plan/steps/leaving.ts';
+import type { ClusterSpec } from '../../spec/cluster-spec.ts';
+import { controlPlaneDocuments } from '../../templates/kubeadm.ts';
+import type { CleanupStep } from '../operation.ts';
+import { diagnostics } from '../planner/control-plane.ts';
+import { hardeningFiles } from '../planner/hardening.ts';
+import { documents, kubeletSeconds, manifestOf, unitOf } from '../planner/reconfigure/written-by-kubeadm.ts';
+import { api, healthCheck, staticPods } from '../planner/renew/parts.ts';
+import { nodePodsReady, rollingUpdate } from '../planner/rolling-update.ts';
+import type { Stage } from '../planner/sequence.ts';
+import { type Installed, previousOf } from './installed.ts';
+import { isBehind } from './path.ts';
+import * as kinds from './steps.ts';
+
+export const withVersion = (spec: ClusterSpec, version: string): ClusterSpec => ({
+  ...spec,
+  kubernetes: { ...spec.kubernetes, version },
+});
+
+/** Beside the node's own kubeadm, which stays until the node's turn: after a rollback everything is as before. */
+export const kubeadmPath = (version: string): string => `${layout.bin}/${versioned('kubeadm', version)}`;
+
+export const kubeadmOf = ({ bundle }: Site, node: SiteNode, version: string): BinaryResource =>
+  programAt(
+    bundle,
+    archOf(node),
+    version === bundle.kubernetes ? 'kubeadm' : versioned('kubeadm', version),
+    kubeadmPath(version),
+  );
+
+/** Succeeds if a static pod's manifest has the image with this tag. */
+export const hasImage = (pod: string, tag: string): string[] => ['grep', '-q', `/${pod}:${tag}$`, manifestOf(pod)];
+
+/**
+ * Brings the control plane to one version, master by master. That version's kubeadm writes the manifests from the spec, as it would
+ * for a new cluster (docs/operations/upgrade.md says why this is not `kubeadm upgrade`). A master that does not become healthy gets
+ * its previous manifests back.
+ */
+export function controlPlaneStage(target: Site, masters: readonly Installed[], version: string): Stage {
+  const site = { ...target, spec: withVersion(target.spec, version) };
+  const behind = masters.filter((master) => isBehind(master, version)).map(({ node }) => node);
+  const changesMinor = masters.some(({ controlPlane: [oldest = version] }) => minorOf(oldest) < minorOf(version));
+  const update = {
+    phase: 'control-plane',
+    kind: kinds.upgradeControlPlane,
+    back: returnToService,
+    needs: [],
+    gated: true,
+  } as const;
+  const steps = rollingUpdate(site, behind, { ...update, ...(changesMinor && { risk: 'irreversible' }) }, (node) => ({
+    releasesVip: true,
+    changes: [
+      ...hardeningFiles(site),
+      { kind: 'file', path: documents, mode: 0o600, content: controlPlaneDocuments(site, node) },
+      ...controlPlanePods.map((pod) => manifestWritten(pod, version)),
+      ...running(site, node),
+      nodePodsReady(site, node),
+    ],
+    healthChecks: controlPlanePods.map((pod) => ({ kind: 'absent', path: previousOf(pod) })),
+  }));
+  return { label: version, steps, cleanup: behind.map((node) => rollback(site, node, version)) };
+}
+
+const running = (site: Site, node: SiteNode): Resource[] => [
+  {
+    ...staticPods(
+      node,
+      controlPlanePods.map((pod) => ({ component: pod, watch: [manifestOf(pod)] })),
+    ),
+    kubeletSeconds,
+  },
+  healthCheck({ name: 'api-servers-ready', servers: [api(site, node)] }, 120),
+];
+
+const manifestWritten = (pod: string, version: string): CommandResource => ({
+  kind: 'command',
+  unit: unitOf(pod),
+  argv: [
+    ...['sh', '-c', `cp -p ${manifestOf(pod)} "$0" && sync "$0" && "$@"`, previousOf(pod)],
+    ...[kubeadmPath(version), 'init', 'phase', 'control-plane', pod.replace('kube-', ''), '--config', documents],
+  ],
+  done: hasImage(pod, `v${version}`),
+  tells: diagnostics,
+  timeoutSeconds: 60,
+  undo: 'none-needed',
+});
+
+function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
+  const turn = stepId(kinds.upgradeControlPlane, node);
+  const restored = controlPlanePods.map((pod): CommandResource => ({
+    kind: 'command',
+    unit: 'roll-back',
+    // the kubelet ignores hidden files, so it never reads half a manifest
+    argv: ['sh', '-c', `mv ${previousOf(pod)} "$0" && mv "$0" ${manifestOf(pod)}`, `${layout.staticPods}/.barque.previous`],
+    done: ['sh', '-c', '! "$@"', 'sh', ...hasImage(pod, `v${version}`)],
+    timeoutSeconds: 30,
+    undo: 'none-needed',
+  }));
+  return {
+    ...{ phase: 'control-plane', kind: kinds.rollBack, node, after: turn, unless: turn, timeoutSeconds: 480 },
+    resources: [
+      // a cancel leaves a command running
+      ...controlPlanePods.map((pod): Resource => ({ kind: 'no-command', unit: unitOf(pod) })),
+      ...restored,
+      ...running(site, node),
+      ...(endpointOf(site.spec.endpoint).aside?.back ?? []),
+    ],
+  };
+}

@@ -1,0 +1,76 @@
+import { versionIn } from '../../catalog/upgrade-path.ts';
+import { controlPlanePods, controlPlaneQuery, controlPlaneVersionsIn } from '../../cluster/control-plane-versions.ts';
+import type { SiteNode } from '../../cluster/site.ts';
+import { layout } from '../../model/layout.ts';
+import type { FoundCluster, HostQuery, HostQueryResult } from '../operation.ts';
+import { manifestOf, unitOf } from '../planner/reconfigure/written-by-kubeadm.ts';
+
+/** On every node while an upgrade is under way. A master has its previous manifests in it during its turn. */
+export const workDirectory = `${layout.state}/upgrade`;
+export const previousOf = (pod: string): string => `${workDirectory}/${pod}.yaml`;
+
+/** The programs whose replacement restarts something. */
+export const runningPrograms = ['containerd', 'containerd-shim-runc-v2', 'runc', 'kubelet'] as const;
+
+/** What a node really has. An upgrade goes on from this, and not from what an earlier run has noted. */
+export interface Installed {
+  readonly node: SiteNode;
+  /** The version that its kubelet reports. */
+  readonly kubelet: string | undefined;
+  /** The digests of its programs, by name. */
+  readonly digests: ReadonlyMap<string, string>;
+  /** The content of the file with the flags that kubeadm gave its kubelet. */
+  readonly kubeletFlags: string | undefined;
+  readonly isUnderWay: boolean;
+  /** The versions in a master's manifests, the oldest first; empty if they could not be read. */
+  readonly controlPlane: readonly string[];
+  /** Whether a master's turn was begun and not finished. */
+  readonly isInTurn: boolean;
+  /** The manifests that were changed after kubeadm had written them. */
+  readonly edited: readonly string[];
+  readonly etcd: string | undefined;
+}
+
+const digestsQuery = ['sha256sum', ...runningPrograms.map((name) => `${layout.bin}/${name}`)];
+const flagsQuery = ['cat', layout.kubeletFlags];
+const workQuery = ['ls', workDirectory];
+
+/** Each prints the manifest if it is newer than the end of a command that writes it, and fails if that never ran. */
+const newerQueries = (pod: string): string[][] =>
+  ['kubeadm', unitOf(pod)].map((unit) => ['find', manifestOf(pod), '-newer', `${layout.state}/commands/${unit}/status`]);
+
+export const installedQueries = ({ nodes }: FoundCluster): HostQuery[] =>
+  nodes.flatMap(({ name: host, master }) =>
+    [digestsQuery, flagsQuery, workQuery, ...(master ? [controlPlaneQuery, ...controlPlanePods.flatMap(newerQueries)] : [])].map(
+      (argv) => ({ host, argv }),
+    ),
+  );
+
+export type AnswerTo = (host: string, argv: readonly string[]) => HostQueryResult;
+
+export function installedOn(node: SiteNode, { observed: { hosts }, record }: FoundCluster, answerTo: AnswerTo): Installed {
+  const answer = (argv: readonly string[]): HostQueryResult => answerTo(node.name, argv);
+  const kubeNode = hosts
+    .flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []))
+    .find(({ name }) => name === node.hostname);
+  const [flags, work, images] = [answer(flagsQuery), answer(workQuery), answer(controlPlaneQuery)];
+  const isEdited = (pod: string): boolean => {
+    const known = newerQueries(pod)
+      .map(answer)
+      .filter(({ status }) => status === 0);
+    return known.length > 0 && known.every(({ output }) => output.trim() !== '');
+  };
+  const sums = answer(digestsQuery).output.matchAll(/^([0-9a-f]{64}) +\S*\/([\w.-]+)$/gm);
+  return {
+    node,
+    kubelet: versionIn(kubeNode?.version ?? ''),
+    digests: new Map([...sums].map(([, hex = '', name = '']) => [name, `sha256:${hex}`])),
+    kubeletFlags: flags.status === 0 ? flags.output : undefined,
+    isUnderWay: work.status === 0,
+    // manifests of practice hosts that an earlier release saved name no image
+    controlPlane: images.status === 1 ? [record.spec.kubernetes.version] : controlPlaneVersionsIn(images.output),
+    isInTurn: work.status === 0 && controlPlanePods.some((pod) => work.output.includes(pod)),
+    edited: node.master ? controlPlanePods.filter(isEdited).map(manifestOf) : [],
+    etcd: versionIn(hosts.find(({ host }) => host === node.name)?.etcd?.version ?? ''),
+  };
+}

@@ -1,0 +1,99 @@
+import { findBinary } from '../../bundle/find.ts';
+import { archOf, imageOf } from '../../bundle/resources.ts';
+import { repositories } from '../../catalog/repositories.ts';
+import { minorOf } from '../../catalog/upgrade-path.ts';
+import { kubeletPki } from '../../cluster/certificates/leaves.ts';
+import type { Site } from '../../cluster/site.ts';
+import { runtimeOf } from '../../components/chosen.ts';
+import { layout } from '../../model/layout.ts';
+import type { FileResource } from '../../plan/resources/file.ts';
+import { healthCheckHosts } from '../../plan/resources/health-check.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import { returnToService } from '../../plan/steps/leaving.ts';
+import { kubeletKubeconfig } from '../../templates/kubelet.ts';
+import type { Drain } from '../planner/drain.ts';
+import { kubeletFiles, kubeletServing } from '../planner/kubelet.ts';
+import { kubernetes, runtime } from '../planner/packages.ts';
+import { kubeletConfigWritten } from '../planner/reconfigure/kubelets.ts';
+import { healthCheck } from '../planner/renew/parts.ts';
+import { nodePodsReady, type NodeTurn, rollingUpdate, uncordonAfterFailedDrain } from '../planner/rolling-update.ts';
+import type { Stage } from '../planner/sequence.ts';
+import { type Installed, runningPrograms, workDirectory } from './installed.ts';
+import * as kinds from './steps.ts';
+
+const differs = ({ bundle }: Site, { node, digests }: Installed, program: string): boolean =>
+  digests.get(program) !== findBinary(bundle, program, archOf(node))?.installed.digest;
+
+/** Kubernetes requires a drain for a kubelet's new minor version. Its patches and a new runc leave the pods running. */
+export const needsDrain = (site: Site, installed: Installed): boolean =>
+  minorOf(installed.kubelet ?? '') !== minorOf(site.bundle.kubernetes) || differs(site, installed, 'containerd');
+
+/** Replaces the programs of every node, in the order of `all`. Each goes straight to the target, however many minor versions lie between. */
+export function nodesStage(site: Site, all: readonly Installed[], drain: Drain | undefined, batch: number): Stage {
+  const turns = new Map(all.map((installed) => [installed.node, turnOf(site, installed)]));
+  const update = { phase: 'maintenance', kind: kinds.upgradeNode, back: returnToService, needs: [], gated: true, batch } as const;
+  const steps = rollingUpdate(
+    site,
+    [...turns.keys()],
+    { ...update, ...(drain && { drain }) },
+    (node) => turns.get(node) ?? { releasesVip: false },
+  );
+  return { steps, cleanup: uncordonAfterFailedDrain(steps) };
+}
+
+function turnOf(site: Site, installed: Installed): NodeTurn {
+  const { node, kubelet } = installed;
+  const isNewKubelet = kubelet !== site.bundle.kubernetes || differs(site, installed, 'kubelet');
+  const restarts = isNewKubelet || runningPrograms.some((program) => differs(site, installed, program));
+  const serves = kubeletServing(site.spec);
+  const restarted: Resource = {
+    ...{ kind: 'service', unit: layout.kubeletUnit, started: true, ...(serves && { serves }) },
+    watch: [`${layout.bin}/kubelet`, layout.kubeletConfig, layout.kubeletFlags],
+  };
+  const changes: Resource[] = [
+    // the registries' files may hold logins, which only an apply has
+    ...runtime(site, node).resources.filter((resource) => !('path' in resource) || !isOfRegistry(resource.path)),
+    ...kubernetes(site, node).resources,
+    ...(isNewKubelet ? [...kubeletConfiguration(site, installed), restarted] : []),
+  ];
+  // a new kubelet may restart the static pods
+  const interruptsEtcd = restarts && node.master && site.spec.etcd.topology === 'stacked';
+  return {
+    releasesVip: restarts,
+    keepsPods: !needsDrain(site, installed),
+    ...(interruptsEtcd ? { etcdChanges: changes } : { changes }),
+    healthChecks: [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), nodePodsReady(site, node)],
+  };
+}
+
+const isOfRegistry = (path: string): boolean => path.startsWith(layout.registryHosts) || path.startsWith(layout.registry);
+
+/** The files that kubeadm would have given this kubelet. Its own upgrade changes some of them only at certain minor versions, which nodes skip here. */
+function kubeletConfiguration(site: Site, { node, kubelet, kubeletFlags = '' }: Installed): Resource[] {
+  const { spec, bundle } = site;
+  const minor = minorOf(bundle.kubernetes);
+  const file = (path: string, content: string, mode = 0o644): FileResource => ({ kind: 'file', path, mode, content });
+  const stamp = file(`${workDirectory}/kubelet-version`, `${bundle.kubernetes}\n`);
+  const socket = `containerRuntimeEndpoint: "unix://${runtimeOf(spec.runtime).socket}"\n`;
+  const becomesLocal = node.master && minor >= 33 && minorOf(kubelet ?? '') < 33;
+  return [
+    file(layout.kubeletFlags, upgradedFlags(kubeletFlags, minor, imageOf(bundle, archOf(node), repositories.pause).name)),
+    ...(minor >= 34 ? [{ ...file(layout.kubeletInstanceConfig, socket), unlessPresent: true }] : []),
+    ...(becomesLocal ? [file('/etc/kubernetes/kubelet.conf', kubeletKubeconfig(spec, node, kubeletPki), 0o600)] : []),
+    ...kubeletFiles(spec, node),
+    stamp,
+    kubeletConfigWritten(node, stamp.path),
+  ];
+}
+
+/** kubeadm-flags.env for a kubelet of this minor version. The socket moved into a file in 1.34; 1.35 does not start with the sandbox image. */
+export function upgradedFlags(text: string, minor: number, pause: string): string {
+  const upgraded = (flag: string): string[] => {
+    if (flag.startsWith('--pod-infra-container-image=')) return minor >= 35 ? [] : [`--pod-infra-container-image=${pause}`];
+    return minor >= 34 && flag.startsWith('--container-runtime-endpoint=') ? [] : [flag];
+  };
+  return text.replace(
+    /^KUBELET_KUBEADM_ARGS="(.*)"$/m,
+    (_, flags: string) => `KUBELET_KUBEADM_ARGS="${flags.split(' ').flatMap(upgraded).join(' ')}"`,
+  );
+}

@@ -1,0 +1,105 @@
+import { findBinary, findImage } from '../../bundle/find.ts';
+import { archOf } from '../../bundle/resources.ts';
+import { etcdProgram } from '../../catalog/programs.ts';
+import { repositories } from '../../catalog/repositories.ts';
+import { compareVersions, etcdBridge, minorOf, mostMinors, versioned, versionIn } from '../../catalog/upgrade-path.ts';
+import type { Site } from '../../cluster/site.ts';
+import type { BundleManifest } from '../../model/bundle.ts';
+import { controlPlaneImages, etcdImage } from '../../needs/waypoints.ts';
+import { type Problem, problem } from '../../problems/problem.ts';
+import type { Installed } from './installed.ts';
+
+/** The versions that a cluster passes through. */
+export interface Path {
+  /** The oldest version in its control plane. */
+  readonly from: string;
+  /** Those that a master has yet to reach, in order. */
+  readonly kubernetes: readonly string[];
+  /** The oldest version among its etcd members, and those that a member has yet to reach. */
+  readonly etcdFrom: string | undefined;
+  readonly etcd: readonly string[];
+}
+
+const sorted = (versions: readonly (string | undefined)[]): string[] =>
+  versions.filter((one) => one !== undefined).sort(compareVersions);
+
+/** The versions of which a bundle has kubeadm, the oldest first. Its own is the last. */
+export const kubeadmVersions = ({ parts, kubernetes }: BundleManifest): string[] =>
+  sorted([...new Set(parts.map(({ kind, name }) => (kind === 'binary' ? /^kubeadm-(1\.\d+\.\d+)$/.exec(name)?.[1] : undefined)))])
+    .filter((version) => minorOf(version) < minorOf(kubernetes))
+    .concat(kubernetes);
+
+/** The version of etcd that a new cluster would get from the site's bundle. */
+export function etcdVersionOf({ spec, bundle, first }: Site): string | undefined {
+  if (spec.etcd.topology === 'external') return versionIn(findBinary(bundle, etcdProgram, archOf(first))?.version ?? '');
+  return versionIn(findImage(bundle, repositories.etcd, archOf(first))?.name.split(':').at(-1) ?? '');
+}
+
+/** Whether a master's control plane has yet to get a version. One whose turn was cut off has to show that it works. */
+export function isBehind({ controlPlane: [oldest = ''], isInTurn }: Installed, version: string): boolean {
+  const order = compareVersions(oldest, version);
+  return order < 0 || (order === 0 && isInTurn);
+}
+
+/**
+ * The way from what the nodes have to the versions of the site's bundle.
+ * @param site with the spec of the target
+ */
+export function pathOf(site: Site, installed: readonly Installed[]): Path | { readonly refused: readonly Problem[] } {
+  const { bundle } = site;
+  const to = bundle.kubernetes;
+  const masters = installed.filter(({ node }) => node.master);
+  const all = sorted(installed.flatMap(({ controlPlane, kubelet }) => [...controlPlane, kubelet]));
+  const [from = to] = sorted(masters.flatMap(({ controlPlane }) => controlPlane));
+  const [oldest = to, newest = to] = [all[0], all.at(-1)];
+  if (compareVersions(newest, to) > 0)
+    return { refused: [problem('upgrade.downgrade', { part: 'Kubernetes', runs: newest, bundle: to })] };
+  if (minorOf(to) - minorOf(oldest) > mostMinors)
+    return { refused: [problem('upgrade.too-far', { from: oldest, to, most: `1.${minorOf(oldest) + mostMinors}` })] };
+
+  const members = sorted(masters.map(({ etcd }) => etcd));
+  const [etcdFrom, etcdNewest, etcdTo] = [members[0], members.at(-1), etcdVersionOf(site)];
+  if (etcdNewest !== undefined && etcdTo !== undefined && minorOf(etcdNewest) > minorOf(etcdTo))
+    return { refused: [problem('upgrade.downgrade', { part: 'etcd', runs: etcdNewest, bundle: etcdTo })] };
+  const changesEtcd = etcdFrom !== undefined && etcdTo !== undefined && compareVersions(etcdFrom, etcdTo) < 0;
+  if (changesEtcd && minorOf(etcdTo) - minorOf(etcdFrom) > 1)
+    return { refused: [problem('upgrade.etcd-too-far', { from: etcdFrom, to: etcdTo })] };
+  const bridge = changesEtcd ? etcdBridge(etcdFrom, etcdTo) : undefined;
+
+  const kubernetes = kubeadmVersions(bundle).filter(
+    (version) =>
+      (version === to || minorOf(version) > minorOf(from) || version === from) &&
+      masters.some((master) => isBehind(master, version)),
+  );
+  const between = Array.from({ length: Math.max(0, minorOf(to) - minorOf(from) - 1) }, (_, at) => minorOf(from) + 1 + at);
+  const lacking = [
+    ...between
+      .filter((minor) => !kubernetes.some((version) => minorOf(version) === minor))
+      .map((minor) => `Kubernetes 1.${minor}`),
+    ...lackingParts(
+      site,
+      kubernetes.filter((version) => version !== to),
+      bridge,
+    ),
+  ];
+  if (lacking.length > 0)
+    return { refused: [problem('upgrade.bundle-lacks', { parts: lacking, from: `1.${minorOf(oldest)}`, to })] };
+  return { from, kubernetes, etcdFrom, etcd: changesEtcd ? sorted([bridge, etcdTo]) : [] };
+}
+
+/** What a master would miss on the way. */
+function lackingParts({ spec, bundle, masters }: Site, between: readonly string[], bridge: string | undefined): string[] {
+  const ofEtcd = (topology: typeof spec.etcd.topology): string[] =>
+    bridge !== undefined && spec.etcd.topology === topology ? [bridge] : [];
+  const programs = [
+    ...between.map((version) => versioned('kubeadm', version)),
+    ...ofEtcd('external').map((version) => versioned(etcdProgram, version)),
+  ];
+  const images = [...between.flatMap(controlPlaneImages), ...ofEtcd('stacked').map(etcdImage)];
+  return [...new Set(masters.map(archOf))].flatMap((arch) =>
+    [
+      ...programs.filter((name) => !findBinary(bundle, name, arch)),
+      ...images.filter((name) => !findImage(bundle, name, arch)),
+    ].map((name) => `${name} (${arch})`),
+  );
+}

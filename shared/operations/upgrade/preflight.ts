@@ -1,0 +1,122 @@
+import { archOf, imageOf } from '../../bundle/resources.ts';
+import { older } from '../../catalog/newest.ts';
+import { releaseOf } from '../../catalog/releases.ts';
+import { minorOf } from '../../catalog/upgrade-path.ts';
+import { mountOf } from '../../cluster/facts/mount-of.ts';
+import type { Site } from '../../cluster/site.ts';
+import { imagesOf, podImages } from '../../needs/images.ts';
+import { componentsOf, unmetByHost, unmetByVersion } from '../../needs/requirements.ts';
+import { type Problem, problem } from '../../problems/problem.ts';
+import { refusesCgroup } from '../../spec/system-verification.ts';
+import type { FoundCluster, HostQuery, Intent } from '../operation.ts';
+import { kubectl } from '../planner/drain.ts';
+import { api } from '../planner/renew/parts.ts';
+import type { AnswerTo, Installed } from './installed.ts';
+import type { Path } from './path.ts';
+import { removedApisIn } from './removed-apis.ts';
+import { removedSettings } from './removed-settings.ts';
+
+type Findings = Pick<Intent, 'refused' | 'warnings'>;
+
+const startMetric = 'process_start_time_seconds';
+/** Each API server counts only its own requests. Its start time is always printed, so a failure differs from no finding. */
+const metricsQuery = (server: string): string[] => [
+  ...['sh', '-c', `"$@" | grep -E "^(apiserver_requested_deprecated_apis|${startMetric})"`, 'sh'],
+  ...[...kubectl, '--server', server, 'get', '--raw', '/metrics'],
+];
+const replicasQuery = [
+  ...[...kubectl, 'get', 'deployments,statefulsets', '--all-namespaces', '-o'],
+  'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.spec.replicas}{"\\n"}{end}',
+];
+
+export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
+  ...cluster.masters.map((master) => ({ host: master.name, argv: metricsQuery(api(cluster, master)) })),
+  { host: cluster.first.name, argv: replicasQuery },
+];
+
+/** Nodes that a rolling update cannot begin or go on without. One that an unfinished upgrade has left unhealthy is what it goes on with. */
+export function unavailableNodes({ away, state, nodes }: FoundCluster, installed: readonly Installed[]): Problem[] {
+  const isUnderWay = installed.some((one) => one.isUnderWay);
+  const unhealthy =
+    state.kind === 'degraded'
+      ? state.away.map(({ host }) => host)
+      : state.kind === 'silent'
+        ? nodes.filter(({ master }) => master).map(({ name }) => name)
+        : [];
+  const unread = installed.filter(
+    ({ node, controlPlane, kubeletFlags }) => kubeletFlags === undefined || (node.master && controlPlane.length === 0),
+  );
+  const hosts = [...away.map(({ name }) => name), ...(isUnderWay ? [] : unhealthy), ...unread.map(({ node }) => node.name)];
+  return [...new Set(hosts)].map((host) => problem('node.unavailable', {}, { host }));
+}
+
+/** What the target needs of the hosts and of the spec. @param site with the spec of the target */
+export function requirementsOf(site: Site, installed: readonly Installed[], { from }: Path): Findings {
+  const { spec, nodes } = site;
+  const { version } = spec.kubernetes;
+  const kernel = releaseOf(version)?.kernel;
+  const oldKernels = nodes.flatMap(({ name: host, facts }) =>
+    kernel && older(facts.kernel, kernel.least)
+      ? [problem('upgrade.kernel', { found: facts.kernel, needs: kernel.least, version }, { host })]
+      : [],
+  );
+  const oldest = Math.min(...installed.map(({ kubelet = from }) => minorOf(kubelet)), minorOf(from));
+  const components = componentsOf(spec);
+  const byVersion = (isUnsupported: boolean): Problem[] =>
+    components
+      .filter(({ requires }) => (requires.kubernetes?.outside === 'unsupported') === isUnsupported)
+      .flatMap((one) => unmetByVersion(one, version));
+  return {
+    refused: [
+      ...removedSettings(spec, oldest, minorOf(version)).map(({ kind, name, path, minor }) =>
+        problem('upgrade.removed-setting', { kind, name, path, version: `1.${minor}` }),
+      ),
+      ...nodes
+        .filter(({ facts }) => refusesCgroup(spec, facts))
+        .map(({ name: host }) => problem('upgrade.cgroup-v1', { version }, { host })),
+      ...(kernel?.below === 'refused' ? oldKernels : []),
+      ...byVersion(false),
+      ...components.flatMap((one) => nodes.flatMap(({ name, facts }) => unmetByHost(one, { ...facts, name }))),
+      ...installed.filter((one) => !one.isUnderWay && one.kubelet !== version).flatMap((one) => lackOfSpace(site, one)),
+    ],
+    warnings: [...(kernel?.below === 'warned' && oldest < minorOf(version) ? oldKernels : []), ...byVersion(true)],
+  };
+}
+
+/** Free besides the images, in bytes. */
+const spare = 2 ** 30;
+
+/** An image is on the disk three times for a while: as it was sent, in containerd's store, and unpacked to about three times that size. */
+function lackOfSpace({ spec, bundle }: Site, { node }: Installed): Problem[] {
+  const blobs = imagesOf(node, spec, podImages(spec, bundle)).flatMap((name) => imageOf(bundle, archOf(node), name).blobs);
+  const needed =
+    spare + 5 * [...new Map(blobs.map(({ digest, size }) => [digest, size])).values()].reduce((sum, size) => sum + size, 0);
+  const path = node.storage.containerd;
+  const free = mountOf(path, node.facts.mounts)?.freeBytes;
+  return free !== undefined && free < needed ? [problem('upgrade.no-room', { path, free, needed }, { host: node.name })] : [];
+}
+
+export const editedManifests = (installed: readonly Installed[]): Problem[] =>
+  installed
+    .filter(({ edited, isInTurn }) => edited.length > 0 && !isInTurn)
+    .map(({ node, edited: paths }) => problem('upgrade.edited-manifests', { paths }, { host: node.name }));
+
+/** The APIs that clients have used and that the target does not serve. */
+export function removedApis(cluster: FoundCluster, version: string, answerTo: AnswerTo): Problem[] {
+  return cluster.masters.flatMap((master) => {
+    const { status, output } = answerTo(master.name, metricsQuery(api(cluster, master)));
+    const started = Number(new RegExp(`^${startMetric} (\\S+)$`, 'm').exec(output)?.[1]);
+    if (status !== 0 || !Number.isFinite(started)) return [problem('upgrade.apis-unknown', {}, { host: master.name })];
+    const apis = removedApisIn(output, minorOf(version)).map(({ api: name, minor }) => `${name} (1.${minor})`);
+    const hours = Math.max(0, Math.round((cluster.observed.at / 1000 - started) / 3600));
+    return apis.length === 0 ? [] : [problem('upgrade.removed-apis', { apis, hours }, { host: master.name })];
+  });
+}
+
+/** The workloads that are down while their only pod moves. */
+export function singleReplicas({ first }: FoundCluster, answerTo: AnswerTo): Problem[] {
+  const workloads = [...answerTo(first.name, replicasQuery).output.matchAll(/^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253}) 1$/gm)].map(
+    ([, name = '']) => name,
+  );
+  return workloads.length === 0 ? [] : [problem('upgrade.single-replicas', { workloads })];
+}

@@ -1,0 +1,16 @@
+import type { StepKind } from '../../plan/step-kind.ts';
+
+const kind = (title: string, en: string, zh: string, usualMs: number): StepKind => ({ title, words: { en, zh }, usualMs });
+
+export const stage = kind('stage-upgrade', 'import the new images', '导入新镜像', 30_000);
+export const upgradeControlPlane = kind('upgrade-control-plane', 'upgrade the control plane', '升级控制平面', 30_000);
+export const rollBack = kind('roll-back-control-plane', 'roll the control plane back', '回滚控制平面', 30_000);
+export const upgradeEtcd = kind('upgrade-etcd', 'upgrade the etcd member', '升级 etcd 成员', 10_000);
+export const upgradeNode = kind(
+  'upgrade-node',
+  'upgrade the kubelet and the container runtime',
+  '升级 kubelet 和容器运行时',
+  10_000,
+);
+export const upgradeAddOns = kind('upgrade-system-pods', 'upgrade kube-proxy and CoreDNS', '升级 kube-proxy 和 CoreDNS', 3_000);
+export const finish = kind('finish-upgrade', 'delete the files of the upgrade', '清理升级文件', 300);

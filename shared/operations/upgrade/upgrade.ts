@@ -1,0 +1,181 @@
+import { archOf, imagesResource } from '../../bundle/resources.ts';
+import { minorOf } from '../../catalog/upgrade-path.ts';
+import type { Site } from '../../cluster/site.ts';
+import { layout } from '../../model/layout.ts';
+import { yaml } from '../../model/text/yaml.ts';
+import { imagesOf, podImages } from '../../needs/images.ts';
+import { controlPlaneImages } from '../../needs/waypoints.ts';
+import { podNetwork } from '../../plan/steps/health-checks.ts';
+import { storeSettings } from '../../plan/steps/settings.ts';
+import { bundle as bundleCheck } from '../../preflight/bundle.ts';
+import type { Problem } from '../../problems/problem.ts';
+import { kubeadmSettings } from '../../templates/cluster-settings.ts';
+import { snapshotCleanup } from '../backup/back-up.ts';
+import { type BackupFirst, backupFirst } from '../backup/backup-first.ts';
+import type { FoundCluster, HostQuery, HostQueryResult, Intent, Planner } from '../operation.ts';
+import { drainCosts, drainOf, drainQueries } from '../planner/drain.ts';
+import { noStores } from '../planner/hand-over.ts';
+import { healthChecksAfter } from '../planner/health-checks-after.ts';
+import { apiOutage, leaderLast } from '../planner/rolling-update.ts';
+import { inSequence, type Stage } from '../planner/sequence.ts';
+import { verify } from '../planner/verify.ts';
+import { addOnStages } from './add-ons.ts';
+import { controlPlaneStage, kubeadmOf, kubeadmPath, withVersion } from './control-plane.ts';
+import { etcdImageOf, etcdStage, kubeadmForEtcd } from './etcd.ts';
+import { forecast } from './forecast.ts';
+import { type AnswerTo, type Installed, installedOn, installedQueries, workDirectory } from './installed.ts';
+import { needsDrain, nodesStage } from './nodes.ts';
+import { kubeadmVersions, type Path, pathOf } from './path.ts';
+import { editedManifests, preflightQueries, removedApis, requirementsOf, singleReplicas, unavailableNodes } from './preflight.ts';
+import type { UpgradeRequest } from './request.ts';
+import * as kinds from './steps.ts';
+
+const queriesOf = (cluster: FoundCluster): HostQuery[] => [
+  ...installedQueries(cluster),
+  ...preflightQueries(cluster),
+  ...drainQueries(cluster.first.name, cluster.nodes),
+];
+
+function answersOf(queries: readonly HostQuery[], answers: readonly HostQueryResult[]): AnswerTo {
+  const byQuery = new Map(queries.map(({ host, argv }, at) => [JSON.stringify([host, argv]), answers[at]]));
+  return (host, argv) => byQuery.get(JSON.stringify([host, argv])) ?? { status: 127, output: '' };
+}
+
+const refusing = (refused: readonly Problem[]): Intent => ({ refused, warnings: [], steps: [], after: (record) => record });
+
+/** Brings a cluster to the versions of a bundle: the control plane through each minor version, then etcd, the nodes, and the add-ons. */
+export const upgrade: Planner<UpgradeRequest> = {
+  asks: queriesOf,
+  workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
+  plan: (cluster, request, answers) => {
+    const answerTo = answersOf(queriesOf(cluster), answers);
+    const site = targetOf(cluster);
+    const { version } = site.spec.kubernetes;
+    const inTurn = [...leaderLast(cluster, cluster.masters), ...cluster.workers];
+    const installed = inTurn.map((node) => installedOn(node, cluster, answerTo));
+    const unfit = [...unavailableNodes(cluster, installed), ...bundleCheck.run(site).map(({ problem }) => problem)];
+    if (unfit.length > 0) return refusing(unfit);
+    const path = pathOf(site, installed);
+    if ('refused' in path) return refusing(path.refused);
+
+    const drain = drainOf(cluster, request);
+    const drained = drain ? installed.filter((one) => needsDrain(site, one)).map(({ node }) => node) : [];
+    const evictions = drainQueries(cluster.first.name, drained).map(({ host, argv }) => answerTo(host, argv));
+    const costs = drained.length > 0 ? drainCosts(drained, evictions, request) : { refused: [], warnings: [] };
+    const requirements = requirementsOf(site, installed, path);
+    const edited = path.kubernetes.length > 0 ? editedManifests(installed) : [];
+    const backups = backupsOf(cluster, path, request);
+    const masters = installed.filter(({ node }) => node.master);
+    const backedUp = (stage: Stage): Stage[] => {
+      const steps = backups.get(stage.label ?? '')?.steps ?? [];
+      return [{ ...stage, steps, cleanup: snapshotCleanup(steps) }, stage];
+    };
+    const { steps, cleanup } = inSequence([
+      staging(site, installed, path),
+      ...path.kubernetes.flatMap((one) => backedUp(controlPlaneStage(site, masters, one))),
+      stored(site),
+      ...path.etcd.flatMap((one) => backedUp(etcdStage(site, masters, one))),
+      nodesStage(site, installed, drain, request.batch ?? Math.ceil(cluster.workers.length / 10)),
+      ...addOnStages(site),
+      { steps: healthChecksAfter(site, []) },
+      { steps: verify(site).filter(({ kind }) => kind === podNetwork) },
+      finishing(site),
+    ]);
+    const [backup] = backups.values();
+    return {
+      refused: [
+        ...requirements.refused,
+        ...(request.discardEdits ? [] : edited),
+        // without an API server nothing can be listed; a drain still stops at pods without a controller
+        ...(cluster.state.kind === 'silent' ? [] : costs.refused),
+        ...(backup?.refused ?? []),
+      ],
+      warnings: [
+        ...requirements.warnings,
+        ...(request.discardEdits ? edited : []),
+        ...(minorOf(path.from) < minorOf(version) ? removedApis(cluster, version, answerTo) : []),
+        ...costs.warnings,
+        ...(drained.length > 0 ? singleReplicas(cluster, answerTo) : []),
+        ...(path.kubernetes.length + path.etcd.length > 0 ? apiOutage(cluster) : []),
+        ...(backup?.warnings ?? []),
+      ],
+      steps,
+      cleanup,
+      backup: backup ? 'none' : 'required',
+      notes: () => forecast(path, drained.length, steps),
+      after: (record) => ({ ...record, spec: withVersion(record.spec, version) }),
+    };
+  },
+};
+
+/** The cluster as it will be. No setting changes, and no node joins. */
+function targetOf(cluster: FoundCluster): Site {
+  const { bundle } = cluster;
+  if (bundle === undefined) throw new Error('the runner opens the bundle of a request');
+  const none = new Set<never>();
+  const scope = { kind: 'follow', joining: none, started: none, settings: none, ailing: none, left: none } as const;
+  return { ...cluster, bundle, scope, spec: withVersion(cluster.spec, bundle.kubernetes) };
+}
+
+/**
+ * A backup before each version of Kubernetes and before the last of etcd, by that version. All are named by the time of the plan, a
+ * millisecond apart.
+ */
+const backupsOf = (
+  cluster: FoundCluster,
+  { kubernetes, etcd }: Path,
+  { skipBackup = false }: UpgradeRequest,
+): Map<string, BackupFirst> =>
+  new Map(
+    [...kubernetes, ...etcd.slice(-1)].map((version, at) => [
+      version,
+      backupFirst(cluster, { policy: 'required', skipBackup, firstAttemptAt: undefined, now: cluster.observed.at + at }),
+    ]),
+  );
+
+/** Everything that a node needs on the way is there before anything restarts. */
+function staging(site: Site, installed: readonly Installed[], path: Path): Stage {
+  const { spec, bundle } = site;
+  const ofPods = podImages(spec, bundle);
+  const stackedVersions = spec.etcd.topology === 'stacked' ? path.etcd : [];
+  const kubeadms = new Set([...path.kubernetes, ...stackedVersions.map((one) => kubeadmForEtcd(site, one)), bundle.kubernetes]);
+  return {
+    steps: installed.map(({ node }) => {
+      const between = [
+        ...path.kubernetes.flatMap(controlPlaneImages),
+        ...stackedVersions.map((one) => etcdImageOf(site, node, one)),
+      ];
+      const { images } = imagesResource(bundle, archOf(node), [...imagesOf(node, spec, ofPods), ...(node.master ? between : [])]);
+      return {
+        ...{ phase: 'images', kind: kinds.stage, node },
+        resources: [
+          { kind: 'directory', path: workDirectory, mode: 0o700 },
+          ...(node.master ? [...kubeadms].map((version) => kubeadmOf(site, node, version)) : []),
+          { kind: 'images', images: [...new Map(images.map((image) => [image.name, image])).values()] },
+        ],
+      };
+    }),
+  };
+}
+
+/** kubeadm reads it when a node joins, and when it configures a kubelet. */
+const stored = (site: Site): Stage => ({
+  steps: [
+    {
+      ...{ phase: 'control-plane', kind: storeSettings, node: site.first },
+      resources: [{ kind: 'manifest', path: `${layout.manifests}/kubeadm-config.yaml`, content: kubeadmSettings(site) }],
+    },
+  ],
+});
+
+const finishing = ({ spec, bundle, nodes }: Site): Stage => ({
+  steps: nodes.map((node) => ({
+    ...{ phase: 'hand-over', kind: kinds.finish, node },
+    resources: [
+      ...(node.master ? [{ kind: 'file', path: layout.applied, mode: 0o600, content: yaml(spec) } as const] : []),
+      ...(node.master ? kubeadmVersions(bundle).map((version) => ({ kind: 'absent', path: kubeadmPath(version) }) as const) : []),
+      ...noStores,
+      { kind: 'absent', path: workDirectory },
+    ],
+  })),
+});

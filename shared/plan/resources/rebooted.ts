@@ -1,0 +1,16 @@
+import type { ResourceKind } from './resource-kind.ts';
+
+/** The host has booted since the file `requested` was written. `pending` is a file in memory, which a boot removes. */
+export interface RebootedResource {
+  readonly kind: 'rebooted';
+  readonly requested: string;
+  readonly pending: string;
+}
+
+export const rebooted: ResourceKind<RebootedResource> = {
+  words: { en: 'reboot', zh: '重启' },
+  line: () => 'reboot',
+  does: { en: 'reboots the host', zh: '重启主机' },
+  chinese: { rebooted: '已重启' },
+  shell: () => 'systemctl reboot',
+};

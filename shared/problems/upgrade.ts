@@ -1,0 +1,244 @@
+import { kind, list } from './define.ts';
+
+const some = (names: readonly string[], separator = ', '): string =>
+  names.length > 20 ? `${list(names.slice(0, 20), separator)} … (${names.length})` : list(names, separator);
+const gibibytes = (bytes: number): string => `${(bytes / 2 ** 30).toFixed(1)} GiB`;
+
+type Setting = 'flag' | 'gate' | 'locked-gate' | 'admission-plugin';
+const settings: Readonly<Record<Setting, readonly [en: string, zh: string]>> = {
+  flag: ['no longer has the flag', '已移除参数'],
+  gate: ['no longer has the feature gate', '已移除特性门控'],
+  'locked-gate': ['has locked the feature gate', '已锁定特性门控'],
+  'admission-plugin': ['no longer has the admission plugin', '已移除准入插件'],
+};
+
+/** What prevents an upgrade, and what it costs. */
+export const upgradeProblems = {
+  'upgrade.downgrade': kind<{ part: string; runs: string; bundle: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `${p.part} cannot be downgraded`,
+      found: `${p.bundle} in the bundle`,
+      expected: `${p.runs}, which the cluster runs, or newer`,
+      remedies: [
+        'Choose a newer bundle',
+        'To go back, reset the cluster, deploy the earlier bundle and restore a backup from before the upgrade',
+      ],
+    }),
+    zh: (p) => ({
+      what: `${p.part} 不能降级`,
+      found: `离线包中是 ${p.bundle}`,
+      expected: `集群正在运行的 ${p.runs} 或更新的版本`,
+      remedies: ['请选择更新的离线包', '如需回退，请重置集群，用原来的离线包重新部署，再恢复升级前的备份'],
+    }),
+  }),
+  'upgrade.too-far': kind<{ from: string; to: string; most: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'One upgrade covers three minor versions at most, the largest skew that a kubelet supports',
+      found: `${p.from} in the cluster, ${p.to} in the bundle`,
+      expected: `a bundle of ${p.most} at most`,
+      remedies: [`Upgrade to ${p.most} first`],
+    }),
+    zh: (p) => ({
+      what: '一次升级最多跨三个次版本，这是 kubelet 支持的最大版本偏差',
+      found: `集群是 ${p.from}，离线包是 ${p.to}`,
+      expected: `不高于 ${p.most} 的离线包`,
+      remedies: [`请先升级到 ${p.most}`],
+    }),
+  }),
+  'upgrade.etcd-too-far': kind<{ from: string; to: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'etcd cannot skip a minor version',
+      found: `${p.from} in the cluster, ${p.to} in the bundle`,
+      expected: 'the same minor version, or the next',
+      remedies: ['Upgrade with a bundle that has the version in between first'],
+    }),
+    zh: (p) => ({
+      what: 'etcd 不能跳过次版本',
+      found: `集群是 ${p.from}，离线包是 ${p.to}`,
+      expected: '相同或相邻的次版本',
+      remedies: ['请先用包含中间版本的离线包升级'],
+    }),
+  }),
+  'upgrade.bundle-lacks': kind<{ parts: readonly string[]; from: string; to: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The bundle lacks versions that the upgrade must pass through',
+      found: `missing: ${some(p.parts)}`,
+      expected: `a bundle for an upgrade from ${p.from}`,
+      remedies: [`Build one: barque bundle build --from ${p.from} --kubernetes ${p.to}`],
+    }),
+    zh: (p) => ({
+      what: '离线包缺少升级必须经过的中间版本',
+      found: `缺少：${some(p.parts, '、')}`,
+      expected: `用于从 ${p.from} 升级的离线包`,
+      remedies: [`请制作：barque bundle build --from ${p.from} --kubernetes ${p.to}`],
+    }),
+  }),
+  'build.no-upgrade-path': kind<{ from: string; to: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'There is no upgrade between these versions',
+      found: `from ${p.from} to ${p.to}`,
+      expected: 'a version of the catalogue, such as 1.35, at most three minor versions before the target',
+      remedies: ['For a longer way, build one bundle for every three minor versions'],
+    }),
+    zh: (p) => ({
+      what: '这两个版本之间无法升级',
+      found: `从 ${p.from} 到 ${p.to}`,
+      expected: '版本目录中的版本（如 1.35），且比目标版本最多低三个次版本',
+      remedies: ['跨度更大时，请每三个次版本制作一个离线包'],
+    }),
+  }),
+  'upgrade.unfinished': kind<{ runs: string; recorded: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The control plane runs another version than the workspace has recorded',
+      found: p.runs,
+      expected: `${p.recorded}; an apply would bring that version back`,
+      remedies: [`Finish the upgrade, with a bundle of ${p.runs} or newer`],
+    }),
+    zh: (p) => ({
+      what: '控制平面运行的版本与工作区记录的不同',
+      found: p.runs,
+      expected: `${p.recorded}；执行 apply 会退回该版本`,
+      remedies: [`请用 ${p.runs} 或更新的离线包完成升级`],
+    }),
+  }),
+  'upgrade.removed-setting': kind<{ kind: Setting; name: string; path: string; version: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `Kubernetes ${p.version} ${settings[p.kind][0]} ${p.name}`,
+      found: `it is set in ${p.path}`,
+      expected: 'settings that the new version starts with',
+      remedies: ['Remove it from the spec, apply that with the present bundle, then upgrade'],
+    }),
+    zh: (p) => ({
+      what: `Kubernetes ${p.version} ${settings[p.kind][1]} ${p.name}`,
+      found: `${p.path} 中设置了它`,
+      expected: '新版本能够启动的设置',
+      remedies: ['请从配置中删除它，用当前的离线包执行 apply，然后再升级'],
+    }),
+  }),
+  'upgrade.cgroup-v1': kind<{ version: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `The kubelet of ${p.version} does not start with cgroup v1`,
+      found: 'cgroup v1',
+      expected: 'cgroup v2',
+      remedies: [
+        'Add systemd.unified_cgroup_hierarchy=1 to the kernel command line, and reboot the node',
+        'Or set merge.kubeadm.kubelet.failCgroupV1 to false, and apply that with the present bundle',
+      ],
+    }),
+    zh: (p) => ({
+      what: `${p.version} 的 kubelet 在 cgroup v1 上无法启动`,
+      found: 'cgroup v1',
+      expected: 'cgroup v2',
+      remedies: [
+        '请在内核命令行中加入 systemd.unified_cgroup_hierarchy=1 并重启节点',
+        '或将 merge.kubeadm.kubelet.failCgroupV1 设为 false，并用当前的离线包执行 apply',
+      ],
+    }),
+  }),
+  'upgrade.kernel': kind<{ found: string; needs: string; version: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `The kernel is older than Kubernetes ${p.version} supports`,
+      found: p.found,
+      expected: `${p.needs} or newer`,
+      remedies: ['Install a newer kernel, and reboot the node'],
+    }),
+    zh: (p) => ({
+      what: `内核低于 Kubernetes ${p.version} 支持的版本`,
+      found: p.found,
+      expected: `${p.needs} 或更新`,
+      remedies: ['请安装更新的内核并重启节点'],
+    }),
+  }),
+  'upgrade.no-room': kind<{ path: string; free: number; needed: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'There is too little disk space for the new images',
+      found: `${gibibytes(p.free)} free in ${p.path}`,
+      expected: gibibytes(p.needed),
+      remedies: ['Free some space, or enlarge the disk'],
+    }),
+    zh: (p) => ({
+      what: '磁盘空间不足以导入新镜像',
+      found: `${p.path} 剩余 ${gibibytes(p.free)}`,
+      expected: gibibytes(p.needed),
+      remedies: ['请清理空间或扩容磁盘'],
+    }),
+  }),
+  'upgrade.edited-manifests': kind<{ paths: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Manifests of the control plane were edited by hand, and the upgrade writes them anew from the spec',
+      found: list(p.paths),
+      expected: 'manifests as kubeadm wrote them',
+      remedies: [
+        'Move the changes into merge.kubeadm.cluster of the spec, and apply that with the present bundle',
+        { cli: 'Or accept their loss with --discard-edits', window: 'Or accept their loss' },
+      ],
+    }),
+    zh: (p) => ({
+      what: '控制平面的清单被手动修改过，而升级会按配置重新生成它们',
+      found: list(p.paths, '、'),
+      expected: 'kubeadm 生成的原始清单',
+      remedies: [
+        '请将修改写入配置的 merge.kubeadm.cluster，并用当前的离线包执行 apply',
+        { cli: '或加 --discard-edits 放弃这些修改', window: '或放弃这些修改' },
+      ],
+    }),
+  }),
+  'upgrade.removed-apis': kind<{ apis: readonly string[]; hours: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Clients use APIs that the new version removes',
+      found: `${some(p.apis)}, since this API server started ${p.hours} h ago`,
+      expected: 'APIs that the new version serves',
+      remedies: [
+        'Update those clients and manifests first. In an audit log their requests have the annotation k8s.io/removed-release',
+      ],
+    }),
+    zh: (p) => ({
+      what: '有客户端在使用新版本已移除的 API',
+      found: `${some(p.apis, '、')}（自该 API server 于 ${p.hours} 小时前启动以来）`,
+      expected: '新版本仍提供的 API',
+      remedies: ['请先更新这些客户端和清单。审计日志中，它们的请求带有注解 k8s.io/removed-release'],
+    }),
+  }),
+  'upgrade.apis-unknown': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'It is not known whether clients use APIs that the new version removes',
+      found: 'an API server that did not report its metrics',
+      expected: 'the metric apiserver_requested_deprecated_apis',
+      remedies: ['Check the API server, and plan the upgrade again'],
+    }),
+    zh: () => ({
+      what: '无法确定是否有客户端在使用新版本已移除的 API',
+      found: 'API server 没有返回指标',
+      expected: '指标 apiserver_requested_deprecated_apis',
+      remedies: ['请检查该 API server，然后重新预览升级'],
+    }),
+  }),
+  'upgrade.single-replicas': kind<{ workloads: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Workloads with a single replica are down while their node is drained',
+      found: some(p.workloads),
+      expected: 'two replicas and a disruption budget, for what must stay up',
+      remedies: ['Scale them up first, or accept the interruption'],
+    }),
+    zh: (p) => ({
+      what: '只有一个副本的工作负载在节点排空期间会中断',
+      found: some(p.workloads, '、'),
+      expected: '不能中断的服务至少有两个副本，并配置 PodDisruptionBudget',
+      remedies: ['请先扩容，或接受这次中断'],
+    }),
+  }),
+};

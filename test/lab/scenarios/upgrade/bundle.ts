@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict';
+import { createReadStream } from 'node:fs';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { readPrivateKey } from '../../../../electron/engine/bundle/signature/keys.ts';
+import { signBundle } from '../../../../electron/engine/bundle/signature/sign-bundle.ts';
+import { versioned, waypoints } from '../../../../shared/catalog/upgrade-path.ts';
+import { type BundleManifest, bundleManifest, type BundlePart } from '../../../../shared/model/bundle.ts';
+import { controlPlaneImages, etcdImage } from '../../../../shared/needs/waypoints.ts';
+import { Blobs } from '../../bundle/blobs.ts';
+import { imageParts } from '../../bundle/bundle.ts';
+import { run } from '../../command.ts';
+import { programsOf } from '../../kit/kit.ts';
+import { recipesFor } from '../../kit/recipes.ts';
+import { bundle, kit, programIn, signingKeys } from '../../lab.ts';
+import type { Stage } from '../stage.ts';
+
+const manifestIn = async (directory: string): Promise<BundleManifest> =>
+  bundleManifest.parse(JSON.parse(await readFile(join(directory, 'barque.json'), 'utf8')));
+
+/**
+ * A signed bundle with the parts that `bundle build --from` gives it, from the lab's own bundles.
+ * @param broken whether the API server of the target is a program that does not know its flags
+ */
+export async function upgradeBundle(stage: Stage, from: string, to: string, broken = false): Promise<string> {
+  const { lab, say, signal } = stage;
+  const between = waypoints(from, to) ?? assert.fail(`no upgrade from ${from} to ${to}`);
+  const directory = await stage.directory();
+  const target = await bundle(lab, to, say, signal);
+  await run('cp', ['-r', join(target, 'oci-layout'), join(target, 'index.json'), join(target, 'blobs'), directory], { signal });
+  let parts: BundlePart[] = (await manifestIn(target)).parts;
+  for (const version of between.kubernetes) {
+    const source = await bundle(lab, version, say, signal);
+    const taken = (await manifestIn(source)).parts.filter(({ name }) => ['kubeadm', ...controlPlaneImages(version)].includes(name));
+    const digests = taken.flatMap((part) => [part, ...(part.kind === 'image' ? part.blobs : [])]).map(({ digest }) => digest);
+    const files = [...new Set(digests)].map((digest) => join(source, 'blobs', digest.replace(':', '/')));
+    await run('cp', [...files, join(directory, 'blobs/sha256')], { signal });
+    parts.push(...taken.map((part) => (part.kind === 'binary' ? { ...part, name: versioned(part.name, version) } : part)));
+  }
+  if (between.etcd !== undefined) parts.push(...(await etcdParts(stage, directory, to, between.etcd)));
+  if (broken) {
+    const [name = ''] = controlPlaneImages(to);
+    const layers = [{ files: { 'usr/local/bin/kube-apiserver': 'kube-scheduler' } }];
+    const images = await imageParts(directory, await kit(lab, to, say, signal), [{ name, layers }], signal);
+    parts = [...parts.filter((part) => part.name !== name), ...images];
+  }
+  await writeFile(join(directory, 'barque.json'), JSON.stringify({ schema: 'barque-bundle/v1', kubernetes: to, parts }));
+  await signBundle(directory, await readPrivateKey((await signingKeys(lab, signal)).private), signal);
+  return directory;
+}
+
+async function etcdParts({ lab, say, signal }: Stage, directory: string, to: string, version: string): Promise<BundlePart[]> {
+  const recipes = recipesFor(to).flatMap((recipe) => (recipe.name === 'etcd' ? [{ ...recipe, version }] : []));
+  const programs = await programsOf(lab, recipes, say, signal);
+  const { raw, blob } = await new Blobs(directory).pack(createReadStream(programIn(programs, 'etcd')), signal);
+  const image = { name: etcdImage(version), layers: [{ files: { 'usr/local/bin/etcd': 'etcd' } }] };
+  return [
+    { kind: 'binary', name: versioned('etcd', version), version, arch: 'amd64', ...blob, compression: 'gzip', installed: raw },
+    ...(await imageParts(directory, programs, [image], signal)),
+  ];
+}
