@@ -152,7 +152,13 @@ fits() {
 
 # NAME...: network cards that a pod network or kube-proxy has made.
 left_cards() { for name; do [ ! -e "/sys/class/net/$name" ] || printf '%s\n' "$name"; done; }
-clear_cards() { for name in $(left_cards "$@"); do ip link delete "$name" || return; done; }
+# The veth of a pod stays in its bridge until the kernel has freed the pod's network namespace, which it does in the background.
+clear_cards() {
+  for name in $(left_cards "$@"); do
+    for port in $(ls "/sys/class/net/$name/brif" 2>/dev/null | grep -E '^veth[0-9a-f]{8}$'); do ip link delete "$port" 2>/dev/null; done
+    ip link delete "$name" || return
+  done
+}
 
 # SUBNET: routes to other nodes' pods.
 left_routes() { ip -4 route show root "$1"; }
