@@ -82,6 +82,8 @@ export const staticPods: SlowKind<StaticPodsResource> = {
         known,
       ),
     ),
+  // a command may have written a manifest
+  followsOthers: () => true,
   watches: ({ pods }) => pods.flatMap((pod) => pod.watch),
   reconcile,
 };
