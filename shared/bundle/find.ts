@@ -1,9 +1,13 @@
 import type { BinaryPart, BundleManifest, ImagePart } from '../model/bundle.ts';
 import type { Arch } from '../model/scalars.ts';
 import { problem, type Problem } from '../problems/problem.ts';
+import { repositories as r } from '../catalog/repositories.ts';
 
 /** An image's name without its tag: `registry.k8s.io/pause:3.10.1` is `registry.k8s.io/pause`. */
 export const repositoryOf = (name: string): string => name.slice(0, name.lastIndexOf(':'));
+
+/** A bundle for an upgrade has earlier versions of these besides its own. */
+const withWaypoints: readonly string[] = [r.apiServer, r.controllerManager, r.scheduler, r.etcd];
 
 /**
  * An image by its name, or one of a repository (a name without a tag), for one architecture if it is given. Of several tags, the catalogue's own
@@ -13,7 +17,9 @@ export function findImage(manifest: BundleManifest, name: string, arch?: Arch): 
   const found = images(manifest).filter(
     (part) => [part.name, repositoryOf(part.name)].includes(name) && (arch === undefined || part.arch === arch),
   );
-  return found.find(({ licence }) => licence !== undefined) ?? found[0];
+  const published = found.filter(({ licence }) => licence !== undefined);
+  if (withWaypoints.includes(name)) published.sort((a, b) => b.name.localeCompare(a.name, 'en', { numeric: true }));
+  return published[0] ?? found[0];
 }
 
 /** The first program or file of that name for that architecture. */

@@ -1,10 +1,10 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import { repositoryOf, requirements } from '../../../../shared/bundle/find.ts';
+import { findImage, repositoryOf, requirements } from '../../../../shared/bundle/find.ts';
 import { podsOf } from '../../../../shared/bundle/pods.ts';
 import { tags } from '../../../../shared/catalog/releases.ts';
 import { addOnChoices, choiceOf, networkChoices } from '../../../../shared/components/chosen.ts';
@@ -18,6 +18,8 @@ import { type BuildOptions, buildBundle } from './build.ts';
 import { checksumIn } from './program.ts';
 import { mirrorsTo, publishAll, tarOf } from './published.fixture.ts';
 import { digestOf, serveImage, serveManifest, startServer, type TestServer } from './server.fixture.ts';
+import { components } from '../../../../shared/catalog/downloads.ts';
+import { repositories } from '../../../../shared/catalog/repositories.ts';
 
 vi.mock(import('../../../../shared/catalog/keepalived-image.ts'), async (original) => ({
   ...(await original()),
@@ -84,6 +86,28 @@ describe('building a bundle', () => {
       expect(requirements(manifest, wantedOf(specOf({ topology })))).toEqual([]);
     const runc = manifest.parts.find(({ name }) => name === 'runc');
     expect(runc).toMatchObject({ licence: 'Apache-2.0', installed: { digest: digestOf(Buffer.from('runc 1.4.5')) } });
+  });
+
+  it("for an upgrade has the versions in between, and a new cluster still gets the bundle's own", async () => {
+    for (const version of ['1.32.13', '1.33.13']) await publishAll(server, version);
+    serveImage(server, 'coreos/etcd', 'v3.5.35', [Buffer.from('etcd')]);
+    const { url, checksum } = components.find(({ name }) => name === 'etcd') ?? expect.unreachable();
+    const archive = server.files.get(new URL(url('3.6.5', 'amd64')).pathname) ?? expect.unreachable();
+    const { pathname } = new URL(url('3.5.35', 'amd64'));
+    server.files.set(pathname, archive);
+    const sums = `${digestOf(archive).slice(7)}  ${basename(pathname)}\n`;
+    server.files.set(new URL(checksum('3.5.35', 'amd64')).pathname, Buffer.from(sums));
+    await build({ from: '1.31' });
+    const manifest = await partsOf();
+    expect(manifest.parts.map(({ name }) => name)).toEqual(
+      expect.arrayContaining(['kubeadm-1.32.13', 'etcd-3.5.35', 'registry.k8s.io/kube-scheduler:v1.33.13', 'registry.k8s.io/etcd:3.5.35-0']),
+    );
+    expect([repositories.apiServer, repositories.etcd].map((name) => findImage(manifest, name, 'amd64')?.name.split(':')[1])).toEqual([
+      'v1.34.4',
+      '3.6.5-0',
+    ]);
+    for (const from of ['1.30', '1.35', 'latest'])
+      expect(await problemsOf(build({ from }))).toMatchObject([{ code: 'build.no-upgrade-path' }]);
   });
 
   it('gives the same bytes each time, from another cache and with more downloads in parallel', async () => {

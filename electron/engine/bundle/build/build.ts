@@ -117,7 +117,6 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
   refuseUnopenable(sources.map(({ part }) => part));
   const own = [...options.images, ...sources.flatMap((source) => source.images)];
   const published = [
-    // the bundle's own versions come first: they are what a repository's name finds
     ...(alone ? [] : [...publishedImages(release, options.network), ...waypointImages(between)]),
     ...publishedOf(addOns.flatMap(({ images }) => images)),
   ];
