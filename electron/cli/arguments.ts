@@ -34,6 +34,7 @@ const given = z.object({
   ttl: text,
   run: text,
   batch: text,
+  service: several,
   'dry-run': flag,
   'discard-edits': flag,
   'skip-drain': flag,

@@ -10,6 +10,7 @@ import type { Site } from '../cluster/site.ts';
 import type { StepId } from '../plan/plan.ts';
 import type { StepKind } from '../plan/step-kind.ts';
 import type { Backup } from './backup/backup.ts';
+import type { Monitoring } from './run/availability.ts';
 
 /**
  * Whether an operation begins with a backup. `required`: it is refused without one. `if-etcd-answers`: the same, unless there is nothing to
@@ -70,6 +71,8 @@ export interface Intent {
   readonly steps: readonly StepDraft[];
   /** Those of one host run in this order, also if an earlier one fails. */
   readonly cleanup?: readonly CleanupStep[];
+  /** What is measured during the run. */
+  readonly monitoring?: Monitoring;
   /** What the command line prints above the steps. */
   readonly notes?: (now: number) => readonly Words[];
   /** By default a backup is required if an irreversible step is still to be done. */

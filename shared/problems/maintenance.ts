@@ -62,4 +62,19 @@ export const maintenanceProblems = {
       remedies: ['请选择不需要 API 的时间。其他节点上的 Pod 会继续运行'],
     }),
   }),
+  'monitor.no-service': kind<{ name: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `The Service ${p.name} cannot be monitored`,
+      found: 'no such Service, or one without a cluster IP or a TCP port',
+      expected: 'namespace/name of a Service that accepts TCP connections',
+      remedies: ['Check the name: kubectl get services --all-namespaces'],
+    }),
+    zh: (p) => ({
+      what: `无法监测 Service ${p.name}`,
+      found: '没有此 Service，或它没有 ClusterIP 或 TCP 端口',
+      expected: '接受 TCP 连接的 Service，写作 命名空间/名称',
+      remedies: ['请核对名称：kubectl get services --all-namespaces'],
+    }),
+  }),
 };

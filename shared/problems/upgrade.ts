@@ -241,4 +241,49 @@ export const upgradeProblems = {
       remedies: ['请先扩容，或接受这次中断'],
     }),
   }),
+  'bundle.delta': kind<{ path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The file has only the difference to an earlier bundle',
+      found: p.path,
+      expected: 'a whole bundle',
+      remedies: ['Join the two first: barque bundle join DELTA --base EARLIER -o WHOLE'],
+    }),
+    zh: (p) => ({
+      what: '该文件只包含与旧离线包的差异',
+      found: p.path,
+      expected: '完整的离线包',
+      remedies: ['请先合并：barque bundle join 增量包 --base 旧离线包 -o 完整离线包'],
+    }),
+  }),
+  'bundle.no-delta': kind<{ path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The bundle is whole, and needs no base',
+      found: p.path,
+      expected: 'a file from barque bundle delta',
+      remedies: ['Use it as it is, or check the order of the two files'],
+    }),
+    zh: (p) => ({
+      what: '该离线包是完整的，无需合并',
+      found: p.path,
+      expected: '由 barque bundle delta 生成的增量包',
+      remedies: ['请直接使用它，或检查两个文件是否写反'],
+    }),
+  }),
+  'bundle.other-base': kind<{ path: string; parts: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The delta was made for another base',
+      found: `${p.path} lacks ${some(p.parts)}`,
+      expected: 'the bundle that the delta was made with',
+      remedies: ['Choose that bundle, or bring the whole new one'],
+    }),
+    zh: (p) => ({
+      what: '增量包是基于另一个离线包制作的',
+      found: `${p.path} 缺少 ${some(p.parts, '、')}`,
+      expected: '制作增量包时所用的离线包',
+      remedies: ['请选择那个离线包，或带来完整的新离线包'],
+    }),
+  }),
 };

@@ -30,6 +30,7 @@ import {
   type Tested,
   testRows,
 } from './records.ts';
+import { availabilityLines } from '../operations/run/availability.ts';
 
 /** The record that keys and passwords on this machine were erased after the hand-over. */
 export interface Erasure {
@@ -228,6 +229,7 @@ function runSection(run: RunState, made: Made, language: Language): string[] {
     `### ${run.run}`,
     w.run(begun, seconds(elapsed(run, run.at)), w.outcome[run.status], did, steps.length),
     ...run.leftOut.map((one) => w.leftOut(markdownCell(problemLine(one, language)))),
+    ...availabilityLines(run.availability ?? [], language).map(markdownCell),
     ...(told.length === 0 ? [] : [stepTable(told, run.at, language)]),
     ...(run.problems.length === 0 ? [] : [run.problems.map((one) => `- ${markdownCell(problemLine(one, language))}`).join('\n')]),
   ];

@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright';
 import { describe, expect, test } from 'vitest';
 import { type OperationId, titlesOf } from '../../shared/operations/requests.ts';
@@ -14,7 +15,7 @@ const patience = { timeout: 2 * minute };
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click(patience);
 
 /** Begins the operation whose dialog is open, waits for its success, and goes back to the status if there still is a cluster. */
-async function carryOut(page: Page, operation: OperationId, { needsName = false } = {}): Promise<void> {
+async function perform(page: Page, operation: OperationId, { needsName = false } = {}): Promise<void> {
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('list', { name: 'Steps' }).waitFor(patience);
   await photograph(page, `operation-${operation}`, '[role=dialog]');
@@ -37,22 +38,51 @@ describe.skipIf(browser === undefined)('operations on a practice cluster, in a b
         await state.waitFor(patience);
 
         await click(page, 'Back up…');
-        await carryOut(page, 'back-up');
+        await perform(page, 'back-up');
         await click(page, 'Restore…');
         await page.getByRole('menuitem').click();
-        await carryOut(page, 'restore', { needsName: true });
+        await perform(page, 'restore', { needsName: true });
         await state.getByText('healthy').waitFor(patience);
 
         await click(page, 'Shut down…');
-        await carryOut(page, 'shut-down');
+        await perform(page, 'shut-down');
         await state.locator('.chip.bad').waitFor(patience);
         await click(page, 'Start…');
-        await carryOut(page, 'start');
+        await perform(page, 'start');
         await state.getByText('healthy').waitFor(patience);
 
         await click(page, 'Delete this cluster…');
-        await carryOut(page, 'reset', { needsName: true });
+        await perform(page, 'reset', { needsName: true });
         await page.getByRole('link', { name: 'Cluster status' }).waitFor({ state: 'detached' });
+        expect(complaints).toEqual([]);
+      } finally {
+        await close();
+      }
+    },
+    12 * minute,
+  );
+
+  test(
+    'a node is drained and uncordoned, and the cluster is upgraded after a forecast that can be saved',
+    async () => {
+      const { page, api, complaints, close } = await openFace(browser ?? '');
+      try {
+        await openStep(page, await deployed(api, 1, 1), 'status');
+        for (const action of ['Drain…', 'Uncordon…']) {
+          await page.getByRole('combobox', { name: 'Nodes to maintain' }).click(patience);
+          await page.getByRole('option', { name: 'worker-1' }).click();
+          await page.keyboard.press('Escape');
+          await click(page, action);
+          await perform(page, 'node-maintenance');
+        }
+        await page.getByLabel('Bundle of the new version').scrollIntoViewIfNeeded();
+        await photograph(page, 'status-upgrade');
+        await click(page, 'Plan the upgrade…');
+        await page.getByText('Kubernetes: 1.34.4 → 1.35.12 → 1.36.8 → 1.37.3').waitFor(patience);
+        const [saved] = await Promise.all([page.waitForEvent('download'), click(page, 'Save as a change request')]);
+        expect(await readFile(await saved.path(), 'utf8')).toContain('# 变更申请');
+        await perform(page, 'upgrade', { needsName: true });
+        await page.getByText('Kubernetes 1.37.3 has upstream support').or(page.getByText('Kubernetes 1.37.3 ended')).waitFor(patience);
         expect(complaints).toEqual([]);
       } finally {
         await close();

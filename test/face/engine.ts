@@ -191,7 +191,7 @@ export function stageEngine(options: StageOptions): Engine {
     'operations.preview': async function* (_, signal) {
       yield { type: 'doing', what: 'reach' };
       await pause(120, signal);
-      yield { type: 'plan', steps: [], warnings: [] };
+      yield { type: 'plan', steps: [], warnings: [], notes: [] };
     },
     'recovery.sync': async function* () {
       yield await Promise.reject(new Error('no test here brings a workspace up to date'));

@@ -88,3 +88,7 @@ const spansIn = (block: Block) => {
   }
 };
 const linksIn = (blocks: readonly Block[]) => blocks.flatMap(spansIn).flatMap(({ to }) => (to === undefined ? [] : [to]));
+
+test('the handbook says that backups are lost with the passphrase', () => {
+  expect(textOf('security.md')).toContain('Without it no backup of the workspace opens');
+});

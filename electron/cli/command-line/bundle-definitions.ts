@@ -97,6 +97,32 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
     examples: ['bundle split site.barque --size 4000M', 'bundle split site.barque --size 600M -o /media/cd/site.barque'],
     more: whatBundle,
   }),
+  define('delta', {
+    about: {
+      en: 'write only what an earlier bundle lacks, for a smaller transfer',
+      zh: '只写出旧离线包中没有的内容，以减少传输量',
+    },
+    operand: bundle,
+    required: ['base', 'out'],
+    options: ['base', 'out', 'split'],
+    json: ['progress', 'written'],
+    examples: [
+      'bundle delta new.barque --base old.barque -o new.delta',
+      'bundle delta new.barque --base old.barque -o new.delta --split 600M',
+    ],
+    more: whatBundle,
+  }),
+  define('join', {
+    about: { en: 'write the whole bundle from a delta and its base', zh: '用增量包和旧离线包合成完整的离线包' },
+    operand: { name: { en: 'DELTA', zh: '增量包' }, completes: 'file' },
+    required: ['base', 'out'],
+    options: ['base', 'out', 'split'],
+    json: ['progress', 'written'],
+    examples: [
+      'bundle join new.delta --base old.barque -o new.barque',
+      'bundle join new.delta.001 --base old.barque -o new.barque',
+    ],
+  }),
   define('keygen', {
     about: {
       en: 'make a key pair: NAME.key signs bundles, NAME.pub is for those who check them',

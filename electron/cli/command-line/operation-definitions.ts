@@ -8,12 +8,21 @@ import type { Command } from '../commands/command.ts';
 import type { RequestMaker } from '../commands/operation.ts';
 import { define, hosts } from './define.ts';
 import type { CommandDefinition } from './definition.ts';
+import { monitorFields, mostServices } from '../../../shared/operations/monitor-fields.ts';
 
 /** Loads the command that runs the request that `requestOf` makes from the arguments. */
 const operation = (requestOf: RequestMaker) => async (): Promise<Command> =>
   (await import('../commands/operation.ts')).operationCommand(requestOf);
 
-const drainOptions = (given: Arguments) => ({ skipDrain: given['skip-drain'], losePods: given['lose-pods'] });
+/** @throws {UsageError} */
+function rollingOptions({ service: services, 'skip-drain': skipDrain, 'lose-pods': losePods }: Arguments) {
+  if (!monitorFields.services.safeParse(services).success)
+    throw wrongValue('--service', {
+      en: `NAMESPACE/NAME, ${mostServices} at most`,
+      zh: `命名空间/名称，最多 ${mostServices} 个`,
+    });
+  return { skipDrain, losePods, services };
+}
 
 const maintenance = (action: MaintenanceRequest['action'], about: Words): CommandDefinition =>
   define(
@@ -73,14 +82,14 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       words: 'reboot',
       about: { en: 'drain and reboot nodes, one at a time; by default all', zh: '逐个排空并重启节点；默认全部节点' },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'node', 'run', 'skip-drain', 'lose-pods', 'until', 'dry-run', 'markdown'],
+      options: [...hosts, 'node', 'run', 'service', 'skip-drain', 'lose-pods', 'until', 'dry-run', 'markdown'],
       json: ['run', 'plan'],
       examples: ['reboot -w prod.barque', 'reboot -w prod.barque --node w1 --run /root/patch.sh'],
     },
     operation((given, now) => {
       if (given.run === '' || (given.run?.length ?? 0) > 4096)
         throw wrongValue('--run', { en: 'a command of 1 to 4096 characters', zh: '1 到 4096 个字符的命令' });
-      return { operation: 'reboot', ordered: now, nodes: given.node, command: given.run, ...drainOptions(given) };
+      return { operation: 'reboot', ordered: now, nodes: given.node, command: given.run, ...rollingOptions(given) };
     }),
   ),
   define(
@@ -94,7 +103,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       required: ['bundle'],
       options: [
         ...([...hosts, 'bundle', 'allow-unsigned', 'dry-run', 'markdown', 'until', 'batch'] as const),
-        ...(['skip-drain', 'lose-pods', 'discard-edits', 'skip-backup'] as const),
+        ...(['service', 'skip-drain', 'lose-pods', 'discard-edits', 'skip-backup'] as const),
       ],
       json: ['run', 'plan'],
       examples: ['upgrade -w prod.barque -b 1.37.barque --dry-run', 'upgrade -w prod.barque -b 1.37.barque --until 05:30'],
@@ -105,7 +114,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       if (batch !== undefined && !(/^[1-9]\d*$/.test(batch) && Number(batch) <= limits.nodes))
         throw wrongValue(`--batch ${batch}`, `1 … ${limits.nodes}`);
       const size = batch === undefined ? undefined : Number(batch);
-      return { operation: 'upgrade', bundle, accepted: [], batch: size, discardEdits, ...drainOptions(given) };
+      return { operation: 'upgrade', bundle, accepted: [], batch: size, discardEdits, ...rollingOptions(given) };
     }),
   ),
   define(

@@ -203,6 +203,19 @@ export const options = define({
       zh: '第一台 worker 之后，每批同时处理的数量（默认十分之一）',
     },
   },
+  service: {
+    value: { en: 'NAMESPACE/NAME', zh: '命名空间/名称' },
+    repeated: true,
+    about: {
+      en: 'measure the availability of this Service meanwhile; may be repeated',
+      zh: '在此期间监测该 Service 的可用性；可重复指定',
+    },
+  },
+  base: {
+    value: { en: 'BUNDLE', zh: '离线包' },
+    completes: 'file',
+    about: { en: 'the earlier bundle, which the site has', zh: '现场已有的旧离线包' },
+  },
   'discard-edits': {
     about: { en: 'overwrite manifests of the control plane that were edited by hand', zh: '覆盖手动修改过的控制平面清单' },
   },

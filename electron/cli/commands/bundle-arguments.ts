@@ -14,6 +14,7 @@ export const bundleArguments = z.object({
   for: text,
   kubernetes: text,
   from: text,
+  base: text,
   network: text,
   arch: text,
   programs: flag,

@@ -96,16 +96,24 @@ export const bundleCommands = {
     const { operand, given } = invocation;
     return await pack(invocation, given.out ?? operand, given.size);
   },
+  delta: (invocation) => withBase(invocation, bundles.writeDelta),
+  join: (invocation) => withBase(invocation, bundles.joinDelta),
 } satisfies Readonly<Record<string, (invocation: BundleInvocation) => Promise<Exit>>>;
+
+function withBase(invocation: BundleInvocation, write: typeof bundles.writeDelta): Promise<Exit> {
+  const { base = '', out = '', split } = invocation.given;
+  return pack(invocation, out, split, (from, to, options) => write(from, base, to, options));
+}
 
 async function pack(
   { operand, given, console, signal }: BundleInvocation,
   out: string,
   split: string | undefined,
+  write = bundles.copyBundle,
 ): Promise<Exit> {
   const progress = progressLine(words[console.language].writing, given.json, console);
   try {
-    const files = await bundles.copyBundle(operand, out, {
+    const files = await write(operand, out, {
       signal,
       onProgress: progress.at,
       ...(split !== undefined && { split: sizeOf(split) }),

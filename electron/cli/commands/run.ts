@@ -8,6 +8,7 @@ import { exit, type Exit } from '../exit.ts';
 import { openProgress } from '../progress/open.ts';
 import type { Session } from '../session.ts';
 import type { Invocation } from './command.ts';
+import { type Availability, availabilityLines } from '../../../shared/operations/run/availability.ts';
 
 const texts = {
   en: {
@@ -51,6 +52,7 @@ export async function runInTerminal(
   const say = texts[language];
   const request = given['skip-backup'] ? withoutBackup(asked) : asked;
   const progress = openProgress(given, console, session.hide);
+  let measured: readonly Availability[] = [];
   const listener: RunListener = {
     stage: (stage) => {
       if (stage !== 'reach') return;
@@ -64,7 +66,10 @@ export async function runInTerminal(
       for (const line of summary(language)) progress.note(line);
     },
     confirm: async () => given.yes || (console.interactive && (await console.confirm(say.start, signal))),
-    event: progress.event,
+    event: (event) => {
+      if (event.type === 'run-finished') measured = event.availability ?? [];
+      progress.event(event);
+    },
   };
   try {
     const options = { ...session, request, skipped, language, until: until?.getTime(), allowUnsigned: given['allow-unsigned'] };
@@ -75,6 +80,7 @@ export async function runInTerminal(
       return exit.refused;
     }
     progress.end();
+    for (const line of availabilityLines(measured, language)) progress.note(line);
     console.problems(end.problems);
     console.problems(await announced);
     for (const line of await lastLines(request, end, session, language, signal)) progress.note(line);

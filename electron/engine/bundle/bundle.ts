@@ -60,7 +60,17 @@ export interface VerifyOptions {
  */
 export const openBundle = async (path: string, signal: AbortSignal): Promise<Bundle> => (await openStored(path, signal)).bundle;
 
-/** The same together with its store, and the bytes of the manifest that the bundle was read from. The bundle closes the store. */
+/** Opens a bundle for the duration of some work. @throws {ProblemError} `bundle.*` */
+export async function withBundle<T>(path: string, signal: AbortSignal, work: (bundle: Bundle) => T | Promise<T>): Promise<T> {
+  const bundle = await openBundle(path, signal);
+  try {
+    return await work(bundle);
+  } finally {
+    await bundle.close();
+  }
+}
+
+/** Opens a bundle together with its store, and the bytes of the manifest that the bundle was read from. The bundle closes the store. */
 export async function openStored(
   path: string,
   signal: AbortSignal,

@@ -17,6 +17,8 @@ const ociIndex = z.object({
 /** The largest number of errors that are reported for a document. */
 const enough = 5;
 
+type DocumentSource = Pick<Store, 'path' | 'document' | 'placeOf'>;
+
 /** The parsed documents of a bundle. */
 export interface Documents {
   readonly manifest: BundleManifest;
@@ -33,7 +35,7 @@ export interface Documents {
  * Reads the documents of a bundle and checks their format, that they agree with each other, and the signatures.
  * @throws {ProblemError} `bundle.not-a-bundle`, `bundle.manifest-invalid`, `bundle.signature-wrong`, and those of the store
  */
-export async function readDocuments(store: Store, signal: AbortSignal): Promise<Documents> {
+export async function readDocuments(store: DocumentSource, signal: AbortSignal): Promise<Documents> {
   parsed(store, 'oci-layout', ociLayout, await present(store, 'oci-layout', signal));
   const index = await present(store, 'index.json', signal);
   parsed(store, 'index.json', ociIndex, index);
@@ -54,13 +56,13 @@ export async function readDocuments(store: Store, signal: AbortSignal): Promise<
 /** `sha256:…` of a document. */
 export const digestOf = (bytes: Buffer): string => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
 
-async function present(store: Store, name: DocumentName, signal: AbortSignal): Promise<Buffer> {
+async function present(store: DocumentSource, name: DocumentName, signal: AbortSignal): Promise<Buffer> {
   const bytes = await store.document(name, signal);
   if (bytes) return bytes;
   throw new ProblemError(problem('bundle.not-a-bundle', { path: store.path, reason: 'lacks', document: name }));
 }
 
-function parsed<T>(store: Store, name: DocumentName, schema: z.ZodType<T>, bytes: Buffer): T {
+function parsed<T>(store: DocumentSource, name: DocumentName, schema: z.ZodType<T>, bytes: Buffer): T {
   let value: unknown;
   try {
     value = JSON.parse(bytes.toString('utf8'));
@@ -76,5 +78,5 @@ function parsed<T>(store: Store, name: DocumentName, schema: z.ZodType<T>, bytes
   );
 }
 
-const invalid = (store: Store, name: DocumentName, ...issues: string[]) =>
+const invalid = (store: DocumentSource, name: DocumentName, ...issues: string[]) =>
   new ProblemError(problem('bundle.manifest-invalid', { path: store.placeOf(name), issues }));

@@ -68,3 +68,5 @@ export const pin = (socket: string, names: readonly string[]): Ask<void> => ({
   seconds: 60,
   read: (answer) => void okay(answer),
 });
+
+export const unpin = (socket: string, names: readonly string[]): Ask<void> => ({ ...pin(socket, names), verb: 'unpin' });

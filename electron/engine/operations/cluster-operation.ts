@@ -127,6 +127,8 @@ export async function prepareClusterOperation<Request extends OperationRequest>(
         throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: now }));
     },
     cleanup: [...snapshotCleanup(backup.steps), ...(intent.cleanup ?? [])],
+    // practice hosts have no network
+    monitoring: workspace.cluster.practice ? undefined : intent.monitoring,
     salvage: (result, abort) => keepUntested(plan.steps, result, fleet.nodes, keeper, abort),
     finish: async () => {
       const stay = new Set((intent.after(record) ?? record).nodes.map(({ name }) => name));

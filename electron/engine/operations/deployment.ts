@@ -20,6 +20,7 @@ import type { SecretKeeper } from '../cluster/registry/login.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { Recording } from './current-record.ts';
 import type { RunResult } from '../util/scheduler/steps.ts';
+import type { Monitoring } from '../../../shared/operations/run/availability.ts';
 
 /** What a deployment needs. */
 export interface DeploymentOptions extends SecretKeeper {
@@ -56,6 +57,7 @@ export interface Deployment extends Omit<DeploymentOptions, 'conceal'> {
   readonly confirm: (again: Observation) => Promise<void> | void;
   /** The steps that run after a failure or a cancel. */
   readonly cleanup?: readonly CleanupStep[];
+  readonly monitoring?: Monitoring | undefined;
   /** Saves what it can after a failure or a cancel, before the clean-up steps; returns what the operator should know. */
   readonly salvage?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
   /** What remains to be done on this machine at the end, while the run still holds the leases. @throws {ProblemError} */

@@ -29,6 +29,7 @@ import { type RunResult, summaries } from '../util/scheduler/steps.ts';
 import { saveFormerRecord, retireRecord } from '../workspace/record.ts';
 import { RecordStore } from '../cluster/replicas.ts';
 import { changesRecord, refuseReplaced, refuseStale, refuseUnsafe } from './current-record.ts';
+import { adminCredentials, type Monitor, startMonitor } from '../cluster/availability/monitor.ts';
 
 /** How to carry out a deployment. */
 export interface ExecutionOptions {
@@ -110,6 +111,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
   };
   const reconnecting = new Reconnecting(reach, (host) => fleet.nodes.has(host), options.persistence);
   let supply: Supply | undefined;
+  let monitor: Monitor | undefined;
   try {
     const { run, speed } = options;
     emit({
@@ -122,10 +124,12 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     });
     const all = AbortSignal.any([signal, journal.broken]);
     supply = lease ? await supplyOf(deployment, all) : undefined;
+    monitor = lease ? await monitorOf(deployment, all) : undefined;
     const lanes = supply ? { ...limits, sending: limits.overall } : limits;
     const perform = performer(deployment, options, emit, reconnecting, supply, store);
     const late: StepId[] = [];
     const inTime: typeof perform = (step, abort) => {
+      monitor?.stepStarts(step);
       const isGated = step.gated === true || step.risk === 'irreversible';
       if (Date.now() < (options.until ?? Infinity) || !isGated || !changes.includes(step)) return perform(step, abort);
       late.push(step.id);
@@ -173,9 +177,17 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       result = { ...result, problems };
     }
     const { outcome, problems, skipped } = result;
-    emit({ type: 'run-finished', outcome, problems, ...(skipped.length > 0 && { skipped }) });
+    const availability = monitor?.results();
+    emit({
+      type: 'run-finished',
+      outcome,
+      problems,
+      ...(skipped.length > 0 && { skipped }),
+      ...(availability && { availability }),
+    });
     return result;
   } finally {
+    monitor?.stop();
     await supply?.close();
     if (lease) await drop();
     await journal.close();
@@ -252,4 +264,11 @@ function supplyOf(deployment: Deployment, signal: AbortSignal): Promise<Supply |
   const { fleet, site, bundle, spec } = deployment;
   const { distribution } = spec;
   return startSupply({ nodes: site.nodes, fleet, blobs: bundle, wants: needsOf(deployment), distribution }, signal);
+}
+
+async function monitorOf({ monitoring, fleet: { nodes }, site }: Deployment, signal: AbortSignal): Promise<Monitor | undefined> {
+  const master = nodes.get(site.first.name);
+  return (
+    monitoring && master && startMonitor(monitoring, (host) => nodes.get(host)?.dial, await adminCredentials(master, signal))
+  );
 }

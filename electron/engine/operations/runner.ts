@@ -3,7 +3,7 @@ import { acceptedFor } from '../../../shared/preflight/accept.ts';
 import type { Finding } from '../../../shared/preflight/check.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import { type AnyRequest, operationOf } from '../../../shared/operations/requests.ts';
-import { ProblemError } from '../../../shared/problems/problem.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { openBundle } from '../bundle/bundle.ts';
 import { noBundle } from '../bundle/no-bundle.ts';
@@ -18,6 +18,7 @@ import { executePlan, type ExecutionOptions } from './execute-plan.ts';
 import type { PreparationStage } from './deployment.ts';
 import type { Prepare, PrepareContext, PreparedRun } from './prepared-run.ts';
 import { prepareRequest } from './preparers.ts';
+import { isDelta } from '../../../shared/bundle/delta.ts';
 
 export interface PlanOptions extends Reaching, Pick<PrepareContext, 'workspace' | 'spec' | 'yaml'> {
   readonly request: AnyRequest;
@@ -109,6 +110,7 @@ function withContext<T>(
       return fleet;
     };
     try {
+      if (isDelta(bundle.manifest)) throw new ProblemError(problem('bundle.delta', { path: bundle.path }));
       const accepted = bundled ? [...bundled.accepted, ...(allowUnsigned ? unsignedAllowed(who, bundle.digest) : [])] : [];
       if (bundled) await store?.({ ...bundled, manifest: bundle.digest, accepted: [...acceptedFor(bundle.digest, accepted)] });
       return await work({ ...options, bundle, accepted, connect, stage, blocked });

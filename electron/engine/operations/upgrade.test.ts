@@ -125,6 +125,16 @@ it.each(['upgrade-control-plane', 'upgrade-etcd', 'drain', 'upgrade-node', 'upgr
   },
 );
 
+it('an API server that was stopped for its etcd member is started again after a cancel', async () => {
+  ({ practice, spec } = await savedCluster(3, 1, { topology: 'stacked' }));
+  const stop = new AbortController();
+  const observer = (event: RunEvent) => {
+    if (event.type === 'resource-changed' && event.what.endsWith('stopped.yaml')) stop.abort();
+  };
+  expect(await upgrade('1.35.12', { observer, signal: stop.signal })).toMatchObject({ outcome: 'cancelled', problems: [] });
+  for (const host of masters) expect((await practice.run(host, ...controlPlaneQuery)).output).toContain('kube-apiserver');
+});
+
 it('a master whose API server cannot start is rolled back, the run stops there, and the cluster can be applied as before', async () => {
   ({ practice, spec } = await savedCluster(3, 1));
   const breaking = ({ plan }: Deployment) => {

@@ -1,11 +1,12 @@
 import { layout } from '../../../shared/model/layout.ts';
 import type { ImagesResource } from '../../../shared/plan/resources/images.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { content, images as listImages, importImages, pin, type ImageState } from '../node/image-verbs.ts';
+import { content, images as listImages, importImages, pin, unpin, type ImageState } from '../node/image-verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { isDelivered } from './delivery.ts';
 import type { ReconcileState, SlowKind } from './kind.ts';
 import { blobsOf, ociArchive, storedArchive } from './oci-archive.ts';
+import { repositoryOf } from '../../../shared/bundle/find.ts';
 
 const socket = layout.containerdSocket;
 
@@ -19,13 +20,25 @@ function standing({ name, digest }: ImagesResource['images'][number], present: r
   return image.pinned ? 'pinned' : 'unpinned';
 }
 
+const superseded = ({ images, supersedes = [] }: ImagesResource, present: readonly ImageState[]): string[] =>
+  present
+    .filter(
+      ({ name, pinned }) => pinned && supersedes.includes(repositoryOf(name)) && !images.some((image) => image.name === name),
+    )
+    .map(({ name }) => name);
+
 export const images: SlowKind<ImagesResource> = {
   wants: () => ({ images: [socket] }),
-  differences: (resource, { seen }) =>
-    resource.images.flatMap((image): Difference[] => {
-      const found = standing(image, seen.images.get(socket) ?? []);
-      return found === 'pinned' ? [] : [{ aspect: image.name, found, wanted: 'pinned' }];
-    }),
+  differences: (resource, { seen }) => {
+    const present = seen.images.get(socket) ?? [];
+    return [
+      ...resource.images.flatMap((image): Difference[] => {
+        const found = standing(image, present);
+        return found === 'pinned' ? [] : [{ aspect: image.name, found, wanted: 'pinned' }];
+      }),
+      ...superseded(resource, present).map((aspect) => ({ aspect, found: 'pinned', wanted: 'unpinned' })),
+    ];
+  },
   blobs: (resource, detail) =>
     resource.images
       .filter(({ name }) => !detail || detail.some(({ aspect, found }) => aspect === name && found !== 'unpinned'))
@@ -78,4 +91,6 @@ async function reconcile(resource: ImagesResource, context: ResourceContext, { p
     }
   }
   if (unpinned.length > 0) await node.ask([pin(socket, unpinned)], signal);
+  const earlier = superseded(resource, present);
+  if (earlier.length > 0) await node.ask([unpin(socket, earlier)], signal);
 }

@@ -1,12 +1,14 @@
 import { digestsIn } from '../../../shared/bundle/blobs.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
-import { type Bundle, openBundle, type VerifyProgress } from '../bundle/bundle.ts';
+import { type Bundle, type VerifyProgress, withBundle } from '../bundle/bundle.ts';
 import { readPrivateKey } from '../bundle/signature/keys.ts';
 import { signBundle } from '../bundle/signature/sign-bundle.ts';
 import { signatureFindings, trustedKeys, trustedKeysFile, trustKeysOf } from '../bundle/signature/trust.ts';
 import { verifyWhole } from '../bundle/verify-contents.ts';
 
 // these engine functions are whole use cases already
+export { withBundle };
+export { joinDelta, writeDelta } from '../bundle/write/delta.ts';
 export { makeKeys } from '../bundle/signature/keys.ts';
 export { copyBundle } from '../bundle/write/copy.ts';
 
@@ -14,16 +16,6 @@ export { copyBundle } from '../bundle/write/copy.ts';
 export type ProgressListener = (progress: VerifyProgress) => void;
 
 export type BundleInfo = Pick<Bundle, 'path' | 'manifest' | 'digest' | 'signers'>;
-
-/** Opens a bundle for the duration of some work. @throws {ProblemError} `bundle.*` */
-export async function withBundle<T>(path: string, signal: AbortSignal, work: (bundle: Bundle) => T | Promise<T>): Promise<T> {
-  const bundle = await openBundle(path, signal);
-  try {
-    return await work(bundle);
-  } finally {
-    await bundle.close();
-  }
-}
 
 const infoOf = ({ path, manifest, digest, signers }: Bundle): BundleInfo => ({ path, manifest, digest, signers });
 

@@ -34,6 +34,7 @@ import { useWakeLock } from './use-wake-lock.ts';
 import type { Input } from '../../../shared/contract/engine-api.ts';
 import { operationWords } from '../../locales/operations.ts';
 import { ConfirmResume } from './confirm-resume.tsx';
+import { availabilityLines } from '../../../shared/operations/run/availability.ts';
 
 /**
  * With at most this many hosts there is space below the matrix for running steps and output; with more the matrix uses the whole
@@ -62,6 +63,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const operation = useCluster(({ summary }) => operationOf(summary, run)) ?? (renews ? 'renew' : 'deploy');
   const hosts = useStore(live, (state) => state.hosts.length);
   const skipped = useStore(live, (state) => state.counts.skipped);
+  const availability = useStore(live, (state) => state.availability);
   // null if it was closed; undefined if nothing was selected, so that a failed cell is shown
   const [chosen, choose] = useState<Selected | null | undefined>(undefined);
   const [timeoutFactor, setTimeoutFactor] = useState(1);
@@ -174,6 +176,13 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
       {total === 0 && goesOn && <Loading what={doing === undefined ? title : `${before[doing]}…`} />}
       {total > 0 && <RunSummary store={live} title={title} now={now} over={!goesOn} goesOn={goesOn && !paused} />}
       {cards}
+      {availability && (
+        <ul>
+          {availabilityLines(availability, language).map((line) => (
+            <li key={line}>{line}</li>
+          ))}
+        </ul>
+      )}
       {total > 0 && (
         <div className={['run-view', isFew ? 'few' : '', !goesOn && status !== 'success' ? 'cut-off' : ''].join(' ')}>
           <div className="left">

@@ -47,11 +47,25 @@ const cordonedByOthers = (nodes: readonly NamedNode[], answers: readonly HostQue
     answers[at]?.output.trim() === 'true/' ? [problem('node.cordoned-by-other', { hostname }, { host })] : [],
   );
 
-function stepsOf({ first }: FoundCluster, nodes: readonly NamedNode[], { action, losePods = false }: MaintenanceRequest): StepDraft[] {
+function stepsOf(
+  { first }: FoundCluster,
+  nodes: readonly NamedNode[],
+  { action, losePods = false }: MaintenanceRequest,
+): StepDraft[] {
   const onMaster = { phase: 'maintenance', node: first } as const;
   if (action === 'uncordon')
-    return nodes.map((of) => ({ ...onMaster, of, kind: kinds.uncordon, resources: labels.map((label) => uncordoned(of, label)) }));
-  const cordons = nodes.map((of): StepDraft => ({ ...onMaster, of, kind: kinds.cordon, resources: [cordoned(of, cordonLabels.maintenance)] }));
+    return nodes.map((of) => ({
+      ...onMaster,
+      of,
+      kind: kinds.uncordon,
+      resources: labels.map((label) => uncordoned(of, label)),
+    }));
+  const cordons = nodes.map((of): StepDraft => ({
+    ...onMaster,
+    of,
+    kind: kinds.cordon,
+    resources: [cordoned(of, cordonLabels.maintenance)],
+  }));
   if (action === 'cordon') return cordons;
   // all are cordoned first, so that no pod is evicted twice
   const drains = nodes.map((of, at): StepDraft => {

@@ -21,7 +21,8 @@ const stepsOf = (turn: NodeTurn): Step[] =>
   rollingUpdate(site, nodes, { phase: 'etcd', kind: renew, back: takePart, needs: ['start'], drain }, () => turn).map((draft) =>
     step(draft, 1),
   );
-const nameOf = (one: Resource): string => (one.kind === 'proof' ? one.proof.name : one.kind === 'command' ? one.unit.replace(/-.*/, '') : one.kind);
+const nameOf = (one: Resource): string =>
+  one.kind === 'proof' ? one.proof.name : one.kind === 'command' ? one.unit.replace(/-.*/, '') : one.kind;
 const lineOf = ({ id, host, needs, resources }: Step): string =>
   `${id} on ${host} after ${needs.join()}: ${resources.map(nameOf).join(' ')}`;
 

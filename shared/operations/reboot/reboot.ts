@@ -22,6 +22,7 @@ import type { StepDraft } from '../planner/step.ts';
 import { unknownNodes } from '../unknown-nodes.ts';
 import type { RebootRequest } from './request.ts';
 import * as kinds from './steps.ts';
+import { monitoringOf, servicesQuery } from '../planner/monitoring.ts';
 
 /** What was done to a host for a request: it survives the reboot. */
 const progress = `${layout.state}/reboot`;
@@ -39,12 +40,13 @@ export const reboot: Planner<RebootRequest> = {
   awaitsHosts: true,
   mayBecome: () => true,
   asks: (cluster, request) => [
+    servicesQuery(cluster),
     ...chosen(cluster, request).flatMap(({ name: host }) =>
       [`${progress}/${request.ordered}`, pending].map((path) => ({ host, argv: ['test', '-f', path] })),
     ),
     ...drainQueries(cluster.first.name, chosen(cluster, request)),
   ],
-  plan: (cluster, request, answers) => {
+  plan: (cluster, request, [services, ...answers]) => {
     const nodes = chosen(cluster, request);
     const requested = nodes.filter((_, at) => answers[2 * at]?.status === 0);
     const done = requested.filter((node) => answers[2 * nodes.indexOf(node) + 1]?.status === 1);
@@ -67,17 +69,20 @@ export const reboot: Planner<RebootRequest> = {
       ...{ phase: 'maintenance', kind: kinds.clearProgress, node, needs: idsOf(turns.slice(-1)) },
       resources: [{ kind: 'absent', path: progress }],
     }));
+    const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, services);
     const isResumed = requested.length > 0;
     return {
       refused: [
         ...unknownNodes(cluster, request.nodes ?? []),
         ...unavailable(cluster, request),
+        ...unknownServices,
         // a resumed run may find no API server; its drains still stop at pods without a controller
         ...(isResumed ? [] : costs.refused),
       ],
       warnings: [...costs.warnings, ...(nodes.some(({ master }) => master) ? apiOutage(cluster) : [])],
       steps: [...turns, ...clearing, ...healthChecksAfter(cluster, clearing)],
       cleanup: uncordonAfterFailedDrain(turns),
+      monitoring: { ...monitoring, disturbing: [kinds.prepareReboot.title] },
       after: (record) => record,
     };
   },

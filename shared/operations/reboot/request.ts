@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { limits } from '../../model/limits.ts';
 import { backupName } from '../backup/backup.ts';
 import { drainFields } from '../drain-fields.ts';
+import { monitorFields } from '../monitor-fields.ts';
 
 /** Nodes are rebooted as a rolling update. */
 export const rebootRequest = z.object({
@@ -13,5 +14,6 @@ export const rebootRequest = z.object({
   /** A shell command that runs as root on each node, after its drain and before its reboot. */
   command: z.string().min(1).max(4096).optional(),
   ...drainFields,
+  ...monitorFields,
 });
 export type RebootRequest = z.infer<typeof rebootRequest>;

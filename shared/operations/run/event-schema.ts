@@ -20,6 +20,13 @@ const summary = z.strictObject({
   skippable: z.literal(true).optional().describe('whether a run may go on without it'),
 });
 
+const availability = z.strictObject({
+  probe: z.string().describe('such as `api`, `dns` or `Service default/shop`'),
+  sent: z.int().min(0).describe('0 if it could not be measured'),
+  failed: z.int().min(0),
+  outages: z.array(z.strictObject({ from: at, to: at })).describe('the longest times in which no request succeeded'),
+});
+
 /** The schema of a `RunEvent` from a journal or another process. */
 export const runEvent: z.ZodType<RunEvent> = z.discriminatedUnion('type', [
   z.strictObject({
@@ -56,5 +63,6 @@ export const runEvent: z.ZodType<RunEvent> = z.discriminatedUnion('type', [
     outcome: z.enum(['success', 'failed', 'cancelled']),
     problems,
     skipped: z.array(step).optional().describe('steps that were left out'),
+    availability: z.array(availability).optional().describe('what was measured meanwhile'),
   }),
 ]);

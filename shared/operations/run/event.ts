@@ -1,5 +1,6 @@
 import type { Problem } from '../../problems/problem.ts';
 import type { Phase, StepId } from '../../plan/plan.ts';
+import type { Availability } from './availability.ts';
 
 /** The result of a step; `skipped` if somebody decided to continue without it. */
 export type Outcome = 'satisfied' | 'changed' | 'skipped' | 'failed' | 'cancelled';
@@ -37,6 +38,8 @@ export type RunEventBody =
       readonly problems: readonly Problem[];
       /** The skipped steps; absent if there are none. */
       readonly skipped?: readonly StepId[] | undefined;
+      /** What was measured during the run, if its operation measures. */
+      readonly availability?: readonly Availability[] | undefined;
     };
 
 export type RunOutcome = 'success' | 'failed' | 'cancelled';

@@ -60,8 +60,9 @@ export function reduce(state: RunState, event: RunEvent): RunState {
       return problems.length === 0 ? next : { ...next, problems: [...next.problems, ...problems] };
     }
     case 'run-finished': {
+      const { availability } = event;
       const problems = [...state.problems, ...notAmong(state.problems, event.problems)];
-      return { ...state, status: event.outcome, finishedAt: at, at, problems };
+      return { ...state, status: event.outcome, finishedAt: at, at, problems, ...(availability && { availability }) };
     }
   }
 }

@@ -2,6 +2,7 @@ import type { Phase, StepId } from '../../plan/plan.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { Outcome, RunOutcome, StepSummary } from './event.ts';
 import { Vector } from './vector.ts';
+import type { Availability } from './availability.ts';
 
 export type StepStatus = 'waiting' | 'running' | Outcome;
 
@@ -75,6 +76,7 @@ export interface RunState {
   readonly running: readonly StepId[];
   /** First the problems of steps, in the order in which they occurred, then those of the run itself. */
   readonly problems: readonly Problem[];
+  readonly availability?: readonly Availability[];
 }
 
 export const initialRunState: RunState = {

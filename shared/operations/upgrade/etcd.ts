@@ -11,13 +11,15 @@ import { withClusterSettings } from '../../templates/kubeadm.ts';
 import { etcdService, etcdSettings } from '../planner/etcd.ts';
 import { stackedEtcdDocuments } from '../planner/reconfigure/etcd.ts';
 import { kubeletSeconds, manifestOf, unitOf } from '../planner/reconfigure/written-by-kubeadm.ts';
-import { staticPods } from '../planner/renew/parts.ts';
+import { healthCheck, staticPods } from '../planner/renew/parts.ts';
 import { rollingUpdate } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
 import { hasImage, kubeadmPath, withVersion } from './control-plane.ts';
-import type { Installed } from './installed.ts';
+import { type Installed, workDirectory } from './installed.ts';
 import { etcdVersionOf, kubeadmVersions } from './path.ts';
 import * as kinds from './steps.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import type { CleanupStep } from '../operation.ts';
 
 const isBridge = (site: Site, version: string): boolean => version !== etcdVersionOf(site);
 
@@ -33,18 +35,26 @@ export function etcdStage(site: Site, masters: readonly Installed[], version: st
   const behind = masters.filter(({ etcd }) => etcd === undefined || compareVersions(etcd, version) < 0);
   const changesMinor = behind.some(({ etcd = version }) => minorOf(etcd) < minorOf(version));
   const update = { phase: 'etcd', kind: kinds.upgradeEtcd, back: returnToService, needs: [], gated: true } as const;
-  const member = site.spec.etcd.topology === 'external' ? external : stacked;
-  const steps = rollingUpdate(
-    site,
-    behind.map(({ node }) => node),
-    { ...update, ...(changesMinor && { risk: 'irreversible' }) },
-    (node) => ({
-      releasesVip: true,
-      etcdChanges: member(site, node, version),
-    }),
-  );
-  return { label: version, steps };
+  const nodes = behind.map(({ node }) => node);
+  const isExternal = site.spec.etcd.topology === 'external';
+  const steps = rollingUpdate(site, nodes, { ...update, ...(changesMinor && { risk: 'irreversible' }) }, (node) => ({
+    releasesVip: true,
+    etcdChanges: (isExternal ? external : stacked)(site, node, version),
+    ...(!isExternal && { after: { kind: kinds.startApiServer, resources: [apiServerStarted] } }),
+  }));
+  const cleanup = (isExternal ? [] : nodes).map((node): CleanupStep => ({
+    ...{ phase: 'etcd', kind: kinds.restoreApiServer, node, resources: [apiServerStarted], timeoutSeconds: 30 },
+    ...{ after: stepId(kinds.upgradeEtcd, node), unless: stepId(kinds.startApiServer, node) },
+  }));
+  return { label: version, steps, cleanup };
 }
+
+/**
+ * An API server is stopped while its stacked member restarts. It would hold requests for a minute, also those of the kubelet, which
+ * replaces the mirror pod before it starts the new member.
+ */
+const stoppedManifest = `${workDirectory}/stopped.yaml`;
+export const apiServerStarted: Resource = { kind: 'moved', from: stoppedManifest, to: manifestOf('kube-apiserver') };
 
 const external = (site: Site, node: SiteNode, version: string): Resource[] => [
   ...(isBridge(site, version)
@@ -60,6 +70,8 @@ function stacked(site: Site, node: SiteNode, version: string): Resource[] {
   const documents = stackedEtcdDocuments({ ...site, spec }, node);
   return [
     documents,
+    { kind: 'moved', from: manifestOf('kube-apiserver'), to: stoppedManifest },
+    healthCheck({ name: 'ended', node: node.hostname, components: ['kube-apiserver'] }, 180),
     {
       kind: 'command',
       unit: unitOf('etcd'),

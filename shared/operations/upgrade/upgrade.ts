@@ -21,7 +21,7 @@ import { inSequence, type Stage } from '../planner/sequence.ts';
 import { verify } from '../planner/verify.ts';
 import { addOnStages } from './add-ons.ts';
 import { controlPlaneStage, kubeadmOf, kubeadmPath, withVersion } from './control-plane.ts';
-import { etcdImageOf, etcdStage, kubeadmForEtcd } from './etcd.ts';
+import { apiServerStarted, etcdImageOf, etcdStage, kubeadmForEtcd } from './etcd.ts';
 import { forecast } from './forecast.ts';
 import { type AnswerTo, type Installed, installedOn, installedQueries, workDirectory } from './installed.ts';
 import { needsDrain, nodesStage } from './nodes.ts';
@@ -29,8 +29,11 @@ import { kubeadmVersions, type Path, pathOf } from './path.ts';
 import { editedManifests, preflightQueries, removedApis, requirementsOf, singleReplicas, unavailableNodes } from './preflight.ts';
 import type { UpgradeRequest } from './request.ts';
 import * as kinds from './steps.ts';
+import { monitoringOf, servicesQuery } from '../planner/monitoring.ts';
+import { repositories } from '../../catalog/repositories.ts';
 
 const queriesOf = (cluster: FoundCluster): HostQuery[] => [
+  servicesQuery(cluster),
   ...installedQueries(cluster),
   ...preflightQueries(cluster),
   ...drainQueries(cluster.first.name, cluster.nodes),
@@ -46,6 +49,8 @@ const refusing = (refused: readonly Problem[]): Intent => ({ refused, warnings: 
 /** Brings a cluster to the versions of a bundle: the control plane through each minor version, then etcd, the nodes, and the add-ons. */
 export const upgrade: Planner<UpgradeRequest> = {
   asks: queriesOf,
+  // a master may be starting after an interruption; each turn checks the others itself
+  mayBecome: (state) => state !== 'silent',
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
   plan: (cluster, request, answers) => {
     const answerTo = answersOf(queriesOf(cluster), answers);
@@ -82,9 +87,11 @@ export const upgrade: Planner<UpgradeRequest> = {
       finishing(site),
     ]);
     const [backup] = backups.values();
+    const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, answers[0]);
     return {
       refused: [
         ...requirements.refused,
+        ...unknownServices,
         ...(request.discardEdits ? [] : edited),
         // without an API server nothing can be listed; a drain still stops at pods without a controller
         ...(cluster.state.kind === 'silent' ? [] : costs.refused),
@@ -101,6 +108,7 @@ export const upgrade: Planner<UpgradeRequest> = {
       ],
       steps,
       cleanup,
+      monitoring,
       backup: backup ? 'none' : 'required',
       notes: () => forecast(path, drained.length, steps),
       after: (record) => ({ ...record, spec: withVersion(record.spec, version) }),
@@ -150,6 +158,8 @@ function staging(site: Site, installed: readonly Installed[], path: Path): Stage
         ...{ phase: 'images', kind: kinds.stage, node },
         resources: [
           { kind: 'directory', path: workDirectory, mode: 0o700 },
+          // after a run that was killed
+          ...(node.master ? [apiServerStarted] : []),
           ...(node.master ? [...kubeadms].map((version) => kubeadmOf(site, node, version)) : []),
           { kind: 'images', images: [...new Map(images.map((image) => [image.name, image])).values()] },
         ],
@@ -168,12 +178,18 @@ const stored = (site: Site): Stage => ({
   ],
 });
 
+/** Pods that were not drained still use the earlier pause image, and workloads may use any other. */
+const superseded = (['apiServer', 'controllerManager', 'scheduler', 'proxy', 'coredns', 'etcd'] as const).map(
+  (name) => repositories[name],
+);
+
 const finishing = ({ spec, bundle, nodes }: Site): Stage => ({
   steps: nodes.map((node) => ({
     ...{ phase: 'hand-over', kind: kinds.finish, node },
     resources: [
       ...(node.master ? [{ kind: 'file', path: layout.applied, mode: 0o600, content: yaml(spec) } as const] : []),
       ...(node.master ? kubeadmVersions(bundle).map((version) => ({ kind: 'absent', path: kubeadmPath(version) }) as const) : []),
+      { ...imagesResource(bundle, archOf(node), imagesOf(node, spec, podImages(spec, bundle))), supersedes: superseded },
       ...noStores,
       { kind: 'absent', path: workDirectory },
     ],

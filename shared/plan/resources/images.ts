@@ -6,6 +6,8 @@ import { blobFile } from './script.ts';
 export interface ImagesResource {
   readonly kind: 'images';
   readonly images: readonly { readonly name: string; readonly digest: string; readonly blobs: readonly string[] }[];
+  /** Other images of these repositories are unpinned, so that the kubelet deletes them when it needs the space. */
+  readonly supersedes?: readonly string[];
 }
 
 /** The total number of images in resources with names such as `(3)` and `(1)`. */

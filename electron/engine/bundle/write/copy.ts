@@ -24,7 +24,8 @@ export async function copyBundle(from: string, to: string, options: WriteOptions
   }
 }
 
-async function documentsOf(path: string, signal: AbortSignal): Promise<Map<DocumentName, Buffer>> {
+/** The documents of a bundle, as a file has them. */
+export async function documentsOf(path: string, signal: AbortSignal): Promise<Map<DocumentName, Buffer>> {
   const store = await openStore(path, signal);
   try {
     const found = new Map<DocumentName, Buffer>();

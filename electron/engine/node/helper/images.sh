@@ -24,8 +24,10 @@ verb_import() {
 }
 
 # SOCKET NAME...
-verb_pin() {
-  socket=$1
-  shift
-  for name; do ctr -a "$socket" -n k8s.io images label "$name" io.cri-containerd.pinned=pinned >/dev/null || return; done
+verb_pin() { set_pin pinned "$@"; }
+verb_unpin() { set_pin '' "$@"; }
+set_pin() {
+  value=$1 socket=$2
+  shift 2
+  for name; do ctr -a "$socket" -n k8s.io images label "$name" "io.cri-containerd.pinned=$value" >/dev/null || return; done
 }

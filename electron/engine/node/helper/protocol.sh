@@ -44,7 +44,7 @@ serve() {
     esac
     case $verb in
       put | blob | import | relay) silent "$@" && [ "$status" = 0 ] || break ;;
-      mkdir | link | move | remove | install | sysctl | modprobe | swapoff | hostname | service | pin | stop | note | inventory) silent "$@" </dev/null ;;
+      mkdir | link | move | remove | install | sysctl | modprobe | swapoff | hostname | service | pin | unpin | stop | note | inventory) silent "$@" </dev/null ;;
       clock | facts | paths | read | sysctls | modules | units | images | content | run | wait | lease | stored | relays | start | left | \
         clear) answer "$@" </dev/null ;;
       *) printf '. %s 127\n' "$id" ;;

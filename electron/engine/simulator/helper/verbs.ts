@@ -26,7 +26,7 @@ export const payloadSizes: ReadonlyMap<string, number> = new Map([
 
 /** Requests that change something or wait for a change: a fault that breaks the connection does so here. */
 export const changing: ReadonlySet<string> = new Set(
-  'put blob install mkdir link move remove import pin sysctl modprobe swapoff hostname service start stop wait note clear inventory'.split(
+  'put blob install mkdir link move remove import pin unpin sysctl modprobe swapoff hostname service start stop wait note clear inventory'.split(
     ' ',
   ),
 );
@@ -114,10 +114,11 @@ async function answerOf(helper: Helper, verb: string, args: readonly string[], p
       return {};
     }
     case 'pin':
+    case 'unpin':
       for (const name of args.slice(1)) {
         const image = machine.images.get(name);
         if (!image) return { status: 1, errors: `ctr: image "${name}": not found\n` };
-        machine.images.set(name, { ...image, pinned: true });
+        machine.images.set(name, { ...image, pinned: verb === 'pin' });
       }
       return {};
     case 'left': {

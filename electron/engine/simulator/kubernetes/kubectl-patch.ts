@@ -9,7 +9,12 @@ const operations = z.array(z.object({ op: z.string(), path: z.string(), value: z
 const labelPath = '/metadata/labels/';
 
 /** `patch node NAME --type=json`, for cordons and labels; `patch daemonset NAME`, which replaces its `spec`. */
-export function patch({ print, complain }: Call, { cluster, etcd: { store } }: KubeView, line: Line, [type = '', name = '']: readonly string[]): number {
+export function patch(
+  { print, complain }: Call,
+  { cluster, etcd: { store } }: KubeView,
+  line: Line,
+  [type = '', name = '']: readonly string[],
+): number {
   const given = jsonIn(line.option('--patch') ?? '');
   const refuse = (reason: string): number => (complain(`Error from server: ${reason}\n`), 1);
   if (type === 'daemonset') {
@@ -24,7 +29,8 @@ export function patch({ print, complain }: Call, { cluster, etcd: { store } }: K
     for (const { op, path, value } of operations.parse(given)) {
       if (op === 'test') {
         if (isCordoned(node)) return refuse('the server rejected our request due to an error in our request');
-      } else if (!path.startsWith(labelPath)) taints = [...taints.filter(({ key }) => key !== cordon.key), ...(value === true ? [cordon] : [])];
+      } else if (!path.startsWith(labelPath))
+        taints = [...taints.filter(({ key }) => key !== cordon.key), ...(value === true ? [cordon] : [])];
       else if (op === 'add') labels.set(path.slice(labelPath.length), String(value));
       else if (!labels.delete(path.slice(labelPath.length))) return refuse('unable to remove a nonexistent key');
     }

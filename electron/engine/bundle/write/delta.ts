@@ -1,0 +1,77 @@
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { blobsOf, type Listed } from '../../../../shared/bundle/blobs.ts';
+import { deltaPrefix, isDelta } from '../../../../shared/bundle/delta.ts';
+import type { FilePart } from '../../../../shared/model/bundle.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { type Bundle, withBundle } from '../bundle.ts';
+import { digestOf, readDocuments } from '../documents.ts';
+import { type DocumentName, documents as documentNames, largestDocument } from '../store/store.ts';
+import { documentsOf } from './copy.ts';
+import { documentsFor } from './documents.ts';
+import { type WriteOptions, writeBundle } from './write-bundle.ts';
+
+const listedIn = (manifest: Bundle['manifest']): ReadonlyMap<string, Listed> => {
+  const listed = blobsOf(manifest);
+  if ('fault' in listed) throw new Error(listed.fault);
+  return listed.blobs;
+};
+
+const withBoth = <T>(
+  one: string,
+  other: string,
+  signal: AbortSignal,
+  work: (one: Bundle, other: Bundle) => Promise<T>,
+): Promise<T> => withBundle(one, signal, (first) => withBundle(other, signal, (second) => work(first, second)));
+
+/**
+ * Writes what a bundle has and `base` lacks. The delta needs no signature: that of the bundle is inside.
+ * @returns the paths of the files
+ * @throws {ProblemError} `bundle.*`
+ */
+export const writeDelta = (path: string, base: string, to: string, options: WriteOptions): Promise<string[]> =>
+  withBoth(path, base, options.signal, async (bundle, earlier) => {
+    const documents = [...(await documentsOf(path, options.signal))];
+    const inMemory = new Map(documents.map(([, bytes]) => [digestOf(bytes), bytes]));
+    const file = (name: string, digest: string, size: number): FilePart => ({ kind: 'file', name, arch: 'any', digest, size });
+    const parts = [
+      ...documents.map(([name, bytes]) => file(deltaPrefix + name, digestOf(bytes), bytes.length)),
+      ...[...listedIn(bundle.manifest)].flatMap(([digest, { size }]) =>
+        earlier.has(digest) ? [] : [file(digest, digest, size)],
+      ),
+    ];
+    const { kubernetes } = bundle.manifest;
+    const contents = {
+      documents: documentsFor(kubernetes, parts, new Date(0).toISOString()),
+      blobs: listedIn({ ...bundle.manifest, parts }),
+      open: (digest: string) => (inMemory.has(digest) ? Readable.from([inMemory.get(digest)]) : bundle.open(digest)),
+    };
+    return writeBundle(to, contents, options);
+  });
+
+/**
+ * Writes the whole bundle from its delta and `base`, byte for byte as it was built and signed.
+ * @returns the paths of the files
+ * @throws {ProblemError} `bundle.*`
+ */
+export const joinDelta = (path: string, base: string, to: string, options: WriteOptions): Promise<string[]> =>
+  withBoth(path, base, options.signal, async (delta, earlier) => {
+    if (!isDelta(delta.manifest)) throw new ProblemError(problem('bundle.no-delta', { path: delta.path }));
+    const documents = new Map<DocumentName, Buffer>();
+    for (const name of documentNames) {
+      const part = delta.manifest.parts.find((one) => one.name === deltaPrefix + name && one.size <= largestDocument);
+      if (!part) continue;
+      await delta.verify([part.digest], options);
+      documents.set(name, await buffer(Readable.from(delta.open(part.digest))));
+    }
+    const inside = {
+      path: delta.path,
+      document: (name: DocumentName) => Promise.resolve(documents.get(name)),
+      placeOf: (name: string) => `${delta.path}:${deltaPrefix}${name}`,
+    };
+    const { blobs } = await readDocuments(inside, options.signal);
+    const missing = [...blobs].filter(([digest]) => !delta.has(digest) && !earlier.has(digest)).map(([, { part }]) => part);
+    if (missing.length > 0)
+      throw new ProblemError(problem('bundle.other-base', { path: earlier.path, parts: [...new Set(missing)] }));
+    return writeBundle(to, { documents, blobs, open: (digest) => (delta.has(digest) ? delta : earlier).open(digest) }, options);
+  });

@@ -1,0 +1,97 @@
+import { createSecureContext, type SecureContext } from 'node:tls';
+import { load } from 'js-yaml';
+import { z } from 'zod';
+import { layout } from '../../../../shared/model/layout.ts';
+import { type Availability, type Monitoring, type Sample, Tally } from '../../../../shared/operations/run/availability.ts';
+import type { Step } from '../../../../shared/plan/plan.ts';
+import { ProblemError } from '../../../../shared/problems/problem.ts';
+import type { Node } from '../../node/node.ts';
+import { read } from '../../node/verbs.ts';
+import type { Dial } from '../../ssh/transport.ts';
+import { type Prober, proberOf } from './probes.ts';
+
+/** Measures availability during a run. */
+export interface Monitor {
+  readonly stepStarts: (step: Pick<Step, 'title' | 'host'>) => void;
+  /** The results so far. */
+  readonly results: () => Availability[];
+  readonly stop: () => void;
+}
+
+/**
+ * Sends each probe once a period, whether or not earlier requests were answered. The requests go through a node's SSH connection, so
+ * they see the cluster as that node does, and nothing is installed for them.
+ */
+export function startMonitor(
+  { probes, periodMs, timeoutMs, from, disturbing }: Monitoring,
+  dialOf: (host: string) => Dial | undefined,
+  admin: SecureContext | undefined,
+): Monitor {
+  const stopped = new AbortController();
+  const tallies = probes.map(({ id }) => new Tally(id, periodMs, Date.now()));
+  let hosts = [...from];
+  let probers: (Prober | undefined)[] = [];
+  const connect = (): void => {
+    const former = probers;
+    const dial = dialOf(hosts[0] ?? '');
+    probers = probes.map((probe) => dial && proberOf(probe, dial, admin));
+    for (const prober of former) prober?.close?.();
+  };
+  const avoid = (host: string): void => {
+    if (!hosts.includes(host)) return;
+    const wasSending = hosts[0] === host;
+    hosts = [...hosts.filter((other) => other !== host), host];
+    if (wasSending) connect();
+  };
+  const sample = async (at: number): Promise<Sample> => {
+    const [prober, [host = '']] = [probers[at], hosts];
+    if (prober === undefined) return 'unsent';
+    const isOk = await prober.send(AbortSignal.timeout(timeoutMs)).catch((error: unknown) => {
+      if (isOfSender(error) && probers[at] === prober) avoid(host);
+      return false;
+    });
+    if (isOk) return 'ok';
+    return probers[at] === prober ? 'failed' : 'unsent';
+  };
+  connect();
+  const timer = setInterval(() => {
+    tallies.forEach((tally, at) => void sample(at).then((one) => stopped.signal.aborted || tally.add(one, Date.now())));
+  }, periodMs);
+  return {
+    stepStarts: ({ title, host }) => {
+      if (disturbing.includes(title)) avoid(host);
+    },
+    results: () => tallies.map((tally) => tally.result(Date.now())),
+    stop: () => {
+      stopped.abort();
+      clearInterval(timer);
+      for (const prober of probers) prober?.close?.();
+    },
+  };
+}
+
+const isOfSender = (error: unknown): boolean =>
+  error instanceof ProblemError && ['ssh.forwarding-refused', 'ssh.connection-lost'].includes(error.problems[0].code);
+
+const pem = z.base64().transform((text) => Buffer.from(text, 'base64'));
+const kubeconfig = z.object({
+  clusters: z.tuple([z.object({ cluster: z.object({ 'certificate-authority-data': pem }) })]),
+  users: z.tuple([z.object({ user: z.object({ 'client-certificate-data': pem, 'client-key-data': pem }) })]),
+});
+
+/** The credentials in a master's admin.conf, which stay in memory. Those of the workspace may be erased or expired. */
+export async function adminCredentials(master: Node, signal: AbortSignal): Promise<SecureContext | undefined> {
+  const [file] = await master.ask([read(layout.adminConf, 64 * 1024)], signal);
+  try {
+    const { clusters, users } = kubeconfig.parse(load(file?.toString('utf8') ?? ''));
+    const [[{ cluster }], [{ user }]] = [clusters, users];
+    return createSecureContext({
+      ca: cluster['certificate-authority-data'],
+      cert: user['client-certificate-data'],
+      key: user['client-key-data'],
+    });
+  } catch {
+    // the error could quote the key
+    return undefined;
+  }
+}

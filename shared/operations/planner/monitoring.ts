@@ -1,0 +1,46 @@
+import type { Problem } from '../../problems/problem.ts';
+import { problem } from '../../problems/problem.ts';
+import type { MonitorFields } from '../monitor-fields.ts';
+import type { FoundCluster, HostQuery, HostQueryResult } from '../operation.ts';
+import type { Monitoring, Probe } from '../run/availability.ts';
+import { kubectl } from './drain.ts';
+
+const dns = 'kube-system/kube-dns';
+
+/** The input of `monitoringOf`: each Service with its address and its first TCP port. */
+export const servicesQuery = ({ first }: Pick<FoundCluster, 'first'>): HostQuery => ({
+  host: first.name,
+  argv: [
+    ...[...kubectl, 'get', 'services', '--all-namespaces', '-o'],
+    'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.spec.clusterIP} {.spec.ports[?(@.protocol=="TCP")].port}{"\\n"}{end}',
+  ],
+});
+
+/** Probes the API through its endpoint, the cluster's DNS, and the Services that the request names. */
+export function monitoringOf(
+  { spec, workers, masters }: FoundCluster,
+  { services = [] }: MonitorFields,
+  { status, output }: HostQueryResult = { status: 127, output: '' },
+): { readonly monitoring: Monitoring; readonly refused: readonly Problem[] } {
+  const listed = output.matchAll(/^(\S+) (\d{1,3}(?:\.\d{1,3}){3}) (\d{1,5})\b/gm);
+  const found = new Map([...listed].map(([, name, address = '', port]) => [name, { address, port: Number(port) }]));
+  const resolver = found.get(dns);
+  const { address, port } = spec.endpoint;
+  const probes: Probe[] = [
+    { id: 'api', kind: 'api', address, port, path: '/api/v1/namespaces/kube-system' },
+    ...(resolver
+      ? [{ id: 'dns', kind: 'dns', ...resolver, port: 53, name: `kubernetes.default.svc.${spec.network.dnsDomain}` } as const]
+      : []),
+    ...[...new Set(services)].flatMap((name): Probe[] => {
+      const service = found.get(name);
+      return service ? [{ id: `Service ${name}`, kind: 'tcp', ...service }] : [];
+    }),
+  ];
+  const from = [...workers, ...masters].map(({ name }) => name);
+  return {
+    monitoring: { probes, periodMs: 500, timeoutMs: 3000, from: [...new Set(from)], disturbing: [] },
+    // a resumed run may find no API server
+    refused:
+      status === 0 ? services.filter((name) => !found.has(name)).map((name) => problem('monitor.no-service', { name })) : [],
+  };
+}
