@@ -15,10 +15,12 @@ import { push } from './push.ts';
 import { strict } from './strict.ts';
 import { measureTable } from './table/measure.ts';
 import { verify } from './verify.ts';
+import { upgrade } from './upgrade.ts';
 
 const usage = `npm run bench -- NAME [--runs N] [--keep]
   table [PART...]  measures docs/performance.md anew, or these parts of it; the page lists them (1 deployment each)
   deploy      the same cluster by a plain script and by barque apply, in alternation on fresh nodes (3 runs each)
+  upgrade     one minor version and three, by barque upgrade and by a script with kubeadm's procedure (1 run each)
   noop        applying again to a finished cluster, and looking at 60 resources on each of four nodes (5 runs)
   power-cut   how long the API is away when the master that holds its address fails and when it comes back
   distribute  400 MB to eight nodes over a line of 200 Mbit/s, and to one over a fast line, each against scp (3 runs each)
@@ -34,6 +36,7 @@ const benches: Readonly<Record<string, (runs: number | undefined) => Scenario>> 
   deploy: (runs = 3) => ({ name: 'deploy', shows: 'straight-line against barque apply', minutes: 15 * runs, run: deploy(runs) }),
   noop: (runs = 5) => ({ name: 'noop', shows: 'nothing to do', minutes: 20, run: noop(runs) }),
   distribute: (runs = 3) => ({ name: 'distribute', shows: 'from node to node', minutes: 10 + 5 * runs, run: distribute(runs) }),
+  upgrade: () => ({ name: 'upgrade', shows: "barque upgrade against kubeadm's procedure", minutes: 120, run: upgrade }),
   push: () => ({ name: 'push', shows: 'images into a registry', minutes: 15, run: push }),
   strict: () => ({ name: 'strict', shows: 'what strict hardening costs', minutes: 15, run: strict }),
   'power-cut': () => ({ name: 'power-cut', shows: 'the API when its master fails', minutes: 30, run: powerCut }),

@@ -5,7 +5,16 @@ import { madeOnce, recipeKey } from '../cache.ts';
 import { run } from '../command.ts';
 import { hasCommand } from '../needs.ts';
 import type { Lab } from '../settings.ts';
-import { condaForge, goBuild, goMod, kubernetes, kubernetesPrograms, recipesFor, type Recipe } from './recipes.ts';
+import {
+  condaForge,
+  condaForgePath,
+  goBuild,
+  goMod,
+  kubernetes,
+  kubernetesPrograms,
+  recipesFor,
+  type Recipe,
+} from './recipes.ts';
 
 /** Called with what is being built. */
 type Say = (line: string) => void;
@@ -80,12 +89,18 @@ export const lacksConda = async (): Promise<string | undefined> => ((await hasCo
 
 /** All programs for a cluster of a version, in the versions of the catalogue. */
 export async function kit(lab: Lab, version: string, say?: Say, signal?: AbortSignal): Promise<Kit> {
-  if (version !== condaForge.kubernetes) return await programsOf(lab, [kubernetes(version), ...recipesFor(version)], say, signal);
+  const own = await kubernetesKit(lab, version, say, signal);
+  const recipes = recipesFor(version).filter(({ name }) => !own.has(name));
+  return new Map([...own, ...(await programsOf(lab, recipes, say, signal))]);
+}
+
+/** Kubernetes' own programs; those of conda-forge come with its Helm. */
+export async function kubernetesKit(lab: Lab, version: string, say?: Say, signal?: AbortSignal): Promise<Kit> {
+  if (![condaForge.kubernetes, ...condaForgePath].some((one) => one === version))
+    return await programsOf(lab, [kubernetes(version)], say, signal);
   const packages = ['server', 'node', 'client'].map((name) => `kubernetes-${name}=${version}`);
   const directory = await condaPrograms(lab, [...packages, `kubernetes-helm=${condaForge.helm}`], signal);
-  const taken = [...Object.values(kubernetesPrograms).flat(), 'helm'].map((name) => [name, join(directory, name)] as const);
-  const recipes = recipesFor(version).filter(({ name }) => name !== 'helm');
-  return new Map([...taken, ...(await programsOf(lab, recipes, say, signal))]);
+  return new Map([...Object.values(kubernetesPrograms).flat(), 'helm'].map((name) => [name, join(directory, name)]));
 }
 
 /** The path of a program. @throws if the kit does not have it */

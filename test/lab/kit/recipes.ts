@@ -40,6 +40,8 @@ export const kubernetesPrograms = {
 
 /** The version whose Kubernetes and Helm the kit takes from conda-forge: these builds are somebody else's work. */
 export const condaForge = { kubernetes: '1.30.3', helm: '3.18.5' } as const;
+/** The way across etcd 3.5 to 3.6 begins with these, which are also conda-forge's. */
+export const condaForgePath = ['1.31.4', '1.32.3', '1.33.4'] as const;
 
 /** Kubernetes' programs, from upstream's own main packages. */
 export function kubernetes(version: string): Recipe {
@@ -88,6 +90,7 @@ export function catalogued(version: string): Release & { readonly patch: number 
 export const unserved: Readonly<Record<string, string>> = {
   'containerd 2.3.9': '2.3.8',
   'crictl 1.30.1': '1.36.0',
+  'crictl 1.31.1': '1.34.0',
   'crictl 1.35.0': '1.36.0',
 };
 

@@ -7,7 +7,7 @@ import { bastion, bastionLogins } from './bastion.ts';
 import { bundle } from './bundle/bundle.ts';
 import { classic } from './classic/classic.ts';
 import { companyCa } from './company-ca.ts';
-import { conformance } from './conformance/conformance.ts';
+import { conformance, conformanceUpgraded } from './conformance/conformance.ts';
 import { cutOff } from './cut-off.ts';
 import { distribute } from './distribute.ts';
 import { endpoints } from './endpoints/endpoints.ts';
@@ -52,7 +52,7 @@ import { wizard } from './wizard/wizard.ts';
 import { xray } from './xray.ts';
 import { largeBackup } from './large-backup.ts';
 import { loseNothing } from './lose-nothing.ts';
-import { upgrade, upgradeEqualsNew, upgradeStacked } from './upgrade/upgrade.ts';
+import { rebootVm, upgrade, upgradeEqualsNew, upgradeFirstRelease, upgradeOldEtcd, upgradeStacked } from './upgrade/upgrade.ts';
 
 /** Every scenario, the shortest complete deployment first. */
 export const scenarios: readonly Scenario[] = [
@@ -62,6 +62,7 @@ export const scenarios: readonly Scenario[] = [
   readme,
   selinux,
   conformance,
+  conformanceUpgraded,
   manifests,
   wizard,
   ownNetwork,
@@ -107,7 +108,10 @@ export const scenarios: readonly Scenario[] = [
   reconfigure,
   upgrade,
   upgradeStacked,
+  upgradeFirstRelease,
+  upgradeOldEtcd,
   upgradeEqualsNew,
+  rebootVm,
   nodeLocal,
   ...endpoints,
   old,

@@ -1,35 +1,29 @@
 import assert from 'node:assert/strict';
-import { symlink } from 'node:fs/promises';
-import { join } from 'node:path';
-import { run, succeeds } from '../command.ts';
 import { down, inLab, labSpec } from '../lab.ts';
 import { program } from './barque.ts';
 import { changedSteps, prepare, succeeded } from './deploy.ts';
 import { scanned, scannedAsModern } from './hardening/proofs.ts';
 import { kubectlOutside } from './kubectl.ts';
 import { proveFromOutside } from './proofs.ts';
+import { builtAt, lacksCommit, releases } from './releases.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { putSentinel } from './standing/ground.ts';
 import { lifeChanges, lifeOf } from './standing/life.ts';
 import { whileWriting } from './while-writing.ts';
 
 /** The last commit without a record of the nodes' identities. */
-const commit = 'd10c1bf';
+const commit = releases.first;
 /** A version that it knew. */
 const version = '1.34.4';
-const repository = join(import.meta.dirname, '../../..');
 
 /** Workspaces and hosts of an earlier version continue to work without any change. */
 export const old: Scenario = {
   name: 'old',
   shows: `clusters that Barque deployed at ${commit} are applied again by this one: no step changes anything, all commands work; then they are hardened`,
   minutes: 60,
-  lacks: async () => {
-    const there = await succeeds('git', ['-C', repository, 'cat-file', '-e', `${commit}^{commit}`]);
-    return there ? undefined : `commit ${commit}`;
-  },
+  lacks: () => lacksCommit(commit),
   run: async (stage) => {
-    const earlier = await stage.step(`barque is built as it was at ${commit}`, () => built(stage));
+    const earlier = await builtAt(stage, commit);
     for (const etcd of ['external', 'stacked'] as const) {
       await showTakenOver(stage, etcd, earlier);
       await down(stage.lab);
@@ -69,15 +63,4 @@ async function showTakenOver(stage: Stage, etcd: 'external' | 'stacked', earlier
     await scannedAsModern(stage, cluster);
   });
   await proveFromOutside(stage, cluster);
-}
-
-/** Builds the earlier version from its source, with the present packages, and returns the path of its program. */
-async function built({ directory, signal }: Stage): Promise<string> {
-  const sources = await directory();
-  const archive = 'set -o pipefail; git -C "$1" archive "$2" | tar -x -C "$3"';
-  await run('bash', ['-c', archive, 'archive', repository, commit, sources], { signal });
-  await symlink(join(repository, 'node_modules'), join(sources, 'node_modules'));
-  const tsx = join(repository, 'node_modules/.bin/tsx');
-  await run(tsx, ['build/bundle.ts', 'programs'], { cwd: sources, signal });
-  return join(sources, 'dist/barque.mjs');
 }

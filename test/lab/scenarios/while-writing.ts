@@ -10,8 +10,6 @@ import type { Stage } from './stage.ts';
 import { until } from './until.ts';
 import { silenceOf, startWriters, type Writer } from './writer.ts';
 
-/** The longest time without a successful write that an operation may cause, in ms. */
-const longest = 3000;
 /** So many writes of each kind show the cluster before the operation. */
 const idleWrites = 15;
 
@@ -20,13 +18,14 @@ type Done = Pick<Ended, 'seconds' | 'events'>;
 
 /**
  * A step during which a client writes through the endpoint, on new connections and on one that it keeps. Fails if an acknowledged write is
- * lost, or after a silence of more than 3 s. Returns the longest silence too.
+ * lost, or after a silence of more than `longest` ms. Returns the longest silence too.
  */
 export const whileWriting = <T extends Done>(
   stage: Stage,
   { operator, version }: Cluster,
   title: string,
   run: () => Promise<T>,
+  longest = 3000,
 ): Promise<T & { readonly awayMs: number }> =>
   stage.step(title, async () => {
     const kubectl = await kubectlOutside(stage, operator, version);

@@ -12,6 +12,7 @@ import { containerdInContainer } from '../../spec.ts';
 import { prepare, succeeded } from '../deploy.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { readsMirror, testImages, withImages } from './images.ts';
+import { upgradeBundle } from '../upgrade/bundle.ts';
 
 /** Where the suite's log and report stay. */
 const reports = join(import.meta.dirname, '../../../../coverage/lab-conformance');
@@ -25,43 +26,58 @@ export const conformance: Scenario = {
   name: 'conformance',
   shows: `Kubernetes' conformance tests, Serial and Slow ones included, with stand-in images; ${defaultVersion}, one master and two workers, stacked etcd`,
   minutes: 120,
-  run: async (stage) => {
-    const { lab, step, say, signal } = stage;
-    const version = defaultVersion;
-    const programs = new Map([
-      ...(await kit(lab, version, say, signal)),
-      ...(await programsOf(lab, [e2eRecipe(version)], say, signal)),
-    ]);
-    const sources = await sourcesOf(`k8s.io/kubernetes@v${version}`, signal);
-    const images = await step('stand-ins for the test images', () => testImages(stage, programs, sources));
-    const { operator, nodes } = await prepare(stage, { version, masters: 1, workers: 2, etcd: 'stacked' });
-    const plain = labSpec(nodes, { kubernetes: version, etcd: 'stacked' });
-    await operator.writeSpec({
-      ...plain,
-      merge: { ...plain.merge, containerd: merge(containerdInContainer, readsMirror) },
-    });
-    await step(`apply: three nodes, stacked etcd, ${version}`, () => succeeded(operator.run('apply')));
-    const focus = process.env['BARQUE_LAB_CASES'];
-    const tests = await withImages(stage, nodes, images, () =>
-      step(`the suite ran; its log is in ${reports}`, () => ran(stage, programs, operator.adminConf, focus)),
-    );
-    const passed = tests.filter(({ State }) => State === 'passed');
-    const labelled = (label: string) => passed.filter((test) => nameOf(test).includes(`[${label}]`)).length;
-    const listed = z
-      .array(z.unknown())
-      .parse(load(await readFile(join(sources, 'test/conformance/testdata/conformance.yaml'), 'utf8')));
-    say(
-      `        ${passed.length} of ${listed.length} conformance tests passed: ${labelled('Serial')} Serial, ${labelled('Slow')} Slow, ${labelled('Disruptive')} Disruptive`,
-    );
-    for (const test of tests) if (test.State !== 'passed') say(`        ${test.State}: ${nameOf(test)}`);
-    for (const name of leftOut) say(`        left out: ${name}`);
-    await step("every other test of upstream's list passed", () => {
-      assert.equal(passed.length, focus === undefined ? listed.length - leftOut.length : tests.length);
-      assert.ok(passed.length > 0);
-      return Promise.resolve();
-    });
-  },
+  run: (stage) => conforms(stage, defaultVersion),
 };
+
+const earlier = '1.34.4';
+export const conformanceUpgraded: Scenario = {
+  name: 'conformance-upgraded',
+  shows: `the same on a cluster that was upgraded from ${earlier} to ${defaultVersion}`,
+  minutes: 120,
+  run: (stage) => conforms(stage, earlier),
+};
+
+async function conforms(stage: Stage, deployed: string): Promise<void> {
+  const { lab, step, say, signal } = stage;
+  const version = defaultVersion;
+  const programs = new Map([
+    ...(await kit(lab, version, say, signal)),
+    ...(await programsOf(lab, [e2eRecipe(version)], say, signal)),
+  ]);
+  const sources = await sourcesOf(`k8s.io/kubernetes@v${version}`, signal);
+  const images = await step('stand-ins for the test images', () => testImages(stage, programs, sources));
+  const { operator, nodes } = await prepare(stage, { version: deployed, masters: 1, workers: 2, etcd: 'stacked' });
+  const plain = labSpec(nodes, { kubernetes: version, etcd: 'stacked' });
+  await operator.writeSpec({
+    ...plain,
+    kubernetes: { version: deployed },
+    merge: { ...plain.merge, containerd: merge(containerdInContainer, readsMirror) },
+  });
+  await step(`apply: three nodes, stacked etcd, ${deployed}`, () => succeeded(operator.run('apply')));
+  if (deployed !== version)
+    await step('barque upgrade', async () =>
+      succeeded(operator.operate(['upgrade', '-b', await upgradeBundle(stage, deployed, version)]).ended),
+    );
+  const focus = process.env['BARQUE_LAB_CASES'];
+  const tests = await withImages(stage, nodes, images, () =>
+    step(`the suite ran; its log is in ${reports}`, () => ran(stage, programs, operator.adminConf, focus)),
+  );
+  const passed = tests.filter(({ State }) => State === 'passed');
+  const labelled = (label: string) => passed.filter((test) => nameOf(test).includes(`[${label}]`)).length;
+  const listed = z
+    .array(z.unknown())
+    .parse(load(await readFile(join(sources, 'test/conformance/testdata/conformance.yaml'), 'utf8')));
+  say(
+    `        ${passed.length} of ${listed.length} conformance tests passed: ${labelled('Serial')} Serial, ${labelled('Slow')} Slow, ${labelled('Disruptive')} Disruptive`,
+  );
+  for (const test of tests) if (test.State !== 'passed') say(`        ${test.State}: ${nameOf(test)}`);
+  for (const name of leftOut) say(`        left out: ${name}`);
+  await step("every other test of upstream's list passed", () => {
+    assert.equal(passed.length, focus === undefined ? listed.length - leftOut.length : tests.length);
+    assert.ok(passed.length > 0);
+    return Promise.resolve();
+  });
+}
 
 const spec = z.object({
   ContainerHierarchyTexts: z.array(z.string()).nullable(),

@@ -4,16 +4,17 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readPrivateKey } from '../../../../electron/engine/bundle/signature/keys.ts';
 import { signBundle } from '../../../../electron/engine/bundle/signature/sign-bundle.ts';
-import { versioned, waypoints } from '../../../../shared/catalog/upgrade-path.ts';
+import { minorOf, versioned, waypoints } from '../../../../shared/catalog/upgrade-path.ts';
 import { type BundleManifest, bundleManifest, type BundlePart } from '../../../../shared/model/bundle.ts';
 import { controlPlaneImages, etcdImage } from '../../../../shared/needs/waypoints.ts';
 import { Blobs } from '../../bundle/blobs.ts';
 import { imageParts } from '../../bundle/bundle.ts';
 import { run } from '../../command.ts';
-import { programsOf } from '../../kit/kit.ts';
-import { recipesFor } from '../../kit/recipes.ts';
+import { type Kit, kubernetesKit, programsOf } from '../../kit/kit.ts';
+import { condaForgePath, recipesFor } from '../../kit/recipes.ts';
 import { bundle, kit, programIn, signingKeys } from '../../lab.ts';
 import type { Stage } from '../stage.ts';
+import { imagesFor } from '../../bundle/contents.ts';
 
 const manifestIn = async (directory: string): Promise<BundleManifest> =>
   bundleManifest.parse(JSON.parse(await readFile(join(directory, 'barque.json'), 'utf8')));
@@ -29,13 +30,14 @@ export async function upgradeBundle(stage: Stage, from: string, to: string, brok
   const target = await bundle(lab, to, say, signal);
   await run('cp', ['-r', join(target, 'oci-layout'), join(target, 'index.json'), join(target, 'blobs'), directory], { signal });
   let parts: BundlePart[] = (await manifestIn(target)).parts;
-  for (const version of between.kubernetes) {
-    const source = await bundle(lab, version, say, signal);
-    const taken = (await manifestIn(source)).parts.filter(({ name }) => ['kubeadm', ...controlPlaneImages(version)].includes(name));
-    const digests = taken.flatMap((part) => [part, ...(part.kind === 'image' ? part.blobs : [])]).map(({ digest }) => digest);
-    const files = [...new Set(digests)].map((digest) => join(source, 'blobs', digest.replace(':', '/')));
-    await run('cp', [...files, join(directory, 'blobs/sha256')], { signal });
-    parts.push(...taken.map((part) => (part.kind === 'binary' ? { ...part, name: versioned(part.name, version) } : part)));
+  for (const newest of between.kubernetes) {
+    const version = condaForgePath.find((one) => minorOf(one) === minorOf(newest)) ?? newest;
+    const programs = await kubernetesKit(lab, version, say, signal);
+    const images = imagesFor(version).filter(({ name }) => controlPlaneImages(version).includes(name));
+    parts.push(
+      await programPart(directory, programs, 'kubeadm', version, signal),
+      ...(await imageParts(directory, programs, images, signal)),
+    );
   }
   if (between.etcd !== undefined) parts.push(...(await etcdParts(stage, directory, to, between.etcd)));
   if (broken) {
@@ -52,10 +54,20 @@ export async function upgradeBundle(stage: Stage, from: string, to: string, brok
 async function etcdParts({ lab, say, signal }: Stage, directory: string, to: string, version: string): Promise<BundlePart[]> {
   const recipes = recipesFor(to).flatMap((recipe) => (recipe.name === 'etcd' ? [{ ...recipe, version }] : []));
   const programs = await programsOf(lab, recipes, say, signal);
-  const { raw, blob } = await new Blobs(directory).pack(createReadStream(programIn(programs, 'etcd')), signal);
   const image = { name: etcdImage(version), layers: [{ files: { 'usr/local/bin/etcd': 'etcd' } }] };
   return [
-    { kind: 'binary', name: versioned('etcd', version), version, arch: 'amd64', ...blob, compression: 'gzip', installed: raw },
+    await programPart(directory, programs, 'etcd', version, signal),
     ...(await imageParts(directory, programs, [image], signal)),
   ];
+}
+
+async function programPart(
+  directory: string,
+  programs: Kit,
+  name: string,
+  version: string,
+  signal: AbortSignal,
+): Promise<BundlePart> {
+  const { raw, blob } = await new Blobs(directory).pack(createReadStream(programIn(programs, name)), signal);
+  return { kind: 'binary', name: versioned(name, version), version, arch: 'amd64', ...blob, compression: 'gzip', installed: raw };
 }

@@ -1,127 +1,88 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
+import { availabilityLines } from '../../../../shared/operations/run/availability.ts';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
-import { bundle, down, labSpec, off, on, onNode } from '../../lab.ts';
+import { condaForgePath } from '../../kit/recipes.ts';
+import { lacksConda } from '../../kit/kit.ts';
+import { labSpec, off, on, onNode } from '../../lab.ts';
 import { type Barque, type Ended, lastWords } from '../barque.ts';
-import { applyAgain, changedSteps, deploy, type DeployOptions, succeeded } from '../deploy.ts';
-import { changesBetween, type Footprint, footprints, livingPaths } from '../footprint.ts';
-import { type Kubectl, kubectlOutside } from '../kubectl.ts';
+import { applyAgain, changedSteps, deploy, type DeployOptions, prepare, succeeded } from '../deploy.ts';
+import { kubectlOutside } from '../kubectl.ts';
 import { type Cluster, proveFromOutside } from '../proofs.ts';
+import { builtAt, lacksCommit, releases } from '../releases.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { whileWriting } from '../while-writing.ts';
 import { upgradeBundle } from './bundle.ts';
-import { applied, budget, deployService, image, server, whileCalling } from './workload.ts';
+import { equalsNew } from './equals-new.ts';
+import { obstaclesAreNamed } from './obstacles.ts';
+import { deployService, whileCalling } from './workload.ts';
 
-const [oldest, middle, newest] = ['1.35.12', '1.36.8', '1.37.3'];
+const [v131, v134, v135, v136, v137] = [condaForgePath[0], '1.34.4', '1.35.12', '1.36.8', '1.37.3'];
+/** The longest silence of the API, in ms. */
+const silence = 1500;
+const monitored = ['--service', 'default/shop'];
 
-/** What an upgraded node must have as a new one has it. */
-const compared = {
-  manifests: 'cat /etc/kubernetes/manifests/kube-*.yaml 2>/dev/null || :',
-  etcd: "cat /etc/kubernetes/manifests/etcd.yaml /etc/etcd/*.env 2>/dev/null | grep -vi 'initial.cluster' || :",
-  kubelet: 'cat /var/lib/kubelet/config.yaml /var/lib/kubelet/instance-config.yaml /var/lib/kubelet/kubeadm-flags.env',
-  units: 'cat /etc/systemd/system/kubelet.service /etc/systemd/system/kubelet.service.d/* /etc/barque/containerd.toml',
-  programs: 'sha256sum /opt/barque/bin/* /opt/cni/bin/*',
-};
+/** A cluster with a service, and the bundle that upgrades it. */
+export interface Upgradable extends Cluster {
+  readonly to: string;
+  readonly path: string;
+  readonly options: DeployOptions;
+}
 
-async function configurationOf({ lab }: Stage, { nodes }: Cluster, kubectl: Kubectl): Promise<Map<string, Footprint>> {
-  const lines = (text: string): string[] => text.trim().split('\n');
-  const ofNode = async (name: string): Promise<[string, Footprint]> => [
-    name,
-    new Map(
-      await Promise.all(
-        Object.entries(compared).map(async ([part, command]) => [part, lines(await onNode(lab, name, command))] as const),
+/** Deploys with the lab's settings for the target, as the forecast advises on cgroup v1. @param release by default this checkout */
+export async function upgradable(
+  stage: Stage,
+  from: string,
+  to: string,
+  options: DeployOptions,
+  release?: string,
+): Promise<Upgradable> {
+  const path = await stage.step(`a bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
+  const by = release === undefined ? {} : { program: await builtAt(stage, release) };
+  const cluster = await prepare(stage, { ...options, version: from });
+  const { operator, nodes } = cluster;
+  await operator.writeSpec({ ...labSpec(nodes, { ...options, kubernetes: to }), kubernetes: { version: from } });
+  await stage.step(`deployed by ${release ?? 'this checkout'}`, () => succeeded(operator.run('apply', by)));
+  await deployService(await kubectlOutside(stage, operator, from));
+  return { ...cluster, to, path, options };
+}
+
+/** Runs an operation under the writing client and a client of the service, and reports what Barque itself has measured. */
+async function underLoad(stage: Stage, cluster: Cluster, title: string, run: () => Promise<Pick<Ended, 'seconds' | 'events'>>) {
+  const { events } = await whileCalling(stage, cluster.nodes[0]?.addresses[0] ?? '', () =>
+    whileWriting(stage, cluster, title, run, silence),
+  );
+  const end = events.at(-1);
+  const measured = (end?.type === 'run-finished' && end.availability) || [];
+  for (const line of availabilityLines(measured, 'en')) stage.say(`        by Barque: ${line}`);
+  await stage.check('Barque has measured the API, DNS and the service', () =>
+    Promise.resolve(
+      assert.deepEqual(
+        measured.map(({ sent, failed }) => sent > 10 * failed),
+        [true, true, true],
       ),
     ),
-  ];
-  const templates = await kubectl([
-    'get',
-    'daemonsets,deployments',
-    '-n',
-    'kube-system',
-    '-o',
-    'jsonpath={range .items[*]}{.spec.template.spec}{"\\n"}{end}',
-  ]);
-  return new Map([
-    ...(await Promise.all(nodes.map(({ name }) => ofNode(name)))),
-    ['cluster', new Map([['pods', lines(templates)]])],
-  ]);
+  );
 }
 
 /** Tests an upgraded cluster as a new one is tested, and returns it with its new version and bundle. */
-async function upgraded(stage: Stage, cluster: Cluster, version: string, path: string, options: DeployOptions): Promise<Cluster> {
+async function upgraded(stage: Stage, { to, path, options, ...cluster }: Upgradable): Promise<Cluster> {
   const operator = cluster.operator.with({ bundle: path });
-  await operator.writeSpec(labSpec(cluster.nodes, { ...options, kubernetes: version }));
-  await proveFromOutside(stage, { ...cluster, version, operator });
+  await operator.writeSpec(labSpec(cluster.nodes, { ...options, kubernetes: to }));
+  await stage.check('no node is left cordoned', async () => {
+    const kubectl = await kubectlOutside(stage, operator, to);
+    assert.doesNotMatch(await kubectl(['get', 'nodes', '--show-labels']), /SchedulingDisabled|barque-/);
+  });
+  await proveFromOutside(stage, { ...cluster, version: to, operator });
   await applyAgain(stage, operator);
-  return { ...cluster, version, operator };
+  return { ...cluster, version: to, operator };
 }
 
-/** Replaces the lab with a new cluster of the same version, and compares the two. */
-async function equalsNew(stage: Stage, cluster: Cluster, options: DeployOptions): Promise<void> {
-  const read = async (one: Cluster) => configurationOf(stage, one, await kubectlOutside(stage, one.operator, one.version));
-  const ofUpgraded = await read(cluster);
-  await down(stage.lab);
-  const ofNew = await read(await deploy(stage, { ...options, version: cluster.version }));
-  await stage.check('the upgraded cluster equals a new one', () =>
-    Promise.resolve(assert.deepEqual(changesBetween(ofNew, ofUpgraded), [])),
+async function upgradedUnderLoad(stage: Stage, cluster: Upgradable): Promise<Cluster> {
+  await underLoad(stage, cluster, 'barque upgrade', () =>
+    succeeded(cluster.operator.operate(['upgrade', '-b', cluster.path, ...monitored]).ended),
   );
-}
-
-async function obstaclesAreNamed(stage: Stage, { operator, nodes }: Cluster, kubectl: Kubectl, path: string): Promise<void> {
-  const { lab, say, signal } = stage;
-  const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
-  const onWorker = {
-    nodeSelectorTerms: [{ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: ['w1'] }] }],
-  };
-  const volume = {
-    capacity: { storage: '1Gi' },
-    accessModes: ['ReadWriteOnce'],
-    local: { path: '/tmp' },
-    nodeAffinity: { required: onWorker },
-  };
-  await applied(
-    kubectl,
-    {
-      apiVersion: 'v1',
-      kind: 'Pod',
-      metadata: { name: 'bare' },
-      spec: { terminationGracePeriodSeconds: 0, containers: [{ name: 'bare', image, command: ['sleep', '9999'] }] },
-    },
-    server('lonely', 1, { volumes: [{ name: 'scratch', emptyDir: {} }] }),
-    budget('lonely', 1),
-    {
-      apiVersion: 'v1',
-      kind: 'PersistentVolume',
-      metadata: { name: 'local' },
-      spec: { ...volume, claimRef: { namespace: 'default', name: 'data' } },
-    },
-  );
-  await kubectl(['rollout', 'status', 'deployment/lonely', '--timeout=120s']);
-  await onNode(lab, 'm1', `cp -p ${manifest} /tmp/saved.yaml && echo '# edited' >>${manifest}`);
-  const names = nodes.map(({ name }) => name);
-  const before = await footprints(stage, names, livingPaths);
-  const forecast = async (one: string, ...flags: string[]) => {
-    const { problems, warnings } = await operator.operate(['upgrade', '-b', one, '--dry-run', ...flags]).ended;
-    return [...problems, ...warnings.map(({ problem }) => problem)].map(({ code }) => code);
-  };
-  const named = new Set([
-    ...(await forecast(await bundle(lab, newest, say, signal))),
-    ...(await forecast(path)),
-    ...(await forecast(path, '--lose-pods', '--discard-edits')),
-  ]);
-  const changes = changesBetween(before, await footprints(stage, names, livingPaths));
-  await onNode(lab, 'm1', `cp -p /tmp/saved.yaml ${manifest}`);
-  await kubectl(['delete', 'pod/bare', 'deployment/lonely', 'pdb/lonely', 'pv/local']);
-  const planted = [
-    'upgrade.bundle-lacks',
-    'upgrade.edited-manifests',
-    'upgrade.single-replicas',
-    'leave.bare-pods',
-    'leave.budget',
-    'leave.scratch',
-    'leave.local-volumes',
-  ];
-  assert.deepEqual([planted.filter((code) => !named.has(code)), changes], [[], []], [...named].join());
+  return upgraded(stage, cluster);
 }
 
 /** Runs barque, and kills it at the `nth` change in a step with one of these titles. */
@@ -142,20 +103,16 @@ const joined = (runs: readonly Ended[]): Pick<Ended, 'seconds' | 'events'> => ({
 
 export const upgrade: Scenario = {
   name: 'upgrade',
-  shows: `${oldest} to ${newest} in one run, external etcd 3.6 to 3.7, under a writing client and a called service; obstacles are forecast; five seeded SIGKILLs`,
+  shows: `${v134}, deployed by ${releases.second}, to ${v137} in one run, external etcd 3.6 to 3.7: ten obstacles are forecast; five seeded SIGKILLs`,
   minutes: 60,
+  lacks: async () => (await lacksCommit(releases.second)) ?? lacksConda(),
   run: async (stage) => {
-    const { step, check } = stage;
-    const options = { workers: 2 };
-    const path = await step('a bundle for the whole path', () => upgradeBundle(stage, oldest, newest));
-    const cluster = await deploy(stage, { ...options, version: oldest });
-    const { operator, nodes } = cluster;
-    const kubectl = await kubectlOutside(stage, operator, middle);
-    await deployService(kubectl);
-    await check('seven planted obstacles are named by the forecast, which changes nothing', () =>
-      obstaclesAreNamed(stage, cluster, kubectl, path),
+    const cluster = await upgradable(stage, v134, v137, { workers: 2 }, releases.second);
+    const { operator, path } = cluster;
+    const kubectl = await kubectlOutside(stage, operator, v134);
+    await stage.check('ten planted obstacles are named by the forecast, which changes nothing', () =>
+      obstaclesAreNamed(stage, cluster, kubectl, path, v137),
     );
-
     const seed = Number(process.env['BARQUE_SEED'] ?? 1);
     const kills = [
       ['upgrade-control-plane', 5],
@@ -167,53 +124,57 @@ export const upgrade: Scenario = {
     const interrupted = async () => {
       const runs: Ended[] = [];
       for (const [title, most] of kills) {
-        const words = runs.length === 0 ? ['upgrade', '-b', path] : ['resume'];
+        const words = runs.length === 0 ? ['upgrade', '-b', path, ...monitored] : ['resume'];
         const [nth = 1] = fc.sample(fc.noBias(fc.integer({ min: 1, max: most })), { seed: seed + runs.length, numRuns: 1 });
         runs.push(await killedAt((onEvent) => operator.operate(words, { onEvent }), title, nth));
       }
       return joined([...runs, await succeeded(operator.operate(['resume']).ended)]);
     };
-    await whileCalling(stage, nodes[0]?.addresses[0] ?? '', () =>
-      whileWriting(stage, cluster, 'barque upgrade, killed five times', interrupted),
-    );
-    await check('no node is left cordoned', async () =>
-      assert.doesNotMatch(await kubectl(['get', 'nodes', '--show-labels']), /SchedulingDisabled|barque-/),
-    );
-    await upgraded(stage, cluster, newest, path, options);
+    await underLoad(stage, cluster, 'barque upgrade, killed five times', interrupted);
+    await upgraded(stage, cluster);
+  },
+};
+
+export const upgradeFirstRelease: Scenario = {
+  name: 'upgrade-first-release',
+  shows: `${v134}, deployed by ${releases.first}, to ${v135}, external etcd`,
+  minutes: 30,
+  lacks: () => lacksCommit(releases.first),
+  run: async (stage) => {
+    await upgradedUnderLoad(stage, await upgradable(stage, v134, v135, { workers: 2 }, releases.first));
+  },
+};
+
+export const upgradeOldEtcd: Scenario = {
+  name: 'upgrade-old-etcd',
+  shows: `${v131} to ${v134} in one run, stacked etcd 3.5 to 3.6; the result equals a new cluster`,
+  minutes: 60,
+  lacks: lacksConda,
+  run: async (stage) => {
+    const options = { workers: 2, etcd: 'stacked' } as const;
+    await equalsNew(stage, await upgradedUnderLoad(stage, await upgradable(stage, v131, v134, options)), options);
   },
 };
 
 export const upgradeStacked: Scenario = {
   name: 'upgrade-stacked',
-  shows: `${middle} to ${newest}, stacked etcd 3.6 to 3.7: an API server that cannot start is rolled back; a power cut; a rolling reboot`,
+  shows: `${v136} to ${v137}, stacked etcd 3.6 to 3.7: an API server that cannot start is rolled back; a power cut; a rolling reboot`,
   minutes: 60,
   run: async (stage) => {
-    const { lab, step, check } = stage;
-    const options = { workers: 1, etcd: 'stacked' } as const;
-    const [path, broken] = await step('bundles', () =>
-      Promise.all([false, true].map((one) => upgradeBundle(stage, middle, newest, one))),
-    );
-    assert.ok(path !== undefined && broken !== undefined);
-    const cluster = await deploy(stage, { ...options, version: middle });
-    const { operator } = cluster;
-    await whileWriting(stage, cluster, 'an API server that cannot start is rolled back', async () => {
-      const ended = await operator.operate(['upgrade', '-b', broken]).ended;
-      assert.deepEqual(
-        [
-          ended.status,
-          changedSteps(ended)
-            .filter((id) => id.includes('control-plane/'))
-            .map((id) => id.split('/')[0]),
-        ],
-        [1, ['roll-back-control-plane']],
-        lastWords(ended),
-      );
+    const { lab, step } = stage;
+    const broken = await step('a bundle with a broken API server', () => upgradeBundle(stage, v136, v137, true));
+    const cluster = await upgradable(stage, v136, v137, { workers: 2, etcd: 'stacked' });
+    const { operator, path } = cluster;
+    await underLoad(stage, cluster, 'an API server that cannot start is rolled back', async () => {
+      const ended = await operator.operate(['upgrade', '-b', broken, ...monitored]).ended;
+      const changed = changedSteps(ended).filter((id) => id.includes('control-plane/'));
+      assert.deepEqual([ended.status, changed.map((id) => id.split('/')[0])], [1, ['roll-back-control-plane']], lastWords(ended));
       return ended;
     });
     await applyAgain(stage, operator);
     await step('a master loses power in its turn', async () => {
       const { events } = await killedAt(
-        (onEvent) => operator.operate(['upgrade', '-b', path], { onEvent }),
+        (onEvent) => operator.operate(['upgrade', '-b', path, ...monitored], { onEvent }),
         'upgrade-control-plane',
         3,
       );
@@ -223,37 +184,59 @@ export const upgradeStacked: Scenario = {
       await off(lab, host);
       await on(lab, host);
     });
-    await whileWriting(stage, cluster, 'barque resume', () => succeeded(operator.operate(['resume']).ended));
-    const now = await upgraded(stage, cluster, newest, path, options);
-    const boots = () => Promise.all(cluster.nodes.map(({ name }) => onNode(lab, name, 'cat /proc/sys/kernel/random/boot_id')));
-    const before = await boots();
-    await whileWriting(stage, now, 'barque reboot', () =>
-      succeeded(operator.operate(['reboot', '--run', 'echo patched >>/root/patched']).ended),
+    await underLoad(stage, cluster, 'barque resume', () => succeeded(operator.operate(['resume']).ended));
+    const now = await upgraded(stage, cluster);
+    await rebootedAll(stage, now, (run) => whileWriting(stage, now, 'barque reboot', run));
+  },
+};
+
+async function rebootedAll(
+  stage: Stage,
+  { nodes, operator }: Cluster,
+  around: (run: () => Promise<Ended>) => Promise<Ended>,
+  ...flags: string[]
+) {
+  const onAll = (command: string) => Promise.all(nodes.map(({ name }) => onNode(stage.lab, name, command)));
+  const boots = () => onAll('cat /proc/sys/kernel/random/boot_id');
+  const before = await boots();
+  const { events } = await around(() =>
+    succeeded(operator.operate(['reboot', '--run', 'echo patched >>/root/patched', ...flags]).ended),
+  );
+  const end = events.at(-1);
+  for (const line of availabilityLines((end?.type === 'run-finished' && end.availability) || [], 'en'))
+    stage.say(`        by Barque: ${line}`);
+  await stage.check('every node ran the command once, and has booted', async () => {
+    assert.deepEqual(
+      (await boots()).filter((id) => before.includes(id)),
+      [],
     );
-    await check('every node ran the command once, and has booted', async () => {
-      assert.deepEqual(
-        (await boots()).filter((id) => before.includes(id)),
-        [],
-      );
-      for (const { name } of cluster.nodes) assert.equal(await onNode(lab, name, 'cat /root/patched'), 'patched\n');
-    });
+    assert.deepEqual(new Set(await onAll('cat /root/patched')), new Set(['patched\n']));
+  });
+}
+
+export const rebootVm: Scenario = {
+  name: 'reboot-vm',
+  shows: 'a rolling reboot of a master, a worker, and a worker that is a virtual machine',
+  minutes: 60,
+  run: async (stage) => {
+    const cluster = await deploy(stage, { masters: 1, workers: 2, vms: ['w2'], as: 'root' });
+    await rebootedAll(stage, cluster, (run) => stage.step('barque reboot', run));
   },
 };
 
 export const upgradeEqualsNew: Scenario = {
   name: 'upgrade-equals-new',
-  shows: `one master with stacked etcd and a worker, ${oldest} to ${newest}: the same as a new cluster; cordon, drain, reboot and uncordon`,
+  shows: `one master with stacked etcd and a worker, ${v135} to ${v137}: the same as a new cluster; cordon, drain, reboot and uncordon`,
   minutes: 45,
   run: async (stage) => {
-    const { step, say } = stage;
     const options = { masters: 1, workers: 1, etcd: 'stacked' } as const;
-    const path = await step('a bundle for the whole path', () => upgradeBundle(stage, oldest, newest));
-    const cluster = await deploy(stage, { ...options, version: oldest });
-    const { operator } = cluster;
-    const { seconds } = await step('barque upgrade', () => succeeded(operator.operate(['upgrade', '-b', path]).ended));
-    say(`        upgraded in ${seconds.toFixed(0)} s`);
-    const now = await upgraded(stage, cluster, newest, path, options);
-    const kubectl = await kubectlOutside(stage, operator, newest);
+    const cluster = await upgradable(stage, v135, v137, options);
+    const { operator, path } = cluster;
+    const kubectl = await kubectlOutside(stage, operator, v136);
+    // with one worker the budget would block its drain
+    await kubectl(['delete', 'pdb/shop']);
+    await stage.step('barque upgrade', () => succeeded(operator.operate(['upgrade', '-b', path]).ended));
+    const now = await upgraded(stage, cluster);
     const isCordoned = async () => (await kubectl(['get', 'node', 'w1'])).includes('SchedulingDisabled');
     await stage.check('a drained node stays cordoned across its reboot, until it is uncordoned', async () => {
       await succeeded(operator.operate(['node', 'drain', 'w1']).ended);

@@ -26,7 +26,11 @@ export const server = (name: string, replicas: number, more: object = {}): objec
         terminationGracePeriodSeconds: 8,
         containers: [
           {
-            ...{ name, image, command: ['sh', '-c', 'mkdir /tmp/www && echo ok >/tmp/www/index.html && exec httpd -f -p 8080 -h /tmp/www'] },
+            ...{
+              name,
+              image,
+              command: ['sh', '-c', 'mkdir /tmp/www && echo ok >/tmp/www/index.html && exec httpd -f -p 8080 -h /tmp/www'],
+            },
             readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 2 },
           },
         ],
@@ -44,7 +48,12 @@ export const budget = (name: string, minAvailable: number): object => ({
 /** Two replicas, of which one must stay. */
 export async function deployService(kubectl: Kubectl): Promise<void> {
   const service = { selector: { app: 'shop' }, type: 'NodePort', ports: [{ port: 8080, nodePort }] };
-  await applied(kubectl, server('shop', 2), budget('shop', 1), { apiVersion: 'v1', kind: 'Service', metadata: { name: 'shop' }, spec: service });
+  await applied(kubectl, server('shop', 2), budget('shop', 1), {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'shop' },
+    spec: service,
+  });
   await kubectl(['rollout', 'status', 'deployment/shop', '--timeout=120s']);
 }
 
@@ -72,6 +81,8 @@ export async function whileCalling<T>({ lab, say, check }: Stage, address: strin
   const result = await work().finally(() => child.stdin.end());
   const { sent, failed } = z.object({ sent: z.number(), failed: z.array(z.string()) }).parse(JSON.parse(await printed));
   say(`        the service: ${failed.length} of ${sent} requests failed`);
-  await check('no request to the service failed', () => Promise.resolve(assert.deepEqual([sent > 0, failed.slice(0, 10)], [true, []])));
+  await check('no request to the service failed', () =>
+    Promise.resolve(assert.deepEqual([sent > 0, failed.slice(0, 10)], [true, []])),
+  );
   return result;
 }

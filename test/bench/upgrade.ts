@@ -1,0 +1,54 @@
+import { join } from 'node:path';
+import { run } from '../lab/command.ts';
+import { bundle, down, labSpec, type LabNode } from '../lab/lab.ts';
+import { pack } from '../lab/offline-files.ts';
+import { succeeded } from '../lab/scenarios/deploy.ts';
+import type { Stage } from '../lab/scenarios/stage.ts';
+import { type Upgradable, upgradable } from '../lab/scenarios/upgrade/upgrade.ts';
+import { files } from '../lab/settings.ts';
+import { row, seconds, table } from './figures.ts';
+import { spansOf } from './spans.ts';
+
+const from = '1.34.4';
+const minors = ['1.35.12', '1.36.8', '1.37.3'] as const;
+const options = { masters: 3, workers: 2, etcd: 'stacked', as: 'root' } as const;
+const cases = [
+  { what: 'one minor', count: 1, to: minors[0], goal: 0.7 },
+  { what: 'three minors', count: 3, to: minors[2], goal: 0.5 },
+] as const;
+
+/** Compares `barque upgrade` with a script that follows kubeadm's procedure, each on a new cluster with the same service. */
+export async function upgrade(stage: Stage): Promise<void> {
+  const onNewCluster = async <T>(to: string, work: (cluster: Upgradable) => Promise<T>): Promise<T> =>
+    work(await upgradable(stage, from, to, options)).finally(() => down(stage.lab));
+  const ofScript = await onNewCluster(minors[2], async ({ nodes }) => {
+    const times: number[] = [];
+    for (const version of minors) times.push(await byScript(stage, nodes, version));
+    return times;
+  });
+  const rows = [row('', 'barque', 'script', 'ratio', 'goal')];
+  for (const { what, count, to, goal } of cases) {
+    const ended = await onNewCluster(to, ({ operator, path }) =>
+      stage.step(`barque, ${what}`, () => succeeded(operator.operate(['upgrade', '-b', path]).ended)),
+    );
+    const slow = spansOf(ended.events, ended.events[0]?.at ?? 0).filter((span) => span.to - span.from > 2);
+    stage.say(table(slow.map((span) => row(span.what, seconds(span.from), seconds(span.to - span.from)))));
+    const script = ofScript.slice(0, count).reduce((sum, time) => sum + time, 0);
+    rows.push(row(what, seconds(ended.seconds), seconds(script), (ended.seconds / script).toFixed(2), goal.toFixed(2)));
+  }
+  stage.say(`\n${table(rows)}`);
+}
+
+/** Returns the seconds. */
+async function byScript(stage: Stage, nodes: readonly LabNode[], version: string): Promise<number> {
+  const { lab, signal, say } = stage;
+  const offlineFiles = await pack(stage, version, await bundle(lab, version, say, signal), labSpec(nodes, { kubernetes: version }));
+  const named = (role: LabNode['role']) =>
+    nodes.filter((node) => node.role === role).map((node) => `${node.name}=${node.addresses[0] ?? ''}`);
+  const env = { NET: lab.net, KEY: files.key(lab), OFFLINE_FILES: offlineFiles };
+  return stage.step(`script, to ${version}`, async () => {
+    const begun = performance.now();
+    say(await run(join(import.meta.dirname, 'kubeadm-upgrade'), [version, ...named('master'), '--', ...named('worker')], { env, signal }));
+    return (performance.now() - begun) / 1000;
+  });
+}

@@ -1,0 +1,23 @@
+import { symlink } from 'node:fs/promises';
+import { join } from 'node:path';
+import { run, succeeds } from '../command.ts';
+import type { Stage } from './stage.ts';
+
+/** The commits that were released. */
+export const releases = { first: 'd10c1bf', second: '2dcda2f6' } as const;
+const repository = join(import.meta.dirname, '../../..');
+
+/** A shallow clone lacks them. */
+export const lacksCommit = async (commit: string): Promise<string | undefined> =>
+  (await succeeds('git', ['-C', repository, 'cat-file', '-e', `${commit}^{commit}`])) ? undefined : `commit ${commit}`;
+
+/** Builds an earlier version from its source, with the present packages, and returns the path of its program. */
+export const builtAt = ({ step, directory, signal }: Stage, commit: string): Promise<string> =>
+  step(`barque is built as it was at ${commit}`, async () => {
+    const sources = await directory();
+    const archive = 'set -o pipefail; git -C "$1" archive "$2" | tar -x -C "$3"';
+    await run('bash', ['-c', archive, 'archive', repository, commit, sources], { signal });
+    await symlink(join(repository, 'node_modules'), join(sources, 'node_modules'));
+    await run(join(repository, 'node_modules/.bin/tsx'), ['build/bundle.ts', 'programs'], { cwd: sources, signal });
+    return join(sources, 'dist/barque.mjs');
+  });

@@ -1,0 +1,53 @@
+import assert from 'node:assert/strict';
+import { down, onNode } from '../../lab.ts';
+import { deploy, type DeployOptions } from '../deploy.ts';
+import { changesBetween, type Footprint } from '../footprint.ts';
+import { type Kubectl, kubectlOutside } from '../kubectl.ts';
+import type { Cluster } from '../proofs.ts';
+import type { Stage } from '../stage.ts';
+import { layout } from '../../../../shared/model/layout.ts';
+
+/** What an upgraded node must have as a new one has it. */
+const compared = {
+  manifests: 'cat /etc/kubernetes/manifests/kube-*.yaml 2>/dev/null || :',
+  etcd: "cat /etc/kubernetes/manifests/etcd.yaml /etc/etcd/*.env 2>/dev/null | grep -vi 'initial.cluster' || :",
+  kubelet: 'cat /var/lib/kubelet/config.yaml /var/lib/kubelet/instance-config.yaml /var/lib/kubelet/kubeadm-flags.env',
+  units: 'cat /etc/systemd/system/kubelet.service /etc/systemd/system/kubelet.service.d/* /etc/barque/containerd.toml',
+  images: `${layout.bin}/ctr -a ${layout.containerdSocket} -n k8s.io images ls | grep '^[^ ]*/[^ @]* .*pinned=pinned' | cut -d' ' -f1 | grep -v /pause:`,
+  programs: 'sha256sum /opt/barque/bin/* /opt/cni/bin/*',
+};
+
+async function configurationOf({ lab }: Stage, { nodes }: Cluster, kubectl: Kubectl): Promise<Map<string, Footprint>> {
+  const lines = (text: string): string[] => text.trim().split('\n');
+  const ofNode = async (name: string): Promise<[string, Footprint]> => [
+    name,
+    new Map(
+      await Promise.all(
+        Object.entries(compared).map(async ([part, command]) => [part, lines(await onNode(lab, name, command))] as const),
+      ),
+    ),
+  ];
+  const templates = await kubectl([
+    'get',
+    'daemonsets,deployments',
+    '-n',
+    'kube-system',
+    '-o',
+    'jsonpath={range .items[*]}{.spec.template.spec}{"\\n"}{end}',
+  ]);
+  return new Map([
+    ...(await Promise.all(nodes.map(({ name }) => ofNode(name)))),
+    ['cluster', new Map([['pods', lines(templates)]])],
+  ]);
+}
+
+/** Replaces the lab with a new cluster of the same version, and compares the two. */
+export async function equalsNew(stage: Stage, cluster: Cluster, options: DeployOptions): Promise<void> {
+  const read = async (one: Cluster) => configurationOf(stage, one, await kubectlOutside(stage, one.operator, one.version));
+  const ofUpgraded = await read(cluster);
+  await down(stage.lab);
+  const ofNew = await read(await deploy(stage, { ...options, version: cluster.version }));
+  await stage.check('the upgraded cluster equals a new one', () =>
+    Promise.resolve(assert.deepEqual(changesBetween(ofNew, ofUpgraded), [])),
+  );
+}
