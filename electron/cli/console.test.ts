@@ -48,6 +48,8 @@ it('takes lines that are pasted at once, up to an empty one', () =>
     const typed = openConsole('en', false, () => undefined).lines('> ', new AbortController().signal);
     input.write('10.0.0.11 m1\n10.0.0.12 m2\n\n');
     expect(await typed).toEqual(['10.0.0.11 m1', '10.0.0.12 m2']);
+    // a reader that is left over would show each later answer twice
+    expect(input.listenerCount('data')).toBe(0);
   }));
 
 it('asks one question at a time, so that no answer is taken by another', () =>

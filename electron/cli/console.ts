@@ -66,6 +66,8 @@ export function openConsole(language: Language, json: boolean, interrupt: () => 
       typed.push(one);
       readline.prompt();
     }
+    // leaving the loop does not close it, and it would echo every later answer too
+    readline.close();
     // Ctrl-D at the first line
     if (!isComplete && typed.length === 0) interrupt();
     signal.throwIfAborted();

@@ -56,6 +56,15 @@ it('makes a spec from typed hosts and the usual answers', async () => {
   });
 });
 
+it('names bare addresses after the roles that they get', async () => {
+  const file = join(dir, 'prod.yaml');
+  const { console, seen } = person('10.0.0.11', '10.0.0.12', '10.0.0.13', '10.0.0.21', '', '', 'ops', '', '10.0.0.5', file);
+  await askForSpec(console, { kubernetes: '1.34.4' }, signal);
+  const names = specIn(await readFile(file, 'utf8')).nodes.map(({ name }) => name);
+  expect(names).toEqual(['master01', 'master02', 'master03', 'worker01']);
+  expect(seen.join()).not.toContain('worker02');
+});
+
 it('asks again for a wrong answer, and for another file if one exists', async () => {
   const [taken, file] = [join(dir, 'taken.yaml'), join(dir, 'site.yaml')];
   await writeFile(taken, 'mine');

@@ -4,7 +4,7 @@ import { type Draft, emptyDraft, type NodeDraft } from '../../shared/spec/draft/
 import type { Place } from '../../shared/spec/draft/place.ts';
 import { specOf } from '../../shared/spec/draft/spec.ts';
 import { importText } from '../../shared/spec/import/nodes.ts';
-import type { Imported } from '../../shared/spec/import/rows.ts';
+import { type Imported, named } from '../../shared/spec/import/rows.ts';
 import { withSettings } from '../../shared/spec/import/with-settings.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 import { throwAll } from '../../shared/problems/problem.ts';
@@ -158,10 +158,22 @@ async function listedHosts(path: string, console: Console, signal: AbortSignal):
 function draftOf(imported: Imported, console: Console): Draft {
   const { nodes, access, bastion, settings, secrets } = imported;
   const say = words[console.language];
-  for (const line of importSummary(imported, console.language)) console.note(line);
-  if (secrets.length > 0) console.note(say.secrets);
   const masters = nodes.some(({ roles }) => roles !== 'worker') ? 0 : nodes.length < 3 ? 1 : 3;
-  const chosen = nodes.map((node, i): NodeDraft => (i < masters ? { ...node, roles: 'master' } : node));
+  // the names that the import made up say "worker"
+  const madeUp = new Set(imported.assumed.flatMap(({ why, nodes: names }) => (why === 'name' && masters > 0 ? names : [])));
+  const chosen = named(
+    nodes.map((node, i): NodeDraft => ({ ...node, ...(i < masters && { roles: 'master' }), ...(madeUp.has(node.name) && { name: '' }) })),
+  );
+  const renamed = new Map(nodes.map(({ name }, i) => [name, chosen[i]?.name ?? name]));
+  const promoted = new Set(nodes.slice(0, masters).map(({ name }) => name));
+  const assumed = imported.assumed
+    .map(({ why, nodes: names }) => ({
+      why,
+      nodes: names.filter((name) => why !== 'worker' || !promoted.has(name)).map((name) => renamed.get(name) ?? name),
+    }))
+    .filter(({ nodes: names }) => names.length > 0);
+  for (const line of importSummary({ ...imported, nodes: chosen, assumed }, console.language)) console.note(line);
+  if (secrets.length > 0) console.note(say.secrets);
   if (masters > 0 && nodes.length > 0) {
     console.note(say.masters);
     console.note(tableOf(chosen.slice(0, masters).map(({ name, address }) => [name, address])).trimEnd());
