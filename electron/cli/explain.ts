@@ -12,8 +12,9 @@ const words = {
     expected: 'expected',
     todo: 'to do',
     evidence: 'it said',
+    line: (line: number) => `line ${line}: `,
   },
-  zh: { cause: '原因', says: '提示', run: '在主机上', found: '实际', expected: '期望', todo: '处理', evidence: '输出' },
+  zh: { cause: '原因', says: '提示', run: '在主机上', found: '实际', expected: '期望', todo: '处理', evidence: '输出', line: (line: number) => `第 ${line} 行：` },
 } as const;
 
 /** How many of the last lines of a host's output are shown. The window and the journal have all of them. */
@@ -26,8 +27,10 @@ const SHOWN = 20;
 export function problemLines(problem: Problem, language: Language): string[] {
   const text = explain(problem, language);
   const w = words[language];
+  const { path, line } = problem.params;
+  const where = problem.code.startsWith('spec.') && path !== undefined && typeof line === 'number' ? w.line(line) : '';
   return [
-    `${problem.host === undefined ? '' : `${problem.host}: `}${text.what}  [${problem.code}]`,
+    `${problem.host === undefined ? '' : `${problem.host}: `}${where}${text.what}  [${problem.code}]`,
     ...causeLines(problem, language),
     `    ${w.found}: ${text.found}`,
     `    ${w.expected}: ${text.expected}`,

@@ -179,7 +179,7 @@ describe('barque spec', () => {
     await writeFile(file, example.out);
     const checked = await barque('spec', 'check', file);
     expect(checked).toMatchObject({ exit: 0, err: '' });
-    expect(checked.out).toMatch(/: valid\. kubernetes, Kubernetes 1\.\d+\.\d+, 3 masters, [01] workers\.\n$/);
+    expect(checked.out).toMatch(/: valid\. Cluster kubernetes: Kubernetes 1\.\d+\.\d+, 3 masters, (0 workers|1 worker)\.\n$/);
   });
 
   test('every problem of a spec is printed to stderr with its path, and the exit code is 2', async () => {

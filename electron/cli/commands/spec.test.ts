@@ -33,6 +33,16 @@ test('a spec without mistakes', async () => {
   expect(await check(sound)).toMatchObject({ code: 0 });
 });
 
+test.each([
+  ['\\n', '\n'],
+  ['\\r\\n', '\r\n'],
+])('a mistake is given with its line; lines end in %s', async (_, end) => {
+  const lines = sound.split('\n');
+  const at = lines.findLastIndex((line) => /^[^#]*address: /.test(line));
+  const { code, text } = await check(lines.with(at, lines[at]?.replace(/address: [\d.]+/, 'address: a_b!') ?? '').join(end));
+  expect([code, text]).toEqual([2, expect.stringContaining(`problem: line ${at + 1}: `)]);
+});
+
 test('the file of another installer is recognised, and the user is told how to take its hosts', async () => {
   const { code, text } = await check(
     'all: { children: { kube_control_plane: { hosts: { m1: { ansible_host: 192.0.2.11 } } } } }\n',

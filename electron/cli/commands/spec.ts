@@ -28,7 +28,9 @@ export const specExample: Command = ({ arguments: { preset: asked = presets[0] }
   return Promise.resolve(exit.success);
 };
 
-/** `barque spec check FILE`: reports every problem of a spec with its path. */
+const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`;
+
+/** `barque spec check FILE`: reports every problem of a spec with its path and its line. */
 export const specCheck: Command = async ({ arguments: given, console }) => {
   const file = given.operand ?? given.file;
   if (file === undefined) throw missing('FILE');
@@ -46,8 +48,8 @@ export const specCheck: Command = async ({ arguments: given, console }) => {
   const workers = spec.nodes.length - masters;
   const { name, kubernetes } = spec;
   const summary = {
-    en: `${file}: valid. ${name}, Kubernetes ${kubernetes.version}, ${masters} masters, ${workers} workers.`,
-    zh: `${file}：配置无误。${name}，Kubernetes ${kubernetes.version}，master ${masters} 台，worker ${workers} 台。`,
+    en: `${file}: valid. Cluster ${name}: Kubernetes ${kubernetes.version}, ${count(masters, 'master')}, ${count(workers, 'worker')}.`,
+    zh: `${file}：配置无误。集群 ${name}：Kubernetes ${kubernetes.version}，master ${masters} 台，worker ${workers} 台。`,
   };
   if (given.json) console.print(jsonLine({ type: 'spec', path: file, name, kubernetes: kubernetes.version, masters, workers }));
   else console.print(`${summary[console.language]}\n`);

@@ -1,12 +1,13 @@
 import { decodeFile } from '../../../shared/spec/import/decode-file.ts';
 import { limits } from '../../../shared/model/limits.ts';
-import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { type SpecOrigin, specYaml } from '../../../shared/spec/parse.ts';
 import { readWithin } from '../util/read-within.ts';
 import { presentSpec } from '../workspace/present-spec.ts';
 import { admitSpec, specIn } from '../workspace/spec-text.ts';
 import { createWorkspace, defaultWorkspace, openWorkspace, type Workspace } from '../workspace/workspace.ts';
+import { withLines } from '../../../shared/spec/lines.ts';
 
 export type { Workspace };
 
@@ -33,7 +34,12 @@ export async function readSpec(file: string, origin: SpecOrigin = 'new'): Promis
   // PowerShell writes UTF-16 where output is redirected into a file
   const decoded = decodeFile(content);
   const yaml = 'text' in decoded ? decoded.text : content.toString('utf8');
-  return { spec: specIn(yaml, origin), yaml: specYaml(yaml) };
+  try {
+    return { spec: specIn(yaml, origin), yaml: specYaml(yaml) };
+  } catch (error) {
+    if (error instanceof ProblemError) throwAll(withLines(yaml, error.problems));
+    throw error;
+  }
 }
 
 /** The spec in the file if there is one, or else that of the workspace. @throws {ProblemError} `spec.*`, `workspace.*` */
