@@ -57,6 +57,8 @@ test.each(languages)('errors for wrong calls, in %s', async (language) => {
   const calls = [
     'aply',
     'help aply',
+    'install -f cluster.yaml',
+    'node add w2',
     '-f cluster.yaml',
     'certs',
     'certs renwe',

@@ -54,8 +54,8 @@ export interface CommandGroup {
 }
 
 export const groups: readonly CommandGroup[] = [
-  { word: 'spec', about: { en: 'the spec: print an example, check a file', zh: '集群配置：示例、检查' } },
-  { word: 'node', about: { en: 'nodes of an existing cluster', zh: '已建成集群的节点' } },
+  { word: 'spec', about: { en: 'the spec: write a new one, print an example, check a file', zh: '集群配置：新建、示例、检查' } },
+  { word: 'node', about: { en: 'remove, replace, cordon, drain or uncordon nodes', zh: '移除、替换、停止调度、排空或恢复节点' } },
   { word: 'etcd', about: { en: 'maintenance of etcd', zh: 'etcd 维护' } },
   { word: 'certs', about: { en: 'certificates: list them, renew them', zh: '证书：列出、续期' } },
   { word: 'tokens', about: { en: 'bootstrap tokens for joining nodes', zh: '节点加入集群所用的令牌' } },

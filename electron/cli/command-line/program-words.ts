@@ -19,6 +19,7 @@ export const programWords = {
     titles: {} as Readonly<Record<string, string>>,
     more: (words: string) => `More: barque ${words === '' ? '' : `${words} `}--help`,
     which: (word: string) => (word === '' ? 'a command is missing' : `a command is missing after ${word}`),
+    instead: (words: string, hint: string) => `unknown command ${words}. ${hint}`,
     or: ' or ',
     tooMany: (word: string, meant?: string) =>
       `unexpected argument ${word}${meant === undefined ? '' : `. Did you mean ${meant}?`}`,
@@ -42,6 +43,7 @@ export const programWords = {
     >,
     more: (words: string) => `更多说明：barque ${words === '' ? '' : `${words} `}--help`,
     which: (word: string) => (word === '' ? '缺少命令' : `${word} 之后缺少子命令`),
+    instead: (words: string, hint: string) => `未知命令 ${words}。${hint}`,
     or: ' 或 ',
     tooMany: (word: string, meant?: string) => `多余的参数 ${word}${meant === undefined ? '' : `。是否要用 ${meant}？`}`,
     missing: (what: string) => `缺少 ${what}`,

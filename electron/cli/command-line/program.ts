@@ -7,6 +7,7 @@ import { definitions } from './definitions.ts';
 import { earlierOptions, withoutEarlier } from './earlier-options.ts';
 import { type OptionDefinition, type OptionName, options } from './options.ts';
 import { programWords, saidOf } from './program-words.ts';
+import { hints, tasks } from './tasks.ts';
 
 /** The result of reading a command line: a text to print, or a command with its arguments. */
 export type Asked = { readonly prints: string } | { readonly definition: CommandDefinition; readonly given: Given };
@@ -41,6 +42,9 @@ export function readCommandLine(argv: readonly string[], language: Language): As
     }
     if (error.code === 'commander.help')
       throw new WrongCall(programWords[language].which(words[0] ?? ''), usageOf(words, language));
+    const [tried = ''] = [words.slice(0, 2).join(' '), words[0] ?? ''].filter((one) => hints.has(one));
+    const hint = hints.get(tried);
+    if (hint) throw new WrongCall(programWords[language].instead(tried, hint[language]), usageOf(words, language));
     const noCommand = error.code === 'commander.unknownOption' && words.some((word) => isOption(word)) && !isCommand(words[0]);
     throw new WrongCall(noCommand ? programWords[language].which('') : saidOf(error, language), usageOf(words, language));
   }
@@ -174,12 +178,15 @@ export function program(language: Language, found: (asked: Asked) => void): Comm
   const root = styled(new Command('barque'), language);
   root
     .usage(`${say.command} ...`)
-    .helpCommand('help', say.helpCommand)
     .description(say.about)
     .version(say.version, '--version', options.version.about[language]);
   root.addOption(optionOf({ ...options.lang, name: 'lang' }, language)).addHelpText('after', `\n${say.exitCodes}`);
   const group = new Map<string, Command>();
-  for (const definition of definitions) {
+  const inOrder = tasks.flatMap(({ heading, commands }) =>
+    commands.flatMap((word) => definitions.filter(({ words }) => words.split(' ')[0] === word).map((one) => [heading, one] as const)),
+  );
+  for (const [heading, definition] of inOrder) {
+    root.commandsGroup(heading[language]);
     const [first = '', second] = definition.words.split(' ');
     let parent = root;
     if (second !== undefined) {
@@ -194,7 +201,7 @@ export function program(language: Language, found: (asked: Asked) => void): Comm
     }
     addCommand(parent, second ?? first, definition, language, found);
   }
-  return root;
+  return root.helpCommand('help', say.helpCommand);
 }
 
 function addCommand(
