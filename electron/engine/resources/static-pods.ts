@@ -113,7 +113,7 @@ async function reconcile(resource: StaticPodsResource, context: ResourceContext,
     due.set(id, { at: now + graceSeconds * 1000, how: how === 'SIGTERM' ? 'SIGKILL' : undefined });
     return how;
   };
-  for (;;) {
+  for (let told = ''; ;) {
     const answers = await node.ask(
       questions.map(({ seconds, argv }) => run(seconds, argv)),
       signal,
@@ -139,7 +139,9 @@ async function reconcile(resource: StaticPodsResource, context: ResourceContext,
       throw new ProblemError(problem('resource.not-in-place', params, { host: node.host }));
     }
     const waits = new Set(lags.map(({ component, lag }) => unmet(lag === 'other-flags' ? 'older-files' : lag, component)));
-    emit({ type: 'step-waiting', what: waitingFor([...waits]) });
+    const what = waitingFor([...waits]);
+    if (what !== told) emit({ type: 'step-waiting', what });
+    told = what;
     if (endings.length === 0) await sleep(node.pace.pauseMs(1000), undefined, { signal });
   }
 }

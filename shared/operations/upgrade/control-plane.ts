@@ -64,7 +64,7 @@ export function controlPlaneStage(target: Site, masters: readonly Installed[], v
       { kind: 'file', path: documents, mode: 0o600, content: controlPlaneDocuments(site, node) },
       ...controlPlanePods.map((pod) => manifestWritten(pod, version)),
       ...running(site, node),
-      nodePodsReady(site, node),
+      componentsHealthy(site, node),
     ],
     healthChecks: controlPlanePods.map((pod) => ({ kind: 'absent', path: previousOf(pod) })),
   }));
@@ -81,6 +81,13 @@ const running = (site: Site, node: SiteNode): Resource[] => [
   },
   healthCheck({ name: 'api-servers-ready', servers: [api(site, node)] }, 120),
 ];
+
+/** Asks the controller manager and the scheduler themselves, unless the site has moved them: their mirror pods are up to a minute late. */
+function componentsHealthy(site: Site, node: SiteNode): Resource {
+  const { controllerManager, scheduler } = site.spec.merge.kubeadm.cluster;
+  if (/bind-address|secure-port/.test(JSON.stringify([controllerManager, scheduler]))) return nodePodsReady(site, node);
+  return healthCheck({ name: 'components-healthy', servers: [10257, 10259].map((port) => `https://127.0.0.1:${port}`) }, 120);
+}
 
 const manifestWritten = (pod: string, version: string): CommandResource => ({
   kind: 'command',

@@ -17,8 +17,8 @@ import { pathOf } from './path.ts';
 import { removedApis, requirementsOf } from './preflight.ts';
 
 /** The cluster with a bundle of 1.37.3 and etcd 3.7.0, which was built for an upgrade from `from`. */
-function target(from: string, { workers = 1, facts = {} as Partial<HostFacts>, spec = specOf({ workers }) } = {}): Site {
-  const wanted = withVersion(spec, '1.37.3');
+function target(from: string, { workers = 1, facts = {} }: { workers?: number; facts?: Partial<HostFacts> } = {}): Site {
+  const wanted = withVersion(specOf({ workers }), '1.37.3');
   const { parts, ...bundle } = bundleOf(wanted);
   const between = waypoints(from, '1.37.3') ?? expect.unreachable();
   const like = (kind: string, change: object) => ({ ...parts.find((part) => part.kind === kind), ...change }) as BundlePart;
@@ -41,7 +41,10 @@ const installed = (site: Site, version: string, etcd = '3.6.5', change: Record<s
 describe('the path', () => {
   const site = target('1.34');
   test('has each minor version, and the patch that etcd needs first', () => {
-    expect(pathOf(site, installed(site, '1.34.4'))).toMatchObject({ kubernetes: ['1.35.12', '1.36.8', '1.37.3'], etcd: ['3.6.16', '3.7.0'] });
+    expect(pathOf(site, installed(site, '1.34.4'))).toMatchObject({
+      kubernetes: ['1.35.12', '1.36.8', '1.37.3'],
+      etcd: ['3.6.16', '3.7.0'],
+    });
     expect(pathOf(site, installed(site, '1.36.1', '3.6.11'))).toMatchObject({ kubernetes: ['1.37.3'], etcd: ['3.7.0'] });
   });
 
@@ -66,7 +69,12 @@ describe('the path', () => {
 
 describe('the forecast names', () => {
   const found = (site: Site) => {
-    const { refused, warnings } = requirementsOf(site, installed(site, '1.34.4'), { from: '1.34.4', kubernetes: [], etcd: [], etcdFrom: undefined });
+    const { refused, warnings } = requirementsOf(site, installed(site, '1.34.4'), {
+      from: '1.34.4',
+      kubernetes: [],
+      etcd: [],
+      etcdFrom: undefined,
+    });
     return [...refused, ...warnings].map(({ code, host }) => `${code} ${host ?? ''}`);
   };
   const [root] = target('1.34').first.facts.mounts;
@@ -86,7 +94,10 @@ describe('the forecast names', () => {
   test('an API that the target removes, and an API server that did not say', () => {
     const metrics = `process_start_time_seconds 1\napiserver_requested_deprecated_apis{group="storage.k8s.io",removed_release="1.37",resource="volumeattributesclasses",subresource="",version="v1beta1"} 1\n`;
     const answers = { m1: metrics, m2: 'process_start_time_seconds 1\n' } as Record<string, string>;
-    const problems = removedApis(foundWith(specOf()), '1.37.3', (host) => ({ status: host in answers ? 0 : 1, output: answers[host] ?? '' }));
+    const problems = removedApis(foundWith(specOf()), '1.37.3', (host) => ({
+      status: host in answers ? 0 : 1,
+      output: answers[host] ?? '',
+    }));
     expect(problems.map(({ code, host }) => [code, host])).toEqual([
       ['upgrade.removed-apis', 'm1'],
       ['upgrade.apis-unknown', 'm3'],
@@ -111,7 +122,8 @@ test.each([
 });
 
 test('only Services with a cluster IP and a TCP port are monitored', () => {
-  const output = 'kube-system/kube-dns 10.96.0.10 53 9153\ndefault/shop 10.96.1.2 8080 443\ndefault/db None 5432\ndefault/udp 10.96.1.3 \n';
+  const output =
+    'kube-system/kube-dns 10.96.0.10 53 9153\ndefault/shop 10.96.1.2 8080 443\ndefault/db None 5432\ndefault/udp 10.96.1.3 \n';
   const services = ['default/shop', 'default/db', 'default/udp'];
   const { monitoring, refused } = monitoringOf(foundWith(specOf()), { services }, { status: 0, output });
   expect(monitoring.probes.slice(1).map(({ id, address, port }) => `${id} ${address}:${port}`)).toEqual([

@@ -45,6 +45,8 @@ export type HealthCheck =
   | { readonly name: 'single-vip'; readonly address: string; readonly hosts: readonly string[] }
   /** These API servers (URLs) are ready. */
   | { readonly name: 'api-servers-ready'; readonly servers: readonly string[] }
+  /** These servers (URLs) on the loopback address answer at /healthz. Their certificates are self-signed. */
+  | { readonly name: 'components-healthy'; readonly servers: readonly string[] }
   /**
    * This master does not hold the endpoint's address. Keepalived's check fails until the time that the file `until` has, which is that in
    * `seconds`; that of a cluster made by an earlier Barque while the file `marker` is there.
@@ -135,6 +137,8 @@ function lookAt(healthCheck: HealthCheck): string {
       return `ip -o addr show to ${quoted(`${healthCheck.address}/32`)}`;
     case 'api-servers-ready':
       return healthCheck.servers.map((server) => `${kubectl} --server ${quoted(server)} get --raw /readyz`).join('\n');
+    case 'components-healthy':
+      return healthCheck.servers.map((server) => `curl -k ${quoted(`${server}/healthz`)}`).join('\n');
     case 'stands-aside':
       return `mkdir -p ${quoted(healthCheck.until.slice(0, healthCheck.until.lastIndexOf('/')))}\necho $(($(date +%s) + ${healthCheck.seconds})) >${quoted(healthCheck.until)}\ntouch ${quoted(healthCheck.marker)}\nip -o addr show to ${quoted(`${healthCheck.address}/32`)}`;
     case 'ended':

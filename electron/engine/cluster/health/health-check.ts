@@ -9,7 +9,7 @@ import { podsStopped } from './ended.ts';
 import { etcdAgrees } from './etcd-agrees.ts';
 import { etcdCompacted, etcdDisarmed, hasNospace } from './etcd-space.ts';
 import { certificateValidity } from './certificate-validity.ts';
-import { apiServersReady, isEtcdFollower, servesCertificate, vipReleased } from './maintenance.ts';
+import { serversReady, isEtcdFollower, servesCertificate, vipReleased } from './maintenance.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
 import { etcdQuorum, etcdTakesMember } from './etcd-quorum.ts';
 import { nodesReady, rolledOut, systemPodsReady } from './kubernetes.ts';
@@ -49,7 +49,8 @@ export function healthProbeOf(healthCheck: HealthCheck, node: Node, nodes: Nodes
     case 'single-vip':
       return { look: singleVip(nodes, healthCheck) };
     case 'api-servers-ready':
-      return apiServersReady(node, healthCheck);
+    case 'components-healthy':
+      return serversReady(node, healthCheck);
     case 'stands-aside':
       return { look: vipReleased(node, healthCheck) };
     case 'follows':

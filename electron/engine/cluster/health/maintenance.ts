@@ -15,16 +15,17 @@ import { kubectl } from './kubernetes.ts';
 import type { HealthProbe } from './probe.ts';
 import type { Diagnose } from './diagnose.ts';
 
-/** All of these API servers report that they are ready. */
-export function apiServersReady(
+/** All of these servers report that they are ready. */
+export function serversReady(
   node: Node,
-  { servers }: Extract<HealthCheck, { name: 'api-servers-ready' }>,
+  { name, servers }: Extract<HealthCheck, { name: 'api-servers-ready' | 'components-healthy' }>,
 ): { look: HealthProbe; why: Diagnose } {
+  const page = name === 'api-servers-ready' ? ['/readyz'] : ['/healthz', '--insecure-skip-tls-verify=true'];
   let errors = '';
   return {
     look: async (signal) => {
       const answers = await node.ask(
-        servers.map((server) => run(10, kubectl('--server', server, 'get', '--raw', '/readyz'))),
+        servers.map((server) => run(10, kubectl('--server', server, 'get', '--raw', ...page))),
         signal,
       );
       errors = answers.map((answer) => answer.errors).join('\n');

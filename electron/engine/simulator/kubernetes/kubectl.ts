@@ -25,6 +25,7 @@ export const kubectl: Program = async (call) => {
   const registry = registryAt(line);
   if (registry !== undefined) return askRegistry(call, registry);
   if (line.option('--server') === etcdMetricsUrl) return metrics(call);
+  if (/:1025[79]$/.test(line.option('--server') ?? '')) return answered(call, line, call.machine.isActive(layout.kubeletUnit));
   const other = otherAnswers(call, line);
   if (other !== undefined) return answered(call, line, other);
   const server = serverOf(call, line);
