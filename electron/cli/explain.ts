@@ -14,7 +14,16 @@ const words = {
     evidence: 'it said',
     line: (line: number) => `line ${line}: `,
   },
-  zh: { cause: '原因', says: '提示', run: '在主机上', found: '实际', expected: '期望', todo: '处理', evidence: '输出', line: (line: number) => `第 ${line} 行：` },
+  zh: {
+    cause: '原因',
+    says: '提示',
+    run: '在主机上',
+    found: '实际',
+    expected: '期望',
+    todo: '处理',
+    evidence: '输出',
+    line: (line: number) => `第 ${line} 行：`,
+  },
 } as const;
 
 /** How many of the last lines of a host's output are shown. The window and the journal have all of them. */

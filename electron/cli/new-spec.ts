@@ -162,7 +162,11 @@ function draftOf(imported: Imported, console: Console): Draft {
   // the names that the import made up say "worker"
   const madeUp = new Set(imported.assumed.flatMap(({ why, nodes: names }) => (why === 'name' && masters > 0 ? names : [])));
   const chosen = named(
-    nodes.map((node, i): NodeDraft => ({ ...node, ...(i < masters && { roles: 'master' }), ...(madeUp.has(node.name) && { name: '' }) })),
+    nodes.map((node, i): NodeDraft => ({
+      ...node,
+      ...(i < masters && { roles: 'master' }),
+      ...(madeUp.has(node.name) && { name: '' }),
+    })),
   );
   const renamed = new Map(nodes.map(({ name }, i) => [name, chosen[i]?.name ?? name]));
   const promoted = new Set(nodes.slice(0, masters).map(({ name }) => name));

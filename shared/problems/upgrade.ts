@@ -68,13 +68,23 @@ export const upgradeProblems = {
       what: 'The bundle lacks versions that the upgrade must pass through',
       found: `missing: ${some(p.parts)}`,
       expected: `a bundle for an upgrade from ${p.from}`,
-      remedies: [{ cli: `Build one: barque bundle build --from ${p.from} --kubernetes ${p.to}`, window: `Build one of ${p.to}, with “Upgrade from” set to ${p.from}` }],
+      remedies: [
+        {
+          cli: `Build one: barque bundle build --from ${p.from} --kubernetes ${p.to}`,
+          window: `Build one of ${p.to}, with “Upgrade from” set to ${p.from}`,
+        },
+      ],
     }),
     zh: (p) => ({
       what: '离线包缺少升级必须经过的中间版本',
       found: `缺少：${some(p.parts, '、')}`,
       expected: `用于从 ${p.from} 升级的离线包`,
-      remedies: [{ cli: `请制作：barque bundle build --from ${p.from} --kubernetes ${p.to}`, window: `请制作 ${p.to} 的离线包，并将“升级起点”设为 ${p.from}` }],
+      remedies: [
+        {
+          cli: `请制作：barque bundle build --from ${p.from} --kubernetes ${p.to}`,
+          window: `请制作 ${p.to} 的离线包，并将“升级起点”设为 ${p.from}`,
+        },
+      ],
     }),
   }),
   'build.no-upgrade-path': kind<{ from: string; to: string }>({
@@ -247,13 +257,20 @@ export const upgradeProblems = {
       what: 'The file has only the difference to an earlier bundle',
       found: p.path,
       expected: 'a whole bundle',
-      remedies: [{ cli: 'Join the two first: barque bundle join DELTA --base EARLIER -o WHOLE', window: 'Join the two first, as the handbook describes under “Upgrade”' }],
+      remedies: [
+        {
+          cli: 'Join the two first: barque bundle join DELTA --base EARLIER -o WHOLE',
+          window: 'Join the two first, as the handbook describes under “Upgrade”',
+        },
+      ],
     }),
     zh: (p) => ({
       what: '该文件只包含与旧离线包的差异',
       found: p.path,
       expected: '完整的离线包',
-      remedies: [{ cli: '请先合并：barque bundle join 增量包 --base 旧离线包 -o 完整离线包', window: '请先按手册“升级”一节将两者合并' }],
+      remedies: [
+        { cli: '请先合并：barque bundle join 增量包 --base 旧离线包 -o 完整离线包', window: '请先按手册“升级”一节将两者合并' },
+      ],
     }),
   }),
   'bundle.no-delta': kind<{ path: string }>({

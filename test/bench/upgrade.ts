@@ -42,13 +42,23 @@ export async function upgrade(stage: Stage): Promise<void> {
 /** Returns the seconds. */
 async function byScript(stage: Stage, nodes: readonly LabNode[], version: string): Promise<number> {
   const { lab, signal, say } = stage;
-  const offlineFiles = await pack(stage, version, await bundle(lab, version, say, signal), labSpec(nodes, { kubernetes: version }));
+  const offlineFiles = await pack(
+    stage,
+    version,
+    await bundle(lab, version, say, signal),
+    labSpec(nodes, { kubernetes: version }),
+  );
   const named = (role: LabNode['role']) =>
     nodes.filter((node) => node.role === role).map((node) => `${node.name}=${node.addresses[0] ?? ''}`);
   const env = { NET: lab.net, KEY: files.key(lab), OFFLINE_FILES: offlineFiles };
   return stage.step(`script, to ${version}`, async () => {
     const begun = performance.now();
-    say(await run(join(import.meta.dirname, 'kubeadm-upgrade'), [version, ...named('master'), '--', ...named('worker')], { env, signal }));
+    say(
+      await run(join(import.meta.dirname, 'kubeadm-upgrade'), [version, ...named('master'), '--', ...named('worker')], {
+        env,
+        signal,
+      }),
+    );
     return (performance.now() - begun) / 1000;
   });
 }

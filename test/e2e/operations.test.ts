@@ -76,13 +76,16 @@ describe.skipIf(browser === undefined)('operations on a practice cluster, in a b
           await perform(page, 'node-maintenance');
         }
         await page.getByLabel('Bundle of the new version').scrollIntoViewIfNeeded();
-        await photograph(page, 'status-upgrade');
+        await photograph(page, 'status-upgrade', '.seen-state .said');
         await click(page, 'Plan the upgrade…');
         await page.getByText('Kubernetes: 1.34.4 → 1.35.12 → 1.36.8 → 1.37.3').waitFor(patience);
         const [saved] = await Promise.all([page.waitForEvent('download'), click(page, 'Save as a change request')]);
         expect(await readFile(await saved.path(), 'utf8')).toContain('# 变更申请');
         await perform(page, 'upgrade', { needsName: true });
-        await page.getByText('Kubernetes 1.37.3 has upstream support').or(page.getByText('Kubernetes 1.37.3 ended')).waitFor(patience);
+        await page
+          .getByText('Kubernetes 1.37.3 has upstream support')
+          .or(page.getByText('Kubernetes 1.37.3 ended'))
+          .waitFor(patience);
         expect(complaints).toEqual([]);
       } finally {
         await close();

@@ -176,14 +176,13 @@ const startsWith = (words: string, given: readonly string[]): boolean => `${word
 export function program(language: Language, found: (asked: Asked) => void): Command {
   const say = programWords[language];
   const root = styled(new Command('barque'), language);
-  root
-    .usage(`${say.command} ...`)
-    .description(say.about)
-    .version(say.version, '--version', options.version.about[language]);
+  root.usage(`${say.command} ...`).description(say.about).version(say.version, '--version', options.version.about[language]);
   root.addOption(optionOf({ ...options.lang, name: 'lang' }, language)).addHelpText('after', `\n${say.exitCodes}`);
   const group = new Map<string, Command>();
   const inOrder = tasks.flatMap(({ heading, commands }) =>
-    commands.flatMap((word) => definitions.filter(({ words }) => words.split(' ')[0] === word).map((one) => [heading, one] as const)),
+    commands.flatMap((word) =>
+      definitions.filter(({ words }) => words.split(' ')[0] === word).map((one) => [heading, one] as const),
+    ),
   );
   for (const [heading, definition] of inOrder) {
     root.commandsGroup(heading[language]);

@@ -17,7 +17,10 @@ export const tasks: readonly { readonly heading: Words; readonly commands: reado
 
 const apply = 'barque apply -f cluster.yaml -b site.barque';
 const deploying: Words = { en: `To deploy a cluster: ${apply}`, zh: `部署集群：${apply}` };
-const adding: Words = { en: `To add a node, add it to the spec, then: ${apply}`, zh: `添加节点：先将其写入配置，再执行 ${apply}` };
+const adding: Words = {
+  en: `To add a node, add it to the spec, then: ${apply}`,
+  zh: `添加节点：先将其写入配置，再执行 ${apply}`,
+};
 const removing: Words = { en: 'To remove a node: barque node remove', zh: '移除节点：barque node remove' };
 const deleting: Words = { en: 'To delete a cluster: barque reset --all', zh: '卸载集群：barque reset --all' };
 

@@ -100,12 +100,16 @@ describe('building a bundle', () => {
     await build({ from: '1.31' });
     const manifest = await partsOf();
     expect(manifest.parts.map(({ name }) => name)).toEqual(
-      expect.arrayContaining(['kubeadm-1.32.13', 'etcd-3.5.35', 'registry.k8s.io/kube-scheduler:v1.33.13', 'registry.k8s.io/etcd:3.5.35-0']),
+      expect.arrayContaining([
+        'kubeadm-1.32.13',
+        'etcd-3.5.35',
+        'registry.k8s.io/kube-scheduler:v1.33.13',
+        'registry.k8s.io/etcd:3.5.35-0',
+      ]),
     );
-    expect([repositories.apiServer, repositories.etcd].map((name) => findImage(manifest, name, 'amd64')?.name.split(':')[1])).toEqual([
-      'v1.34.4',
-      '3.6.5-0',
-    ]);
+    expect(
+      [repositories.apiServer, repositories.etcd].map((name) => findImage(manifest, name, 'amd64')?.name.split(':')[1]),
+    ).toEqual(['v1.34.4', '3.6.5-0']);
     for (const from of ['1.30', '1.35', 'latest'])
       expect(await problemsOf(build({ from }))).toMatchObject([{ code: 'build.no-upgrade-path' }]);
   });

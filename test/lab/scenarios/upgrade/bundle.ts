@@ -15,15 +15,16 @@ import { condaForgePath, recipesFor } from '../../kit/recipes.ts';
 import { bundle, kit, programIn, signingKeys } from '../../lab.ts';
 import type { Stage } from '../stage.ts';
 import { imagesFor } from '../../bundle/contents.ts';
+import { Readable } from 'node:stream';
 
 const manifestIn = async (directory: string): Promise<BundleManifest> =>
   bundleManifest.parse(JSON.parse(await readFile(join(directory, 'barque.json'), 'utf8')));
 
 /**
  * A signed bundle with the parts that `bundle build --from` gives it, from the lab's own bundles.
- * @param broken whether the API server of the target is a program that does not know its flags
+ * @param change `broken`: the target's API server is a program that does not know its flags. `runc`: runc has another digest.
  */
-export async function upgradeBundle(stage: Stage, from: string, to: string, broken = false): Promise<string> {
+export async function upgradeBundle(stage: Stage, from: string, to: string, change?: 'broken' | 'runc'): Promise<string> {
   const { lab, say, signal } = stage;
   const between = waypoints(from, to) ?? assert.fail(`no upgrade from ${from} to ${to}`);
   const directory = await stage.directory();
@@ -40,11 +41,16 @@ export async function upgradeBundle(stage: Stage, from: string, to: string, brok
     );
   }
   if (between.etcd !== undefined) parts.push(...(await etcdParts(stage, directory, to, between.etcd)));
-  if (broken) {
+  if (change === 'broken') {
     const [name = ''] = controlPlaneImages(to);
     const layers = [{ files: { 'usr/local/bin/kube-apiserver': 'kube-scheduler' } }];
     const images = await imageParts(directory, await kit(lab, to, say, signal), [{ name, layers }], signal);
     parts = [...parts.filter((part) => part.name !== name), ...images];
+  }
+  if (change === 'runc') {
+    const runc = Buffer.concat([await readFile(programIn(await kit(lab, to, say, signal), 'runc')), Buffer.from('patched')]);
+    const { raw, blob } = await new Blobs(directory).pack(Readable.from([runc]), signal);
+    parts = parts.map((part) => (part.kind === 'binary' && part.name === 'runc' ? { ...part, ...blob, installed: raw } : part));
   }
   await writeFile(join(directory, 'barque.json'), JSON.stringify({ schema: 'barque-bundle/v1', kubernetes: to, parts }));
   await signBundle(directory, await readPrivateKey((await signingKeys(lab, signal)).private), signal);

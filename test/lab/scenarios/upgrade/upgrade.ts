@@ -16,6 +16,7 @@ import { upgradeBundle } from './bundle.ts';
 import { equalsNew } from './equals-new.ts';
 import { obstaclesAreNamed } from './obstacles.ts';
 import { deployService, whileCalling } from './workload.ts';
+import { layout } from '../../../../shared/model/layout.ts';
 
 const [v131, v134, v135, v136, v137] = [condaForgePath[0], '1.34.4', '1.35.12', '1.36.8', '1.37.3'];
 /** The longest silence of the API, in ms. */
@@ -137,11 +138,19 @@ export const upgrade: Scenario = {
 
 export const upgradeFirstRelease: Scenario = {
   name: 'upgrade-first-release',
-  shows: `${v134}, deployed by ${releases.first}, to ${v135}, external etcd`,
+  shows: `${v134}, deployed by ${releases.first}, to ${v135}, external etcd; then runc alone`,
   minutes: 30,
   lacks: () => lacksCommit(releases.first),
   run: async (stage) => {
-    await upgradedUnderLoad(stage, await upgradable(stage, v134, v135, { workers: 2 }, releases.first));
+    const { operator, nodes } = await upgradedUnderLoad(stage, await upgradable(stage, v134, v135, { workers: 2 }, releases.first));
+    await stage.check('a new runc reaches every node, and the service keeps its containers', async () => {
+      const kubectl = await kubectlOutside(stage, operator, v135);
+      const containers = () => kubectl(['get', 'pods', '-n', 'default', '-o', 'jsonpath={..containerID}']);
+      const before = await containers();
+      await succeeded(operator.operate(['upgrade', '-b', await upgradeBundle(stage, v135, v135, 'runc')]).ended);
+      for (const { name } of nodes) assert.equal(await onNode(stage.lab, name, `tail -c 7 ${layout.bin}/runc`), 'patched');
+      assert.deepEqual([await containers(), before !== ''], [before, true]);
+    });
   },
 };
 
@@ -162,7 +171,7 @@ export const upgradeStacked: Scenario = {
   minutes: 60,
   run: async (stage) => {
     const { lab, step } = stage;
-    const broken = await step('a bundle with a broken API server', () => upgradeBundle(stage, v136, v137, true));
+    const broken = await step('a bundle with a broken API server', () => upgradeBundle(stage, v136, v137, 'broken'));
     const cluster = await upgradable(stage, v136, v137, { workers: 2, etcd: 'stacked' });
     const { operator, path } = cluster;
     await underLoad(stage, cluster, 'an API server that cannot start is rolled back', async () => {
