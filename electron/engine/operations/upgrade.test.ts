@@ -14,6 +14,7 @@ import { latestDeployRequest } from '../workspace/journal/run-request.ts';
 import { readRecord } from '../workspace/record.ts';
 import { specIn } from '../workspace/spec-text.ts';
 import { changesOf, type Deployment } from './deployment.ts';
+import { refusalOf } from '../simulator/two-operators.fixture.ts';
 
 let practice: Practice;
 let spec: ClusterSpec;
@@ -104,11 +105,7 @@ it.each(['upgrade-control-plane', 'upgrade-etcd', 'drain', 'upgrade-node', 'upgr
       if (event.type === 'step-finished' && event.step.startsWith(`${title}/`)) stop.abort();
     };
     expect(await upgrade('1.37.3', { observer, signal: stop.signal })).toMatchObject({ outcome: 'cancelled' });
-    await expect(practice.deploy({ spec })).rejects.toMatchObject({
-      problems: expect.arrayContaining([
-        expect.objectContaining({ code: expect.stringMatching(/upgrade.unfinished|cluster.other-etcd/) }),
-      ]),
-    });
+    expect((await refusalOf(practice.deploy({ spec })))?.join()).toMatch(/upgrade.unfinished|cluster.other-etcd/);
     expect(await upgrade('1.37.3')).toMatchObject(success);
     expect(await versions()).toEqual({ state: 'standing', controlPlane: ['1.37.3'], etcd: ['3.7.0'], kubelets: ['v1.37.3'] });
     const { output } = await practice.run(

@@ -5,9 +5,12 @@ import { getObjects, isReady, type Kubectl, kubectlOutside } from './kubectl.ts'
 import type { Operator } from './operator.ts';
 import { provePods } from './pods.ts';
 import type { Stage } from './stage.ts';
+import { repositoryOf } from '../../../shared/bundle/find.ts';
 
 /** A cluster that was reported as finished. */
 export interface Cluster {
+  /** Its nodes also have earlier images, which are not pinned. */
+  readonly isUpgraded?: true;
   readonly operator: Operator;
   readonly nodes: readonly LabNode[];
   readonly version: string;
@@ -71,7 +74,13 @@ export async function proveFromOutside(stage: Stage, cluster: Cluster): Promise<
       const images = await imagesOn(stage, node.name);
       assert.ok(images.size > 0, `${node.name} has no images`);
       const loose = [...images].filter(([, labels]) => !labels.includes('io.cri-containerd.pinned=pinned')).map(([name]) => name);
-      assert.deepEqual(loose, [], `not pinned on ${node.name}`);
+      const pinned = [...images.keys()].filter((name) => !loose.includes(name)).map(repositoryOf);
+      const isSuperseded = (name: string) => cluster.isUpgraded === true && pinned.includes(repositoryOf(name));
+      assert.deepEqual(
+        loose.filter((name) => !isSuperseded(name)),
+        [],
+        `not pinned on ${node.name}`,
+      );
       const hasControlPlane = [...images.keys()].some((name) => name.includes('kube-apiserver'));
       assert.equal(hasControlPlane, node.role === 'master', `kube-apiserver's image on ${node.name}`);
     }

@@ -1,6 +1,6 @@
 import { on } from 'node:events';
 import { Agent, request } from 'node:http';
-import type { Duplex } from 'node:stream';
+import { type Duplex, PassThrough } from 'node:stream';
 import { connect, type SecureContext } from 'node:tls';
 import type { Probe } from '../../../../shared/operations/run/availability.ts';
 import type { Dial } from '../../ssh/transport.ts';
@@ -42,7 +42,7 @@ function apiProber(probe: Probe & { kind: 'api' }, dial: Dial, secureContext: Se
         secured.on('error', () => undefined).once('close', () => hangUp(socket));
         created?.(null, secured);
       },
-      (error: Error) => created?.(error, undefined as never),
+      (error: unknown) => created?.(error instanceof Error ? error : new Error('no connection'), new PassThrough()),
     );
     return undefined;
   };

@@ -47,7 +47,8 @@ export async function equalsNew(stage: Stage, cluster: Cluster, options: DeployO
   const ofUpgraded = await read(cluster);
   await down(stage.lab);
   const ofNew = await read(await deploy(stage, { ...options, version: cluster.version }));
-  await stage.check('the upgraded cluster equals a new one', () =>
-    Promise.resolve(assert.deepEqual(changesBetween(ofNew, ofUpgraded), [])),
-  );
+  await stage.check('the upgraded cluster equals a new one', () => {
+    assert.deepEqual(changesBetween(ofNew, ofUpgraded), []);
+    return Promise.resolve();
+  });
 }

@@ -56,14 +56,13 @@ async function underLoad(stage: Stage, cluster: Cluster, title: string, run: () 
   const end = events.at(-1);
   const measured = (end?.type === 'run-finished' && end.availability) || [];
   for (const line of availabilityLines(measured, 'en')) stage.say(`        by Barque: ${line}`);
-  await stage.check('Barque has measured the API, DNS and the service', () =>
-    Promise.resolve(
-      assert.deepEqual(
-        measured.map(({ sent, failed }) => sent > 10 * failed),
-        [true, true, true],
-      ),
-    ),
-  );
+  await stage.check('Barque has measured the API, DNS and the service', () => {
+    assert.deepEqual(
+      measured.map(({ sent, failed }) => sent > 10 * failed),
+      [true, true, true],
+    );
+    return Promise.resolve();
+  });
 }
 
 /** Tests an upgraded cluster as a new one is tested, and returns it with its new version and bundle. */
@@ -74,7 +73,7 @@ async function upgraded(stage: Stage, { to, path, options, ...cluster }: Upgrada
     const kubectl = await kubectlOutside(stage, operator, to);
     assert.doesNotMatch(await kubectl(['get', 'nodes', '--show-labels']), /SchedulingDisabled|barque-/);
   });
-  await proveFromOutside(stage, { ...cluster, version: to, operator });
+  await proveFromOutside(stage, { ...cluster, version: to, operator, isUpgraded: true });
   await applyAgain(stage, operator);
   return { ...cluster, version: to, operator };
 }
@@ -142,7 +141,10 @@ export const upgradeFirstRelease: Scenario = {
   minutes: 30,
   lacks: () => lacksCommit(releases.first),
   run: async (stage) => {
-    const { operator, nodes } = await upgradedUnderLoad(stage, await upgradable(stage, v134, v135, { workers: 2 }, releases.first));
+    const { operator, nodes } = await upgradedUnderLoad(
+      stage,
+      await upgradable(stage, v134, v135, { workers: 2 }, releases.first),
+    );
     await stage.check('a new runc reaches every node, and the service keeps its containers', async () => {
       const kubectl = await kubectlOutside(stage, operator, v135);
       const containers = () => kubectl(['get', 'pods', '-n', 'default', '-o', 'jsonpath={..containerID}']);

@@ -81,8 +81,9 @@ export async function whileCalling<T>({ lab, say, check }: Stage, address: strin
   const result = await work().finally(() => child.stdin.end());
   const { sent, failed } = z.object({ sent: z.number(), failed: z.array(z.string()) }).parse(JSON.parse(await printed));
   say(`        the service: ${failed.length} of ${sent} requests failed`);
-  await check('no request to the service failed', () =>
-    Promise.resolve(assert.deepEqual([sent > 0, failed.slice(0, 10)], [true, []])),
-  );
+  await check('no request to the service failed', () => {
+    assert.deepEqual([sent > 0, failed.slice(0, 10)], [true, []]);
+    return Promise.resolve();
+  });
   return result;
 }
