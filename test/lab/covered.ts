@@ -20,6 +20,10 @@ const cleaning = [
 const renewal = [...shared('operations/planner/renew', 'cluster/certificates'), ...engine('operations/renew')];
 const backup = [...shared('operations/backup', 'operations/restore'), ...engine('workspace/backups')];
 const units = shared('templates/etcd.ts', 'templates/kubelet.ts', 'components/runtime', 'components/endpoint/keepalived');
+const rolling = [
+  ...shared('operations/planner/rolling-update.ts', 'operations/planner/drain.ts'),
+  ...engine('cluster/availability'),
+];
 const applications = shared('components/application');
 
 /**
@@ -65,6 +69,8 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   neighbours: [...cleaning, ...shared('components/runtime', 'operations/planner/prepare.ts')],
   leave: [...cleaning, ...shared('operations/remove-node'), ...engine('resources/drained.ts')],
   reset: [...cleaning, ...shared('operations/reset')],
+  upgrade: [...rolling, ...shared('operations/upgrade', 'catalog/upgrade-path.ts')],
+  reboot: [...rolling, ...shared('operations/reboot'), ...engine('resources/rebooted.ts')],
   access: engine('ssh'),
   bastion: engine('ssh'),
   'on-site': ['build/executable.ts', 'build/programs.ts', ...engine('ssh/local.ts')],

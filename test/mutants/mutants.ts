@@ -166,7 +166,7 @@ const order: readonly Mutant[] = [
   {
     name: 'masters-renewed-side-by-side',
     file: 'shared/operations/planner/rolling-update.ts',
-    text: 'previous ? [stepId(update.back, previous)] : update.needs',
+    text: 'batches[i - 1]?.map((previous) => stepId(update.back, previous)) ?? update.needs',
     instead: '[]',
     killers: ['shared/operations/planner/renew/renew.test.ts'],
   },
@@ -180,7 +180,7 @@ const order: readonly Mutant[] = [
   {
     name: 'master-takes-part-before-it-is-ready',
     file: 'shared/operations/planner/rolling-update.ts',
-    text: '...(aside?.back ?? []), ready([node])',
+    text: '...(aside?.back ?? []), ready([node], after ? 360 : 120)',
     instead: '...(aside?.back ?? [])',
     killers: ['shared/operations/planner/renew/renew.test.ts'],
   },
@@ -194,7 +194,7 @@ const order: readonly Mutant[] = [
   {
     name: 'masters-changed-side-by-side',
     file: 'shared/operations/planner/rolling-update.ts',
-    text: 'previous ? [stepId(update.back, previous)] : update.needs',
+    text: 'batches[i - 1]?.map((previous) => stepId(update.back, previous)) ?? update.needs',
     instead: 'update.needs',
     killers: ['shared/operations/planner/reconfigure/reconfigure.test.ts'],
   },

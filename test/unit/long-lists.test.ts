@@ -15,6 +15,7 @@ const short: Readonly<Record<string, string>> = {
   'renderer/features/deploy/cell-panel.tsx': 'the steps of one phase on one host',
   'renderer/features/handbook/chapter-list.tsx': 'the chapters of the handbook, and the sections of one',
   'renderer/features/deploy/run-timeline.tsx': 'the phases of a run',
+  'renderer/features/deploy/run.tsx': 'the probes of a run: the API, DNS and twenty Services at most',
   'renderer/features/deploy/running-now.tsx': 'what runs at the same time',
   'renderer/features/make-package/line.tsx': 'the parts of one line',
   'renderer/features/survey/newest-kubernetes.tsx': 'the reasons for one version',

@@ -3,9 +3,9 @@ import type { StepKind } from '../../plan/step-kind.ts';
 const kind = (title: string, en: string, zh: string, usualMs: number): StepKind => ({ title, words: { en, zh }, usualMs });
 
 export const stage = kind('stage-upgrade', 'import the new images', '导入新镜像', 30_000);
-export const upgradeControlPlane = kind('upgrade-control-plane', 'upgrade the control plane', '升级控制平面', 30_000);
+export const upgradeControlPlane = kind('upgrade-control-plane', 'upgrade the control plane', '升级控制平面', 23_000);
 export const rollBack = kind('roll-back-control-plane', 'roll the control plane back', '回滚控制平面', 30_000);
-export const upgradeEtcd = kind('upgrade-etcd', 'upgrade the etcd member', '升级 etcd 成员', 10_000);
+export const upgradeEtcd = kind('upgrade-etcd', 'upgrade the etcd member', '升级 etcd 成员', 16_000);
 export const startApiServer = kind('start-api-server', 'start the API server', '启动 API server', 8_000);
 export const restoreApiServer = kind('restore-api-server', 'start the API server again', '重新启动 API server', 300);
 export const upgradeNode = kind(
