@@ -7,10 +7,14 @@ import { clock, day } from './format.ts';
 export const offerOf = (operation: OperationId, language: Language): string =>
   clusterOperationOf({ operation }).dialog[language].offer;
 
-/** The title of a request's dialog, and what it does in a sentence. */
-export function dialogOf(request: OperationRequest, language: Language): { readonly title: string; readonly lead: string } {
-  const { title, lead } = clusterOperationOf(request).dialog[language];
-  return { title: title(request, (at) => `${day(at, language)} ${clock(at, language)}`), lead: lead(request) };
+/** The title of a request's dialog, what it does in a sentence, and the button that starts it. */
+export function dialogOf(request: OperationRequest, language: Language): Readonly<Record<'title' | 'lead' | 'confirm', string>> {
+  const { title, lead, offer, confirm } = clusterOperationOf(request).dialog[language];
+  return {
+    title: title(request, (at) => `${day(at, language)} ${clock(at, language)}`),
+    lead: lead(request),
+    confirm: confirm?.(request) ?? offer.replace('…', ''),
+  };
 }
 
 export const operationWords = dictionary({
@@ -33,7 +37,6 @@ export const operationWords = dictionary({
     discardEdits: 'Discard these edits',
     saveChangeRequest: 'Save as a change request',
     powerOff: 'Switch the hosts off too, a minute after the end',
-    begin: 'Begin',
   },
   zh: {
     doing: { reach: '正在连接主机', survey: '正在查看集群', check: '正在检查', plan: '正在制定计划', compare: '正在比对' },
@@ -48,6 +51,5 @@ export const operationWords = dictionary({
     discardEdits: '放弃这些修改',
     saveChangeRequest: '保存为变更申请',
     powerOff: '停机完成一分钟后关闭主机电源',
-    begin: '开始',
   },
 });

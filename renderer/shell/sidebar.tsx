@@ -53,7 +53,9 @@ export function Sidebar({ dir, current }: { readonly dir: string; readonly curre
                 </span>
                 <span>
                   {words.steps[step]}
-                  {step === 'deploy' && operation !== 'deploy' && <small>{titlesOf(operation, language).name}</small>}
+                  {step === 'deploy' && operation !== 'deploy' && (
+                    <small>{titlesOf(operation, language, summary.run?.variant).name}</small>
+                  )}
                   {says !== '' && <small>{says}</small>}
                 </span>
               </a>

@@ -57,7 +57,7 @@ function useEndNotice(): void {
     before.current = stage;
     const { outcome, operation = 'deploy' } = run ?? {};
     if (!hasEnded || !document.hidden || outcome === undefined || outcome === 'cancelled') return undefined;
-    const title = titlesOf(operation, language)[outcome];
+    const title = titlesOf(operation, language, run?.variant)[outcome];
     if ('Notification' in window && Notification.permission === 'granted') {
       const notice = new Notification(`${name}: ${title}`, { tag: run?.id ?? name });
       notice.onclick = () => window.focus();

@@ -33,6 +33,7 @@ export const clusterSummary = z.strictObject({
     .strictObject({
       id: z.string(),
       operation: runOperation.optional(),
+      variant: z.string().optional(),
       startedAt: z.number(),
       outcome: runOutcome.optional(),
       paused: z.boolean().optional(),

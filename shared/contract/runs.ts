@@ -16,6 +16,8 @@ export const runSummary = z.strictObject({
   id: run,
   /** Absent in runs of earlier versions. */
   operation: runOperation.optional(),
+  /** Which titles of the operation it has, if not the usual ones. */
+  variant: z.string().optional(),
   startedAt: instant,
   finishedAt: instant.optional(),
   outcome: runOutcome.optional(),

@@ -115,6 +115,8 @@ export interface DialogTexts<Request> {
   readonly offer: string;
   readonly title: (request: Request, formatTime: (at: number) => string) => string;
   readonly lead: (request: Request) => string;
+  /** The button that starts it; by default `offer` without its ellipsis. */
+  readonly confirm?: (request: Request) => string;
 }
 
 /** What a successful run leaves. */
@@ -127,6 +129,9 @@ export interface Success {
 /** A kind of run. */
 export interface Operation<Request> {
   readonly titles: Readonly<Record<Language, Titles>>;
+  /** Other titles for some of its requests, by a name that `variantOf` gives. */
+  readonly variants?: Readonly<Record<string, Readonly<Record<Language, Titles>>>>;
+  readonly variantOf?: (request: Request) => string | undefined;
   /** The states of the cluster in which it may start; absent if that depends on the spec. */
   readonly allowedIn?: readonly StateKind[];
   /** The kinds of steps that only this operation has. */

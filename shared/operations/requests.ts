@@ -46,7 +46,12 @@ export const clusterOperationOf = <K extends OperationId>({
 
 export const isClusterRequest = (request: AnyRequest): request is OperationRequest => 'planner' in operationOf(request);
 
-export const titlesOf = (operation: RunOperation, language: Language): Titles => byName[operation].titles[language];
+export const variantOf = (request: AnyRequest): string | undefined => operationOf(request).variantOf?.(request);
+
+export function titlesOf(operation: RunOperation, language: Language, variant = ''): Titles {
+  const { titles, variants = {} } = byName[operation];
+  return ((Object.hasOwn(variants, variant) ? variants[variant] : undefined) ?? titles)[language];
+}
 
 /** Whether an operation may start in this state of the cluster. */
 export const mayDo = (state: StateKind, operation: RunOperation): boolean => byName[operation].allowedIn?.includes(state) ?? true;

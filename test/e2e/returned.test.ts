@@ -19,7 +19,10 @@ describe.skipIf(browser === undefined)('a host that came back after it was remov
         await photograph(page, picture, '[role=dialog] ol');
         expect(await seriousFaults(page)).toEqual([]);
         await page.getByRole('dialog').getByRole('textbox').fill('practice');
-        await page.getByRole('button', { name: 'Begin' }).click();
+        await page
+          .getByRole('dialog')
+          .getByRole('button', { name: /^(Remove node|Clean host)$/ })
+          .click();
         await page.locator('.matrix').waitFor();
         await succeeds({ run: (await api['clusters.open']({ dir }, signal)).run?.id ?? '' });
       };
@@ -39,7 +42,8 @@ describe.skipIf(browser === undefined)('a host that came back after it was remov
       await photograph(page, 'returned', '.problem');
       await page.getByRole('button', { name: 'Clean worker-2…' }).click();
       await begin('clean');
-      await openStep(page, dir, 'confirm');
+      await page.getByRole('heading', { name: 'Hosts cleaned' }).waitFor();
+      await page.getByRole('link', { name: 'Review the deployment' }).click();
       await page.getByRole('region', { name: 'worker-2' }).locator('.planned').first().waitFor();
       expect(complaints).toEqual([]);
     } finally {

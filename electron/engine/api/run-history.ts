@@ -10,6 +10,7 @@ import { timeOfRun } from '../workspace/run-id.ts';
 import { isInProgress } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { LiveRuns } from './live-runs.ts';
+import { variantOf } from '../../../shared/operations/requests.ts';
 
 /** A summary of a run; undefined if it ended before its first event. */
 async function runSummary(workspace: Workspace, run: string, runs: LiveRuns): Promise<RunSummary | undefined> {
@@ -17,22 +18,19 @@ async function runSummary(workspace: Workspace, run: string, runs: LiveRuns): Pr
   const going = runs.of(workspace.dir, run);
   // another Barque, such as the command line, may work on it
   const live = going !== undefined || (ends?.end === undefined && (await isInProgress(workspace.dir, run)));
-  const operation = going?.operation ?? (await operationOf(workspace, run));
-  if (ends === undefined)
-    return live ? { id: run, ...(operation !== undefined && { operation }), startedAt: timeOfRun(run), live } : undefined;
+  // a damaged request must not prevent the runs from being listed
+  const request = await readRunRequest(workspace, run).catch(() => undefined);
+  const [operation, variant] = [going?.operation ?? request?.operation, request && variantOf(request)];
+  const named = { id: run, ...(operation !== undefined && { operation }), ...(variant !== undefined && { variant }) };
+  if (ends === undefined) return live ? { ...named, startedAt: timeOfRun(run), live } : undefined;
   const { startedAt, end } = ends;
   return {
-    id: run,
-    ...(operation !== undefined && { operation }),
+    ...named,
     startedAt,
     live,
     ...(end === undefined ? {} : { finishedAt: end.at, outcome: end.outcome, ...(end.skipped && { skipped: [...end.skipped] }) }),
   };
 }
-
-/** What a run does. A damaged request must not prevent the runs from being listed. */
-const operationOf = async (workspace: Workspace, run: string): Promise<RunSummary['operation']> =>
-  (await readRunRequest(workspace, run).catch(() => undefined))?.operation;
 
 /** What a deployment was started with. A damaged request must not prevent the cluster from being shown. */
 async function requestedBy(workspace: Workspace, run: string): Promise<NonNullable<ClusterSummary['run']>['ordered']> {
@@ -77,6 +75,7 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
           run: {
             id: latest.id,
             ...(latest.operation !== undefined && { operation: latest.operation }),
+            ...(latest.variant !== undefined && { variant: latest.variant }),
             startedAt: latest.startedAt,
             ...(latest.outcome === undefined ? {} : { outcome: latest.outcome }),
             ...(runs.of(dir, latest.id)?.paused === true && { paused: true }),

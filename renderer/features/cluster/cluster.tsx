@@ -111,7 +111,8 @@ function RunTable({ dir, runs }: { readonly dir: string; readonly runs: readonly
   const latest = useCluster((state) => state.summary.run);
   const standing = (run: RunSummary): RunStanding =>
     latest?.id === run.id && latest.paused === true ? 'paused' : outcomeOf(run);
-  const nameOf = ({ operation }: RunSummary) => (operation === undefined ? named.openRun : titlesOf(operation, language).name);
+  const nameOf = ({ operation, variant }: RunSummary) =>
+    operation === undefined ? named.openRun : titlesOf(operation, language, variant).name;
   const { shown, filter, more } = useLongList(runs, {
     textOf: (run) => [nameOf(run), moment(run.startedAt, language), words.outcomes[standing(run)]].join(' '),
   });

@@ -1,7 +1,6 @@
 import { Button, SegmentedControl, TextInput } from '@mantine/core';
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import type { ClusterSummary } from '../../../shared/contract/clusters.ts';
 import { titlesOf } from '../../../shared/operations/requests.ts';
 import { skippedSteps } from '../../../shared/operations/run/selectors.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
@@ -35,6 +34,7 @@ import type { Input } from '../../../shared/contract/engine-api.ts';
 import { operationWords } from '../../locales/operations.ts';
 import { ConfirmResume } from './confirm-resume.tsx';
 import { availabilityLines } from '../../../shared/operations/run/availability.ts';
+import { useCall } from '../../api/use-call.ts';
 
 /**
  * With at most this many hosts there is space below the matrix for running steps and output; with more the matrix uses the whole
@@ -60,7 +60,12 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const startedAt = useStore(live, (state) => state.startedAt);
   // the run of an earlier version does not say what it does
   const renews = useStore(live, ({ steps: [first] }) => first?.title === 'renew' || first?.title === 'renew-kubelet');
-  const operation = useCluster(({ summary }) => operationOf(summary, run)) ?? (renews ? 'renew' : 'deploy');
+  const latest = useCluster((known) => known.summary.run);
+  const [history] = useCall(`${dir} ${run} ${String(isLatest)}`, async (engine, signal) =>
+    isLatest ? [] : engine['runs.list']({ dir }, signal),
+  );
+  const named = isLatest ? latest : history.state === 'answered' ? history.answer.find(({ id }) => id === run) : undefined;
+  const operation = named?.operation ?? (renews ? 'renew' : 'deploy');
   const hosts = useStore(live, (state) => state.hosts.length);
   const skipped = useStore(live, (state) => state.counts.skipped);
   const availability = useStore(live, (state) => state.availability);
@@ -109,9 +114,10 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const draft = useCluster((known) => known.draft);
   const bundle = useCluster((known) => known.bundle);
   const changed = useMemo(() => canResume && wasChanged({ draft, bundle, summary }), [canResume, draft, bundle, summary]);
-  const { name, ...own } = titlesOf(operation, language);
+  const { name, ...own } = titlesOf(operation, language, named?.variant);
   const titles = { 'not-started': words.gettingReady, cancelled: words.cancelled(name), ...own };
-  const going = paused && goesOn ? words.pausedTitle(name) : titles[status];
+  const isNamed = isLatest || history.state === 'answered';
+  const going = paused && goesOn ? words.pausedTitle(name) : titles[isNamed ? status : 'not-started'];
   const title = lost ? words.lost : interrupted ? words.interrupted(name) : going;
   const leads = [
     goesOn && !paused ? (problems.length > 0 ? words.failingLead : words.lead) : '',
@@ -240,6 +246,13 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
           {words.toCluster}
         </Button>
       );
+    if (status === 'success' && named?.variant !== undefined && stage === 'finished')
+      // after a clean-up or a removal for a replacement, a host has yet to join
+      return (
+        <Button component="a" href={hashOf(confirm)}>
+          {words.toJoin}
+        </Button>
+      );
     if (status === 'success')
       return (
         <Button component="a" href={hashOf({ page: 'cluster', dir, ...(operation === 'deploy' && { step: 'hand-over' }) })}>
@@ -263,8 +276,6 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
 }
 
 type Resuming = Pick<Input<'runs.resume'>, 'skip' | 'confirm' | 'skipBackup'>;
-
-const operationOf = ({ run: latest }: ClusterSummary, run: string) => (latest?.id === run ? latest.operation : undefined);
 
 /** The cell of the first failed step. */
 function failedCell(store: RunStore): Selected | undefined {

@@ -45,7 +45,7 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
   const language = useLanguage();
-  const { title, lead } = dialogOf(request, language);
+  const { title, lead, confirm } = dialogOf(request, language);
   const open = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
   // only another restore could undo a restore
   const forever = request.operation === 'restore' || open.some(({ risk }) => risk === 'irreversible');
@@ -116,7 +116,7 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
             loading={begin.busy}
             onClick={() => begin.run()}
           >
-            {words.begin}
+            {confirm}
           </Button>
         </div>
       </div>

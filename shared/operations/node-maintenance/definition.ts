@@ -30,11 +30,13 @@ export const maintenanceOperation = clusterOperation(maintenanceRequest, {
   dialog: {
     en: {
       offer: 'Node maintenance',
+      confirm: ({ action }) => en[action][0],
       title: ({ action, nodes }) => `${en[action][0]} ${nodes.join(', ')}`,
       lead: ({ action }) => en[action][1],
     },
     zh: {
       offer: '节点维护',
+      confirm: ({ action }) => zh[action][0],
       title: ({ action, nodes }) => `${zh[action][0]}：${nodes.join('、')}`,
       lead: ({ action }) => zh[action][1],
     },

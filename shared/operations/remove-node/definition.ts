@@ -17,9 +17,27 @@ export const leaveOperation = clusterOperation(leaveRequest, {
     en: { name: 'Removal of nodes', running: 'Removing nodes', success: 'Nodes removed', failed: 'The removal stopped' },
     zh: { name: '移除节点', running: '正在移除节点', success: '节点已移除', failed: '移除已停止' },
   },
+  variantOf: ({ gone }) => (gone === 'replaced' ? 'replace' : undefined),
+  variants: {
+    replace: {
+      en: {
+        name: 'Replacement, first part',
+        running: 'Removing the lost node',
+        success: 'Lost node removed. Deploy again to join its replacement',
+        failed: 'The replacement stopped',
+      },
+      zh: {
+        name: '替换（第一步）',
+        running: '正在移除失效的节点',
+        success: '失效的节点已移除，请重新部署以加入新主机',
+        failed: '替换已停止',
+      },
+    },
+  },
   dialog: {
     en: {
       offer: 'Remove…',
+      confirm: () => 'Remove node',
       title: ({ nodes, gone }) =>
         gone === 'replaced' ? `Replace the host of ${nodes.join(', ')}` : `Remove ${nodes.join(', ')} from the cluster`,
       lead: ({ gone }) =>
@@ -31,6 +49,7 @@ export const leaveOperation = clusterOperation(leaveRequest, {
     },
     zh: {
       offer: '移除…',
+      confirm: () => '移除节点',
       title: ({ nodes, gone }) => (gone === 'replaced' ? `替换 ${nodes.join('、')} 的主机` : `将 ${nodes.join('、')} 移出集群`),
       lead: ({ gone }) =>
         gone === 'replaced'

@@ -19,9 +19,17 @@ export const resetOperation = clusterOperation(resetRequest, {
     en: { name: 'Deletion', running: 'Deleting the cluster', success: 'Cluster deleted', failed: 'The deletion stopped' },
     zh: { name: '拆除', running: '正在拆除集群', success: '集群已拆除', failed: '拆除已停止' },
   },
+  variantOf: ({ nodes }) => nodes && 'clean',
+  variants: {
+    clean: {
+      en: { name: 'Host clean-up', running: 'Cleaning hosts', success: 'Hosts cleaned', failed: 'The clean-up stopped' },
+      zh: { name: '清理主机', running: '正在清理主机', success: '主机已清理', failed: '清理已停止' },
+    },
+  },
   dialog: {
     en: {
       offer: 'Delete this cluster…',
+      confirm: ({ nodes }) => (nodes ? 'Clean host' : 'Delete cluster'),
       title: ({ nodes = [] }) => (nodes.length === 0 ? 'Delete this cluster' : `Clean ${nodes.join(', ')}`),
       lead: ({ nodes }) =>
         nodes
@@ -30,6 +38,7 @@ export const resetOperation = clusterOperation(resetRequest, {
     },
     zh: {
       offer: '拆除此集群…',
+      confirm: ({ nodes }) => (nodes ? '清理主机' : '拆除集群'),
       title: ({ nodes = [] }) => (nodes.length === 0 ? '拆除此集群' : `清理 ${nodes.join('、')}`),
       lead: ({ nodes }) =>
         nodes

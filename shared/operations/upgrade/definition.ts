@@ -17,12 +17,14 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
   dialog: {
     en: {
       offer: 'Plan the upgrade…',
+      confirm: () => 'Upgrade',
       title: () => 'Upgrade the cluster',
       lead: () =>
         'A rolling update to the versions of the bundle: the control plane, etcd, the nodes, then the add-ons. Nothing has been changed yet.',
     },
     zh: {
       offer: '预览升级…',
+      confirm: () => '升级',
       title: () => '升级集群',
       lead: () => '滚动升级到离线包中的版本：依次为控制平面、etcd、各节点和附加组件。目前尚未做任何更改。',
     },

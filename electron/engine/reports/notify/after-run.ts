@@ -5,6 +5,7 @@ import { journalEnds } from '../../workspace/journal/journal-ends.ts';
 import { readRunRequest } from '../../workspace/journal/run-request.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { sendNotification } from './send.ts';
+import { variantOf } from '../../../../shared/operations/requests.ts';
 
 /**
  * Tells the webhook of a cluster how a run ended, if it has one. Never fails and takes at most some seconds, so that nothing depends
@@ -26,9 +27,10 @@ export async function announceRun(
     const ends = await journalEnds(workspace.journalOf(run));
     if (ends?.end === undefined) return [];
     const { at, outcome, problems } = ends.end;
-    const operation = (await readRunRequest(workspace, run))?.operation ?? 'deploy';
+    const request = await readRunRequest(workspace, run);
+    const [operation, variant] = [request?.operation ?? 'deploy', request && variantOf(request)];
     const { name: cluster } = workspace.cluster;
-    const news = { cluster, operation, outcome, startedAt: ends.startedAt, finishedAt: at, problems };
+    const news = { cluster, operation, variant, outcome, startedAt: ends.startedAt, finishedAt: at, problems };
     await sendNotification(webhook, news, language, new AbortController().signal);
     return [];
   } catch (error) {

@@ -7,6 +7,7 @@ import { titlesOf, type RunOperation } from '../../../../shared/operations/reque
 export interface RunNotification {
   readonly cluster: string;
   readonly operation: RunOperation;
+  readonly variant?: string | undefined;
   readonly outcome: RunOutcome;
   readonly startedAt: number;
   readonly finishedAt: number;
@@ -45,9 +46,12 @@ const expiryText = ({ cluster, withinDays, expiring }: ExpiryNotification, langu
     ...expiring.slice(0, most).map(({ host, path, notAfter }) => ['-', notAfter.slice(0, 10), host ?? [], path].flat().join(' ')),
   ].join('\n');
 
-function runText({ cluster, operation, outcome, startedAt, finishedAt, problems }: RunNotification, language: Language): string {
+function runText(
+  { cluster, operation, variant, outcome, startedAt, finishedAt, problems }: RunNotification,
+  language: Language,
+): string {
   const w = words[language];
-  const titles = titlesOf(operation, language);
+  const titles = titlesOf(operation, language, variant);
   const title = outcome === 'cancelled' ? `${titles.name}: ${w.cancelled}` : titles[outcome];
   const named = problems.slice(0, most).map((one) => {
     const { what } = explain(one, language);

@@ -1,0 +1,36 @@
+/** Words that mean the same to somebody who searches, in both languages and in lower case. */
+const groups: readonly (readonly string[])[] = [
+  ['add', 'join', 'scale', 'expand', '添加', '增加', '新增', '加入', '扩容'],
+  ['remove', 'delete', 'shrink', '移除', '删除', '下线', '缩容'],
+  ['uninstall', 'reset', 'destroy', 'teardown', '卸载', '拆除', '重置'],
+  ['replace', 'swap', '替换', '更换'],
+  ['node', 'worker', 'host', 'server', '节点', '主机'],
+  ['certificate', 'cert', '证书'],
+  ['expired', 'expire', 'expiry', '过期', '到期'],
+  ['renew', 'rotate', '续期', '续签'],
+  ['back up', 'backup', 'snapshot', '备份', '快照'],
+  ['restore', 'recover', '恢复', '还原'],
+  ['upgrade', 'update', '升级', '更新'],
+  ['maintenance', 'drain', 'cordon', 'reboot', '维护', '排空', '驱逐', '重启'],
+  ['vip', 'virtual ip', 'virtual address', '虚拟 ip', '虚拟地址', '浮动'],
+  ['mlps', 'dengbao', '等保', '等级保护'],
+  ['kylin', '麒麟', '信创', '国产化'],
+  ['uos', '统信'],
+  ['bastion', 'jump', '堡垒机', '跳板机'],
+  ['bundle', 'package', '离线包'],
+  ['failure', 'failed', 'resume', '失败', '中断'],
+];
+
+const fillers = new Set(['a', 'an', 'the', 'to', 'how', 'do', 'i', 'my', '如何', '怎么', '怎样']);
+
+/** Chinese is written without spaces, so a question is also cut at the words above. */
+const chinese = new RegExp(`(${[...groups.flat(), ...fillers].filter((word) => /^\p{Script=Han}+$/u.test(word)).join('|')})`);
+
+/** For each typed word, the word itself and then its synonyms. */
+export const termsOf = (typed: string): string[][] =>
+  typed
+    .toLowerCase()
+    .split(/[\s?？]+/)
+    .flatMap((word) => word.split(chinese))
+    .filter((word) => word !== '' && !fillers.has(word))
+    .map((word) => [word, ...(groups.find((group) => group.includes(word) || group.includes(word.replace(/s$/, ''))) ?? [])]);
