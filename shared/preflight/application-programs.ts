@@ -9,6 +9,7 @@ export const applicationPrograms: HostCheck = {
   id: 'application-programs',
   name: { en: 'Programs that add-ons require', zh: '附加组件必需的程序' },
   needs: { programs: ['mount.nfs'] },
+  appliesTo: ({ spec }) => spec.applications.some((one) => applicationOf(one).hostPrograms !== undefined),
   run: ({ spec, nodes }) => {
     const wanted = spec.applications.flatMap((one) =>
       Object.entries(applicationOf(one).hostPrograms ?? {}).map(([program, packages]) => ({

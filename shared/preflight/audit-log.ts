@@ -10,6 +10,7 @@ const needed = (auditLog.files * auditLog.megabytes) / 1000;
 export const auditSpace: Check = {
   id: 'audit-log',
   name: { en: 'Room for the audit log', zh: '审计日志的磁盘空间' },
+  appliesTo: ({ spec }) => spec.hardening === 'strict',
   run: ({ spec, masters, formerly: [applied] }) =>
     spec.hardening !== 'strict'
       ? []

@@ -44,6 +44,8 @@ export interface Check<Known extends SurveyedSite = Site> {
   readonly name: Words;
   /** What it looks up in `present`, `programs` and `answering` of the facts. */
   readonly needs?: Needs;
+  /** Whether there is anything to check at this site; by default there is. A report must not say that it passed otherwise. */
+  readonly appliesTo?: (site: Known) => boolean;
   readonly run: (site: Known) => readonly Omit<Finding, 'check'>[];
   /** Commands that resolve the problem on its host. The operator reviews them and runs them as root. None may lose data. */
   readonly remedy?: (problem: Problem) => readonly string[];

@@ -11,6 +11,7 @@ export const drift: HostCheck = {
   id: 'drift',
   name: { en: 'Changes since the deployment', zh: '部署后的变更' },
   needs: { paths: [kubeletConf, ...programs] },
+  appliesTo: ({ nodes }) => nodes.some(({ identity }) => identity !== undefined),
   run: ({ spec, cluster, nodes }) =>
     nodes.flatMap(({ name: host, identity, facts }) => {
       // facts without `switchedOff` come from a probe that did not look for the programs either

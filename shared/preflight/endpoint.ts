@@ -12,6 +12,7 @@ export const endpoint: HostCheck = {
   id: 'endpoint',
   name: { en: 'Endpoint', zh: '端点' },
   needs: { addresses: (settings) => [endpointOf(settings).virtualAddress ?? []].flat() },
+  appliesTo: ({ spec }) => endpointOf(spec.endpoint).virtualAddress !== undefined,
   run: ({ spec, cluster, nodes, masters }) => {
     const { virtualAddress: vip } = endpointOf(spec.endpoint);
     if (vip === undefined) return [];

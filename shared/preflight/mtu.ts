@@ -4,7 +4,7 @@ import { type HostCheck, warning } from './check.ts';
 /** The NICs with the nodes' addresses take frames of the same size. Otherwise large answers get lost between some of them, and small ones do not. */
 export const mtu: HostCheck = {
   id: 'mtu',
-  name: { en: 'Size of packets', zh: '数据包大小' },
+  name: { en: 'MTU', zh: 'MTU' },
   run: ({ nodes }) => {
     const sizes = new Map<number, string[]>();
     for (const { name, card } of nodes) if (card) sizes.set(card.mtu, [...(sizes.get(card.mtu) ?? []), name]);

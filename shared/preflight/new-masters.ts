@@ -6,6 +6,7 @@ import { type Check, warning } from './check.ts';
 export const newMasters: Check = {
   id: 'new-masters',
   name: { en: 'Masters that join', zh: '新加入的 master' },
+  appliesTo: ({ scope, masters }) => scope.kind === 'follow' && masters.some(({ name }) => scope.joining.has(name)),
   run: ({ spec, scope, masters }) => {
     const { balancer } = endpointOf(spec.endpoint);
     const coming = masters.filter(({ name }) => scope.kind === 'follow' && scope.joining.has(name));

@@ -13,6 +13,7 @@ const reaches = (from: Placed, to: Placed): boolean => contains(networkOfNode(fr
 export const podRoutes: HostCheck = {
   id: 'pod-routes',
   name: { en: 'Routes between pods', zh: 'Pod 之间的路由' },
+  appliesTo: ({ spec }) => networkOf(spec.network.plugin).routed !== undefined,
   run: ({ spec, nodes }) => {
     const { routed } = networkOf(spec.network.plugin);
     if (routed === undefined) return [];

@@ -6,6 +6,7 @@ import { blocker, type Check } from './check.ts';
 export const podSecurity: Check = {
   id: 'pod-security',
   name: { en: 'Pods that need privileges', zh: '需要特权的 Pod' },
+  appliesTo: ({ beyondBaseline }) => beyondBaseline !== undefined,
   run: ({ spec, beyondBaseline = [] }) => {
     if (beyondBaseline === 'unknown') return [blocker(problem('check.pod-security', { namespaces: [] }))];
     const exempt = ['kube-system', ...networkOf(spec.network.plugin).namespaces];

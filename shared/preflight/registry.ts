@@ -21,6 +21,7 @@ const severity: Readonly<Record<Exclude<RegistryAnswer['outcome'], 'served'>, ty
 export const registry: Check = {
   id: 'registry',
   name: { en: 'Image registry', zh: '镜像仓库' },
+  appliesTo: ({ spec }) => spec.registry?.kind === 'external',
   run: ({ spec, nodes, scope }) => {
     const { registry: wanted } = spec;
     if (wanted?.kind !== 'external') return [];

@@ -9,6 +9,7 @@ import { type HostCheck, warning } from './check.ts';
 export const serviceRoute: HostCheck = {
   id: 'service-route',
   name: { en: 'Route to services', zh: '到 Service 网络的路由' },
+  appliesTo: ({ spec }) => spec.merge.kubeadm.kubeProxy['mode'] !== 'ipvs',
   run: ({ spec: { network, merge }, nodes }) =>
     // IPVS has the addresses on a NIC of the host
     merge.kubeadm.kubeProxy['mode'] === 'ipvs'

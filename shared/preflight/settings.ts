@@ -17,6 +17,7 @@ const ofApiServer: readonly Followed[] = [
 export const settings: Check = {
   id: 'settings',
   name: { en: 'Changed settings', zh: '更改的设置' },
+  appliesTo: ({ scope }) => scope.kind === 'follow',
   run: (site) => {
     const { spec, scope, masters } = site;
     const changed = scope.kind === 'follow' ? scope.settings : new Set<Followed>();

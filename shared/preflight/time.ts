@@ -11,6 +11,7 @@ export const time: Check = {
   id: 'time',
   name: { en: 'Time service', zh: '时间服务' },
   needs: { paths: timePaths },
+  appliesTo: ({ spec }) => spec.time.source !== 'host',
   run: ({ spec, bundle, nodes, founder }) => {
     if (spec.time.source === 'host') return [];
     const { source } = spec.time;

@@ -13,6 +13,7 @@ export const vxlan: HostCheck = {
   id: 'vxlan',
   name: { en: 'VXLAN on VMware', zh: 'VMware 上的 VXLAN' },
   needs: { paths: offloadTools },
+  appliesTo: ({ spec }) => networkOf(spec.network.plugin).vxlanPort !== undefined,
   run: ({ spec, nodes }) => {
     const { vxlanPort } = networkOf(spec.network.plugin);
     if (vxlanPort === undefined) return [];

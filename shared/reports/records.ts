@@ -90,13 +90,20 @@ function foundText(problems: readonly Problem[], language: Language): string {
   return [...told, ...(problems.length > most ? [recordWords[language].more(problems.length - most)] : [])].join('; ');
 }
 
-/** A row for each check that was made. A run does not begin with a blocker, so each one here was accepted. */
+/** A row for each check; those that were not made come last. A run does not begin with a blocker, so each one here was accepted. */
 export function checkRows({ checks: made, findings }: Checked, language: Language) {
   const w = recordWords[language];
-  return [...new Set([...made, ...findings.map(({ check }) => check)])].map((id) => {
+  return [
+    ...new Set([
+      ...made,
+      ...findings.map(({ check }) => check),
+      ...checks.flatMap(({ id, appliesTo }) => (appliesTo ? [id] : [])),
+    ]),
+  ].map((id) => {
     const [steps, expected] = checkMethods[id]?.[language] ?? ['', ''];
     const about = { purpose: checks.find((check) => check.id === id)?.name[language] ?? w.otherCheck, steps, expected };
     const own = findings.filter(({ check }) => check === id);
+    if (own.length === 0 && !made.includes(id)) return { ...about, found: w.notRun, result: w.notApplicable };
     if (own.length === 0) return { ...about, found: w.noFinding, result: reportWords[language].proven };
     const problems = own.map(({ problem }) => problem);
     const result = own.some(({ severity }) => severity === 'blocker') ? w.accepted : w.warning;

@@ -33,7 +33,7 @@ export function saveChecks(
   const hidden = (facts: object): unknown => JSON.parse(JSON.stringify(facts, masked));
   const content = {
     schema: 'barque-checks/v1',
-    checks: checks.map(({ id }) => id),
+    checks: checks.filter(({ appliesTo }) => appliesTo?.(site) ?? true).map(({ id }) => id),
     findings: warnings.map((one) => ({ ...one, problem: maskProblem(one.problem, hide) })),
     hosts: site.nodes.map(({ name, facts }) => ({ name, facts: hidden(facts) })),
   };
