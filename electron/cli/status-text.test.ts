@@ -61,3 +61,8 @@ test('shows the alarm of a full etcd, and its size against the quota', () => {
   for (const line of ['etcd is full (NOSPACE)', 'm2  ALARM NOSPACE  3.6.5', 'm2  2 GiB of 2 GiB (100 %)  512 MiB in use'])
     expect(text).toContain(`\n  ${line}`);
 });
+
+test('says how many masters may still fail, and counts one that was not reached as failed', () => {
+  expect(textWith({})).toContain('survives the loss of 1 master.');
+  expect(textWith({ m2: { ...bare('m2'), reached: false } })).toContain('No further master may fail');
+});

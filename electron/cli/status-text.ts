@@ -4,9 +4,10 @@ import {
   type ClusterStatus,
   meaningOf,
   supportOf,
+  toleratedFailures,
   type MemberStatus,
 } from '../../shared/cluster/status.ts';
-import { unreachableInWords, stateWords } from '../../shared/problems/cluster-words.ts';
+import { unreachableInWords, stateWords, toleranceWords } from '../../shared/problems/cluster-words.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { titleIn } from '../../shared/operations/run/skipping.ts';
 import { skipCost } from '../../shared/operations/step-kinds.ts';
@@ -58,6 +59,7 @@ const words = {
     ago: (hours: number) => (hours < 1 ? 'less than an hour ago' : `${hours} h ago`),
     disks: 'disks of etcd',
     free: (free: string, size: string) => `${free} of ${size} free`,
+    quorum: 'quorum',
     support: 'upstream support',
     until: (day: string) => `until ${day}`,
     ended: (day: string) => `ENDED on ${day}`,
@@ -102,6 +104,7 @@ const words = {
     ago: (hours: number) => (hours < 1 ? '不到 1 小时前' : `${hours} 小时前`),
     disks: 'etcd 所在磁盘',
     free: (free: string, size: string) => `可用 ${free}，共 ${size}`,
+    quorum: '容错',
     support: '上游支持',
     until: (day: string) => `至 ${day}`,
     ended: (day: string) => `已于 ${day} 结束`,
@@ -115,6 +118,7 @@ export function statusText(found: ClusterStatus, language: Language): string {
   const backedUp = backedUpIn(found);
   const w = words[language];
   const meaning = meaningOf(found);
+  const tolerated = toleratedFailures(found);
   const support = supportOf(found);
   const row = (...cells: string[]) =>
     `  ${cells
@@ -160,6 +164,7 @@ export function statusText(found: ClusterStatus, language: Language): string {
     ...(vip === undefined ? [] : [w.vip, row(vip.address, vip.holders.join(', ') || w.nobody)]),
     ...(backedUp === undefined ? [] : [w.backup, row(...made(backedUp))]),
     ...(scheduled === undefined ? [] : [w.scheduled, ...scheduledRows(scheduled)]),
+    ...(tolerated === undefined ? [] : [w.quorum, row(toleranceWords(tolerated, language))]),
     ...(etcdDisks.length === 0 ? [] : [w.disks]),
     ...etcdDisks.map(({ host, free, size }) => row(host, w.free(sizeText(free), sizeText(size)))),
     ...(expires === undefined ? [] : [w.expires, row(expires.until.slice(0, 10), expires.certificate, expires.host ?? '')]),

@@ -269,3 +269,15 @@ export function supportOf({
   if (version === undefined || until === undefined) return undefined;
   return { version, until, hasEnded: until < new Date(at).toISOString().slice(0, 10) };
 }
+
+/** How many more masters may fail before the API does; undefined if it does not work now. A master that was not reached counts as failed. */
+export function toleratedFailures({
+  state,
+  etcd,
+  apiServers,
+}: Pick<ClusterStatus, 'state' | 'etcd' | 'apiServers'>): number | undefined {
+  if (state.kind !== 'standing' && state.kind !== 'degraded') return undefined;
+  const voters = etcd.filter((member) => member.state !== 'joining');
+  const aboveQuorum = voters.filter((member) => member.state === 'healthy').length - (Math.floor(voters.length / 2) + 1);
+  return Math.max(0, Math.min(aboveQuorum, apiServers.filter((server) => server.state === 'answers').length - 1));
+}

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
-import { type Meaning, meaningOf } from '../../../shared/cluster/status.ts';
-import { unreachableInWords, stateWords } from '../../../shared/problems/cluster-words.ts';
+import { type Meaning, meaningOf, toleratedFailures } from '../../../shared/cluster/status.ts';
+import { unreachableInWords, stateWords, toleranceWords } from '../../../shared/problems/cluster-words.ts';
 import type { ClusterState } from '../../../shared/cluster/state.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { useLongList } from '../../components/long-list.tsx';
@@ -56,6 +56,7 @@ function SeenState({ seen: { status, came }, failed }: { readonly seen: Seen; re
   const language = useLanguage();
   const meaning = meaningOf(status);
   const [means, next] = words.says[meaning];
+  const tolerated = toleratedFailures(status);
   const tone = tones[meaning];
   const now = useNow(true);
   const running = useCluster(({ summary }) => summary.stage === 'running');
@@ -75,6 +76,12 @@ function SeenState({ seen: { status, came }, failed }: { readonly seen: Seen; re
       <dl>
         <dt>{words.means}</dt>
         <dd>{means}</dd>
+        {tolerated !== undefined && !old && (
+          <>
+            <dt>{words.tolerance}</dt>
+            <dd>{toleranceWords(tolerated, language)}</dd>
+          </>
+        )}
         <Why state={status.state} />
         <dt>{words.next}</dt>
         <dd>
