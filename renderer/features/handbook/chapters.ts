@@ -10,12 +10,15 @@ import packages from '../../../docs/handbook/packages.md?raw';
 import packagesZh from '../../../docs/handbook/packages.zh-CN.md?raw';
 import security from '../../../docs/handbook/security.md?raw';
 import securityZh from '../../../docs/handbook/security.zh-CN.md?raw';
+import tasks from '../../../docs/handbook/tasks.md?raw';
+import tasksZh from '../../../docs/handbook/tasks.zh-CN.md?raw';
 import type { Language } from '../../../shared/model/language.ts';
 import { type Chapter, chapterOf } from './sections.ts';
 
 /** The files of docs/handbook in the order in which they are read. */
 const texts: Readonly<Record<string, Readonly<Record<Language, string>>>> = {
   installing: { en: installing, zh: installingZh },
+  tasks: { en: tasks, zh: tasksZh },
   operations: { en: operations, zh: operationsZh },
   packages: { en: packages, zh: packagesZh },
   bastions: { en: bastions, zh: bastionsZh },

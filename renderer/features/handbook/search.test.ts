@@ -14,6 +14,31 @@ describe('the search in the handbook', () => {
     expect(first).toMatchObject({ chapter: { name: chapter }, title });
   });
 
+  test.each([
+    ['en', 'add a worker', 'Add a node'],
+    ['en', 'How do I remove a node?', 'Remove a node'],
+    ['en', 'replace master', 'Replace a master'],
+    ['en', 'certificate expired', 'Renew certificates, also expired ones'],
+    ['en', 'restore backup', 'Back up and restore etcd'],
+    ['en', 'uninstall', 'Uninstall the cluster'],
+    ['en', 'kubeconfig', 'Get a kubeconfig'],
+    ['en', 'VIP', 'Find the VIP'],
+    ['en', 'upgrade', 'Upgrade'],
+    ['en', 'drain node', 'Node maintenance'],
+    ['en', 'etcd full', 'A full etcd'],
+    ['zh', '扩容', '添加节点（扩容）'],
+    ['zh', '如何删除节点', '移除节点（缩容）'],
+    ['zh', '证书过期', '证书续期与证书过期'],
+    ['zh', '卸载', '卸载集群'],
+    ['zh', '麒麟', '使用麒麟、统信或 openEuler'],
+    ['zh', '等保', '准备等保测评'],
+    ['zh', '升级', '升级'],
+    ['zh', '跳板机', '通过堡垒机部署'],
+    ['zh', 'VIP', '查看 VIP'],
+  ] as const)('answers a first question with its page (%s: %s)', (language, typed, title) => {
+    expect(findSections(chaptersIn(language), typed)[0]?.title).toBe(title);
+  });
+
   test('shows the text around the first typed word', () => {
     const [first] = findSections(chaptersIn('en'), 'evaluated--nowhere');
     expect(first).toBeUndefined();

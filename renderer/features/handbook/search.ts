@@ -1,5 +1,5 @@
-import { wanted } from '../../components/filter.ts';
 import { type Chapter, sectionText } from './sections.ts';
+import { termsOf } from './synonyms.ts';
 
 /** A section that was searched for. */
 export interface SearchHit {
@@ -14,22 +14,33 @@ export interface SearchHit {
 const before = 40;
 const longest = 180;
 
-/** The sections of all chapters with every typed word; those with the words in their title come first. */
+/** The sections of all chapters with every typed word or a synonym. Words in a title count most, and typed ones more than their synonyms. */
 export function findSections(chapters: readonly Chapter[], typed: string): readonly SearchHit[] {
-  const all = chapters.flatMap((chapter) =>
-    chapter.sections.map((section, at) => ({ chapter, section: at, title: section.title, text: sectionText(section) })),
+  const terms = termsOf(typed);
+  const matchesIn = (text: string): number[] => {
+    const lower = text.toLowerCase();
+    return terms.map(([word = '', ...synonyms]) =>
+      lower.includes(word) ? 3 : synonyms.some((one) => lower.includes(one)) ? 2 : 0,
+    );
+  };
+  const sum = (matches: readonly number[]): number => matches.reduce((all, one) => all + one, 0);
+  const hits = chapters.flatMap((chapter) =>
+    chapter.sections.flatMap((one, section) => {
+      const [{ title }, text] = [one, sectionText(one)];
+      const anywhere = matchesIn(`${chapter.title}\n${title}\n${text}`);
+      const hit = { chapter, section, title, excerpt: excerptOf(text, terms[0] ?? []) };
+      return anywhere.includes(0) ? [] : [{ hit, score: 10 * sum(matchesIn(title)) + sum(anywhere) }];
+    }),
   );
-  const found = wanted(all, typed, ({ chapter, title, text }) => `${chapter.title}\n${title}\n${text}`);
-  const titled = new Set(wanted(found, typed, ({ title }) => title));
-  return [...titled, ...found.filter((one) => !titled.has(one))].map(({ text, ...rest }) => ({
-    ...rest,
-    excerpt: excerptOf(text, typed),
-  }));
+  return hits.sort((a, b) => b.score - a.score).map(({ hit }) => hit);
 }
 
-function excerptOf(text: string, typed: string): string {
-  const [word = ''] = typed.toLowerCase().split(/\s+/).filter(Boolean);
-  const from = Math.max(0, text.toLowerCase().indexOf(word) - before);
-  const end = from + longest;
-  return `${from > 0 ? '…' : ''}${text.slice(from, end).trim()}${end < text.length ? '…' : ''}`;
+/** Cuts at spaces where there are any nearby. */
+function excerptOf(text: string, words: readonly string[]): string {
+  const at = words.map((word) => text.toLowerCase().indexOf(word)).find((index) => index >= 0) ?? 0;
+  const from = Math.max(0, at - before);
+  const [isCutBefore, isCutAfter] = [from > 0, from + longest < text.length];
+  const part = text.slice(from, from + longest);
+  const head = isCutBefore ? `…${part.replace(/^[\w-]{0,20} /, '')}` : part;
+  return isCutAfter ? `${head.replace(/ [\w-]{0,20}$/, '')}…` : head;
 }
