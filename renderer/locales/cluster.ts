@@ -165,7 +165,7 @@ export const clusterWords = dictionary({
 
     timeLeft: '剩余时间',
     howMany: '数量',
-    purpose: '用途',
+    purpose: '操作',
     notify: '通知',
     webhook: 'Webhook',
     webhookLead: '运行结束或失败时发送通知。支持企业微信、钉钉（自定义关键词：Barque）和飞书机器人；其他地址接收 JSON。',
@@ -213,7 +213,7 @@ export const clusterWords = dictionary({
       etcd: 'etcd',
       kubelet: 'kubelet',
       kubeconfigs: 'kubeconfig',
-      'front-proxy': '前端代理',
+      'front-proxy': 'front-proxy',
       registry: '镜像仓库',
       authority: 'CA',
     },

@@ -42,7 +42,7 @@ export const shared = dictionary({
     unlock: 'Unlock…',
     filter: 'Filter',
     support: 'Support package…',
-    supportTitle: 'A file for somebody who helps',
+    supportTitle: 'Support bundle',
     supportLead:
       'One file of at most 20 MB with the latest runs, the state of the cluster, and the facts and logs of its hosts. Passwords, keys and tokens are replaced. Look into it before you give it away.',
     hideAddresses: 'Hide addresses',

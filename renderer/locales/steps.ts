@@ -158,7 +158,7 @@ export const steps = dictionary({
     byHost: '按主机',
     byCheck: '按检查项',
     everywhere: '整个现场',
-    acceptIt: '接受…',
+    acceptIt: '忽略此项…',
     acceptTitle: '接受此项',
     acceptLead: '由您确认并承担继续的风险。报告会将其列为遗留事项，并记录此处填写的内容。',
     by: '您的姓名',

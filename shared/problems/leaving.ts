@@ -140,7 +140,7 @@ export const leavingProblems = {
       remedies: [
         '每次只移除一台 master，并确保其他 master 均可用',
         '先恢复缺失的 master，或先增加一台',
-        { cli: '如需拆除整个集群：barque reset --all', window: '如需拆除整个集群：在“集群状态”页面点击“拆除此集群”' },
+        { cli: '如需卸载整个集群：barque reset --all', window: '如需卸载整个集群：在“集群状态”页面点击“卸载集群”' },
       ],
     }),
   }),
@@ -268,7 +268,7 @@ export const leavingProblems = {
       expected: '集群不再需要的主机',
       remedies: [
         { cli: '移除节点：barque node remove，会迁移 Pod 并清理主机', window: '在“集群状态”页面移除节点，会迁移 Pod 并清理主机' },
-        { cli: '如需拆除整个集群：barque reset --all', window: '如需拆除整个集群：在“集群状态”页面点击“拆除此集群”' },
+        { cli: '如需卸载整个集群：barque reset --all', window: '如需卸载整个集群：在“集群状态”页面点击“卸载集群”' },
       ],
     }),
   }),

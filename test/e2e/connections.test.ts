@@ -14,7 +14,7 @@ describe.skipIf(browser === undefined)('the page Checks (needs chromium)', () =>
       await practise(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
       await check(page);
       await page.getByText('Not tried yet', { exact: true }).waitFor();
-      await page.getByRole('button', { name: 'Try the connections' }).click();
+      await page.getByRole('button', { name: 'Test connectivity' }).click();
       await photograph(page, 'connections', '.connection-matrix');
       await expect.poll(() => page.getByRole('img', { name: 'all gets through' }).count()).toBe(5 * 4);
       const { name, content } = await savedBy(page, () => page.getByRole('button', { name: 'Save for use on the site' }).click());

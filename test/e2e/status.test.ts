@@ -100,7 +100,7 @@ describe.skipIf(browser === undefined)(
           await expect.poll(() => page.locator('.main .chip:is(.warn, .bad)').count()).toBe(0);
           await photograph(page, 'status-standing', '.seen-state');
           await page.getByRole('meter', { name: /^Certificates: \d/ }).waitFor();
-          await page.getByRole('meter', { name: /^Disk of etcd: \d/ }).waitFor();
+          await page.getByRole('meter', { name: /^etcd disk: \d/ }).waitFor();
           expect(await seriousFaults(page)).toEqual([]);
 
           await button(page, 'Scan now').click();

@@ -40,7 +40,7 @@ export function reliabilityOf(results: Results): string {
 What goes wrong, what must hold then, and the test on real nodes that shows it. \`npm run test:lab -- --record SCENARIO\` runs one and writes its
 result here, and all that it measured into [results.json](../test/lab/results.json).
 
-| what happens | what must hold | scenario | last run | API silent at most |
+| what happens | what must hold | scenario | last run | max. API downtime |
 |---|---|---|---|--:|
 ${rows.join('\n')}
 

@@ -17,7 +17,7 @@ export const resetOperation = clusterOperation(resetRequest, {
   },
   titles: {
     en: { name: 'Deletion', running: 'Deleting the cluster', success: 'Cluster deleted', failed: 'The deletion stopped' },
-    zh: { name: '拆除', running: '正在拆除集群', success: '集群已拆除', failed: '拆除已停止' },
+    zh: { name: '卸载', running: '正在卸载集群', success: '集群已卸载', failed: '卸载已停止' },
   },
   variantOf: ({ nodes }) => nodes && 'clean',
   variants: {
@@ -37,9 +37,9 @@ export const resetOperation = clusterOperation(resetRequest, {
           : 'All data of the cluster is deleted, and everything that Barque changed on the hosts is undone. A backup is made first.',
     },
     zh: {
-      offer: '拆除此集群…',
-      confirm: ({ nodes }) => (nodes ? '清理主机' : '拆除集群'),
-      title: ({ nodes = [] }) => (nodes.length === 0 ? '拆除此集群' : `清理 ${nodes.join('、')}`),
+      offer: '卸载集群…',
+      confirm: ({ nodes }) => (nodes ? '清理主机' : '卸载集群'),
+      title: ({ nodes = [] }) => (nodes.length === 0 ? '卸载集群' : `清理 ${nodes.join('、')}`),
       lead: ({ nodes }) =>
         nodes
           ? '将删除该主机上的集群数据，并把它恢复到部署之前的状态。之后它可以作为新节点加入。'

@@ -78,12 +78,12 @@ export const etcd: StepKind = {
 
 export const etcdPlace: StepKind = {
   title: 'etcd-place',
-  words: { en: 'place for the new etcd member', zh: '为新 etcd 成员预留位置' },
+  words: { en: 'add the etcd learner', zh: '添加 etcd learner' },
 };
 
 export const etcdVote: StepKind = {
   title: 'etcd-vote',
-  words: { en: 'vote for the new etcd member', zh: '新 etcd 成员获得投票权' },
+  words: { en: 'promote the etcd learner', zh: '提升 etcd learner' },
 };
 
 export const etcdQuorum: StepKind = {

@@ -26,12 +26,12 @@ export const releaseVip: StepKind = {
 
 export const leaveEtcd: StepKind = {
   title: 'leave-etcd',
-  words: { en: 'take its member from etcd', zh: '从 etcd 中移除成员' },
+  words: { en: 'remove the etcd member', zh: '从 etcd 中移除成员' },
 };
 
 export const clean: StepKind = {
   title: 'clean',
-  words: { en: 'end Kubernetes on the host and remove its files', zh: '停止主机上的 Kubernetes 并删除其文件' },
+  words: { en: 'stop Kubernetes and remove its files', zh: '停止主机上的 Kubernetes 并删除其文件' },
   usualMs: 5_400,
 };
 

@@ -43,7 +43,7 @@ const forAll = {
 export const gateway = application({
   id: name,
   schema: z.strictObject({ kind: z.literal(name) }),
-  name: { en: 'A gateway for web pages (Traefik)', zh: 'Web 网关（Traefik）' },
+  name: { en: 'Ingress controller (Traefik)', zh: 'Web 网关（Traefik）' },
   fields: {},
   images: [{ repository, published: { tag: tags.traefik, licence: 'MIT' } }],
   steps: [],

@@ -38,7 +38,7 @@ const api = {
 export const metricsServer = application({
   id: name,
   schema: z.strictObject({ kind: z.literal(name), verifyKubelets: verifyKubeletsSetting }),
-  name: { en: 'Use of processors and memory (Metrics Server)', zh: 'CPU 与内存用量（Metrics Server）' },
+  name: { en: 'Resource metrics (Metrics Server)', zh: 'CPU 与内存用量（Metrics Server）' },
   fields: {},
   images: [{ repository, published: { tag: tags.metricsServer, licence: 'Apache-2.0' } }],
   steps: [],

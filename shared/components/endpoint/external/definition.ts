@@ -11,7 +11,7 @@ export const external = endpoint({
     address: setting(addressOrName, { about: { en: 'where your load balancer is', zh: '已有负载均衡的地址' } }),
     port: portSetting,
   }),
-  name: { en: 'A load balancer of yours', zh: '已有负载均衡' },
+  name: { en: 'External load balancer', zh: '已有负载均衡' },
   addressHint: { en: 'The address or name of the load balancer', zh: '负载均衡的 IP 或域名' },
   fields: {},
   leftovers: [],

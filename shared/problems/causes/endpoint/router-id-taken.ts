@@ -22,8 +22,8 @@ export const routerIdTaken: KnownCause = {
       todo: [
         '让此网络中的其他设备改用别的 ID：从创建第一台 master 起，集群的 ID 就不能再更改',
         {
-          cli: '如果集群中还没有数据，也可以拆除集群（`barque reset --all`），另选一个此网络中无人使用的 `endpoint.virtualRouterId`，然后重新部署',
-          window: '如果集群中还没有数据，也可以拆除集群，另选一个此网络中无人使用的 `endpoint.virtualRouterId`，然后重新部署',
+          cli: '如果集群中还没有数据，也可以卸载集群（`barque reset --all`），另选一个此网络中无人使用的 `endpoint.virtualRouterId`，然后重新部署',
+          window: '如果集群中还没有数据，也可以卸载集群，另选一个此网络中无人使用的 `endpoint.virtualRouterId`，然后重新部署',
         },
       ],
     }),
