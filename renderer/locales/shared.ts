@@ -94,7 +94,7 @@ export const shared = dictionary({
     unlock: '解锁…',
     filter: '筛选',
     support: '技术支持包…',
-    supportTitle: '供技术支持使用的文件',
+    supportTitle: '支持包',
     supportLead:
       '一个不超过 20 MB 的文件，包含最近的运行记录、集群状态、主机信息和日志。密码、私钥和令牌已替换。发送前请先查看内容。',
     hideAddresses: '隐藏地址',
