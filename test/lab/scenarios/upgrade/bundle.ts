@@ -16,6 +16,7 @@ import { bundle, kit, programIn, signingKeys } from '../../lab.ts';
 import type { Stage } from '../stage.ts';
 import { imagesFor } from '../../bundle/contents.ts';
 import { Readable } from 'node:stream';
+import { layerTar } from '../../rootfs.ts';
 
 const manifestIn = async (directory: string): Promise<BundleManifest> =>
   bundleManifest.parse(JSON.parse(await readFile(join(directory, 'barque.json'), 'utf8')));
@@ -31,20 +32,24 @@ export async function upgradeBundle(stage: Stage, from: string, to: string, chan
   const target = await bundle(lab, to, say, signal);
   await run('cp', ['-r', join(target, 'oci-layout'), join(target, 'index.json'), join(target, 'blobs'), directory], { signal });
   let parts: BundlePart[] = (await manifestIn(target)).parts;
+  const layers = new Map([['netbase', await layerTar(lab, 'netbase', signal)] as const]);
   for (const newest of between.kubernetes) {
     const version = condaForgePath.find((one) => minorOf(one) === minorOf(newest)) ?? newest;
     const programs = await kubernetesKit(lab, version, say, signal);
-    const images = imagesFor(version).filter(({ name }) => controlPlaneImages(version).includes(name));
+    // some of conda-forge's builds need the dynamic loader
+    const images = imagesFor(version)
+      .filter(({ name }) => controlPlaneImages(version).includes(name))
+      .map((image) => ({ ...image, layers: [...(version === newest ? [] : [{ rootfs: 'netbase' } as const]), ...image.layers] }));
     parts.push(
       await programPart(directory, programs, 'kubeadm', version, signal),
-      ...(await imageParts(directory, programs, images, signal)),
+      ...(await imageParts(directory, programs, images, signal, layers)),
     );
   }
   if (between.etcd !== undefined) parts.push(...(await etcdParts(stage, directory, to, between.etcd)));
   if (change === 'broken') {
     const [name = ''] = controlPlaneImages(to);
-    const layers = [{ files: { 'usr/local/bin/kube-apiserver': 'kube-scheduler' } }];
-    const images = await imageParts(directory, await kit(lab, to, say, signal), [{ name, layers }], signal);
+    const image = { name, layers: [{ files: { 'usr/local/bin/kube-apiserver': 'kube-scheduler' } }] };
+    const images = await imageParts(directory, await kit(lab, to, say, signal), [image], signal);
     parts = [...parts.filter((part) => part.name !== name), ...images];
   }
   if (change === 'runc') {
