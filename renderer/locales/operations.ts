@@ -36,6 +36,7 @@ export const operationWords = dictionary({
     losePods: 'Accept the loss of these pods',
     discardEdits: 'Discard these edits',
     saveChangeRequest: 'Save as a change request',
+    resume: 'Continue',
     powerOff: 'Switch the hosts off too, a minute after the end',
   },
   zh: {
@@ -50,6 +51,7 @@ export const operationWords = dictionary({
     losePods: '允许丢失这些 Pod',
     discardEdits: '放弃这些修改',
     saveChangeRequest: '保存为变更申请',
+    resume: '继续',
     powerOff: '停机完成一分钟后关闭主机电源',
   },
 });

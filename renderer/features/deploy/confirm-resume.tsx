@@ -19,7 +19,7 @@ export function ConfirmResume({ busy, resume }: { readonly busy: boolean; readon
         onChange={(event) => setTyped(event.currentTarget.value)}
       />
       <Button color="red" disabled={typed.trim() !== name} loading={busy} onClick={() => resume(name)}>
-        {words.begin}
+        {words.resume}
       </Button>
     </div>
   );
