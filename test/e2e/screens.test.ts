@@ -89,7 +89,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
       await page.locator('.handbook [role=status]').waitFor();
       await page.locator('input[type=search]').fill('replace m2');
       await page.locator('.found-sections a').first().click();
-      await title.filter({ hasText: /^(Operations|日常运维)$/ }).waitFor();
+      await title.filter({ hasText: /^(Common tasks|常见任务)$/ }).waitFor();
       await expect.poll(() => page.locator('.chapter :is(h3, h4):focus').count()).toBe(1);
       await page.goBack();
       await title.filter({ hasText: /^(Security|安全)$/ }).waitFor();
