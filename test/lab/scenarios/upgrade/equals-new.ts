@@ -11,7 +11,9 @@ import { layout } from '../../../../shared/model/layout.ts';
 const compared = {
   manifests: 'cat /etc/kubernetes/manifests/kube-*.yaml 2>/dev/null || :',
   etcd: "cat /etc/kubernetes/manifests/etcd.yaml /etc/etcd/*.env 2>/dev/null | grep -vi 'initial.cluster' || :",
-  kubelet: 'cat /var/lib/kubelet/config.yaml /var/lib/kubelet/instance-config.yaml /var/lib/kubelet/kubeadm-flags.env',
+  kubelet: 'cat /var/lib/kubelet/config.yaml /var/lib/kubelet/instance-config.yaml',
+  // kubeadm's order differs by version
+  flags: `tr ' "' '\\n' </var/lib/kubelet/kubeadm-flags.env`,
   units: 'cat /etc/systemd/system/kubelet.service /etc/systemd/system/kubelet.service.d/* /etc/barque/containerd.toml',
   images: `${layout.bin}/ctr -a ${layout.containerdSocket} -n k8s.io images ls | grep '^[^ ]*/[^ @]* .*pinned=pinned' | cut -d' ' -f1 | grep -v /pause:`,
   programs: 'sha256sum /opt/barque/bin/* /opt/cni/bin/*',
