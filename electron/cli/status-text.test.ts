@@ -64,5 +64,5 @@ test('shows the alarm of a full etcd, and its size against the quota', () => {
 
 test('says how many masters may still fail, and counts one that was not reached as failed', () => {
   expect(textWith({})).toContain('survives the loss of 1 master.');
-  expect(textWith({ m2: { ...bare('m2'), reached: false } })).toContain('No further master may fail');
+  expect(textWith({ m2: { ...bare, reached: false } })).toContain('No further master may fail');
 });
