@@ -64,6 +64,8 @@ export interface Eviction {
   readonly bare: readonly string[];
   /** Pods that lose their files on the node's disk (emptyDir). */
   readonly scratch: readonly string[];
+  /** The names of CoreDNS's pods that no budget protects. */
+  readonly dns: readonly string[];
   /** Disruption budgets that allow no eviction now. */
   readonly budgets: readonly string[];
 }
@@ -86,6 +88,10 @@ export function evictionOf(podsJson: string, budgetsJson: string): Eviction | un
     scratch: running
       .filter(({ spec }) => spec.volumes?.some(({ emptyDir }) => emptyDir && emptyDir.medium !== 'Memory'))
       .map(fullName),
+    dns: running
+      .filter(({ metadata: { namespace, labels } }) => namespace === 'kube-system' && labels?.['k8s-app'] === 'kube-dns')
+      .filter((pod) => !asked.items.some((budget) => selects(budget, pod)))
+      .map(({ metadata: { name } }) => name),
     budgets: asked.items
       .filter(({ status }) => status?.disruptionsAllowed === 0)
       .filter((budget) => running.some((pod) => selects(budget, pod)))

@@ -3,7 +3,7 @@ import { budgetsQuery, evictionOf, podsQuery } from '../../../shared/cluster/evi
 import { layout } from '../../../shared/model/layout.ts';
 import type { DrainedResource } from '../../../shared/plan/resources/drained.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { drainCommand, outOfServiceCommand } from '../../../shared/plan/resources/drained.ts';
+import { dnsMoveCommands, drainCommand, outOfServiceCommand } from '../../../shared/plan/resources/drained.ts';
 import { run, type CommandResult } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
 import { differs, type SlowKind } from './kind.ts';
@@ -45,6 +45,7 @@ async function reconcile(resource: DrainedResource, { node, signal, emit }: Reso
   const rounds = timeoutSeconds / ROUND;
   const lines = new OutputLines((line) => emit({ type: 'step-output', line }));
   if (resource.isOff) await node.ask([run(PATIENCE, outOfServiceCommand(resource))], signal);
+  else await keepDnsUp(resource, { node, signal });
   for (let round = 1; ; round++) {
     const [ran, pods, budgets] = await node.ask(
       [run(ROUND + PATIENCE, drainCommand(resource, ROUND)), run(PATIENCE, podsQuery(name)), run(PATIENCE, budgetsQuery)],
@@ -63,4 +64,16 @@ async function reconcile(resource: DrainedResource, { node, signal, emit }: Reso
   }
   lines.end();
   return undefined;
+}
+
+/** If this fails, the drain goes on: it reports what holds it up. */
+async function keepDnsUp(resource: DrainedResource, { node, signal }: Pick<ResourceContext, 'node' | 'signal'>): Promise<void> {
+  const [pods, budgets] = await node.ask([run(PATIENCE, podsQuery(resource.node)), run(PATIENCE, budgetsQuery)], signal);
+  const [first, second] = evictionOf(pods.output, budgets.output)?.dns ?? [];
+  if (first === undefined || second === undefined) return;
+  const seconds = 3 * ROUND;
+  await node.ask(
+    dnsMoveCommands(resource, first, seconds).map((argv) => run(seconds + PATIENCE, argv)),
+    signal,
+  );
 }

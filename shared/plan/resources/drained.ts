@@ -24,6 +24,16 @@ export const drainCommand = ({ node, losesPods }: DrainedResource, seconds: numb
   );
 
 /**
+ * Moves one of CoreDNS's pods off a node, and waits for its successor. kubeadm gives CoreDNS no disruption budget, so a drain would evict
+ * all of them at once.
+ */
+export const dnsMoveCommands = ({ node }: DrainedResource, pod: string, seconds: number): (readonly string[])[] => [
+  kubectl('cordon', node),
+  kubectl('-n', 'kube-system', 'delete', `--timeout=${seconds}s`, '--', `pod/${pod}`),
+  kubectl('-n', 'kube-system', 'rollout', 'status', 'deployment/coredns', `--timeout=${seconds}s`),
+];
+
+/**
  * Marks a node as off, so that its pods are deleted without its kubelet and their volumes can be mounted elsewhere.
  * https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown
  */

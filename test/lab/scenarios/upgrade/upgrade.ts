@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { availabilityLines } from '../../../../shared/operations/run/availability.ts';
+import { availabilityLines, longestOutage } from '../../../../shared/operations/run/availability.ts';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
 import { condaForgePath } from '../../kit/recipes.ts';
 import { lacksConda } from '../../kit/kit.ts';
@@ -60,6 +60,13 @@ async function underLoad(stage: Stage, cluster: Cluster, title: string, run: () 
     assert.deepEqual(
       measured.map(({ sent, failed }) => sent > 10 * failed),
       [true, true, true],
+    );
+    return Promise.resolve();
+  });
+  await stage.check('DNS was away for 3 s at most', () => {
+    assert.deepEqual(
+      measured.filter((one) => one.probe === 'dns' && longestOutage(one) > 3000),
+      [],
     );
     return Promise.resolve();
   });
@@ -141,10 +148,16 @@ export const upgradeFirstRelease: Scenario = {
   minutes: 30,
   lacks: () => lacksCommit(releases.first),
   run: async (stage) => {
-    const { operator, nodes } = await upgradedUnderLoad(
-      stage,
-      await upgradable(stage, v134, v135, { workers: 2 }, releases.first),
-    );
+    const cluster = await upgradable(stage, v134, v135, { workers: 2 }, releases.first);
+    await stage.step('both CoreDNS pods are on w1', async () => {
+      const kubectl = await kubectlOutside(stage, cluster.operator, v134);
+      const others = cluster.nodes.map(({ name }) => name).filter((name) => name !== 'w1');
+      await kubectl(['cordon', ...others]);
+      await kubectl(['-n', 'kube-system', 'delete', 'pods', '-l', 'k8s-app=kube-dns']);
+      await kubectl(['-n', 'kube-system', 'rollout', 'status', 'deployment/coredns', '--timeout=120s']);
+      await kubectl(['uncordon', ...others]);
+    });
+    const { operator, nodes } = await upgradedUnderLoad(stage, cluster);
     await stage.check('a new runc reaches every node, and the service keeps its containers', async () => {
       const kubectl = await kubectlOutside(stage, operator, v135);
       const containers = () => kubectl(['get', 'pods', '-n', 'default', '-o', 'jsonpath={..containerID}']);
