@@ -25,6 +25,7 @@ test('pods of the node itself stay, all others leave; those without a controller
     leaving: ['shop/web', 'shop/by-hand', 'shop/migrated'],
     bare: ['shop/by-hand'],
     scratch: [],
+    dns: [],
     budgets: [],
   });
 });
@@ -73,4 +74,12 @@ test('no answer of a cluster makes it throw', () => {
       claimsBoundTo('w1', pods);
     }),
   );
+});
+
+test("CoreDNS's pods are named, unless a budget protects them", () => {
+  const labels = { 'k8s-app': 'kube-dns' };
+  const dns = (namespace: string) => ({ metadata: { namespace, name: 'coredns-1', labels }, spec: {} });
+  const own = { metadata: { namespace: 'kube-system', name: 'dns' }, spec: { selector: { matchLabels: labels } } };
+  const pods = listed(dns('kube-system'), dns('shop'));
+  expect([evictionOf(pods, listed())?.dns, evictionOf(pods, listed(own))?.dns]).toEqual([['coredns-1'], []]);
 });
