@@ -10,9 +10,8 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { returnToService } from '../../plan/steps/leaving.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
-import { controlPlaneDocuments } from '../../templates/kubeadm.ts';
+import { controlPlaneDocuments, patchDirectory } from '../../templates/kubeadm.ts';
 import type { CleanupStep } from '../operation.ts';
-import { diagnostics } from '../planner/control-plane.ts';
 import { hardeningFiles } from '../planner/hardening.ts';
 import { documents, kubeletSeconds, manifestOf, unitOf } from '../planner/reconfigure/written-by-kubeadm.ts';
 import { api, healthCheck, staticPods } from '../planner/renew/parts.ts';
@@ -21,6 +20,7 @@ import type { Stage } from '../planner/sequence.ts';
 import { type Installed, previousOf } from './installed.ts';
 import { isBehind } from './path.ts';
 import * as kinds from './steps.ts';
+import { startupProbePatches } from '../../templates/startup-probes.ts';
 
 export const withVersion = (spec: ClusterSpec, version: string): ClusterSpec => ({
   ...spec,
@@ -60,6 +60,9 @@ export function controlPlaneStage(target: Site, masters: readonly Installed[], v
   const steps = rollingUpdate(site, behind, { ...update, ...(changesMinor && { risk: 'irreversible' }) }, (node) => ({
     releasesVip: true,
     changes: [
+      // masters of the first release have no patches, and kubeadm needs their directory
+      { kind: 'directory', path: patchDirectory, mode: 0o755 },
+      ...startupProbePatches(site.spec).map((patch): Resource => ({ kind: 'file', mode: 0o644, unlessPresent: true, ...patch })),
       ...hardeningFiles(site),
       { kind: 'file', path: documents, mode: 0o600, content: controlPlaneDocuments(site, node) },
       ...controlPlanePods.map((pod) => manifestWritten(pod, version)),
@@ -97,7 +100,6 @@ const manifestWritten = (pod: string, version: string): CommandResource => ({
     ...[kubeadmPath(version), 'init', 'phase', 'control-plane', pod.replace('kube-', ''), '--config', documents],
   ],
   done: hasImage(pod, `v${version}`),
-  tells: diagnostics,
   timeoutSeconds: 60,
   undo: 'none-needed',
 });
