@@ -1,12 +1,22 @@
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { checkRows } from '../../../../shared/reports/records.ts';
 import { savedCluster } from '../../simulator/saved-cluster.fixture.ts';
+import { readChecks, saveChecks } from '../../workspace/journal/saved-checks.ts';
+import type { Deployment } from '../deployment.ts';
 
 it('the report says N/A, and not passed, for a registry and an audit log that the cluster does not have', async () => {
-  const { practice } = await savedCluster(3, 1);
-  const report = await readFile(join(practice.workspace.exports, 'report.en.md'), 'utf8').finally(() => practice.close());
-  const resultOf = (check: string) => new RegExp(`^\\| ${check} \\|.*\\| (.+) \\|$`, 'm').exec(report)?.[1];
-  expect(['Image registry', 'Room for the audit log'].map(resultOf)).toEqual(['N/A', 'N/A']);
-  expect(resultOf('MTU')).toBe('passed');
+  const { practice, spec } = await savedCluster(3, 1);
+  try {
+    const planned: Deployment[] = [];
+    const request = { operation: 'deploy', bundle: practice.hosts.bundle } as const;
+    await practice.operate({ ...request, accepted: [] }, { spec, decided: (one) => void planned.push(one) });
+    const run = (await practice.workspace.runs()).at(-1) ?? '';
+    await saveChecks(planned[0] ?? expect.unreachable(), run, (text) => text);
+    const saved = (await readChecks(practice.workspace, run)) ?? expect.unreachable();
+    const rows = checkRows({ ...saved, run, digest: '' }, 'en');
+    const resultOf = (check: string) => rows.find(({ purpose }) => purpose === check)?.result;
+    expect(['Image registry', 'Room for the audit log', 'MTU'].map(resultOf)).toEqual(['N/A', 'N/A', 'passed']);
+  } finally {
+    await practice.close();
+  }
 });
