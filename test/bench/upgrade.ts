@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { run } from '../lab/command.ts';
+import { condaForge, condaForgePath } from '../lab/kit/recipes.ts';
 import { bundle, down, labSpec, type LabNode } from '../lab/lab.ts';
 import { pack } from '../lab/offline-files.ts';
 import { succeeded } from '../lab/scenarios/deploy.ts';
@@ -9,8 +10,9 @@ import { files } from '../lab/settings.ts';
 import { row, seconds, table } from './figures.ts';
 import { spansOf } from './spans.ts';
 
-const from = '1.34.4';
-const minors = ['1.35.12', '1.36.8', '1.37.3'] as const;
+// conda-forge's builds: somebody else's work, and no hour of compiling
+const from = condaForge.kubernetes;
+const minors = condaForgePath;
 const options = { masters: 3, workers: 2, etcd: 'stacked', as: 'root' } as const;
 const cases = [
   { what: 'one minor', count: 1, to: minors[0], goal: 0.7 },

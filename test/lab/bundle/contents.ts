@@ -1,7 +1,7 @@
 import { repositoryOf } from '../../../shared/bundle/find.ts';
 import { components } from '../../../shared/catalog/downloads.ts';
 import { publishedImages } from '../../../shared/needs/published.ts';
-import { catalogued, kubernetesPrograms } from '../kit/recipes.ts';
+import { catalogued, condaForgePath, kubernetesPrograms } from '../kit/recipes.ts';
 import type { LayerName } from '../rootfs.ts';
 
 /** A layer of an image: a file system of the lab, or programs of the kit at the paths in `files`. */
@@ -48,9 +48,13 @@ const standIns: Readonly<Record<string, Omit<ImageContents, 'name'>>> = {
 /** The images that `bundle build` downloads for a version, under the same names. */
 export const imagesFor = (version: string): ImageContents[] =>
   publishedImages(catalogued(version), 'flannel').map(({ name }) => {
-    const contents = standIns[repositoryOf(name).split('/').at(-1) ?? ''];
+    const program = repositoryOf(name).split('/').at(-1) ?? '';
+    const contents = standIns[program];
     if (!contents) throw new Error(`the lab has no stand-in for ${name}`);
-    return { name, ...contents };
+    // some of conda-forge's builds need the dynamic loader
+    const needsLoader =
+      condaForgePath.some((one) => one === version) && program.startsWith('kube-') && !contents.layers.includes(netbase);
+    return { name, ...contents, layers: needsLoader ? [netbase, ...contents.layers] : contents.layers };
   });
 
 /** The programs that `bundle build` downloads for a version. */

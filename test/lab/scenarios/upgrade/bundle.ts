@@ -36,10 +36,7 @@ export async function upgradeBundle(stage: Stage, from: string, to: string, chan
   for (const newest of between.kubernetes) {
     const version = condaForgePath.find((one) => minorOf(one) === minorOf(newest)) ?? newest;
     const programs = await kubernetesKit(lab, version, say, signal);
-    // some of conda-forge's builds need the dynamic loader
-    const images = imagesFor(version)
-      .filter(({ name }) => controlPlaneImages(version).includes(name))
-      .map((image) => ({ ...image, layers: [...(version === newest ? [] : [{ rootfs: 'netbase' } as const]), ...image.layers] }));
+    const images = imagesFor(version).filter(({ name }) => controlPlaneImages(version).includes(name));
     parts.push(
       await programPart(directory, programs, 'kubeadm', version, signal),
       ...(await imageParts(directory, programs, images, signal, layers)),
