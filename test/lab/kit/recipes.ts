@@ -91,6 +91,8 @@ export const unserved: Readonly<Record<string, string>> = {
   'containerd 2.3.9': '2.3.8',
   'crictl 1.30.1': '1.36.0',
   'crictl 1.31.1': '1.34.0',
+  'crictl 1.32.0': '1.34.0',
+  'crictl 1.33.0': '1.34.0',
   'crictl 1.35.0': '1.36.0',
 };
 
