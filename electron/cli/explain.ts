@@ -1,5 +1,5 @@
 import { causesOf } from '../../shared/problems/causes/cause-of.ts';
-import { explain, type Problem } from '../../shared/problems/problem.ts';
+import { explain, isNotice, type Problem } from '../../shared/problems/problem.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { sentencesFor } from '../../shared/model/sentence.ts';
 
@@ -41,8 +41,9 @@ export function problemLines(problem: Problem, language: Language): string[] {
   return [
     `${problem.host === undefined ? '' : `${problem.host}: `}${where}${text.what}  [${problem.code}]`,
     ...causeLines(problem, language),
-    `    ${w.found}: ${text.found}`,
-    `    ${w.expected}: ${text.expected}`,
+    ...(isNotice(problem) ? [text.found, text.expected] : [`${w.found}: ${text.found}`, `${w.expected}: ${text.expected}`]).map(
+      (said) => `    ${said}`,
+    ),
     ...text.remedies.map((remedy) => `    ${w.todo}: ${remedy}`),
     ...(problem.evidence ?? []).slice(-SHOWN).map((line) => `    ${w.evidence}: ${line}`),
   ];

@@ -250,3 +250,20 @@ describe('a workspace that is not there', () => {
     expect(await readdir(dir)).toEqual([]);
   });
 });
+
+describe('barque practice', () => {
+  test('deploys on simulated hosts, says so, and shows the status', { timeout: 120_000 }, async () => {
+    const kept = join(dir, 'kept');
+    const { exit, out, err } = await barque('practice', '--masters', '1', '--workers', '1', '--speed', '1000', '-w', kept);
+    expect(exit).toBe(0);
+    expect(err).toContain('the hosts are simulated');
+    expect(out).toMatch(/worker-1 +Ready/);
+    expect(await readdir(kept)).toContain('cluster.json');
+  });
+
+  test.each(['--masters=0', '--workers=1e1', '--speed=fast'])('refuses %s', async (option) => {
+    const { exit, err } = await barque('practice', option);
+    expect(exit).toBe(64);
+    expect(err).toContain('a whole number from');
+  });
+});

@@ -7,7 +7,7 @@ const words = {
     counts: (recommended: number, all: number) => `${recommended} of ${all} settings are as recommended. The others:`,
     wanted: 'recommended',
     listeners: 'TLS listeners',
-    unreached: 'NOT REACHED',
+    unreached: 'UNREACHABLE',
     old: (what: string) => `ALSO ACCEPTS ${what}`,
   },
   zh: {

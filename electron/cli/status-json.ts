@@ -21,7 +21,7 @@ export const statusLine = clusterStatus.extend({
   hosts: z.array(hostStatus.extend({ ofThisCluster: z.boolean().describe('whether `belongs` is `here`') })),
   nodes: z.array(nodeStatus).describe('empty if no API server answers'),
   etcd: z.array(z.discriminatedUnion('state', [answering.extend(health), absent.extend(health)])),
-  vipHolders: z.array(z.string()).describe('as `vip.holders`; empty without a virtual address'),
+  vipHolders: z.array(z.string()).describe('as `vip.holders`; empty without a VIP'),
   warnings: z.array(problem).describe('alarms of etcd, and members that are close to their quota'),
 });
 

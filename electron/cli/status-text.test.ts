@@ -24,12 +24,12 @@ test('shows the state of the cluster, and the skipped steps of its deployment', 
   const text = textWith({});
   for (const line of [
     '  healthy  checked at',
-    '  m1  10.0.0.11  reached  in this cluster',
+    '  m1  10.0.0.11  reachable  in this cluster',
     '  m1  healthy  3.6.5  leader',
-    '  m3  answers',
+    '  m3  healthy',
   ])
     expect(text).toContain(`\n${line}`);
-  expect(text).toMatch(/^virtual address\n {2}10\.0\.0\.5 {2}m1$/m);
+  expect(text).toMatch(/^VIP\n {2}10\.0\.0\.5 {2}m1$/m);
   expect(text).toMatch(/^ {2}helm\/m2 {2}There is no Helm/m);
 });
 
@@ -39,16 +39,16 @@ test('shows a host that was not reached as unknown, and distinguishes refusing f
     m2: { ...bare, reached: false },
     w1: { mark: undefined, signs: [] },
   });
-  expect(text).toMatch(/^ {2}m2 not reached$/m);
-  expect(text).toMatch(/^ {2}m2 {2}10\.0\.0\.12 {2}NOT REACHED$/m);
-  expect(text.match(/^ {2}m2 {2}unknown: host not reached$/gm)).toHaveLength(2);
+  expect(text).toMatch(/^ {2}m2 unreachable$/m);
+  expect(text).toMatch(/^ {2}m2 {2}10\.0\.0\.12 {2}UNREACHABLE$/m);
+  expect(text.match(/^ {2}m2 {2}unknown: host unreachable$/gm)).toHaveLength(2);
   expect(text).toMatch(/^ {2}m1 {2}REFUSES THE CREDENTIALS$/m);
   expect(text).toMatch(/^ {2}m1 {2}NOT HEALTHY/m);
   expect(text).toMatch(/in no cluster$/m);
 });
 
 test('does not report a cluster as good if all nodes exist but something is wrong', () => {
-  expect(textWith({}, [])).toMatch(/^ {2}deployed, but something is wrong checked/m);
+  expect(textWith({}, [])).toMatch(/^ {2}unhealthy {2}checked/m);
 });
 
 test('shows the alarm of a full etcd, and its size against the quota', () => {

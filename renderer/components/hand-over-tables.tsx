@@ -16,22 +16,6 @@ type Summary = Output<'handOver.summary'>;
 /** A certificate that expires earlier is marked, in days. */
 export const soonDays = 60;
 
-/** The nodes of a finished cluster. */
-export function NodesTable({ nodes }: Pick<Summary, 'nodes'>) {
-  const words = useWords(after);
-  return (
-    <TablePanel title={words.nodes} heads={[words.name, words.address, words.roles]} rows={nodes}>
-      {({ name, address, roles }) => (
-        <tr key={name}>
-          <td className="mono">{name}</td>
-          <td className="mono">{address}</td>
-          <td>{roles.join(', ')}</td>
-        </tr>
-      )}
-    </TablePanel>
-  );
-}
-
 /** Its certificates, sorted by expiry. */
 export function CertificatesTable({
   certificates,
@@ -105,10 +89,16 @@ export function FilesTable({ files }: Pick<Summary, 'files'>) {
 }
 
 /** A short description of the cluster. */
-export function ClusterOverview({ facts }: { readonly facts: readonly (readonly [string, ReactNode])[] }) {
+export function ClusterOverview({
+  title,
+  facts,
+}: {
+  readonly title?: string;
+  readonly facts: readonly (readonly [string, ReactNode])[];
+}) {
   return (
-    <Panel>
-      <dl className="facts">
+    <Panel title={title}>
+      <dl className={title === undefined ? 'facts' : 'facts many'}>
         {facts.map(([name, value]) => (
           <div key={name}>
             <dt>{name}</dt>

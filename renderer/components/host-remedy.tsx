@@ -9,6 +9,7 @@ import type { ChangedKey } from '../store/cluster.ts';
 import { useClusterStore } from '../store/use-cluster.tsx';
 import { ProblemList } from './problem-card.tsx';
 import { Prose } from './prose.tsx';
+import { PracticeRepair } from './practice-hosts.tsx';
 
 const logins: ReadonlySet<string> = new Set([
   'ssh.login-refused',
@@ -20,7 +21,19 @@ const logins: ReadonlySet<string> = new Set([
 ]);
 
 /** Actions on the card of a host that was not reached, the same on every screen; nothing for other problems. */
-export function HostRemedy({ problem, mended }: { readonly problem: Problem; readonly mended: () => void }) {
+export const HostRemedy = (props: Props) => (
+  <>
+    <Remedy {...props} />
+    <PracticeRepair node={props.problem.host} repaired={props.mended} />
+  </>
+);
+
+interface Props {
+  readonly problem: Problem;
+  readonly mended: () => void;
+}
+
+function Remedy({ problem, mended }: Props) {
   const words = useWords(shared);
   const { dir } = useClusterStore().getState().summary;
   const changed = changedKey(problem);

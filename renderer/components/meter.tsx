@@ -1,12 +1,11 @@
+import { littleSpace } from '../../shared/cluster/advice.ts';
+
 export type Tone = 'ok' | 'warn' | 'bad';
 
 /** A bar that is filled to `share`, between 0 and 1. */
 export const Meter = ({ share, tone, label }: { readonly share: number; readonly tone: Tone; readonly label: string }) => (
   <meter className={`meter ${tone}`} min={0} max={1} value={Math.min(1, Math.max(0, share))} aria-label={label} />
 );
-
-/** With less than this part of a disk free, the kubelet evicts pods. */
-const littleSpace = 0.1;
 
 /** How full a disk is, from 0 to 100. */
 export const usedPercent = ({ free, size }: { readonly free: number; readonly size: number }): number =>

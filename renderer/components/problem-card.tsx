@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { useContext, useId, type ReactNode } from 'react';
-import { explainInWindow, type Problem } from '../../shared/problems/problem.ts';
+import { explainInWindow, isNotice, type Problem } from '../../shared/problems/problem.ts';
 import { shared } from '../locales/shared.ts';
 import { useLanguage, useWords } from '../locales/language.tsx';
 import { ClusterContext } from '../store/use-cluster.tsx';
@@ -70,20 +70,28 @@ export function ProblemCard({
         <code>{problem.code}</code>
       </header>
       {cause !== undefined && <KnownCause recognised={cause} nameOf={nameOf} />}
-      <dl>
-        {hosts.length > 1 && (
-          <>
-            <dt>{words.hosts(hosts.length)}</dt>
-            <Hosts names={hosts} />
-          </>
-        )}
-        <dt>{words.found}</dt>
-        <Found problems={[problem, ...others]} />
-        <dt>{words.expected}</dt>
-        <dd>
-          <Prose text={text.expected} />
-        </dd>
-      </dl>
+      {isNotice(problem) ? (
+        [text.found, text.expected].map((sentence) => (
+          <p key={sentence} className="consequence">
+            <Prose text={sentence} />
+          </p>
+        ))
+      ) : (
+        <dl>
+          {hosts.length > 1 && (
+            <>
+              <dt>{words.hosts(hosts.length)}</dt>
+              <Hosts names={hosts} />
+            </>
+          )}
+          <dt>{words.found}</dt>
+          <Found problems={[problem, ...others]} />
+          <dt>{words.expected}</dt>
+          <dd>
+            <Prose text={text.expected} />
+          </dd>
+        </dl>
+      )}
       {text.remedies.length > 0 && (
         <ul className="remedies" aria-label={words.remedies}>
           {text.remedies.map((remedy) => (

@@ -1,6 +1,7 @@
 import type { ClusterSummary, Stage } from '../../shared/contract/clusters.ts';
-import { useWords } from '../locales/language.tsx';
+import { useLanguage, useWords } from '../locales/language.tsx';
 import { welcome } from '../locales/welcome.ts';
+import { stateWords } from '../../shared/problems/cluster-words.ts';
 
 type Shown = Stage | 'paused' | 'cancelled';
 
@@ -16,8 +17,19 @@ const tone: Readonly<Record<Shown, string>> = {
 };
 
 /** The state of a cluster. A failed later run, such as a renewal, does not change that the cluster exists. */
-export function StageChips({ of: { stage, stands, run } }: { readonly of: Pick<ClusterSummary, 'stage' | 'stands' | 'run'> }) {
+export function StageChips({
+  of: { stage, stands, run, condition },
+}: {
+  readonly of: Pick<ClusterSummary, 'stage' | 'stands' | 'run' | 'condition'>;
+}) {
   const { stage: stages, laterRun } = useWords(welcome);
+  const language = useLanguage();
+  if (condition && (condition.kind !== 'deleted' || stage === 'draft'))
+    return (
+      <span className={condition.kind === 'shut-down' || condition.kind === 'deleted' ? 'chip' : 'chip warn'}>
+        {stateWords[language][condition.kind]}
+      </span>
+    );
   const isCancelled = stage === 'interrupted' && run?.outcome === 'cancelled';
   const shown: Shown = stage === 'running' && run?.paused === true ? 'paused' : isCancelled ? 'cancelled' : stage;
   const later = shown === 'survey' || shown === 'draft' || shown === 'finished' ? undefined : shown;

@@ -6,8 +6,9 @@ import { shared } from '../locales/shared.ts';
 import { useClusterStore } from '../store/use-cluster.tsx';
 import { ProblemList } from './problem-card.tsx';
 import { Saved } from './saved.tsx';
+import { saveMade } from './use-save-export.ts';
 
-/** Makes one file for somebody who helps with the cluster. */
+/** Makes a support bundle. */
 export function SupportButton() {
   const words = useWords(shared);
   const store = useClusterStore();
@@ -19,7 +20,10 @@ export function SupportButton() {
     setMade(undefined);
     for await (const item of engine['support.make']({ dir, hideAddresses }, signal)) {
       if (item.type === 'question') store.getState().ask(item.question);
-      else setMade({ path: item.path, missing: item.unreachable.length });
+      else {
+        setMade({ path: item.path, missing: item.unreachable.length });
+        await saveMade(engine, dir, item.path, signal);
+      }
     }
   });
   return (

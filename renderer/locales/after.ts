@@ -1,7 +1,7 @@
 import { dictionary } from './dictionary.ts';
 
 const en = {
-  lead: 'The cluster is deployed. Save the delivery document and an export for whoever takes it over. Below are its nodes, files, certificates and the report.',
+  lead: 'The cluster is deployed. Save the delivery document and an export for whoever takes it over.',
   notYet: 'There is nothing to hand over yet',
   notYetLead: 'It will be here when the cluster is deployed.',
   toDeploy: 'To the deployment',
@@ -50,7 +50,11 @@ const en = {
   files: 'Files in the workspace',
   file: 'File',
   size: 'Size',
-  finish: 'To the cluster’s page',
+  finish: 'To the overview',
+  customer: 'Customer',
+  project: 'Project',
+  operation: 'Operation',
+  someRun: 'Run',
   runs: 'Runs',
   started: 'Started',
   took: 'Duration',
@@ -69,15 +73,15 @@ const en = {
   stage: 'State',
 };
 
-/** The hand-over screen and the cluster's page. */
+/** The hand-over screen and the history. */
 export const after = dictionary({
   en,
   zh: {
-    lead: '集群已部署完成。请导出资料并生成交付文档，移交给接收方；下方列出节点、文件、证书和部署报告。',
+    lead: '集群已部署完成。请导出资料并生成交付文档，移交给接收方。',
     notYet: '还没有可交付的内容',
     notYetLead: '集群建成后显示在这里。',
     toDeploy: '前往部署',
-    endpoint: '端点',
+    endpoint: 'API 地址',
     kubernetes: 'Kubernetes',
     nodes: '节点',
     name: '名称',
@@ -107,7 +111,7 @@ export const after = dictionary({
     saved: '已保存为',
     download: '下载',
     connect: '立即连接',
-    copyEndpoint: '复制端点',
+    copyEndpoint: '复制 API 地址',
     downloadKubeconfig: '下载 kubeconfig',
     kubeconfigLead: '持有此文件即为集群管理员，请妥善保管。在保存该文件的目录中运行：',
     report: '报告',
@@ -119,7 +123,11 @@ export const after = dictionary({
     files: '工作区中的文件',
     file: '文件',
     size: '大小',
-    finish: '前往集群页面',
+    finish: '前往概览',
+    customer: '客户',
+    project: '项目',
+    operation: '操作',
+    someRun: '运行',
     runs: '运行记录',
     started: '开始时间',
     took: '用时',

@@ -110,11 +110,9 @@ const en = {
     authority: 'CA',
   } satisfies Record<FoundCertificate['group'], string>,
   doRenew: 'Renew',
-
-  openRun: 'Open',
 };
 
-/** The cluster's page: its vault and its certificates. */
+/** The vault, the certificates and the notifications. */
 export const clusterWords = dictionary({
   en,
   zh: {
@@ -165,7 +163,7 @@ export const clusterWords = dictionary({
 
     timeLeft: '剩余时间',
     howMany: '数量',
-    purpose: '操作',
+    purpose: '用途',
     notify: '通知',
     webhook: 'Webhook',
     webhookLead: '运行结束或失败时发送通知。支持企业微信、钉钉（自定义关键词：Barque）和飞书机器人；其他地址接收 JSON。',
@@ -198,7 +196,7 @@ export const clusterWords = dictionary({
     renew: '立即续期…',
     renewTitle: '证书续期',
     renewLead:
-      '由集群现有的 CA 签发新证书。逐台 master 进行：先让出虚拟地址，用新证书重启组件，确认新证书已生效后再重新加入；期间 API 保持可用。CA 不续期。',
+      '由集群现有的 CA 签发新证书。逐台 master 进行：先让出虚拟 IP，用新证书重启组件，确认新证书已生效后再重新加入；期间 API 保持可用。CA 不续期。',
     renewWhich: '范围',
     renewOn: '节点',
     allNodes: '所有节点',
@@ -218,7 +216,5 @@ export const clusterWords = dictionary({
       authority: 'CA',
     },
     doRenew: '开始续期',
-
-    openRun: '打开',
   },
 });

@@ -2,14 +2,8 @@ import { dictionary } from './dictionary.ts';
 
 export const maintenanceWords = dictionary({
   en: {
-    maintenance: 'Node maintenance',
-    nodes: 'Nodes to maintain',
-    cordon: 'Cordon…',
-    drain: 'Drain…',
-    uncordon: 'Uncordon…',
-    reboot: 'Reboot…',
-    rebootAll: 'Reboot all…',
-    upgrade: 'Upgrade',
+    versions: 'Running versions',
+    upgrade: 'Target',
     supported: (version: string, until: string) => `Kubernetes ${version} has upstream support until ${until}.`,
     supportEnded: (version: string, until: string) =>
       `Upstream support for Kubernetes ${version} ended on ${until}. It gets no security fixes.`,
@@ -20,14 +14,8 @@ export const maintenanceWords = dictionary({
     bundleHint: 'Build it with “Upgrade from” set to the present version.',
   },
   zh: {
-    maintenance: '节点维护',
-    nodes: '要维护的节点',
-    cordon: '停止调度…',
-    drain: '排空…',
-    uncordon: '恢复调度…',
-    reboot: '重启…',
-    rebootAll: '全部重启…',
-    upgrade: '升级',
+    versions: '当前版本',
+    upgrade: '目标版本',
     supported: (version, until) => `Kubernetes ${version} 的上游支持到 ${until} 为止。`,
     supportEnded: (version, until) => `Kubernetes ${version} 的上游支持已于 ${until} 结束，不再有安全修复。`,
     services: '要监测的 Service',

@@ -1,7 +1,7 @@
 import { dictionary } from './dictionary.ts';
 
 const en = {
-  title: 'Make a package',
+  title: 'Make a bundle',
   lead: 'Everything that a cluster needs, in one file that you carry to the site. Downloads are verified and kept; an interrupted one continues where it stopped.',
   what: 'Target',
   inventory: 'Open a site’s inventory…',
@@ -18,10 +18,10 @@ const en = {
   split: 'One file or parts',
   splits: { whole: 'One file', fat32: 'Parts of 4000 MiB (FAT32)', cd: 'Parts of 600 MiB' },
   key: 'Signing key',
-  keyHint: 'Without a key the package is not signed. Whoever deploys it then has to accept that under their name.',
+  keyHint: 'Without a key the bundle is not signed. Whoever deploys it then has to accept that under their name.',
   keyMake: 'Create a key pair',
   keyMade: (files: string) =>
-    `Created: ${files}. Keep the first one secret: it signs packages. Give the second one to those who should trust them.`,
+    `Created: ${files}. Keep the first one secret: it signs bundles. Give the second one to those who should trust them.`,
   line: 'Downloads',
   from: 'Upgrade from',
   fromHint: 'Includes the versions in between. Three minor versions at most.',
@@ -60,7 +60,7 @@ const en = {
   packagesHint:
     'None is required. One name per line: chrony, or rocky9/conntrack-tools for one system. Dependencies are included.',
   system: 'System',
-  unproven: 'not proven on real hosts here',
+  unproven: 'experimental: never deployed',
   systemAdd: 'Add a system',
   systemRemove: (system: string) => `Remove ${system}`,
   repositories: 'Repositories',
@@ -71,7 +71,7 @@ const en = {
   isoChoose: 'ISO image of a DVD (.iso)',
   isoSums: 'SHA-256 of the ISO image, or the list that the distribution publishes (SHA256SUMS)',
   isoSumsHint: 'Needed if nothing in the image is signed, as on the DVDs of Debian and the RHEL family.',
-  make: 'Make the package',
+  make: 'Make the bundle',
   again: 'Resume',
   another: 'Make another',
   stop: 'Stop',
@@ -86,18 +86,18 @@ const en = {
   progress: (done: string, total: string) => `${done} of ${total}`,
   rate: (rate: string) => `${rate}/s`,
   left: (time: string) => `${time} left`,
-  interrupted: 'An unfinished package',
+  interrupted: 'An unfinished bundle',
   interruptedLead: (out: string) => `${out}: finished downloads are kept. You can resume with the same settings.`,
   cancelled: 'Stopped. Finished downloads are kept.',
-  finished: 'The package is finished and verified.',
+  finished: 'The bundle is finished and verified.',
   madeFiles: 'Files',
   parts: 'Programs, images and files in it',
   fetched: 'Downloaded',
   present: 'Already here',
   signedBy: 'Signed by',
   unsigned: 'Nobody. Whoever deploys it has to accept that under their name.',
-  tellKey: 'At the site this key has to be compared before it is trusted. Send it there in another way than the package.',
-  carry: 'Carry the file, or all of its parts, to the site, and select it there as the package.',
+  tellKey: 'At the site this key has to be compared before it is trusted. Send it there in another way than the bundle.',
+  carry: 'Carry the file, or all of its parts, to the site, and select it there as the bundle.',
 };
 
 /** The screen for building a bundle. */
@@ -159,7 +159,7 @@ export const makePackage = dictionary({
     packages: '操作系统软件包',
     packagesHint: '默认不需要。名称每行一个：chrony；只用于某个系统则写 rocky9/conntrack-tools。依赖会一并放入。',
     system: '系统',
-    unproven: '尚未在真实主机上验证',
+    unproven: '实验性：未实际部署过',
     systemAdd: '添加系统',
     systemRemove: (system) => `去掉 ${system}`,
     repositories: '软件仓库',

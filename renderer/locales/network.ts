@@ -33,7 +33,7 @@ export const networkWords = dictionary({
     otherTerm: 'other',
     termMeans: {
       'year-1':
-        'Somebody has to renew the certificates every year, on the page of the cluster. The cluster stays available. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',
+        'Somebody has to renew the certificates every year, on the page “Certificates”. The cluster stays available. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',
       'years-10':
         'Nobody has to renew a certificate for 10 years. Then all of them expire on the same day, and the cluster with them. A stolen key works until then: Kubernetes cannot revoke certificates.',
       'years-100':
@@ -47,8 +47,8 @@ export const networkWords = dictionary({
     everyHours: (n: number) => (n === 1 ? 'every hour' : `every ${n} hours`),
     retention: 'Backups that each master keeps',
     backupMeans:
-      'They contain every Secret of the cluster, and stay on the masters in /var/lib/barque/backups, readable by root only. None is made when the disk is nearly full. On the status page the newest can be saved on this machine, encrypted.',
-    applications: 'Applications from the package',
+      'They contain every Secret of the cluster, and stay on the masters in /var/lib/barque/backups, readable by root only. None is made when the disk is nearly full. On the page “Backups” the newest can be saved on this machine, encrypted.',
+    applications: 'Applications from the bundle',
     applicationsMean:
       'Deployed in this order once the cluster is running. A chart that needs values belongs under “Further settings”.',
     advanced: 'Advanced: certificates, ports, paths',
@@ -66,14 +66,15 @@ export const networkWords = dictionary({
     connectionsHint: 'Who connects to whom on which port: a request to those who look after the firewalls between the hosts',
     moreHint:
       'For settings without a field. They are merged over all of the above: maps are merged, lists and values replaced, null removes. Settings below merge: go into the files that Barque writes: containerd (config.toml) and kubeadm (init, cluster, join, kubelet, kubeProxy).',
-    podNetwork: 'Pod network',
+    hardening: 'Hardening',
+    podNetwork: 'CNI plugin',
     more: 'Further settings (YAML, merged last)',
     wrong: (n: number) => (n === 1 ? '1 field needs attention' : `${n} fields need attention`),
   },
   zh: {
     lead: '集群的访问地址、集群使用的网段以及数据存放位置。留空即使用所示默认值。',
     topology: '拓扑',
-    endpoint: '端点：Kubernetes API 的访问地址',
+    endpoint: 'API 地址：Kubernetes API 的访问地址',
     address: '地址',
     name: '域名',
     port: '端口',
@@ -96,7 +97,7 @@ export const networkWords = dictionary({
     terms: { 'year-1': '1 年', 'years-10': '10 年', 'years-100': '100 年' },
     otherTerm: '其他',
     termMeans: {
-      'year-1': '每年需要有人续期一次，可在集群页面完成，期间集群持续可用。私钥一旦泄露，最多一年后失效。CA 有效期为 10 年。',
+      'year-1': '每年需要有人续期一次，可在“证书”页面完成，期间集群持续可用。私钥一旦泄露，最多一年后失效。CA 有效期为 10 年。',
       'years-10':
         '10 年内无需续期。10 年后所有证书在同一天到期，集群随之不可用。私钥一旦泄露，在此之前一直有效：Kubernetes 不能吊销证书。',
       'years-100': '无需续期。私钥一旦泄露，在集群的整个使用期内一直有效：Kubernetes 不能吊销证书。',
@@ -109,7 +110,7 @@ export const networkWords = dictionary({
     everyHours: (n) => (n === 1 ? '每小时' : `每 ${n} 小时`),
     retention: '每台 master 保留的备份数',
     backupMeans:
-      '备份包含集群的全部 Secret，保存在 master 的 /var/lib/barque/backups 中，仅 root 可读。磁盘空间不足时不备份。可在状态页将最新的备份加密保存到本机。',
+      '备份包含集群的全部 Secret，保存在 master 的 /var/lib/barque/backups 中，仅 root 可读。磁盘空间不足时不备份。可在“备份”页面将最新的备份加密保存到本机。',
     applications: '离线包中的应用',
     applicationsMean: '集群就绪后按此顺序部署。需要 values 的 Chart 请写在“其他设置”中。',
     advanced: '高级：证书、端口、路径',
@@ -126,7 +127,8 @@ export const networkWords = dictionary({
     connectionsHint: '列出源、目的和端口，用于向网络部门申请放行',
     moreHint:
       '用于没有输入框的设置，合并到以上全部内容：映射合并，列表和值替换，null 删除。merge: 之下的内容写入 Barque 生成的文件：containerd（config.toml）和 kubeadm（init、cluster、join、kubelet、kubeProxy）。',
-    podNetwork: 'Pod 网络',
+    hardening: '安全加固',
+    podNetwork: '网络插件（CNI）',
     more: '其他设置（YAML，最后合并到配置）',
     wrong: (n: number) => `${n} 个字段需要处理`,
   },

@@ -6,7 +6,7 @@ export const registryWords = dictionary({
   en: {
     registry: 'Image registry',
     none: 'None',
-    aboutNone: 'The nodes do not need one: they get every image from the package.',
+    aboutNone: 'The nodes do not need one: they get every image from the bundle.',
     removesEarlier: 'The masters have a registry now. The next deployment removes it with its images.',
     practice: ({ address, project, user, password }: PracticeRegistry) =>
       `Practice mode has one registry: ${address}, plain HTTP, project ${project}, robot account ${user} with the password ${password}. Practice hosts cannot reach any other address.`,

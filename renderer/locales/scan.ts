@@ -17,7 +17,7 @@ export const scanWords = dictionary({
         : `${reached} of ${all} TLS listeners were reached; ${old} of them accept something old.`,
     listeners: 'TLS listeners to look at',
     listenerHeads: ['Host', 'Listener', 'Found'],
-    notReached: 'not reached',
+    notReached: 'unreachable',
     accepts: (old: string) => `also accepts ${old}`,
   },
   zh: {

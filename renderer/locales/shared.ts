@@ -32,7 +32,7 @@ export const shared = dictionary({
     choose: 'Choose',
     chooseThisFolder: 'Choose this folder',
     emptyFolder: 'Nothing to choose here',
-    kinds: { folder: 'folder', file: 'file', bundle: 'package', workspace: 'cluster' },
+    kinds: { folder: 'folder', file: 'file', bundle: 'bundle', workspace: 'cluster' },
     browse: 'Browse…',
     blocker: 'blocker',
     warning: 'warning',
@@ -41,7 +41,7 @@ export const shared = dictionary({
     showAll: (n: number) => `Show all ${n}`,
     unlock: 'Unlock…',
     filter: 'Filter',
-    support: 'Support package…',
+    support: 'Support bundle…',
     supportTitle: 'Support bundle',
     supportLead:
       'One file of at most 20 MB with the latest runs, the state of the cluster, and the facts and logs of its hosts. Passwords, keys and tokens are replaced. Look into it before you give it away.',
@@ -93,7 +93,7 @@ export const shared = dictionary({
     showAll: (n) => `显示全部 ${n} 项`,
     unlock: '解锁…',
     filter: '筛选',
-    support: '技术支持包…',
+    support: '支持包…',
     supportTitle: '支持包',
     supportLead:
       '一个不超过 20 MB 的文件，包含最近的运行记录、集群状态、主机信息和日志。密码、私钥和令牌已替换。发送前请先查看内容。',

@@ -3,7 +3,7 @@ import { dictionary } from './dictionary.ts';
 const en = {
   beginTitle: 'Survey a site',
   beginLead:
-    'Name the site, then enter its servers. Barque logs in to each and reports what would prevent a cluster. It changes nothing on them, and needs no package.',
+    'Name the site, then enter its servers. Barque logs in to each and reports what would prevent a cluster. It changes nothing on them, and needs no bundle.',
   real: 'Survey servers',
   realLead: 'You need their addresses and a login. If you deploy a cluster later, it gets this name.',
   name: 'Name of the site',
@@ -35,7 +35,7 @@ const en = {
   take: 'Save the results',
   inventory: 'Save the inventory',
   inventoryMeans:
-    'Take the inventory to a computer with internet: “Make a package” opens it there. It contains no addresses and no logins.',
+    'Take the inventory to a computer with internet: “Make a bundle” opens it there. It contains no addresses and no logins.',
   markdown: 'Save as Markdown',
   excel: 'Save as Excel',
 
@@ -54,7 +54,7 @@ const en = {
   nothing: 'nothing',
   findings: 'What would prevent a cluster',
   clean: 'No problems found',
-  cleanLead: 'The content of a package is checked when you choose one.',
+  cleanLead: 'The content of a bundle is checked when you choose one.',
 };
 
 /** The site survey. */

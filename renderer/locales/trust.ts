@@ -4,30 +4,30 @@ const en = {
   signature: 'Signature',
   unsigned: 'Not signed',
   unsignedLead:
-    'It is impossible to verify who made this package. That is a blocker for the deployment, which somebody has to accept under their name.',
-  practice: 'A practice package needs no signature.',
+    'It is impossible to verify who made this bundle. That is a blocker for the deployment, which somebody has to accept under their name.',
+  practice: 'A practice bundle needs no signature.',
   trusted: 'trusted',
   untrusted: 'not trusted',
   untrustedLead: 'The signature is valid, but you do not trust this key yet. Until you do, that is a blocker for the deployment.',
-  trustedLead: 'The list of the package’s files was signed with a key that you trust. Every file is compared with that list.',
+  trustedLead: 'The list of the bundle’s files was signed with a key that you trust. Every file is compared with that list.',
   trust: 'Trust this key…',
   trustTitle: 'Trust this key?',
   trustTitleLead:
-    'This computer will accept every package that is signed with this key. Compare the key with the one that the maker of the package tells you in another way, such as by phone or with their .pub file.',
-  compared: 'I have compared every character: this is the key of the maker of our packages.',
+    'This computer will accept every bundle that is signed with this key. Compare the key with the one that the maker of the bundle tells you in another way, such as by phone or with their .pub file.',
+  compared: 'I have compared every character: this is the key of the maker of our bundles.',
   trustNow: 'Trust',
   manage: 'Trusted keys…',
 
   keys: 'Trusted keys',
-  keysLead: (file: string) => `This computer accepts packages that are signed with one of these keys. The list is in ${file}.`,
+  keysLead: (file: string) => `This computer accepts bundles that are signed with one of these keys. The list is in ${file}.`,
   none: 'No key yet',
-  noneLead: 'On the computer at the site, add the .pub file of the maker of your packages.',
+  noneLead: 'On the computer at the site, add the .pub file of the maker of your bundles.',
   add: 'Add a key…',
   choose: 'Public key (.pub)',
   remove: (key: string) => `No longer trust ${key}`,
 };
 
-/** Signatures of packages, and the keys that the operator trusts. */
+/** Signatures of bundles, and the keys that the operator trusts. */
 export const trust = dictionary({
   en,
   zh: {

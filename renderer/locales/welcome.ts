@@ -3,10 +3,10 @@ import { dictionary } from './dictionary.ts';
 
 const en = {
   title: 'Deploy Kubernetes without internet',
-  lead: 'Three masters and any number of workers, over SSH, from one package that you carry in. You see and confirm every change first.',
+  lead: 'Three masters and any number of workers, over SSH, from one bundle that you carry in. You see and confirm every change first.',
   deploy: 'Deploy a cluster',
-  deployLead: 'On your own servers. You need their addresses, a login, and a package.',
-  deployWith: (file: string) => `On your own servers, with the package ${file}. You need their addresses and a login.`,
+  deployLead: 'On your own servers. You need their addresses, a login, and a bundle.',
+  deployWith: (file: string) => `On your own servers, with the bundle ${file}. You need their addresses and a login.`,
   deployName: 'Name of the cluster',
   nameTaken: 'There is a cluster with this name already; it is in the list below',
   deployNameWrong: 'Lower-case letters, digits and -, for example prod',
@@ -19,7 +19,7 @@ const en = {
   openLead: 'A workspace from another computer',
   survey: 'Survey a site',
   surveyLead: 'Probe servers without changing them',
-  makePackage: 'Make a package',
+  makePackage: 'Make a bundle',
   makePackageLead: 'On a computer with internet',
   handbook: 'Handbook',
   handbookLead: 'How to install and operate',

@@ -5,22 +5,25 @@ export const surveySteps = ['nodes', 'survey'] as const;
 export const stepNames = [...deploymentSteps, 'survey'] as const;
 export type StepName = (typeof stepNames)[number];
 
-/** The screens of a cluster: its steps and its status. */
-export const screenNames = [...stepNames, 'status'] as const;
+/** The pages of a deployed cluster, beside its overview. */
+export const consolePages = ['node-status', 'backups', 'certificates', 'upgrade', 'security', 'history'] as const;
+
+/** The screens of a cluster. */
+export const screenNames = [...stepNames, ...consolePages] as const;
 export type ScreenName = (typeof screenNames)[number];
 
 /** Pages that do not belong to a cluster. */
 export const pageNames = ['practice', 'survey', 'make-package', 'open', 'handbook', 'troubleshooting'] as const;
 export type PageName = (typeof pageNames)[number];
 
-/** What the window shows. A cluster is identified by its workspace; without a screen its own page is shown. */
+/** What the window shows. A cluster is identified by its workspace; without a screen its overview is shown. */
 export type Route =
   | { readonly page: PageName }
   | {
       readonly page: 'handbook';
       readonly chapter: string;
-      /** The position of a section in the chapter, which is the same in all languages. */
-      readonly section?: number | undefined;
+      /** The position of a section in the chapter, which is the same in all languages; or the anchor of its English title. */
+      readonly section?: number | string | undefined;
     }
   | {
       readonly page: 'welcome';
@@ -33,7 +36,7 @@ export type Route =
       readonly step?: ScreenName | undefined;
       /** A field on that screen, by its path in the draft. */
       readonly field?: string | undefined;
-      /** The node whose field it is, by its name. */
+      /** The node whose field it is, or whose details are shown, by its name. */
       readonly node?: string | undefined;
       /** The id of an earlier run. */
       readonly run?: string | undefined;
@@ -45,14 +48,14 @@ export const welcome: Route = { page: 'welcome' };
 export function parseRoute(hash: string): Route {
   const [first = '', dir = '', last, id = '', of = ''] = hash.replace(/^#?\/?/, '').split('/');
   const page = pageNames.find((name) => name === first);
-  if (page === 'handbook' && /^[a-z-]{1,64}$/.test(dir))
-    return { page, chapter: dir, section: last !== undefined && /^\d{1,3}$/.test(last) ? Number(last) : undefined };
+  if (page === 'handbook' && /^[a-z-]{1,64}$/.test(dir)) return { page, chapter: dir, section: sectionIn(last ?? '') };
   if (page !== undefined) return { page };
   if (first === 'with' && decode(dir) !== '') return { page: 'welcome', bundle: decode(dir) };
   const decoded = first === 'cluster' ? decode(dir) : '';
   if (decoded === '') return welcome;
   if (last === 'runs' && /^[\w-]{1,64}$/.test(id)) return { page: 'cluster', dir: decoded, run: id };
   const step = screenNames.find((name) => name === last);
+  if (step === 'node-status') return { page: 'cluster', dir: decoded, step, ...(decode(id) !== '' && { node: decode(id) }) };
   const field = step !== undefined && /^[\w.-]{1,64}$/.test(id) ? id : undefined;
   const node = field === undefined ? '' : decode(of);
   return { page: 'cluster', dir: decoded, step, field, ...(node !== '' && { node }) };
@@ -64,10 +67,13 @@ export function hashOf(route: Route): string {
   if ('chapter' in route) return `#/handbook/${route.chapter}${route.section === undefined ? '' : `/${route.section}`}`;
   if (route.page !== 'cluster') return `#/${route.page}`;
   const { dir, step, field, node, run } = route;
-  const aimed = field === undefined ? [] : [field, ...(node === undefined ? [] : [node])];
+  const aimed = (step === 'node-status' ? [node] : field === undefined ? [] : [field, node]).flatMap((part) => part ?? []);
   const rest = run !== undefined ? ['runs', run] : step === undefined ? [] : [step, ...aimed];
   return `#/${['cluster', dir, ...rest].map(encodeURIComponent).join('/')}`;
 }
+
+const sectionIn = (text: string): number | string | undefined =>
+  /^\d{1,3}$/.test(text) ? Number(text) : /^[a-z][a-z-]{0,63}$/.test(text) ? text : undefined;
 
 function decode(text: string): string {
   try {

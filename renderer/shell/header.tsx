@@ -6,12 +6,16 @@ import { shell } from '../locales/shell.ts';
 import { hashOf, welcome } from '../router/route.ts';
 import { usePreferences } from '../store/preferences.tsx';
 import type { ClusterState } from '../store/cluster.ts';
+import { helpFor } from '../router/help.ts';
+import { useRoute } from '../router/use-route.tsx';
 
 export interface HeaderProps {
   readonly cluster?:
     | (Pick<ClusterState, 'summary' | 'saving'> & {
-        /** The button for the faults of a practice cluster. */
-        readonly faults: ReactNode;
+        /** Whether the draft of a deployed cluster has changes that are not applied. */
+        readonly isPending: boolean;
+        /** The controls of a practice cluster. */
+        readonly practice: ReactNode;
       })
     | undefined;
 }
@@ -20,6 +24,8 @@ export interface HeaderProps {
 export function Header({ cluster }: HeaderProps) {
   const words = useWords(shell);
   const { language, theme, change } = usePreferences();
+  const route = useRoute();
+  const hasHelp = route.page !== 'handbook' && route.page !== 'welcome';
   const other = theme === 'light' ? words.toDark : words.toLight;
   return (
     <>
@@ -34,11 +40,18 @@ export function Header({ cluster }: HeaderProps) {
               {cluster.summary.name}
             </a>
             <span className="saving" data-state={cluster.saving.state} role="status">
-              {words.saving[cluster.saving.state]}
+              {cluster.saving.state === 'saved' && cluster.summary.stands
+                ? cluster.isPending && words.savedAsDraft
+                : words.saving[cluster.saving.state]}
             </span>
           </>
         )}
         <div className="end">
+          {hasHelp && (
+            <a className="help" href={hashOf(helpFor(route))}>
+              {words.help}
+            </a>
+          )}
           <SegmentedControl
             size="xs"
             aria-label={words.language}
@@ -65,7 +78,7 @@ export function Header({ cluster }: HeaderProps) {
         <div className="practice" role="note">
           <strong>{words.practice}</strong>
           {words.practiceLead}
-          {cluster.faults}
+          {cluster.practice}
         </div>
       )}
     </>

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { Suspense, useEffect, useState } from 'react';
 import { useEngine } from '../api/engine.tsx';
 import { problemsOf, type Problems } from '../api/problems-of.ts';
 import { ProblemList } from '../components/problem-card.tsx';
@@ -12,20 +12,25 @@ import type { ScreenName } from '../router/route.ts';
 import { openCluster, type ClusterStore } from '../store/cluster.ts';
 import { ClusterContext, useCluster } from '../store/use-cluster.tsx';
 import { Frame } from './frame.tsx';
-import { ClusterPage, RunPage, screens } from './pages.tsx';
+import { FlowDialog, OverviewPage, RunPage, screens } from './pages.tsx';
+import { PendingBar } from './pending-bar.tsx';
+import { PracticeExercises } from './practice-exercises.tsx';
 import { PracticeFaults } from './practice-faults.tsx';
 import { Questions } from './questions.tsx';
 import { Sidebar } from './sidebar.tsx';
 import { useRunEnd } from './use-run-end.ts';
 import { VaultLocked } from './vault-locked.tsx';
 import { SyncButton } from '../components/sync-button.tsx';
+import { hasPending } from '../store/pending.ts';
+import { LookContext, useLook } from '../store/use-look.ts';
+import { wasBegun } from '../store/was-begun.ts';
 
 type Opening =
   | { readonly state: 'opening' }
   | { readonly state: 'failed'; readonly problems: Problems }
   | { readonly state: 'open'; readonly store: ClusterStore };
 
-/** The workspace of a cluster and the screen to show: a named one, an earlier run, or the cluster's page. */
+/** The workspace of a cluster and the screen to show: a named one, an earlier run, or the overview. */
 interface Opens {
   readonly dir: string;
   readonly step: ScreenName | undefined;
@@ -104,13 +109,37 @@ function Opened({ dir, step, run }: Opens) {
   const summary = useCluster((state) => state.summary);
   const saving = useCluster((state) => state.saving);
   useRunEnd(step === 'deploy' || (run !== undefined && run === summary.run?.id));
-  const Page = step === undefined ? ClusterPage : screens[step];
+  const isPending = useCluster(hasPending);
+  const flow = useCluster((state) => state.flow);
+  const visit = useCluster((state) => state.visit);
+  useEffect(() => step && visit(step), [step, visit]);
+  const isLive = run === undefined && (step === undefined || step === 'node-status' || step === 'backups' || step === 'upgrade');
+  const look = useLook(dir, isLive && wasBegun(summary));
+  const Page = step === undefined ? OverviewPage : screens[step];
+  const practice = (
+    <>
+      <PracticeExercises />
+      <PracticeFaults />
+    </>
+  );
   return (
-    <Frame cluster={{ summary, saving, faults: <PracticeFaults /> }} sidebar={<Sidebar dir={dir} current={step} />}>
-      {saving.state === 'failed' && <ProblemList problems={saving.problems} />}
-      {(step ?? run) !== undefined && <VaultLocked dir={dir} screen={step ?? run ?? ''} />}
-      {run === undefined ? <Page /> : <RunPage key={run} dir={dir} run={run} />}
-      <Questions />
-    </Frame>
+    <LookContext value={look}>
+      <Frame
+        cluster={{ summary, saving, isPending, practice }}
+        sidebar={<Sidebar dir={dir} current={run === undefined ? step : 'history'} />}
+      >
+        {saving.state === 'failed' && <ProblemList problems={saving.problems} />}
+        {/* Security has its own button, and the status names the locked vault itself */}
+        {step !== 'security' && !(isLive && wasBegun(summary)) && <VaultLocked dir={dir} screen={step ?? run ?? ''} />}
+        {isPending && summary.stage !== 'running' && step !== 'confirm' && <PendingBar />}
+        {run === undefined ? <Page /> : <RunPage key={run} dir={dir} run={run} />}
+        {flow !== undefined && (
+          <Suspense>
+            <FlowDialog flow={flow} />
+          </Suspense>
+        )}
+        <Questions />
+      </Frame>
+    </LookContext>
   );
 }

@@ -25,11 +25,19 @@ export const screens: Pages<ScreenName> = {
   confirm: later(async () => (await import('../features/confirm/confirm.tsx')).Confirm),
   deploy: later(async () => (await import('../features/deploy/deploy.tsx')).Deploy),
   survey: later(async () => (await import('../features/survey/survey.tsx')).Survey),
-  status: later(async () => (await import('../features/status/status.tsx')).Status),
+  'node-status': later(async () => (await import('../features/console/nodes.tsx')).NodeStatus),
+  backups: later(async () => (await import('../features/console/backups.tsx')).Backups),
+  certificates: later(async () => (await import('../features/console/certificates.tsx')).Certificates),
+  upgrade: later(async () => (await import('../features/console/upgrade.tsx')).Upgrade),
+  security: later(async () => (await import('../features/console/security.tsx')).Security),
+  history: later(async () => (await import('../features/console/history.tsx')).History),
   'hand-over': later(async () => (await import('../features/hand-over/hand-over.tsx')).HandOver),
 };
 
-export const ClusterPage = later(async () => (await import('../features/cluster/cluster.tsx')).Cluster);
+export const OverviewPage = later(async () => (await import('../features/console/overview.tsx')).Overview);
+
+/** The dialog of an operation, on any screen. */
+export const FlowDialog = later(async () => (await import('../features/operations/flow-dialog.tsx')).FlowDialog);
 
 /** One of a cluster's runs, in progress or finished. */
 export const RunPage = later(async () => (await import('../features/deploy/run.tsx')).Run);

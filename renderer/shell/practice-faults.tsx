@@ -9,6 +9,7 @@ import { deploy } from '../locales/deploy.ts';
 import { useWords } from '../locales/language.tsx';
 import { shared } from '../locales/shared.ts';
 import { useCluster } from '../store/use-cluster.tsx';
+import { usePracticeHosts } from '../components/practice-hosts.tsx';
 
 /** The simulated faults, on every screen of a practice cluster: add or remove them. */
 export function PracticeFaults() {
@@ -36,8 +37,9 @@ export function PracticeFaults() {
 function Faults() {
   const words = useWords(deploy);
   const { dir } = useCluster((state) => state.summary);
-  const nodes = useCluster((state) => state.draft.nodes);
-  const [host, setHost] = useState(nodes[0]?.name ?? '');
+  const names = usePracticeHosts().map(({ name }) => name);
+  const [chosen, setHost] = useState<string | undefined>(undefined);
+  const host = chosen ?? names[0] ?? '';
   const [fault, setFault] = useState<PracticeFault>('join-fails');
   const [list, again] = useCall(dir, (engine, signal) => engine['practice.faults']({ dir }, signal));
   const change = useAction(
@@ -56,13 +58,7 @@ function Faults() {
           onChange={(value) => setFault(value ?? 'join-fails')}
           data={practiceFaults.map((value) => ({ value, label: words.faults[value] }))}
         />
-        <Select
-          label={words.host}
-          searchable
-          value={host}
-          onChange={(value) => setHost(value ?? '')}
-          data={[...new Set(nodes.map(({ name }) => name).filter((name) => name !== ''))]}
-        />
+        <Select label={words.host} searchable value={host} onChange={(value) => setHost(value ?? '')} data={names} />
         <Button disabled={host === ''} loading={change.busy} onClick={() => change.run('practice.inject', host, fault)}>
           {words.inject}
         </Button>

@@ -22,7 +22,7 @@ export function Questions() {
   const rows = new Map(nodes.map(({ name }, row) => [name, row]));
   const rank = ({ host }: Trust) => rows.get(host) ?? -1;
   const trust = questions.filter(isTrust).sort((a, b) => rank(a) - rank(b));
-  return trust.length === 0 ? null : <Fingerprints questions={trust} />;
+  return trust.length === 0 ? null : <Fingerprints asked={trust} />;
 }
 
 function useAnswer(): (question: Question, answers: readonly string[] | null) => void {
@@ -49,12 +49,17 @@ function useStillConnecting(questions: readonly Trust[]): number {
   return waited === questions.length ? 0 : others;
 }
 
-function Fingerprints({ questions }: { readonly questions: readonly Trust[] }) {
+function Fingerprints({ asked }: { readonly asked: readonly Trust[] }) {
   const words = useWords(shell);
-  const answer = useAnswer();
+  const answerOne = useAnswer();
+  // the status and a run may ask about the same key
+  const keyOf = ({ host, ask }: Trust): string => JSON.stringify([host, ask]);
+  const questions = [...new Map(asked.map((question) => [keyOf(question), question])).values()];
+  const answer = (question: Trust, answers: readonly string[] | null) =>
+    asked.filter((other) => keyOf(other) === keyOf(question)).forEach((same) => answerOne(same, answers));
   const { shown, filter, more } = useLongList(questions, { first: 50 });
   const others = useStillConnecting(questions);
-  const all = (answers: readonly string[] | null) => questions.forEach((question) => answer(question, answers));
+  const all = (answers: readonly string[] | null) => asked.forEach((question) => answerOne(question, answers));
   return (
     <Modal opened onClose={() => all(null)} withCloseButton={false} size="xl" title={words.trustTitle(questions.length)}>
       <p className="quiet">

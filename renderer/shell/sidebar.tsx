@@ -1,88 +1,88 @@
-import { useDeferredValue, useMemo } from 'react';
-import { titlesOf } from '../../shared/operations/requests.ts';
+import { runTitles } from '../../shared/operations/requests.ts';
+import { consoleWords } from '../locales/console.ts';
 import { useLanguage, useWords } from '../locales/language.tsx';
 import { shell } from '../locales/shell.ts';
-import { deploymentSteps, hashOf, surveySteps, type ScreenName, type StepName } from '../router/route.ts';
+import { hashOf, type ScreenName } from '../router/route.ts';
 import { useCluster } from '../store/use-cluster.tsx';
 import { wasBegun } from '../store/was-begun.ts';
-import { stepState, type StepState } from './step-state.ts';
+import { runState } from './step-state.ts';
+import { WizardSteps } from './wizard-steps.tsx';
 
-const marks: Readonly<Record<StepState, string | undefined>> = {
-  todo: undefined,
-  done: '✓',
-  attention: '!',
-  busy: '…',
-  paused: '‖',
-  unknown: '?',
-};
+interface Props {
+  readonly dir: string;
+  /** Undefined for the overview. */
+  readonly current: ScreenName | undefined;
+}
 
-/**
- * The sidebar: the steps of a deployment or a survey with their states, and the cluster's status if it may exist. All of them can
- * be opened at any time.
- */
-export function Sidebar({ dir, current }: { readonly dir: string; readonly current: ScreenName | undefined }) {
+/** The wizard's steps until the cluster is deployed, and from then on the pages of its console. */
+export function Sidebar(props: Props) {
   const words = useWords(shell);
-  // with hundreds of nodes, running all checks would delay typing
-  const { summary, record, draft, kept, bundle, hosts, surveying, lost, refused } = useDeferredValue(
-    useCluster((state) => state),
-  );
-  const language = useLanguage();
-  // every run is shown on the page of the deployment
-  const operation = summary.run?.operation ?? 'deploy';
-  const isSurvey = draft.purpose === 'survey';
-  const names: readonly StepName[] = isSurvey ? surveySteps : deploymentSteps;
-  const states = useMemo(
-    () => names.map((step) => stepState(step, { summary, record, draft, kept, bundle, hosts, surveying, lost, refused })),
-    [names, summary, record, draft, kept, bundle, hosts, surveying, lost, refused],
-  );
+  const summary = useCluster((state) => state.summary);
+  const isSurvey = useCluster(({ draft }) => draft.purpose === 'survey');
+  if (summary.stands) return <ConsolePages {...props} />;
+  const hasPast = wasBegun(summary) || summary.condition !== undefined;
+  const beside = isSurvey ? [] : hasPast ? ([undefined, 'backups', 'security', 'history'] as const) : (['security'] as const);
   return (
     <nav className="rail" aria-label={isSurvey ? words.surveyRail : words.rail}>
-      <ol>
-        {names.map((step, index) => {
-          const state = states[index] ?? 'todo';
-          const says = words.stepState[state];
-          return (
-            <li key={step}>
-              <a
-                href={hashOf({ page: 'cluster', dir, step })}
-                aria-current={step === current ? 'step' : undefined}
-                data-state={state}
-              >
-                <span className="mark" aria-hidden>
-                  {marks[state] ?? index + 1}
-                </span>
-                <span>
-                  {words.steps[step]}
-                  {step === 'deploy' && operation !== 'deploy' && (
-                    <small>{titlesOf(operation, language, summary.run?.variant).name}</small>
-                  )}
-                  {says !== '' && <small>{says}</small>}
-                </span>
-              </a>
-            </li>
-          );
-        })}
-      </ol>
-      {!isSurvey &&
-        wasBegun(summary) &&
-        (
-          [
-            ['status', '≡', words.steps.status],
-            [undefined, '⌂', words.clusterPage],
-          ] as const
-        ).map(([step, mark, name]) => (
-          <a
-            key={mark}
-            className="beside"
-            href={hashOf({ page: 'cluster', dir, step })}
-            aria-current={current === step ? 'page' : undefined}
-          >
-            <span className="mark" aria-hidden>
-              {mark}
-            </span>
-            {name}
-          </a>
-        ))}
+      <WizardSteps {...props} />
+      {beside.map((step) => (
+        <Page key={step ?? ''} {...props} step={step} />
+      ))}
     </nav>
+  );
+}
+
+const settings = ['network', 'nodes', 'package', 'checks', 'confirm'] as const;
+
+function ConsolePages(props: Props) {
+  const { dir, current } = props;
+  const words = useWords(consoleWords);
+  const { stepState } = useWords(shell);
+  const language = useLanguage();
+  const summary = useCluster((state) => state.summary);
+  const lost = useCluster((state) => state.lost);
+  const state = runState({ summary, lost });
+  const inSettings = settings.some((step) => step === current);
+  return (
+    <nav className="rail" aria-label={words.rail}>
+      {([undefined, 'node-status', 'backups', 'certificates', 'upgrade', 'security'] as const).map((step) => (
+        <Page key={step ?? ''} {...props} step={step} />
+      ))}
+      <a className="page" href={hashOf({ page: 'cluster', dir, step: 'network' })}>
+        {words.settings}
+      </a>
+      {inSettings && settings.map((step) => <Page key={step} {...props} step={step} below={words.settingsPages[step]} />)}
+      <Page {...props} step="history" />
+      <Page {...props} step="hand-over" />
+      {summary.run !== undefined && (
+        <a
+          className="page latest-run"
+          href={hashOf({ page: 'cluster', dir, step: 'deploy' })}
+          aria-current={current === 'deploy' ? 'page' : undefined}
+          data-state={state}
+        >
+          <span>
+            {words.latestRun}
+            <small>
+              {runTitles({ ...summary.run, nodes: [] }, language).name} · {stepState[state]}
+            </small>
+          </span>
+        </a>
+      )}
+    </nav>
+  );
+}
+
+/** @param below its name as a part of the settings */
+function Page({ dir, current, step, below }: Props & { readonly step: ScreenName | undefined; readonly below?: string }) {
+  const words = useWords(shell);
+  return (
+    <a
+      className={below === undefined ? 'page' : 'page below'}
+      href={hashOf({ page: 'cluster', dir, step })}
+      aria-current={current === step ? 'page' : undefined}
+    >
+      {below ?? (step === undefined ? words.overview : words.steps[step])}
+    </a>
   );
 }

@@ -21,6 +21,7 @@ const known = (change: Partial<Draft>, more: Partial<Known> = {}): Known => {
     surveying: false,
     lost: false,
     refused: false,
+    visited: new Set(['network', 'checks']),
     record: undefined,
     ...more,
   };
@@ -77,7 +78,7 @@ test('a cluster from a hand-over has no run, but its steps are done', () => {
   const { summary } = known({});
   const nodes = [{ ...emptyNode('a'), name: 'm1', address: '10.0.0.11' }];
   const copy = known({ nodes }, { summary: { ...summary, stage: 'finished', stands: true } });
-  for (const step of ['nodes', 'network', 'checks', 'confirm', 'deploy', 'hand-over'] as const)
+  for (const step of ['nodes', 'network', 'checks', 'confirm', 'deploy'] as const)
     expect([step, stepState(step, copy)]).toEqual([step, 'done']);
   expect(stepState('package', copy)).toBe('todo');
 });
@@ -90,4 +91,9 @@ test('a run that failed before it reached a host does not say that hosts were co
     { summary: { ...summary, stage: 'failed', run: { id: 'r', startedAt: 0, outcome: 'failed' } } },
   );
   expect([stepState('nodes', failed), stepState('checks', failed)]).toEqual(['todo', 'todo']);
+});
+
+test('a step with valid defaults is not ticked before it was opened', () => {
+  expect(stepState('network', known({}, { visited: new Set() }))).toBe('todo');
+  expect(stepState('network', known({}, { visited: new Set(['network']) }))).toBe('done');
 });

@@ -7,17 +7,25 @@ import type { StepName } from '../router/route.ts';
 import { acceptedIn } from '../store/accepted.ts';
 import type { ClusterState, Verified } from '../store/cluster.ts';
 import { findingsOf, specFrom } from '../store/use-spec.ts';
+import { wasBegun } from '../store/was-begun.ts';
 
 /** The state of a step in the sidebar. */
 export type StepState = 'todo' | 'busy' | 'paused' | 'unknown' | 'attention' | 'done';
 
 export type Known = Pick<
   ClusterState,
-  'summary' | 'record' | 'draft' | 'kept' | 'bundle' | 'hosts' | 'surveying' | 'lost' | 'refused'
+  'summary' | 'record' | 'draft' | 'kept' | 'bundle' | 'hosts' | 'surveying' | 'lost' | 'refused' | 'visited'
 >;
 
 /** The state of a step, from what the window knows of the cluster. */
 export function stepState(step: StepName, known: Known): StepState {
+  const state = foundState(step, known);
+  // valid defaults are no decision: they are done once somebody has seen them
+  const isUnseen = (step === 'network' || step === 'checks') && !known.visited.has(step) && !wasBegun(known.summary);
+  return state === 'done' && isUnseen ? 'todo' : state;
+}
+
+function foundState(step: StepName, known: Known): StepState {
   switch (step) {
     case 'package':
       return bundleState(known);
@@ -33,14 +41,13 @@ export function stepState(step: StepName, known: Known): StepState {
     case 'deploy':
       return runState(known);
     case 'hand-over':
-      return known.summary.stands ? 'done' : 'todo';
+      return 'todo';
   }
 }
 
-function confirmState({ refused, summary: { run, stands, stage } }: Known): StepState {
+function confirmState({ refused, summary: { stage } }: Known): StepState {
   if (refused && stage !== 'running') return 'attention';
-  // a copy from a hand-over has no runs, but its cluster exists
-  return run !== undefined || stands ? 'done' : 'todo';
+  return stage === 'draft' ? 'todo' : 'done';
 }
 
 const verification: Readonly<Record<Verified['state'], StepState>> = { 'going-on': 'busy', sound: 'done', failed: 'attention' };
@@ -88,7 +95,7 @@ function checksState(known: Known): StepState {
   return lacking.length === 0 ? 'done' : 'todo';
 }
 
-function runState({ summary, lost }: Known): StepState {
+export function runState({ summary, lost }: Pick<Known, 'summary' | 'lost'>): StepState {
   switch (summary.stage) {
     case 'survey':
     case 'draft':

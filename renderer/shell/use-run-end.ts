@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { titlesOf } from '../../shared/operations/requests.ts';
+import { runTitles } from '../../shared/operations/requests.ts';
 import { isLost, useStream } from '../api/use-stream.ts';
 import { showInTab, showRunInTab } from '../components/tab.ts';
 import { useLanguage } from '../locales/language.tsx';
@@ -55,9 +55,9 @@ function useEndNotice(): void {
   useEffect(() => {
     const hasEnded = before.current === 'running' && stage !== 'running';
     before.current = stage;
-    const { outcome, operation = 'deploy' } = run ?? {};
+    const outcome = run?.outcome;
     if (!hasEnded || !document.hidden || outcome === undefined || outcome === 'cancelled') return undefined;
-    const title = titlesOf(operation, language, run?.variant)[outcome];
+    const title = runTitles(run ?? {}, language)[outcome];
     if ('Notification' in window && Notification.permission === 'granted') {
       const notice = new Notification(`${name}: ${title}`, { tag: run?.id ?? name });
       notice.onclick = () => window.focus();

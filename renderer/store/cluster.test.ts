@@ -31,6 +31,7 @@ function engineOf(asked: string[] = []) {
     kept,
     'clusters.open': () => Promise.resolve(summary),
     'clusters.record': () => Promise.resolve({}),
+    'clusters.pending': () => Promise.resolve({ changes: [], isInvalid: false, permanent: [] }),
     'clusters.draft': () => Promise.resolve(kept.draft),
     'clusters.saveDraft': ({ draft }: { draft: Draft }) => {
       kept.draft = draft;

@@ -9,6 +9,9 @@ import type { Engine } from '../api/engine.tsx';
 import { problemsOf } from '../api/problems-of.ts';
 import { rememberedHosts, settledHosts, surveyedHosts, type Hosts, unansweredHosts } from './hosts.ts';
 import { Saver, type Saving } from './saver.ts';
+import type { Output } from '../../shared/contract/engine-api.ts';
+import type { OperationRequest } from '../../shared/operations/requests.ts';
+import type { ScreenName } from '../router/route.ts';
 
 /** The bundle of the draft: its manifest is available as soon as it was read, while the blobs are still being verified. */
 export type OpenedBundle =
@@ -37,6 +40,14 @@ export interface ChangedKey {
   readonly found: string;
 }
 
+/** The dialog that starts an operation. */
+export type Flow =
+  | OperationRequest
+  | { readonly operation: 'add-nodes' }
+  | { readonly operation: 'discard' }
+  | { readonly operation: 'replace'; readonly node: string }
+  | { readonly operation: 'renew'; readonly goesOn: boolean };
+
 /** Everything that the window knows of the open cluster. */
 export interface ClusterState {
   readonly summary: ClusterSummary;
@@ -46,6 +57,11 @@ export interface ClusterState {
   /** The names of the secrets in the vault; undefined until they are known. */
   readonly kept: ReadonlySet<string> | undefined;
   readonly saving: Saving;
+  /** What the saved draft asks for, as the engine says; undefined until it is known. */
+  readonly pending: Output<'clusters.pending'> | undefined;
+  readonly flow: Flow | undefined;
+  /** The screens that were shown since the cluster was opened. */
+  readonly visited: ReadonlySet<ScreenName>;
   readonly bundle: OpenedBundle;
   readonly hosts: Hosts;
   /** Whether a survey is in progress. */
@@ -61,6 +77,11 @@ export interface ClusterState {
 
   /** Requests the names of the secrets in the vault again. */
   readonly askKept: () => Promise<void>;
+  /** Saves the draft, and requests what it asks for. */
+  readonly askPending: () => Promise<void>;
+  /** Opens the dialog of an operation, or closes it. */
+  readonly begin: (flow: Flow | undefined) => void;
+  readonly visit: (screen: ScreenName) => void;
   /** Changes the draft, which is saved a moment later. */
   readonly edit: (change: (draft: Draft) => Draft) => void;
   /** Saves unsaved changes now. */
@@ -106,6 +127,7 @@ export async function openCluster(engine: Engine, dir: string, signal: AbortSign
       (seen) => store.setState({ hosts: rememberedHosts(draft.nodes, seen) }),
       (thrown: unknown) => store.setState({ surveyProblems: problemsOf(thrown) }),
     );
+  if (summary.stands) await store.getState().askPending();
   if (draft.bundle !== '') store.getState().choosePackage(draft.bundle);
   // the content of a locked vault is unknown
   void store
@@ -120,6 +142,7 @@ type Asked = Pick<
   Engine,
   | 'clusters.open'
   | 'clusters.record'
+  | 'clusters.pending'
   | 'clusters.draft'
   | 'clusters.saveDraft'
   | 'secrets.names'
@@ -163,7 +186,17 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
   /** The hosts whose address or login was changed during the present survey: its answers about them are out of date. */
   let edited = new Set<string>();
   return createStore<ClusterState>((set, get) => {
-    const saver = new Saver<Draft>(save, (saving) => set({ saving }));
+    let asked = 0;
+    const askPending = async (): Promise<void> => {
+      const mine = ++asked;
+      // if the workspace cannot be read, the plan says why
+      const pending = await engine['clusters.pending']({ dir }, signal).catch(() => undefined);
+      if (mine === asked && !signal.aborted) set({ pending });
+    };
+    const saver = new Saver<Draft>(save, (saving) => {
+      set({ saving });
+      if (saving.state === 'saved' && get().summary.stands) void askPending();
+    });
 
     const amendBundle = (change: { verified: Verified } | { distrusted: readonly Problem[] }, until: AbortSignal) => {
       const { bundle } = get();
@@ -191,6 +224,9 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
       draft,
       kept: undefined,
       saving: { state: 'saved' },
+      pending: undefined,
+      flow: undefined,
+      visited: new Set(),
       bundle: { state: 'none' },
       hosts: new Map(),
       surveying: false,
@@ -203,6 +239,10 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
         const names = await engine['secrets.names']({ dir }, signal);
         if (!signal.aborted) set({ kept: new Set(names) });
       },
+
+      askPending: () => saver.flush().then(askPending),
+      begin: (flow) => set({ flow }),
+      visit: (screen) => set(({ visited }) => (visited.has(screen) ? {} : { visited: new Set([...visited, screen]) })),
 
       edit: (change) => {
         set((held) => ({ draft: change(held.draft), refused: false }));
@@ -301,6 +341,7 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
       refresh: async () => {
         const latest = await engine['clusters.open']({ dir }, signal);
         const record = await recordIn(engine, latest, signal);
+        if (latest.stands) await askPending();
         if (signal.aborted) return;
         // joining may change a host's name and machine id, so earlier facts would contradict the record
         const areStale = joinedIn(record) !== joinedIn(get().record);

@@ -20,3 +20,7 @@ export const useDraft = <T,>(part: (draft: Draft) => T): T => useCluster((state)
 
 /** Changes the draft: `edit((draft) => ({ ...draft, name }))`. */
 export const useEdit = (): ClusterState['edit'] => useCluster((state) => state.edit);
+
+/** Opens the dialog of an operation; undefined while a run is in progress, since a cluster has one at a time. */
+export const useBegin = (): ClusterState['begin'] | undefined =>
+  useCluster(({ begin, summary }) => (summary.stage === 'running' ? undefined : begin));

@@ -14,6 +14,7 @@ import { isNew } from '../../shared/preflight/connectivity/attempts.ts';
 import { type ConnectivityCheck, connectivityCheckOf } from '../../shared/preflight/connectivity/check.ts';
 import type { ClusterState } from './cluster.ts';
 import { useDraft } from './use-cluster.tsx';
+import { expectedScope } from '../../shared/cluster/pending.ts';
 
 const made = new WeakMap<Draft, DraftSpec>();
 
@@ -73,15 +74,12 @@ function checked(spec: ClusterSpec, { hosts, bundle, summary, record: kept }: Kn
   const record = kept?.stage === 'standing' && [...facts.values()].some((one) => isJoined(one, summary.uid)) ? kept : undefined;
   const joining = new Set(record && joiningIn(spec, record));
   const nodes = spec.nodes.filter(({ name }) => facts.has(name) || (record !== undefined && !joining.has(name)));
-  const none = new Set<never>();
-  // of the changed settings, only this one decides how grave a finding is
-  const settings = new Set(
-    JSON.stringify(spec.registry) === JSON.stringify(record?.spec.registry) ? [] : (['registry'] as const),
-  );
-  const scope = { kind: 'follow', joining, started: none, settings, ailing: none, left: none } as const;
-  const cluster = record && { record, scope };
+  const cluster = record && { record, scope: expectedScope(withFrozenDefaults(spec, record), record) };
   const site = siteOf({ ...withFrozenDefaults(spec, record), nodes }, summary.uid, facts, bundle.manifest, cluster);
-  const findings = [...bundle.distrusted.map(signatureFinding), ...runChecks(site)];
+  const findings = [
+    ...bundle.distrusted.map(signatureFinding),
+    ...runChecks(site).filter(({ check }) => !withThePlan.includes(check)),
+  ];
   const connectivityCheck =
     site.nodes.length > 1 && site.nodes.some(isNew) ? (connectivityCheckOf(site) ?? 'not-tried') : undefined;
   return {

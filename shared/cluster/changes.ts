@@ -96,7 +96,7 @@ function begun({ spec, observed }: Situation, record: ClusterRecord): Changes {
       ...spec.nodes
         .filter(({ name }) => isMaster(spec, name) && identityOf(record, name) === undefined)
         .map(({ name }) => problem('cluster.master-added', { node: name })),
-      ...differences(spec, record).flatMap((difference) => {
+      ...changedSettings(spec, record).flatMap((difference) => {
         const how = changeableOf(difference);
         return isFollowed(how) && !isDeployed(how) ? [cannotChange(difference, 'once-finished')] : refusal(difference, how);
       }),
@@ -106,10 +106,10 @@ function begun({ spec, observed }: Situation, record: ClusterRecord): Changes {
 
 function follow({ spec, state, observed, etcdVersion }: Situation, record: ClusterRecord): Changes {
   const joining = joiningIn(spec, record);
-  const found = differences(spec, record);
+  const found = changedSettings(spec, record);
   // what an unfinished run has changed must also be brought to the wanted value, or back to the former one
   const halfway = (record.attempted ?? [])
-    .flatMap((attempted) => differences(spec, { ...record, spec: attempted }))
+    .flatMap((attempted) => changedSettings(spec, { ...record, spec: attempted }))
     .filter(({ node }) => node === undefined || !joining.includes(node));
   const changed = new Set([...found, ...halfway].map(changeableOf));
   const settings = followed.filter((setting) => changed.has(setting));
@@ -172,7 +172,7 @@ function silentOnly({ hosts }: Observed, { nodes, attempted = [] }: ClusterRecor
 }
 
 /** Only existing nodes are compared. Writing a node's present host name into the spec is no change. */
-const differences = (spec: ClusterSpec, record: ClusterRecord): Difference[] =>
+export const changedSettings = (spec: ClusterSpec, record: ClusterRecord): Difference[] =>
   differencesOf(
     record.spec,
     spec,

@@ -7,6 +7,7 @@ const fields = [
   '{.status.conditions[?(@.type=="Ready")].status}',
   '{.status.addresses[?(@.type=="InternalIP")].address}',
   '{.status.nodeInfo.kubeletVersion}',
+  '{.spec.unschedulable}',
 ];
 
 /** Asks for the namespaces and the nodes in one request. The uid of kube-system identifies the cluster. */
@@ -35,8 +36,17 @@ export function apiViewOf(answer: { readonly status: number; readonly output: st
 }
 
 const nodesIn = (rows: readonly (readonly string[])[]): KubeNode[] =>
-  rows.flatMap(([kind, name, uid, ready, address, version]) =>
+  rows.flatMap(([kind, name, uid, ready, address, version, unschedulable]) =>
     kind === 'Node' && /^[a-z0-9.-]{1,253}$/.test(name ?? '')
-      ? [{ name: plain(name), uid: plain(uid), ready: ready === 'True', address: plain(address), version: plain(version) }]
+      ? [
+          {
+            name: plain(name),
+            uid: plain(uid),
+            ready: ready === 'True',
+            address: plain(address),
+            version: plain(version),
+            ...(unschedulable === 'true' && { cordoned: true as const }),
+          },
+        ]
       : [],
   );

@@ -31,6 +31,8 @@ export interface SurveyedSite {
   readonly gone?: readonly string[] | undefined;
   /** The spec that the cluster runs with; absent until a deployment has finished. */
   readonly deployed?: ClusterSpec;
+  /** The names of its nodes, and of those that have begun to join; absent until then too. */
+  readonly members?: ReadonlySet<string>;
 }
 
 /** Everything that checks and planner use for their decisions. */
@@ -111,7 +113,7 @@ export function surveyedSite(
     nodes,
     masters: nodes.filter((n) => n.master),
     away: [],
-    ...(record?.stage === 'standing' && { deployed: record.spec }),
+    ...(record?.stage === 'standing' && { deployed: record.spec, members: new Set(record.nodes.map(({ name }) => name)) }),
   };
 }
 

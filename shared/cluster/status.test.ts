@@ -92,8 +92,8 @@ describe('the status', () => {
 
   test.each<[string, Readonly<Record<string, Partial<HostView>>>, Partial<Seen>]>([
     ['a host was not reached', {}, unreachable],
-    ['nobody holds the virtual address', {}, { vipHolders: [] }],
-    ['two hold the virtual address', {}, { vipHolders: ['m1', 'm2'] }],
+    ['nobody holds the VIP', {}, { vipHolders: [] }],
+    ['two hold the VIP', {}, { vipHolders: ['m1', 'm2'] }],
     ['an API server is silent', { m2: { api: { kind: 'silent', said: '' } } }, {}],
     ['a member of etcd is away', { m2: { etcd: undefined } }, {}],
     ['a host has lost its mark', { w1: { mark: undefined, signs: [] } }, {}],

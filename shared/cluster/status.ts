@@ -4,20 +4,23 @@ import { mountOf } from './facts/mount-of.ts';
 import type { HostFacts } from '../model/facts.ts';
 import { atMost, said } from '../model/said.ts';
 import { type EtcdAlarm, etcdAlarm, type HostView, type Observed } from '../model/observed.ts';
-import type { BackupSpec, ClusterSpec } from '../spec/cluster-spec.ts';
+import { type BackupSpec, type ClusterSpec, role } from '../spec/cluster-spec.ts';
 import { problem } from '../problems/problem-schema.ts';
 import { type Problem, problem as problemOf } from '../problems/problem.ts';
 import { isOverdue } from '../spec/backup-interval.ts';
 import { resolveNode } from '../spec/resolve.ts';
-import { type ClusterRecord, isOfFormer } from './record.ts';
+import { type ClusterRecord, identityOf, isOfFormer } from './record.ts';
 import { clusterState, isServing, isForeignHost, seenIn, type StateKind, stateOf } from './state.ts';
 import { limits } from '../model/limits.ts';
 import { releases } from '../catalog/releases.ts';
 import { compareVersions, minorOf, versionIn } from '../catalog/upgrade-path.ts';
+import { clusterCondition } from './condition.ts';
 
 // The state of a cluster as `barque status` prints it and the interface shows it. The schema limits text that came from hosts.
 
 const isoTime = said().describe('ISO 8601');
+
+const space = z.strictObject({ free: z.number().min(0), size: z.number().min(0) });
 
 /** A host: whether it was reached, and which cluster it belongs to, by its mark and files. */
 export const hostStatus = z.strictObject({
@@ -28,6 +31,17 @@ export const hostStatus = z.strictObject({
   belongs: z
     .enum(['here', 'elsewhere', 'nowhere', 'unknown'])
     .describe('to this cluster, another one, or none; unknown if the host was not reached'),
+  hostname: said().optional().describe('its name in Kubernetes; absent before it joins'),
+  roles: z.array(role).max(2).optional(),
+  usage: z
+    .strictObject({
+      cpus: z.int().min(0),
+      load: z.number().min(0).describe('the load average of one minute'),
+      memory: space.describe('in bytes; `free` is MemAvailable'),
+      disk: space.optional().describe("in bytes, of the fullest file system with the cluster's data"),
+    })
+    .optional()
+    .describe('absent if the host did not tell'),
 });
 export type HostStatus = z.infer<typeof hostStatus>;
 
@@ -54,19 +68,27 @@ export type MemberStatus = z.infer<typeof memberStatus>;
 export const apiStatus = z.strictObject({ host: said(), state: z.enum(['answers', 'refuses', 'silent', 'unknown']) });
 export type ApiStatus = z.infer<typeof apiStatus>;
 
-export const nodeStatus = z.strictObject({ name: said(), uid: said(), ready: z.boolean(), address: said(), version: said() });
+export const nodeStatus = z.strictObject({
+  name: said(),
+  uid: said(),
+  ready: z.boolean(),
+  address: said(),
+  version: said(),
+  cordoned: z.literal(true).optional(),
+});
 
 /** The state of a cluster at one moment, as far as its hosts answered. */
 export const clusterStatus = z.strictObject({
   at: z.number().int().describe('milliseconds since the epoch'),
   state: clusterState,
+  condition: clusterCondition.optional(),
   hosts: z.array(hostStatus).max(limits.nodes),
   /** The Kubernetes nodes, from the first API server that answers; undefined if none does. */
   nodes: atMost(5000, nodeStatus).optional(),
   /** One entry for each master. */
   etcd: z.array(memberStatus).max(limits.nodes),
   apiServers: z.array(apiStatus).max(limits.nodes),
-  /** The virtual address and the masters that hold it (exactly one if all is well); absent if the masters hold none. */
+  /** The VIP and the masters that hold it (exactly one if all is well); absent if the masters hold none. */
   vip: z.strictObject({ address: said(), holders: z.array(said()).max(limits.nodes) }).optional(),
   /** Why hosts were not reached. */
   problems: z.array(problem),
@@ -119,6 +141,7 @@ export interface Seen extends Pick<ClusterStatus, 'problems' | 'skipped' | 'expi
   readonly quotas?: ReadonlyMap<string, number | undefined>;
   /** The file systems of the hosts that were reached. */
   readonly mounts: ReadonlyMap<string, HostFacts['mounts']>;
+  readonly usages?: ReadonlyMap<string, HostStatus['usage']>;
 }
 
 /**
@@ -126,7 +149,7 @@ export interface Seen extends Pick<ClusterStatus, 'problems' | 'skipped' | 'expi
  * @param uid the workspace's uid, which marks its hosts
  */
 export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterStatus {
-  const { record, observed, vipHolders, problems, skipped, backups, scheduled, quotas, mounts, expires } = seen;
+  const { record, observed, vipHolders, problems, skipped, backups, scheduled, quotas, mounts, expires, usages } = seen;
   const viewOf = (name: string) => observed.hosts.find(({ host, reached }) => host === name && reached);
   const resolved = spec.nodes.map((row) => resolveNode(spec, row)).filter(({ master }) => master);
   const masters = resolved.map(({ name }) => name);
@@ -136,14 +159,18 @@ export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterSta
   return clusterStatus.parse({
     at: observed.at,
     state: stateOf(uid, record, observed),
-    hosts: spec.nodes.map(({ name, address, nodeAddress = address }): HostStatus => {
+    hosts: spec.nodes.map(({ name, address, nodeAddress = address, roles }): HostStatus => {
       const view = viewOf(name);
+      const [hostname, usage] = [identityOf(record, name)?.hostname, usages?.get(name)];
       return {
         name,
         address,
         ...(nodeAddress !== address && { nodeAddress }),
         reached: view !== undefined,
         belongs: belonging(uid, view),
+        roles,
+        ...(hostname !== undefined && { hostname }),
+        ...(usage && { usage }),
       };
     }),
     nodes: observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0],
@@ -244,18 +271,25 @@ export const isHealthy = ({ state, hosts, nodes = [], etcd, apiServers, vip, pro
   apiServers.every(({ state: api }) => api === 'answers') &&
   (vip === undefined || vip.holders.length === 1);
 
+/** Whether the API answers and etcd has quorum. */
+export const isWorking = ({ kind }: ClusterStatus['state']): boolean => kind === 'standing' || kind === 'degraded';
+
 /** The state as it is explained to a person, with more distinctions if other actions follow. */
-export type Meaning = StateKind | 'founded' | 'unhealthy' | 'etcd-full';
+export type Meaning =
+  StateKind | 'founded' | 'unhealthy' | 'etcd-full' | 'shut-down' | 'upgrade-paused' | 'replacement-unfinished';
 
 /**
  * `founded` is `begun`, possibly with data; `unhealthy` is `standing`, but something is wrong. `etcd-full` is NOSPACE while all members
  * answer: it also explains silent API servers and nodes that are not Ready.
  */
 export function meaningOf(status: ClusterStatus): Meaning {
-  const { state } = status;
+  const { state, condition } = status;
   if (state.kind === 'begun' && state.founded) return 'founded';
   const isFull = status.etcd.length > 0 && status.etcd.every((member) => alarmsOf(member).includes('NOSPACE'));
   if (isFull && ['standing', 'degraded', 'silent'].includes(state.kind)) return 'etcd-full';
+  if (condition?.kind === 'shut-down' && state.kind === 'silent') return condition.kind;
+  if (isWorking(state) && (condition?.kind === 'upgrade-paused' || condition?.kind === 'replacement-unfinished'))
+    return condition.kind;
   return state.kind === 'standing' && !isHealthy(status) ? 'unhealthy' : state.kind;
 }
 
@@ -276,7 +310,7 @@ export function toleratedFailures({
   etcd,
   apiServers,
 }: Pick<ClusterStatus, 'state' | 'etcd' | 'apiServers'>): number | undefined {
-  if (state.kind !== 'standing' && state.kind !== 'degraded') return undefined;
+  if (!isWorking(state)) return undefined;
   const voters = etcd.filter((member) => member.state !== 'joining');
   const aboveQuorum = voters.filter((member) => member.state === 'healthy').length - (Math.floor(voters.length / 2) + 1);
   return Math.max(0, Math.min(aboveQuorum, apiServers.filter((server) => server.state === 'answers').length - 1));

@@ -6,6 +6,8 @@ import { problem } from '../problems/problem-schema.ts';
 import { runOperation } from '../operations/requests.ts';
 import { call } from './define.ts';
 import { nothing, path, runOutcome } from './scalars.ts';
+import { clusterCondition } from '../cluster/condition.ts';
+import { pendingChange, permanentSetting } from '../cluster/pending.ts';
 
 /**
  * The result of a cluster's latest run. `survey`: its hosts were only probed. After `interrupted` and `failed` the run can be
@@ -26,6 +28,7 @@ export const clusterSummary = z.strictObject({
   stage,
   /** Whether any run has succeeded. Then there is an endpoint and something to hand over, even if later runs failed. */
   stands: z.boolean(),
+  condition: clusterCondition.optional(),
   /** Whether the masters of the deployed cluster have a registry. */
   ownRegistry: z.literal(true).optional(),
   /** The latest run; `paused` if it is running but starts no new steps. */
@@ -34,6 +37,8 @@ export const clusterSummary = z.strictObject({
       id: z.string(),
       operation: runOperation.optional(),
       variant: z.string().optional(),
+      nodes: z.array(z.string()).optional(),
+      backup: z.string().optional(),
       startedAt: z.number(),
       outcome: runOutcome.optional(),
       paused: z.boolean().optional(),
@@ -49,6 +54,18 @@ export type ClusterSummary = z.infer<typeof clusterSummary>;
 
 const unusableCluster = z.strictObject({ dir: path, problems: z.array(problem).min(1) });
 export type UnusableCluster = z.infer<typeof unusableCluster>;
+
+const savedBackup = z.strictObject({
+  name: z.string(),
+  at: z.number().describe('milliseconds since the epoch'),
+  path: z.string().describe('of its folder'),
+  size: z.number().describe('of the snapshot, in bytes'),
+  kubernetes: z.string(),
+  nodes: z.int(),
+  tested: z.boolean().describe('whether a test restore has served it'),
+  former: z.boolean().describe('whether it is of a cluster that was deleted or created anew'),
+});
+export type SavedBackup = z.infer<typeof savedBackup>;
 
 /** The clusters on this machine, each with its workspace. */
 export const clusters = {
@@ -82,6 +99,20 @@ export const clusters = {
   'clusters.record': call(z.strictObject({ dir: path }), z.strictObject({ record: clusterRecord.optional() })),
   'clusters.draft': call(z.strictObject({ dir: path }), draft),
   'clusters.saveDraft': call(z.strictObject({ dir: path, draft }), nothing),
+  /** What the saved draft asks for. Contacts no host. */
+  'clusters.pending': call(
+    z.strictObject({ dir: path }),
+    z.strictObject({
+      changes: z.array(pendingChange).describe('how it differs from a deployed cluster'),
+      isInvalid: z.boolean().describe('whether it has errors, so that nothing can be said'),
+      permanent: z.array(permanentSetting).describe('before the first deployment: what cannot be changed after it'),
+    }),
+  ),
+  /** Sets the draft of a deployed cluster back to what was applied. Logins stay. */
+  'clusters.discard': call(z.strictObject({ dir: path }), draft),
+  /** The backups in the workspace, newest first. Contacts no host. */
+  'backups.list': call(z.strictObject({ dir: path }), z.array(savedBackup)),
+
   /** The names of the secrets in the vault, never their values. */
   'secrets.names': call(z.strictObject({ dir: path }), z.array(z.string())),
   /** Stores a secret in the vault; an empty value removes it. */

@@ -16,6 +16,10 @@ export const certificateSummary = z.strictObject({
 });
 export type CertificateSummary = z.infer<typeof certificateSummary>;
 
+/** Whom a cluster is for; empty where nothing was said. */
+export const project = z.strictObject({ customer: z.string().max(200), project: z.string().max(200) });
+export type Project = z.infer<typeof project>;
+
 /** What the operator takes away from a finished cluster. */
 export const handOver = {
   'handOver.summary': call(
@@ -30,12 +34,15 @@ export const handOver = {
       files: z.array(z.strictObject({ path: z.string(), size: z.number() })),
       /** Who is to renew the certificates; empty if nobody was named. */
       owner: z.string(),
+      project,
       /** The report, as Markdown, in the words of the window. */
       report: z.string(),
     }),
   ),
   /** Names who is to renew the certificates, for the report and the delivery document. */
   'handOver.setOwner': call(z.strictObject({ dir: path, owner: z.string().max(200) }), z.strictObject({})),
+  /** Names the customer and the project, for the same documents. */
+  'handOver.setProject': call(project.extend({ dir: path }), z.strictObject({})),
   /** A file in the workspace's `exports`, in pieces, for a browser that may run on another computer. */
   'handOver.read': stream(z.strictObject({ dir: path, file: z.string().max(4096) }), z.strictObject({ content: z.base64() })),
   /**

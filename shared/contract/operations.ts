@@ -3,9 +3,15 @@ import { operationRequest } from '../operations/requests.ts';
 import { call, stream } from './define.ts';
 import { question } from './hosts.ts';
 import { finding, plannedStep } from './plans.ts';
-import { path } from './scalars.ts';
+import { host, path } from './scalars.ts';
+import { leaveRequest } from '../operations/remove-node/request.ts';
+import { nodeDraft } from '../spec/draft/draft.ts';
 
 const input = z.strictObject({ dir: path, order: operationRequest });
+
+/** How a host is reached, as it was typed into a row. */
+export const newHost = nodeDraft.pick({ address: true, port: true, nodeAddress: true });
+export type NewHost = z.infer<typeof newHost>;
 
 export const operationPreview = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('doing'), what: z.enum(['reach', 'survey', 'check', 'plan', 'compare']) }),
@@ -26,4 +32,17 @@ export const operations = {
   'operations.preview': stream(input, operationPreview),
   /** Starts an operation as a run, and returns at once. `runs.resume` continues an interrupted one. */
   'operations.begin': call(input, z.strictObject({ run: z.string() })),
+  /**
+   * Replaces the host of a lost node, in two runs: the node leaves, then the new host joins. Returns the first at once. Other pending
+   * changes of the draft are not applied. @throws `spec.*` if the new host does not fit into the spec, `bundle.*`
+   */
+  'operations.replace': call(
+    z.strictObject({
+      dir: path,
+      node: host,
+      by: newHost,
+      skipBackup: leaveRequest.shape.skipBackup,
+    }),
+    z.strictObject({ run: z.string() }),
+  ),
 };

@@ -27,6 +27,15 @@ export type PracticeFault = z.infer<typeof practiceFault>;
 export const presentFault = z.strictObject({ host, fault: practiceFault, shows: z.string().optional() });
 export type PresentFault = z.infer<typeof presentFault>;
 
+const practiceHost = z.strictObject({
+  name: host,
+  address: z.string(),
+  port: z.int(),
+  nodeAddress: z.string(),
+  isSpare: z.boolean(),
+});
+export type PracticeHost = z.infer<typeof practiceHost>;
+
 /** Practice hosts: simulated nodes that exist only in this process. */
 export const practice = {
   /**
@@ -42,6 +51,8 @@ export const practice = {
     }),
     clusterSummary,
   ),
+  /** Every simulated host, with the spare ones. Faults are injected by these names, which need not be those of the nodes. */
+  'practice.hosts': call(z.strictObject({ dir: path }), z.array(practiceHost)),
   'practice.faults': call(z.strictObject({ dir: path }), z.array(presentFault)),
   'practice.inject': call(z.strictObject({ dir: path, host, fault: practiceFault }), nothing),
   'practice.mend': call(z.strictObject({ dir: path, host, fault: practiceFault }), nothing),

@@ -18,6 +18,9 @@ export const runSummary = z.strictObject({
   operation: runOperation.optional(),
   /** Which titles of the operation it has, if not the usual ones. */
   variant: z.string().optional(),
+  /** The nodes that it is about, and the name of the backup that it makes. */
+  nodes: z.array(z.string()).optional(),
+  backup: z.string().optional(),
   startedAt: instant,
   finishedAt: instant.optional(),
   outcome: runOutcome.optional(),
@@ -76,7 +79,12 @@ export const runs = {
    * All events of a run so far, then new ones until it ends. The stream of a failed run ends normally. A run that could not start
    * has no steps, and its last event says why. An interrupted run has no last event.
    */
-  'runs.follow': stream(which, followed),
+  'runs.follow': stream(
+    which.extend({
+      withEarlier: z.boolean().optional().describe('adds the steps that earlier attempts of a deployment have finished'),
+    }),
+    followed,
+  ),
   'runs.list': call(z.strictObject({ dir: path }), z.array(runSummary)),
   /** Starts no further steps; running steps continue. */
   'runs.pause': call(which, nothing),

@@ -4,10 +4,13 @@ import { problem } from '../problems/problem-schema.ts';
 import { scannedItem, scannedListener } from '../cluster/scan/scan.ts';
 import { stream } from './define.ts';
 import { question } from './hosts.ts';
-import { path } from './scalars.ts';
+import { host, path } from './scalars.ts';
+import { nodeDetails, serviceLogs } from '../cluster/node-details.ts';
+
+const asking = z.strictObject({ type: z.literal('question'), question });
 
 export const seenStatus = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.literal('question'), question }),
+  asking,
   z.strictObject({ type: z.literal('status'), status: clusterStatus }),
 ]);
 
@@ -30,9 +33,16 @@ export const status = {
    * @throws `workspace.broken` before the first deployment
    */
   'status.look': stream(z.strictObject({ dir: path }), seenStatus),
-  /** Compares the nodes with the benchmark, and keeps the result for the report. Changes nothing on them. */
-  'status.scan': stream(
-    z.strictObject({ dir: path }),
-    z.discriminatedUnion('type', [z.strictObject({ type: z.literal('question'), question }), scanned]),
+  /** The conditions, system pods and events of a node, from the API server on the master `via`. */
+  'status.node': stream(
+    z.strictObject({ dir: path, node: host, via: host }),
+    z.discriminatedUnion('type', [asking, z.strictObject({ type: z.literal('details'), details: nodeDetails })]),
   ),
+  /** The last lines of a service's log on a node. Needs no API server. */
+  'status.log': stream(
+    z.strictObject({ dir: path, node: host, service: z.enum(serviceLogs) }),
+    z.discriminatedUnion('type', [asking, z.strictObject({ type: z.literal('log'), lines: z.array(z.string()) })]),
+  ),
+  /** Compares the nodes with the benchmark, and keeps the result for the report. Changes nothing on them. */
+  'status.scan': stream(z.strictObject({ dir: path }), z.discriminatedUnion('type', [asking, scanned])),
 };

@@ -4,7 +4,7 @@ import { stream } from './define.ts';
 import { question } from './hosts.ts';
 import { path } from './scalars.ts';
 
-/** One file for somebody who helps with a cluster. */
+/** Support bundles. */
 export const support = {
   /**
    * Writes the latest runs, the state of the cluster, and the facts and logs of the hosts that answer into one zip in the workspace's

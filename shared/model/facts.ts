@@ -140,7 +140,7 @@ export const hostFacts = z.strictObject({
   registry: registryAnswer.optional(),
   /** What the host reached of the others; absent where that was not tried. */
   neighbours: neighbours.optional(),
-  /** For each requested address (the virtual address): whether anything answers there. */
+  /** For each requested address (the VIP): whether anything answers there. */
   answering: z.array(
     z.strictObject({
       address: z.ipv4(),

@@ -15,6 +15,7 @@ const known: Readonly<Record<string, number>> = {
   'barque-owner': 1,
   'barque-practice': 2,
   'barque-practice-host': 2,
+  'barque-project': 1,
   'barque-renewal': 1,
   'barque-run': 3,
   'barque-scan': 1,

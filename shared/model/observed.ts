@@ -44,7 +44,14 @@ export const etcdView = z.strictObject({
 export type EtcdView = z.infer<typeof etcdView>;
 
 /** A Kubernetes Node object. */
-export const kubeNode = z.strictObject({ name: text, uid: text, ready: z.boolean(), address: text, version: text });
+export const kubeNode = z.strictObject({
+  name: text,
+  uid: text,
+  ready: z.boolean(),
+  address: text,
+  version: text,
+  cordoned: z.literal(true).optional(),
+});
 export type KubeNode = z.infer<typeof kubeNode>;
 
 /** The answer of one master's API server, asked at the master's own address. */

@@ -30,7 +30,7 @@ export function flowsTo(role: Role, spec: ClusterSpec, sshPort: number): readonl
   ];
 }
 
-const whoHasAddress = { en: 'VRRP: which master has the virtual address', zh: 'VRRP：决定虚拟地址在哪台 master 上' };
+const whoHasAddress = { en: 'VRRP: which master has the VIP', zh: 'VRRP：决定虚拟 IP 在哪台 master 上' };
 const betweenPods = { en: 'traffic between pods (IPIP)', zh: 'Pod 之间的通信（IPIP）' };
 const asksTime = { en: 'NTP: time from the first master', zh: 'NTP：向第一台 master 对时' };
 const logsIn = { en: 'SSH between nodes', zh: '节点之间的 SSH' };

@@ -48,6 +48,33 @@ export const isClusterRequest = (request: AnyRequest): request is OperationReque
 
 export const variantOf = (request: AnyRequest): string | undefined => operationOf(request).variantOf?.(request);
 
+/** What names a run: its operation, which of its titles it has, and the nodes or the backup that it is about. */
+export interface RunName {
+  readonly operation?: RunOperation | undefined;
+  readonly variant?: string | undefined;
+  readonly nodes?: string[] | undefined;
+  readonly backup?: string | undefined;
+}
+
+export function runNameOf(request: AnyRequest): RunName {
+  const variant = variantOf(request);
+  const nodes = ('nodes' in request && request.nodes) || [];
+  return {
+    operation: request.operation,
+    ...(variant !== undefined && { variant }),
+    ...(nodes.length > 0 && { nodes }),
+    ...(request.operation === 'back-up' && !request.fetch && { backup: request.name }),
+  };
+}
+
+/** The titles of a run, each with the first of its nodes: "Nodes added: w2, w3". */
+export function runTitles({ operation = 'deploy', variant, nodes = [] }: RunName, language: Language): Titles {
+  const { name, running, success, failed } = titlesOf(operation, language, variant);
+  const listed = [...nodes.slice(0, 3), ...(nodes.length > 3 ? ['…'] : [])].join(language === 'zh' ? '、' : ', ');
+  const about = (title: string): string => (listed === '' ? title : `${title}${language === 'zh' ? '：' : ': '}${listed}`);
+  return { name: about(name), running: about(running), success: about(success), failed: about(failed) };
+}
+
 export function titlesOf(operation: RunOperation, language: Language, variant = ''): Titles {
   const { titles, variants = {} } = byName[operation];
   return ((Object.hasOwn(variants, variant) ? variants[variant] : undefined) ?? titles)[language];

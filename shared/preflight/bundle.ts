@@ -14,7 +14,7 @@ import { problem, type Problem } from '../problems/problem.ts';
 /** The bundle was made for this Kubernetes version and has everything that the spec needs, for the architecture of each host. */
 export const bundle: Check = {
   id: 'bundle',
-  name: { en: 'Package', zh: '离线包' },
+  name: { en: 'Bundle', zh: '离线包' },
   run: ({ spec, bundle: held, nodes, running }) => {
     const faults = manifestProblems(held, spec);
     const wanted = wantedOf(spec, faults.length === 0 ? podImages(spec, held, running) : undefined);

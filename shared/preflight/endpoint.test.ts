@@ -16,7 +16,7 @@ const withVip = (own: string) => [
 ];
 const answers = [{ address: vip, answers: true, mac: '02:aa:00:00:00:01' }];
 
-describe('the virtual address', () => {
+describe('the VIP', () => {
   test('another machine has it: reported once, with the MAC, though every host sees it', () => {
     const facts = { m1: { answering: answers }, m2: { answering: answers } };
     expect(found(endpoint, { facts })).toEqual(['blocker m1 check.vip-taken']);

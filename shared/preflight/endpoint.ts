@@ -5,12 +5,12 @@ import type { SiteNode } from '../cluster/site.ts';
 import { blocker, type Finding, type HostCheck, refusal } from './check.ts';
 
 /**
- * The virtual address must be unused or held by this cluster, and in the network of every master's NIC (VRRP does not cross
+ * The VIP must be unused or held by this cluster, and in the network of every master's NIC (VRRP does not cross
  * routers).
  */
 export const endpoint: HostCheck = {
   id: 'endpoint',
-  name: { en: 'Endpoint', zh: '端点' },
+  name: { en: 'Endpoint', zh: 'API 地址' },
   needs: { addresses: (settings) => [endpointOf(settings).virtualAddress ?? []].flat() },
   appliesTo: ({ spec }) => endpointOf(spec.endpoint).virtualAddress !== undefined,
   run: ({ spec, cluster, nodes, masters }) => {

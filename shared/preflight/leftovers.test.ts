@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { found, params } from '../../test/fixtures/findings.ts';
-import { clusterUid } from '../../test/fixtures/site.ts';
+import { recordFor } from '../../test/fixtures/cluster.ts';
+import { clusterUid, specOf } from '../../test/fixtures/site.ts';
 import { leftovers } from './leftovers.ts';
 
 const present = ['/etc/kubernetes/admin.conf', '/var/lib/etcd/member', '/usr/sbin/chronyd'];
@@ -41,4 +42,12 @@ test('a directory that the kubelet would empty must be empty already', () => {
 test("the keys of a site's own etcd are not replaced on a master, and do not matter on a worker", () => {
   const host = { present: ['/etc/etcd/pki/server.key'] };
   expect(found(leftovers, { facts: { m1: host, w1: host } })).toEqual(['blocker m1 check.leftovers']);
+});
+
+test('a host that was removed while it was off is a blocker when it comes back, with each path once', () => {
+  const facts = { w1: { cluster: clusterUid, present } };
+  const removed = { facts, known: { record: recordFor(specOf({ workers: 0 })) } };
+  expect(found(leftovers, removed)).toEqual(['blocker w1 cluster.left-before']);
+  expect(params(leftovers, removed)).toEqual([{ paths: present.slice(0, 2) }]);
+  expect(found(leftovers, { facts, known: { record: recordFor(specOf()) } })).toEqual([]);
 });

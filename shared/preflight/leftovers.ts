@@ -32,17 +32,20 @@ export const leftovers: HostCheck = {
   id: 'leftovers',
   name: { en: 'Files of other clusters', zh: '其他集群的残留' },
   needs: { paths: [...leftoverPaths, ...etcdKeys], data: (storage) => [...dataPaths(storage), ...pruned(storage)] },
-  run: ({ cluster, nodes, spec }) =>
-    nodes
-      .filter((n) => n.facts.cluster !== cluster)
-      .flatMap((n) => {
-        if (n.facts.cluster !== undefined)
-          return [refusal(problem('check.other-cluster', { found: n.facts.cluster, expected: cluster }, { host: n.name }))];
-        const hasKeys = n.master && spec.etcd.topology === 'external' && spec.etcd.files === 'standard';
-        const paths = new Set([...leftoverPaths, ...dataPaths(n.storage), ...(hasKeys ? etcdKeys : [])]);
-        const found = [...paths].filter((p) => n.facts.present.includes(p));
-        if (found.length > 0) return [refusal(problem('check.leftovers', { paths: found }, { host: n.name }))];
-        const used = pruned(n.storage).filter((p) => n.facts.present.includes(p));
-        return used.map((p) => refusal(problem('check.directory-in-use', { path: p.slice(0, -2) }, { host: n.name })));
-      }),
+  run: ({ cluster, nodes, spec, members }) =>
+    nodes.flatMap((n) => {
+      if (n.facts.cluster === cluster) {
+        // it was unreachable when it was removed
+        const paths = members?.has(n.name) === false ? leftoverPaths.filter((p) => n.facts.present.includes(p)) : [];
+        return paths.length > 0 ? [refusal(problem('cluster.left-before', { paths }, { host: n.name }))] : [];
+      }
+      if (n.facts.cluster !== undefined)
+        return [refusal(problem('check.other-cluster', { found: n.facts.cluster, expected: cluster }, { host: n.name }))];
+      const hasKeys = n.master && spec.etcd.topology === 'external' && spec.etcd.files === 'standard';
+      const paths = new Set([...leftoverPaths, ...dataPaths(n.storage), ...(hasKeys ? etcdKeys : [])]);
+      const found = [...paths].filter((p) => n.facts.present.includes(p));
+      if (found.length > 0) return [refusal(problem('check.leftovers', { paths: found }, { host: n.name }))];
+      const used = pruned(n.storage).filter((p) => n.facts.present.includes(p));
+      return used.map((p) => refusal(problem('check.directory-in-use', { path: p.slice(0, -2) }, { host: n.name })));
+    }),
 };

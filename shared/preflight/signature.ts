@@ -5,7 +5,7 @@ import { blocker, type Finding } from './check.ts';
 /** The check of who signed a bundle. Only the engine can make it, because the trusted keys are in a file. */
 export const signatureCheck: { readonly id: string; readonly name: Words } = {
   id: 'bundle-signature',
-  name: { en: 'Signature of the package', zh: '离线包签名' },
+  name: { en: 'Signature of the bundle', zh: '离线包签名' },
 };
 
 /** A bundle without a trusted signature is a blocker that can be accepted. */

@@ -101,13 +101,13 @@ export const accessProblems = {
       what: `The cluster did not ${verbs[p.verb].en} join tokens`,
       found: 'kubeadm or kubectl failed on this master',
       expected: 'an API server that answers',
-      remedies: [{ cli: 'Look at the cluster: barque status', window: 'Open the page “Cluster status”' }],
+      remedies: [{ cli: 'Look at the cluster: barque status', window: 'Open the page “Overview”' }],
     }),
     zh: (p) => ({
       what: `无法${verbs[p.verb].zh}加入令牌`,
       found: '该 master 上的 kubeadm 或 kubectl 执行失败',
       expected: 'API server 正常应答',
-      remedies: [{ cli: '查看集群状态：barque status', window: '打开“集群状态”页面' }],
+      remedies: [{ cli: '查看集群状态：barque status', window: '打开“概览”页面' }],
     }),
   }),
   'token.unknown': kind<{ id: string }>({

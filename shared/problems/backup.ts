@@ -8,7 +8,7 @@ export const backupProblems = {
     en: () => ({
       what: 'No etcd member answers, so no backup is possible',
       found: 'no master has a running member',
-      expected: 'one member that answers on its own master; a majority is not needed',
+      expected: 'one member that answers on its own master; quorum is not needed',
       remedies: [
         'Start the masters that are off, and barque-etcd on them',
         {
@@ -214,6 +214,7 @@ export const backupProblems = {
   }),
   'restore.cluster-anew': kind<Record<string, never>>({
     retry: false,
+    isNotice: true,
     en: () => ({
       what: 'The backup is from before the cluster was created anew',
       found: 'the present cluster has other data',
@@ -302,8 +303,12 @@ export const backupProblems = {
     kept: readonly string[];
   }>({
     retry: false,
+    isNotice: true,
     en: (p) => ({
-      what: `Everything in Kubernetes returns to its state at ${p.made}`,
+      what: {
+        cli: `Everything in Kubernetes returns to its state at ${p.made}`,
+        window: 'Everything in Kubernetes returns to its state in the backup',
+      },
       found:
         'What was made or changed since is lost, pods that run since are ended, and what was deleted since comes back. What is in volumes stays as it is' +
         (p.joined.length === 0 ? '' : `; joined since, and registered anew: ${list(p.joined)}`) +
@@ -312,7 +317,7 @@ export const backupProblems = {
       remedies: [`The data of now is kept on each master, to be removed by hand: ${list(p.kept)}`],
     }),
     zh: (p) => ({
-      what: `Kubernetes 中的全部内容将回到 ${p.made} 的状态`,
+      what: { cli: `Kubernetes 中的全部内容将回到 ${p.made} 的状态`, window: 'Kubernetes 中的全部内容将回到备份时的状态' },
       found:
         '此后创建或更改的内容会丢失，此后启动的 Pod 会终止，此后删除的对象会重新出现；存储卷中的数据保持不变' +
         (p.joined.length === 0 ? '' : `；此后加入并将重新注册的节点：${list(p.joined, '、')}`) +
@@ -323,6 +328,7 @@ export const backupProblems = {
   }),
   'restore.left-out': kind<Record<string, never>>({
     retry: true,
+    isNotice: true,
     en: () => ({
       what: 'This master is skipped',
       found: 'it was not reached, or has no trace of the cluster any more',

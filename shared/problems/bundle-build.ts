@@ -225,9 +225,9 @@ export const bundleBuildProblems = {
   'build.going-on': kind<{ path: string }>({
     retry: true,
     en: (p) => ({
-      what: 'A package is being made already',
+      what: 'A bundle is being made already',
       found: `${p.path} is being made`,
-      expected: 'one package at a time',
+      expected: 'one bundle at a time',
       remedies: ['Wait until it is finished, or stop it'],
     }),
     zh: (p) => ({
@@ -270,9 +270,9 @@ export const bundleBuildProblems = {
   'build.defect': kind<{ reason: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The package could not be made',
+      what: 'The bundle could not be made',
       found: p.reason,
-      expected: 'a package',
+      expected: 'a bundle',
       remedies: ['Try again: what has arrived is kept', 'Otherwise this is a defect of Barque: report it'],
     }),
     zh: (p) => ({

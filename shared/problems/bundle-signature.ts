@@ -55,11 +55,11 @@ export const bundleSignatureProblems = {
         {
           cli: 'Get the public key from the person who made the bundle, compare it with the one above, and trust it: barque bundle trust FILE.pub',
           window:
-            'Get the public key from the person who made the package, compare it with the one above, and trust it on the page “Package”',
+            'Get the public key from the person who made the bundle, compare it with the one above, and trust it on the page “Bundle”',
         },
         {
           cli: 'If you know where the bundle comes from, use it with --allow-unsigned',
-          window: 'If you know where the package comes from, accept this finding under your name',
+          window: 'If you know where the bundle comes from, accept this finding under your name',
         },
       ],
     }),

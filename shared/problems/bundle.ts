@@ -188,7 +188,7 @@ export const bundleProblems = {
         'Make a new plan with this bundle',
         {
           cli: 'Use the bundle that the plan was made with (--bundle)',
-          window: 'Choose the package that the plan was made with',
+          window: 'Choose the bundle that the plan was made with',
         },
       ],
     }),

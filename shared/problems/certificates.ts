@@ -9,13 +9,13 @@ export const certificateProblems = {
       found: `one that was started at ${p.begun}`,
       expected:
         'no unfinished renewal: it replaces certificates one master at a time, and an apply would replace them on all at once',
-      remedies: [{ cli: 'Finish it: barque certs renew', window: 'Resume the renewal on the cluster’s page' }],
+      remedies: [{ cli: 'Finish it: barque certs renew', window: 'Resume the renewal on the page “Certificates”' }],
     }),
     zh: (p) => ({
       what: '证书续期尚未完成',
       found: `有一次续期开始于 ${p.begun}`,
       expected: '没有未完成的续期：续期逐台 master 进行，而部署会同时更换所有 master 的证书',
-      remedies: [{ cli: '继续完成续期：barque certs renew', window: '在集群页面继续续期' }],
+      remedies: [{ cli: '继续完成续期：barque certs renew', window: '在“证书”页面继续续期' }],
     }),
   }),
   'certificates.unknown-node': kind<{ nodes: readonly string[]; known: readonly string[] }>({

@@ -8,11 +8,11 @@ export const clusterProblems = {
     en: (p) => ({
       what: 'The cluster was deployed successfully before, but does not answer now',
       found: list(p.said, '; '),
-      expected: 'an API server and a majority of etcd members that answer',
+      expected: 'an API server and a quorum of etcd members that answer',
       remedies: [
         {
           cli: 'If it was shut down, start it: barque start',
-          window: 'If it was shut down, start it on the page “Cluster status”',
+          window: 'If it was shut down, start it on the page “Overview”',
         },
         'Start the masters that are off, check barque-etcd, containerd and the kubelet there, and try again',
         'Barque does not deploy now, because the cluster may only be slow and a second kubeadm init could destroy its data',
@@ -24,7 +24,7 @@ export const clusterProblems = {
       found: list(p.said, '；'),
       expected: '有 API server 应答，且多数 etcd 成员可用',
       remedies: [
-        { cli: '如果集群已停机，请启动：barque start', window: '如果集群已停机，请在“集群状态”页面启动' },
+        { cli: '如果集群已停机，请启动：barque start', window: '如果集群已停机，请在“概览”页面启动' },
         '启动已关机的 master，检查其上的 barque-etcd、containerd 和 kubelet，然后重试',
         'Barque 现在不会部署：集群可能只是响应缓慢，再次执行 kubeadm init 可能毁掉其数据',
         '如果多数 master 已永久丢失，需要从快照恢复 etcd',
@@ -40,7 +40,7 @@ export const clusterProblems = {
       remedies: [
         {
           cli: 'If they have expired, renew the certificates first (barque certs renew)',
-          window: 'If they have expired, renew the certificates first, on the cluster’s page',
+          window: 'If they have expired, renew the certificates first, on the page “Certificates”',
         },
         "Compare the hosts' clocks with the true time",
       ],
@@ -50,7 +50,7 @@ export const clusterProblems = {
       found: list(p.said, '；'),
       expected: '证书在有效期内',
       remedies: [
-        { cli: '如果证书已过期，请先更换证书（barque certs renew）', window: '如果证书已过期，请先在集群页面续期' },
+        { cli: '如果证书已过期，请先更换证书（barque certs renew）', window: '如果证书已过期，请先在“证书”页面续期' },
         '核对各主机的时钟',
       ],
     }),
@@ -122,7 +122,7 @@ export const clusterProblems = {
         {
           cli: 'Otherwise replace the node: barque node replace. An apply does not do this, because a member that returns without its data can cause acknowledged writes to be lost',
           window:
-            'Otherwise replace the node on the page “Cluster status”. A deployment does not do this, because a member that returns without its data can cause acknowledged writes to be lost',
+            'Otherwise replace the node on the page “Nodes”. A deployment does not do this, because a member that returns without its data can cause acknowledged writes to be lost',
         },
       ],
     }),
@@ -134,7 +134,7 @@ export const clusterProblems = {
         '如果是磁盘未挂载，请挂载后重新检查',
         {
           cli: '否则需要替换该节点：barque node replace。apply 不会这样做，因为丢失数据的 etcd 成员直接回归可能丢失已确认的写入',
-          window: '否则请在“集群状态”页面替换该节点。部署不会这样做，因为丢失数据的 etcd 成员直接回归可能丢失已确认的写入',
+          window: '否则请在“节点”页面替换该节点。部署不会这样做，因为丢失数据的 etcd 成员直接回归可能丢失已确认的写入',
         },
       ],
     }),
@@ -212,7 +212,7 @@ export const clusterProblems = {
       found: `its state: ${stateWords.en[p.state] ?? p.state}`,
       expected: 'a completed cluster, and a majority of masters that answer or refuse only expired certificates',
       remedies: [
-        { cli: 'Check its status: barque status', window: 'Open the page “Cluster status”' },
+        { cli: 'Check its status: barque status', window: 'Open the page “Overview”' },
         'Finish the deployment first, or bring back the missing masters',
       ],
     }),
@@ -220,7 +220,7 @@ export const clusterProblems = {
       what: '只能为已建成的集群续期证书',
       found: `当前状态：${stateWords.zh[p.state] ?? p.state}`,
       expected: '集群已部署完成，且多数 master 有应答（或仅因证书过期而拒绝）',
-      remedies: [{ cli: '查看现状：barque status', window: '打开“集群状态”页面' }, '先完成部署，或恢复缺失的 master'],
+      remedies: [{ cli: '查看现状：barque status', window: '打开“概览”页面' }, '先完成部署，或恢复缺失的 master'],
     }),
   }),
   'cluster.master-silent': kind<Record<string, never>>({
@@ -231,7 +231,7 @@ export const clusterProblems = {
       expected: 'all masters answer: each is out of service for a moment, and the others have to serve meanwhile',
       remedies: [
         'If the master has just started, try again in a minute',
-        { cli: 'See which master it is: barque status', window: 'See which master it is on the page “Cluster status”' },
+        { cli: 'See which master it is: barque status', window: 'See which master it is on the page “Overview”' },
       ],
     }),
     zh: () => ({
@@ -240,7 +240,7 @@ export const clusterProblems = {
       expected: '所有 master 都有应答：每台都会短暂停止服务，其间须由其他 master 承担',
       remedies: [
         '如果该 master 刚刚启动，请一分钟后重试',
-        { cli: '查看是哪台 master：barque status', window: '在“集群状态”页面查看是哪台 master' },
+        { cli: '查看是哪台 master：barque status', window: '在“概览”页面查看是哪台 master' },
       ],
     }),
   }),
@@ -251,7 +251,7 @@ export const clusterProblems = {
       found: `its state: ${stateWords.en[p.state] ?? p.state}`,
       expected: 'a completed cluster with enough running nodes',
       remedies: [
-        { cli: 'Check its status: barque status', window: 'Open the page “Cluster status”' },
+        { cli: 'Check its status: barque status', window: 'Open the page “Overview”' },
         'Finish the deployment, or bring the missing nodes back',
       ],
     }),
@@ -259,7 +259,7 @@ export const clusterProblems = {
       what: `集群当前的状态不允许此操作：${p.zh ?? operationWords.zh[p.operation] ?? p.operation}`,
       found: `当前状态：${stateWords.zh[p.state] ?? p.state}`,
       expected: '集群已部署完成，且有足够的成员可用',
-      remedies: [{ cli: '查看现状：barque status', window: '打开“集群状态”页面' }, '先完成已开始的操作，或恢复缺失的节点'],
+      remedies: [{ cli: '查看现状：barque status', window: '打开“概览”页面' }, '先完成已开始的操作，或恢复缺失的节点'],
     }),
   }),
   'cluster.identity-unknown': kind<{ address: string }>({

@@ -22,6 +22,8 @@ export type ProblemParams = Readonly<Record<string, string | number | readonly s
 /** A kind of problem: its texts in both languages, and whether simply trying again may help. */
 export interface ProblemKind<P extends ProblemParams> {
   readonly retry: boolean;
+  /** It tells consequences, not a fault: `found` and `expected` are sentences, shown without these labels. */
+  readonly isNotice?: true;
   readonly en: (params: P) => ProblemWords;
   readonly zh: (params: P) => ProblemWords;
 }

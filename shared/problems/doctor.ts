@@ -42,7 +42,7 @@ export const doctorProblems = {
       remedies: [
         {
           cli: `Make the bundle again with --image ${p.wanted}`,
-          window: `Make the package again with the additional image ${p.wanted}`,
+          window: `Make the bundle again with the additional image ${p.wanted}`,
         },
       ],
     }),
@@ -62,7 +62,7 @@ export const doctorProblems = {
       remedies: [
         {
           cli: `Make the bundle again with --kubernetes ${p.wanted}`,
-          window: `Make the package again for Kubernetes ${p.wanted}`,
+          window: `Make the bundle again for Kubernetes ${p.wanted}`,
         },
       ],
     }),
@@ -82,7 +82,7 @@ export const doctorProblems = {
       remedies: [
         {
           cli: `Make the bundle again with ${p.system} among --os`,
-          window: `Make the package again with the system ${p.system}`,
+          window: `Make the bundle again with the system ${p.system}`,
         },
       ],
     }),
@@ -102,7 +102,7 @@ export const doctorProblems = {
       remedies: [
         {
           cli: `Make the bundle again with --os ${p.system} --package ${p.package}`,
-          window: `Make the package again with the OS package ${p.package} for ${p.system}`,
+          window: `Make the bundle again with the OS package ${p.package} for ${p.system}`,
         },
         'Or remove it from `packages` in the spec',
       ],

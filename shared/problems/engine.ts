@@ -62,10 +62,10 @@ export const engineProblems = {
   'engine.no-package': kind<ProblemParams>({
     retry: false,
     en: () => ({
-      what: 'No package is chosen',
-      found: 'this cluster has no package',
-      expected: 'a package to deploy from',
-      remedies: ['Choose a package in the step Package'],
+      what: 'No bundle is chosen',
+      found: 'this cluster has no bundle',
+      expected: 'a bundle to deploy from',
+      remedies: ['Choose a bundle in the step Bundle'],
     }),
     zh: () => ({
       what: '尚未选择离线包',

@@ -11,8 +11,8 @@ const changes: Readonly<Record<Language, Readonly<Record<Wanted, string>>>> = {
 };
 
 const defragment: Readonly<Record<Language, Sentence>> = {
-  en: { cli: 'Defragment etcd: barque etcd defrag', window: 'Defragment etcd on the page “Cluster status”' },
-  zh: { cli: '整理 etcd 碎片：barque etcd defrag', window: '在“集群状态”页面整理 etcd 碎片' },
+  en: { cli: 'Defragment etcd: barque etcd defrag', window: 'Defragment etcd on the page “Overview”' },
+  zh: { cli: '整理 etcd 碎片：barque etcd defrag', window: '在“概览”页面整理 etcd 碎片' },
 };
 const makeRoom: Readonly<Record<Language, string>> = {
   en: 'If the data in use fills the quota, raise `etcd: { quota: … }` and apply, or delete what fills it (often events, or the objects of an operator)',
@@ -155,7 +155,7 @@ export const etcdProblems = {
     en: (p) => ({
       what: `The etcd member ${p.member} could not be ${changes.en[p.wanted]}`,
       found: `after ${p.seconds} s: ${list(p.amiss.map((one) => unmetWords(one, 'en')))}`,
-      expected: 'every voting member answers, and no other member is joining, so that the majority is not at risk',
+      expected: 'every voting member answers, and no other member is joining, so that quorum is not at risk',
       remedies: [
         'Repair the member named above (`journalctl -u barque-etcd`, or the etcd pod’s log, on its host)',
         'Then resume the run',

@@ -12,11 +12,11 @@ export const formatsEn: Record<Format, string> = {
     'a host name: lower-case letters, digits, `-` and `.`, at most 63 characters, beginning and ending with a letter or digit',
   dnsName:
     'a DNS name: lower-case letters, digits, `-` and `.`, at most 63 characters, beginning and ending with a letter or digit',
-  interface: "a network card's name, such as eth0: at most 15 letters, digits, `.`, `_`, `@` or `-`",
+  interface: "a NIC's name, such as eth0: at most 15 letters, digits, `.`, `_`, `@` or `-`",
   path: 'an absolute path of letters, digits and ._@%+=,- without `.` or `..` in it and without a `/` at its end, such as /data/etcd',
   repositoryPath:
     'a project or repository in a registry: lower-case letters, digits, `.`, `_`, `-` and `/`, such as k8s or library/mirror',
-  partName: 'the name of a file in the package, such as metrics-server.yaml',
+  partName: 'the name of a file in the bundle, such as metrics-server.yaml',
   namespace: 'lower-case letters, digits and `-`, at most 63 characters',
   addressRange:
     'a lower and a higher IPv4 address, in this order, such as 10.0.0.200-10.0.0.220, or a network, such as 10.0.0.192/28',

@@ -28,7 +28,7 @@ export const healthCheckProblems = {
         ...(p.vxlanPort === undefined ? [] : withVxlan.en(p.vxlanPort)),
         {
           cli: 'Check the hosts named above (barque status)',
-          window: 'Check the hosts named above on the page “Cluster status”',
+          window: 'Check the hosts named above on the page “Nodes”',
         },
         { cli: 'Then run barque verify again; the deployment itself is kept', window: 'Then try again; finished steps are kept' },
         longerLimits.en,
@@ -43,7 +43,7 @@ export const healthCheckProblems = {
       expected: '没有异常',
       remedies: [
         ...(p.vxlanPort === undefined ? [] : withVxlan.zh(p.vxlanPort)),
-        { cli: '查看所列主机的状态（barque status）', window: '在“集群状态”页面查看所列主机' },
+        { cli: '查看所列主机的状态（barque status）', window: '在“节点”页面查看所列主机' },
         { cli: '然后再次运行 barque verify；没有任何内容被撤销', window: '然后重试；已完成的步骤会保留' },
         longerLimits.zh,
       ],

@@ -21,6 +21,22 @@ export const leavingProblems = {
       remedies: ['请使用配置中的节点名'],
     }),
   }),
+  'leave.last-worker': kind<Record<string, never>>({
+    retry: false,
+    isNotice: true,
+    en: () => ({
+      what: 'No worker will be left',
+      found: 'Masters are tainted, so ordinary pods cannot be scheduled on them',
+      expected: 'Evicted pods stay Pending until a worker joins',
+      remedies: ['Add another worker first'],
+    }),
+    zh: () => ({
+      what: '移除后将没有 worker',
+      found: 'master 带有污点，普通 Pod 无法调度到其上',
+      expected: '被驱逐的 Pod 会一直处于 Pending，直到有 worker 加入',
+      remedies: ['请先添加另一台 worker'],
+    }),
+  }),
   'leave.unreached': kind<Record<string, never>>({
     retry: true,
     en: () => ({
@@ -31,7 +47,7 @@ export const leavingProblems = {
         'Start the host again, then remove the node',
         {
           cli: 'If it never comes back: barque node remove --gone removes the node without contacting its host',
-          window: 'If it never comes back, remove the node while the page “Cluster status” shows its host as not reached',
+          window: 'If it never comes back, remove the node while the page “Nodes” shows it as Unreachable',
         },
       ],
     }),
@@ -43,7 +59,7 @@ export const leavingProblems = {
         '恢复主机后再移除节点',
         {
           cli: '如果主机不会再恢复：barque node remove --gone 会在不访问该主机的情况下移除节点',
-          window: '如果主机不会再恢复：在“集群状态”页面显示其“无法连接”时移除该节点',
+          window: '如果主机不会再恢复：在“节点”页面显示其“不可达”时移除该节点',
         },
       ],
     }),
@@ -101,7 +117,7 @@ export const leavingProblems = {
         {
           cli: 'If it comes back, disconnect it from the network and clean it: barque reset --node NAME -f SPEC, with its row in the spec',
           window:
-            'If it comes back, disconnect it from the network, and reinstall it. Or add its row again: the page “Confirm” then offers to clean it',
+            'If it comes back, disconnect it from the network, and reinstall it. Or add its row again: the page “Review changes” then offers to clean it',
         },
       ],
     }),
@@ -113,7 +129,7 @@ export const leavingProblems = {
         '请确认主机已关机：如果它仍在运行，其 Pod 的存储卷可能被同时写入',
         {
           cli: '如果主机恢复，请先断开其网络再清理：barque reset --node 节点名 -f 配置（配置中须有该节点）',
-          window: '如果主机恢复，请先断开其网络，重装后再使用；也可重新添加该节点，“确认”页面会提供清理按钮',
+          window: '如果主机恢复，请先断开其网络，重装后再使用；也可重新添加该节点，“审核变更”页面会提供清理按钮',
         },
       ],
     }),
@@ -123,13 +139,13 @@ export const leavingProblems = {
     en: (p) => ({
       what: 'The cluster would lose its control plane',
       found: `${p.left} of ${p.masters} masters would remain and answer`,
-      expected: 'at least one, and always a majority of the etcd members',
+      expected: 'at least one, and always a quorum of etcd members',
       remedies: [
         'Remove one master at a time, while all others answer',
         'Bring the missing masters back, or add one first',
         {
           cli: 'To delete the whole cluster: barque reset --all',
-          window: 'To delete the whole cluster, use “Delete this cluster” on the page “Cluster status”',
+          window: 'To delete the whole cluster, use “Delete this cluster” on the page “Overview”',
         },
       ],
     }),
@@ -140,7 +156,7 @@ export const leavingProblems = {
       remedies: [
         '每次只移除一台 master，并确保其他 master 均可用',
         '先恢复缺失的 master，或先增加一台',
-        { cli: '如需卸载整个集群：barque reset --all', window: '如需卸载整个集群：在“集群状态”页面点击“卸载集群”' },
+        { cli: '如需卸载整个集群：barque reset --all', window: '如需卸载整个集群：在“概览”页面点击“卸载集群”' },
       ],
     }),
   }),
@@ -254,11 +270,11 @@ export const leavingProblems = {
       remedies: [
         {
           cli: 'Remove the node: barque node remove. It moves the pods, and cleans the host',
-          window: 'Remove the node on the page “Cluster status”. This moves the pods, and cleans the host',
+          window: 'Remove the node on the page “Nodes”. This moves the pods, and cleans the host',
         },
         {
           cli: 'To delete the whole cluster: barque reset --all',
-          window: 'To delete the whole cluster, use “Delete this cluster” on the page “Cluster status”',
+          window: 'To delete the whole cluster, use “Delete this cluster” on the page “Overview”',
         },
       ],
     }),
@@ -267,8 +283,8 @@ export const leavingProblems = {
       found: '集群的节点',
       expected: '集群不再需要的主机',
       remedies: [
-        { cli: '移除节点：barque node remove，会迁移 Pod 并清理主机', window: '在“集群状态”页面移除节点，会迁移 Pod 并清理主机' },
-        { cli: '如需卸载整个集群：barque reset --all', window: '如需卸载整个集群：在“集群状态”页面点击“卸载集群”' },
+        { cli: '移除节点：barque node remove，会迁移 Pod 并清理主机', window: '在“节点”页面移除节点，会迁移 Pod 并清理主机' },
+        { cli: '如需卸载整个集群：barque reset --all', window: '如需卸载整个集群：在“概览”页面点击“卸载集群”' },
       ],
     }),
   }),
@@ -335,7 +351,7 @@ export const leavingProblems = {
       remedies: [
         {
           cli: 'Check the API servers with barque status, and try again',
-          window: 'Check the API servers on the page “Cluster status”, and try again',
+          window: 'Check the API servers on the page “Overview”, and try again',
         },
       ],
     }),
@@ -343,7 +359,7 @@ export const leavingProblems = {
       what: '无法确定移除该节点会丢失什么',
       found: `API server 未能列出 ${list(p.kinds, '、')}`,
       expected: '该节点的 Pod、PodDisruptionBudget 和存储卷；未做任何更改',
-      remedies: [{ cli: '用 barque status 检查 API server 后重试', window: '在“集群状态”页面检查 API server 后重试' }],
+      remedies: [{ cli: '用 barque status 检查 API server 后重试', window: '在“概览”页面检查 API server 后重试' }],
     }),
   }),
   'clean.deletes': kind<{ paths: readonly string[] }>({

@@ -13,7 +13,7 @@ export const membershipProblems = {
         `Add ${p.node} to the spec again`,
         {
           cli: `To remove the node from the cluster: barque node remove ${p.node}. This moves its pods and cleans the host`,
-          window: `To remove ${p.node} from the cluster, open the page “Cluster status”. This moves its pods and cleans the host`,
+          window: `To remove ${p.node} from the cluster, open the page “Nodes”. This moves its pods and cleans the host`,
         },
         'If you have only renamed the node in the spec, restore its old name',
       ],
@@ -26,7 +26,7 @@ export const membershipProblems = {
         `恢复 ${p.node} 这一行`,
         {
           cli: `如需将节点移出集群：barque node remove ${p.node}，会迁移 Pod 并清理主机`,
-          window: `如需将 ${p.node} 移出集群，请打开“集群状态”页面；会迁移 Pod 并清理主机`,
+          window: `如需将 ${p.node} 移出集群，请打开“节点”页面；会迁移 Pod 并清理主机`,
         },
         '如果只是改了名称，请改回集群中原有的名称',
       ],
@@ -68,7 +68,7 @@ export const membershipProblems = {
       remedies: [
         {
           cli: 'Clean it, then apply again: barque reset --node NAME -f SPEC',
-          window: 'Clean the host (“Clean …” on the page “Confirm”), then deploy again',
+          window: 'Clean the host (“Clean …” on the page “Review changes”), then deploy again',
         },
       ],
     }),
@@ -79,7 +79,7 @@ export const membershipProblems = {
       remedies: [
         {
           cli: '先清理主机再重新应用：barque reset --node 节点名 -f 配置',
-          window: '请先在“确认”页面点击按钮清理该主机，再重新部署',
+          window: '请先在“审核变更”页面点击按钮清理该主机，再重新部署',
         },
       ],
     }),
@@ -104,7 +104,7 @@ export const membershipProblems = {
     en: (p) => ({
       what: 'Masters cannot join while nodes are missing',
       found: `${allUnreachableInWords(p.away, 'en')}; to join: ${list(p.nodes)}`,
-      expected: 'all nodes reachable and Ready, because with another member etcd may need more members for a majority',
+      expected: 'all nodes reachable and Ready, because with another member etcd may need more members for quorum',
       remedies: ['Bring the missing nodes back, then apply again', 'Workers can join meanwhile: apply without the new masters'],
     }),
     zh: (p) => ({

@@ -107,6 +107,8 @@ export const explainInWindow = (p: Problem, language: Language): ProblemText => 
 /** Whether trying again without any change may succeed. */
 export const mayRetry = (p: Problem): boolean => kindOf(p.code).retry;
 
+export const isNotice = (p: Problem): boolean => kindOf(p.code).isNotice === true;
+
 /** Throws problems as an exception. People see only the problems, never the message. */
 export class ProblemError extends Error {
   override readonly name = 'ProblemError';

@@ -16,7 +16,7 @@ export const runProblems = {
       remedies: [
         {
           cli: 'This is a defect of Barque: report it together with the output of `barque plan --json`',
-          window: 'This is a defect of Barque: report it with a support package',
+          window: 'This is a defect of Barque: report it with a support bundle',
         },
       ],
     }),
@@ -31,7 +31,7 @@ export const runProblems = {
       remedies: [
         {
           cli: '这是 Barque 的缺陷：请附上 `barque plan --json` 的输出进行反馈',
-          window: '这是 Barque 的缺陷：请附上技术支持包进行反馈',
+          window: '这是 Barque 的缺陷：请附上支持包进行反馈',
         },
       ],
     }),
@@ -83,7 +83,7 @@ export const runProblems = {
       found: `steps that would change something: ${p.steps.join(', ')}`,
       expected: 'a finished cluster with nothing left to change',
       remedies: [
-        { cli: 'See the differences: barque plan', window: 'See the differences on the page “Confirm”' },
+        { cli: 'See the differences: barque plan', window: 'See the differences on the page “Review changes”' },
         { cli: 'Apply them: barque apply, or barque resume', window: 'Deploy from there' },
       ],
     }),
@@ -92,7 +92,7 @@ export const runProblems = {
       found: `需要更改的步骤：${p.steps.join('、')}`,
       expected: '已建成的集群，无需更改',
       remedies: [
-        { cli: '查看差异：barque plan', window: '在“确认”页面查看差异' },
+        { cli: '查看差异：barque plan', window: '在“审核变更”页面查看差异' },
         { cli: '使其一致：barque apply 或 barque resume', window: '在该页面进行部署' },
       ],
     }),

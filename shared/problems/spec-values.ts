@@ -100,7 +100,7 @@ export const specValueProblems = {
     en: (p) => ({
       what: 'Barque knows no such version of Kubernetes',
       found: `kubernetes.version: ${p.version}`,
-      expected: `a version that a package can be made of: ${p.known.join(' to ')}`,
+      expected: `a version that a bundle can be made of: ${p.known.join(' to ')}`,
       remedies: ['Choose another version (`kubernetes.version`)'],
     }),
     zh: (p) => ({

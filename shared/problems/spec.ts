@@ -181,13 +181,13 @@ export const specProblems = {
     en: (p) => ({
       what: 'Two nodes of the spec have the same value where it must be unique',
       found: `${p.paths.join(' and ')}: ${p.value}`,
-      expected: 'a different name, host name, SSH address with port, and cluster address for every node',
+      expected: 'a different name, host name, SSH address with port, and node IP for every node',
       remedies: ['Correct one of them, or remove the node that is listed twice'],
     }),
     zh: (p) => ({
       what: '配置中有节点重复',
       found: `${p.paths.join(' 与 ')}：${p.value}`,
-      expected: '每个节点的名称、主机名、SSH 地址（含端口）和集群地址都不相同',
+      expected: '每个节点的名称、主机名、SSH 地址（含端口）和节点 IP 都不相同',
       remedies: ['更正其中一个，或删除重复的节点'],
     }),
   }),
@@ -215,10 +215,10 @@ export const specProblems = {
       remedies: ["Give the endpoint a free address of the masters' network"],
     }),
     zh: (p) => ({
-      what: '端点地址与节点地址相同',
+      what: 'API 地址与节点地址相同',
       found: `endpoint.address 与 ${p.path}：${p.address}`,
       expected: '独立的地址，任何节点故障后仍然可用',
-      remedies: ['为端点选用 master 所在网段中的一个空闲地址'],
+      remedies: ['为 API 地址选用 master 所在网段中的一个空闲地址'],
     }),
   }),
   'spec.networks-overlap': kind<{ pods: string; services: string }>({

@@ -94,7 +94,7 @@ export const vaultProblems = {
       found: `passwords and private keys in plain text in ${p.workspace}, readable by its owner only`,
       expected: 'a vault with a passphrase',
       remedies: [
-        { cli: `Run: barque vault protect -w '${p.workspace}'`, window: 'Protect it with a passphrase on the cluster’s page' },
+        { cli: `Run: barque vault protect -w '${p.workspace}'`, window: 'Protect it with a passphrase on the page “Security”' },
         { cli: 'Or give --passphrase FILE to the command that creates the workspace' },
       ],
     }),
@@ -103,7 +103,7 @@ export const vaultProblems = {
       found: `${p.workspace} 中的密码和私钥是明文（仅所有者可读）`,
       expected: '受口令保护的凭据库',
       remedies: [
-        { cli: `运行：barque vault protect -w '${p.workspace}'`, window: '在集群页面用口令保护' },
+        { cli: `运行：barque vault protect -w '${p.workspace}'`, window: '在“安全”页面用口令保护' },
         { cli: '或在创建工作区的命令中加上 --passphrase 文件' },
       ],
     }),

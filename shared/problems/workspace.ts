@@ -166,7 +166,7 @@ export const workspaceProblems = {
       remedies: [
         {
           cli: `Add a line "${p.name}: ..." to the file given with --secrets`,
-          window: 'Type it into its field on the page “Nodes” or “Network and storage”',
+          window: 'Type it into its field on the page “Nodes” or “Cluster settings”',
         },
         { cli: 'Or run the command in a terminal, where Barque asks for it' },
       ],
@@ -176,7 +176,7 @@ export const workspaceProblems = {
       found: `${p.name} 没有值`,
       expected: { cli: '在凭据文件或凭据库中给出，或在终端输入', window: '已存入凭据库' },
       remedies: [
-        { cli: `在 --secrets 指定的文件中加入 "${p.name}: ..." 一行`, window: '在“节点”或“网络与存储”页面的相应输入框中输入' },
+        { cli: `在 --secrets 指定的文件中加入 "${p.name}: ..." 一行`, window: '在“节点”或“集群配置”页面的相应输入框中输入' },
         { cli: '在终端中运行，Barque 会提示输入' },
       ],
     }),

@@ -35,7 +35,7 @@ export function connectionsOf(spec: ClusterSpec): Connection[] {
   const { endpoint, registry, time, network } = spec;
   const { virtualAddress, balancer } = endpointOf(endpoint);
   const sources = { masters: [masters], nodes: [nodes], pods: [], anybody: [nodes, users] };
-  const virtual = virtualAddress === undefined ? [] : [named('virtual address', '虚拟地址', virtualAddress)];
+  const virtual = virtualAddress === undefined ? [] : [named('VIP', '虚拟 IP', virtualAddress)];
   const balancers = balancer === undefined ? [] : [named('load balancer', '负载均衡', balancer)];
   // SSH has rows of its own, since hosts may have different ports
   const flows = { ...spec, mutualTrust: false };

@@ -5,7 +5,7 @@ type Method = Readonly<Record<Language, readonly [steps: string, expected: strin
 /** How each check is made, by its id. */
 export const checkMethods: Readonly<Record<string, Method>> = {
   bundle: {
-    en: ['Compare the package with the settings', 'Right version, nothing missing'],
+    en: ['Compare the bundle with the settings', 'Right version, nothing missing'],
     zh: ['将离线包与配置比对', '版本一致，内容齐全'],
   },
   'application-programs': {
@@ -25,17 +25,17 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['读取 DNS 配置', 'Pod 可用，或由部署另行配置'],
   },
   cards: {
-    en: ['Read the addresses of the cards', 'The node’s address is on its card'],
+    en: ['Read the addresses of the NICs', 'The node’s address is on its NIC'],
     zh: ['读取网卡地址', '节点地址位于指定网卡上'],
   },
-  mtu: { en: ['Compare the MTU of the cards', 'The same on all nodes'], zh: ['比对网卡的 MTU', '各节点一致'] },
+  mtu: { en: ['Compare the MTU of the NICs', 'The same on all nodes'], zh: ['比对网卡的 MTU', '各节点一致'] },
   networks: {
     en: ['Compare pod and service networks with those of the hosts', 'No overlap'],
     zh: ['将 Pod、Service 网段与主机网段比对', '没有重叠'],
   },
   endpoint: {
-    en: ['Look for the virtual address, if there is one', 'Used by nobody else, in the masters’ network'],
-    zh: ['探测虚拟地址（如有）', '未被他人占用，且在 master 网段内'],
+    en: ['Look for the VIP, if there is one', 'Used by nobody else, in the masters’ network'],
+    zh: ['探测虚拟 IP（如有）', '未被他人占用，且在 master 网段内'],
   },
   ports: {
     en: ['List the listening ports of new nodes', 'Those of the cluster are free'],
@@ -119,10 +119,10 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['读取登录用户和 root 的有效期', '14 天内不过期'],
   },
   'security-agents': { en: ['Look for known security agents', 'None'], zh: ['查找已知的主机安全软件', '未发现'] },
-  programs: { en: ['Look for the programs', 'On the host or in the package'], zh: ['查找所需程序', '主机或离线包中已有'] },
+  programs: { en: ['Look for the programs', 'On the host or in the bundle'], zh: ['查找所需程序', '主机或离线包中已有'] },
   connections: { en: ['Connect from node to node', 'The cluster’s traffic arrives'], zh: ['在节点之间尝试连接', '集群流量可达'] },
   time: {
-    en: ['Look for a time service, if a source is set', 'On the host or in the package'],
+    en: ['Look for a time service, if a source is set', 'On the host or in the bundle'],
     zh: ['设置了时间源时，查找时间服务', '主机或离线包中已有'],
   },
   'pod-security': {
@@ -144,7 +144,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
   },
   certificates: { en: ['Read the validity that is set', 'A usual length'], zh: ['读取配置的有效期', '在常规范围内'] },
   practice: {
-    en: ['Compare the kinds of hosts and package', 'Both real, or both simulated'],
+    en: ['Compare the kinds of hosts and bundle', 'Both real, or both simulated'],
     zh: ['比对主机与离线包的类型', '同为真实或同为演练'],
   },
 };
@@ -168,8 +168,8 @@ export const testMethods: Readonly<Record<string, Method>> = {
     zh: ['用 etcdctl 查询每个成员的健康状态', '每台 master 对应一个健康的成员'],
   },
   'single-vip': {
-    en: ['Look for the virtual address on the cards of every master', 'Exactly one master has it'],
-    zh: ['在每台 master 的网卡上查找虚拟地址', '恰好一台 master 持有'],
+    en: ['Look for the VIP on the NICs of every master', 'Exactly one master has it'],
+    zh: ['在每台 master 的网卡上查找虚拟 IP', '恰好一台 master 持有'],
   },
   'balancer-serves': {
     en: [

@@ -3,6 +3,9 @@ import type { Language } from '../model/language.ts';
 const en = {
   made: (date: string, zone: string) => `Made on ${date}. Dates and times are in ${zone}.`,
   nodeColumns: { name: 'Node', address: 'Address', roles: 'Roles', system: 'Operating system', cpus: 'CPUs', memory: 'Memory' },
+  customer: 'Customer',
+  project: 'Project',
+  cni: 'CNI plugin',
   renewals: 'Renewal dates',
   renewalColumns: {
     what: 'Certificates',
@@ -56,6 +59,9 @@ export const recordWords: Readonly<Record<Language, typeof en>> = {
   zh: {
     made: (date, zone) => `生成于 ${date}。日期和时间均为 ${zone}。`,
     nodeColumns: { name: '节点', address: '地址', roles: '角色', system: '操作系统', cpus: 'CPU', memory: '内存' },
+    customer: '客户',
+    project: '项目',
+    cni: '网络插件（CNI）',
     renewals: '续期日期',
     renewalColumns: { what: '证书', renewBy: '续期期限', until: '最早到期', owner: '负责人', then: '过期的后果' },
     noOwner: '未指定',

@@ -28,7 +28,14 @@ export const report: Report = {
   made: { at: Date.parse('2026-01-03T20:00:00Z'), offset: 480 },
   owner: 'Wang Fang',
   cluster: { name: 'demo', kubernetes: '1.34.4', etcd: 'external', endpoint: 'https://10.0.0.5:6443' },
-  networks: { pods: '10.244.0.0/16', services: '10.96.0.0/12', dnsDomain: 'cluster.local' },
+  networks: {
+    pods: '10.244.0.0/16',
+    services: '10.96.0.0/12',
+    dnsDomain: 'cluster.local',
+    plugin: { en: 'Flannel', zh: 'Flannel' },
+  },
+  project: { customer: 'Example Power', project: 'Billing' },
+  operations: new Map([[run, { operation: 'deploy' }]]),
   nodes: [
     {
       name: 'm1',

@@ -1,8 +1,8 @@
-import type { CertificateSummary } from '../contract/hand-over.ts';
+import type { CertificateSummary, Project } from '../contract/hand-over.ts';
 import { causesOf } from '../problems/causes/cause-of.ts';
 import { explainInWindow, type Problem } from '../problems/problem.ts';
 import { practiceWords } from '../bundle/practice/words.ts';
-import type { Language } from '../model/language.ts';
+import type { Language, Words } from '../model/language.ts';
 import { phaseWords } from '../operations/run/phases.ts';
 import { wordsOf } from '../operations/step-kinds.ts';
 import { elapsed, skippedSteps } from '../operations/run/selectors.ts';
@@ -31,6 +31,7 @@ import {
   testRows,
 } from './records.ts';
 import { availabilityLines } from '../operations/run/availability.ts';
+import { type RunName, runTitles } from '../operations/requests.ts';
 
 /** The record that keys and passwords on this machine were erased after the hand-over. */
 export interface Erasure {
@@ -47,7 +48,8 @@ export interface Report {
   readonly cluster: { readonly name: string; readonly kubernetes: string; readonly etcd: string; readonly endpoint: string };
   /** Whether the nodes are practice nodes, so that the cluster is simulated. */
   readonly practice?: boolean;
-  readonly networks: { readonly pods: string; readonly services: string; readonly dnsDomain: string };
+  readonly networks: { readonly pods: string; readonly services: string; readonly dnsDomain: string; readonly plugin: Words };
+  readonly project?: Project;
   /** With their addresses inside the cluster. */
   readonly nodes: readonly ReportedNode[];
   /** Programs and images by name, with their versions. */
@@ -55,6 +57,8 @@ export interface Report {
   readonly certificates: readonly CertificateSummary[];
   /** Oldest first. */
   readonly runs: readonly RunState[];
+  /** What each run was, by its id. */
+  readonly operations?: ReadonlyMap<string, RunName>;
   /** The ids of runs with damaged journals. */
   readonly unreadable?: readonly string[];
   /** What the nodes reached of each other before they were added. */
@@ -84,9 +88,11 @@ export function reportText(report: Report, language: Language, reader: Reader = 
       table(
         [w.item, w.value],
         [
+          ...(['customer', 'project'] as const).flatMap((key) => (report.project?.[key] ? [[r[key], report.project[key]]] : [])),
           [w.kubernetes, cluster.kubernetes],
           [w.endpoint, cluster.endpoint],
           ['etcd', w.topology(cluster.etcd)],
+          [r.cni, networks.plugin[language]],
           [w.pods, networks.pods],
           [w.services, networks.services],
           [w.domain, networks.dnsDomain],
@@ -109,7 +115,7 @@ export function reportText(report: Report, language: Language, reader: Reader = 
     ...skippedSection(report, language, reader),
     section(
       w.runs,
-      ...runs.flatMap((run) => runSection(run, made, language)),
+      ...runs.flatMap((run) => runSection(run, report, language)),
       ...unreadable.flatMap((run) => [`### ${run}`, w.unreadable]),
     ),
     ...(scan === undefined
@@ -217,7 +223,14 @@ function certificateTable({ certificates, made }: Report, language: Language): s
   );
 }
 
-function runSection(run: RunState, made: Made, language: Language): string[] {
+/** The name of a run's operation; empty for a run of the first release. */
+export function operationIn({ operations }: Report, { run }: RunState, language: Language): string {
+  const name = operations?.get(run);
+  return name === undefined ? '' : runTitles(name, language).name;
+}
+
+function runSection(run: RunState, report: Report, language: Language): string[] {
+  const { made } = report;
   const w = reportWords[language];
   const steps = [...run.steps];
   const begun = run.startedAt === undefined ? '' : minute(run.startedAt, made);
@@ -226,7 +239,7 @@ function runSection(run: RunState, made: Made, language: Language): string[] {
   // a test changes nothing; readers want to know that it passed
   const told = steps.filter((step) => worked.includes(step) || (step.phase === 'verify' && step.status === 'satisfied'));
   return [
-    `### ${run.run}`,
+    `### ${run.run} ${markdownCell(operationIn(report, run, language))}`.trimEnd(),
     w.run(begun, seconds(elapsed(run, run.at)), w.outcome[run.status], did, steps.length),
     ...run.leftOut.map((one) => w.leftOut(markdownCell(problemLine(one, language)))),
     ...availabilityLines(run.availability ?? [], language).map(markdownCell),

@@ -141,15 +141,15 @@ export const storage = z.strictObject({
   }),
   etcd: setting(path.optional(), {
     about: { en: 'the data of etcd', zh: 'etcd 的数据' },
-    form: { label: { en: 'Data of etcd', zh: 'etcd 数据目录' }, draftField: 'storage.etcd' },
+    form: { label: { en: 'etcd data directory', zh: 'etcd 数据目录' }, draftField: 'storage.etcd' },
   }),
   containerd: setting(path.optional(), {
     about: { en: 'images and containers', zh: '镜像和容器' },
-    form: { label: { en: 'Data of containerd', zh: 'containerd 数据目录' }, draftField: 'storage.containerd' },
+    form: { label: { en: 'containerd data directory', zh: 'containerd 数据目录' }, draftField: 'storage.containerd' },
   }),
   kubelet: setting(path.optional(), {
     about: { en: 'what pods keep on the node', zh: 'Pod 在节点上的数据' },
-    form: { label: { en: 'Data of kubelet', zh: 'kubelet 数据目录' }, draftField: 'storage.kubelet' },
+    form: { label: { en: 'kubelet data directory', zh: 'kubelet 数据目录' }, draftField: 'storage.kubelet' },
   }),
   logs: setting(path.optional(), {
     about: { en: 'the logs of pods', zh: 'Pod 的日志' },
@@ -182,7 +182,7 @@ export const nodeSpec = z.strictObject({
     about: { en: 'its address in the cluster, if that is another one', zh: '集群内部使用的地址，仅当与上面不同时填写' },
   }),
   interface: setting(interfaceName.optional(), {
-    about: { en: 'the network card with this address; Barque finds it', zh: '该地址所在的网卡，默认自动识别' },
+    about: { en: 'the NIC with this address; Barque finds it', zh: '该地址所在的网卡，默认自动识别' },
   }),
   hostname: setting(hostname.optional(), {
     about: {
@@ -229,13 +229,13 @@ export const network = z.strictObject({
   podSubnet: setting(cidr.default(defaultNetworks.podSubnet), {
     about: { en: 'the network of pods; nothing else at the site may use it', zh: 'Pod 网段，不能与现场已有的网段重复' },
     later: 'never',
-    form: { label: { en: 'Pods', zh: 'Pod 网段' }, hint: networkHint, panel: 'networks', draftField: 'network.podSubnet' },
+    form: { label: { en: 'Pod CIDR', zh: 'Pod 网段' }, hint: networkHint, panel: 'networks', draftField: 'network.podSubnet' },
   }),
   serviceSubnet: setting(cidr.default(defaultNetworks.serviceSubnet), {
     about: { en: 'the network of services; nothing else at the site may use it', zh: 'Service 网段，不能与现场已有的网段重复' },
     later: 'never',
     form: {
-      label: { en: 'Services', zh: 'Service 网段' },
+      label: { en: 'Service CIDR', zh: 'Service 网段' },
       hint: networkHint,
       panel: 'networks',
       draftField: 'network.serviceSubnet',
@@ -477,8 +477,8 @@ export const clusterSpec = z.strictObject({
   etcd: etcd.prefault({}),
   endpoint: setting(endpoint, {
     about: {
-      en: 'what keeps the API reachable: a virtual address, a load balancer of yours, or one on every worker',
-      zh: 'API 的高可用方式：虚拟地址、已有的负载均衡，或每台 worker 上的负载均衡',
+      en: 'what keeps the API reachable: a VIP, an external load balancer, or one on every worker',
+      zh: 'API 的高可用方式：虚拟 IP、已有的负载均衡，或每台 worker 上的负载均衡',
     },
   }),
   network: network.prefault({}),
@@ -530,7 +530,7 @@ export const clusterSpec = z.strictObject({
           label: { en: 'Additional SANs of the API server', zh: 'API server 证书的附加 SAN' },
           hint: {
             en: 'Names and addresses in its certificate besides those of the masters and the endpoint, separated by commas',
-            zh: '除 master 和端点以外写入证书的域名和 IP，以逗号分隔',
+            zh: '除 master 和 API 地址以外写入证书的域名和 IP，以逗号分隔',
           },
           draftField: 'extraSans',
         },

@@ -71,7 +71,7 @@ const leafLines = (cluster: LeafCluster, node: NamedNode): string[] =>
     return [`  "$1" ${commandLine([...authorityOf(cluster.spec, leaf.signer), ...files])}`];
   });
 
-/** The lines that move the virtual address to another master, and that let it come back; none if the endpoint has no such address. */
+/** The lines that move the VIP to another master, and that let it come back; none if the endpoint has no such address. */
 function releaseVipLines({ endpoint }: ClusterSpec): readonly [go: string, back: string] {
   const healthCheck = endpointOf(endpoint).aside?.proof;
   if (healthCheck?.name !== 'stands-aside') return [':', ':'];
@@ -79,7 +79,7 @@ function releaseVipLines({ endpoint }: ClusterSpec): readonly [go: string, back:
   return [
     `echo $(($(date +%s) + ${healthCheck.seconds})) >${quoted(healthCheck.until)}
   touch ${quoted(healthCheck.marker)}
-  within 60 without_address ${quoted(`${healthCheck.address}/32`)} || fail "the virtual address did not move to another master"`,
+  within 60 without_address ${quoted(`${healthCheck.address}/32`)} || fail "the VIP did not move to another master"`,
     `rm -f ${marks}`,
   ];
 }

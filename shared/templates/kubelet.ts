@@ -34,7 +34,7 @@ WantedBy=multi-user.target
 `;
 
 /**
- * Has a kubelet notice after 15 s that the master at the other end of its connection was cut off. Without a virtual address nothing ends that
+ * Has a kubelet notice after 15 s that the master at the other end of its connection was cut off. Without a VIP nothing ends that
  * connection; by default it takes 45 s, and after 50 s Kubernetes gives the node up (readIdleTimeoutSeconds and pingTimeoutSeconds in
  * k8s.io/apimachinery/pkg/util/net/http.go). After a reboot a worker may be connected to a master directly, since its balancer starts later.
  */

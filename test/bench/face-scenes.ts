@@ -85,10 +85,10 @@ export async function afterDeployment(page: Page, url: string, measure: Measure)
   const dir = '/srv/barque/demo';
   await page.goto(`${url}?nodes=${nodes}&steps=1&rate=10000&begin`);
   await open(page, dir, 'deploy', '.rail a[href$="/deploy"][data-state=done]');
-  await measure("the cluster's page: opened", page, () => open(page, dir, undefined, '.panel > .more'));
-  await measure("the cluster's page: scrolled, filtered", page, () => readTable(page));
-  await measure('Cluster status: opened', page, () => open(page, dir, 'status', '.topology'));
-  await measure('Cluster status: followed, scrolled, filtered', page, () => readTable(page));
+  await measure('Overview: opened', page, () => open(page, dir, undefined, '.topology'));
+  await measure('Overview: followed, scrolled', page, () => scroll(page, body, 5000));
+  await measure('live Nodes: opened', page, () => open(page, dir, 'node-status', '.panel > .more'));
+  await measure('live Nodes: followed, scrolled, filtered', page, () => readTable(page));
   await page.goto(`${url}?nodes=${nodes}&steps=60&rate=1000&begin`);
   await open(page, dir, 'deploy', '.matrix .cell');
   await measure('Deploy: 60 steps each, 1000 events/s, scrolled', page, () => scroll(page, '.matrix', 10_000));

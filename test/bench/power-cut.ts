@@ -15,7 +15,7 @@ import { kinds, outage, probe, type Probe } from './probe.ts';
 /** How long to observe after an event, in seconds: longer than any client or lease keeps a dead connection. */
 const settle = 40;
 
-/** Measures how long the API is unavailable when the master with the virtual address fails, and when it returns. */
+/** Measures how long the API is unavailable when the master with the VIP fails, and when it returns. */
 export async function powerCut(stage: Stage): Promise<void> {
   await measure(stage, await deploy(stage, { as: 'root' }));
 }

@@ -130,7 +130,7 @@ test('it is verified with a package that was moved and chosen again', async () =
   }
 });
 
-test('a support package is made with the facts of the hosts, and can be read from the exports', async () => {
+test('a support bundle is made with the facts of the hosts, and can be read from the exports', async () => {
   const sizes: number[] = [];
   for await (const item of engine.api['support.make']({ dir, hideAddresses: true }, never))
     if (item.type === 'made') sizes.push(item.size);

@@ -15,7 +15,7 @@ describe.skipIf(browser === undefined)('accepting a finding, in practice (needs 
       const { page, complaints, close } = await openFace(browser ?? '');
       try {
         await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
-        await page.getByRole('link', { name: /Network/ }).click();
+        await page.getByRole('link', { name: /Cluster settings/ }).click();
         await page.getByRole('textbox', { name: 'Address', exact: true }).first().fill('10.200.0.10');
         await page.getByRole('link', { name: 'Checks' }).click();
         const card = page.getByRole('article');
@@ -50,11 +50,14 @@ describe.skipIf(browser === undefined)('accepting a finding, in practice (needs 
         await confirm(page);
         await finish(page);
         await page.locator('.report', { hasText: by }).filter({ hasText: reason }).waitFor();
+        await page.getByLabel('Customer', { exact: true }).fill('华东电力');
+        await page.getByLabel('Project').fill('Billing');
         await page.getByLabel('Who renews the certificates').fill('Wang Fang');
         await page.keyboard.press('Tab');
         await page.locator('.report', { hasText: 'Wang Fang' }).waitFor();
         const { content } = await savedBy(page, () => page.getByRole('button', { name: 'Save as HTML' }).click());
-        for (const held of [by, 'Li Lei', 'CHG-17', '2031-02-01', 'Wang Fang']) expect(content.toString()).toContain(held);
+        for (const held of [by, 'Li Lei', 'CHG-17', '2031-02-01', 'Wang Fang', '华东电力', 'Billing'])
+          expect(content.toString()).toContain(held);
         await page.getByRole('button', { name: 'Print or save as PDF…' }).click();
         // the page that is printed has its style in spite of the content policy
         const size = `(() => { const title = frames[0]?.document.querySelector('h1'); return title && getComputedStyle(title).fontSize; })()`;

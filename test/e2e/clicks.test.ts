@@ -3,24 +3,17 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { hashOf } from '../../renderer/router/route.ts';
 import { openFace, type OpenFace, photograph, savedBy, seriousFaults } from './face.ts';
 import { provideBrowser } from './needs.ts';
-import { next } from './walk.ts';
+import { clicksOf, next } from './walk.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
 const { signal } = new AbortController();
 
-/** How often the mouse is pressed during `act`, counted by the page itself. */
-async function clicksOf(page: Page, act: () => Promise<void>): Promise<number> {
-  await page.evaluate("window.clicks = 0; addEventListener('pointerdown', (window.count ??= () => clicks++), true)");
-  await act();
-  return page.evaluate<number>('clicks');
-}
-
 /** From nodes that are in the table to the plan, by the main button of each page. */
 async function toConfirm(page: Page): Promise<void> {
   await page.getByRole('button', { name: /^Accept all/ }).click();
   await page.locator('.rail a[href$="/nodes"][data-state=done]').waitFor();
-  for (const title of ['Network and storage', 'Checks', 'Confirm']) {
+  for (const title of ['Cluster settings', 'Checks', 'Confirm']) {
     await next(page).click();
     await page.getByRole('heading', { level: 1, name: title }).waitFor();
   }

@@ -20,7 +20,7 @@ describe.skipIf(browser === undefined)('the page Checks (needs chromium)', () =>
       const { name, content } = await savedBy(page, () => page.getByRole('button', { name: 'Save for use on the site' }).click());
       expect([name, specIn(content.toString('utf8')).nodes.length]).toEqual(['cluster.yaml', 5]);
       expect(await seriousFaults(page)).toEqual([]);
-      await page.getByRole('link', { name: /Network/ }).click();
+      await page.getByRole('link', { name: /Cluster settings/ }).click();
       const allowlist = await savedBy(page, () => page.getByRole('button', { name: 'Save the allowlist' }).click());
       expect(JSON.stringify(await readWorkbook(allowlist.content, new AbortController().signal))).toContain('/kubelet');
       expect([await seriousFaults(page), complaints]).toEqual([[], []]);

@@ -15,6 +15,6 @@ export async function deployed(api: OpenFace['api'], masters: number, workers: n
 }
 
 /** Goes to a screen of a cluster by its address. */
-export async function openStep(page: Page, dir: string, step: ScreenName): Promise<void> {
+export async function openStep(page: Page, dir: string, step?: ScreenName): Promise<void> {
   await page.evaluate(`location.hash = ${JSON.stringify(hashOf({ page: 'cluster', dir, step }))}`);
 }

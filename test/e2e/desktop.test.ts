@@ -17,7 +17,9 @@ import {
   goOn,
   lookAtPaused,
   type Look,
+  openPage,
   practise,
+  replaceLostMaster,
   resumeInterrupted,
   walk,
 } from './walk.ts';
@@ -53,7 +55,7 @@ else
         photograph(await window.page(), name, settled, 'desktop');
 
     test(
-      'works from the first click to the report, with a picture of every screen',
+      'works from the first click to the console and a replaced master, with a picture of every screen',
       async () => {
         const window = await open('walk');
         try {
@@ -61,6 +63,8 @@ else
           const complaints: string[] = [];
           page.on('pageerror', (error) => complaints.push(String(error)));
           await walk({ page, saved: (click) => window.saved(click) }, { speed: 'Fifty times as fast' }, lookAt(window));
+          await replaceLostMaster(page, lookAt(window));
+          await page.getByRole('heading', { level: 1, name: 'Node replaced: master-1' }).waitFor({ timeout: 2 * minute });
           expect(complaints).toEqual([]);
           await page.close();
           expect(await window.ended).toBe(0);
@@ -116,7 +120,7 @@ else
     );
 
     test(
-      'a package that is opened with it is offered for a new cluster',
+      'a bundle that is opened with it is offered for a new cluster',
       async () => {
         const home = join(folder, 'opened');
         await mkdir(home);
@@ -124,9 +128,9 @@ else
         const window = await DesktopWindow.open({ ...start, file: join(home, 'site.barque') });
         try {
           const page = await window.page();
-          await page.getByText('with the package site.barque').waitFor();
+          await page.getByText('with the bundle site.barque').waitFor();
           window.openFile(join(home, 'next site.barque'));
-          await page.getByText('with the package next site.barque').waitFor();
+          await page.getByText('with the bundle next site.barque').waitFor();
           await page.getByLabel('Name of the cluster').fill('prod');
           await page.getByRole('button', { name: 'Begin' }).click();
           await page
@@ -149,7 +153,7 @@ else
         const toVault = async (window: DesktopWindow) => {
           const page = await window.page();
           await page.locator('.clusters a').first().click();
-          await page.locator('.header a.name').click();
+          await openPage(page, 'Security');
           return page.getByRole('region', { name: 'Vault' });
         };
         const press = (vault: Locator, name: RegExp) => vault.getByRole('button', { name }).click();

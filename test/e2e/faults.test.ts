@@ -2,7 +2,7 @@ import type { Locator, Page } from 'playwright';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { openFace, photograph, seriousFaults, type OpenFace } from './face.ts';
 import { provideBrowser } from './needs.ts';
-import { check, choose, confirm, finish, practise } from './walk.ts';
+import { check, choose, confirm, finish, practise, openPage } from './walk.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -16,9 +16,9 @@ const slowly = { ...practice, speed: 'Ten times as fast' } as const;
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-/** Changes a field of the page *Network and storage*, and comes back to the run. */
+/** Changes a field of the page *Cluster settings*, and comes back to the run. */
 async function types(page: Page, field: string, text: string): Promise<void> {
-  await page.getByRole('link', { name: /^Network and storage/ }).click();
+  await page.getByRole('link', { name: /^Cluster settings/ }).click();
   await page.getByRole('textbox', { name: field, exact: true }).fill(text);
   await page.getByRole('link', { name: /^Deploy/ }).click();
 }
@@ -198,9 +198,9 @@ describe.skipIf(browser === undefined)('a simulated fault, with the interface in
       // several steps write there, and any of them may fail first
       expect(full.found).toMatch(/^no space left on it for: \w+ \S/);
       // what was corrected meanwhile is reviewed first, instead of repeating the run with the earlier settings
-      await types(page, 'Services', '10.112.0.0/12');
+      await types(page, 'Service CIDR', '10.112.0.0/12');
       await card.getByRole('link', { name: 'Review and deploy' }).waitFor();
-      await types(page, 'Services', '');
+      await types(page, 'Service CIDR', '');
       await mend(page);
       await card.getByRole('button', { name: 'Resume' }).click();
       await finish(page);
@@ -274,8 +274,8 @@ describe.skipIf(browser === undefined)('a simulated fault, with the interface in
       await page.locator('.report').getByText('Skipped steps').waitFor();
 
       // the failed run can still be viewed, but has no actions
-      await page.getByRole('link', { name: 'To the cluster’s page' }).click();
-      const runs = page.getByRole('region', { name: 'Runs' }).getByRole('row');
+      await openPage(page, 'History');
+      const runs = page.getByRole('row');
       await runs.filter({ hasText: 'success' }).getByText('2 skipped').waitFor();
       await runs.last().scrollIntoViewIfNeeded();
       await photograph(page, 'runs', '.plain');

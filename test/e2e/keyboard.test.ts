@@ -103,7 +103,7 @@ describe.skipIf(browser === undefined)('the interface without a mouse (needs chr
       await editNodes(page);
       await press(page, next(page));
 
-      await tabTo(page, page.getByRole('textbox', { name: 'Services', exact: true }));
+      await tabTo(page, page.getByRole('textbox', { name: 'Service CIDR', exact: true }));
       await page.keyboard.type('10.112.0.0/12');
       await page.locator('.topology', { hasText: '10.112.0.0/12' }).waitFor();
       await press(page, next(page));
@@ -132,7 +132,7 @@ describe.skipIf(browser === undefined)('the interface without a mouse (needs chr
       await press(page, handOver);
       await page.locator('.report').waitFor();
 
-      await press(page, page.getByRole('link', { name: 'Cluster status' }));
+      await press(page, page.getByRole('link', { name: 'Overview', exact: true }));
       await page.locator('.seen-state .chip.ok').waitFor();
       const again = page.getByRole('button', { name: /^(Check again|Cancel)$/ });
       await press(page, again);

@@ -45,7 +45,7 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
         await photograph(page, screen, settled);
         faults.push(...(await seriousFaults(page)).map((fault) => `${screen}: ${fault}`));
       };
-      await page.getByRole('link', { name: /Make a package/ }).click();
+      await page.getByRole('link', { name: /Make a bundle/ }).click();
       await page.getByText('Enter the file to write.').waitFor();
       await page.getByRole('combobox', { name: 'Kubernetes version' }).fill('latest');
       await page.getByText('A version such as 1.36').waitFor();
@@ -58,7 +58,7 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await page.getByRole('textbox', { name: 'Mirrors' }).fill(mirrorsTo(internet).join('\n'));
       // who looks something up elsewhere types nothing twice
       await page.getByRole('link', { name: 'Back' }).click();
-      await page.getByRole('link', { name: /Make a package/ }).click();
+      await page.getByRole('link', { name: /Make a bundle/ }).click();
       expect(await page.getByRole('textbox', { name: 'File', exact: true }).inputValue()).toBe(join(dir, 'site.barque'));
       await each('make-package', '.fields');
 
@@ -66,7 +66,7 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
 
       // downloads that fail for one reason share a card, and the page has no second scroll bar
       internet.handler = (_, response) => response.writeHead(404).end().writableEnded;
-      await page.getByRole('button', { name: 'Make the package' }).click();
+      await page.getByRole('button', { name: 'Make the bundle' }).click();
       await each('make-package-failed', '.problem');
       const cards = await page.locator('.problem h3').allInnerTexts();
       expect(cards).toEqual([...new Set(cards)]);

@@ -62,8 +62,8 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
       const { page, complaints, close } = await openFace(browser ?? '');
       try {
         await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
-        await page.getByRole('link', { name: /Network/ }).click();
-        await page.getByRole('heading', { level: 1, name: 'Network and storage' }).waitFor();
+        await page.getByRole('link', { name: /Cluster settings/ }).click();
+        await page.getByRole('heading', { level: 1, name: 'Cluster settings' }).waitFor();
         await choose(page, 'Time source', 'NTP servers');
         await page.locator('details.advanced summary').click();
         const type = async (typed: readonly (readonly [string, string, ...string[]])[]) => {
@@ -105,7 +105,7 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
         await page.locator('.rail a[href$="/nodes"]').click();
         await page.getByRole('button', { name: /^Connect/ }).click();
         await page.locator('.rail a[href$="/nodes"][data-state=done]').waitFor();
-        await page.getByRole('link', { name: /Network/ }).click();
+        await page.getByRole('link', { name: /Cluster settings/ }).click();
         await type(third.slice(0, 1));
         await told(third.slice(0, 1));
         await type(understood.slice(0, 1));
@@ -128,7 +128,7 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
       const { page, complaints, close } = await openFace(browser ?? '');
       try {
         await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
-        await page.getByRole('link', { name: /Network/ }).click();
+        await page.getByRole('link', { name: /Cluster settings/ }).click();
         const box = page.getByLabel('The masters renew their certificates by themselves');
         await page.getByText('10 years', { exact: true }).click();
         await box.waitFor({ state: 'detached' });

@@ -72,13 +72,13 @@ describe.skipIf(browser === undefined)('the interface in a browser, in practice 
         await page.locator('.matrix .cell.failed').first().click();
         await page.getByRole('region', { name: /^master-2/ }).waitFor();
         await photograph(page, 'problem', '.problem');
-        await page.getByRole('button', { name: 'Inject a fault…' }).click();
-        await dialog.getByRole('button', { name: 'Repair' }).click();
-        await dialog.getByText('No faults').waitFor();
-        await page.keyboard.press('Escape');
-        await card.getByRole('button', { name: 'Resume' }).click();
+        expect(await card.locator('h3').innerText()).toMatch(/kubeadm join$/);
+        const etcdTicks = () => page.locator('.matrix .cell[aria-label*=", etcd: "]:is(.changed, .satisfied)').count();
+        expect(await etcdTicks()).toBe(3);
+        await card.getByRole('button', { name: 'Repair the simulated fault' }).click();
         await page.getByRole('heading', { name: 'Cluster deployed' }).waitFor({ timeout: 3 * minute });
         await page.getByText(/ since the first of 2 attempts$/).waitFor();
+        expect(await etcdTicks()).toBe(3);
       } finally {
         await close();
       }

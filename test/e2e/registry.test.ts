@@ -14,7 +14,7 @@ describe.skipIf(browser === undefined)('a registry, in practice (needs chromium)
       const { page, complaints, close } = await openFace(browser ?? '');
       try {
         await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
-        await page.getByRole('link', { name: /Network/ }).click();
+        await page.getByRole('link', { name: /Cluster settings/ }).click();
         const panel = page.getByRole('region', { name: 'Image registry' });
         const field = (name: string) => panel.getByRole('textbox', { name, exact: true });
         await panel.locator('label', { hasText: 'Your own' }).click();
@@ -51,7 +51,7 @@ describe.skipIf(browser === undefined)('a registry, in practice (needs chromium)
         await page.getByText('the project does not exist').first().waitFor();
 
         // input for one kind is kept while another is selected
-        await page.getByRole('link', { name: /Network/ }).click();
+        await page.getByRole('link', { name: /Cluster settings/ }).click();
         await panel.locator('label', { hasText: 'On the masters' }).click();
         await panel.locator('label', { hasText: 'Your own' }).click();
         expect(await field('Address').inputValue()).toBe(practiceRegistry.address);

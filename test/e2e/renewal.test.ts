@@ -2,7 +2,7 @@ import type { Page } from 'playwright';
 import { describe, expect, test } from 'vitest';
 import { openFace, photograph, seriousFaults } from './face.ts';
 import { provideBrowser } from './needs.ts';
-import { check, choose, confirm, finish, practise } from './walk.ts';
+import { check, choose, confirm, finish, openPage, practise } from './walk.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -14,7 +14,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const scrolling = `[...document.querySelectorAll('.panel *')].filter((one) =>
   one.scrollHeight > one.clientHeight + 1 && getComputedStyle(one).overflowY === 'auto').map((one) => one.className)`;
 
-/** Reads the certificates from the nodes, on the cluster's page. */
+/** Reads the certificates from the nodes. */
 async function look(page: Page): Promise<void> {
   await page.getByRole('button', { name: /^(Check now|Check again|Probe)/ }).click();
   await page.getByRole('status').filter({ hasText: 'no problems' }).waitFor(patience);
@@ -32,9 +32,9 @@ describe.skipIf(browser === undefined)(
           await check(page);
           await confirm(page);
           await finish(page);
-          await page.getByRole('link', { name: 'To the cluster’s page' }).click();
+          await openPage(page, 'Certificates');
           await look(page);
-          await photograph(page, 'certificates', '.screen h2');
+          await photograph(page, 'certificates-on-nodes', '.screen h2');
           expect(await seriousFaults(page)).toEqual([]);
           expect(await page.evaluate(scrolling)).toEqual([]);
 
@@ -68,7 +68,7 @@ describe.skipIf(browser === undefined)(
           await button(page, 'Export').waitFor(patience);
           await page.locator('.header a.name').click();
           await page.getByText('latest run cancelled').waitFor(patience);
-          await page.getByRole('heading', { name: 'Nodes', exact: true }).waitFor(patience);
+          await openPage(page, 'Certificates');
           await page.getByRole('button', { name: /^(Check now|Check again|Probe)/ }).click();
           await page.getByText('is not finished').waitFor(patience);
           await photograph(page, 'renewal-unfinished', '.banner.warn');
@@ -76,7 +76,7 @@ describe.skipIf(browser === undefined)(
           await dialog.getByRole('button', { name: 'Resume the renewal' }).click();
           await page.getByRole('heading', { name: 'Certificates renewed' }).waitFor(patience);
           await photograph(page, 'renewed', '.matrix');
-          await page.getByRole('link', { name: 'To the cluster’s page' }).click();
+          await openPage(page, 'Certificates');
           await look(page);
           await page.getByText('is not finished').waitFor({ state: 'detached' });
           expect(complaints).toEqual([]);

@@ -8,7 +8,7 @@ const browser = await provideBrowser();
 const { signal } = new AbortController();
 
 describe.skipIf(browser === undefined)('a host that came back after it was removed (needs chromium)', () => {
-  test('is cleaned from the page Confirm, and can join again', async () => {
+  test('is a blocker of the checks, is cleaned from the review, and can join again', async () => {
     const { page, api, complaints, close } = await openFace(browser ?? '');
     try {
       const dir = await deployed(api, 1, 2);
@@ -18,7 +18,7 @@ describe.skipIf(browser === undefined)('a host that came back after it was remov
         await page.getByRole('list', { name: 'Steps', exact: true }).waitFor();
         await photograph(page, picture, '[role=dialog] ol');
         expect(await seriousFaults(page)).toEqual([]);
-        await page.getByRole('dialog').getByRole('textbox').fill('practice');
+        await page.getByRole('dialog').getByRole('textbox').fill('worker-2');
         await page
           .getByRole('dialog')
           .getByRole('button', { name: /^(Remove node|Clean host)$/ })
@@ -29,21 +29,26 @@ describe.skipIf(browser === undefined)('a host that came back after it was remov
       const draft = await api['clusters.draft']({ dir }, signal);
       const fault = { dir, host: 'worker-2', fault: 'power-off' } as const;
       await api['practice.inject'](fault, signal);
-      await openStep(page, dir, 'status');
-      await page.getByRole('button', { name: 'Remove worker-2 from the cluster' }).click();
+      await openStep(page, dir, 'node-status');
+      await page.getByRole('link', { name: 'worker-2' }).click();
+      await page.getByRole('button', { name: 'Remove…' }).click();
       await begin('remove');
 
       await api['practice.mend'](fault, signal);
       await page.getByRole('link', { name: /^Barque/ }).click();
       await api['clusters.saveDraft']({ dir, draft }, signal);
-      await openStep(page, dir, 'confirm');
+      await openStep(page, dir, 'checks');
+      await page.getByRole('button', { name: 'Check the hosts' }).click();
       // the key of a lost host is forgotten
       await page.getByRole('dialog').getByRole('button', { name: 'Accept' }).click();
+      await page.getByRole('article').filter({ hasText: 'cluster.left-before' }).waitFor();
+      await openStep(page, dir, 'confirm');
+      await page.getByRole('heading', { name: 'Review changes' }).waitFor();
       await photograph(page, 'returned', '.problem');
       await page.getByRole('button', { name: 'Clean worker-2…' }).click();
       await begin('clean');
-      await page.getByRole('heading', { name: 'Hosts cleaned' }).waitFor();
-      await page.getByRole('link', { name: 'Review the deployment' }).click();
+      await page.getByRole('heading', { name: 'Hosts cleaned: worker-2' }).waitFor();
+      await page.getByRole('link', { name: 'Continue to the join' }).click();
       await page.getByRole('region', { name: 'worker-2' }).locator('.planned').first().waitFor();
       expect(complaints).toEqual([]);
     } finally {

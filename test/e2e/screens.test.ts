@@ -12,6 +12,7 @@ import { serveStage, type StagePage } from './stage-page.ts';
 const browser = await provideBrowser();
 const minute = 60_000;
 const dir = '/srv/barque/demo';
+const undeployed = '/srv/barque/real';
 
 /** Screens with what exists when each is complete. */
 const screens: readonly (readonly [name: string, route: Route, settled: string])[] = [
@@ -25,10 +26,12 @@ const screens: readonly (readonly [name: string, route: Route, settled: string])
   ['package', { page: 'cluster', dir, step: 'package' }, '.facts'],
   ['nodes', { page: 'cluster', dir, step: 'nodes' }, '[role=grid]'],
   ['network', { page: 'cluster', dir, step: 'network' }, '.topology'],
-  ['confirm', { page: 'cluster', dir: '/srv/barque/real', step: 'confirm' }, '.planned'],
-  ['status', { page: 'cluster', dir, step: 'status' }, '.seen-state'],
+  ['confirm', { page: 'cluster', dir: undeployed, step: 'confirm' }, '.planned'],
+  ['overview', { page: 'cluster', dir }, '.seen-state'],
+  ['node-status', { page: 'cluster', dir, step: 'node-status' }, '.node-row'],
+  ['node', { page: 'cluster', dir, step: 'node-status', node: 'm1' }, '.service-log'],
+  ['backups', { page: 'cluster', dir, step: 'backups' }, 'tbody tr'],
   ['hand-over', { page: 'cluster', dir, step: 'hand-over' }, '.report'],
-  ['cluster', { page: 'cluster', dir }, '.facts'],
   ['run', { page: 'cluster', dir, step: 'deploy' }, '.matrix'],
 ];
 
@@ -158,10 +161,10 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
   });
 
   test('a long table begins with what is wrong, shows all its rows on request, and is filtered', async () => {
-    await open({ page: 'cluster', dir, step: 'status' });
-    const hosts = page.getByRole('region', { name: 'Hosts', exact: true });
+    await open({ page: 'cluster', dir, step: 'node-status' });
+    const hosts = page.getByRole('region', { name: 'All nodes', exact: true });
     const rows = hosts.locator('tbody tr');
-    expect(await rows.first().innerText()).toMatch(/^m3.*not reached/s);
+    expect(await rows.first().innerText()).toMatch(/^m3.*Unreachable/s);
     await hosts.getByRole('button', { name: 'Show all 30' }).click();
     await rows.nth(29).waitFor();
     await hosts.getByRole('searchbox').fill('w27');
@@ -170,6 +173,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
   });
 
   test('findings are filtered; a link to a login selects its node, which stays connected with a login of its own', async () => {
+    const dir = undeployed;
     await open({ page: 'cluster', dir, step: 'checks' });
     await page.getByRole('button', { name: 'Check the hosts' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Accept' }).click();
@@ -219,7 +223,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
   test(
     'add-ons of the package are chosen, and their settings are checked',
     async () => {
-      await open({ page: 'cluster', dir, step: 'network' });
+      await open({ page: 'cluster', dir: undeployed, step: 'network' });
       const choices = page.getByRole('region', { name: 'Applications' }).getByRole('checkbox');
       const boxes = addOnIds.map((_, at) => choices.nth(at));
       for (const box of boxes) await box.check();
@@ -235,6 +239,21 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     },
     3 * minute,
   );
+
+  test('the help of a page opens its section of the handbook', async () => {
+    await open({ page: 'cluster', dir, step: 'backups' });
+    await page.locator('.header .help[href*=back-up]').click();
+    await page.locator('.chapter :focus', { hasText: 'Back up and restore etcd' }).waitFor();
+  });
+
+  test('before the deployment the CNI is in sight and marked as permanent, and hardening has a control', async () => {
+    await open({ page: 'cluster', dir: undeployed, step: 'network' });
+    const networks = page.getByRole('region', { name: 'Networks of the cluster' });
+    await networks.getByRole('combobox', { name: 'CNI plugin' }).waitFor();
+    expect(await networks.getByText('Cannot be changed after the deployment').count()).toBe(3);
+    await page.getByText('Strict', { exact: true }).click();
+    await page.getByText('Also an audit log').waitFor();
+  });
 
   test('a field says that a deployed cluster keeps its value', async () => {
     await open({ page: 'cluster', dir, step: 'network' });

@@ -25,7 +25,6 @@ describe.skipIf(browser === undefined)('changing a cluster that stands (needs ch
 
       await openStep(page, dir, 'confirm');
       await card('cluster.host-replaced').getByRole('button', { name: 'Accept it…' }).click();
-      await page.locator('.rail a[href$="/confirm"][data-state=attention]').waitFor();
       const dialog = page.getByRole('dialog');
       await dialog.getByLabel('Your name').fill('Li Lei');
       await dialog.getByLabel('Reason').fill('the id was made anew');

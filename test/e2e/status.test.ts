@@ -5,7 +5,7 @@ import { problem } from '../../shared/problems/problem.ts';
 import { titlesOf } from '../../shared/operations/requests.ts';
 import { openFace, photograph, savedBy, seriousFaults } from './face.ts';
 import { provideBrowser } from './needs.ts';
-import { check, choose, confirm, finish, lookAtStatus, practise } from './walk.ts';
+import { check, choose, confirm, finish, lookAtStatus, openPage, practise } from './walk.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -64,14 +64,14 @@ describe.skipIf(browser === undefined)(
         const { page, complaints, close } = await openFace(browser ?? '');
         try {
           await practise(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
-          await page.getByRole('link', { name: 'Cluster status' }).waitFor({ state: 'detached' });
+          await page.getByRole('link', { name: 'Overview' }).waitFor({ state: 'detached' });
           await check(page);
           await confirm(page);
           await page.locator('.matrix .cell.changed').first().waitFor(patience);
           await button(page, 'Pause').click();
           await page.getByText('Paused: running steps finish').waitFor(patience);
           await lookAtStatus(page);
-          const going = page.getByRole('status').filter({ hasText: 'A run of this cluster is paused' });
+          const going = page.getByRole('status').filter({ hasText: 'Deployment paused' });
           await said(page)
             .getByText(/^(no cluster yet|started, not finished)$/)
             .waitFor();
@@ -86,38 +86,40 @@ describe.skipIf(browser === undefined)(
 
           await lookAtStatus(page);
           await said(page).locator('.chip.ok', { hasText: 'healthy' }).waitFor(patience);
-          await page.getByText('There is nothing to do.').waitFor();
+          await page.locator('.to-do').getByText('No recent backup').waitFor();
           await expect.poll(() => page.locator('.seen-state').innerText()).toMatch(/Checked \d.* \(\d+ seconds? ago\)/);
-          await expect.poll(() => page.getByRole('table', { name: 'Hosts' }).locator('tbody tr').count()).toBe(5);
+          await page.locator('.gauge', { hasText: 'Nodes Ready' }).getByText('5 of 5').waitFor();
           await expect
-            .poll(() => page.getByRole('table', { name: 'etcd members' }).getByRole('cell', { name: 'leader' }).count())
+            .poll(() => page.getByRole('table', { name: 'Control plane' }).getByRole('cell', { name: 'leader' }).count())
             .toBe(1);
-          await row(page, 'etcd members', 'master-1')
+          await row(page, 'Control plane', 'master-1')
             .getByText(/^\d+\.\d+ MiB$/)
             .first()
             .waitFor();
-          await page.getByText(/^Virtual address 10\.90\.0\.10 held by master-\d$/).waitFor();
+          await page.getByText(/^Virtual IP \(VIP\) 10\.90\.0\.10 held by master-\d$/).waitFor();
           await expect.poll(() => page.locator('.main .chip:is(.warn, .bad)').count()).toBe(0);
           await photograph(page, 'status-standing', '.seen-state');
           await page.getByRole('meter', { name: /^Certificates: \d/ }).waitFor();
           await page.getByRole('meter', { name: /^etcd disk: \d/ }).waitFor();
           expect(await seriousFaults(page)).toEqual([]);
 
+          await openPage(page, 'Security');
           await button(page, 'Scan now').click();
           const differing = page.getByRole('table', { name: 'Settings that differ from the benchmark' });
           await differing.getByText('Load balancers ask for the health').waitFor(patience);
           await differing.scrollIntoViewIfNeeded();
           await photograph(page, 'scan', 'table');
 
+          await lookAtStatus(page);
           await breaks(page, 'The connection is lost', 'master-3');
           // the page follows the cluster by itself
-          await said(page).locator('.chip.warn', { hasText: 'degraded, but working' }).waitFor(patience);
-          await page.getByText('master-3 not reached', { exact: true }).waitFor();
-          await row(page, 'Hosts', 'master-3').getByText('not reached').waitFor();
-          await row(page, 'Hosts', 'master-3').getByText('unknown').waitFor();
-          for (const table of ['etcd members', 'API servers'])
-            await row(page, table, 'master-3').getByText('unknown: host not reached').waitFor();
-          await expect.poll(() => page.locator('.main .chip.ok').count()).toBe(0);
+          await said(page).locator('.chip.warn', { hasText: 'degraded' }).waitFor(patience);
+          await page.getByText('master-3 unreachable', { exact: true }).waitFor();
+          await openPage(page, 'Nodes');
+          await row(page, 'All nodes', 'master-3').getByText('Unreachable').waitFor();
+          await lookAtStatus(page);
+          await row(page, 'Control plane', 'master-3').getByText('host unreachable').nth(1).waitFor();
+          await expect.poll(() => page.locator('.main .chip.ok').allInnerTexts()).toEqual([]);
           const card = page.getByRole('article');
           expect(await card.locator('.host').innerText()).toBe('master-3');
           await page.locator('h1').scrollIntoViewIfNeeded();
@@ -134,9 +136,8 @@ describe.skipIf(browser === undefined)(
           await button(page, 'Verify now').click();
           await page.getByRole('heading', { name: titlesOf('verify', 'en').success }).waitFor(patience);
 
-          // the page can also be opened from the cluster's page, and with its address
+          // the page can also be opened by the cluster's name, and with its address
           await page.locator('.header a.name').click();
-          await page.getByRole('main').getByRole('link', { name: 'Cluster status' }).click();
           await page.locator('.seen-state').waitFor(patience);
           const line = await holdLooks(page);
           await page.reload();
@@ -154,7 +155,7 @@ describe.skipIf(browser === undefined)(
           await button(page, 'Check again').click();
           await page.getByRole('alert').getByText('The Kubernetes name of a node is not known').waitFor();
           await said(page).getByText('healthy').waitFor();
-          await expect.poll(() => page.locator('.main .chip.ok').count()).toBe(0);
+          await expect.poll(() => page.locator('.main .chip.ok').allInnerTexts()).toEqual([]);
           await photograph(page, 'status-failed', '.problem');
           expect(complaints).toEqual([]);
         } finally {

@@ -4,7 +4,7 @@ import type { Page } from 'playwright';
 import { describe, expect, test } from 'vitest';
 import { openFace, photograph, seriousFaults } from './face.ts';
 import { provideBrowser } from './needs.ts';
-import { check, confirm, practise } from './walk.ts';
+import { check, confirm, openPage, practise } from './walk.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -34,6 +34,7 @@ describe.skipIf(browser === undefined)('the vault, in practice (needs chromium)'
         const vault = page.getByRole('region', { name: 'Vault' });
         const press = (name: RegExp) => vault.getByRole('button', { name }).click();
         const workspace = await page.locator('.facts dd, dd').filter({ hasText: '/practice' }).innerText();
+        await openPage(page, 'Security');
 
         await press(/^Protect with a passphrase/);
         await photograph(page, 'vault-protect', '[role=dialog]');
@@ -48,11 +49,13 @@ describe.skipIf(browser === undefined)('the vault, in practice (needs chromium)'
         await vault.getByText('encrypted and locked').waitFor();
 
         // a renewal asks for the passphrase instead of starting a run that fails
+        await openPage(page, 'Certificates');
         await page.getByRole('button', { name: 'Renew now…' }).click();
         await dialog.getByRole('button', { name: 'Renew', exact: true }).click();
         await dialog.getByRole('button', { name: 'Unlock…' }).waitFor();
         await dialog.getByRole('button', { name: 'Cancel' }).click();
 
+        await openPage(page, 'Security');
         await press(/^Unlock…$/);
         await answer(page, { Passphrase: second });
         await dialog.getByRole('article').waitFor();
@@ -80,12 +83,13 @@ describe.skipIf(browser === undefined)('the vault, in practice (needs chromium)'
         const name = await header.innerText();
         await answer(page, { [`Type the name of the cluster, ${name}, to erase`]: name });
         await vault.getByText(/erased \d+ secrets here/).waitFor();
+        await photograph(page, 'vault-erased', '.screen h2');
+        await openPage(page, 'Hand-over');
         await page
           .getByRole('cell', { name: /\.crt$/ })
           .first()
           .waitFor();
         await page.getByRole('cell', { name: 'admin.conf' }).waitFor({ state: 'detached' });
-        await photograph(page, 'vault-erased', '.screen h2');
         expect(complaints).toEqual([]);
       } finally {
         await close();

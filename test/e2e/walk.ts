@@ -79,7 +79,7 @@ export async function survey({ page, saved }: OpenWindow, look: Look): Promise<v
   expect(workbook.name).toMatch(/-survey\.xlsx$/);
 
   await page.getByRole('link', { name: /^Barque/ }).click();
-  await page.getByRole('link', { name: 'Make a package' }).click();
+  await page.getByRole('link', { name: 'Make a bundle' }).click();
   const file = { name: inventory.name, mimeType: 'application/json', buffer: inventory.content };
   await page.getByLabel('Open a site’s inventory…').setInputFiles(file);
   await page.getByText('Filled in for 5 hosts').waitFor();
@@ -111,6 +111,7 @@ export async function check(page: Page, look: Look = unseen): Promise<void> {
 export async function confirm(page: Page, look: Look = unseen): Promise<void> {
   await next(page).click();
   await page.locator('.planned').first().waitFor();
+  await page.getByRole('region', { name: 'Cannot be changed after the deployment' }).getByText('Flannel').waitFor();
   await look('confirm', '.planned');
   expect(await next(page).isEnabled()).toBe(false);
   await page.getByRole('textbox', { name: "Cluster's name" }).fill(await page.locator('.header .name').innerText());
@@ -130,7 +131,7 @@ export async function awaitHandOver(page: Page): Promise<void> {
   await page.locator('.report').waitFor({ timeout: longestRun });
 }
 
-/** From the first click to the saved report and the cluster's page, through every screen. */
+/** From the first click to the saved report and the console, through every screen. */
 export async function walk(window: OpenWindow, practice: Practice, look: Look): Promise<void> {
   const { page, saved } = window;
   await page.getByRole('heading', { level: 1 }).waitFor();
@@ -141,32 +142,80 @@ export async function walk(window: OpenWindow, practice: Practice, look: Look): 
   await page.getByRole('link', { name: /^Barque/ }).click();
   await survey(window, look);
   await practise(page, practice, look);
-  await page.getByRole('link', { name: /Network/ }).click();
+  await page.getByRole('link', { name: /Cluster settings/ }).click();
   await look('network', '.screen h1');
   await check(page, look);
   await confirm(page, look);
   await look('deploy', '.matrix');
   await finish(page);
   await look('hand-over', '.report');
-  await page.getByRole('button', { name: 'Export', exact: true }).click();
-  await page.getByText('Saved as').waitFor();
-  const zip = await saved(() => page.getByRole('button', { name: 'Download', exact: true }).click());
+  const zip = await saved(() => page.getByRole('button', { name: 'Export', exact: true }).click());
   expect([zip.name.endsWith('.zip'), zip.content.toString('latin1', 0, 2)]).toEqual([true, 'PK']);
   const report = await saved(() => page.getByRole('button', { name: 'Save as Markdown' }).click());
   expect(report.name).toMatch(/-report\.md$/);
   expect(report.content.toString('utf8')).toContain('master-1');
-  await page.getByRole('link', { name: 'To the cluster’s page' }).click();
-  await page.getByRole('heading', { name: 'Runs' }).waitFor();
-  await look('cluster', '.halves');
-  await lookAtStatus(page);
-  await look('status', '.seen-state');
+  await page.getByRole('link', { name: 'To the overview' }).click();
+  await look('status', '.gauges');
+  for (const [link, screen, settled] of [
+    ['Backups', 'backups', '.blank strong'],
+    ['Certificates', 'certificates', 'tbody tr'],
+    ['Upgrade', 'upgrade', '.facts'],
+    ['Security', 'security', '.chip'],
+    ['History', 'history', 'tbody tr'],
+    ['Nodes', 'node-status', '.node-row'],
+  ] as const) {
+    await openPage(page, link);
+    await look(screen, settled);
+  }
+  await page.getByRole('link', { name: 'master-1' }).click();
+  await look('node', '.column:has(.service-log):has([aria-label=Conditions], [aria-label=节点状况])');
 }
 
-/** From any screen of a deployed cluster to its status. */
+/** Opens a page of the console from the sidebar. */
+export async function openPage(page: Page, name: string): Promise<void> {
+  await page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
+  await page.getByRole('heading', { level: 1, name: name === 'Settings' ? 'Cluster settings' : name }).waitFor();
+}
+
+/** From any screen of a cluster that was begun to its status. */
 export async function lookAtStatus(page: Page): Promise<void> {
-  await page.getByRole('navigation').getByRole('link', { name: 'Cluster status' }).click();
-  await page.getByRole('heading', { level: 1, name: 'Cluster status' }).waitFor();
+  await openPage(page, 'Overview');
   await page.locator('.seen-state').waitFor();
+}
+
+/** Starts one of the exercises of practice. */
+export async function exercise(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'Exercises…' }).click();
+  await page.getByRole('menuitem', { name }).click();
+}
+
+/** Accepts the key of a new host. */
+export const trustHost = (page: Page): Promise<void> =>
+  page.getByRole('dialog', { name: 'Is this the right host?' }).getByRole('button', { name: 'Accept' }).click();
+
+/** How often the mouse is pressed during `act`, counted by the page itself. */
+export async function clicksOf(page: Page, act: () => Promise<void>): Promise<number> {
+  await page.evaluate("window.clicks = 0; addEventListener('pointerdown', (window.count ??= () => clicks++), true)");
+  await act();
+  return page.evaluate<number>('clicks');
+}
+
+/** Switches the first master of a practice cluster off, and replaces it from the overview. Returns the clicks until it began. */
+export async function replaceLostMaster(page: Page, look: Look): Promise<number> {
+  await exercise(page, 'Lose a master');
+  await page.getByText('No further master may fail').waitFor();
+  await look('status-lost-master', '.to-do');
+  const dialog = page.getByRole('dialog');
+  const clicks = await clicksOf(page, async () => {
+    await page.getByRole('button', { name: 'Replace…' }).click();
+    await dialog.getByRole('list', { name: 'Steps' }).waitFor();
+    await dialog.getByPlaceholder("Node's name").click();
+    await page.keyboard.type('master-1');
+    await look('operation-replace', '[role=dialog] ol');
+    await dialog.getByRole('button', { name: 'Replace node' }).click();
+  });
+  await trustHost(page);
+  return clicks;
 }
 
 /** The state of a run on the screen. */

@@ -13,7 +13,7 @@ import { parseSpec } from '../../shared/spec/parse.ts';
 import type { Engine } from '../../renderer/api/engine.tsx';
 import { bundleOf, clusterUid, factsOf, specOf, planFor } from '../fixtures/site.ts';
 import { nothingMade } from './making.ts';
-import { lookAtCluster } from './pretend-status.ts';
+import { lookAtCluster, nodeDetails, savedBackups } from './pretend-status.ts';
 import { pause, PretendRun } from './pretend-run.ts';
 
 const created = '2026-11-22T08:00:00.000Z';
@@ -157,6 +157,18 @@ export function stageEngine(options: StageOptions): Engine {
       return nothing();
     },
     'clusters.record': nothing,
+    'clusters.pending': () => Promise.resolve({ changes: [], isInvalid: false, permanent: [] }),
+    'clusters.discard': ({ dir }) => Promise.resolve(clusterOf(dir).draft),
+    'backups.list': ({ dir }) => Promise.resolve(savedBackups(dir)),
+    'status.node': async function* () {
+      yield await Promise.resolve({ type: 'details' as const, details: nodeDetails });
+    },
+    'status.log': async function* () {
+      yield await Promise.resolve({ type: 'log' as const, lines: ['Started kubelet.service'] });
+    },
+    'operations.replace': async ({ dir }) => Promise.resolve(begin(dir)),
+    'handOver.setProject': nothing,
+    'practice.hosts': () => Promise.resolve([]),
     'clusters.draft': async ({ dir }) => Promise.resolve(clusterOf(dir).draft),
     'clusters.saveDraft': ({ dir, draft }) => {
       clusterOf(dir).draft = draft;
@@ -325,6 +337,7 @@ export function stageEngine(options: StageOptions): Engine {
         ],
         files: [{ path: 'admin.conf', size: 5600 }],
         owner: '',
+        project: { customer: '', project: '' },
         report: '# Report\n\nEverything stands.\n',
       }),
     'handOver.setOwner': nothing,

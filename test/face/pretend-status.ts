@@ -2,6 +2,8 @@ import type { ClusterStatus } from '../../shared/cluster/status.ts';
 import type { NodeDraft } from '../../shared/spec/draft/draft.ts';
 import { timeOf } from '../../shared/operations/backup/backup.ts';
 import { problem } from '../../shared/problems/problem.ts';
+import type { NodeDetails } from '../../shared/cluster/node-details.ts';
+import type { SavedBackup } from '../../shared/contract/clusters.ts';
 
 /** The status of a cluster with these nodes, of which the last master is not reached. */
 export function lookAtCluster(nodes: readonly NodeDraft[]): ClusterStatus {
@@ -10,9 +12,11 @@ export function lookAtCluster(nodes: readonly NodeDraft[]): ClusterStatus {
   return {
     at: Date.now(),
     state: { kind: 'degraded', away: [{ host: away, how: 'unreached' }] },
-    hosts: nodes.map(({ name, address }) => {
+    hosts: nodes.map(({ name, address, roles }) => {
       const reached = name !== away;
-      return { name, address, reached, belongs: reached ? 'here' : 'unknown' };
+      const usage = { cpus: 8, load: Math.random() * 4, memory: { free: 9e9, size: 32e9 }, disk: { free: 61e9, size: 80e9 } };
+      const known = { name, hostname: name, address, reached, roles: [roles === 'worker' ? roles : ('master' as const)] };
+      return reached ? { ...known, belongs: 'here', usage } : { ...known, belongs: 'unknown' };
     }),
     nodes: nodes.map(({ name, address }) => ({ name, uid: name, ready: name !== away, address, version: 'v1.34.4' })),
     etcd: masters.map((host, index) =>
@@ -34,3 +38,16 @@ export function lookAtCluster(nodes: readonly NodeDraft[]): ClusterStatus {
     },
   };
 }
+
+export const savedBackups = (dir: string): SavedBackup[] =>
+  ['20261122-093005', '20261121-093005'].map((name, age) => ({
+    ...{ name, at: timeOf(name), path: `${dir}/backups/${name}`, size: 20_480_000 },
+    ...{ kubernetes: '1.34.4', nodes: 5, tested: age === 0, former: age > 0 },
+  }));
+
+export const nodeDetails: NodeDetails = {
+  system: { os: 'Debian GNU/Linux 12 (bookworm)', kernel: '6.1.0', runtime: 'containerd://2.1.4' },
+  conditions: [{ type: 'Ready', status: 'True', message: 'kubelet is posting ready status' }],
+  pods: [{ name: 'kube-proxy-x7k2p', namespace: 'kube-system', state: 'CrashLoopBackOff', ready: false, restarts: 7 }],
+  events: [{ at: timeOf('20261122-093005'), isWarning: true, reason: 'Rebooted', message: 'Node has been rebooted', count: 1 }],
+};

@@ -8,7 +8,7 @@ if (!m1) throw new Error('no node');
 const lines = containerConfig(m1, places).split('\n');
 
 describe('the configuration of a node', () => {
-  it('has a network card on each network, which the operator can disconnect', () => {
+  it('has a NIC on each network, which the operator can disconnect', () => {
     expect(lines).toEqual(
       expect.arrayContaining([
         ...['lxc.net.0.link = br0', 'lxc.net.0.veth.pair = m1e0', 'lxc.net.0.ipv4.address = 10.77.0.11/24'],

@@ -20,7 +20,7 @@ describe("the lab's spec", () => {
     expect(other.access).toEqual({ user: 'root', auth: { kind: 'key', secret: 'lab-key' }, become: { kind: 'none' } });
   });
 
-  it('uses the second network card for the cluster, and the first for SSH', () => {
+  it('uses the second NIC for the cluster, and the first for SSH', () => {
     const spec = labSpec(nodesFor({ masters: 1, workers: 0, cards: 2 }), { card: 2 });
     expect(spec.nodes).toEqual([{ name: 'm1', address: '10.77.0.11', nodeAddress: '10.78.0.11', roles: ['master'] }]);
     expect(spec.endpoint).toEqual({ kind: 'keepalived', address: '10.78.0.5' });
@@ -37,7 +37,7 @@ describe("the lab's spec", () => {
     expect(labSpec(nodesFor({ masters: 1, workers: 0, cards: 1, vms: ['m1'] }))).not.toHaveProperty('merge');
   });
 
-  it('refuses a second network card if there is none', () => {
+  it('refuses a second NIC if there is none', () => {
     expect(() => labSpec(nodes, { card: 2 })).toThrow('--cards 2');
   });
 });

@@ -12,9 +12,9 @@ export interface SpecOptions {
   readonly etcd?: 'external' | 'stacked' | 'classic';
   /** The containers' version of cgroups; by default that of this machine. */
   readonly cgroups?: 1 | 2;
-  /** The network card for the cluster; SSH always uses the first. */
+  /** The NIC for the cluster; SSH always uses the first. */
   readonly card?: 1 | 2;
-  /** By default a virtual address on that card. */
+  /** By default a VIP on that card. */
   readonly endpoint?: z.input<typeof clusterSpec>['endpoint'];
 }
 
@@ -49,7 +49,7 @@ export function labSpec(nodes: readonly LabNode[], options: SpecOptions = {}): S
         : { user: 'root', auth: { kind: 'key', secret: 'lab-key' } },
     nodes: nodes.map(({ name, role, addresses }) => {
       const [address = '', second] = addresses;
-      if (card === 2 && !second) throw new Error(`${name} has one network card: npm run lab -- up --cards 2`);
+      if (card === 2 && !second) throw new Error(`${name} has one NIC: npm run lab -- up --cards 2`);
       return { name, address, ...(card === 2 && { nodeAddress: second }), roles: [role] };
     }),
     ...(nodes.some(({ vm }) => !vm) && { merge: containerSettings(kubernetes, cgroups) }),

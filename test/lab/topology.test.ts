@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { nodesFor, virtualAddress } from './topology.ts';
 
 describe("the lab's nodes", () => {
-  it('have unique addresses by role, number and network card', () => {
+  it('have unique addresses by role, number and NIC', () => {
     const nodes = nodesFor({ masters: 3, workers: 2, cards: 2 });
     expect(nodes.map((node) => node.name)).toEqual(['m1', 'm2', 'm3', 'w1', 'w2']);
     expect(nodes[4]).toEqual({ name: 'w2', role: 'worker', addresses: ['10.77.0.22', '10.78.0.22'] });

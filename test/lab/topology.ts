@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** A node of the lab: `addresses` has one address for each network card. */
+/** A node of the lab: `addresses` has one address for each NIC. */
 export const labNode = z.strictObject({
   name: z.string().regex(/^[mw]\d+$/),
   role: z.enum(['master', 'worker']),
@@ -13,7 +13,7 @@ export type LabNode = z.infer<typeof labNode>;
 export interface Size {
   readonly masters: number;
   readonly workers: number;
-  /** The network cards of each node; the second is on a separate network. */
+  /** The NICs of each node; the second is on a separate network. */
   readonly cards: 1 | 2;
   /** The names of the nodes that are virtual machines. */
   readonly vms?: readonly string[];
@@ -21,7 +21,7 @@ export interface Size {
 
 /** The networks of the first and the second cards; the operator's machine is host 1 on both. */
 export const networks = ['10.77.0', '10.78.0'] as const;
-/** The virtual address of the Kubernetes API, on the network of the given card. */
+/** The VIP of the Kubernetes API, on the network of the given card. */
 export const virtualAddress = (card: 1 | 2): string => `${networks[card === 1 ? 0 : 1]}.5`;
 /** The name of the operator's end of a node's cable. */
 export const cable = (node: string, card: number): string => `${node}e${card}`;

@@ -5,7 +5,8 @@ import { expect, test } from 'vitest';
 /** Lists without a filter, and why they need none. */
 const short: Readonly<Record<string, string>> = {
   'renderer/shell/practice-faults.tsx': 'the faults of a few practice hosts',
-  'renderer/shell/sidebar.tsx': 'the steps of the wizard',
+  'renderer/shell/wizard-steps.tsx': 'the steps of the wizard',
+  'renderer/features/console/to-do.tsx': 'one line for each kind of advice',
   'renderer/features/cluster/renew-dialog.tsx': 'one line for each kind of host',
   'renderer/features/cluster/certificates-in-short.tsx': 'three dates',
   'renderer/features/cluster/vault-panel.tsx': 'the ways into one vault',

@@ -18,7 +18,7 @@ test('every setting that a problem names leads to its field', () => {
 });
 
 test('a setting is named the way its field is labelled, in both languages', () => {
-  expect(settingNamed('network.podSubnet', 'en')?.label).toEqual(['Networks of the cluster', 'Pods']);
+  expect(settingNamed('network.podSubnet', 'en')?.label).toEqual(['Networks of the cluster', 'Pod CIDR']);
   expect(settingNamed('access.auth', 'zh')?.step).toBe('nodes');
   expect(settingNamed('/etc/fstab', 'en')).toBeUndefined();
   expect(settingNamed('sshd', 'en')).toBeUndefined();

@@ -107,3 +107,15 @@ test('the report names no command in the window, and is Chinese in Chinese', () 
   expect([...told('en'), ...told('zh')].filter((text) => commandLine.test(text))).toEqual([]);
   expect(told('zh').filter(isEnglish)).toEqual([]);
 });
+
+test("messages use the trade's words, and one word for the bundle", () => {
+  const avoided =
+    /virtual address|network card|somebody who helps|not proven|cluster[’']s page|cluster address|\b(?:make|choose|open) (?:a|the) package|虚拟地址|集群页面|集群地址|拆除|网络与存储/i;
+  const samples = problemCodes.flatMap((code) => problemSamples[code].map((params): Problem => ({ code, params })));
+  const texts = (['en', 'zh'] as const).flatMap((language) => [
+    ...dictionaries.flatMap((dictionary) => textsIn(dictionary[language])),
+    ...samples.flatMap((one) => textsIn(explainInWindow(one, language))),
+    ...reportText(report, language, 'window').split('\n'),
+  ]);
+  expect(texts.filter((text) => avoided.test(text))).toEqual([]);
+});

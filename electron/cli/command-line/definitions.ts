@@ -21,6 +21,15 @@ export const definitions: readonly CommandDefinition[] = [
   },
   define(
     {
+      words: 'practice',
+      about: { en: 'watch a whole deployment on simulated hosts; needs no server', zh: '在模拟主机上演练完整的部署；无需服务器' },
+      options: ['masters', 'workers', 'speed', 'workspace'],
+      examples: ['practice', 'practice --workers 5 --speed 1 -w practice.barque'],
+    },
+    async () => (await import('../commands/practice.ts')).practice,
+  ),
+  define(
+    {
       words: 'spec new',
       about: { en: 'answer a few questions and get a spec; contacts no host', zh: '回答几个问题，生成集群配置；不连接任何主机' },
       operand: { name: { en: 'HOSTS', zh: '节点清单' }, completes: 'file' },

@@ -135,6 +135,14 @@ export const options = define({
       zh: '证书续期的负责人；此后的报告都会写明',
     },
   },
+  customer: { value: name, about: { en: 'the customer whom documents name from now on', zh: '客户名称；此后的文档都会写明' } },
+  project: { value: name, about: { en: 'the project that documents name from now on', zh: '项目名称；此后的文档都会写明' } },
+  masters: { value: 'N', about: { en: 'the number of masters, 1 to 7 (3)', zh: 'master 的数量，1 到 7（默认 3）' } },
+  workers: { value: 'N', about: { en: 'the number of workers, 0 to 90 (2)', zh: 'worker 的数量，0 到 90（默认 2）' } },
+  speed: {
+    value: 'N',
+    about: { en: 'how many times faster than real hosts, 1 to 1000 (10)', zh: '相对真实主机的倍速，1 到 1000（默认 10）' },
+  },
   node: {
     value: { en: 'NODE', zh: '节点' },
     repeated: true,

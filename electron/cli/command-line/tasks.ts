@@ -2,7 +2,10 @@ import type { Words } from '../../../shared/model/language.ts';
 
 /** The headings of `barque --help`, each with the first words of its commands, in the order in which they are needed. */
 export const tasks: readonly { readonly heading: Words; readonly commands: readonly string[] }[] = [
-  { heading: { en: 'Prepare:', zh: '准备：' }, commands: ['spec', 'bundle', 'probe', 'doctor', 'ports', 'allowlist', 'images'] },
+  {
+    heading: { en: 'Prepare:', zh: '准备：' },
+    commands: ['practice', 'spec', 'bundle', 'probe', 'doctor', 'ports', 'allowlist', 'images'],
+  },
   { heading: { en: 'Deploy and change:', zh: '部署与变更：' }, commands: ['plan', 'apply', 'resume', 'verify', 'export'] },
   {
     heading: { en: 'Operate:', zh: '日常运维：' },
@@ -30,5 +33,4 @@ export const hints: ReadonlyMap<string, Words> = new Map([
   ...['node add', 'node join', 'add', 'join', 'scale'].map((words) => [words, adding] as const),
   ...['uninstall', 'delete', 'destroy'].map((words) => [words, deleting] as const),
   ['node delete', removing],
-  ['practice', { en: 'Practice mode is in the window: barque web', zh: '演练模式在图形界面中：barque web' }],
 ]);

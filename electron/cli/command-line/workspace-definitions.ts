@@ -60,7 +60,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
         zh: '将 kubeconfig、证书、配置和报告导出为一个 zip；指定 --keys 才包含私钥',
       },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'to', 'keys', 'new-passphrase', 'owner'],
+      options: [...hosts, 'to', 'keys', 'new-passphrase', 'owner', 'customer', 'project'],
       json: ['export'],
       examples: ['export -w prod.barque --to prod.zip', 'export -w prod.barque --keys --new-passphrase passphrase.txt'],
     },
@@ -103,8 +103,8 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
     {
       words: 'support',
       about: {
-        en: 'write one file for somebody who helps: runs, state, facts and logs, without secrets',
-        zh: '生成一个供技术支持使用的文件：运行记录、状态、主机信息和日志，不含凭据',
+        en: 'write a support bundle: runs, state, facts and logs, without secrets',
+        zh: '生成支持包：运行记录、状态、主机信息和日志，不含凭据',
       },
       oneOf: ['file', 'workspace'],
       options: [...hosts, 'to', 'hide-addresses'],

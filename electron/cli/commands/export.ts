@@ -21,10 +21,10 @@ const words = {
 
 /** `barque export`: writes everything that the operator takes away into one zip. Contacts no host. */
 export const exportCommand: Command = async ({ arguments: given, console, signal }) => {
-  const { to, keys, owner, 'new-passphrase': file } = given;
+  const { to, keys, owner, customer, project, 'new-passphrase': file } = given;
   const passphrase = file === undefined ? undefined : { file };
   const session = await openSession(given, console, false, signal);
-  const { path, size } = await exportArchive(session, { to, keys, owner, passphrase }, signal);
+  const { path, size } = await exportArchive(session, { to, keys, owner, customer, project, passphrase }, signal);
   if (given.json) {
     console.print(jsonLine({ type: 'export', path, size, keys: given.keys, encrypted: passphrase !== undefined }));
     return exit.success;

@@ -46,7 +46,11 @@ export async function runInTerminal(
   { arguments: given, console, signal }: Invocation,
   session: Session,
   asked: AnyRequest,
-  { skipped, until }: { readonly skipped?: readonly Skip[]; readonly until?: Date | undefined } = {},
+  {
+    skipped,
+    until,
+    speed,
+  }: { readonly speed?: number; readonly skipped?: readonly Skip[]; readonly until?: Date | undefined } = {},
 ): Promise<Exit> {
   const { language } = console;
   const say = texts[language];
@@ -72,7 +76,15 @@ export async function runInTerminal(
     },
   };
   try {
-    const options = { ...session, request, skipped, language, until: until?.getTime(), allowUnsigned: given['allow-unsigned'] };
+    const options = {
+      ...session,
+      request,
+      skipped,
+      speed,
+      language,
+      until: until?.getTime(),
+      allowUnsigned: given['allow-unsigned'],
+    };
     const { ended, announced } = await startRun({ ...options, reaching: () => Promise.resolve(session) }, listener, signal);
     const end = await ended;
     if (end === 'declined') {

@@ -11,7 +11,7 @@ const words = {
   zh: (path: string, size: string) => `${path}（${size}）。其中的凭据已替换。发送前请先查看内容。`,
 };
 
-/** `barque support`: writes one file for somebody who helps, also if hosts do not answer. */
+/** `barque support`: writes a support bundle, also if hosts do not answer. */
 export const support: Command = async ({ arguments: given, console, signal }) => {
   const target = await openSupportTarget(sessionOptions(given, console, false, signal), signal);
   const request = { to: given.to, hideAddresses: given['hide-addresses'], version };

@@ -3,6 +3,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { admitSpec, specIn } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { EngineState } from './engine-state.ts';
+import type { LiveRequest } from './live-run.ts';
 
 /** Starts a run for the window, and does not wait for its end. */
 export async function beginRun(
@@ -15,7 +16,7 @@ export async function beginRun(
   }: Pick<EngineState, 'practiceHosts' | 'previews' | 'runs' | 'questions' | 'file'>,
   workspace: Workspace,
   request: NewRequest,
-  timeoutFactor?: number,
+  more: Pick<LiveRequest, 'timeoutFactor' | 'afterSuccess'> = {},
 ): Promise<{ run: string }> {
   const spec = await admitSpec(specIn(request.spec), workspace);
   // a run without its secrets would fail at once
@@ -24,6 +25,6 @@ export async function beginRun(
   const speed = await practiceHosts.speedOf(workspace);
   const { language } = await file.settings();
   await previews.get(workspace.dir);
-  const { run } = await runs.begin({ workspace, spec, order: request, inProcess, speed, language, timeoutFactor }, questions);
+  const { run } = await runs.begin({ workspace, spec, order: request, inProcess, speed, language, ...more }, questions);
   return { run };
 }

@@ -8,6 +8,8 @@ import { readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { clusterSummary } from './run-history.ts';
 import type { EngineState } from './engine-state.ts';
+import { discardPending, pendingIn } from '../use-cases/pending.ts';
+import { savedBackups } from '../workspace/backups/backups.ts';
 
 export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyof typeof clusters> => {
   const { file, clusters: open, runs } = engine;
@@ -38,6 +40,9 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
       await (await open.of(dir)).keepDraft(draft);
       return {};
     },
+    'clusters.pending': async ({ dir }) => pendingIn(await open.of(dir)),
+    'clusters.discard': async ({ dir }) => discardPending(await open.of(dir)),
+    'backups.list': async ({ dir }) => savedBackups(await open.of(dir)),
     'secrets.names': async ({ dir }) => secretNames(await open.of(dir)),
     'secrets.set': async ({ dir, name, value }) => {
       await setSecret(await open.of(dir), name, value);

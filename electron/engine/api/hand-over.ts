@@ -5,6 +5,7 @@ import { storedCluster } from '../use-cases/workspaces.ts';
 import { handOverSummary, readExport } from '../operations/hand-over.ts';
 import type { EngineState } from './engine-state.ts';
 import { saveOwner } from '../workspace/owner.ts';
+import { saveProject } from '../workspace/project.ts';
 
 export const handOverCalls = ({ clusters }: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof handOver> => ({
   'handOver.summary': async ({ dir, language = 'en' }, signal) => {
@@ -13,6 +14,10 @@ export const handOverCalls = ({ clusters }: EngineState): Pick<EngineApi<AbortSi
   },
   'handOver.setOwner': async ({ dir, owner }) => {
     await saveOwner((await clusters.of(dir)).dir, owner);
+    return {};
+  },
+  'handOver.setProject': async ({ dir, ...project }) => {
+    await saveProject((await clusters.of(dir)).dir, project);
     return {};
   },
   'handOver.read': async function* ({ dir, file }, signal) {

@@ -9,6 +9,7 @@ import type { Workspace } from '../workspace/workspace.ts';
 import { operatorOf } from './operator.ts';
 import type { Questions } from './questions.ts';
 import { startRun } from '../use-cases/runs.ts';
+import type { AnyRequest } from '../../../shared/operations/requests.ts';
 
 /** What is needed to start a run. */
 export interface LiveRequest {
@@ -22,6 +23,8 @@ export interface LiveRequest {
   readonly timeoutFactor?: Operator['timeoutFactor'];
   /** In which its end is told elsewhere. */
   readonly language?: Language | undefined;
+  /** Starts the next run of the same operation. This one is over only then, so whoever follows it finds the next. */
+  readonly afterSuccess?: (() => Promise<unknown>) | undefined;
 }
 
 type Doing = Extract<Followed, { type: 'doing' }>['what'];
@@ -31,6 +34,7 @@ export class LiveRun {
   /** Its id, once it has started. */
   run = '';
   readonly dir: string;
+  request: AnyRequest;
   /** Resolves when it has ended and its journal is on disk; never rejects. */
   ended: Promise<void> = Promise.resolve();
   /** The message about its end, which is sent when it has ended. */
@@ -45,6 +49,7 @@ export class LiveRun {
 
   constructor(request: LiveRequest) {
     this.#order = request;
+    this.request = request.order;
     this.dir = request.workspace.dir;
   }
 
@@ -65,7 +70,7 @@ export class LiveRun {
       this.#changed();
     };
     const operator = { ...operatorOf(questions, signal, { show, over }, inProcess), timeoutFactor };
-    const { run, ended, announced } = await startRun(
+    const { run, request, ended, announced } = await startRun(
       {
         ...{ workspace, spec, speed, language },
         request: order,
@@ -90,13 +95,12 @@ export class LiveRun {
       this.#changed();
     };
     this.run = run;
+    this.request = request;
     this.announced = announced;
     // how it ended is in its journal
-    this.ended = ended.then(end, end);
-  }
-
-  get operation(): NewRequest['operation'] {
-    return this.#order.order.operation;
+    const goOn = (result: Awaited<typeof ended>) =>
+      result !== 'declined' && result.outcome === 'success' && !signal.aborted ? this.#order.afterSuccess?.() : undefined;
+    this.ended = ended.then(goOn).then(end, end);
   }
 
   get over(): boolean {

@@ -42,16 +42,19 @@ export class LiveRuns {
     this.#tell(true);
     void live.ended.then(() => {
       this.#announcing = Promise.allSettled([this.#announcing, live.announced]);
-      this.#runs.delete(live.dir);
+      if (this.#runs.get(live.dir) === live) this.#runs.delete(live.dir);
       if (!this.busy) this.#tell(false);
     });
     return live;
   }
 
   async close(): Promise<void> {
-    const live = [...this.#runs.values()];
-    for (const run of live) run.cancel();
-    await Promise.all(live.map((run) => run.ended));
+    // one that ends may just be starting the next
+    while (this.#runs.size > 0) {
+      const live = [...this.#runs.values()];
+      for (const run of live) run.cancel();
+      await Promise.all(live.map((run) => run.ended));
+    }
     await this.#announcing;
   }
 

@@ -9,6 +9,9 @@ import { beginRun } from './begin-run.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
 import { reachBy } from './operator.ts';
+import { withNewHost } from '../use-cases/replacement.ts';
+import { kubernetesIn, verifyRequest } from '../use-cases/run-requests.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 
 /** The text of the applied spec, with the rows of the draft that a request is about. */
 const specFor = async (workspace: Workspace, request: OperationRequest): Promise<string> =>
@@ -26,5 +29,24 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
   'operations.begin': async ({ dir, order: request }) => {
     const workspace = await engine.clusters.of(dir);
     return beginRun(engine, workspace, { ...request, spec: await specFor(workspace, request), skipped: [] });
+  },
+  'operations.replace': async ({ dir, node, by, skipBackup }, signal) => {
+    const workspace = await engine.clusters.of(dir);
+    const { spec, draft } = await withNewHost(workspace, node, by);
+    // the bundle that was deployed, and it must be readable while the lost node can still come back
+    const deployed = await verifyRequest(workspace);
+    if (deployed === undefined) throw new ProblemError(problem('engine.no-package', {}));
+    await kubernetesIn(deployed.bundle, signal);
+    const leave = { operation: 'leave', nodes: [node], gone: 'replaced', skipBackup } satisfies OperationRequest;
+    const afterSuccess = () => beginRun(engine, workspace, { ...deployed, operation: 'deploy', spec, skipped: [] });
+    const begun = await beginRun(
+      engine,
+      workspace,
+      { ...leave, spec: await specFor(workspace, leave), skipped: [] },
+      { afterSuccess },
+    );
+    // if Barque ends between the two runs, the draft has the new host
+    await workspace.keepDraft(draft);
+    return begun;
   },
 });

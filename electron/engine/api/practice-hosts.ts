@@ -8,6 +8,7 @@ import type { Workspace } from '../workspace/workspace.ts';
 
 /** An SSH handshake takes some 90 ms. With more practice hosts than this they are reached without SSH. */
 const mostOverSsh = 100;
+const spares = 3;
 
 /** The practice hosts of all workspaces that have some. They start when they are first needed and run until the engine ends. */
 export class PracticeHostsOfWorkspaces {
@@ -20,7 +21,7 @@ export class PracticeHostsOfWorkspaces {
     size: Pick<Parameters<typeof startPracticeHosts>[0], 'masters' | 'workers' | 'speed'>,
     signal: AbortSignal,
   ): Promise<PracticeHosts> {
-    const started = startPracticeHosts({ dir: folderOf(workspace), ...size }, signal).then(withUpgradeBundle);
+    const started = startPracticeHosts({ dir: folderOf(workspace), ...size, spares }, signal).then(withUpgradeBundle);
     this.#byWorkspace.set(workspace.dir, started);
     started.catch(() => this.#byWorkspace.delete(workspace.dir));
     return started;
@@ -38,7 +39,10 @@ export class PracticeHostsOfWorkspaces {
     if (workspace.cluster.practice !== true) return undefined;
     const hosts = await this.of(workspace);
     if (hosts.all.length <= mostOverSsh) return undefined;
-    const names = new Set(hosts.all.map(({ name }) => name));
+    // a node that was replaced has its name, and another host
+    const own = new Map(hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress]));
+    const rows = (await workspace.readDraft())?.nodes ?? [];
+    const names = new Set(rows.filter(({ name, nodeAddress }) => own.get(name) === nodeAddress).map(({ name }) => name));
     return (host) => (names.has(host) ? hosts.transport(host) : undefined);
   }
 
@@ -56,7 +60,7 @@ export class PracticeHostsOfWorkspaces {
     if (workspace.cluster.practice !== true) return Promise.resolve(undefined);
     const known = this.#byWorkspace.get(workspace.dir);
     if (known !== undefined) return known;
-    const restored = restorePracticeHosts(folderOf(workspace), this.#closing.signal).then(
+    const restored = restorePracticeHosts(folderOf(workspace), this.#closing.signal, spares).then(
       (hosts) => hosts && withUpgradeBundle(hosts),
     );
     this.#byWorkspace.set(workspace.dir, restored);

@@ -17,6 +17,16 @@ export const practiceCalls = (engine: EngineState): Pick<Calls<AbortSignal>, key
       await workspace.keepDraft({ ...typed, ...draftOf(spec), name: workspace.cluster.name, bundle });
       return clusterSummary(workspace, engine.runs);
     },
+    'practice.hosts': async ({ dir }) => {
+      const { all, spares } = await hostsOf(dir);
+      return [...all, ...spares].map(({ name, address, port, nodeAddress }, at) => ({
+        name,
+        address,
+        port,
+        nodeAddress,
+        isSpare: at >= all.length,
+      }));
+    },
     'practice.faults': async ({ dir }) => [...(await hostsOf(dir)).faults()],
     'practice.inject': async ({ dir, host, fault }) => {
       (await hostsOf(dir)).inject(host, fault);

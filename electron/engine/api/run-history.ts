@@ -10,7 +10,8 @@ import { timeOfRun } from '../workspace/run-id.ts';
 import { isInProgress } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { LiveRuns } from './live-runs.ts';
-import { variantOf } from '../../../shared/operations/requests.ts';
+import { runNameOf } from '../../../shared/operations/requests.ts';
+import { conditionOf } from '../workspace/condition.ts';
 
 /** A summary of a run; undefined if it ended before its first event. */
 async function runSummary(workspace: Workspace, run: string, runs: LiveRuns): Promise<RunSummary | undefined> {
@@ -19,9 +20,8 @@ async function runSummary(workspace: Workspace, run: string, runs: LiveRuns): Pr
   // another Barque, such as the command line, may work on it
   const live = going !== undefined || (ends?.end === undefined && (await isInProgress(workspace.dir, run)));
   // a damaged request must not prevent the runs from being listed
-  const request = await readRunRequest(workspace, run).catch(() => undefined);
-  const [operation, variant] = [going?.operation ?? request?.operation, request && variantOf(request)];
-  const named = { id: run, ...(operation !== undefined && { operation }), ...(variant !== undefined && { variant }) };
+  const request = going?.request ?? (await readRunRequest(workspace, run).catch(() => undefined));
+  const named = { id: run, ...(request && runNameOf(request)) };
   if (ends === undefined) return live ? { ...named, startedAt: timeOfRun(run), live } : undefined;
   const { startedAt, end } = ends;
   return {
@@ -59,6 +59,9 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
   const ordered =
     latest === undefined || latest.live || latest.outcome === 'success' ? undefined : await requestedBy(workspace, latest.id);
   const stands = await wasFinished(workspace);
+  const found = await conditionOf(workspace).catch(() => undefined);
+  // a run in progress is not unfinished
+  const condition = latest?.live === true ? undefined : found;
   const isEnded = latest !== undefined && (await hasEndedCluster(workspace, latest.id));
   return {
     dir,
@@ -68,6 +71,7 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
     practice: cluster.practice === true,
     stage: latest !== undefined && !isEnded ? stageOf(latest) : stands ? 'finished' : await stageBefore(workspace),
     stands,
+    ...(condition && { condition }),
     ...(stands && (await readRecord(dir))?.spec.registry?.kind === 'cluster' && { ownRegistry: true as const }),
     ...(latest === undefined
       ? {}
@@ -76,6 +80,8 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
             id: latest.id,
             ...(latest.operation !== undefined && { operation: latest.operation }),
             ...(latest.variant !== undefined && { variant: latest.variant }),
+            ...(latest.nodes && { nodes: latest.nodes }),
+            ...(latest.backup !== undefined && { backup: latest.backup }),
             startedAt: latest.startedAt,
             ...(latest.outcome === undefined ? {} : { outcome: latest.outcome }),
             ...(runs.of(dir, latest.id)?.paused === true && { paused: true }),

@@ -14,6 +14,7 @@ import { bundleOf } from './bundle-of.ts';
 import type { EngineState } from './engine-state.ts';
 import type { LiveRun } from './live-run.ts';
 import { runHistory } from './run-history.ts';
+import { finishedEarlier, withSteps } from '../workspace/journal/earlier-attempts.ts';
 
 /** How many indexes are kept. An index of a journal with millions of lines takes some MB, and people look at one or two runs. */
 const most = 4;
@@ -68,14 +69,14 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
     'runs.start': async ({ dir, spec, accepted, timeoutFactor }) => {
       const workspace = await clusters.of(dir);
       const bundle = await bundleOf(workspace);
-      return beginRun(engine, workspace, { operation: 'deploy', spec, bundle, accepted, skipped: [] }, timeoutFactor);
+      return beginRun(engine, workspace, { operation: 'deploy', spec, bundle, accepted, skipped: [] }, { timeoutFactor });
     },
     'runs.verify': async ({ dir, timeoutFactor }) => {
       const workspace = await clusters.of(dir);
       if (!(await isBegun(workspace.dir))) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
       const request = await verifyRequest(workspace);
       if (request === undefined) throw new ProblemError(problem('engine.no-package', {}));
-      return beginRun(engine, workspace, { ...request, spec: await presentSpec(workspace), skipped: [] }, timeoutFactor);
+      return beginRun(engine, workspace, { ...request, spec: await presentSpec(workspace), skipped: [] }, { timeoutFactor });
     },
     'runs.resume': async ({ dir, skip = [], confirm = '', skipBackup = false, timeoutFactor }, signal) => {
       const workspace = await clusters.of(dir);
@@ -84,12 +85,17 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
         { skip, skipBackup, askName: () => Promise.resolve(confirm) },
         signal,
       );
-      return beginRun(engine, workspace, { ...request, spec: yaml, skipped }, timeoutFactor);
+      return beginRun(engine, workspace, { ...request, spec: yaml, skipped }, { timeoutFactor });
     },
-    'runs.follow': async function* ({ dir, run }, signal) {
+    'runs.follow': async function* ({ dir, run, withEarlier = false }, signal) {
       const journal = await journalOf(dir, run);
       const live = await liveRun(dir, run);
-      yield* live ? followed(journal, live, signal) : followedFrom(journal, () => isInProgress(dir, run), signal);
+      const earlier = withEarlier ? await finishedEarlier(await clusters.of(dir), run, signal) : [];
+      const items = live ? followed(journal, live, signal) : followedFrom(journal, () => isInProgress(dir, run), signal);
+      for await (const item of items)
+        yield item.type === 'events' && earlier.length > 0
+          ? { ...item, events: item.events.flatMap((event) => withSteps(event, earlier)) }
+          : item;
     },
     'runs.list': async ({ dir }) => runHistory(await clusters.of(dir), live),
     'runs.pause': async ({ dir, run }) => {

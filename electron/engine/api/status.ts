@@ -7,6 +7,7 @@ import { scanNodes } from '../use-cases/scan.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
 import { accessTo } from './operator.ts';
+import { readNodeDetails, readServiceLog } from '../use-cases/node-details.ts';
 
 type Seen = Output<'status.look'>;
 
@@ -31,6 +32,14 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
         } finally {
           if (watch.isOver && watches.get(dir) === watch) watches.delete(dir);
         }
+      }, signal),
+    'status.node': ({ dir, node, via }, signal) =>
+      progressStream<Output<'status.node'>>(async (put, abort) => {
+        put({ type: 'details', details: await readNodeDetails(await accessTo(engine, dir, put, abort), node, via, abort) });
+      }, signal),
+    'status.log': ({ dir, node, service }, signal) =>
+      progressStream<Output<'status.log'>>(async (put, abort) => {
+        put({ type: 'log', lines: await readServiceLog(await accessTo(engine, dir, put, abort), node, service, abort) });
       }, signal),
     'status.scan': ({ dir }, signal) =>
       progressStream<Output<'status.scan'>>(async (put, abort) => {

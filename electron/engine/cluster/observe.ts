@@ -74,7 +74,7 @@ async function lookAtHost(
   signal: AbortSignal,
 ): Promise<{ facts: HostFacts; view: HostView }> {
   const { master, nodeAddress, storage } = resolveNode(spec, row);
-  const members = [...leftoverPaths, `${storage.etcd}/member`];
+  const members = [...new Set([...leftoverPaths, `${storage.etcd}/member`])];
   const paths = [...new Set([...query.paths, ...members, layout.completed, etcdutl])];
   const probed = master
     ? await probeWith(node, { ...query, paths }, [look('kubeadm'), ...questionsFor(spec, nodeAddress)], signal)

@@ -21,9 +21,19 @@ export async function clusterObserver(
   const { open, reconnect, close } = reaching(specIn(await presentSpec(workspace)), reach);
   const nodes = new Map<string, Node>();
   let unreachable: readonly Problem[] = [];
+  /** Where each row's host was when it was first tried. */
+  const addresses = new Map<string, string>();
+  const forget = (hosts: readonly string[]): void => {
+    for (const host of hosts) nodes.delete(host);
+    unreachable = unreachable.filter(({ host = '' }) => !hosts.includes(host));
+  };
   return {
     look: async (signal) => {
       const spec = specIn(await presentSpec(workspace));
+      // a node that was removed or replaced must not be judged by its former host
+      const now = new Map(spec.nodes.map(({ name, address, port }) => [name, `${address} ${port}`]));
+      forget([...addresses].filter(([name, address]) => now.get(name) !== address).map(([name]) => name));
+      for (const [name, address] of now) addresses.set(name, address);
       const known = new Set([...nodes.keys(), ...unreachable.map(({ host }) => host)]);
       const rows = spec.nodes.filter(({ name }) => !known.has(name));
       try {
@@ -34,10 +44,7 @@ export async function clusterObserver(
       }
       return statusOf(workspace, spec, { nodes, unreachable, reconnect, close }, signal);
     },
-    tryAgain: (hosts) => {
-      for (const host of hosts) nodes.delete(host);
-      unreachable = unreachable.filter(({ host = '' }) => !hosts.includes(host));
-    },
+    tryAgain: forget,
     isBusy,
     close,
   };

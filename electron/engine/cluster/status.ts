@@ -1,5 +1,5 @@
 import { endpointOf } from '../../../shared/components/chosen.ts';
-import { type ClusterStatus, type Seen, type SeenSchedule, statusIn } from '../../../shared/cluster/status.ts';
+import { type ClusterStatus, isWorking, type Seen, type SeenSchedule, statusIn } from '../../../shared/cluster/status.ts';
 import { unitPath } from '../../../shared/model/layout.ts';
 import { timeOf } from '../../../shared/operations/backup/backup.ts';
 import { scheduledIn, scheduledQuery } from '../../../shared/operations/backup/scheduled.ts';
@@ -19,6 +19,8 @@ import { type Observation, observeCluster } from './observe.ts';
 import { holdersOf } from './health/single-vip.ts';
 import { skippedInLatest } from '../workspace/journal/skips.ts';
 import type { Workspace } from '../workspace/workspace.ts';
+import { usageOf, usageQuery } from '../../../shared/cluster/usage.ts';
+import { conditionOf, noteStarted } from '../workspace/condition.ts';
 
 /**
  * Asks for the state of the cluster once; changes nothing and does not wait. A host that is lost in between counts as not
@@ -31,10 +33,12 @@ export async function statusOf(
   fleet: Fleet,
   signal: AbortSignal,
 ): Promise<ClusterStatus> {
+  // before the hosts are asked: a shutdown may end meanwhile. A damaged run must not hide the status.
+  const condition = await conditionOf(workspace).catch(() => undefined);
   const [sight] = await withoutFaulty(fleet, new Set(fleet.nodes.keys()), (hosts) => seenBy(spec, hosts, signal));
-  const { look, vipHolders, scheduled, quotas, problems } = sight;
+  const { look, vipHolders, scheduled, quotas, usages, problems } = sight;
   const expires = await firstToExpire(workspace, spec);
-  return statusIn(spec, workspace.cluster.uid, {
+  const status = statusIn(spec, workspace.cluster.uid, {
     record: await recordOf(workspace, look),
     observed: look.observed,
     vipHolders,
@@ -44,8 +48,13 @@ export async function statusOf(
     backups: (await listBackups(workspace)).map(({ name, kubeSystem }) => ({ name, at: timeOf(name), kubeSystem })),
     scheduled,
     quotas,
+    usages,
     ...(expires && { expires }),
   });
+  if (condition?.kind !== 'shut-down' || !isWorking(status.state)) return { ...status, ...(condition && { condition }) };
+  // a read-only workspace has a status too
+  await noteStarted(workspace).catch(() => undefined);
+  return status;
 }
 
 /** Of the certificates in the workspace that a renewal renews. */
@@ -59,7 +68,7 @@ async function firstToExpire(workspace: Workspace, spec: ClusterSpec): Promise<C
   return { certificate: name, ...(host !== undefined && { host }), from: notBefore, until: notAfter };
 }
 
-interface Sight extends Required<Pick<Seen, 'problems' | 'vipHolders' | 'scheduled' | 'quotas'>> {
+interface Sight extends Required<Pick<Seen, 'problems' | 'vipHolders' | 'scheduled' | 'quotas' | 'usages'>> {
   readonly look: Observation;
 }
 
@@ -71,7 +80,24 @@ async function seenBy(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Pro
   const vipHolders = virtualAddress === undefined ? [] : await holdersOf(fleet.nodes, reached, virtualAddress, signal);
   const scheduled = await scheduledOn(fleet, masters, look.observed.at, signal);
   const quotas = await quotasOn(fleet, look, signal);
-  return { look, vipHolders, scheduled, quotas, problems: [...fleet.unreachable] };
+  const usages = await usagesOn(spec, fleet, look, signal);
+  return { look, vipHolders, scheduled, quotas, usages, problems: [...fleet.unreachable] };
+}
+
+async function usagesOn(
+  spec: ClusterSpec,
+  { nodes }: Fleet,
+  { facts }: Observation,
+  signal: AbortSignal,
+): Promise<Sight['usages']> {
+  const asked = spec.nodes.map(async (row) => {
+    const [answer] = (await nodes.get(row.name)?.ask([run(5, usageQuery)], signal)) ?? [];
+    const { storage, master } = resolveNode(spec, row);
+    const directories = [storage.containerd, storage.kubelet, ...(master ? [storage.etcd] : [])];
+    const known = facts.get(row.name);
+    return [row.name, answer && known && usageOf(answer.output, known, directories)] as const;
+  });
+  return new Map(await Promise.all(asked));
 }
 
 /** The quotas of the members whose status has none. */

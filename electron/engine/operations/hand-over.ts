@@ -85,6 +85,7 @@ export async function handOverSummary(
     certificates: [...report.certificates],
     files: await filesOf(workspace.exports),
     owner: report.owner ?? '',
+    project: report.project ?? { customer: '', project: '' },
     report: reportText(report, language, 'window'),
   };
 }

@@ -186,7 +186,7 @@ describe('a master that is replaced', () => {
     expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
     await practice.harm('master-3').start();
     expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
-    // it hears who has the virtual address
+    // it hears who has the VIP
     for (const host of ['master-1', 'master-2', 'master-4']) expect(peersOn(host)).toContain(addressOf('master-3'));
     expect(await refusals(practice.deploy())).toContain('cluster.left-before master-3');
   });

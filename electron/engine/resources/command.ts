@@ -83,7 +83,8 @@ const isDoneSoon = async (resource: CommandResource, before: CommandState, conte
 const hasSucceeded = (before: CommandState, { cluster }: ResourceContext): boolean =>
   before.state === 'finished' && before.status === 0 && before.cluster === cluster;
 
-const nameOf = ({ argv }: CommandResource): string => argv.slice(0, 3).join(' ');
+/** Its first words, up to the first option: `kubeadm join`. */
+const nameOf = ({ argv }: CommandResource): string => argv.slice(0, 3).join(' ').replace(/ -.*/s, '');
 
 /** If the cluster does not answer for a while, the command must not run again. */
 const notShown = (resource: CommandResource, { node }: ResourceContext): ProblemError =>

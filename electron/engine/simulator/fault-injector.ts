@@ -36,7 +36,7 @@ export interface FaultInjector {
   /** Another disk with a bare system. Resolves when the host has booted from it. */
   readonly reinstall: () => Promise<void>;
   readonly stopUnit: (unit: string) => void;
-  /** Restarts a unit, without waiting until etcd has a majority. */
+  /** Restarts a unit, without waiting until etcd has quorum. */
   readonly startUnit: (unit: string) => Promise<void>;
   /** Replaces the host's etcd with another one that is empty and has only this member. @throws {RangeError} if it has none */
   readonly replaceEtcd: () => void;

@@ -38,6 +38,8 @@ export interface PracticeOptions {
   readonly workers: number;
   /** How many times faster than real time they run; 1 takes as long as real hosts. */
   readonly speed: number;
+  /** Hosts beside those of the spec, for adding and replacing nodes; none by default. */
+  readonly spares?: number;
 }
 
 /** A practice host as it is shown to an operator. */
@@ -57,7 +59,9 @@ export interface PracticeHost {
 /** Running practice hosts, reachable over SSH on loopback. */
 export interface PracticeHosts {
   readonly dir: string;
+  /** Those of the spec. */
   readonly all: readonly PracticeHost[];
+  readonly spares: readonly PracticeHost[];
   /** How many times faster than real time they run. */
   readonly speed: number;
   /** How to log in: with a password, which is also that for sudo, or with a key. `secret` is the password's name in the spec. */
@@ -87,7 +91,7 @@ export interface PracticeHosts {
 
 const user = 'ops';
 const secret = 'ssh.password';
-/** The practice network: 10.90.0.0/16, the virtual address first. */
+/** The practice network: 10.90.0.0/16, the VIP first. */
 const network = { prefix: 16, gateway: '10.90.0.1', virtualAddress: '10.90.0.10' };
 
 /** A host with its SSH server. */
@@ -103,10 +107,13 @@ interface Running {
  * Starts practice hosts: SSH servers in this process on loopback, each with its own host key and password, which answer the node
  * helper's protocol from memory. They end with the process; their state is saved in the directory (see `restorePracticeHosts`).
  */
-export async function startPracticeHosts({ dir, ...size }: PracticeOptions, signal: AbortSignal): Promise<PracticeHosts> {
+export async function startPracticeHosts(
+  { dir, spares = 0, ...size }: PracticeOptions,
+  signal: AbortSignal,
+): Promise<PracticeHosts> {
   const password = randomBytes(9).toString('base64url');
   const practice: SavedPractice = { schema: practiceSchema, ...size, now: 0, password, login: newKeyPair('ed25519'), etcds: [] };
-  return open(resolve(dir), { practice, hosts: new Map() }, signal);
+  return open(resolve(dir), { practice, hosts: new Map() }, spares, signal);
 }
 
 /**
@@ -114,14 +121,15 @@ export async function startPracticeHosts({ dir, ...size }: PracticeOptions, sign
  * interrupted, as after a power cut. Undefined if nothing was saved.
  * @throws {ProblemError} `engine.practice-newer`
  */
-export async function restorePracticeHosts(dir: string, signal: AbortSignal): Promise<PracticeHosts | undefined> {
+export async function restorePracticeHosts(dir: string, signal: AbortSignal, spares = 0): Promise<PracticeHosts | undefined> {
   const saved = await readSaved(resolve(dir));
-  return saved && open(resolve(dir), saved, signal);
+  return saved && open(resolve(dir), saved, spares, signal);
 }
 
 async function open(
   dir: string,
   { practice: saved, hosts: savedHosts, first }: Saved,
+  spares: number,
   signal: AbortSignal,
 ): Promise<PracticeHosts> {
   await mkdir(dir, { recursive: true, mode: 0o700 });
@@ -132,7 +140,7 @@ async function open(
   const { masters, workers, speed, password, login } = saved;
   const clock = fastClock(speed, saved.now);
   const cluster = new PracticeCluster(clock);
-  for (const machine of machinesOf(saved, clock)) cluster.add(machine);
+  for (const machine of machinesOf(saved, spares, clock)) cluster.add(machine);
   restoreCluster(cluster, saved);
   const registry = new PracticeRegistry();
   const running = await concurrently([...cluster.machines.values()], 8, (machine) =>
@@ -157,7 +165,8 @@ async function open(
     return found;
   };
   const closing = new AbortController();
-  const document = documentOf(running.map(shownHost));
+  const size = masters + workers;
+  const document = documentOf(running.slice(0, size).map(shownHost));
   const harm = (host: string) =>
     faultInjectorOf({ machine: hostNamed(host).machine, cluster, programs: practicePrograms, signal: closing.signal });
   const change = (name: string, fault: PracticeFault, has: boolean) => {
@@ -177,7 +186,10 @@ async function open(
     bundle,
     speed,
     get all() {
-      return running.map(shownHost);
+      return running.slice(0, size).map(shownHost);
+    },
+    get spares() {
+      return running.slice(size).map(shownHost);
     },
     credentials: { user, secret, password, privateKey: login.private },
     spec: clusterSpec.parse(document),
@@ -246,7 +258,7 @@ const shownHost = ({ machine: { config, faults }, hostKey, otherKey, port }: Run
   fingerprint: fingerprintOf(faults.has('host-key-changed') ? otherKey : hostKey),
 });
 
-function machinesOf({ masters, workers }: SavedPractice, clock: Clock): Machine[] {
+function machinesOf({ masters, workers }: SavedPractice, spares: number, clock: Clock): Machine[] {
   const size = {
     cpus: 4,
     memoryKib: 8_167_848,
@@ -264,6 +276,9 @@ function machinesOf({ masters, workers }: SavedPractice, clock: Clock): Machine[
       const address = `10.90.${1 + Math.floor((i - 1) / 250)}.${((i - 1) % 250) + 1}`;
       return new Machine({ ...size, name: `worker-${i}`, role: 'worker', address }, clock);
     }),
+    ...count(spares).map(
+      (i) => new Machine({ ...size, name: `spare-${i}`, role: 'worker', address: `10.90.0.${100 + i}` }, clock),
+    ),
   ];
 }
 

@@ -12,6 +12,7 @@ import { writeDurably } from '../util/durable-file.ts';
 import { saveOwner } from '../workspace/owner.ts';
 import { type Passphrase, passphraseText } from './vault.ts';
 import type { Cluster } from './workspaces.ts';
+import { saveProject } from '../workspace/project.ts';
 
 export interface ExportedFile {
   readonly path: string;
@@ -22,16 +23,19 @@ export interface ArchiveRequest extends Omit<ExportRequest, 'passphrase'> {
   readonly passphrase: Passphrase | undefined;
   /** Who is to renew the certificates. It is recorded, and named in the report. */
   readonly owner?: string | undefined;
+  readonly customer?: string | undefined;
+  readonly project?: string | undefined;
 }
 
 /** Writes everything that the operator takes away into one zip. Contacts no host. @throws {ProblemError} `export.*`, `vault.*` */
 export async function exportArchive(
   { workspace, spec }: Cluster,
-  { owner, ...request }: ArchiveRequest,
+  { owner, customer, project, ...request }: ArchiveRequest,
   signal: AbortSignal,
 ): Promise<ExportedFile> {
   const passphrase = request.passphrase === undefined ? undefined : await passphraseText(request.passphrase, signal);
   if (owner !== undefined) await saveOwner(workspace.dir, owner);
+  if ((customer ?? project) !== undefined) await saveProject(workspace.dir, { customer, project });
   return exportCluster(workspace, spec, { ...request, passphrase }, signal);
 }
 

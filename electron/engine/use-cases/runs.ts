@@ -8,6 +8,7 @@ import { announceRun } from '../reports/notify/after-run.ts';
 import { executeOperation, type RunEnd, type RunListener, type RunOptions } from '../operations/runner.ts';
 import { takeLease } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
+import { withPurpose } from './run-purpose.ts';
 
 export { maySkip } from '../workspace/journal/skips.ts';
 export type { RunEnd, RunListener };
@@ -23,6 +24,8 @@ export interface StartOptions extends Omit<RunOptions, keyof Reaching | 'run' | 
 
 export interface StartedRun {
   readonly run: string;
+  /** As it is stored. */
+  readonly request: StartOptions['request'];
   /** Settles when the lease is returned. @throws {ProblemError} what prevented the first step */
   readonly ended: Promise<RunEnd | 'declined'>;
   /** Resolves when the webhook was told of the end, with the reasons if that failed. */
@@ -35,17 +38,19 @@ const inPractice: ReconnectPolicy = { ...persistence, within: 20_000, longestPau
 /** Starts a run of any operation under the workspace's lease. Does not wait for its end. @throws {ProblemError} `workspace.held` */
 export async function startRun(options: StartOptions, listener: RunListener, signal: AbortSignal): Promise<StartedRun> {
   const { workspace } = options;
+  // the run itself reports a damaged workspace
+  const request = await withPurpose(workspace, options.spec, options.request).catch(() => options.request);
   const run = await workspace.newRun();
   const lease = await takeLease(workspace.dir, run);
   // locking the vault automatically would end the run
   const releaseVault = workspace.vault.hold();
-  const executed = execute(options, run, listener, signal);
+  const executed = execute({ ...options, request }, run, listener, signal);
   const announce = () => {
     const announced = announceRun(workspace, run, options.language);
     releaseVault();
     return announced;
   };
-  return { run, announced: executed.then(announce, announce), ended: executed.finally(() => lease.release()) };
+  return { run, request, announced: executed.then(announce, announce), ended: executed.finally(() => lease.release()) };
 }
 
 async function execute(

@@ -26,6 +26,9 @@ export async function saveFormerRecord(workspace: Workspace, run: string): Promi
   if (present) await writeDurably(formerFile(workspace, run), `${JSON.stringify(present)}\n`, 0o600);
 }
 
+/** Whether a run on an existing cluster got as far as its first change. */
+export const hasChangedHosts = (workspace: Workspace, run: string): Promise<boolean> => exists(formerFile(workspace, run));
+
 /** The record as it was at a time, in the form of a run's id: that which the first run since then has found. */
 export async function recordAt(workspace: Workspace, time: string): Promise<ClusterRecord | undefined> {
   for (const run of await workspace.runs()) {
@@ -42,6 +45,14 @@ export const markSynced = (workspace: Workspace, run: string): Promise<void> =>
   writeDurably(syncedFile(workspace, run), '', 0o600);
 
 export const isSynced = (workspace: Workspace, run: string): Promise<boolean> => exists(syncedFile(workspace, run));
+
+const startedFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'started-again');
+
+/** Notes, in the directory of a shutdown, that the cluster was seen to work since. */
+export const markStartedAgain = (workspace: Workspace, run: string): Promise<void> =>
+  writeDurably(startedFile(workspace, run), '', 0o600);
+
+export const isStartedAgain = (workspace: Workspace, run: string): Promise<boolean> => exists(startedFile(workspace, run));
 
 const retiredFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'cluster-record.json');
 

@@ -23,6 +23,7 @@ import { DraftWrong } from './draft-wrong.tsx';
 import { FindingGroups } from './finding-groups.tsx';
 import { FixDialog } from './fix-dialog.tsx';
 import { type Alike, alike, groupFindings, type Grouping, type Weight, weightOf } from './group-findings.ts';
+import { CleanReturned } from '../confirm/clean-returned.tsx';
 
 /** Every finding as a card: what was found, what it means, what to do. Some can be accepted. */
 export function Checks() {
@@ -153,6 +154,7 @@ export function Checks() {
         survey={survey}
         accept={setAccepting}
       />
+      <CleanReturned problems={findings.map(({ problem }) => problem)} />
       {xray && <ConnectionMatrix xray={xray} trying={surveying} tryNow={() => survey()} />}
       {spec !== undefined && known > 0 && unknown.length === 0 && (
         <Checked

@@ -10,9 +10,11 @@ import { FieldLink } from '../../components/setting-link.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { steps } from '../../locales/steps.ts';
 import { useDraft } from '../../store/use-cluster.tsx';
+import { byCause } from './by-cause.ts';
 
 /** Missing and invalid settings, with links to the fields; one line for the same fault in several fields. */
-export function DraftWrong({ problems }: { readonly problems: readonly FieldProblem[] }) {
+export function DraftWrong({ problems: all }: { readonly problems: readonly FieldProblem[] }) {
+  const problems = byCause(all);
   const words = useWords(steps);
   const language = useLanguage();
   const nodes = useDraft((draft) => draft.nodes);

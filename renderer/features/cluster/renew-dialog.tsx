@@ -39,6 +39,7 @@ export function RenewDialog({
     const nodes = on === null ? {} : { nodes: [on] };
     await engine['certificates.renew']({ dir, ...(goesOn ? {} : { ...groups, ...nodes }) }, signal);
     await store.getState().refresh();
+    close();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
   return (

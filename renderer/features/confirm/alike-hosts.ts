@@ -14,4 +14,8 @@ export const alikeHosts = (steps: readonly PlannedStep[]): Some<HostSteps>[] =>
     (own) => own.map(({ title, risk, satisfied, changes }) => [title, risk, satisfied, changes.map(whatOf)]),
   );
 
+/** The names of some hosts, in the order in which people count. */
+export const namesOf = (hosts: readonly HostSteps[]): string[] => hosts.map(([{ host }]) => host).sort(numerically.compare);
+const numerically = new Intl.Collator('en', { numeric: true });
+
 const whatOf = ({ what, kind, argv }: PlannedStep['changes'][number]) => [kind, argv?.[0] ?? what];

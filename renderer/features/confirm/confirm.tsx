@@ -24,6 +24,9 @@ import { HostPlan } from './host-plan.tsx';
 import { InShort } from './in-short.tsx';
 import { NewFindings, PlanFindings } from './plan-findings.tsx';
 import { type Plan, withWholePlan } from './whole-plan.ts';
+import { consoleWords } from '../../locales/console.ts';
+import { hasPending } from '../../store/pending.ts';
+import { PermanentSettings, RequestedChanges } from './requested.tsx';
 
 /**
  * Shows what will be done. While a run is in progress it shows a link to that instead, because nothing can be compared at the
@@ -80,6 +83,10 @@ function Planned() {
   const accepted = useCluster((state) => state.draft.accepted);
   const drafted = useSpec();
   const text = 'text' in drafted ? drafted.text : '';
+  const named = useWords(consoleWords);
+  const pending = useCluster((state) => state.pending);
+  const mayDiscard = useCluster(hasPending);
+  useEffect(() => void store.getState().askPending(), [store, text]);
   const [round, setRound] = useState(0);
   const [doing, setDoing] = useState<Extract<Preview, { type: 'doing' }>['what']>('reach');
   const [plan, setPlan] = useState<(Plan & { readonly of: string }) | undefined>(undefined);
@@ -123,7 +130,7 @@ function Planned() {
   const sure = !forever || typed.trim() === name;
   return (
     <Screen
-      title={titles.confirm}
+      title={stands ? named.settingsPages.confirm : titles.confirm}
       lead={run === undefined && !stands ? words.confirmLead : words.confirmLeadAgain}
       aside={
         shown !== undefined && (
@@ -148,6 +155,11 @@ function Planned() {
       why={forever ? words.sure(name) : undefined}
       actions={
         <>
+          {mayDiscard && (
+            <Button variant="subtle" onClick={() => store.getState().begin({ operation: 'discard' })}>
+              {named.pending.discard}
+            </Button>
+          )}
           <Button variant="default" disabled={text === ''} onClick={again}>
             {words.again}
           </Button>
@@ -160,12 +172,13 @@ function Planned() {
             />
           )}
           <Button disabled={shown === undefined || !sure} loading={start.busy} onClick={() => start.run()}>
-            {words.start}
+            {stands ? named.pending.apply : words.start}
           </Button>
         </>
       }
     >
       <ProblemList problems={[...start.problems, ...changeSheet.problems]} />
+      <RequestedChanges changes={pending?.changes ?? []} />
       {'problems' in drafted && <DraftWrong problems={drafted.problems} />}
       {refused &&
         (blocked?.of === order ? (
@@ -179,6 +192,7 @@ function Planned() {
       {shown !== undefined && 'spec' in drafted && (
         <>
           <InShort spec={drafted.spec} steps={shown.steps} practice={practice} />
+          <PermanentSettings settings={pending?.permanent ?? []} />
           <NewFindings spec={drafted.spec} findings={shown.warnings} again={again} />
           <Hosts steps={shown.steps} />
         </>

@@ -11,7 +11,7 @@ import { useLanguage, useWords } from '../../locales/language.tsx';
 import { shared } from '../../locales/shared.ts';
 import { steps as dictionary } from '../../locales/steps.ts';
 import type { Some } from '../../components/same.ts';
-import type { HostSteps } from './alike-hosts.ts';
+import { type HostSteps, namesOf } from './alike-hosts.ts';
 
 /**
  * What a run does on hosts that are alike, shown for one of them: its steps with each change line by line, what else is affected,
@@ -22,9 +22,9 @@ export function HostPlan({ hosts }: { readonly hosts: Some<HostSteps> }) {
   const language = useLanguage();
   const common = useWords(shared);
   const told = runbookWords[language];
-  const names = hosts.map(([{ host }]) => host);
+  const names = namesOf(hosts);
   const [first] = hosts;
-  const [chosen, choose] = useState(first[0].host);
+  const [chosen, choose] = useState(names[0] ?? '');
   const steps = hosts.find(([{ host }]) => host === chosen) ?? first;
   const open = steps.filter(({ satisfied }) => !satisfied);
   const done = steps.filter(({ satisfied }) => satisfied);

@@ -1,7 +1,7 @@
 import { Button, SegmentedControl, TextInput } from '@mantine/core';
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { titlesOf } from '../../../shared/operations/requests.ts';
+import { runTitles } from '../../../shared/operations/requests.ts';
 import { skippedSteps } from '../../../shared/operations/run/selectors.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { useAction } from '../../api/use-action.ts';
@@ -35,6 +35,7 @@ import { operationWords } from '../../locales/operations.ts';
 import { ConfirmResume } from './confirm-resume.tsx';
 import { availabilityLines } from '../../../shared/operations/run/availability.ts';
 import { useCall } from '../../api/use-call.ts';
+import { NextStep, RunResult } from './run-result.tsx';
 
 /**
  * With at most this many hosts there is space below the matrix for running steps and output; with more the matrix uses the whole
@@ -114,7 +115,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const draft = useCluster((known) => known.draft);
   const bundle = useCluster((known) => known.bundle);
   const changed = useMemo(() => canResume && wasChanged({ draft, bundle, summary }), [canResume, draft, bundle, summary]);
-  const { name, ...own } = titlesOf(operation, language, named?.variant);
+  const { name, ...own } = runTitles({ ...named, operation }, language);
   const titles = { 'not-started': words.gettingReady, cancelled: words.cancelled(name), ...own };
   const isNamed = isLatest || history.state === 'answered';
   const going = paused && goesOn ? words.pausedTitle(name) : titles[isNamed ? status : 'not-started'];
@@ -125,7 +126,6 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
     canResume && status === 'cancelled' ? words.cancelledLead : '',
     changed ? words.changedLead : '',
     isLatest || startedAt === undefined ? '' : words.past(moment(startedAt, language)),
-    operation === 'renew' && status === 'success' && isLatest ? words.renewedLead : '',
     skipped > 0 && status === 'success' ? words.skippedLead(namesOf(live, language)) : '',
   ].filter((lead) => lead !== '');
   const selected = chosen === undefined ? failedCell(live) : (chosen ?? undefined);
@@ -181,6 +181,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
       )}
       {total === 0 && goesOn && <Loading what={doing === undefined ? title : `${before[doing]}…`} />}
       {total > 0 && <RunSummary store={live} title={title} now={now} over={!goesOn} goesOn={goesOn && !paused} />}
+      {status === 'success' && over && named && <RunResult run={named} isLatest={isLatest} />}
       {cards}
       {availability && (
         <ul>
@@ -242,23 +243,12 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
       );
     if (!isLatest)
       return (
-        <Button variant="default" component="a" href={hashOf({ page: 'cluster', dir })}>
-          {words.toCluster}
+        <Button variant="default" component="a" href={hashOf({ page: 'cluster', dir, step: 'history' })}>
+          {words.toHistory}
         </Button>
       );
-    if (status === 'success' && named?.variant !== undefined && stage === 'finished')
-      // after a clean-up or a removal for a replacement, a host has yet to join
-      return (
-        <Button component="a" href={hashOf(confirm)}>
-          {words.toJoin}
-        </Button>
-      );
-    if (status === 'success')
-      return (
-        <Button component="a" href={hashOf({ page: 'cluster', dir, ...(operation === 'deploy' && { step: 'hand-over' }) })}>
-          {operation === 'deploy' ? words.toHandOver : words.toCluster}
-        </Button>
-      );
+    // the next run of a replacement may be about to appear
+    if (status === 'success') return stage === 'running' ? undefined : <NextStep run={{ ...named, operation }} />;
     // the problem's card has the button already
     if (!canResume || problems.length > 0) return undefined;
     if (changed)

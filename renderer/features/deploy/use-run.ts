@@ -38,7 +38,7 @@ export function useRun(dir: string, run: string): FollowedRun {
   useEffect(() => () => queue.stop(), [queue]);
   const stream = useStream(
     `${dir} ${run}`,
-    (engine, signal) => engine['runs.follow']({ dir, run }, signal),
+    (engine, signal) => engine['runs.follow']({ dir, run, withEarlier: true }, signal),
     (item) => {
       switch (item.type) {
         case 'events':

@@ -8,6 +8,7 @@ import { ProblemList } from '../../components/problem-card.tsx';
 import { Saved } from '../../components/saved.tsx';
 import { after } from '../../locales/after.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
+import { saveMade } from '../../components/use-save-export.ts';
 
 /** Exports everything as one zip. Private keys are included on request, and only with a passphrase. */
 export function ExportForm({ dir, done }: { readonly dir: string; readonly done: () => void }) {
@@ -22,6 +23,7 @@ export function ExportForm({ dir, done }: { readonly dir: string; readonly done:
     setPath(made.path);
     setPassphrase('');
     setRepeated('');
+    await saveMade(engine, dir, made.path, signal);
     done();
   });
   const lacking = keys && passphrase === '';

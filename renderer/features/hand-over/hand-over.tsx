@@ -1,8 +1,8 @@
 import { Button, TextInput } from '@mantine/core';
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { useAction } from '../../api/use-action.ts';
 import { useCall } from '../../api/use-call.ts';
-import { CertificatesTable, FilesTable, NodesTable, ClusterOverview } from '../../components/hand-over-tables.tsx';
+import { FilesTable, ClusterOverview } from '../../components/hand-over-tables.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { BrowseButton } from '../../components/path-picker.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
@@ -18,8 +18,13 @@ import { useCluster } from '../../store/use-cluster.tsx';
 import { ConnectNow } from './connect-now.tsx';
 import { ExportForm } from './export-form.tsx';
 import { ReportPanel } from './report-panel.tsx';
+import { saveMade } from '../../components/use-save-export.ts';
+import type { Project } from '../../../shared/contract/hand-over.ts';
+import type { Problem } from '../../../shared/problems/problem.ts';
+import { useEngine } from '../../api/engine.tsx';
+import { problemsOf } from '../../api/problems-of.ts';
 
-/** What the operator takes away: the endpoint, the nodes, the certificates with their dates, the export, the documents. */
+/** What the operator takes away: the kubeconfig, the export, the documents and the report. */
 export function HandOver() {
   const words = useWords(after);
   const titles = useWords(shell).steps;
@@ -65,7 +70,7 @@ function Summary({ dir }: { readonly dir: string }) {
   );
   return (
     <Answer of={summary} again={again}>
-      {({ endpoint, kubernetes, nodes, certificates, files, owner, report }) => (
+      {({ endpoint, kubernetes, nodes, files, owner, project, report }) => (
         <>
           <ClusterOverview
             facts={[
@@ -77,13 +82,9 @@ function Summary({ dir }: { readonly dir: string }) {
           <ConnectNow endpoint={endpoint} files={files} />
           <div className="halves">
             <ExportForm dir={dir} done={again} />
-            <Document dir={dir} named={owner} done={again} />
+            <Document dir={dir} named={owner} known={project} done={again} />
           </div>
-          <div className="halves">
-            <NodesTable nodes={nodes} />
-            <FilesTable files={files} />
-          </div>
-          <CertificatesTable certificates={certificates} />
+          <FilesTable files={files} />
           <ReportPanel report={report} />
         </>
       )}
@@ -91,25 +92,44 @@ function Summary({ dir }: { readonly dir: string }) {
   );
 }
 
-function Document({ dir, named, done }: { readonly dir: string; readonly named: string; readonly done: () => void }) {
+function Document({
+  dir,
+  named,
+  known,
+  done,
+}: {
+  readonly dir: string;
+  readonly named: string;
+  readonly known: Project;
+  readonly done: () => void;
+}) {
   const words = useWords(after);
   const language = useLanguage();
   const [path, setPath] = useState<string | undefined>(undefined);
   const [template, setTemplate] = useState<string | undefined>(undefined);
   const [owner, setOwner] = useState(named);
-  const keep = useAction(async (engine, signal) => {
-    if (owner.trim() === named) return;
-    await engine['handOver.setOwner']({ dir, owner }, signal);
-    done();
-  });
-  const make = useAction(async (engine, signal) => {
-    // the click may come before the field's own saving has ended
-    await engine['handOver.setOwner']({ dir, owner }, signal);
+  const [project, setProject] = useState(known);
+  // every field that is left is saved, also while the one before it still is
+  const engine = useEngine();
+  const [problems, setProblems] = useState<readonly Problem[]>([]);
+  const saving = useRef<Promise<unknown>>(Promise.resolve());
+  const save = (): Promise<unknown> => {
+    const { signal } = new AbortController();
+    const write = async () => {
+      await engine['handOver.setProject']({ dir, ...project }, signal);
+      await engine['handOver.setOwner']({ dir, owner }, signal);
+    };
+    return (saving.current = saving.current.then(write, write));
+  };
+  const keep = () => void save().then(done, (thrown: unknown) => setProblems(problemsOf(thrown)));
+  const make = useAction(async (_, signal) => {
+    await save();
     const made = await engine['handOver.document']({ dir, language, ...(template !== undefined && { template }) }, signal);
     setPath(made.path);
+    await saveMade(engine, dir, made.path, signal);
     done();
   });
-  const download = useAction(async (engine, signal) => {
+  const download = useAction(async (_, signal) => {
     const { name, content } = await engine['documents.wordTemplate']({ which: 'delivery', language }, signal);
     saveBytes(name, [content]);
   });
@@ -117,20 +137,32 @@ function Document({ dir, named, done }: { readonly dir: string; readonly named: 
     <Panel title={words.document}>
       <div className="stack">
         <p className="quiet">{words.documentLead}</p>
+        <div className="host-fields">
+          {(['customer', 'project'] as const).map((key) => (
+            <TextInput
+              key={key}
+              label={words[key]}
+              maxLength={200}
+              value={project[key]}
+              onChange={({ currentTarget: { value } }) => setProject({ ...project, [key]: value })}
+              onBlur={keep}
+            />
+          ))}
+        </div>
         <TextInput
           label={words.owner}
           description={words.ownerLead}
           maxLength={200}
           value={owner}
           onChange={(event) => setOwner(event.currentTarget.value)}
-          onBlur={() => keep.run()}
+          onBlur={keep}
         />
         {template !== undefined && (
           <p>
             {words.template} <code>{template}</code>
           </p>
         )}
-        <ProblemList problems={[...keep.problems, ...make.problems, ...download.problems]} />
+        <ProblemList problems={[...problems, ...make.problems, ...download.problems]} />
         {path !== undefined && <Saved path={path} />}
         <div className="buttons">
           <Button variant="default" loading={make.busy} onClick={() => make.run()}>

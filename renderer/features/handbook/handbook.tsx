@@ -8,7 +8,7 @@ import { useRoute } from '../../router/use-route.tsx';
 import { linkAddress } from './address.ts';
 import { ChapterList } from './chapter-list.tsx';
 import { ChapterPage } from './chapter-page.tsx';
-import { chaptersIn } from './chapters.ts';
+import { chaptersIn, sectionAt } from './chapters.ts';
 import { FoundSections } from './found-sections.tsx';
 
 /** The handbook: its chapters, one of them open, and a search in all of them. Everything is part of the program, so it needs no network. */
@@ -17,7 +17,8 @@ export function Handbook() {
   const language = useLanguage();
   const route = useRoute();
   const address = hashOf(route);
-  const { chapter: name, section } = 'chapter' in route ? route : {};
+  const { chapter: name, section: aimed } = 'chapter' in route ? route : {};
+  const section = useMemo(() => (typeof aimed === 'string' ? sectionAt(name, aimed) : aimed), [name, aimed]);
   const chapters = useMemo(() => chaptersIn(language), [language]);
   const [typed, setTyped] = useState('');
   const searched = useDeferredValue(typed.trim());

@@ -1,6 +1,6 @@
 import { choiceOf, endpointChoices, networkChoices } from '../../../shared/components/chosen.ts';
 import { ComponentFields } from './component-fields.tsx';
-import { Select, Textarea } from '@mantine/core';
+import { Textarea } from '@mantine/core';
 import { useState } from 'react';
 import { plainPath } from '../../../shared/spec/draft/lists.ts';
 import type { SettingPath } from '../../../shared/spec/cluster-spec.ts';
@@ -13,7 +13,6 @@ import type { DraftEditing } from './draft-editing.ts';
 import { isAdvanced } from './of-network.ts';
 import { ParentAuthority } from './parent-authority.tsx';
 import { isCheckbox, SettingField, SettingFields } from './setting-field.tsx';
-import { useFixed } from './use-fixed.ts';
 
 const fieldsAt = (...paths: readonly SettingPath[]) => paths.map(formField);
 
@@ -52,7 +51,6 @@ export function Advanced(editing: DraftEditing) {
   const usualStorage = resolveStorage({ storage: root === '' ? {} : { root } });
   const directories = new Map(Object.entries({ ...usualStorage }).map(([key, path]) => [`storage.${key}`, path]));
   const more = wrong.get('more')?.[0];
-  const fixed = useFixed();
   const hasErrors = [...wrong.keys()].some(isAdvanced);
   const [opened, setOpened] = useState(hasErrors);
   const [told, setTold] = useState(hasErrors);
@@ -66,27 +64,14 @@ export function Advanced(editing: DraftEditing) {
       <summary>{words.advanced}</summary>
       <div className="fields pairs">
         <SettingFields fields={beforePodNetwork} {...editing} />
-        {networkChoices.length > 1 && (
-          <Select
-            label={words.podNetwork}
-            data-field="podNetwork"
-            value={podNetwork.id}
-            data={networkChoices.map(({ id, name }) => ({ value: id, label: name[language] }))}
-            onChange={(value) => edit((held) => ({ ...held, podNetwork: choiceOf(networkChoices, value ?? undefined).id }))}
-            {...fixed('podNetwork')}
-          />
-        )}
-        {[false, true].map((advanced) => (
-          <ComponentFields
-            key={String(advanced)}
-            component={podNetwork}
-            advanced={advanced}
-            typed={draft.network}
-            wrong={wrong}
-            at="network"
-            change={(key, to) => network({ [key]: to })}
-          />
-        ))}
+        <ComponentFields
+          component={podNetwork}
+          advanced
+          typed={draft.network}
+          wrong={wrong}
+          at="network"
+          change={(key, to) => network({ [key]: to })}
+        />
         <SettingFields fields={afterPodNetwork} {...editing} />
         <ComponentFields
           component={choiceOf(endpointChoices, draft.endpoint.kind)}

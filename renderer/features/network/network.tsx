@@ -38,6 +38,9 @@ import { SaveRequests } from './save-requests.tsx';
 import { SettingFields } from './setting-field.tsx';
 import { Validity } from './validity.tsx';
 import { useFixed } from './use-fixed.ts';
+import { WizardActions } from '../../components/wizard-actions.tsx';
+import { Hardening } from './hardening.tsx';
+import { CniPlugin } from './cni-plugin.tsx';
 
 const sources = ['host', 'servers', 'first-master'] as const;
 
@@ -68,12 +71,12 @@ export function Network() {
       lead={words.lead}
       why={fields > 0 ? words.wrong(fields) : undefined}
       actions={
-        <>
+        <WizardActions>
           <Button variant="default" onClick={() => goTo({ page: 'cluster', dir, step: 'nodes' })}>
             {common.back}
           </Button>
           <Button onClick={() => goTo({ page: 'cluster', dir, step: 'checks' })}>{common.next}</Button>
-        </>
+        </WizardActions>
       }
     >
       <Panel title={words.endpoint}>
@@ -120,6 +123,7 @@ export function Network() {
       <Panel title={words.networks}>
         <div className="fields pairs">
           <SettingFields fields={fieldsIn('networks')} draft={draft} edit={edit} wrong={wrong} />
+          <CniPlugin draft={draft} edit={edit} wrong={wrong} />
         </div>
         <ProblemList problems={overlapping.filter(firstOfItsNetwork)} />
         {overlapping.length > 1 && <p className="quiet">{words.overlaps(new Set(overlapping.map(({ host }) => host)).size)}</p>}
@@ -158,6 +162,7 @@ export function Network() {
         <Skew hosts={hosts} />
       </Panel>
       <Validity draft={draft} edit={edit} wrong={wrong} />
+      <Hardening draft={draft} edit={edit} />
       <ScheduledBackup draft={draft} edit={edit} wrong={wrong} />
       <Registry draft={draft} edit={edit} wrong={wrong} />
       <Applications draft={draft} edit={edit} wrong={wrong} />

@@ -14,8 +14,8 @@ export const isOfNetwork = ({ field, node }: Place): boolean =>
 export const isAdvanced = (field: string): boolean => advanced.has(field);
 
 const advanced = new Set([
-  ...['podNetwork', 'parent', 'more'],
+  ...['parent', 'more'],
   ...fieldsIn().map(({ draftField }) => draftField),
-  ...networkChoices.flatMap((one) => fieldsOf(one).map(({ key }) => `network.${key}`)),
+  ...networkChoices.flatMap((one) => fieldsOf(one).flatMap(({ key, words }) => (words?.advanced ? [`network.${key}`] : []))),
   ...endpointChoices.flatMap((one) => fieldsOf(one).flatMap(({ key, words }) => (words?.advanced ? [`endpoint.${key}`] : []))),
 ]);

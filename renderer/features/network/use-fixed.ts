@@ -10,12 +10,14 @@ export interface Fixed {
   readonly classNames?: { readonly input: string };
 }
 
-/** Marks fields, by their paths in the draft, that cannot be changed any more because the cluster is deployed. */
+/** Marks fields, by their paths in the draft, that cannot be changed once the cluster is deployed. */
 export function useFixed(): (at: string) => Fixed {
   const words = useWords(fieldWords);
   const stands = useCluster(({ summary }) => summary.stands);
   return (at) => {
-    const rule = stands ? changeableOf({ path: pathOfField(at), node: undefined }) : undefined;
-    return rule === 'never' || rule === 'not-yet' ? { description: words.fixed, classNames: { input: 'fixed' } } : {};
+    const rule = changeableOf({ path: pathOfField(at), node: undefined });
+    return rule === 'never' || rule === 'not-yet'
+      ? { description: words.fixed, ...(stands && { classNames: { input: 'fixed' } }) }
+      : {};
   };
 }

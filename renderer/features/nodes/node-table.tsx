@@ -7,7 +7,7 @@ import { Panel } from '../../components/panel.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { nodesWords } from '../../locales/nodes.ts';
 import { shared } from '../../locales/shared.ts';
-import { useDraft, useEdit } from '../../store/use-cluster.tsx';
+import { useCluster, useDraft, useEdit } from '../../store/use-cluster.tsx';
 import type { Kept } from './access-fields.tsx';
 import type { FieldProblems } from './field-problems.ts';
 import { FindNode } from './find-node.tsx';
@@ -34,6 +34,7 @@ export function NodeTable({
   const words = useWords(nodesWords);
   const common = useWords(shared);
   const edit = useEdit();
+  const stands = useCluster(({ summary }) => summary.stands);
   const draft = useDraft((whole) => whole);
   const { nodes, change, undo, redo } = edits;
   const [wide, setWide] = useState(() =>
@@ -56,7 +57,8 @@ export function NodeTable({
       aside={
         <div className="grid-tools">
           <FindNode nodes={nodes} wrong={wrong} cursor={cursor} move={move} />
-          {nodes.length > 0 && draft.purpose !== 'survey' && (
+          {/* of a deployed cluster only its hosts can say this */}
+          {nodes.length > 0 && draft.purpose !== 'survey' && !stands && (
             <span className={`chip ${quorum.warning ? 'warn' : 'ok'}`} role="status">
               {words.quorum(quorum.masters, quorum.survives)}
               {quorum.even && quorum.masters > 1 && words.quorumEven(quorum.masters)}

@@ -21,6 +21,8 @@ import { useAim } from './use-aim.ts';
 import { useAutoSurvey } from './use-auto-survey.ts';
 import { useNeeded } from './use-needed.ts';
 import { useNodeEdits } from './use-node-edits.ts';
+import { WizardActions } from '../../components/wizard-actions.tsx';
+import { consoleWords } from '../../locales/console.ts';
 
 const none: ReadonlySet<string> = new Set();
 
@@ -30,7 +32,8 @@ export function Nodes() {
   const { steps } = useWords(shell);
   const common = useWords(shared);
   const store = useClusterStore();
-  const { dir } = store.getState().summary;
+  const { settingsPages } = useWords(consoleWords);
+  const { dir, stands } = store.getState().summary;
   const edits = useNodeEdits();
   const { wrong } = useDraftSpec();
   const hosts = useCluster((state) => state.hosts);
@@ -74,22 +77,24 @@ export function Nodes() {
   return (
     <Screen
       takes="width"
-      title={steps.nodes}
+      title={stands ? settingsPages.nodes : steps.nodes}
       lead={words.lead}
       why={why}
       actions={
         <>
           <Button
-            variant={all ? 'default' : 'filled'}
+            variant={all || stands ? 'default' : 'filled'}
             loading={surveying}
             disabled={nodes.length === 0}
             onClick={() => survey(known > 0 && known < nodes.length ? unknownOf(nodes, hosts) : undefined)}
           >
             {hosts.size > 0 ? words.connectAgain : words.connect}
           </Button>
-          <Button variant={all ? 'filled' : 'default'} disabled={nodes.length === 0} onClick={next}>
-            {common.next}
-          </Button>
+          <WizardActions>
+            <Button variant={all ? 'filled' : 'default'} disabled={nodes.length === 0} onClick={next}>
+              {common.next}
+            </Button>
+          </WizardActions>
         </>
       }
     >

@@ -44,7 +44,7 @@ function RecoverDialog({ close }: { readonly close: () => void }) {
   const [path, setPath] = useState('');
   const [passphrase, setPassphrase] = useState('');
   const [done, setDone] = useState<Recovered | undefined>(undefined);
-  const leave = () => goTo({ page: 'cluster', dir, step: 'status' });
+  const leave = () => goTo({ page: 'cluster', dir });
   const recover = useAction(async (engine, signal) => {
     if (done !== undefined) {
       leave();

@@ -1,5 +1,5 @@
 import { Button, Checkbox, Modal, TextInput } from '@mantine/core';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
 import { type OperationRequest, withoutBackup } from '../../../shared/operations/requests.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
@@ -16,11 +16,23 @@ import { dialogOf, operationWords } from '../../locales/operations.ts';
 import { shared } from '../../locales/shared.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
+import type { Engine } from '../../api/engine.tsx';
+import type { Input } from '../../../shared/contract/engine-api.ts';
 
 type Plan = Extract<OperationPreview, { type: 'plan' }>;
 
+interface Props {
+  readonly order: OperationRequest;
+  readonly close: () => void;
+  /** Fields above the plan, and whether they prevent the start. */
+  readonly children?: ReactNode;
+  readonly isIncomplete?: boolean;
+  /** Starts it in another way. */
+  readonly start?: (engine: Engine, input: Input<'operations.begin'>, signal: AbortSignal) => Promise<unknown>;
+}
+
 /** Shows what an operation would do to an existing cluster, and starts it. Then it is a run like any other. */
-export function OperationDialog({ order: asked, close }: { readonly order: OperationRequest; readonly close: () => void }) {
+export function OperationDialog({ order: asked, close, children, isIncomplete = false, start }: Props) {
   const words = useWords(operationWords);
   const common = useWords(shared);
   const store = useClusterStore();
@@ -40,8 +52,11 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
     },
   );
   const begin = useAction(async (engine, signal) => {
-    await engine['operations.begin']({ dir, order: request }, signal);
-    await store.getState().refresh();
+    const input = { dir, order: request };
+    await store.getState().flush();
+    await (start?.(engine, input, signal) ?? engine['operations.begin'](input, signal));
+    await store.getState().catchUp();
+    close();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
   const language = useLanguage();
@@ -49,10 +64,14 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
   const open = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
   // only another restore could undo a restore
   const forever = request.operation === 'restore' || open.some(({ risk }) => risk === 'irreversible');
+  // what is typed names what is lost
+  const [only, ...more] = request.operation === 'leave' || request.operation === 'reset' ? (request.nodes ?? []) : [];
+  const node = more.length === 0 ? only : undefined;
   return (
     <Modal opened onClose={close} title={title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
       <div className="stack">
         <p>{lead}</p>
+        {children}
         {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={() => setRound(round + 1)} />}
         {preview.state === 'failed' &&
           overridesOf(request, preview.problems).map(([label, overridden]) => (
@@ -87,8 +106,9 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
           {forever && (
             <TextInput
               className="whole-line"
-              label={words.sure(name)}
-              placeholder={words.typeName}
+              label={node === undefined ? words.sure(name) : words.sureOfNode(node)}
+              placeholder={node === undefined ? words.typeName : words.typeNode}
+              {...(children === undefined && { autoFocus: true, 'data-autofocus': true })}
               value={typed}
               onChange={(event) => setTyped(event.currentTarget.value)}
             />
@@ -112,7 +132,7 @@ export function OperationDialog({ order: asked, close }: { readonly order: Opera
           </Button>
           <Button
             {...(forever && { color: 'red' })}
-            disabled={open.length === 0 || (forever && typed.trim() !== name)}
+            disabled={open.length === 0 || isIncomplete || (forever && typed.trim() !== (node ?? name))}
             loading={begin.busy}
             onClick={() => begin.run()}
           >

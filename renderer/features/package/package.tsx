@@ -21,6 +21,7 @@ import type { Verified } from '../../store/cluster.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import './package.css';
 import { Signature } from './signature.tsx';
+import { WizardActions } from '../../components/wizard-actions.tsx';
 
 /** The bundle for the cluster, its content, and the result of verifying it. The operator can continue while that runs. */
 export function BundleScreen() {
@@ -46,9 +47,12 @@ export function BundleScreen() {
       lead={words.packageLead}
       why={bundle.state === 'none' ? words.packageNone : undefined}
       actions={
-        <Button disabled={bundle.state !== 'open'} onClick={() => goTo({ page: 'cluster', dir, step: 'nodes' })}>
-          {common.next}
-        </Button>
+        <WizardActions>
+          {' '}
+          <Button disabled={bundle.state !== 'open'} onClick={() => goTo({ page: 'cluster', dir, step: 'nodes' })}>
+            {common.next}
+          </Button>
+        </WizardActions>
       }
     >
       <Panel>

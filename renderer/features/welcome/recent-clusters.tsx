@@ -13,7 +13,8 @@ import { hashOf, type Route } from '../../router/route.ts';
 import { ForgetCell, useForget } from './forget-cluster.tsx';
 
 /** The screen on which to continue with a cluster. */
-export function whereLeft({ dir, stage }: ClusterSummary): Route {
+export function whereLeft({ dir, stage, stands, condition }: ClusterSummary): Route {
+  if (stage === 'draft' ? condition !== undefined : stands && stage === 'failed') return { page: 'cluster', dir };
   switch (stage) {
     case 'survey':
       return { page: 'cluster', dir, step: 'survey' };

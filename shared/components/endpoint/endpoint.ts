@@ -65,6 +65,6 @@ export const endpoint = <const Id extends string, Schema extends z.ZodObject>(
 export const portSetting = setting(port.default(6443), {
   about: {
     en: 'the port of the API there. The API servers have the same, but with `external` always 6443',
-    zh: 'API 在端点上的端口。API server 使用相同的端口，但 `external` 时固定为 6443',
+    zh: 'API 地址的端口。API server 使用相同的端口，但 `external` 时固定为 6443',
   },
 });

@@ -49,3 +49,7 @@ test('an escaped text comes back as it was, whatever is in it', () => {
     }),
   );
 });
+
+test('a name in bold is shown without its backticks', () => {
+  expect(blocksOf('**`nfs`** stores')).toEqual([{ kind: 'paragraph', line: [{ text: 'nfs', as: 'code' }, { text: ' stores' }] }]);
+});

@@ -67,6 +67,7 @@ function spansOf(line: string): Span[] {
   for (const [found, literal, code, bold, link, to] of line.matchAll(spanForms)) {
     if (literal !== undefined) add(/[\p{L}\p{N}\s]/u.test(literal) ? found : literal);
     else if (code !== undefined) add(code, 'code');
+    else if (bold !== undefined && /^`[^`]+`$/.test(bold)) add(bold.slice(1, -1), 'code');
     else if (bold !== undefined) add(bold.replace(/\\([^\p{L}\p{N}\s])/gu, '$1'), 'strong');
     else if (link !== undefined && to !== undefined) spans.push({ text: link, to });
     else add(found);

@@ -8,13 +8,46 @@ export const passedAllTests = (exports: string): Words => ({
   zh: `集群已建成并通过验证。kubeconfig、证书与配置文件位于 ${exports}`,
 });
 
+const request = z.object({
+  operation: z.literal('deploy'),
+  ...bundleFields,
+  /** On a deployed cluster: what it is for, and the nodes that join. They only name the run. */
+  purpose: z.enum(['add-nodes', 'replace', 'change']).optional(),
+  nodes: z.array(z.string()).optional(),
+});
+
 /** Reconciles the cluster with its spec. What may change in which state of the cluster is decided in cluster/changes.ts. */
-export const applyOperation = engineOperation(z.object({ operation: z.literal('deploy'), ...bundleFields }), {
+export const applyOperation = engineOperation(request, {
   resumable: 'always',
   stopsAtWindowEnd: true,
   titles: {
     en: { name: 'Deployment', running: 'Deploying', success: 'Cluster deployed', failed: 'The deployment stopped' },
     zh: { name: '部署', running: '正在部署', success: '集群部署完成', failed: '部署已停止' },
+  },
+  variantOf: ({ purpose }) => purpose,
+  variants: {
+    'add-nodes': {
+      en: { name: 'Scale-out', running: 'Adding nodes', success: 'Nodes added', failed: 'The scale-out stopped' },
+      zh: { name: '扩容', running: '正在添加节点', success: '节点已添加', failed: '扩容已停止' },
+    },
+    replace: {
+      en: {
+        name: 'Replacement, step 2 of 2',
+        running: 'Joining the new host',
+        success: 'Node replaced',
+        failed: 'The replacement stopped',
+      },
+      zh: { name: '替换（第 2 步，共 2 步）', running: '正在加入新主机', success: '节点已替换', failed: '替换已停止' },
+    },
+    change: {
+      en: {
+        name: 'Reconfiguration',
+        running: 'Applying the settings',
+        success: 'Settings applied',
+        failed: 'The reconfiguration stopped',
+      },
+      zh: { name: '配置变更', running: '正在应用配置', success: '配置已应用', failed: '配置变更已停止' },
+    },
   },
   done: (_, { exports, hasSkips }) =>
     hasSkips

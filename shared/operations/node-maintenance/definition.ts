@@ -27,6 +27,21 @@ export const maintenanceOperation = clusterOperation(maintenanceRequest, {
     },
     zh: { name: '节点维护', running: '正在维护节点', success: '节点维护完成', failed: '节点维护已停止' },
   },
+  variantOf: ({ action }) => action,
+  variants: {
+    cordon: {
+      en: { name: 'Cordon', running: 'Cordoning', success: 'Cordoned', failed: 'The cordon failed' },
+      zh: { name: '停止调度', running: '正在停止调度', success: '已停止调度', failed: '未能停止调度' },
+    },
+    drain: {
+      en: { name: 'Drain', running: 'Draining', success: 'Drained', failed: 'The drain stopped' },
+      zh: { name: '排空', running: '正在排空', success: '已排空', failed: '排空已停止' },
+    },
+    uncordon: {
+      en: { name: 'Uncordon', running: 'Uncordoning', success: 'Uncordoned', failed: 'The uncordon failed' },
+      zh: { name: '恢复调度', running: '正在恢复调度', success: '已恢复调度', failed: '未能恢复调度' },
+    },
+  },
   dialog: {
     en: {
       offer: 'Node maintenance',

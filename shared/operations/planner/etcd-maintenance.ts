@@ -21,7 +21,7 @@ export const etcdctlWithLongTimeout = (pki: EtcdClientPki): string[] => [
 ];
 
 /**
- * A rolling update of etcd that also works under NOSPACE. Each member in turn gives up the virtual address and the leadership, and is
+ * A rolling update of etcd that also works under NOSPACE. Each member in turn gives up the VIP and the leadership, and is
  * changed while all others serve.
  * @param masters all of them, in the order of their turns
  * @param resourcesOf what is done to a member; nothing if it only has to take part again

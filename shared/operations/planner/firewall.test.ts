@@ -36,7 +36,7 @@ describe('the rules of a node', () => {
     ]);
   });
 
-  test('let in the VRRP of a master that was removed while it was off: unheard, it would take the virtual address too', () => {
+  test('let in the VRRP of a master that was removed while it was off: unheard, it would take the VIP too', () => {
     const rules = rulesFor({ ...site, gone: ['10.0.0.99'] }, site.first);
     expect(rules.filter((rule) => rule.includes('10.0.0.99'))).toEqual(['vrrp - 10.0.0.99/32']);
   });

@@ -27,7 +27,7 @@ export function rulesFor(
   const rules = flowsTo(node.master ? 'master' : 'worker', spec, node.port).flatMap((flow) =>
     flow.clients.who
       .flatMap((who) => sources[who])
-      // a removed master that is switched on again must be heard, or two would hold the virtual address
+      // a removed master that is switched on again must be heard, or two would hold the VIP
       .concat(flow.protocol === 'vrrp' ? networksOf(gone) : [])
       .map((from): Rule => (flow.port === undefined ? `${flow.protocol} - ${from}` : `${flow.protocol} ${flow.port} ${from}`)),
   );

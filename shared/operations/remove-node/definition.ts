@@ -21,15 +21,15 @@ export const leaveOperation = clusterOperation(leaveRequest, {
   variants: {
     replace: {
       en: {
-        name: 'Replacement, first part',
+        name: 'Replacement, step 1 of 2',
         running: 'Removing the lost node',
-        success: 'Lost node removed. Deploy again to join its replacement',
+        success: 'Lost node removed',
         failed: 'The replacement stopped',
       },
       zh: {
-        name: '替换（第一步）',
+        name: '替换（第 1 步，共 2 步）',
         running: '正在移除失效的节点',
-        success: '失效的节点已移除，请重新部署以加入新主机',
+        success: '失效的节点已移除',
         failed: '替换已停止',
       },
     },
@@ -37,23 +37,23 @@ export const leaveOperation = clusterOperation(leaveRequest, {
   dialog: {
     en: {
       offer: 'Remove…',
-      confirm: () => 'Remove node',
+      confirm: ({ gone }) => (gone === 'replaced' ? 'Replace node' : 'Remove node'),
       title: ({ nodes, gone }) =>
         gone === 'replaced' ? `Replace the host of ${nodes.join(', ')}` : `Remove ${nodes.join(', ')} from the cluster`,
       lead: ({ gone }) =>
         gone === 'replaced'
-          ? 'First the lost node is removed from the cluster. Then deploy again: the new host joins with the settings of its row. If it has another address, change it there first.'
+          ? 'The lost node is removed from the cluster. Then the new host is checked, and joins with the same roles, settings and login.'
           : gone === true
             ? 'Its host is taken for lost: what ran on it is given up, the node is removed from the cluster, and nothing is cleaned on the host.'
-            : 'Its pods move to other nodes first, then the node is removed and its host cleaned.',
+            : 'The node is drained and removed, and its host is cleaned.',
     },
     zh: {
       offer: '移除…',
-      confirm: () => '移除节点',
+      confirm: ({ gone }) => (gone === 'replaced' ? '替换节点' : '移除节点'),
       title: ({ nodes, gone }) => (gone === 'replaced' ? `替换 ${nodes.join('、')} 的主机` : `将 ${nodes.join('、')} 移出集群`),
       lead: ({ gone }) =>
         gone === 'replaced'
-          ? '先将失效的节点移出集群，然后重新部署：新主机按该行的设置加入。如果地址不同，请先在“节点”页面修改该行的地址。'
+          ? '先将失效的节点移出集群，随后对新主机进行预检，并以相同的角色、配置和登录方式加入。'
           : gone === true
             ? '该主机视为已失效：放弃其上运行的内容，从集群中移除该节点，不清理主机。'
             : '先将其上的 Pod 迁移到其他节点，然后清理主机，并从集群中移除该节点。',

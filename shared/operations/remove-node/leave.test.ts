@@ -19,3 +19,10 @@ test.each([
 ])('a removal is refused if the query for %s fails', (kind, answers) => {
   expect(planWith(...answers)).toMatchObject({ refused: [{ code: 'leave.query-failed', params: { kinds: [kind] } }], steps: [] });
 });
+
+test('removing the last worker gives a warning', () => {
+  const warned = (workers: number) =>
+    leave.plan(foundWith(specOf({ workers })), { operation: 'leave', nodes: ['w1'] }, [empty, empty, empty]).warnings;
+  expect(warned(1)).toMatchObject([{ code: 'leave.last-worker' }]);
+  expect(warned(2)).toEqual([]);
+});

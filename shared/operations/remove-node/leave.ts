@@ -42,6 +42,7 @@ export const leave: Planner<LeaveRequest> = {
       refused,
       warnings: [
         ...costs.warnings,
+        ...(takesLastWorker(cluster, request) ? [problem('leave.last-worker', {})] : []),
         ...masters.flatMap((node) => stillBalanced(cluster, node)),
         ...(isGone(request) ? nodes.map(({ name }) => problem('leave.comes-back', {}, { host: name })) : []),
       ],
@@ -58,6 +59,11 @@ export const leave: Planner<LeaveRequest> = {
 };
 
 const isGone = ({ gone = false }: LeaveRequest): boolean => gone !== false;
+
+function takesLastWorker({ nodes, away }: FoundCluster, { nodes: names, gone }: LeaveRequest): boolean {
+  const workers = [...nodes, ...away].filter(({ worker }) => worker);
+  return gone !== 'replaced' && workers.length > 0 && workers.every(({ name }) => names.includes(name));
+}
 
 const leavingOf = ({ nodes, away }: FoundCluster, request: LeaveRequest): NamedNode[] =>
   [...nodes, ...away].filter(({ name }) => request.nodes.includes(name));

@@ -44,7 +44,7 @@ const texts: Readonly<Record<Language, Texts>> = {
     goesOn: (begun) => `继续 ${begun} 开始的续期：新证书已经生成。`,
     leftOut: (host) => `  ${host} 不可达，本次跳过。恢复后请执行：barque certs renew --node ${host}`,
     how: {
-      'in-turns': '逐台 master 进行：先让出虚拟地址和 etcd 的 leader 身份，用新证书启动后再重新加入。',
+      'in-turns': '逐台 master 进行：先让出虚拟 IP 和 etcd 的 leader 身份，用新证书启动后再重新加入。',
       together: '集群已不接受任何凭据，因此所有 master 同时更换证书并重新启动。',
     },
     nothing: '没有需要更换的证书。',

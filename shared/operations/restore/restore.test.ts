@@ -61,7 +61,7 @@ describe('the plan of a restore', () => {
   test('tells HAProxy of the restored masters before their API servers start: others still have the old data', () => {
     const cluster = clusterOf();
     const { endpoint } = cluster.spec;
-    if (endpoint.kind !== 'keepalived') throw new Error('the sample has a virtual address');
+    if (endpoint.kind !== 'keepalived') throw new Error('the sample has a VIP');
     const balanced = { ...cluster, spec: { ...cluster.spec, endpoint: { ...endpoint, balancer: 'haproxy' as const } } };
     const { steps } = planOf(balanced, restore.plan(balanced, request, none).steps);
     const starting = steps.find(({ id }) => id === 'start-control-plane/m1')?.resources.map(nameOf) ?? [];

@@ -11,7 +11,7 @@ export const phaseWords: Readonly<Record<Phase, Words>> = {
   images: { en: 'images', zh: '镜像' },
   certificates: { en: 'certificates', zh: '证书' },
   etcd: { en: 'etcd', zh: 'etcd' },
-  endpoint: { en: 'endpoint', zh: '端点' },
+  endpoint: { en: 'endpoint', zh: 'API 地址' },
   'control-plane': { en: 'control plane', zh: '控制平面' },
   network: { en: 'pod network', zh: 'Pod 网络' },
   workers: { en: 'workers', zh: 'worker' },

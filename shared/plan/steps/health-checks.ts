@@ -29,9 +29,9 @@ export const etcdHealth: StepKind = {
 
 export const singleVip: StepKind = {
   title: 'single-vip',
-  words: { en: 'test: exactly one master holds the virtual address', zh: '验证：虚拟地址只在一台 master 上' },
+  words: { en: 'test: exactly one master holds the VIP', zh: '验证：虚拟 IP 只在一台 master 上' },
   usualMs: 200,
-  without: notVerified('exactly one master holds the virtual address', '虚拟地址只在一台 master 上'),
+  without: notVerified('exactly one master holds the VIP', '虚拟 IP 只在一台 master 上'),
 };
 
 export const balancerServes: StepKind = {

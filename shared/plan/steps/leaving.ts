@@ -21,7 +21,7 @@ export const drain: StepKind = {
 
 export const releaseVip: StepKind = {
   title: 'stand-aside',
-  words: { en: 'give the address and the lead of etcd to another master', zh: '将虚拟地址和 etcd 的 leader 身份交给其他 master' },
+  words: { en: 'give the address and the lead of etcd to another master', zh: '将虚拟 IP 和 etcd 的 leader 身份交给其他 master' },
 };
 
 export const leaveEtcd: StepKind = {

@@ -7,7 +7,7 @@ export const renew: StepKind = {
 
 export const takePart: StepKind = {
   title: 'take-part',
-  words: { en: 'take part in the endpoint again', zh: '重新加入端点' },
+  words: { en: 'take part in the endpoint again', zh: '恢复转发 API 请求' },
 };
 
 export const renewKubelet: StepKind = {

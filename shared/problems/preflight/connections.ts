@@ -26,7 +26,7 @@ export const connections = {
         {
           cli: 'Have whoever looks after the network let it through: `barque ports` lists all connections that the cluster needs',
           window:
-            'Have whoever looks after the network let it through: the page “Network and storage” lists all connections that the cluster needs',
+            'Have whoever looks after the network let it through: the page “Cluster settings” lists all connections that the cluster needs',
         },
       ],
     }),
@@ -37,7 +37,7 @@ export const connections = {
       remedies: [
         {
           cli: '请网络管理人员放行：`barque ports` 可列出集群所需的全部连接',
-          window: '请网络管理人员放行：“网络与存储”页面可列出集群所需的全部连接',
+          window: '请网络管理人员放行：“集群配置”页面可列出集群所需的全部连接',
         },
       ],
     }),
@@ -81,7 +81,7 @@ export const connections = {
     en: (p) => ({
       what: 'Large packets get lost between some nodes, while small ones arrive',
       found: `${p.bytes} bytes: ${list(p.between)}`,
-      expected: "packets as large as the network cards' MTU; otherwise connections stall as soon as they carry much",
+      expected: "packets as large as the NICs' MTU; otherwise connections stall as soon as they carry much",
       remedies: ['Set an MTU on the nodes that everything between them supports, or correct that of the switches'],
     }),
     zh: (p) => ({

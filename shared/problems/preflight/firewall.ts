@@ -11,7 +11,7 @@ export const firewall = {
       remedies: [
         {
           cli: 'Have it opened: `barque ports` lists what is needed',
-          window: 'Have it opened: the page “Network and storage” lists what is needed',
+          window: 'Have it opened: the page “Cluster settings” lists what is needed',
         },
         'Or let Barque open it, for these connections only: `firewall: manage`',
       ],
@@ -23,7 +23,7 @@ export const firewall = {
       remedies: [
         {
           cli: '请相关人员放行：`barque ports` 可列出所需的端口',
-          window: '请相关人员放行：“网络与存储”页面可列出所需的端口',
+          window: '请相关人员放行：“集群配置”页面可列出所需的端口',
         },
         '或由 Barque 放行，且仅限这些连接：`firewall: manage`',
       ],

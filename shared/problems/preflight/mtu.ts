@@ -5,7 +5,7 @@ export const mtu = {
   'check.mtu': kind<{ sizes: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: "The nodes' network cards have different MTUs",
+      what: "The nodes' NICs have different MTUs",
       found: p.sizes.join('; '),
       expected: 'the same on all; otherwise large packets may get lost between nodes, while small ones arrive',
       remedies: ['Set the same MTU on all nodes, one that the switches between them support'],

@@ -28,7 +28,7 @@ export const newMasters = {
     zh: (p) => ({
       what: '您的负载均衡器还不知道新的 master',
       found: `需要加入 ${p.balancer} 的后端：${list(p.masters, '、')}`,
-      expected: '所有 master 都在端点后端中；在此之前，新 master 不会通过端点提供服务',
+      expected: '所有 master 都在负载均衡后端中；在此之前，新 master 不会通过 API 地址提供服务',
       remedies: ['在它们加入集群后，将其添加到负载均衡器'],
     }),
   }),

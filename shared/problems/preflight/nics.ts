@@ -5,8 +5,8 @@ export const nics = {
   'check.node-address': kind<{ address: string; card: string; cards: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'No network card of the host has the node address',
-      found: list(p.cards) || 'no network card with an address',
+      what: 'No NIC of the host has the node address',
+      found: list(p.cards) || 'no NIC with an address',
       expected: p.card === '' ? p.address : `${p.address} on ${p.card}`,
       remedies: [
         'Give the address that the cluster is to use on this host (`nodeAddress`); behind NAT it differs from the SSH address',

@@ -20,7 +20,7 @@ export const podNetwork = {
   'check.old-cards': kind<{ cards: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'The host has network cards of an earlier pod network',
+      what: 'The host has NICs of an earlier pod network',
       found: list(p.cards),
       expected: 'none: with their old addresses, new pods get no network',
       remedies: ['If nothing on the host uses them any more, delete them, then check again'],

@@ -5,13 +5,13 @@ export const practice = {
   'check.practice': kind<{ bundle: 'practice' | 'real' }>({
     retry: false,
     en: (p) => ({
-      what: 'Practice packages and practice hosts cannot be mixed with real ones',
-      found: p.bundle === 'practice' ? 'a practice package on a real host' : 'a package with real programs on a practice host',
-      expected: 'a practice package only on practice hosts, and no other package there',
+      what: 'Practice bundles and practice hosts cannot be mixed with real ones',
+      found: p.bundle === 'practice' ? 'a practice bundle on a real host' : 'a bundle with real programs on a practice host',
+      expected: 'a practice bundle only on practice hosts, and no other bundle there',
       remedies:
         p.bundle === 'practice'
-          ? ['Choose a package with real programs: a practice package has none']
-          : ['Choose the package made by practice mode'],
+          ? ['Choose a bundle with real programs: a practice bundle has none']
+          : ['Choose the bundle made by practice mode'],
     }),
     zh: (p) => ({
       what: '演练离线包与真实主机不能混用',

@@ -54,7 +54,7 @@ export function clusterPoints({ spec, nodes, masters, first, workers, virtual }:
     {
       title: { en: 'Pod network (Flannel)', zh: 'Pod 网络（Flannel）' },
       text: {
-        en: 'On a host with more than one network card, `--iface` makes Flannel take the one with the address of the node. Calico, Canal and Weave Net are possible instead, if podSubnet in the configuration of kubeadm is theirs.',
+        en: 'On a host with more than one NIC, `--iface` makes Flannel take the one with the address of the node. Calico, Canal and Weave Net are possible instead, if podSubnet in the configuration of kubeadm is theirs.',
         zh: '主机有多块网卡时，`--iface` 让 Flannel 使用节点地址所在的网卡。也可改用 Calico、Canal 或 Weave Net，但 kubeadm 配置中的 podSubnet 须与其一致。',
       },
       work: [{ on: [first], lines: flannel(spec.network.podSubnet) }],

@@ -10,7 +10,7 @@ const words = {
     usage: (cluster: string) => [
       `Installs the Kubernetes cluster ${cluster} by hand, host by host, as Barque would.`,
       'On each host, as root: sh THIS-FILE NAME, with the name that the plan gives the host.',
-      'BLOBS names the directory of the package that is copied to the host (blobs/sha256).',
+      'BLOBS names the directory of the bundle that is copied to the host (blobs/sha256).',
       'VALUES names a directory, mode 700, with what is secret or made for this cluster: one file for each name below.',
       'They are in `values` of an export with private keys (`barque export --keys`), those for joining for a day. This script holds none of them.',
     ],
@@ -121,7 +121,7 @@ swap_off() {
   fi
 }
 
-# PATH DIGEST none|gzip: a program from the package
+# PATH DIGEST none|gzip: a program from the bundle
 install_program() {
   case $3 in
   gzip) gzip -dc "$BLOBS/$2" ;;
@@ -129,7 +129,7 @@ install_program() {
   esac | put 755 "$1"
 }
 
-# deb|rpm (NAME DIGEST)...: those of these OS packages that are not installed, from the package
+# deb|rpm (NAME DIGEST)...: those of these OS packages that are not installed, from the bundle
 install_packages() {
   format=$1
   shift
@@ -149,7 +149,7 @@ install_packages() {
   esac
 }
 
-# NAME DIGEST BLOB...: an image from the package
+# NAME DIGEST BLOB...: an image from the bundle
 import_image() {
   image=$1 manifest=$2
   shift 2

@@ -60,7 +60,7 @@ export const surveyWords: Readonly<Record<Language, SurveyWords>> = {
     nothingChangedMeans: 'nothing',
     columns: [
       ...['Name', 'Address', 'Role', 'Host name', 'System', 'Architecture', 'Kernel', 'cgroup', 'CPUs', 'Memory (GB)', 'Disks'],
-      ...['Network cards', 'Clock offset (s)', 'SELinux', 'Also on the host'],
+      ...['NICs', 'Clock offset (s)', 'SELinux', 'Also on the host'],
     ],
     roles: { master: 'master', worker: 'worker', both: 'master, worker' },
     disk: (path, type, free, size) => `${path} (${type}): ${free} of ${size} GB free`,

@@ -37,7 +37,7 @@ function changed(typed: JsonObject, from: JsonObject, to: JsonObject): JsonObjec
 }
 
 /** Takes a key that no row has. */
-function freeKey(taken: Set<string>): string {
+export function freeKey(taken: Set<string>): string {
   let n = taken.size + 1;
   while (taken.has(`n${n}`)) n++;
   taken.add(`n${n}`);

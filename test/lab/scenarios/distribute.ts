@@ -50,7 +50,7 @@ export const distribute: Scenario = {
   },
 };
 
-/** Waits until the last host of the chain has received this many more bytes by its network card: it also unpacks what it received. */
+/** Waits until the last host of the chain has received this many more bytes by its NIC: it also unpacks what it received. */
 async function arrives(stage: Stage, bytes: number): Promise<void> {
   const stored = async () => Number(await onNode(stage.lab, behind, "sed -n 's/^ *eth0: *\\([0-9]*\\).*/\\1/p' /proc/net/dev"));
   const had = await stored();

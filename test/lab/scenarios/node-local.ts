@@ -13,7 +13,7 @@ const cutFor = 70;
 /** Masters without a common address: each worker has a load balancer of its own. */
 export const nodeLocal: Scenario = {
   name: 'node-local',
-  shows: 'no virtual address but a load balancer on each worker: while the first master is cut off, the worker reports as before',
+  shows: 'no VIP but a load balancer on each worker: while the first master is cut off, the worker reports as before',
   minutes: 20,
   run: async (stage) => {
     const { lab, step, say, signal } = stage;

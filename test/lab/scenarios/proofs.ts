@@ -15,9 +15,9 @@ export interface Cluster {
   readonly nodes: readonly LabNode[];
   readonly version: string;
   readonly topology: Topology;
-  /** The network card for the cluster. */
+  /** The NIC for the cluster. */
   readonly card: 1 | 2;
-  /** How many nodes have the virtual address: one, or none if the endpoint has no such address. */
+  /** How many nodes have the VIP: one, or none if the endpoint has no such address. */
   readonly holders: 0 | 1;
 }
 
@@ -65,7 +65,7 @@ export async function proveFromOutside(stage: Stage, cluster: Cluster): Promise<
     );
     assert.equal(members.filter((member) => member.leads).length, 1);
   });
-  await step(`the virtual address is on ${cluster.holders} node`, async () => {
+  await step(`the VIP is on ${cluster.holders} node`, async () => {
     const holders = await holdersOf(stage, nodes, card);
     assert.equal(holders.length, cluster.holders, `${holders.join(', ') || 'nobody'} holds ${virtualAddress(card)}`);
   });
@@ -93,7 +93,7 @@ export async function proveFromOutside(stage: Stage, cluster: Cluster): Promise<
   return kubectl;
 }
 
-/** The nodes that have the virtual address. */
+/** The nodes that have the VIP. */
 export async function holdersOf({ lab }: Pick<Stage, 'lab'>, nodes: readonly LabNode[], card: 1 | 2): Promise<string[]> {
   const looks = nodes.map(async ({ name }) => [name, await onNode(lab, name, 'ip -o -4 address show')] as const);
   return (await Promise.all(looks)).filter(([, text]) => text.includes(` ${virtualAddress(card)}/`)).map(([name]) => name);

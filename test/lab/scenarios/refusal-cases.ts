@@ -86,7 +86,7 @@ export const refusals: readonly Refusal[] = [
     mend: ({ stage }) => onNode(stage.lab, 'm2', 'hostname m2'),
   },
   {
-    fault: 'a virtual address that a stranger has',
+    fault: 'a VIP that a stranger has',
     code: 'check.vip-taken',
     host: /^[mw]\d$/,
     arrange: ({ stage, operator }) => inLab(stage.lab, ['ip', 'address', 'add', vip, 'dev', 'br0']).then(() => operator),
@@ -96,7 +96,7 @@ export const refusals: readonly Refusal[] = [
     },
   },
   {
-    fault: 'a virtual address that a node has already',
+    fault: 'a VIP that a node has already',
     code: 'check.vip-on-node',
     host: /^w1$/,
     arrange: onHost('w1', `ip address add ${vip} dev eth0`),

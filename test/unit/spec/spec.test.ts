@@ -15,7 +15,7 @@ const formatNames: Readonly<Partial<Record<Format, Words>>> = {
   portRange: { en: 'range of ports', zh: '端口范围' },
   hostname: { en: 'host name', zh: '主机名' },
   dnsName: { en: 'DNS name', zh: 'DNS 名称' },
-  interface: { en: 'network card', zh: '网卡' },
+  interface: { en: 'NIC', zh: '网卡' },
   path: { en: 'path', zh: '路径' },
   repositoryPath: { en: 'project', zh: '项目路径' },
   packageChoice: { en: 'OS package', zh: '系统软件包' },

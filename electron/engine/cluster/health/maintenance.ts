@@ -38,7 +38,7 @@ export function serversReady(
 const seconds = z.stringFormat('seconds since the epoch', /^\d{1,12}\n$/).transform(Number);
 
 /**
- * The master does not hold the virtual address: it is marked as out of service, and Keepalived's health check moves the address
+ * The master does not hold the VIP: it is marked as out of service, and Keepalived's health check moves the address
  * away.
  */
 export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name: 'stands-aside' }>): HealthProbe {

@@ -18,7 +18,7 @@ export async function holdersOf(nodes: Nodes, hosts: readonly string[], address:
 }
 
 /**
- * Exactly one master has the virtual address. Without one the API is unreachable; with two, requests go to either by chance
+ * Exactly one master has the VIP. Without one the API is unreachable; with two, requests go to either by chance
  * (split brain).
  */
 export const singleVip =

@@ -26,7 +26,9 @@ export const prepareApply: Prepare<BundleFields> = async (request, context, sign
     start: changes.length > 0 ? 'if-confirmed' : 'unasked',
     summary: (language) => (changes.length > 0 ? [changeSummary(changes, language)] : []),
     beforeStart: async (run) => {
-      if (changes.length > 0) {
+      const { scope } = deployment.site;
+      // some settings have no step, such as the validity of later certificates
+      if (changes.length > 0 || (scope.kind === 'follow' && scope.settings.size > 0)) {
         await saveApplied(workspace, yaml, { bundle: request.bundle, accepted: request.accepted });
         await keepAcceptances(deployment, run, hide);
       }

@@ -55,7 +55,7 @@ const readBy = (component: string): string =>
 class Masters {
   readonly nodes = new Map<string, MemoryNode>();
   readonly happened: string[] = [];
-  /** The leader of etcd, and the master that holds the virtual address. */
+  /** The leader of etcd, and the master that holds the VIP. */
   leads = 'm1';
   holds = 'm1';
   /** The number of the round trip at which the operator's machine fails; all later ones fail too. */

@@ -27,7 +27,12 @@ const events: RunEvent[] = [
 const report: Report = {
   ...sample,
   cluster: { name: 'demo', kubernetes: '1.34.4', etcd: 'external', endpoint: 'https://10.0.0.5:6443' },
-  networks: { pods: '10.244.0.0/16', services: '10.96.0.0/12', dnsDomain: 'cluster.local' },
+  networks: {
+    plugin: { en: 'Flannel', zh: 'Flannel' },
+    pods: '10.244.0.0/16',
+    services: '10.96.0.0/12',
+    dnsDomain: 'cluster.local',
+  },
   nodes: [
     { name: 'm1', address: '10.0.0.11', roles: ['master'] },
     { name: 'w1', address: '10.0.0.21', roles: ['worker'] },
@@ -102,6 +107,17 @@ describe.each(['en', 'zh'] as const)('the delivery document (%s)', (language) =>
     expect(text).toContain(language === 'en' ? 'test: every node is Ready' : '验证：所有节点 Ready');
     expect(text).toContain('cert-1.crt, 2027-01-02');
     expect(text.indexOf('cert-1.crt')).toBeLessThan(text.indexOf('cert-0.crt'));
+  });
+  test('names the customer, the project, the CNI and the operation of each run', () => {
+    const lines = textOf(deliveryDocument(sample, language)).split('\n');
+    const named =
+      language === 'en'
+        ? ['Customer: Example Power', 'Project: Billing', 'Deployment']
+        : ['客户：Example Power', '项目：Billing', '部署'];
+    expect(lines).toEqual(expect.arrayContaining([...named, 'Flannel']));
+    expect(textOf(deliveryDocument({ ...sample, project: { customer: '', project: '' } }, language))).not.toMatch(
+      /Customer:|客户：/,
+    );
   });
   test('has no template tag left, and escapes user input', () => {
     expect(text.replace('line 2 \ufffd {cluster}', '')).not.toMatch(/[{}]|undefined/);

@@ -1,7 +1,7 @@
 import type { PlannedStep } from '../../../../shared/contract/plans.ts';
 import { markedName, type NamedCluster } from '../../../../shared/bundle/practice/words.ts';
 import type { Language } from '../../../../shared/model/language.ts';
-import { finishingRun, type Report } from '../../../../shared/reports/report.ts';
+import { finishingRun, operationIn, type Report } from '../../../../shared/reports/report.ts';
 import { reportWords } from '../../../../shared/reports/words.ts';
 import { skippedSteps } from '../../../../shared/operations/run/selectors.ts';
 import { skipCost } from '../../../../shared/operations/step-kinds.ts';
@@ -47,17 +47,21 @@ export function deliveryDocument(report: Report, language: Language, own?: OwnTe
       kubernetes: cluster.kubernetes,
       endpoint: cluster.endpoint,
       etcd: w.topology(cluster.etcd),
+      customer: report.project?.customer ?? '',
+      project: report.project?.project ?? '',
+      cni: networks.plugin[language],
       pods: networks.pods,
       services: networks.services,
       domain: networks.dnsDomain,
       runs: [
         ...runs.map((run) => ({
           run: run.run,
+          operation: operationIn(report, run, language),
           begun: time(run.startedAt),
           ended: time(run.finishedAt),
           outcome: w.outcome[run.status],
         })),
-        ...unreadable.map((run) => ({ run, begun: '', ended: '', outcome: w.unreadable })),
+        ...unreadable.map((run) => ({ run, operation: '', begun: '', ended: '', outcome: w.unreadable })),
       ],
       nodes: nodeRows(nodes),
       versions: versions.map(({ name, version }) => ({ name, version })),

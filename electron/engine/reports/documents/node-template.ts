@@ -48,14 +48,14 @@ const words: Readonly<Record<Column, Readonly<Record<Language, Words>>>> = {
   },
   nodeAddress: {
     en: {
-      title: 'Cluster address',
-      means: 'The address that the cluster uses, where it is another (a second card, NAT)',
+      title: 'Node IP',
+      means: 'The address that the cluster uses, if it differs from the SSH address (a second NIC, NAT)',
       example: '',
     },
-    zh: { title: '集群地址', means: '集群内部使用的地址，仅在不同时填写（第二块网卡、NAT）', example: '' },
+    zh: { title: '节点 IP', means: '集群内部使用的地址，仅在不同时填写（第二块网卡、NAT）', example: '' },
   },
   interface: {
-    en: { title: 'Card', means: 'The network card of that address; empty: found', example: 'eth0' },
+    en: { title: 'NIC', means: 'The NIC that has the node IP; empty: detected', example: 'eth0' },
     zh: { title: '网卡', means: '该地址所在的网卡；留空则自动识别', example: 'eth0' },
   },
   hostname: {

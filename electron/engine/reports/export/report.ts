@@ -12,7 +12,7 @@ import { openBundle } from '../../bundle/bundle.ts';
 import { summariesOf } from '../../cluster/certificates/summaries.ts';
 import { readOwnJson, readPlain } from '../../util/own-file.ts';
 import { savedCertificates } from '../../cluster/material/cluster-material.ts';
-import { latestDeployRequest } from '../../workspace/journal/run-request.ts';
+import { latestDeployRequest, readRunRequest } from '../../workspace/journal/run-request.ts';
 import { runState } from '../../workspace/journal/run-state.ts';
 import { readKeyRecords } from '../../workspace/key-custody/records.ts';
 import { readScan } from '../../workspace/scan.ts';
@@ -22,6 +22,10 @@ import { finding } from '../../../../shared/contract/plans.ts';
 import { type Accepted, type Tested, testsOf } from '../../../../shared/reports/records.ts';
 import { checksFileOf, readChecks } from '../../workspace/journal/saved-checks.ts';
 import { readOwner } from '../../workspace/owner.ts';
+import { choiceOf, networkChoices } from '../../../../shared/components/chosen.ts';
+import { unusedImages } from '../../../../shared/needs/unused-images.ts';
+import { type RunName, runNameOf } from '../../../../shared/operations/requests.ts';
+import { readProject } from '../../workspace/project.ts';
 
 /** The content of a cluster's report, from its workspace only: the vault stays locked, and no host is contacted. */
 export async function gatherReport(workspace: Workspace, spec: ClusterSpec, signal: AbortSignal): Promise<Report> {
@@ -30,7 +34,10 @@ export async function gatherReport(workspace: Workspace, spec: ClusterSpec, sign
   const { erased } = await readKeyRecords(workspace.dir);
   const runs: RunState[] = [];
   const unreadable: string[] = [];
+  const operations = new Map<string, RunName>();
   for (const run of await workspace.runs()) {
+    const asked = await readRunRequest(workspace, run).catch(() => undefined);
+    if (asked) operations.set(run, runNameOf(asked));
     const state = await runState(workspace, run, signal).catch((error: unknown) => {
       // damaged old journals must not prevent a hand-over
       if (error instanceof ProblemError && error.problems[0].code === 'run.journal-broken') return undefined;
@@ -50,7 +57,14 @@ export async function gatherReport(workspace: Workspace, spec: ClusterSpec, sign
       endpoint: outsideUrl(spec),
     },
     practice: workspace.cluster.practice === true,
-    networks: { pods: network.podSubnet, services: network.serviceSubnet, dnsDomain: network.dnsDomain },
+    networks: {
+      pods: network.podSubnet,
+      services: network.serviceSubnet,
+      dnsDomain: network.dnsDomain,
+      plugin: choiceOf(networkChoices, network.plugin.kind).name,
+    },
+    project: await readProject(workspace.dir),
+    operations,
     nodes: spec.nodes.map(({ name, address, nodeAddress = address, roles }) => ({
       name,
       address: nodeAddress,
@@ -121,18 +135,20 @@ async function acceptedIn(workspace: Workspace): Promise<Report['accepted']> {
   return [...found.values()];
 }
 
-/** The parts of the latest bundle; if the bundle is gone, what the spec says about versions. */
+/** The parts of the latest bundle that the cluster uses; if the bundle is gone, what the spec says about versions. */
 async function versionsOf(dir: string | undefined, spec: ClusterSpec, signal: AbortSignal): Promise<Report['versions']> {
   const kubernetes = { name: 'Kubernetes', version: spec.kubernetes.version };
   const bundle = dir === undefined ? undefined : await openBundle(dir, signal).catch(() => undefined);
   await bundle?.close();
+  const unused = unusedImages(spec, bundle?.manifest.parts ?? []);
   const parts = (bundle?.manifest.parts ?? [])
     .filter((part) => part.arch !== 'any')
     .map((part) => {
       if ('version' in part) return { name: part.name, version: part.version };
       const colon = part.name.lastIndexOf(':');
       return { name: part.name.slice(0, colon), version: part.name.slice(colon + 1) };
-    });
+    })
+    .filter(({ name }) => !unused.has(name));
   // once for all architectures
   const distinct = [...new Map(parts.map((part) => [`${part.name} ${part.version}`, part])).values()];
   return [kubernetes, ...distinct.sort((a, b) => (a.name < b.name ? -1 : 1))];

@@ -17,7 +17,7 @@ import { partsFromHosts } from './from-hosts.ts';
 
 /** What is in a support bundle, for whoever gets it. */
 const supportReadme = (hideAddresses: boolean): string =>
-  `This file was made by Barque for somebody who helps with this cluster.
+  `This is a support bundle of Barque.
 
 runs/          the latest runs: how each was ordered, and what happened, one event per line
 cluster.yaml   the specification of the cluster; draft.json is what is entered in the window

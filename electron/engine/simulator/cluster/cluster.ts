@@ -10,7 +10,7 @@ export class PracticeCluster {
   readonly #byAddress = new Map<string, Machine>();
   /** Every etcd that was ever created, by its key, in the order of creation. */
   readonly etcds = new Map<string, Etcd>();
-  /** The machine that has the virtual address. */
+  /** The machine that has the VIP. */
   holder: string | undefined;
   /** Counts changes, so that only changed state is saved. */
   changes = 0;

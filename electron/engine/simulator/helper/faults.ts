@@ -5,7 +5,7 @@ import type { Machine } from '../machine/machine.ts';
 export const isRemoved = (machine: Machine, path: string): boolean =>
   machine.faults.has('helm-removed') && path === `${layout.bin}/helm`;
 
-/** Whether another machine in the network has the virtual address, as far as this machine sees it. */
+/** Whether another machine in the network has the VIP, as far as this machine sees it. */
 export const addressIsTaken = (machine: Machine): boolean => machine.faults.has('address-taken');
 
 /** The hardware address of that machine. */

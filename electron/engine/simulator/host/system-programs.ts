@@ -140,6 +140,8 @@ function findNewer({ argv, machine, print, complain }: Call): number {
 const find: Program = (call) => {
   const { argv, machine, print } = call;
   if (argv.includes('-newer')) return findNewer(call);
+  // practice pods write no logs
+  if (argv.includes('tail')) return 0;
   if (argv.includes('grep')) {
     for (const component of componentsOf(machine)) {
       const [container, command] = [containerOf(machine, component), runningCommand(machine, component)];

@@ -11,6 +11,8 @@ const valued: Readonly<Record<string, string>> = {
   '-l': '--selector',
   '-f': '--filename',
   '--namespace': '--namespace',
+  '--output': '--output',
+  '--field-selector': '--field-selector',
   '--kubeconfig': '--kubeconfig',
   '--request-timeout': '--request-timeout',
   '--for': '--for',

@@ -10,7 +10,7 @@ import { receives } from '../machine/firewall.ts';
 import type { Machine } from '../machine/machine.ts';
 import { apiAnswers } from './api-server.ts';
 
-/** The virtual address for a machine's Keepalived, with its prefix and NIC. */
+/** The VIP for a machine's Keepalived, with its prefix and NIC. */
 export function virtualAddressOf(machine: Machine): { address: string; prefix: string; card: string } | undefined {
   const config = machine.files.text(keepalivedPaths.config) ?? '';
   const [, address, prefix, nic] = /virtual_ipaddress \{\s*([\d.]+)\/(\d+) dev (\S+)/.exec(config) ?? [];
@@ -39,7 +39,7 @@ function takesPart(cluster: PracticeCluster, machine: Machine): boolean {
   return reached.some((one) => apiAnswers(cluster, one));
 }
 
-/** Whether a machine has the virtual address: that which is to have it, and each master that does not hear from it. */
+/** Whether a machine has the VIP: that which is to have it, and each master that does not hear from it. */
 export function hasAddress(cluster: PracticeCluster, machine: Machine): boolean {
   const holder = holderOf(cluster);
   if (holder === undefined || holder === machine) return holder === machine;
@@ -50,7 +50,7 @@ const isCandidate = (machine: Machine): boolean =>
   containerAfter(machine, 'keepalived', durations.keepalived) !== undefined && virtualAddressOf(machine) !== undefined;
 
 /**
- * The master that has the virtual address: masters with a working API server come first; among equal ones the address does not
+ * The master that has the VIP: masters with a working API server come first; among equal ones the address does not
  * move.
  */
 export function holderOf(cluster: PracticeCluster): Machine | undefined {

@@ -40,6 +40,7 @@ export function installDebian(host: Shown): void {
   files.make('/proc/sys/kernel/hostname', () => `${host.hostname}\n`);
   files.make('/proc/sys/kernel/osrelease', () => `${practiceKernel}\n`);
   files.make('/proc/meminfo', () => meminfo(config.memoryKib));
+  files.make('/proc/loadavg', () => '0.20 0.15 0.10 1/180 4000\n');
   files.make('/proc/mounts', () => mounts);
   files.make('/sys/class/dmi/id/product_uuid', () => productUuidOf(config.name));
 }

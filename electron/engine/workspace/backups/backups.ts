@@ -1,11 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Backup, backup, backupName } from '../../../../shared/operations/backup/backup.ts';
+import { type Backup, backup, backupName, timeOf } from '../../../../shared/operations/backup/backup.ts';
 import { codeOf, unusable, writeDurably } from '../../util/durable-file.ts';
 import { readOwnJson } from '../../util/own-file.ts';
 import type { Workspace } from '../workspace.ts';
 import type { SealedFile } from './sealed-file.ts';
+import { isOfFormer } from '../../../../shared/cluster/record.ts';
+import type { SavedBackup } from '../../../../shared/contract/clusters.ts';
+import { readRecord } from '../record.ts';
 
 /** The folder of a backup in its workspace. */
 export const folderOf = ({ dir }: Pick<Workspace, 'dir'>, name: string): string => join(dir, 'backups', backupName.parse(name));
@@ -27,6 +30,21 @@ export async function listBackups(workspace: Pick<Workspace, 'dir'>): Promise<Ba
   const known = names.filter((name) => backupName.safeParse(name).success).sort();
   const read = await Promise.all(known.map((name) => readBackup(workspace, name)));
   return read.filter((one) => one !== undefined);
+}
+
+/** The same as they are shown, newest first. */
+export async function savedBackups(workspace: Pick<Workspace, 'dir'>): Promise<SavedBackup[]> {
+  const present = await readRecord(workspace.dir);
+  return (await listBackups(workspace)).reverse().map(({ name, snapshot, record, tested, kubeSystem }) => ({
+    name,
+    at: timeOf(name),
+    path: folderOf(workspace, name),
+    size: snapshot.size,
+    kubernetes: record.spec.kubernetes.version,
+    nodes: record.nodes.length,
+    tested: tested === true,
+    former: present === undefined || isOfFormer(kubeSystem, present),
+  }));
 }
 
 /** Writes the description of a backup. It is written last: a folder without it is not a backup. */

@@ -31,6 +31,8 @@ export async function readRunRequest(workspace: Workspace, run: string): Promise
 
 /** An earlier run with its request. */
 interface PastRun {
+  /** Empty for the deployment of an earlier Barque that has no run. */
+  readonly run: string;
   readonly order: RunRequest;
   /** Undefined if it was killed. */
   readonly outcome?: RunOutcome | undefined;
@@ -100,7 +102,7 @@ export async function latestDeployRequest(workspace: Workspace): Promise<DeployR
  * The requests of earlier runs, newest first, back to the end of the previous cluster. Runs from the command line of an earlier
  * Barque share one request.
  */
-async function* requestsOf(workspace: Workspace): AsyncGenerator<PastRun, undefined> {
+export async function* requestsOf(workspace: Workspace): AsyncGenerator<PastRun, undefined> {
   let earlier = await earlierDeployment(workspace);
   let isOutdated = false;
   for (const run of (await workspace.runs()).toReversed()) {
@@ -114,7 +116,7 @@ async function* requestsOf(workspace: Workspace): AsyncGenerator<PastRun, undefi
     const request = own ?? earlier;
     if (request === undefined) continue;
     if (own === undefined) earlier = undefined;
-    yield { order: request, outcome: ends.end?.outcome, at: timeOfRun(run), isOutdated };
+    yield { run, order: request, outcome: ends.end?.outcome, at: timeOfRun(run), isOutdated };
   }
-  if (earlier !== undefined) yield { order: earlier, at: 0, isOutdated };
+  if (earlier !== undefined) yield { run: '', order: earlier, at: 0, isOutdated };
 }

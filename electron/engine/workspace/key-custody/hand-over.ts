@@ -22,6 +22,7 @@ const files = [
   'known_hosts',
   'renewal.json',
   'owner.json',
+  'project.json',
   'cluster.json',
 ];
 

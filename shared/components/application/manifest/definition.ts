@@ -22,7 +22,7 @@ export const manifest = application({
   }),
   name: { en: 'A manifest', zh: '资源清单' },
   fields: {
-    file: { label: { en: 'Its file in the package', zh: '离线包中的清单文件名' } },
+    file: { label: { en: 'Its file in the bundle', zh: '离线包中的清单文件名' } },
     images: { label: { en: 'Images', zh: '镜像' } },
   },
   images: [],

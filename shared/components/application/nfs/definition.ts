@@ -6,7 +6,7 @@ import { setting } from '../../../model/setting.ts';
 import { application } from '../application.ts';
 import { may, reading, running } from '../controller.ts';
 
-// Facts: README.md of kubernetes-sigs/nfs-subdir-external-provisioner. Not proven on real hosts here: the lab's kernel has no NFS.
+// Facts: README.md of kubernetes-sigs/nfs-subdir-external-provisioner. Experimental: the lab's kernel has no NFS.
 
 const name = 'nfs-volumes';
 const repository = 'registry.k8s.io/sig-storage/nfs-subdir-external-provisioner';
@@ -32,7 +32,10 @@ export const nfs = application({
       about: { en: 'whether claims without a storage class get it', zh: '未指定存储类的 PVC 是否使用它' },
     }),
   }),
-  name: { en: 'Volumes on your NFS server (not proven on real hosts here)', zh: 'NFS 服务器上的存储卷（未在真实主机上验证）' },
+  name: {
+    en: 'Volumes on your NFS server (experimental: never run with an NFS server)',
+    zh: 'NFS 服务器上的存储卷（实验性：未连接 NFS 服务器测试）',
+  },
   fields: {
     export: {
       label: { en: 'Exported directory', zh: 'NFS 共享目录' },

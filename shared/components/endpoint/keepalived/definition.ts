@@ -45,8 +45,8 @@ const schema = z.strictObject({
   }),
   balancer: setting(z.enum(['none', 'haproxy', 'nginx']).default('none'), {
     about: {
-      en: '`haproxy` or `nginx`: all masters answer, and not only the one with the virtual address',
-      zh: '`haproxy` 或 `nginx`：由所有 master 分担请求，而不只是持有虚拟地址的那一台',
+      en: '`haproxy` or `nginx`: all masters answer, and not only the one with the VIP',
+      zh: '`haproxy` 或 `nginx`：由所有 master 分担请求，而不只是持有虚拟 IP 的那一台',
     },
     later: 'reconfigure',
   }),
@@ -57,16 +57,16 @@ const balancerOf = ({ balancer }: Settings) => (balancer === 'none' ? undefined 
 
 const virtualAddress: StepKind = {
   title: 'endpoint',
-  words: { en: 'virtual address (Keepalived)', zh: '虚拟地址（Keepalived）' },
+  words: { en: 'VIP (Keepalived)', zh: '虚拟 IP（Keepalived）' },
   usualMs: 300,
 };
 
-/** A virtual address that Keepalived moves between the masters. */
+/** A VIP that Keepalived moves between the masters. */
 export const keepalived = endpoint({
   id: 'keepalived',
   schema,
   usual: true,
-  name: { en: 'A virtual address (Keepalived)', zh: '虚拟地址（Keepalived）' },
+  name: { en: 'A VIP (Keepalived)', zh: '虚拟 IP（Keepalived）' },
   addressHint: {
     en: "A free address of the masters' network; it moves to another master when one is lost",
     zh: 'master 所在网段中的空闲 IP；某台 master 故障时漂移到其他 master',
@@ -91,7 +91,7 @@ export const keepalived = endpoint({
       label: { en: 'Load balancer', zh: '负载均衡' },
       hint: {
         en: 'Without one, the master with the address answers alone. Can be changed later. With one, the API sees that master’s address instead of the client’s.',
-        zh: '不启用时，由持有虚拟地址的 master 单独应答。之后可更改。启用后 API 看到的来源地址是该 master，而不是客户端。',
+        zh: '不启用时，由持有虚拟 IP 的 master 单独应答。之后可更改。启用后 API 看到的来源地址是该 master，而不是客户端。',
       },
       choices: {
         none: { en: 'None', zh: '无' },
@@ -114,7 +114,7 @@ export const keepalived = endpoint({
     ...(settings.name !== undefined && { name: settings.name, hosts: () => [`${settings.address} ${settings.name}`] }),
     apiPort: settings.port,
     vrrp: true,
-    // a load balancer listens on the same port, on the virtual address
+    // a load balancer listens on the same port, on the VIP
     apiServerFlags: { 'permit-port-sharing': 'true' },
     /**
      * Phase 9: Keepalived as a static pod on every master. On the first master it starts before init, so that the address works

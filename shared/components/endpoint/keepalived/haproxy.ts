@@ -12,8 +12,8 @@ export const balancer: Balancer = {
 };
 
 /**
- * haproxy.cfg: spreads the connections to the virtual address over all masters.
- * - It listens on the port of the API server, but only on the virtual address. The API servers share their port (`--permit-port-sharing`), and Linux
+ * haproxy.cfg: spreads the connections to the VIP over all masters.
+ * - It listens on the port of the API server, but only on the VIP. The API servers share their port (`--permit-port-sharing`), and Linux
  *   gives a connection to the listener with the more specific address. So the port, the kubeconfigs and the certificates are the same with
  *   and without HAProxy, and if it ends, the master's own API server has the address again at once. No rule of a firewall is needed.
  * - `transparent`: the address is on one master only, but HAProxy waits on all of them.

@@ -22,7 +22,7 @@ export const nginxFiles = {
 } as const;
 
 /**
- * nginx.conf. Like HAProxy, NGINX shares the API server's port (`reuseport`) and listens on the virtual address only. It cannot close the
+ * nginx.conf. Like HAProxy, NGINX shares the API server's port (`reuseport`) and listens on the VIP only. It cannot close the
  * connections to a master that was cut off: clients notice that by themselves, those of Kubernetes after 45 s at most.
  */
 export const nginxConfig = ({ address, port }: Settings): string => `load_module /usr/lib/nginx/modules/ngx_stream_module.so;

@@ -90,7 +90,7 @@ export const calico = network({
           variables: {
             CALICO_IPV4POOL_CIDR: place.podSubnet,
             CALICO_IPV4POOL_VXLAN: vxlan === 'always' ? 'Always' : 'CrossSubnet',
-            // the address that the kubelet has, also on masters with the virtual address and on hosts with several NICs
+            // the address that the kubelet has, also on masters with the VIP and on hosts with several NICs
             IP_AUTODETECTION_METHOD: 'kubernetes-internal-ip',
             ...mtuNics(place),
             ...(port !== usualPort && { FELIX_VXLANPORT: String(port) }),

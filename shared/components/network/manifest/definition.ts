@@ -47,9 +47,9 @@ export const manifest = network({
   name: { en: 'Another one, by its manifest', zh: '其他（使用自备清单）' },
   fields: {
     file: {
-      label: { en: 'Its file in the package', zh: '离线包中的清单文件名' },
+      label: { en: 'Its file in the bundle', zh: '离线包中的清单文件名' },
       hint: {
-        en: 'Add the file when you make the package. Its pod network must be the one above.',
+        en: 'Add the file when you make the bundle. Its pod network must be the one above.',
         zh: '制作离线包时加入该文件。其中的 Pod 网段必须与上面填写的一致。',
       },
     },

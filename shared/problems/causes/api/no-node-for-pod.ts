@@ -11,13 +11,13 @@ export const noNodeForPod: KnownCause = {
       todo: [
         {
           cli: 'See why the nodes are not Ready: `barque status`',
-          window: 'See on the page “Cluster status” why the nodes are not Ready',
+          window: 'See on the page “Nodes” why the nodes are not Ready',
         },
       ],
     }),
     zh: (taint = '') => ({
       what: `Pod 在等待：没有节点可接收${taint && `（${taint}）`}`,
-      todo: [{ cli: '查看节点未就绪的原因：`barque status`', window: '在“集群状态”页面查看节点未就绪的原因' }],
+      todo: [{ cli: '查看节点未就绪的原因：`barque status`', window: '在“节点”页面查看节点未就绪的原因' }],
     }),
   },
 };

@@ -11,7 +11,7 @@ export const otherAuthority: KnownCause = {
       todo: [
         {
           cli: 'Compare the certificates on the masters (`barque certs list`): files of an earlier cluster may be left',
-          window: 'Compare the certificates on the masters on the cluster’s page: files of an earlier cluster may be left',
+          window: 'Compare the certificates on the masters on the page “Certificates”: files of an earlier cluster may be left',
         },
         'If it is that of a registry, name its CA in the settings (`registry.ca`)',
       ],
@@ -21,7 +21,7 @@ export const otherAuthority: KnownCause = {
       todo: [
         {
           cli: '比较各 master 上的证书（`barque certs list`）：可能残留着先前集群的文件',
-          window: '在集群页面比较各 master 上的证书：可能残留着先前集群的文件',
+          window: '在“证书”页面比较各 master 上的证书：可能残留着先前集群的文件',
         },
         '如果是镜像仓库的证书，在配置中填写其 CA（`registry.ca`）',
       ],

@@ -10,8 +10,8 @@ export const imageMissing: KnownCause = {
       what: `The image ${image} is not on the node and cannot be pulled`,
       todo: [
         {
-          cli: 'See whether the package has it (`barque doctor`), and resume the run, which brings missing images again',
-          window: 'See whether the package has it, and resume the run, which brings missing images again',
+          cli: 'See whether the bundle has it (`barque doctor`), and resume the run, which brings missing images again',
+          window: 'See whether the bundle has it, and resume the run, which brings missing images again',
         },
         'If it comes from a registry, see whether the node reaches that',
       ],

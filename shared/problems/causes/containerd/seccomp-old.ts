@@ -8,7 +8,7 @@ export const seccompOld: KnownCause = {
   words: {
     en: () => ({
       what: 'The libseccomp of the host is too old for runc, or missing',
-      todo: ['Install libseccomp 2.5 or newer', 'Or choose a package with a statically linked runc'],
+      todo: ['Install libseccomp 2.5 or newer', 'Or choose a bundle with a statically linked runc'],
     }),
     zh: () => ({
       what: '主机的 libseccomp 版本过低或缺失，runc 无法运行',

@@ -13,7 +13,7 @@ export const etcdCertificateRefused: KnownCause = {
         {
           cli: 'Compare the certificates of the masters (`barque certs list`): all are to be of one authority and name the present addresses',
           window:
-            'Compare the certificates of the masters on the cluster’s page: all are to be of one CA and name the present addresses',
+            'Compare the certificates of the masters on the page “Certificates”: all are to be of one CA and name the present addresses',
         },
         'See whether the clocks of the masters agree',
       ],
@@ -23,7 +23,7 @@ export const etcdCertificateRefused: KnownCause = {
       todo: [
         {
           cli: '比较各 master 的证书（`barque certs list`）：应由同一 CA 签发，并包含当前地址',
-          window: '在集群页面比较各 master 的证书：应由同一 CA 签发，并包含当前地址',
+          window: '在“证书”页面比较各 master 的证书：应由同一 CA 签发，并包含当前地址',
         },
         '检查各 master 的时钟是否一致',
       ],

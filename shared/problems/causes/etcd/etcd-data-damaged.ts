@@ -10,7 +10,7 @@ export const etcdDataDamaged: KnownCause = {
       what: 'The data of this etcd member is damaged',
       todo: [
         'While the other members are healthy: remove this master from the cluster and let it join again; it gets the data from them',
-        'If no majority is left: restore a snapshot. Do not empty the data of more than one member',
+        'If quorum is lost for good: restore a snapshot. Do not empty the data of more than one member',
       ],
     }),
     zh: () => ({

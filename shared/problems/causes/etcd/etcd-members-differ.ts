@@ -11,7 +11,7 @@ export const etcdMembersDiffer: KnownCause = {
       todo: [
         {
           cli: 'See which members the cluster lists (`barque status`); remove those that no longer exist',
-          window: 'See which members the cluster lists on the page “Cluster status”; remove those that no longer exist',
+          window: 'See which members the cluster lists on the page “Overview”; remove those that no longer exist',
         },
         'Then resume the run: it tells the member anew',
       ],
@@ -21,7 +21,7 @@ export const etcdMembersDiffer: KnownCause = {
       todo: [
         {
           cli: '查看集群列出的成员（`barque status`），移除已不存在的成员',
-          window: '在“集群状态”页面查看成员，移除已不存在的成员',
+          window: '在“概览”页面查看成员，移除已不存在的成员',
         },
         '然后继续运行：会重新告知该成员',
       ],

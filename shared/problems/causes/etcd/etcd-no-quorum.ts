@@ -7,7 +7,7 @@ export const etcdNoQuorum: KnownCause = {
   line: /etcdserver: (?:no leader|unhealthy cluster|re-configuration failed due to not enough started members)|raft: no leader/,
   words: {
     en: () => ({
-      what: 'etcd has no majority of its members',
+      what: 'etcd has no quorum',
       todo: [
         'Start the masters that are away, and see that they reach each other on port 2380',
         'Do not empty the data of any member',

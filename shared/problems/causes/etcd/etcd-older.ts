@@ -8,7 +8,7 @@ export const etcdOlder: KnownCause = {
   words: {
     en: () => ({
       what: 'This etcd is older than the one that wrote the data',
-      todo: ['Choose a package whose etcd is as new as that of the cluster'],
+      todo: ['Choose a bundle whose etcd is as new as that of the cluster'],
     }),
     zh: () => ({ what: '此 etcd 的版本低于写入数据的版本', todo: ['选用 etcd 版本不低于集群现有版本的离线包'] }),
   },

@@ -11,7 +11,7 @@ export const etcdOtherCluster: KnownCause = {
       todo: [
         {
           cli: 'One of the masters has data of another cluster: compare `barque status` of each',
-          window: 'One of the masters has data of another cluster: see the page “Cluster status”',
+          window: 'One of the masters has data of another cluster: see the page “Overview”',
         },
         'Do not empty anything before it is certain which cluster is in use',
       ],
@@ -21,7 +21,7 @@ export const etcdOtherCluster: KnownCause = {
       todo: [
         {
           cli: '某台 master 上有其他集群的数据：用 `barque status` 逐台比较',
-          window: '某台 master 上有其他集群的数据：请在“集群状态”页面查看',
+          window: '某台 master 上有其他集群的数据：请在“概览”页面查看',
         },
         '在确定哪个集群正在使用之前，不要清空任何数据',
       ],

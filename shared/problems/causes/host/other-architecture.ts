@@ -10,7 +10,7 @@ export const otherArchitecture: KnownCause = {
     en: () => ({
       what: 'A program or image is for another processor architecture',
       todo: [
-        'See the architecture of the host (`uname -m`), and choose a package that was made for it',
+        'See the architecture of the host (`uname -m`), and choose a bundle that was made for it',
         'If it is the right one, the host lost its power while images were unpacked: stop `barque-containerd`, move `/var/lib/barque/containerd` (or your `storage.containerd`) away, and resume the run',
       ],
     }),

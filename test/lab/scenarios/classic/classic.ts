@@ -50,7 +50,7 @@ export const classic: Scenario = {
     const kubeconfig = await onNode(lab, first.name, 'cat ~/.kube/config');
     await writeFile(operator.adminConf, kubeconfig.replace(/server: .*/, server), { mode: 0o600 });
     const kubectl = await kubectlOutside(stage, operator, version);
-    await step("kube-proxy and the worker's kubelet use the virtual address", async () => {
+    await step("kube-proxy and the worker's kubelet use the VIP", async () => {
       assert.ok(
         (await kubectl(['-n', 'kube-system', 'get', 'configmap', 'kube-proxy', '-o', 'jsonpath={.data}'])).includes(server),
       );

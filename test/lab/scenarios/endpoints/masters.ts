@@ -5,7 +5,7 @@ import { type Cluster, holdersOf } from '../proofs.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 
-/** The master that has the virtual address. */
+/** The master that has the VIP. */
 export async function holderOf(stage: Stage, { nodes, card }: Cluster): Promise<string> {
   const [holder, ...more] = await holdersOf(stage, nodes, card);
   if (holder === undefined || more.length > 0) throw new Error('not exactly one node holds the address');

@@ -20,7 +20,7 @@ const longest = 3000;
 /** How long the writers are watched after the cut at least, in ms: longer than a load balancer takes to notice it. */
 const watched = 15_000;
 
-/** Which master loses its power: the one with the virtual address, or another that a load balancer has led Kubernetes' client to. */
+/** Which master loses its power: the one with the VIP, or another that a load balancer has led Kubernetes' client to. */
 export type Victim = 'holder' | 'behind';
 
 /** Cuts the power of a master that does not lead etcd, and starts it again. Reports what three clients of the endpoint notice. */

@@ -74,7 +74,7 @@ export async function proveStrict(stage: Stage, cluster: Cluster): Promise<void>
   });
 }
 
-/** Perl: for two seconds, VRRP 3 adverts (RFC 5798) with priority 254. Arguments: from, to, the virtual address. */
+/** Perl: for two seconds, VRRP 3 adverts (RFC 5798) with priority 254. Arguments: from, to, the VIP. */
 const adverts = `use Socket; my ($from, $to, $address) = map { inet_aton($_) } @ARGV;
 socket(S, PF_INET, SOCK_RAW, 112) or die $!; setsockopt(S, 0, 2, 255);
 my $head = pack("C4n", 0x31, 51, 254, 1, 20);
@@ -82,7 +82,7 @@ my $sum = unpack("%32n*", $from . $to . pack("nn", 112, 12) . $head . $address);
 $sum = ($sum & 0xffff) + ($sum >> 16) while $sum >> 16;
 for (1 .. 20) { send(S, $head . pack("n", ~$sum & 0xffff) . $address, 0, sockaddr_in(0, $to)) or die $!; select(undef, undef, undef, 0.1) }`;
 
-/** Whether the master with the virtual address gives way to a worker of the lab that claims it. */
+/** Whether the master with the VIP gives way to a worker of the lab that claims it. */
 export async function yieldsToWorker(stage: Stage, { nodes }: Cluster): Promise<boolean> {
   const [holder = ''] = await holdersOf(stage, nodes, 1);
   const [from = '', to = ''] = ['w1', holder].map((name) => nodes.find((node) => node.name === name)?.addresses[0]);

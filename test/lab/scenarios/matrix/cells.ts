@@ -9,7 +9,7 @@ export interface Cell {
   readonly network: 'vxlan' | 'host-gw' | 'manifest';
   readonly etcd: 'external' | 'stacked';
   readonly version: string;
-  /** The network card of the cluster. */
+  /** The NIC of the cluster. */
   readonly card: 1 | 2;
 }
 

@@ -10,8 +10,7 @@ import { type Cell, cells, endpoints, nameOf } from './cells.ts';
 /** Each choice of the spec together with each other one, in sixteen clusters: four for each endpoint. */
 export const matrix: readonly Scenario[] = endpoints.map((endpoint) => ({
   name: `matrix-${endpoint}`,
-  shows:
-    'four of sixteen clusters in which each endpoint, pod network, firewall, etcd, version and network card meets each other one',
+  shows: 'four of sixteen clusters in which each endpoint, pod network, firewall, etcd, version and NIC meets each other one',
   minutes: 60,
   run: async (stage) => {
     const pattern = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');

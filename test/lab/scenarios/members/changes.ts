@@ -74,7 +74,7 @@ export async function replaceByAnother(membership: Membership, watchSeconds: num
   await replace(membership, 'replaced at another address', lost, masters);
 
   const { operator, card } = membership.cluster();
-  await step(`${lost} comes back, and does not take the virtual address`, async () => {
+  await step(`${lost} comes back, and does not take the VIP`, async () => {
     await on(lab, lost, { signal });
     for (let second = 0; second < watchSeconds; second += 2) {
       await sleep(2000, undefined, { signal });

@@ -62,7 +62,7 @@ const small = (path: string) => by(`mkdir -p ${path} && mount -t tmpfs -o size=1
 const dropped = (what: string) => by(`iptables -I INPUT -i eth1 ${what} -j DROP`, `iptables -D INPUT -i eth1 ${what} -j DROP`);
 
 const vip = `${virtualAddress(2)}/24`;
-/** For a while nodes remember who had the virtual address. */
+/** For a while nodes remember who had the VIP. */
 const forgetAddress = ({ lab, nodes }: Ground) =>
   Promise.all(nodes.map(({ name }) => onNode(lab, name, `ip neighbour flush to ${virtualAddress(2)}`)));
 
@@ -100,7 +100,7 @@ export const faults: readonly Fault[] = [
   card('br9', '10.96.7.1/24')('a network of the host within that of the services', 'check.network-overlap', 'w1'),
   {
     ...by(`ip address add ${vip} dev eth1`, `ip address delete ${vip} dev eth1`)(
-      'a node that has the virtual address',
+      'a node that has the VIP',
       'check.vip-on-node',
       'w1',
     ),
@@ -110,7 +110,7 @@ export const faults: readonly Fault[] = [
     },
   },
   {
-    fault: 'a stranger that has the virtual address',
+    fault: 'a stranger that has the VIP',
     code: 'check.vip-taken',
     plant: ({ lab }) => inLab(lab, ['ip', 'address', 'add', vip, 'dev', 'br1']),
     mend: async (on) => {

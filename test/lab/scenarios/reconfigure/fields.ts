@@ -81,7 +81,7 @@ const next = (left) => {
 };
 next(30);
 `;
-/** How many API servers answer at the virtual address: each has a certificate of its own. */
+/** How many API servers answer at the VIP: each has a certificate of its own. */
 const serversBehind = async ({ stage: { lab, signal }, cluster }: On): Promise<number> =>
   Number(await inLab(lab, [process.execPath, '-e', readSerials, virtualAddress(cluster.card)], { signal }));
 
@@ -129,7 +129,7 @@ export const fields: readonly Field[] = [
         const listeners = await onNode(stage.lab, name, 'ss --listening --tcp --numeric --processes');
         assert.match(listeners, new RegExp(`${address.replaceAll('.', '\\.')}\\s.*"haproxy"`), `${name}: ${listeners}`);
       }
-      assert.equal(await serversBehind(on), masters.length, 'all API servers answer at the virtual address');
+      assert.equal(await serversBehind(on), masters.length, 'all API servers answer at the VIP');
       await kubectl(['get', 'nodes']);
     },
   },

@@ -16,7 +16,7 @@ import { lostWrites } from './lost-writes.ts';
 const patience = 600;
 
 /**
- * Changes that happen without an apply: the virtual address, the time of the kubelet's directory, and the mounts and network
+ * Changes that happen without an apply: the VIP, the time of the kubelet's directory, and the mounts and network
  * cards of pods.
  */
 const movesByItself = [

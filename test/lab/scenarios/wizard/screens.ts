@@ -49,7 +49,7 @@ export async function acceptHosts(page: Page): Promise<void> {
   await page.locator('.rail a[href$="/nodes"][data-state=done]').waitFor();
 }
 
-/** Enters the virtual address and the site's own settings. */
+/** Enters the VIP and the site's own settings. */
 export async function fillNetwork(page: Page, { endpoint, merge }: Pick<Spec, 'endpoint' | 'merge'>): Promise<void> {
   await next(page).click();
   await page.getByRole('textbox', { name: 'Address', exact: true }).fill(endpoint.address ?? '');
@@ -107,21 +107,26 @@ export async function exportAll(page: Page): Promise<string> {
   return await saved.locator('code').innerText();
 }
 
-/** Opens the cluster's page and reads the certificates from every node: nothing is wrong. */
+/** Reads the certificates from every node: nothing is wrong. */
 export async function lookAtCertificates(page: Page): Promise<void> {
-  await page.getByRole('link', { name: 'To the cluster’s page' }).click();
+  await page.getByRole('link', { name: 'Certificates', exact: true }).click();
   await page.getByRole('button', { name: 'Check now', exact: true }).click();
   await page.getByRole('status').filter({ hasText: 'no problems' }).waitFor();
 }
 
-/** Renews every certificate from the cluster's page, and follows the run. @throws with the problems on the screen */
+/** Renews every certificate, and follows the run. @throws with the problems on the screen */
 export async function renewAll(page: Page, minutes: number): Promise<void> {
   await page.getByRole('button', { name: 'Renew now…' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Renew', exact: true }).click();
   await page.locator('.matrix').waitFor();
+  await endsWith(page, 'Certificates renewed', minutes);
+}
+
+/** Follows a run to its headline. @throws with the problems on the screen */
+export async function endsWith(page: Page, headline: string, minutes: number): Promise<void> {
   const card = page.getByRole('alert').getByRole('article');
   await page
-    .getByRole('heading', { name: 'Certificates renewed' })
+    .getByRole('heading', { name: headline })
     .or(card)
     .first()
     .waitFor({ timeout: minutes * 60_000 });

@@ -6,11 +6,12 @@ import PizZip from 'pizzip';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { provideBrowser } from '../../../e2e/needs.ts';
-import { labSpec, onNode, up, type LabNode } from '../../lab.ts';
+import { labSpec, off, onNode, up, type LabNode } from '../../lab.ts';
 import { newOperator } from '../operator.ts';
 import { proveFromOutside } from '../proofs.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { openWizard } from './browser.ts';
+import { beginReplacement, history, overviewSays, readMaster, readNodes, replace } from './console.ts';
 import {
   acceptHosts,
   begin,
@@ -51,14 +52,16 @@ async function certificatesOn({ lab }: Stage, nodes: readonly LabNode[]): Promis
 export const wizard: Scenario = {
   name: 'wizard',
   shows:
-    'a real browser clicks through the wizard: bare nodes, from the first screen to the exported cluster, whose certificates it renews',
-  minutes: 20,
+    'a real browser goes through the wizard on bare nodes to the exported cluster; in the console it renews the certificates, reads a node’s logs, and replaces a lost master',
+  minutes: 35,
   lacks: async () => ((await provideBrowser()) === undefined ? 'chromium' : undefined),
   run: async (stage) => {
     const { lab, step, say, signal } = stage;
     const browser = await provideBrowser();
     if (browser === undefined) throw new Error('this machine has no chromium');
-    const nodes = await step('lab up', () => up(lab, { bare: true, signal }));
+    const hosts = await step('lab up', () => up(lab, { bare: true, masters: 4, signal }));
+    const without = (absent: string) => hosts.filter((host) => host.name !== absent);
+    const nodes = without('m4');
     const spec = labSpec(nodes, { kubernetes: version });
     const operator = await step(`bundle of ${version}`, () => newOperator(stage, version, spec));
     await mkdir(pictures, { recursive: true });
@@ -74,10 +77,10 @@ export const wizard: Scenario = {
         }
       });
     try {
-      await screen('a cluster, and its package verified', '1-package', () => begin(page, name, operator.bundle));
+      await screen('a cluster, and its bundle verified', '1-bundle', () => begin(page, name, operator.bundle));
       await screen('the table of nodes, pasted; passwords in the vault', '2-nodes', () => fillNodes(page, spec.nodes));
       await screen('fingerprints accepted, hosts known', '3-hosts', () => acceptHosts(page));
-      await screen('the virtual address, the site’s settings', '4-network', () => fillNetwork(page, spec));
+      await screen('the VIP, the site’s settings', '4-network', () => fillNetwork(page, spec));
       await screen('checks: nothing in the way', '5-checks', () => passChecks(page));
       await screen('what will be done, host by host', '6-confirm', () => readPlan(page, ['m1', 'm2 … m3', 'w1']));
       await screen('begun by its name', '7-begun', () => start(page, name));
@@ -91,9 +94,7 @@ export const wizard: Scenario = {
         for (const node of nodes) assert.ok(report.includes(node.name), `the report does not name ${node.name}`);
       });
       const before = await certificatesOn(stage, nodes);
-      await screen('the cluster’s page: the certificates on the nodes, no problems', '11-certificates', () =>
-        lookAtCertificates(page),
-      );
+      await screen('the certificates on the nodes, no problems', '11-certificates', () => lookAtCertificates(page));
       await screen('every certificate renewed, watched to the end', '12-renewed', () => renewAll(page, 5));
       await step('every leaf on the masters is another one, below the same authority', async () => {
         const after = await certificatesOn(stage, nodes);
@@ -105,13 +106,31 @@ export const wizard: Scenario = {
           );
         say(`        ${before.size} certificates`);
       });
+      const isWell = () => overviewSays(page, 'healthy', '4 of 4', 'The cluster survives the loss of 1 master.');
+      await screen('the overview: healthy', '13-overview', isWell);
+      await screen('the nodes, with their usage', '14-nodes', () => readNodes(page, nodes.length, version));
+      await screen('a master’s conditions, pods, events and logs', '15-node', () => readMaster(page, 'm1'));
+      await screen('m1 loses power: degraded, and no further master may fail', '16-lost', async () => {
+        await off(lab, 'm1');
+        await overviewSays(page, 'degraded', 'No further master may fail: the API would stop.', '3 of 4');
+      });
+      const spare = hosts.find((host) => host.name === 'm4')?.addresses[0] ?? '';
+      await screen('the new host named', '17-replace', () => beginReplacement(page, 'm1', spare));
+      await screen('m1 replaced, watched to the end', '18-replaced', () => replace(page, 'm1'));
+      await screen('the history names every run', '19-history', async () =>
+        assert.deepEqual(await history(page), [
+          ...['Replacement, step 2 of 2: m1', 'Replacement, step 1 of 2: m1'],
+          ...['Renewal', 'Deployment'],
+        ]),
+      );
+      await screen('the overview: healthy again', '20-overview', isWell);
       assert.deepEqual(complaints, [], 'the page complained');
     } finally {
       await close();
     }
     await proveFromOutside(stage, {
       operator: operator.with({ workspace: join(operator.directory, name) }),
-      nodes,
+      nodes: without('m1'),
       version,
       topology: 'external',
       card: 1,

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { type Meaning, meaningOf, toleratedFailures } from '../../../shared/cluster/status.ts';
+import { meaningOf, toleratedFailures } from '../../../shared/cluster/status.ts';
 import { unreachableInWords, stateWords, toleranceWords } from '../../../shared/problems/cluster-words.ts';
 import type { ClusterState } from '../../../shared/cluster/state.ts';
 import type { Language } from '../../../shared/model/language.ts';
@@ -7,19 +7,21 @@ import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { Blank, Loading } from '../../components/states.tsx';
 import { useNow } from '../../components/use-now.ts';
-import { ago, clock, day } from '../../locales/format.ts';
+import { ago, clock, day, moment } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { statusWords } from '../../locales/status.ts';
-import { hashOf, type ScreenName } from '../../router/route.ts';
+import { hashOf } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
-import { Gauges } from './gauges.tsx';
 import { tones } from './tones.ts';
-import type { Look, Seen } from './use-look.ts';
+import { isOutdated, type Look, type Seen } from '../../store/use-look.ts';
+import { hasPending } from '../../store/pending.ts';
+import { adviceFor } from '../../../shared/cluster/advice.ts';
+import { ToDo } from './to-do.tsx';
 
 /** The state of the cluster and its meaning, when it was seen, and a button to check again. */
 export function StatePanel({ look }: { readonly look: Look }) {
   const words = useWords(statusWords);
-  const { seen, looking, problems, again, cancel } = look;
+  const { seen, looking, again, cancel } = look;
   return (
     <Panel
       title={words.state}
@@ -38,7 +40,7 @@ export function StatePanel({ look }: { readonly look: Look }) {
       }
     >
       {seen !== undefined ? (
-        <SeenState seen={seen} failed={problems.length > 0} />
+        <SeenState seen={seen} look={look} />
       ) : looking ? (
         <Loading what={words.looking} />
       ) : (
@@ -48,10 +50,7 @@ export function StatePanel({ look }: { readonly look: Look }) {
   );
 }
 
-/** After this time a status no longer says how the cluster is. */
-const staleMs = 120_000;
-
-function SeenState({ seen: { status, came }, failed }: { readonly seen: Seen; readonly failed: boolean }) {
+function SeenState({ seen: { status, came }, look }: { readonly seen: Seen; readonly look: Look }) {
   const words = useWords(statusWords);
   const language = useLanguage();
   const meaning = meaningOf(status);
@@ -60,7 +59,15 @@ function SeenState({ seen: { status, came }, failed }: { readonly seen: Seen; re
   const tone = tones[meaning];
   const now = useNow(true);
   const running = useCluster(({ summary }) => summary.stage === 'running');
-  const old = failed || now - came > staleMs;
+  const dir = useCluster(({ summary }) => summary.dir);
+  const isPending = useCluster(hasPending);
+  const failed = look.problems.length > 0;
+  const old = isOutdated(look, now);
+  const advice = old || running ? [] : adviceFor(status);
+  // in these states the advice is all that there is to say
+  const isExplained =
+    advice.length > 0 && ['standing', 'degraded', 'shut-down', 'upgrade-paused', 'replacement-unfinished'].includes(meaning);
+  const suggested = meaning === 'standing' && isPending ? words.applyFirst : next;
   return (
     <div className="seen-state">
       <div className="said">
@@ -75,20 +82,25 @@ function SeenState({ seen: { status, came }, failed }: { readonly seen: Seen; re
       {old && <p className="old">{failed ? words.lastSeen : words.stale}</p>}
       <dl>
         <dt>{words.means}</dt>
-        <dd>{means}</dd>
+        <dd>
+          {means} {status.condition?.kind === 'shut-down' && words.shutDownAt(moment(status.condition.at, language))}
+        </dd>
         {tolerated !== undefined && !old && (
           <>
             <dt>{words.tolerance}</dt>
             <dd>{toleranceWords(tolerated, language)}</dd>
           </>
         )}
-        <Why state={status.state} />
+        {meaning !== 'shut-down' && <Why state={status.state} />}
         <dt>{words.next}</dt>
         <dd>
-          {failed ? words.firstMend : running ? words.awaitRun : next} {!old && !running && <Way meaning={meaning} />}
+          {!isExplained && (failed ? words.firstMend : running ? words.awaitRun : suggested)}{' '}
+          {!old && !running && ['absent', 'begun', 'founded'].includes(meaning) && (
+            <a href={hashOf({ page: 'cluster', dir, step: 'deploy' })}>{words.toDeploy}</a>
+          )}
+          {advice.length > 0 && <ToDo advice={advice} />}
         </dd>
       </dl>
-      <Gauges status={status} />
     </div>
   );
 }
@@ -121,22 +133,4 @@ function Why({ state }: { readonly state: ClusterState }) {
 function linesOf(state: ClusterState, language: Language): readonly string[] {
   if (state.kind === 'degraded') return state.away.map(({ host, how }) => unreachableInWords(`${host} ${how}`, language));
   return 'said' in state ? state.said : [];
-}
-
-type WordOf = 'toDeploy' | 'toCertificates';
-/** The screen for the suggested next action. */
-const ways: Readonly<Partial<Record<Meaning, readonly [WordOf, ScreenName | undefined]>>> = {
-  absent: ['toDeploy', 'deploy'],
-  begun: ['toDeploy', 'deploy'],
-  founded: ['toDeploy', 'deploy'],
-  'locked-out': ['toCertificates', undefined],
-};
-
-function Way({ meaning }: { readonly meaning: Meaning }) {
-  const words = useWords(statusWords);
-  const dir = useCluster((state) => state.summary.dir);
-  const way = ways[meaning];
-  if (way === undefined) return null;
-  const [word, step] = way;
-  return <a href={hashOf({ page: 'cluster', dir, step })}>{words[word]}</a>;
 }

@@ -1,9 +1,9 @@
-import { startTransition, useEffect, useState } from 'react';
-import type { ClusterStatus } from '../../../shared/cluster/status.ts';
-import { mayRetry, type Problem } from '../../../shared/problems/problem.ts';
-import { useStream } from '../../api/use-stream.ts';
-import { useVisible } from '../../components/use-visible.ts';
-import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
+import { createContext, startTransition, useContext, useEffect, useState } from 'react';
+import type { ClusterStatus } from '../../shared/cluster/status.ts';
+import { mayRetry, type Problem } from '../../shared/problems/problem.ts';
+import { useStream } from '../api/use-stream.ts';
+import { useVisible } from './use-visible.ts';
+import { useCluster, useClusterStore } from './use-cluster.tsx';
 
 /** A status, and when it arrived by this machine's clock, since the engine may run on another machine. */
 export interface Seen {
@@ -30,7 +30,7 @@ const longestRetry = 300_000;
  * Follows the status of a cluster while the page can be seen. The engine decides how often hosts are asked, and asks them once for
  * everybody.
  */
-export function useLook(dir: string): Look {
+export function useLook(dir: string, isShown: boolean): Look {
   const store = useClusterStore();
   const isVisible = useVisible();
   const [question, setQuestion] = useState('');
@@ -41,7 +41,7 @@ export function useLook(dir: string): Look {
   const [asked, setAsked] = useState({ round: 0, wanted: true, awaited: true, failures: 0 });
   const { round, wanted, awaited, failures } = asked;
   const streaming = useStream(
-    wanted && (isVisible || isAsked) ? `${dir} ${round}` : '',
+    isShown && wanted && (isVisible || isAsked) ? `${dir} ${round}` : '',
     (engine, signal) => engine['status.look']({ dir }, signal),
     (item) => {
       if (item.type === 'question') {
@@ -57,6 +57,14 @@ export function useLook(dir: string): Look {
       });
     },
   );
+  // what was seen before a run says nothing about the cluster after it
+  const after = useCluster(({ summary: { run } }) => `${run?.id ?? ''} ${run?.outcome ?? ''}`);
+  const [seenAfter, setSeenAfter] = useState(after);
+  if (seenAfter !== after) {
+    setSeenAfter(after);
+    setSeen(undefined);
+    setAsked({ round: round + 1, wanted: true, awaited: true, failures: 0 });
+  }
   const failed = wanted && streaming.state === 'failed' ? streaming.problems : undefined;
   useEffect(() => {
     if (failed === undefined) return undefined;
@@ -79,3 +87,19 @@ export function useLook(dir: string): Look {
     cancel: () => setAsked((held) => ({ ...held, wanted: false })),
   };
 }
+
+export const LookContext = createContext<Look | undefined>(undefined);
+
+/** The status that the pages of the open cluster share, so that a change of page asks no host. */
+export function useLive(): Look {
+  const look = useContext(LookContext);
+  if (look === undefined) throw new Error('no cluster is open here');
+  return look;
+}
+
+/** After this time a status no longer says how the cluster is, in ms. */
+const staleMs = 120_000;
+
+/** Whether what was seen may no longer hold. */
+export const isOutdated = ({ seen, problems }: Look, now: number): boolean =>
+  problems.length > 0 || seen === undefined || now - seen.came > staleMs;

@@ -1,0 +1,42 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { draftOf } from '../../../shared/spec/draft/draft-of.ts';
+import { type PracticeOptions, startPracticeHosts } from '../simulator/practice-hosts.ts';
+import { createWorkspace } from '../workspace/workspace.ts';
+import { type Session, startSession } from './session.ts';
+
+/**
+ * Starts simulated hosts with a new workspace, and does work with them. They end with it.
+ * @param dir where the workspace stays; without it nothing is kept
+ * @throws {ProblemError} `workspace.exists`, `workspace.unusable`
+ */
+export async function withPractice<T>(
+  { dir, ...size }: Pick<PracticeOptions, 'masters' | 'workers' | 'speed'> & { readonly dir: string | undefined },
+  signal: AbortSignal,
+  work: (session: Session, bundle: string) => Promise<T>,
+): Promise<T> {
+  const folder = dir ?? (await mkdtemp(join(tmpdir(), 'barque-practice-')));
+  try {
+    const workspace = await createWorkspace(folder, 'practice', { practice: true });
+    const hosts = await startPracticeHosts({ dir: join(workspace.dir, 'practice'), ...size }, signal);
+    try {
+      const { spec, specYaml: yaml, bundle, credentials } = hosts;
+      await workspace.vault.set(credentials.secret, credentials.password);
+      await workspace.keepDraft({ ...draftOf(spec), bundle });
+      const operator = {
+        given: new Map<string, string>(),
+        askSecret: undefined,
+        local: undefined,
+        // this process has made their keys
+        onFirstContact: (_: string, fingerprint: string) => hosts.all.some((host) => host.fingerprint === fingerprint),
+        ask: () => Promise.resolve([]),
+      };
+      return await work(await startSession({ workspace, spec, yaml }, operator, signal), bundle);
+    } finally {
+      await hosts.close();
+    }
+  } finally {
+    if (dir === undefined) await rm(folder, { recursive: true, force: true });
+  }
+}

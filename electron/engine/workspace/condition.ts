@@ -1,0 +1,41 @@
+import type { ClusterCondition } from '../../../shared/cluster/condition.ts';
+import { joiningIn } from '../../../shared/cluster/record.ts';
+import { operationOf } from '../../../shared/operations/requests.ts';
+import { requestsOf } from './journal/run-request.ts';
+import { endedRecord, hasChangedHosts, isStartedAgain, markStartedAgain, readRecord } from './record.ts';
+import { specIn } from './spec-text.ts';
+import type { Workspace } from './workspace.ts';
+
+/** The condition of a cluster, from its runs since the latest successful apply or upgrade. @throws {ProblemError} `workspace.*` */
+export async function conditionOf(workspace: Workspace): Promise<ClusterCondition | undefined> {
+  if (await endedRecord(workspace)) return { kind: 'deleted' };
+  const shutdown = await latestShutdown(workspace);
+  if (shutdown) return { kind: 'shut-down', at: shutdown.at };
+  for await (const { run, order, outcome } of requestsOf(workspace)) {
+    if (outcome === 'success' && (order.operation === 'deploy' || order.operation === 'upgrade')) return undefined;
+    // one that was refused has changed nothing
+    if (order.operation === 'upgrade' && (await hasChangedHosts(workspace, run)))
+      return { kind: 'upgrade-paused', bundle: order.bundle, services: order.services ?? [] };
+    if (order.operation !== 'leave' || order.gone !== 'replaced') continue;
+    const record = await readRecord(workspace.dir);
+    const missing = record ? joiningIn(specIn(await workspace.readSpec()), record) : [];
+    const nodes = order.nodes.filter((name) => missing.includes(name));
+    if (nodes.length > 0) return { kind: 'replacement-unfinished', nodes };
+  }
+  return undefined;
+}
+
+/** The shutdown after which the cluster was not seen to work. */
+async function latestShutdown(workspace: Workspace): Promise<{ readonly run: string; readonly at: number } | undefined> {
+  for await (const { run, order, outcome, at } of requestsOf(workspace)) {
+    if (outcome !== 'success' || operationOf(order).readOnly) continue;
+    return order.operation === 'shut-down' && !(await isStartedAgain(workspace, run)) ? { run, at } : undefined;
+  }
+  return undefined;
+}
+
+/** A cluster starts with its hosts, without any run. Its next outage must not be taken for the shutdown. */
+export async function noteStarted(workspace: Workspace): Promise<void> {
+  const shutdown = await latestShutdown(workspace);
+  if (shutdown) await markStartedAgain(workspace, shutdown.run);
+}

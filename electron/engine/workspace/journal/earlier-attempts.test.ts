@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import type { RunEvent, StepSummary } from '../../../../shared/operations/run/event.ts';
+import { reduce } from '../../../../shared/operations/run/reduce.ts';
+import { initialRunState } from '../../../../shared/operations/run/state.ts';
+import { withSteps } from './earlier-attempts.ts';
+
+const step = (phase: StepSummary['phase'], host: string): StepSummary => ({ id: `${phase}/${host}`, phase, title: phase, host });
+const started = (...steps: StepSummary[]): RunEvent => ({ at: 1, type: 'run-started', run: 'r', cluster: 'demo', steps });
+
+test('a resumed deployment shows as done what it no longer plans, on the hosts that it still has', () => {
+  const earlier = [step('prepare', 'm2'), step('etcd', 'm2'), step('etcd', 'removed')];
+  const { steps } = withSteps(started(step('prepare', 'm2')), earlier).reduce(reduce, initialRunState);
+  expect([...steps].map(({ id, status }) => [id, status])).toEqual([
+    ['prepare/m2', 'waiting'],
+    ['etcd/m2', 'satisfied'],
+  ]);
+});

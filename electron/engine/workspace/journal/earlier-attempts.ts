@@ -1,0 +1,36 @@
+import type { RunEvent, StepSummary } from '../../../../shared/operations/run/event.ts';
+import type { Workspace } from '../workspace.ts';
+import { readRunRequest } from './run-request.ts';
+import { journalEnds } from './journal-ends.ts';
+import { runState } from './run-state.ts';
+
+// A resumed deployment does not plan what must never be done twice, such as a running etcd member. Without those steps it would look undone.
+
+/** The steps that the unsuccessful deployments right before a run have finished. A damaged run has none. */
+export async function finishedEarlier(workspace: Workspace, run: string, signal: AbortSignal): Promise<StepSummary[]> {
+  const finished = new Map<string, StepSummary>();
+  for (const earlier of (await workspace.runs()).filter((id) => id < run).reverse()) {
+    const ends = await journalEnds(workspace.journalOf(earlier));
+    if (ends === undefined) continue;
+    const request = await readRunRequest(workspace, earlier).catch(() => undefined);
+    if (ends.end?.outcome === 'success' || request?.operation !== 'deploy') break;
+    const state = await runState(workspace, earlier, signal).catch(() => undefined);
+    for (const { id, phase, title, host, status } of state?.steps ?? [])
+      if (status === 'changed' || status === 'satisfied') finished.set(id, { id, phase, title, host });
+  }
+  return [...finished.values()];
+}
+
+/** An event; if it starts a deployment, with those of these steps that it lacks on its hosts. */
+export function withSteps(event: RunEvent, finished: readonly StepSummary[]): RunEvent[] {
+  if (event.type !== 'run-started' || !event.steps.some(({ phase }) => phase === 'prepare')) return [event];
+  const [ids, hosts] = [new Set(event.steps.map(({ id }) => id)), new Set(event.steps.map(({ host }) => host))];
+  const added = finished.filter(({ id, host }) => !ids.has(id) && hosts.has(host));
+  return [
+    { ...event, steps: [...event.steps, ...added] },
+    ...added.flatMap(({ id: step }): RunEvent[] => [
+      { at: event.at, type: 'step-started', step },
+      { at: event.at, type: 'step-finished', step, outcome: 'satisfied', problems: [] },
+    ]),
+  ];
+}

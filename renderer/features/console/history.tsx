@@ -1,0 +1,71 @@
+import type { RunSummary } from '../../../shared/contract/runs.ts';
+import { runTitles } from '../../../shared/operations/requests.ts';
+import { useCall } from '../../api/use-call.ts';
+import { Screen } from '../../components/screen.tsx';
+import { Answer, Blank } from '../../components/states.tsx';
+import { TablePanel } from '../../components/table-panel.tsx';
+import { after } from '../../locales/after.ts';
+import { deploy } from '../../locales/deploy.ts';
+import { moment, span } from '../../locales/format.ts';
+import { useLanguage, useWords } from '../../locales/language.tsx';
+import { shell } from '../../locales/shell.ts';
+import { hashOf } from '../../router/route.ts';
+import { useCluster } from '../../store/use-cluster.tsx';
+import { NotifyPanel } from '../cluster/notify-panel.tsx';
+
+/** Every run of the cluster, the latest first, and who is told of their ends. */
+export function History() {
+  const { steps } = useWords(shell);
+  const words = useWords(after);
+  const { dir, run } = useCluster(({ summary }) => summary);
+  const [runs, again] = useCall(`${dir} ${run?.id ?? ''} ${run?.outcome ?? ''}`, (engine, signal) =>
+    engine['runs.list']({ dir }, signal),
+  );
+  return (
+    <Screen title={steps.history}>
+      <Answer of={runs} again={again}>
+        {(list) => (list.length === 0 ? <Blank title={words.noRuns} /> : <Runs dir={dir} runs={list} />)}
+      </Answer>
+      <NotifyPanel dir={dir} />
+    </Screen>
+  );
+}
+
+const tones = { success: 'ok', failed: 'bad', cancelled: 'warn', live: 'run', paused: 'warn', interrupted: 'warn' } as const;
+
+function Runs({ dir, runs }: { readonly dir: string; readonly runs: readonly RunSummary[] }) {
+  const words = useWords(after);
+  const told = useWords(deploy);
+  const language = useLanguage();
+  const latest = useCluster(({ summary }) => summary.run);
+  const resultOf = ({ id, outcome, live }: RunSummary): keyof typeof tones =>
+    latest?.id === id && latest.paused === true ? 'paused' : (outcome ?? (live ? 'live' : 'interrupted'));
+  // the first release did not store what a run was
+  const nameOf = (run: RunSummary) => (run.operation === undefined ? words.someRun : runTitles(run, language).name);
+  return (
+    <TablePanel
+      title={words.runs}
+      heads={[words.operation, words.started, words.took, words.outcome]}
+      rows={runs}
+      textOf={(run) =>
+        [nameOf(run), ...(run.nodes ?? []), moment(run.startedAt, language), words.outcomes[resultOf(run)]].join(' ')
+      }
+    >
+      {(run) => (
+        <tr key={run.id}>
+          <td>
+            <a href={hashOf({ page: 'cluster', dir, ...(run === runs[0] ? { step: 'deploy' } : { run: run.id }) })}>
+              {nameOf(run)}
+            </a>
+          </td>
+          <td className="number">{moment(run.startedAt, language)}</td>
+          <td className="number">{run.finishedAt === undefined ? '–' : span(run.finishedAt - run.startedAt, language)}</td>
+          <td>
+            <span className={`chip ${tones[resultOf(run)]}`}>{words.outcomes[resultOf(run)]}</span>{' '}
+            {run.skipped !== undefined && <span className="chip warn">{told.skipped(run.skipped.length)}</span>}
+          </td>
+        </tr>
+      )}
+    </TablePanel>
+  );
+}

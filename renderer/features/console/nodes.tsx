@@ -1,0 +1,101 @@
+import { memo, useMemo } from 'react';
+import { type ClusterStatus, isWorking } from '../../../shared/cluster/status.ts';
+import { Screen } from '../../components/screen.tsx';
+import { TablePanel } from '../../components/table-panel.tsx';
+import { consoleWords } from '../../locales/console.ts';
+import { useWords } from '../../locales/language.tsx';
+import { shell } from '../../locales/shell.ts';
+import { hashOf } from '../../router/route.ts';
+import { useRoute } from '../../router/use-route.tsx';
+import { useCluster } from '../../store/use-cluster.tsx';
+import { useLive } from '../../store/use-look.ts';
+import { FlowButton } from './flow-button.tsx';
+import { Load, NodeStateMark, Used } from './node-cells.tsx';
+import { type NodeRow, nodeRows, nodeTones } from './node-rows.ts';
+import { NodePage } from './node.tsx';
+import { WithStatus } from './with-status.tsx';
+
+/** All nodes in one live table, or the node in the address. */
+export function NodeStatus() {
+  const { steps } = useWords(shell);
+  const words = useWords(consoleWords);
+  const route = useRoute();
+  const state = useLive().seen?.status.state;
+  if (route.page === 'cluster' && route.node !== undefined) return <NodePage key={route.node} name={route.node} />;
+  const isDown = state !== undefined && !isWorking(state);
+  return (
+    <Screen
+      title={steps['node-status']}
+      aside={
+        <span className="buttons">
+          <FlowButton disabled={isDown} flow={(ordered) => ({ operation: 'reboot', ordered, nodes: [] })}>
+            {words.nodes.rebootAll}
+          </FlowButton>
+          <FlowButton disabled={isDown} flow={() => ({ operation: 'add-nodes' })}>
+            {words.add.offer}
+          </FlowButton>
+        </span>
+      }
+    >
+      <WithStatus>{(status) => <Table status={status} />}</WithStatus>
+    </Screen>
+  );
+}
+
+function Table({ status }: { readonly status: ClusterStatus }) {
+  const words = useWords(consoleWords).nodes;
+  const dir = useCluster(({ summary }) => summary.dir);
+  const rows = useMemo(() => nodeRows(status), [status]);
+  // joined by hand: Barque has no login for them
+  const others = useMemo(() => {
+    const known = new Set(status.hosts.map(({ name, hostname = name }) => hostname));
+    return (status.nodes ?? []).map(({ name }) => name).filter((name) => !known.has(name));
+  }, [status]);
+  return (
+    <>
+      <TablePanel
+        title={words.all}
+        heads={[words.name, words.state, words.roles, words.address, words.version, words.cpu, words.memory, words.disk]}
+        rows={rows}
+        textOf={({ name, hostname = '', address, nodeAddress = '', roles = [], state }) =>
+          [name, hostname, address, nodeAddress, ...roles, words.states[state]].join(' ')
+        }
+        urgency={({ state, isCordoned }) => ['', 'warn', 'bad'].indexOf(nodeTones[state]) + Number(isCordoned)}
+      >
+        {(row) => <Row key={row.name} dir={dir} row={row} />}
+      </TablePanel>
+      {others.length > 0 && <p className="quiet long">{words.others(others.length, others.slice(0, 20).join(', '))}</p>}
+    </>
+  );
+}
+
+const Row = memo(
+  function Row({ dir, row }: { readonly dir: string; readonly row: NodeRow }) {
+    const { name, hostname = name, address, nodeAddress = address, roles = [], version = '–', usage } = row;
+    return (
+      <tr className="node-row">
+        <td className="mono long">
+          <a href={hashOf({ page: 'cluster', dir, step: 'node-status', node: name })}>{name}</a>
+          {hostname !== name && <div className="quiet">{hostname}</div>}
+        </td>
+        <td>
+          <NodeStateMark row={row} />
+        </td>
+        <td>{roles.join(', ')}</td>
+        <td className="mono">{nodeAddress}</td>
+        <td className="mono long">{version}</td>
+        <td>
+          <Load usage={usage} />
+        </td>
+        <td>
+          <Used usage={usage} of="memory" />
+        </td>
+        <td>
+          <Used usage={usage} of="disk" />
+        </td>
+      </tr>
+    );
+  },
+  // each status has new objects
+  (before, now) => JSON.stringify(before) === JSON.stringify(now),
+);

@@ -1,0 +1,54 @@
+import { Button, SegmentedControl } from '@mantine/core';
+import { useEffect, useRef, useState } from 'react';
+import { logLines, type ServiceLog, serviceLogs } from '../../../shared/cluster/node-details.ts';
+import { useStream } from '../../api/use-stream.ts';
+import { Panel } from '../../components/panel.tsx';
+import { ProblemList } from '../../components/problem-card.tsx';
+import { Loading } from '../../components/states.tsx';
+import { consoleWords } from '../../locales/console.ts';
+import { useWords } from '../../locales/language.tsx';
+import { useClusterStore } from '../../store/use-cluster.tsx';
+
+/** The last lines of the logs of a node's services, read over SSH. */
+export function ServiceLogs({ node, isMaster }: { readonly node: string; readonly isMaster: boolean }) {
+  const words = useWords(consoleWords).nodes;
+  const store = useClusterStore();
+  const [service, setService] = useState<ServiceLog>('kubelet');
+  const [round, setRound] = useState(0);
+  const [lines, setLines] = useState<readonly string[]>([]);
+  const stream = useStream(
+    `${node} ${service} ${round}`,
+    (engine, signal) => engine['status.log']({ dir: store.getState().summary.dir, node, service }, signal),
+    (item) => (item.type === 'question' ? store.getState().ask(item.question) : setLines(item.lines)),
+  );
+  const view = useRef<HTMLPreElement>(null);
+  useEffect(() => void view.current?.scrollTo(0, view.current.scrollHeight), [lines, stream.state]);
+  const again = () => setRound(round + 1);
+  return (
+    <Panel
+      title={words.logs(logLines)}
+      aside={
+        <span className="buttons">
+          <SegmentedControl
+            size="xs"
+            aria-label={words.service}
+            value={service}
+            onChange={setService}
+            data={serviceLogs.filter((one) => isMaster || (one !== 'etcd' && one !== 'kube-apiserver'))}
+          />
+          <Button size="xs" variant="default" onClick={again}>
+            {words.refresh}
+          </Button>
+        </span>
+      }
+    >
+      {stream.state === 'open' && <Loading />}
+      {stream.state === 'failed' && <ProblemList problems={stream.problems} retry={again} />}
+      {stream.state === 'ended' && (
+        <pre className="listing service-log" ref={view} tabIndex={0} role="log" aria-label={service}>
+          {lines.length === 0 ? words.noLines : lines.join('\n')}
+        </pre>
+      )}
+    </Panel>
+  );
+}

@@ -1,0 +1,28 @@
+import { SegmentedControl } from '@mantine/core';
+import { hardeningOf, hardeningSchema, usualHardening } from '../../../shared/components/chosen.ts';
+import { hardeningIn, withHardening } from '../../../shared/spec/draft/hardening.ts';
+import { Panel } from '../../components/panel.tsx';
+import { useLanguage, useWords } from '../../locales/language.tsx';
+import { networkWords } from '../../locales/network.ts';
+import { useCluster } from '../../store/use-cluster.tsx';
+import type { DraftEditing } from './draft-editing.ts';
+
+/** The level of hardening. A cluster of the first release has none until one is chosen. */
+export function Hardening({ draft, edit }: Pick<DraftEditing, 'draft' | 'edit'>) {
+  const words = useWords(networkWords);
+  const language = useLanguage();
+  const applied = useCluster(({ summary, record }) => (summary.stands ? record?.spec.hardening : usualHardening));
+  const chosen = hardeningIn(draft) ?? applied;
+  return (
+    <Panel title={words.hardening}>
+      <SegmentedControl
+        aria-label={words.hardening}
+        data-field="hardening"
+        value={chosen ?? ''}
+        data={hardeningSchema.options.map((value) => ({ value, label: hardeningOf(value)?.name[language] }))}
+        onChange={(value) => edit((held) => withHardening(held, hardeningSchema.parse(value)))}
+      />
+      <p className="quiet hint">{hardeningOf(chosen)?.about[language]}</p>
+    </Panel>
+  );
+}

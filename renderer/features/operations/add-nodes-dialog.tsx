@@ -1,0 +1,87 @@
+import { Select, TextInput } from '@mantine/core';
+import { useMemo, useState } from 'react';
+import type { NewHost } from '../../../shared/contract/operations.ts';
+import { emptyNode, type NodeDraft } from '../../../shared/spec/draft/draft.ts';
+import { freeKeys } from '../../../shared/spec/import/rows.ts';
+import { useAction } from '../../api/use-action.ts';
+import { FormDialog } from '../../components/form-dialog.tsx';
+import { consoleWords } from '../../locales/console.ts';
+import { useLanguage, useWords } from '../../locales/language.tsx';
+import { nodesWords } from '../../locales/nodes.ts';
+import { hashOf } from '../../router/route.ts';
+import { goTo } from '../../router/use-route.tsx';
+import { useClusterStore, useDraft } from '../../store/use-cluster.tsx';
+import { gridColumns, typeInto } from '../nodes/grid-model.ts';
+import { errorsIn, HostFields } from './host-fields.tsx';
+
+const allRoles = ['worker', 'master', 'both'] as const;
+
+/** Asks for new hosts, adds them to the draft, and leads to the review. */
+export function AddNodesDialog({ close }: { readonly close: () => void }) {
+  const { add: words } = useWords(consoleWords);
+  const named = useWords(nodesWords);
+  const language = useLanguage();
+  const store = useClusterStore();
+  const { dir } = store.getState().summary;
+  const draft = useDraft((whole) => whole);
+  const [host, setHost] = useState<NewHost>({ address: '', port: '', nodeAddress: '' });
+  const [name, setName] = useState('');
+  const [roles, setRoles] = useState<NodeDraft['roles']>('worker');
+  const { nodes, added, errors } = useMemo(() => {
+    const row = { ...emptyNode(freeKeys(draft.nodes, 1)[0] ?? ''), ...host, name: name.trim(), roles };
+    // as in the table: a range becomes several rows, and those without a name get one
+    const all = typeInto(
+      [...draft.nodes, row],
+      { row: draft.nodes.length, column: gridColumns.indexOf('address') },
+      host.address,
+    );
+    const rows = all.slice(draft.nodes.length);
+    return {
+      nodes: all,
+      added: rows,
+      errors: errorsIn(
+        { ...draft, nodes: all },
+        rows.map(({ key }) => key),
+        language,
+      ),
+    };
+  }, [draft, host, name, roles, language]);
+  const review = useAction(async () => {
+    close();
+    store.getState().edit((held) => ({ ...held, nodes }));
+    await store.getState().askPending();
+    goTo({ page: 'cluster', dir, step: 'confirm' });
+  });
+  const isTyped = host.address.trim() !== '';
+  return (
+    <FormDialog
+      title={words.title}
+      lead={words.lead}
+      does={review}
+      word={words.review}
+      ready={isTyped && errors.size === 0}
+      close={close}
+    >
+      <HostFields host={host} change={setHost} errors={errors} hint={words.range} />
+      <div className="host-fields">
+        <TextInput
+          label={named.columns.name}
+          placeholder={added[0]?.name}
+          value={name}
+          error={isTyped ? errors.get('name') : undefined}
+          onChange={({ currentTarget }) => setName(currentTarget.value)}
+        />
+        <Select
+          label={named.columns.roles}
+          value={roles}
+          data={allRoles.map((value) => ({ value, label: named.roles[value] }))}
+          onChange={(value) => setRoles(value ?? 'worker')}
+        />
+      </div>
+      {added.length > 1 && <p role="status">{words.several(added.length)}</p>}
+      <a href={hashOf({ page: 'cluster', dir, step: 'nodes' })} onClick={close}>
+        {words.table}
+      </a>
+    </FormDialog>
+  );
+}

@@ -1,0 +1,73 @@
+import { Select, TextInput } from '@mantine/core';
+import { useEffect } from 'react';
+import type { NewHost } from '../../../shared/contract/operations.ts';
+import type { PracticeHost } from '../../../shared/contract/practice.ts';
+import type { Draft } from '../../../shared/spec/draft/draft.ts';
+import { explainInWindow } from '../../../shared/problems/problem.ts';
+import type { Language } from '../../../shared/model/language.ts';
+import { usePracticeHosts } from '../../components/practice-hosts.tsx';
+import { consoleWords } from '../../locales/console.ts';
+import { useWords } from '../../locales/language.tsx';
+import { nodesWords } from '../../locales/nodes.ts';
+import { useDraft } from '../../store/use-cluster.tsx';
+import { specFrom } from '../../store/use-spec.ts';
+
+/** What is wrong in some rows of a draft, by column. */
+export type RowErrors = ReadonlyMap<string, string>;
+
+export function errorsIn(draft: Draft, keys: readonly string[], language: Language): RowErrors {
+  const made = specFrom(draft);
+  return new Map(
+    ('problems' in made ? made.problems : []).flatMap(({ problem, places }) => {
+      const { what, expected } = explainInWindow(problem, language);
+      const text = problem.code === 'spec.value' ? expected : what;
+      return places.filter(({ node = '' }) => keys.includes(node)).map(({ field }) => [field, text] as const);
+    }),
+  );
+}
+
+const asTyped = ({ address, port, nodeAddress }: PracticeHost): NewHost => ({ address, port: String(port), nodeAddress });
+
+/** Where a new host is. In practice it is one of the spare hosts. */
+export function HostFields({
+  host,
+  change,
+  errors,
+  hint,
+}: {
+  readonly host: NewHost;
+  readonly change: (to: NewHost) => void;
+  readonly errors: RowErrors;
+  /** Below the address. */
+  readonly hint: string;
+}) {
+  const words = useWords(consoleWords).newHost;
+  const { columns } = useWords(nodesWords);
+  const rows = useDraft(({ nodes }) => nodes);
+  const hosts = usePracticeHosts();
+  const spares = hosts.filter(({ isSpare, nodeAddress }) => isSpare && !rows.some((row) => row.nodeAddress === nodeAddress));
+  const [first] = spares;
+  useEffect(() => first && change(asTyped(first)), [first?.name]);
+  const field = (key: keyof NewHost) => ({
+    value: host[key],
+    error: host.address === '' ? undefined : errors.get(key),
+    inputWrapperOrder: ['label' as const, 'input' as const, 'description' as const, 'error' as const],
+    onChange: ({ currentTarget }: { readonly currentTarget: HTMLInputElement }) =>
+      change({ ...host, [key]: currentTarget.value }),
+  });
+  return (
+    <div className="host-fields">
+      {first && (
+        <Select
+          label={words.spare}
+          data={spares.map(({ name }) => name)}
+          value={spares.find(({ nodeAddress }) => nodeAddress === host.nodeAddress)?.name ?? null}
+          onChange={(chosen) => change(asTyped(spares.find(({ name }) => name === chosen) ?? first))}
+        />
+      )}
+      <TextInput label={words.address} description={first ? undefined : hint} data-autofocus {...field('address')} />
+      <TextInput label={words.port} placeholder="22" {...field('port')} />
+      <TextInput label={columns.nodeAddress} placeholder={words.sameAddress} {...field('nodeAddress')} />
+    </div>
+  );
+}

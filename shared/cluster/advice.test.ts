@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import { bare, observedOf, recordFor } from '../../test/fixtures/cluster.ts';
+import { clusterUid, specOf } from '../../test/fixtures/site.ts';
+import type { HostView } from '../model/observed.ts';
+import { adviceFor } from './advice.ts';
+import { type ClusterStatus, meaningOf, statusIn } from './status.ts';
+
+const spec = specOf();
+const day = 86_400_000;
+const at = Date.parse('2026-03-01T00:00:00Z');
+const statusWith = (change: Record<string, Partial<HostView>> = {}, more: Partial<ClusterStatus> = {}): ClusterStatus => ({
+  ...statusIn(spec, clusterUid, {
+    record: recordFor(spec),
+    observed: { ...observedOf(spec, change), at },
+    vipHolders: ['m1'],
+    problems: [],
+    skipped: [],
+    backups: [{ name: 'b', at: at - day }],
+    mounts: new Map(),
+  }),
+  ...more,
+});
+const advised = (status: ClusterStatus) => adviceFor(status).map(({ kind, nodes }) => [kind, ...nodes].join(' '));
+const stopped = Object.fromEntries(['m1', 'm2', 'm3'].map((host) => [host, { etcd: undefined, api: undefined }]));
+
+test('a healthy cluster with a recent backup needs nothing', () => {
+  expect(advised(statusWith())).toEqual([]);
+});
+
+test('a lost master is to be replaced, before a backup that is due', () => {
+  expect(advised(statusWith({ m2: { ...bare, reached: false } }, { backups: [] }))).toEqual(['replace m2', 'back-up']);
+});
+
+test('a cluster that Barque shut down is no outage, and only needs a start', () => {
+  const status = statusWith(stopped, { condition: { kind: 'shut-down', at }, backups: [] });
+  expect([meaningOf(status), advised(status)]).toEqual(['shut-down', ['start']]);
+  expect(meaningOf(statusWith(stopped))).toBe('silent');
+});
+
+test('an outage is not hidden by an unfinished replacement', () => {
+  const condition = { kind: 'replacement-unfinished' as const, nodes: ['m4'] };
+  expect(meaningOf(statusWith({}, { condition }))).toBe('replacement-unfinished');
+  expect(meaningOf(statusWith(stopped, { condition }))).toBe('silent');
+});
+
+test.each([
+  [29, ['renew']],
+  [31, []],
+])('a certificate that expires in %i days: %j', (days, advice) => {
+  const expires = { certificate: 'admin', from: '', until: new Date(at + days * day).toISOString() };
+  expect(advised(statusWith({}, { expires }))).toEqual(advice);
+});
+
+test('a cordoned node is to be uncordoned, unless a paused upgrade will do that', () => {
+  const nodes = statusWith().nodes?.map((node) => (node.name === 'w1' ? { ...node, cordoned: true as const } : node));
+  expect(advised(statusWith({}, { nodes }))).toEqual(['uncordon w1']);
+  const condition = { kind: 'upgrade-paused' as const, bundle: '/b', services: [] };
+  expect(advised(statusWith({}, { nodes, condition }))).toEqual(['resume-upgrade']);
+});
+
+test('a version past its upstream support is to be upgraded', () => {
+  const later = Date.parse('2028-01-01T00:00:00Z');
+  expect(advised(statusWith({}, { at: later, backups: [{ name: 'b', at: later, former: false }] }))).toEqual(['upgrade']);
+});

@@ -1,0 +1,19 @@
+import { z } from 'zod';
+import { limits } from '../model/limits.ts';
+import { said } from '../model/said.ts';
+
+/** What Barque's own operations have left a cluster in. Its hosts cannot tell: a shutdown looks like an outage. */
+export const clusterCondition = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('shut-down'), at: z.int().describe('milliseconds since the epoch') }),
+  z.strictObject({
+    kind: z.literal('upgrade-paused'),
+    bundle: z.string().describe('its path'),
+    services: z.array(z.string()).describe('that it monitors'),
+  }),
+  z.strictObject({
+    kind: z.literal('replacement-unfinished'),
+    nodes: z.array(said()).max(limits.nodes).describe('removed, and not joined again'),
+  }),
+  z.strictObject({ kind: z.literal('deleted') }),
+]);
+export type ClusterCondition = z.infer<typeof clusterCondition>;

@@ -1,0 +1,114 @@
+import { z } from 'zod';
+import { layout } from '../model/layout.ts';
+import { atMost, said } from '../model/said.ts';
+import { jsonIn } from '../model/text/json.ts';
+
+/** The most pods and events that are shown of a node. */
+const most = 100;
+
+/** What Kubernetes says of a node. */
+export const nodeDetails = z.strictObject({
+  system: z.strictObject({ os: said(), kernel: said(), runtime: said() }),
+  conditions: atMost(most, z.strictObject({ type: said(), status: said(), message: said(500) })),
+  /** Of the cluster's own namespaces. */
+  pods: atMost(most, z.strictObject({ name: said(), namespace: said(), state: said(), ready: z.boolean(), restarts: z.int() })),
+  /** About the node itself, newest first. */
+  events: atMost(
+    most,
+    z.strictObject({ at: z.number().optional(), isWarning: z.boolean(), reason: said(), message: said(500), count: z.int() }),
+  ),
+});
+export type NodeDetails = z.infer<typeof nodeDetails>;
+
+/** kubectl's arguments for the input of `nodeDetailsOf`. */
+export const nodeQueries = (hostname: string, namespaces: readonly string[]): string[][] =>
+  [
+    ['node', hostname],
+    ['events', '--all-namespaces', '--field-selector', `involvedObject.kind=Node,involvedObject.name=${hostname}`],
+    ...namespaces.map((namespace) => ['pods', '--namespace', namespace, '--field-selector', `spec.nodeName=${hostname}`]),
+  ].map((what) => ['get', ...what, '--output', 'json']);
+
+const text = z.string().catch('');
+const count = (unless: number) => z.int().min(0).catch(unless);
+const conditions = z.array(z.object({ type: text, status: text, message: text })).catch([]);
+const node = z.object({
+  status: z.object({ conditions, nodeInfo: z.object({ osImage: text, kernelVersion: text, containerRuntimeVersion: text }) }),
+});
+const event = z.object({ type: text, reason: text, message: text, count: count(1), lastTimestamp: text, eventTime: text });
+const container = z.object({
+  restartCount: count(0),
+  state: z.object({ waiting: z.object({ reason: text }).optional() }).catch({}),
+});
+const pod = z.object({
+  metadata: z.object({ name: text, namespace: text }),
+  status: z.object({ phase: text, conditions, containerStatuses: z.array(container).catch([]) }),
+});
+
+const itemsIn = <T>(answer: string, item: z.ZodType<T>): T[] | undefined =>
+  z.object({ items: z.array(item) }).safeParse(jsonIn(answer)).data?.items;
+
+/** Parses the answers to `nodeQueries`; undefined if one of them is unusable, since an unknown must not look like an empty list. */
+export function nodeDetailsOf([ofNode = '', ofEvents = '', ...ofPods]: readonly string[]): NodeDetails | undefined {
+  const status = node.safeParse(jsonIn(ofNode)).data?.status;
+  const [events, pods] = [itemsIn(ofEvents, event), ofPods.map((answer) => itemsIn(answer, pod))];
+  if (status === undefined || events === undefined || !pods.every((found) => found !== undefined)) return undefined;
+  const { osImage, kernelVersion, containerRuntimeVersion } = status.nodeInfo;
+  return nodeDetails.parse({
+    system: { os: osImage, kernel: kernelVersion, runtime: containerRuntimeVersion },
+    conditions: status.conditions,
+    pods: pods.flat().map(({ metadata, status: { phase, conditions: own, containerStatuses } }) => ({
+      ...metadata,
+      state: containerStatuses.flatMap(({ state }) => state.waiting?.reason ?? [])[0] ?? phase,
+      ready: own.some(({ type, status: holds }) => type === 'Ready' && holds === 'True'),
+      restarts: Math.min(
+        1e9,
+        containerStatuses.reduce((sum, { restartCount }) => sum + restartCount, 0),
+      ),
+    })),
+    events: events
+      .map(({ type, lastTimestamp, eventTime, ...rest }) => ({
+        ...rest,
+        at: Date.parse(lastTimestamp || eventTime) || undefined,
+        isWarning: type === 'Warning',
+      }))
+      .sort((a, b) => (b.at ?? 0) - (a.at ?? 0)),
+  });
+}
+
+export const serviceLogs = ['kubelet', 'containerd', 'etcd', 'kube-apiserver', 'kernel'] as const;
+export type ServiceLog = (typeof serviceLogs)[number];
+/** How many of a log's last lines are read. */
+export const logLines = 300;
+
+/** The command that prints the end of a log. Those of static pods are read from the kubelet's files, which needs no API server. */
+export function logQuery(service: ServiceLog, isStacked: boolean): string[] {
+  const journal = (...which: string[]) => [
+    'journalctl',
+    ...which,
+    '--lines',
+    `${logLines}`,
+    '--no-pager',
+    '--output',
+    'short-iso',
+  ];
+  const ofPod = [
+    'find',
+    '/var/log/containers/',
+    '-name',
+    `*_kube-system_${service}-*.log`,
+    '-exec',
+    'tail',
+    '-q',
+    '-n',
+    `${logLines}`,
+    '{}',
+    '+',
+  ];
+  return {
+    kubelet: journal('--unit', layout.kubeletUnit),
+    containerd: journal('--unit', layout.containerdUnit),
+    etcd: isStacked ? ofPod : journal('--unit', layout.etcdUnit),
+    'kube-apiserver': ofPod,
+    kernel: journal('--dmesg'),
+  }[service];
+}

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { recordFor } from '../../test/fixtures/cluster.ts';
+import { specOf } from '../../test/fixtures/site.ts';
+import { pendingChanges, permanentSettings } from './pending.ts';
+
+const spec = specOf();
+const record = recordFor(spec);
+
+test('nothing is pending for the applied spec, nor for another login', () => {
+  expect(pendingChanges(spec, record)).toEqual([]);
+  expect(pendingChanges({ ...spec, access: { ...spec.access, user: 'ops' } }, record)).toEqual([]);
+});
+
+test('a new row is a node to add, and a deleted row is missing', () => {
+  expect(pendingChanges(specOf({ workers: 2 }), record)).toEqual([
+    { kind: 'add-node', node: 'w2', address: '10.1.0.3', roles: ['worker'] },
+  ]);
+  expect(pendingChanges(specOf({ workers: 0 }), record)).toEqual([{ kind: 'missing-row', node: 'w1' }]);
+});
+
+test('a setting has its value before and after, and says whether an apply can change it', () => {
+  const validity = { ...spec.certificates.validity, leaves: 90 };
+  const wanted = {
+    ...spec,
+    network: { ...spec.network, podSubnet: '10.50.0.0/16' },
+    certificates: { ...spec.certificates, validity },
+  };
+  const byPath = Object.fromEntries(
+    pendingChanges(wanted, record).map((change) => ['path' in change ? change.path : '', change] as const),
+  );
+  expect(byPath).toMatchObject({
+    'network.podSubnet': { was: '"10.244.0.0/16"', wanted: '"10.50.0.0/16"', applicable: false },
+    'certificates.validity.leaves': { wanted: '90', applicable: true },
+  });
+});
+
+test('the endpoint, the CNI, the CIDRs and the data directories are permanent', () => {
+  expect(Object.fromEntries(permanentSettings(spec).map(({ path, value }) => [path, value]))).toMatchObject({
+    'endpoint.address': '"10.0.0.5"',
+    'network.plugin.kind': '"flannel"',
+    'network.podSubnet': '"10.244.0.0/16"',
+    'network.serviceSubnet': '"10.96.0.0/12"',
+    'storage.etcd': '"/var/lib/etcd"',
+  });
+});

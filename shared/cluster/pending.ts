@@ -1,0 +1,84 @@
+import { z } from 'zod';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import { resolveStorage } from '../spec/resolve.ts';
+import { changeableOf, followed, isFollowed } from './changeable.ts';
+import { changedSettings, type Scope } from './changes.ts';
+import { withFrozenDefaults } from './frozen-defaults.ts';
+import { type ClusterRecord, joiningIn } from './record.ts';
+
+/** One difference between the wanted spec and the cluster. */
+export const pendingChange = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('add-node'), node: z.string(), address: z.string(), roles: z.array(z.string()) }),
+  /** A row was deleted. An apply refuses that: a node leaves only by its own operation. */
+  z.strictObject({ kind: z.literal('missing-row'), node: z.string() }),
+  z.strictObject({
+    kind: z.literal('setting'),
+    path: z.string().describe('in the spec, or in the row of `node`'),
+    node: z.string().optional(),
+    was: z.string().optional().describe('JSON; absent if it was not set'),
+    wanted: z.string().optional(),
+    applicable: z.boolean().describe('whether an apply can change it'),
+  }),
+]);
+export type PendingChange = z.infer<typeof pendingChange>;
+
+/** What an apply of this spec is asked to do. Logins and SSH addresses are in use at once, so they are never pending. Pure. */
+export function pendingChanges(wanted: ClusterSpec, record: ClusterRecord): PendingChange[] {
+  const spec = withFrozenDefaults(wanted, record);
+  const joining = new Set(joiningIn(spec, record));
+  const rows = new Set(spec.nodes.map(({ name }) => name));
+  return [
+    ...spec.nodes
+      .filter(({ name }) => joining.has(name))
+      .map(({ name, address, nodeAddress = address, roles }): PendingChange => ({
+        kind: 'add-node',
+        node: name,
+        address: nodeAddress,
+        roles,
+      })),
+    ...record.nodes
+      .filter(({ name, joined }) => joined && !rows.has(name))
+      .map(({ name }): PendingChange => ({ kind: 'missing-row', node: name })),
+    ...changedSettings(spec, record).flatMap((difference): PendingChange[] => {
+      const { path, node, was, wanted: value } = difference;
+      const how = changeableOf(difference);
+      if (how === 'operators-own') return [];
+      const own = node === undefined ? path : path.slice(`nodes.${node}.`.length);
+      return [{ kind: 'setting', path: own, node, was, wanted: value, applicable: isFollowed(how) }];
+    }),
+  ];
+}
+
+/** The scope of an apply as far as it follows from the record, for preflight checks before the cluster is asked. */
+export function expectedScope(spec: ClusterSpec, record: ClusterRecord): Scope {
+  const changed = new Set(changedSettings(spec, record).map(changeableOf));
+  const none = new Set<never>();
+  const settings = new Set(followed.filter((setting) => changed.has(setting)));
+  return { kind: 'follow', joining: new Set(joiningIn(spec, record)), settings, started: none, ailing: none, left: none };
+}
+
+export const permanentSetting = z.strictObject({ path: z.string(), value: z.string().describe('JSON') });
+export type PermanentSetting = z.infer<typeof permanentSetting>;
+
+/** The main settings that no apply can change once the cluster is deployed. */
+export function permanentSettings(spec: ClusterSpec): PermanentSetting[] {
+  const { endpoint, network, etcd, certificates } = spec;
+  const storage = resolveStorage(spec);
+  return Object.entries({
+    'endpoint.kind': endpoint.kind,
+    'endpoint.address': endpoint.address,
+    'endpoint.port': endpoint.port,
+    'network.plugin.kind': network.plugin.kind,
+    'network.podSubnet': network.podSubnet,
+    'network.serviceSubnet': network.serviceSubnet,
+    'network.dnsDomain': network.dnsDomain,
+    'etcd.topology': etcd.topology,
+    'storage.etcd': storage.etcd,
+    'storage.containerd': storage.containerd,
+    'storage.kubelet': storage.kubelet,
+    'certificates.algorithm': certificates.algorithm,
+    'certificates.validity.authorities': certificates.validity.authorities,
+  })
+    .filter(([path]) => !isFollowed(changeableOf({ path, node: undefined })))
+    .map(([path, value]) => ({ path, value: JSON.stringify(value) }));
+}

@@ -1,0 +1,22 @@
+import type { HostFacts } from '../model/facts.ts';
+import { mountOf } from './facts/mount-of.ts';
+import type { HostStatus } from './status.ts';
+
+export const usageQuery = ['cat', '/proc/loadavg', '/proc/meminfo'] as const;
+
+/** A host's load, memory and disk, from its answer to `usageQuery`. @param directories those with the cluster's data */
+export function usageOf(
+  answer: string,
+  { cpus, memoryBytes, mounts }: Pick<HostFacts, 'cpus' | 'memoryBytes' | 'mounts'>,
+  directories: readonly string[],
+): HostStatus['usage'] {
+  const [load, available] = [/^(\d{1,6}\.\d\d) /.exec(answer)?.[1], /^MemAvailable: +(\d{1,13}) kB$/m.exec(answer)?.[1]];
+  if (load === undefined || available === undefined) return undefined;
+  const [disk] = directories
+    .flatMap((path) => mountOf(path, mounts) ?? [])
+    .map(({ freeBytes, sizeBytes }) => ({ free: freeBytes, size: sizeBytes }))
+    .filter(({ size }) => size > 0)
+    .sort((a, b) => a.free / a.size - b.free / b.size);
+  const memory = { free: Math.min(memoryBytes, Number(available) * 1024), size: memoryBytes };
+  return { cpus, load: Number(load), memory, ...(disk && { disk }) };
+}

@@ -1,0 +1,59 @@
+import assert from 'node:assert/strict';
+import type { Page } from 'playwright';
+import { serviceLogs } from '../../../../shared/cluster/node-details.ts';
+import { endsWith } from './screens.ts';
+
+const timeout = 3 * 60_000;
+
+const open = (page: Page, name: string): Promise<void> =>
+  page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
+
+/** Waits on the overview, which follows the cluster by itself, until it says all of this. */
+export async function overviewSays(page: Page, ...texts: readonly string[]): Promise<void> {
+  await open(page, 'Overview');
+  for (const text of texts) await page.locator('main').getByText(text, { exact: true }).first().waitFor({ timeout });
+}
+
+/** Every node is Ready, with its version, and its use of memory and disk. */
+export async function readNodes(page: Page, count: number, version: string): Promise<void> {
+  await open(page, 'Nodes');
+  const rows = page.locator('.node-row').filter({ hasText: `v${version}` });
+  await rows.nth(count - 1).waitFor();
+  for (const text of await rows.allInnerTexts()) assert.match(text, /\sReady\s.*%.*%/s);
+}
+
+/** A master has its conditions, its system pods and its events, and every log has lines. */
+export async function readMaster(page: Page, name: string): Promise<void> {
+  await page.getByRole('link', { name, exact: true }).click();
+  for (const text of ['kubelet is posting ready status', `kube-apiserver-${name}`, 'RegisteredNode'])
+    await page.getByRole('cell', { name: text }).first().waitFor();
+  // the lab's containers cannot read the kernel's log
+  for (const service of serviceLogs.filter((one) => one !== 'kernel')) {
+    await page.locator('label').getByText(service, { exact: true }).click();
+    const lines = (await page.getByRole('log', { name: service }).innerText()).split('\n');
+    assert.ok(lines.length > 10, `${service}: ${lines.join('\n')}`);
+  }
+}
+
+/** From the overview: names the new host of a lost node, and starts. */
+export async function beginReplacement(page: Page, node: string, address: string): Promise<void> {
+  await page.getByRole('button', { name: 'Replace…' }).click();
+  await page.getByRole('textbox', { name: 'SSH address' }).fill(address);
+  await page.getByPlaceholder("Node's name").fill(node, { timeout });
+}
+
+/** Follows both runs of a replacement, with the new host's key accepted between them. */
+export async function replace(page: Page, node: string): Promise<void> {
+  await page.getByRole('button', { name: 'Replace node' }).click();
+  const trust = page.getByRole('dialog', { name: 'Is this the right host?' });
+  await trust.getByRole('button', { name: 'Accept' }).click({ timeout: 2 * timeout });
+  await endsWith(page, `Node replaced: ${node}`, 8);
+}
+
+/** The names of the latest runs, newest first. */
+export async function history(page: Page): Promise<string[]> {
+  await open(page, 'History');
+  await page.getByRole('heading', { name: 'History' }).waitFor();
+  await page.locator('tbody tr a').first().waitFor();
+  return page.locator('tbody tr td:first-child').allInnerTexts();
+}
