@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ClusterStatus } from '../../../shared/cluster/status.ts';
 import { problem, type Problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { type ClusterObserver, looksUntilRetry, pauseAfter, Watch } from './watch.ts';
@@ -20,6 +20,7 @@ const refused = problem('ssh.login-refused', { user: 'root', method: 'password',
 /** A watch whose pauses last until `next` is called. */
 function staged(looks: () => ClusterStatus | Promise<ClusterStatus>) {
   const log: string[] = [];
+  const pauses: number[] = [];
   let next = (): void => undefined;
   const observer: ClusterObserver = {
     look: async (signal) => {
@@ -34,14 +35,15 @@ function staged(looks: () => ClusterStatus | Promise<ClusterStatus>) {
   const watch = new Watch(
     () => Promise.resolve(observer),
     (status) => status,
-    (_, signal) =>
+    (ms, signal) =>
       new Promise((resolve) => {
+        pauses.push(ms);
         next = resolve;
         signal.addEventListener('abort', () => resolve(), { once: true });
         if (signal.aborted) resolve();
       }),
   );
-  return { watch, log, next: () => next() };
+  return { watch, log, pauses, next: () => next() };
 }
 
 /** Follows until something was told a number of times. */
@@ -90,4 +92,18 @@ test('hosts rest at least ten times as long as a look takes, and longer during a
   expect([pauseAfter(100, false), pauseAfter(2_000, false), pauseAfter(100, true), pauseAfter(90_000, false)]).toEqual([
     5_000, 20_000, 30_000, 300_000,
   ]);
+});
+
+test('the wait for a host that is off does not lengthen the pause', async () => {
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
+  onTestFinished(() => clock.mockRestore());
+  const durations = [30_000, 800, 30_000, 30_000];
+  const { watch, pauses, next } = staged(() => {
+    const took = durations.shift() ?? 0;
+    now += took;
+    return took > 1000 ? seen(lost) : seen();
+  });
+  await told(watch, 4, next);
+  expect(pauses.slice(0, 3)).toEqual([20_000, 8_000, 8_000]);
 });

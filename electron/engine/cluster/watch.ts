@@ -17,6 +17,8 @@ export interface ClusterObserver {
 const pauses = { shortest: 5_000, busy: 30_000, longest: 300_000 };
 /** The least ratio of a pause to the look before it. */
 const rest = 10;
+/** How long a look counts as taking, in ms, until one has reached every host. */
+const presumed = 2_000;
 
 /** The pause after a look that took some time, both in ms. */
 export const pauseAfter = (took: number, isBusy: boolean): number =>
@@ -82,7 +84,7 @@ export class Watch<Told> {
     const { signal } = this.#leaving;
     const observer = await this.#open(this.#tell, signal);
     try {
-      let [failures, looks] = [0, 0];
+      let [failures, looks, usual] = [0, 0, presumed];
       for (;;) {
         this.#pause = new AbortController();
         const began = performance.now();
@@ -90,8 +92,11 @@ export class Watch<Told> {
         this.#tell(this.#told(status));
         looks += 1;
         const unreachable = status.problems.filter(mayRetry);
-        if (unreachable.length === 0) [failures, looks] = [0, 0];
-        await this.#wait(pauseAfter(performance.now() - began, observer.isBusy()), AbortSignal.any([signal, this.#pause.signal]));
+        const took = performance.now() - began;
+        if (unreachable.length === 0) [failures, looks, usual] = [0, 0, took];
+        // waiting for a host that is off loads no other, and during an outage the status must not grow old
+        const pause = pauseAfter(Math.min(took, usual), observer.isBusy());
+        await this.#wait(pause, AbortSignal.any([signal, this.#pause.signal]));
         signal.throwIfAborted();
         // a login that was refused is only tried again if somebody wants that
         const missing = this.#pause.signal.aborted ? status.problems : looks < looksUntilRetry(failures + 1) ? [] : unreachable;
