@@ -10,10 +10,10 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { returnToService } from '../../plan/steps/leaving.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
-import { controlPlaneDocuments, patchDirectory } from '../../templates/kubeadm.ts';
+import { controlPlaneDocuments } from '../../templates/kubeadm.ts';
 import type { CleanupStep } from '../operation.ts';
 import { hardeningFiles } from '../planner/hardening.ts';
-import { documents, kubeletSeconds, manifestOf, unitOf } from '../planner/reconfigure/written-by-kubeadm.ts';
+import { documents, kubeletSeconds, manifestOf, patches, unitOf } from '../planner/reconfigure/written-by-kubeadm.ts';
 import { api, healthCheck, staticPods } from '../planner/renew/parts.ts';
 import { nodePodsReady, rollingUpdate } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
@@ -60,8 +60,7 @@ export function controlPlaneStage(target: Site, masters: readonly Installed[], v
   const steps = rollingUpdate(site, behind, { ...update, ...(changesMinor && { risk: 'irreversible' }) }, (node) => ({
     releasesVip: true,
     changes: [
-      // masters of the first release have no patches, and kubeadm needs their directory
-      { kind: 'directory', path: patchDirectory, mode: 0o755 },
+      patches,
       ...startupProbePatches(site.spec).map((patch): Resource => ({ kind: 'file', mode: 0o644, unlessPresent: true, ...patch })),
       ...hardeningFiles(site),
       { kind: 'file', path: documents, mode: 0o600, content: controlPlaneDocuments(site, node) },

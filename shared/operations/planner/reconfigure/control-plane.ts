@@ -16,7 +16,7 @@ import { systemPodsReady } from '../verify.ts';
 import { atFirst } from './encryption.ts';
 import { etcdFlags } from './etcd.ts';
 import { renamedLeaves } from './renamed-leaves.ts';
-import { documents, kubeletSeconds, manifestOf, writtenByKubeadm } from './written-by-kubeadm.ts';
+import { documents, kubeletSeconds, manifestOf, patches, writtenByKubeadm } from './written-by-kubeadm.ts';
 
 interface Component {
   /** Its static pod, and what kubeadm calls it in a command and in ClusterConfiguration. */
@@ -101,6 +101,7 @@ function restarted(site: Site, node: SiteNode, changed: readonly Component[], ce
   if (changed.length === 0) return pods.length === 0 ? [] : [...certificates, staticPods(node, pods)];
   return [
     ...certificates,
+    patches,
     { kind: 'file', path: documents, mode: 0o600, content: controlPlaneDocuments(site, node) },
     ...changed.map(({ pod, phase }) => writtenByKubeadm(pod, ['control-plane', phase])),
     { ...staticPods(node, pods), kubeletSeconds },

@@ -13,7 +13,7 @@ import { etcdService, etcdSettings } from '../etcd.ts';
 import { disarmStep, etcdRollingUpdate } from '../etcd-maintenance.ts';
 import { staticPods } from '../renew/parts.ts';
 import type { StepDraft } from '../step.ts';
-import { kubeletSeconds, manifestOf, writtenByKubeadm } from './written-by-kubeadm.ts';
+import { kubeletSeconds, manifestOf, patches, writtenByKubeadm } from './written-by-kubeadm.ts';
 
 const documents = `${layout.config}/etcd.yaml`;
 
@@ -29,6 +29,7 @@ export function stackedEtcdDocuments(site: Site, node: SiteNode): FileResource {
 export function etcdFlags(site: Site, node: SiteNode): Resource[] {
   if (site.spec.etcd.topology === 'external') return [etcdSettings(site, node)];
   return [
+    patches,
     stackedEtcdDocuments(site, node),
     writtenByKubeadm('etcd', ['etcd', 'local'], documents),
     { ...staticPods(node, [{ component: 'etcd', watch: [documents, manifestOf('etcd')] }]), kubeletSeconds },

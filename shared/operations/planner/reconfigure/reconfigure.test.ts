@@ -54,7 +54,7 @@ describe('changed settings of the control plane', () => {
       ['take-part/m3', ['change-control-plane/m3']],
     ]);
     expect(namesOf(stepOf(plan, 'change-control-plane/m2'))).toEqual([
-      ...['api-servers-ready', 'stands-aside', 'control-plane.yaml', 'command', 'static-pods', 'api-servers-ready'],
+      ...['api-servers-ready', 'stands-aside', 'patches', 'control-plane.yaml', 'command', 'static-pods', 'api-servers-ready'],
     ]);
     expect(namesOf(stepOf(plan, 'take-part/m2')).slice(-2)).toEqual(['api-servers-ready', 'system-pods-ready']);
     expect(stepOf(plan, 'nodes-ready/m1').needs).toContain('take-part/m3');

@@ -1,8 +1,13 @@
 import { layout } from '../../../model/layout.ts';
 import type { CommandResource } from '../../../plan/resources/command.ts';
+import type { Resource } from '../../../plan/resources/resource.ts';
+import { patchDirectory } from '../../../templates/kubeadm.ts';
 
 /** The settings that a master's manifests were last made from. */
 export const documents = `${layout.config}/control-plane.yaml`;
+
+/** kubeadm writes no manifest without this directory, which masters of the first release lack. */
+export const patches: Resource = { kind: 'directory', path: patchDirectory, mode: 0o755 };
 
 export const manifestOf = (pod: string): string => `${layout.staticPods}/${pod}.yaml`;
 
