@@ -4,7 +4,7 @@ import { type HostCheck, refusal } from './check.ts';
 /** The node address must be on a NIC of the host, and on the one that the spec names, if it names one. */
 export const nics: HostCheck = {
   id: 'cards',
-  name: { en: 'Network cards', zh: '网卡' },
+  name: { en: 'NICs', zh: '网卡' },
   run: ({ nodes }) =>
     nodes
       .filter((n) => n.card === undefined || (n.interface !== undefined && n.card.name !== n.interface))
