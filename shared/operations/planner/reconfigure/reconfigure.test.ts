@@ -62,7 +62,7 @@ describe('changed settings of the control plane', () => {
 
   test('start again only what they belong to; for the scheduler no address moves', () => {
     const step = stepOf(planFor(['merge.kubeadm.cluster.scheduler']), 'change-control-plane/m1');
-    expect(namesOf(step)).toEqual(['control-plane.yaml', 'command', 'static-pods']);
+    expect(namesOf(step)).toEqual(['patches', 'control-plane.yaml', 'command', 'static-pods']);
     expect(step.resources.find(({ kind }) => kind === 'static-pods')).toMatchObject({
       pods: [{ component: 'kube-scheduler', flags: ['--v=4'] }],
     });
