@@ -66,6 +66,15 @@ it('does not ask again about a key that was compared and accepted, but about eve
   expect(store.getState().questions.map(({ id }) => id)).toEqual(['m1 SHA256:other', 'm2 SHA256:new']);
 });
 
+it('asks once about a key that was accepted, and again about one that was declined', async () => {
+  const store = storeOn(engineOf());
+  const questions = [trust('m1', 'SHA256:a'), trust('m2', 'SHA256:b')] as const;
+  await store.getState().answer(questions[0], []);
+  await store.getState().answer(questions[1], null);
+  for (const question of questions) store.getState().ask(question);
+  expect(store.getState().questions.map(({ host }) => host)).toEqual(['m2']);
+});
+
 it('accepts changes from another window, and loses none of them with the next edit', async () => {
   const engine = engineOf();
   const [one, other] = [storeOn(engine), storeOn(engine)];

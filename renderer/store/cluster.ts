@@ -319,6 +319,8 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
         else set((held) => ({ questions: [...held.questions.filter((other) => other.id !== question.id), question] }));
       },
       answer: async (question, answers) => {
+        // whoever asked may have ended meanwhile, and then the engine has not kept the key
+        if (question.ask.kind === 'trust' && answers !== null) compared.add(`${question.host} ${question.ask.fingerprint}`);
         set((held) => ({ questions: held.questions.filter((other) => other.id !== question.id) }));
         const send = () =>
           engine['questions.answer']({ id: question.id, answers: answers === null ? null : [...answers] }, signal);
