@@ -29,7 +29,8 @@ export const conformance: Scenario = {
   run: (stage) => conforms(stage, defaultVersion),
 };
 
-const earlier = '1.34.4';
+// one minor: the upgrade scenarios compare longer paths with a new cluster, and each version is a build of a quarter of an hour
+const earlier = '1.36.8';
 export const conformanceUpgraded: Scenario = {
   name: 'conformance-upgraded',
   shows: `the same on a cluster that was upgraded from ${earlier} to ${defaultVersion}`,
