@@ -2,7 +2,7 @@ import type { Locator, Page } from 'playwright';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { openFace, photograph, seriousFaults, type OpenFace } from './face.ts';
 import { provideBrowser } from './needs.ts';
-import { check, choose, confirm, finish, practise, openPage } from './walk.ts';
+import { check, choose, confirm, exercise, finish, practise, openPage } from './walk.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
@@ -235,6 +235,24 @@ describe.skipIf(browser === undefined)('a simulated fault, with the interface in
       await page.locator('.log .telling.current').waitFor();
       await photograph(page, 'explained-log', '.log .telling');
       expect(await seriousFaults(page)).toEqual([]);
+    },
+    6 * minute,
+  );
+
+  test(
+    'the exercise of a failed join is chosen beforehand and repaired on its card; finished steps stay ticked after the resume',
+    async () => {
+      const { page } = face;
+      await practise(page, practice);
+      await exercise(page, 'A join fails');
+      await page.getByText('The join of master-3 will fail.').waitFor();
+      await check(page);
+      await confirm(page);
+      await cards(page).getByText('A command failed: /opt/barque/bin/kubeadm join', { exact: true }).waitFor(patience);
+      await button(page, 'Repair the simulated fault').click();
+      await button(page, 'Resume').first().click();
+      await page.getByRole('heading', { level: 1, name: 'Cluster deployed' }).waitFor(patience);
+      for (const host of hosts) await page.getByRole('gridcell', { name: new RegExp(`^${host}, etcd: (done|up to date)`) }).waitFor();
     },
     6 * minute,
   );

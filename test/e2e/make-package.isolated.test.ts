@@ -84,7 +84,7 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       internet.handler = undefined;
 
       await page.getByRole('button', { name: 'Resume' }).click();
-      await page.getByText('The package is finished and verified').waitFor();
+      await page.getByText('The bundle is finished and verified').waitFor();
       await each('make-package-made', '.facts');
       const bundle = await openBundle(join(dir, 'site.barque'), new AbortController().signal);
       await bundle.close();

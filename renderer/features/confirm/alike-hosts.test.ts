@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { PlannedStep } from '../../../shared/contract/plans.ts';
-import { alikeHosts } from './alike-hosts.ts';
+import { alikeHosts, namesOf } from './alike-hosts.ts';
 
 const step = (host: string, title: string, what: string, line: string): PlannedStep => ({
   id: `${title}/${host}`,
@@ -22,4 +22,9 @@ test('hosts with the same steps and files are one group, whatever is written int
   const groups = alikeHosts(plan);
   expect(groups.map((hosts) => hosts.map(([{ host }]) => host))).toEqual([['m1'], ['w1', 'w2'], ['w3']]);
   expect(groups[1]?.[1]).toEqual([plan[2]]);
+});
+
+test('a group names its hosts in the order in which people count', () => {
+  const [group = []] = alikeHosts(['m3', 'm10', 'm1'].map((host) => step(host, 'join', 'file /etc/hosts', '')));
+  expect(namesOf(group)).toEqual(['m1', 'm3', 'm10']);
 });
