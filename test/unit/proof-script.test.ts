@@ -33,6 +33,15 @@ describe('the script of the pod network test', () => {
     expect(sh(['-c', network + script], '').stdout).toBe(said);
   });
 
+  test('does not wait for a cached answer to expire', () => {
+    const network = `WANTED=1 PEERS='cached fresh'
+      mkdir() { false; }; touch() { exit; }; sleep() { [ $((slept += 1)) -lt 10 ] || exit; }
+      nslookup() { [ "$1" = cached ] || { echo Name: peers; echo Address: 10.244.1.2; }; }
+      timeout() { echo "$page"; }
+    `;
+    expect(sh(['-c', network + script], '').stdout).toBe('failed: dns:0/1\n'.repeat(3));
+  });
+
   // output of busybox's nslookup in its newer and older format: first the server, then the addresses of the name
   const newer = `Server:		10.96.0.10
 Address:	10.96.0.10:53

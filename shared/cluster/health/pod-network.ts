@@ -20,6 +20,12 @@ export function testNamespaces(answer: string): { readonly earlier: readonly str
 export const testedNodes = 25;
 
 /**
+ * Headless services with the same pods. With the Corefile of kubeadm before 1.32, an answer from before all pods had their addresses is
+ * cached for 30 s, so a pod goes on to the next name after three rounds.
+ */
+const peerServices = ['peers', 'peers-2', 'peers-3'];
+
+/**
  * The script in each pod. It serves a page, looks up all other pods in DNS (a headless service), fetches the page of each, and
  * then fetches a page through the service address, which tests kube-proxy. The page fills several packets, because some networks
  * lose only those of full size. The pod becomes ready only after all of this succeeded in one round. So the test passes when the
@@ -28,9 +34,11 @@ export const testedNodes = 25;
 const script = `
 page=$(seq 4000) factor=\${TIMEOUT_FACTOR:-1}
 mkdir -p /tmp/www && echo "$page" > /tmp/www/index.html && httpd -p 8080 -h /tmp/www
+set -- $PEERS
+round=0
 while :; do
   failed=
-  peers=$(nslookup "$PEERS" 2>/dev/null | answers)
+  peers=$(nslookup "$1" 2>/dev/null | answers)
   n=0
   for ip in $peers; do
     n=$((n + 1))
@@ -40,6 +48,8 @@ while :; do
   [ "$(timeout $((2 * factor)) wget -q -O - "http://$SERVICE:8080/" 2>/dev/null)" = "$page" ] || failed="$failed service"
   if [ -z "$failed" ]; then touch /tmp/www/proven; echo proven; sleep 3600; fi
   echo "failed:$failed"
+  round=$((round + 1))
+  if [ $((round % 3)) = 0 ] && [ $# -gt 1 ]; then shift; fi
   sleep $factor
 done
 `;
@@ -59,7 +69,7 @@ const addresses = `answers() {
 `;
 
 /**
- * The pods on the given nodes, and the two services through which they find each other.
+ * The pods on the given nodes, and the services through which they find each other.
  * @param factor what their time limits and pauses are multiplied by
  */
 export function testPodManifest(
@@ -80,7 +90,7 @@ export function testPodManifest(
   const domain = `${namespace}.svc.${dnsDomain}`;
   const objects = [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } },
-    service('peers', { clusterIP: 'None' }),
+    ...peerServices.map((name) => service(name, { clusterIP: 'None' })),
     service('page', {}),
     {
       apiVersion: 'apps/v1',
@@ -110,7 +120,7 @@ export function testPodManifest(
                 imagePullPolicy: 'IfNotPresent',
                 command: ['sh', '-c', addresses + script],
                 env: [
-                  { name: 'PEERS', value: `peers.${domain}` },
+                  { name: 'PEERS', value: peerServices.map((name) => `${name}.${domain}`).join(' ') },
                   { name: 'SERVICE', value: `page.${domain}` },
                   { name: 'WANTED', value: String(nodes.length) },
                   { name: 'TIMEOUT_FACTOR', value: String(factor) },
