@@ -11,8 +11,12 @@ export const Meter = ({ share, tone, label }: { readonly share: number; readonly
 export const usedPercent = ({ free, size }: { readonly free: number; readonly size: number }): number =>
   Math.round(100 * (1 - free / Math.max(1, size)));
 
-/** A disk as a bar: what is filled is used, as in `df`. Sizes in bytes. */
-export function DiskMeter({ free, size, label }: { readonly free: number; readonly size: number; readonly label: string }) {
+export function spaceTone({ free, size }: { readonly free: number; readonly size: number }): Tone {
   const left = free / Math.max(1, size);
-  return <Meter share={1 - left} tone={left < littleSpace / 2 ? 'bad' : left < littleSpace ? 'warn' : 'ok'} label={label} />;
+  return left < littleSpace / 2 ? 'bad' : left < littleSpace ? 'warn' : 'ok';
+}
+
+/** A disk as a bar: what is filled is used, as in `df`. Sizes in bytes. */
+export function DiskMeter({ label, ...space }: { readonly free: number; readonly size: number; readonly label: string }) {
+  return <Meter share={usedPercent(space) / 100} tone={spaceTone(space)} label={label} />;
 }

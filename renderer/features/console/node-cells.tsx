@@ -1,5 +1,5 @@
 import type { HostStatus } from '../../../shared/cluster/status.ts';
-import { DiskMeter, Meter, usedPercent } from '../../components/meter.tsx';
+import { spaceTone, type Tone, usedPercent } from '../../components/meter.tsx';
 import { consoleWords } from '../../locales/console.ts';
 import { bytes } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
@@ -20,16 +20,10 @@ export function NodeStateMark({ row: { state, isCordoned } }: { readonly row: No
 export function Load({ usage }: { readonly usage: Usage }) {
   const words = useWords(consoleWords).nodes;
   if (usage === undefined) return '–';
-  const text = words.load(usage.load.toFixed(2), usage.cpus);
   return (
-    <>
-      <span className="number">{text}</span>
-      <Meter
-        share={usage.load / Math.max(1, usage.cpus)}
-        tone={usage.load > usage.cpus ? 'warn' : 'ok'}
-        label={`${words.cpu}: ${text}`}
-      />
-    </>
+    <Figure share={usage.load / Math.max(1, usage.cpus)} tone={usage.load > usage.cpus ? 'warn' : 'ok'}>
+      {words.load(usage.load.toFixed(2), usage.cpus)}
+    </Figure>
   );
 }
 
@@ -39,11 +33,16 @@ export function Used({ usage, of }: { readonly usage: Usage; readonly of: 'memor
   const language = useLanguage();
   const space = usage?.[of];
   if (space === undefined) return '–';
-  const text = words.used(usedPercent(space), bytes(space.size, language));
   return (
-    <>
-      <span className="number">{text}</span>
-      <DiskMeter {...space} label={`${words[of]}: ${text}`} />
-    </>
+    <Figure share={usedPercent(space) / 100} tone={spaceTone(space)}>
+      {words.used(usedPercent(space), bytes(space.size, language))}
+    </Figure>
   );
 }
+
+/** A figure with a bar as its background: a `meter` has four more elements, and the table may have 1,500 of them. */
+const Figure = ({ share, tone, children }: { readonly share: number; readonly tone: Tone; readonly children: string }) => (
+  <span className={`number usage ${tone}`} style={{ backgroundSize: `${Math.min(100, Math.round(100 * share))}% 4px, 100% 4px` }}>
+    {children}
+  </span>
+);

@@ -53,17 +53,19 @@ function Table({ status }: { readonly status: ClusterStatus }) {
   }, [status]);
   return (
     <>
-      <TablePanel
-        title={words.all}
-        heads={[words.name, words.state, words.roles, words.address, words.version, words.cpu, words.memory, words.disk]}
-        rows={rows}
-        textOf={({ name, hostname = '', address, nodeAddress = '', roles = [], state }) =>
-          [name, hostname, address, nodeAddress, ...roles, words.states[state]].join(' ')
-        }
-        urgency={({ state, isCordoned }) => ['', 'warn', 'bad'].indexOf(nodeTones[state]) + Number(isCordoned)}
-      >
-        {(row) => <Row key={row.name} dir={dir} row={row} />}
-      </TablePanel>
+      <div className="live-nodes">
+        <TablePanel
+          title={words.all}
+          heads={[words.name, words.state, words.roles, words.address, words.version, words.cpu, words.memory, words.disk]}
+          rows={rows}
+          textOf={({ name, hostname = '', address, nodeAddress = '', roles = [], state }) =>
+            [name, hostname, address, nodeAddress, ...roles, words.states[state]].join(' ')
+          }
+          urgency={({ state, isCordoned }) => ['', 'warn', 'bad'].indexOf(nodeTones[state]) + Number(isCordoned)}
+        >
+          {(row) => <Row key={row.name} dir={dir} row={row} />}
+        </TablePanel>
+      </div>
       {others.length > 0 && <p className="quiet long">{words.others(others.length, others.slice(0, 20).join(', '))}</p>}
     </>
   );
