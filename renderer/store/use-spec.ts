@@ -35,6 +35,11 @@ export interface Findings {
   readonly unknown: readonly string[];
   /** Those of them that a deployment needs: all, but where nodes join an existing cluster, only those. */
   readonly lacking: readonly string[];
+  /** Computed when *Checks* shows them: the sidebar does not, and must not hold up a frame. */
+  readonly details: () => Details;
+}
+
+export interface Details {
   /** The checks that were not made. */
   readonly unmade: readonly string[];
   /** What the deployment will correct on the hosts by itself. */
@@ -69,7 +74,7 @@ function checked(spec: ClusterSpec, { hosts, bundle, summary, record: kept }: Kn
     if (host.state === 'known' && (!asks || host.facts.registry !== undefined)) facts.set(name, host.facts);
   const unknown = spec.nodes.filter(({ name }) => !facts.has(name)).map(({ name }) => name);
   if (bundle.state !== 'open' || !spec.nodes.some(({ name, roles }) => facts.has(name) && roles.includes('master')))
-    return { findings: [], unknown, lacking: unknown, unmade: [], byItself: [] };
+    return { findings: [], unknown, lacking: unknown, details: () => ({ unmade: [], byItself: [] }) };
   // on hosts that were all installed anew, a new cluster is made
   const record = kept?.stage === 'standing' && [...facts.values()].some((one) => isJoined(one, summary.uid)) ? kept : undefined;
   const joining = new Set(record && joiningIn(spec, record));
@@ -80,15 +85,20 @@ function checked(spec: ClusterSpec, { hosts, bundle, summary, record: kept }: Kn
     ...bundle.distrusted.map(signatureFinding),
     ...runChecks(site).filter(({ check }) => !withThePlan.includes(check)),
   ];
-  const connectivityCheck =
-    site.nodes.length > 1 && site.nodes.some(isNew) ? (connectivityCheckOf(site) ?? 'not-tried') : undefined;
+  const details = (): Details => {
+    const connectivityCheck =
+      site.nodes.length > 1 && site.nodes.some(isNew) ? (connectivityCheckOf(site) ?? 'not-tried') : undefined;
+    return {
+      unmade: [...withThePlan, ...(record ? [] : ofStanding), ...(connectivityCheck === 'not-tried' ? ['connections'] : [])],
+      byItself: autoFixesOf(spec, site.nodes),
+      ...(connectivityCheck && { xray: connectivityCheck }),
+    };
+  };
   return {
     // The number of masters is only certain when all hosts are known.
     findings: unknown.length === 0 ? findings : findings.filter(({ check }) => check !== 'quorum'),
     unknown,
     lacking: joining.size > 0 ? unknown.filter((name) => joining.has(name)) : unknown,
-    unmade: [...withThePlan, ...(record ? [] : ofStanding), ...(connectivityCheck === 'not-tried' ? ['connections'] : [])],
-    byItself: autoFixesOf(spec, site.nodes),
-    ...(connectivityCheck && { xray: connectivityCheck }),
+    details,
   };
 }

@@ -24,13 +24,17 @@ export type EndpointSettings = SettingsOf<typeof endpoints, EndpointId>;
 export type RegistrySettings<K extends RegistryId = RegistryId> = SettingsOf<typeof registries, K>;
 export type RuntimeSettings = SettingsOf<typeof runtimes, keyof typeof runtimes>;
 
-/** Finds the component that settings select, and computes its part of the plan from them. */
-const partOf =
-  <All extends Group, Part>(group: {
-    readonly [P in keyof All]: { readonly with: (settings: SettingsOf<All, P>) => Part };
-  }) =>
-  <K extends keyof All>(settings: SettingsOf<All, K>): Part =>
-    group[settings.kind].with(settings);
+/** Finds the component that settings select, and computes its part of the plan from them: once, since the checks ask for each node. */
+function partOf<All extends Group, Part>(group: {
+  readonly [P in keyof All]: { readonly with: (settings: SettingsOf<All, P>) => Part };
+}): <K extends keyof All>(settings: SettingsOf<All, K>) => Part {
+  const parts = new WeakMap<object, Part>();
+  return (settings) => {
+    const part = parts.get(settings) ?? group[settings.kind].with(settings);
+    parts.set(settings, part);
+    return part;
+  };
+}
 
 export const endpointOf = partOf<typeof endpoints, EndpointPart>(endpoints);
 export const networkOf = partOf<typeof networks, NetworkPart>(networks);

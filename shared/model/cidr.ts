@@ -3,7 +3,18 @@ import ipaddr from 'ipaddr.js';
 // ipaddr.js also parses octal, hexadecimal and short forms such as 010.0.0.1 and 10.1. Here they are no addresses.
 
 /** The first and the last address of a network in CIDR form, or of a range such as `10.0.0.200-10.0.0.220`; NaN for other text. */
-function range(cidr: string): readonly [number, number] {
+function range(cidr: string): Range {
+  // the checks compare each of hundreds of nodes with the same networks, within a frame of the window
+  const known = ranges.get(cidr) ?? parsedRange(cidr);
+  if (ranges.size >= 4096) ranges.clear();
+  ranges.set(cidr, known);
+  return known;
+}
+
+type Range = readonly [first: number, last: number];
+const ranges = new Map<string, Range>();
+
+function parsedRange(cidr: string): Range {
   const [from = '', to] = cidr.split('-');
   if (to !== undefined) return [toNumber(from), toNumber(to)];
   if (!ipaddr.IPv4.isValidCIDRFourPartDecimal(cidr)) return [NaN, NaN];

@@ -45,10 +45,11 @@ export function Checks() {
   const [fixing, setFixing] = useState(false);
   const [accepting, setAccepting] = useState<Alike | undefined>(undefined);
   const spec = 'spec' in drafted ? drafted.spec : undefined;
-  const { findings, unknown, lacking, unmade, byItself, xray } = useMemo(
+  const { findings, unknown, lacking, details } = useMemo(
     () => (spec === undefined ? nothingFound : findingsOf(spec, { hosts, bundle, summary, record })),
     [spec, hosts, bundle, summary, record],
   );
+  const { unmade, byItself, xray } = useMemo(details, [details]);
   const failed = [...hosts.values()].flatMap((host) => (host.state === 'failed' ? host.problems : []));
   const blockers = alike(unacceptedBlockers(findings, accepted), accepted);
   const weighing = (weight: Weight) => alike(findings, accepted).filter(([one]) => weightOf(one, accepted) === weight);
@@ -171,4 +172,4 @@ export function Checks() {
   );
 }
 
-const nothingFound: Findings = { findings: [], unknown: [], lacking: [], unmade: [], byItself: [] };
+const nothingFound: Findings = { findings: [], unknown: [], lacking: [], details: () => ({ unmade: [], byItself: [] }) };

@@ -17,15 +17,7 @@ export const flowOf = ({ kind, what }: Attempt): string => (kind === 'name' ? ki
 /** Whether no deployment has begun on a host. */
 export const isNew = ({ facts }: SiteNode): boolean => facts.cluster === undefined;
 
-function receivedBy(spec: ClusterSpec, { master, port }: SiteNode): ReturnType<typeof flowsTo> {
-  const role = master ? 'master' : 'worker';
-  const known = flowsBySpec.get(spec) ?? new Map<string, ReturnType<typeof flowsTo>>();
-  const received = known.get(`${role} ${port}`) ?? flowsTo(role, spec, port);
-  flowsBySpec.set(spec, known.set(`${role} ${port}`, received));
-  return received;
-}
-/** Hundreds of nodes have the same, and the window computes them within a frame. */
-const flowsBySpec = new WeakMap<ClusterSpec, Map<string, ReturnType<typeof flowsTo>>>();
+const receivedBy = (spec: ClusterSpec, { master, port }: SiteNode) => flowsTo(master ? 'master' : 'worker', spec, port);
 
 /** All of a node that decides what is tried. Results hold only while it stays the same. */
 export const triedAs = (spec: ClusterSpec, node: SiteNode): string =>
