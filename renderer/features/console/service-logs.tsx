@@ -22,7 +22,10 @@ export function ServiceLogs({ node, isMaster }: { readonly node: string; readonl
     (item) => (item.type === 'question' ? store.getState().ask(item.question) : setLines(item.lines)),
   );
   const view = useRef<HTMLPreElement>(null);
-  useEffect(() => void view.current?.scrollTo(0, view.current.scrollHeight), [lines, stream.state]);
+  useEffect(() => {
+    // not returned: newer browsers give a promise, which React would call
+    view.current?.scrollTo(0, view.current.scrollHeight);
+  }, [lines, stream.state]);
   const again = () => setRound(round + 1);
   return (
     <Panel
