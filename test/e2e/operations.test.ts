@@ -99,7 +99,7 @@ describe.skipIf(browser === undefined)(
       await start(page, 'Shut down');
       await ends(page, 'Cluster shut down', 'Shutdown', 'shut down');
       await look(page, 'status-shut-down', '.to-do');
-      expect(await page.locator('.main :is(.chip.bad, .problem)').count()).toBe(0);
+      await expect.poll(() => page.locator('.main :is(.chip.bad, .problem)').count()).toBe(0);
       await page.getByRole('link', { name: /^Barque/ }).click();
       await page.getByRole('row').filter({ hasText: 'shut down' }).getByRole('link').click();
       await click(page, 'Start…');
@@ -188,7 +188,7 @@ describe.skipIf(browser === undefined)(
       await look(page, 'review-setting', '.planned');
       await click(page, 'Apply');
       await ends(page, 'Settings applied', 'Reconfiguration', 'healthy');
-      expect(await bar.count()).toBe(0);
+      await expect.poll(() => bar.count()).toBe(0);
 
       await exercise(page, 'Scale out');
       await page.getByRole('combobox', { name: 'Spare host' }).waitFor();
@@ -225,7 +225,7 @@ describe.skipIf(browser === undefined)(
       await state(page, 'replacement unfinished');
       await page.getByText('No further master may fail').waitFor();
       await look(page, 'status-replacement', '.to-do');
-      expect(await page.locator('.pending-bar').count()).toBe(0);
+      await expect.poll(() => page.locator('.pending-bar').count()).toBe(0);
 
       await api['practice.mend']({ dir, host: 'spare-1', fault: 'disk-full' }, signal);
       await page.getByRole('link', { name: 'Continue to the join' }).click();

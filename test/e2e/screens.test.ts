@@ -250,7 +250,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     await open({ page: 'cluster', dir: undeployed, step: 'network' });
     const networks = page.getByRole('region', { name: 'Networks of the cluster' });
     await networks.getByRole('combobox', { name: 'CNI plugin' }).waitFor();
-    expect(await networks.getByText('Cannot be changed after the deployment').count()).toBe(3);
+    await expect.poll(() => networks.getByText('Cannot be changed after the deployment').count()).toBe(3);
     await page.getByText('Strict', { exact: true }).click();
     await page.getByText('Also an audit log').waitFor();
   });
