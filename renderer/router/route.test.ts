@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { hashOf, pageNames, parseRoute, screenNames, welcome, type Route } from './route.ts';
+import { hashOf, pageNames, parseRoute, screenNames, stepNames, welcome, type Route } from './route.ts';
 
 const route: fc.Arbitrary<Route> = fc.oneof(
   fc.constantFrom<Route>(welcome, ...pageNames.map((page) => ({ page }))),
@@ -18,7 +18,7 @@ const route: fc.Arbitrary<Route> = fc.oneof(
   fc.record({
     page: fc.constant('cluster' as const),
     dir: fc.string({ minLength: 1, unit: 'grapheme' }),
-    step: fc.constantFrom(...screenNames),
+    step: fc.constantFrom(...stepNames),
     field: fc.stringMatching(/^[\w.-]{1,64}$/),
     node: fc.option(fc.string({ minLength: 1, unit: 'grapheme' }), { nil: undefined }),
   }),
