@@ -7,7 +7,8 @@ import { useLanguage } from '../locales/language.tsx';
 /** The drawing of a cluster with its state: the same that is in the report. */
 export const Topology = ({ cluster }: { readonly cluster: DrawnCluster }) => elementOf(drawingOf(cluster, useLanguage()));
 
-const elementOf = ({ tag, attributes, children }: Svg, key?: number): ReactNode =>
+/** A drawing of the reports as elements of the page. */
+export const elementOf = ({ tag, attributes, children }: Svg, key?: number): ReactNode =>
   createElement(
     tag,
     { key, ...Object.fromEntries(Object.entries(attributes).map(([name, value]) => [propertyOf(name), value])) },

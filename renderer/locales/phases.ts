@@ -23,6 +23,7 @@ const en: Heads = {
   leave: ['Leave', 'Removal'],
   power: ['Power', 'Power'],
   maintenance: ['Nodes', 'Node maintenance'],
+  drill: ['Drill', 'Failover drill'],
 };
 
 const zh: Heads = {
@@ -44,6 +45,7 @@ const zh: Heads = {
   leave: ['移除', '移除'],
   power: ['启停', '启停'],
   maintenance: ['维护', '节点维护'],
+  drill: ['演练', '故障切换演练'],
 };
 
 /** Short names of the phases, so that all fit above the matrix; their full names are `phaseWords` (shared/operations/run). */

@@ -17,6 +17,7 @@ export const helpTopics: Readonly<
   backups: ['tasks', 'back-up-and-restore-etcd'],
   certificates: ['tasks', 'renew-certificates-also-expired-ones'],
   upgrade: ['operations', 'upgrade'],
+  drill: ['operations', 'failover-drill'],
   security: ['security', 'hardening'],
   history: ['operations', 'all-operations'],
   'make-package': ['packages', 'making-one'],

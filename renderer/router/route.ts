@@ -6,7 +6,7 @@ export const stepNames = [...deploymentSteps, 'survey'] as const;
 export type StepName = (typeof stepNames)[number];
 
 /** The pages of a deployed cluster, beside its overview. */
-export const consolePages = ['node-status', 'backups', 'certificates', 'upgrade', 'security', 'history'] as const;
+export const consolePages = ['node-status', 'backups', 'certificates', 'upgrade', 'drill', 'security', 'history'] as const;
 
 /** The screens of a cluster. */
 export const screenNames = [...stepNames, ...consolePages] as const;

@@ -29,6 +29,7 @@ export const screens: Pages<ScreenName> = {
   backups: later(async () => (await import('../features/console/backups.tsx')).Backups),
   certificates: later(async () => (await import('../features/console/certificates.tsx')).Certificates),
   upgrade: later(async () => (await import('../features/console/upgrade.tsx')).Upgrade),
+  drill: later(async () => (await import('../features/drill/drill.tsx')).Drill),
   security: later(async () => (await import('../features/console/security.tsx')).Security),
   history: later(async () => (await import('../features/console/history.tsx')).History),
   'hand-over': later(async () => (await import('../features/hand-over/hand-over.tsx')).HandOver),

@@ -45,7 +45,7 @@ function ConsolePages(props: Props) {
   const inSettings = settings.some((step) => step === current);
   return (
     <nav className="rail" aria-label={words.rail}>
-      {([undefined, 'node-status', 'backups', 'certificates', 'upgrade', 'security'] as const).map((step) => (
+      {([undefined, 'node-status', 'backups', 'certificates', 'upgrade', 'drill', 'security'] as const).map((step) => (
         <Page key={step ?? ''} {...props} step={step} />
       ))}
       <a className="page" href={hashOf({ page: 'cluster', dir, step: 'network' })}>

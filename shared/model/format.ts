@@ -19,6 +19,7 @@ export type Format =
   | 'secretName'
   | 'certificate'
   | 'days'
+  | 'outageSeconds'
   | 'count'
   | 'quota'
   | 'user'

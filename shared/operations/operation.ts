@@ -11,6 +11,7 @@ import type { StepId } from '../plan/plan.ts';
 import type { StepKind } from '../plan/step-kind.ts';
 import type { Backup } from './backup/backup.ts';
 import type { Monitoring } from './run/availability.ts';
+import type { DrillSetup } from './drill/setup.ts';
 
 /**
  * Whether an operation begins with a backup. `required`: it is refused without one. `if-etcd-answers`: the same, unless there is nothing to
@@ -73,6 +74,8 @@ export interface Intent {
   readonly cleanup?: readonly CleanupStep[];
   /** What is measured during the run. */
   readonly monitoring?: Monitoring;
+  /** What the faults among its resources need. */
+  readonly drill?: DrillSetup;
   /** What the command line prints above the steps. */
   readonly notes?: (now: number) => readonly Words[];
   /** By default a backup is required if an irreversible step is still to be done. */

@@ -20,6 +20,7 @@ export const phases = [
   'leave',
   'power',
   'maintenance',
+  'drill',
 ] as const;
 export type Phase = (typeof phases)[number];
 

@@ -27,6 +27,7 @@ export const formatsEn: Record<Format, string> = {
   certificate:
     'a certificate in PEM form, or several, with no other text: from -----BEGIN CERTIFICATE----- to -----END CERTIFICATE-----',
   days: 'a whole number of days from 1 to 36500',
+  outageSeconds: 'seconds from 0.5 to 25',
   count: 'a whole number from 1 to 1000',
   quota: 'a size from 64Mi to 64Gi: a whole number with Mi or Gi, such as 8Gi',
   user: 'a user name without spaces or colons, at most 128 characters, such as root',
@@ -65,6 +66,7 @@ export const formatsZh: Record<Format, string> = {
   secretName: '凭据的名称（不是凭据本身）：小写字母、数字、`.` 和 `-`，最多 63 个字符，例如 ssh.password',
   certificate: 'PEM 格式的证书（可以有多张），不含其他文本：从 -----BEGIN CERTIFICATE----- 到 -----END CERTIFICATE-----',
   days: '天数：1 到 36500 的整数',
+  outageSeconds: '秒数：0.5 到 25',
   count: '1 到 1000 的整数',
   quota: '64Mi 到 64Gi 的大小：整数加 Mi 或 Gi，例如 8Gi',
   user: '用户名，不含空格和冒号，最多 128 个字符，例如 root',

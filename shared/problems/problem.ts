@@ -14,6 +14,7 @@ import { documentProblems } from './documents.ts';
 import { etcdProblems } from './etcd.ts';
 import { importProblems } from './import.ts';
 import { leavingProblems } from './leaving.ts';
+import { drillProblems } from './drill.ts';
 import { maintenanceProblems } from './maintenance.ts';
 import { nodeProblems } from './node.ts';
 import { notifyProblems } from './notify.ts';
@@ -48,6 +49,7 @@ const catalog = {
   ...importProblems,
   ...leavingProblems,
   ...maintenanceProblems,
+  ...drillProblems,
   ...nodeProblems,
   ...notifyProblems,
   ...pkiProblems,

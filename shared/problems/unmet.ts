@@ -75,6 +75,11 @@ const kinds = {
     en: (host) => `the connection to ${host} is lost`,
     zh: (host) => `与 ${host} 的连接已断开`,
   },
+  'fault-heals': { en: (host) => `the fault on ${host} heals by itself`, zh: (host) => `${host} 上的故障将自行恢复` },
+  'pull-the-plug': {
+    en: (host) => `CUT THE POWER OF ${host} NOW, and switch it on again after 30 s`,
+    zh: (host) => `请现在切断 ${host} 的电源，30 秒后重新开机`,
+  },
   starting: { en: (unit) => `${unit} is still starting`, zh: (unit) => `${unit} 仍在启动` },
   'no-answer': { en: (unit) => `${unit} does not answer`, zh: (unit) => `${unit} 无应答` },
   more: { en: (count) => `${count} more`, zh: (count) => `另有 ${count} 项` },

@@ -4,6 +4,10 @@ import { drawingOf } from './topology/drawing.ts';
 import { escaped, type Svg, svgText } from './topology/svg.ts';
 import { type Report, reportText } from './report.ts';
 import { reportWords } from './words.ts';
+import { drillParagraphs, type DrillRun, latestDrill } from './drill/record.ts';
+import { timelineOf } from './drill/timeline.ts';
+import { drillWords } from './drill/words.ts';
+import type { Made } from './local-time.ts';
 
 const style = `
 body { margin: 40px auto; max-width: 960px; padding: 0 24px; color: #17212c; font: 14px/1.5 Inter, "Segoe UI", "PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC", sans-serif; }
@@ -20,25 +24,51 @@ table + table { margin-top: 20px; } .pairs { break-inside: avoid; } .pairs th:fi
   header { padding-top: 55mm; text-align: center; break-after: page; }
 }`;
 
+const isSection = (block: Block): block is Block & { kind: 'heading' } => block.kind === 'heading' && block.level === 2;
+
 /** The report as a page of its own, with a drawing of the cluster: to be read in any browser, and printed. */
 export function reportPage(report: Report, language: Language): string {
   const blocks = blocksOf(reportText(report, language));
   // what is before the first section is the cover
-  const first = blocks.findIndex((block) => block.kind === 'heading' && block.level === 2);
-  return [
-    '<!doctype html>',
-    `<html lang="${language === 'zh' ? 'zh-CN' : 'en'}">`,
-    `<head><meta charset="utf-8"><title>${escaped(reportWords[language].title(report.cluster.name))}</title><style>${style}</style></head>`,
-    '<body>',
+  const first = blocks.findIndex(isSection);
+  const drill = blocks.findIndex((block) => isSection(block) && lineText(block.line) === drillWords[language].title);
+  const afterDrill = drill < 0 ? blocks.length : blocks.findIndex((block, at) => at > drill && isSection(block));
+  return page(reportWords[language].title(report.cluster.name), language, [
     '<header>',
     ...blocks.slice(0, first).map(blockText),
     reportDrawing(report, language),
     '</header>',
-    ...blocks.slice(first).map(blockText),
+    ...blocks.slice(first, afterDrill).map(blockText),
+    ...timelines(latestDrill(report.runs), language),
+    ...blocks.slice(afterDrill).map(blockText),
+  ]);
+}
+
+/** The report of one failover drill, with the timeline of each fault. */
+export function drillPage(run: DrillRun, made: Made, language: Language): string {
+  const words = drillWords[language];
+  const title = words.heading(words.title, run.cluster);
+  return page(title, language, [
+    `<h1>${escaped(title)}</h1>`,
+    ...blocksOf(drillParagraphs(run, made, language).join('\n\n')).map(blockText),
+    ...timelines(run, language),
+    `<p>${words.signatures}</p>`,
+  ]);
+}
+
+const timelines = (run: DrillRun | undefined, language: Language): string[] =>
+  (run?.faults ?? []).map((result) => svgText(timelineOf(result, language)));
+
+const page = (title: string, language: Language, body: readonly string[]): string =>
+  [
+    '<!doctype html>',
+    `<html lang="${language === 'zh' ? 'zh-CN' : 'en'}">`,
+    `<head><meta charset="utf-8"><title>${escaped(title)}</title><style>${style}</style></head>`,
+    '<body>',
+    ...body,
     '</body>',
     '</html>\n',
   ].join('\n');
-}
 
 /** The drawing of the cluster as SVG. */
 export const reportDrawing = (report: Report, language: Language): string => svgText(drawingIn(report, language));

@@ -32,6 +32,8 @@ import {
 } from './records.ts';
 import { availabilityLines } from '../operations/run/availability.ts';
 import { type RunName, runTitles } from '../operations/requests.ts';
+import { drillParagraphs, latestDrill } from './drill/record.ts';
+import { drillWords } from './drill/words.ts';
 
 /** The record that keys and passwords on this machine were erased after the hand-over. */
 export interface Erasure {
@@ -79,6 +81,7 @@ export function reportText(report: Report, language: Language, reader: Reader = 
   const r = recordWords[language];
   const { made, owner = '' } = report;
   const { cluster, practice, networks, nodes, versions, certificates, runs, unreadable = [], accepted, erasure, scan } = report;
+  const drill = latestDrill(runs);
   const sections = [
     `# ${w.title(markdownCell(cluster.name))}`,
     ...(practice === true ? [`**${practiceWords[language].note}**`] : []),
@@ -103,6 +106,7 @@ export function reportText(report: Report, language: Language, reader: Reader = 
     section(r.openPoints, accepted.length === 0 ? w.noneAccepted : tableOf(r.pointColumns, pointRows(accepted, language))),
     section(r.renewals, tableOf(r.renewalColumns, renewalRows(certificates, owner, made, language))),
     ...recordSections(report, language),
+    ...(drill ? [section(drillWords[language].title, ...drillParagraphs(drill, made, language))] : []),
     section(
       w.versions,
       table(

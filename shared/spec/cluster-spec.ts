@@ -354,6 +354,20 @@ export const backup = z.strictObject({
 });
 export type BackupSpec = z.infer<typeof backup>;
 
+/** The most is such that a fault ends before Kubernetes gives up its node and evicts pods. */
+const outageSeconds = z.number(as('outageSeconds')).min(0.5, as('outageSeconds')).max(25, as('outageSeconds'));
+
+/** The budgets of a failover drill. */
+export const drillBudget = z.strictObject({
+  apiSeconds: setting(outageSeconds.default(10), {
+    about: { en: 'the longest outage of the API that passes', zh: 'API 允许的最长中断（秒）' },
+  }),
+  workloadSeconds: setting(outageSeconds.default(5), {
+    about: { en: 'the same for DNS, Services and the pod network', zh: 'DNS、Service 和 Pod 网络允许的最长中断（秒）' },
+  }),
+});
+export type DrillBudget = z.infer<typeof drillBudget>;
+
 const etcd = z.strictObject({
   topology: setting(z.enum(['external', 'stacked']).default('external'), {
     about: {
@@ -541,6 +555,13 @@ export const clusterSpec = z.strictObject({
   backup: setting(backup.optional(), {
     about: { en: 'backups of etcd that the masters make by themselves', zh: 'master 自动进行的 etcd 备份' },
     later: 'deploy',
+  }),
+  drill: setting(drillBudget.optional(), {
+    about: {
+      en: 'the budgets of the [failover drill](handbook/operations.md#failover-drill)',
+      zh: '[故障切换演练](handbook/operations.zh-CN.md#故障切换演练)的中断上限',
+    },
+    later: 'operators-own',
   }),
   /** One that is no longer listed stays in the cluster. */
   applications: setting(z.array(application, as('list')).default([]), {

@@ -65,6 +65,11 @@ describe.skipIf(browser === undefined)(
   () => {
     test('backup, restore, defragmentation, renewal, verification, shutdown, start and deletion', async () => {
       const { page } = await opened(3, 0);
+      await openPage(page, 'Failover drill');
+      await page.getByText('Practice hosts have no traffic to measure.').waitFor();
+      await page.getByRole('checkbox', { name: 'Keepalived frozen' }).waitFor();
+      await look(page, 'drill-choice', '.banner');
+      await lookAtStatus(page);
       const toBackup = await clicksOf(page, async () => {
         await click(page, 'Back up…');
         await start(page, 'Back up');

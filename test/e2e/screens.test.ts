@@ -4,7 +4,7 @@ import { addOnIds } from '../../shared/components/chosen.ts';
 import { settingsIn } from '../../renderer/components/settings.ts';
 import { gridColumns } from '../../renderer/features/nodes/grid-model.ts';
 import { hashOf, type Route } from '../../renderer/router/route.ts';
-import { complaintsOf, launch, newPage, photograph, seriousFaults } from './face.ts';
+import { complaintsOf, launch, newPage, photograph, savedBy, seriousFaults } from './face.ts';
 import { provideBrowser } from './needs.ts';
 import { treeFaults } from './screen-reader.ts';
 import { serveStage, type StagePage } from './stage-page.ts';
@@ -31,6 +31,7 @@ const screens: readonly (readonly [name: string, route: Route, settled: string])
   ['node-status', { page: 'cluster', dir, step: 'node-status' }, '.node-row'],
   ['node', { page: 'cluster', dir, step: 'node-status', node: 'm1' }, '.service-log'],
   ['backups', { page: 'cluster', dir, step: 'backups' }, 'tbody tr'],
+  ['drill', { page: 'cluster', dir, step: 'drill' }, '.drill-timelines svg'],
   ['hand-over', { page: 'cluster', dir, step: 'hand-over' }, '.report'],
   ['run', { page: 'cluster', dir, step: 'deploy' }, '.matrix'],
 ];
@@ -158,6 +159,17 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     await page.getByText('Barque 0.1.0').waitFor();
     await page.getByPlaceholder('prod').fill('demo');
     await page.getByText('There is a cluster with this name already').waitFor();
+  });
+
+  test('a failed drill shows its cause and is saved as a report; its run has a line for each fault', async () => {
+    await open({ page: 'cluster', dir, step: 'drill' });
+    await page.getByText(/^w1: An outage exceeded its budget: Cluster DNS/).waitFor();
+    await expect.poll(() => page.locator('tbody .chip').allInnerTexts()).toEqual(['passed', 'FAILED']);
+    const { name, content } = await savedBy(page, () => page.getByRole('button', { name: 'Save the report' }).click());
+    expect([name, content.toString().match(/<svg/g)?.length]).toEqual(['demo-drill.en.html', 2]);
+    await page.getByRole('link', { name: 'Show the run' }).click();
+    await page.getByRole('heading', { level: 1, name: 'The drill failed' }).waitFor();
+    await page.getByText('Worker isolated (w1): FAILED; longest outage 15 s (Cluster DNS)').waitFor();
   });
 
   test('a long table begins with what is wrong, shows all its rows on request, and is filtered', async () => {

@@ -15,6 +15,7 @@ import { bundleOf, clusterUid, factsOf, specOf, planFor } from '../fixtures/site
 import { nothingMade } from './making.ts';
 import { lookAtCluster, nodeDetails, savedBackups } from './pretend-status.ts';
 import { pause, PretendRun } from './pretend-run.ts';
+import { failedDrill } from '../fixtures/drill.ts';
 
 const created = '2026-11-22T08:00:00.000Z';
 
@@ -31,6 +32,9 @@ const addOnImages = publishedOf(addOnChoices.flatMap(({ images }) => images)).ma
 }));
 /** Of every bundle here. */
 const manifest = { ...usual, parts: [...usual.parts, ...addOnFiles, ...addOnImages] };
+
+/** In the history of every cluster that has a run. */
+const drill = { id: 'drill', operation: 'drill', startedAt: 0, outcome: 'failed', live: false } as const;
 
 interface Cluster {
   summary: ClusterSummary;
@@ -299,11 +303,12 @@ export function stageEngine(options: StageOptions): Engine {
     'runs.verify': async ({ dir }) => Promise.resolve(begin(dir)),
     'runs.resume': async ({ dir }) => Promise.resolve(begin(dir)),
     'runs.follow': async function* (which, signal) {
-      yield* runOf(which).follow(signal);
+      if (which.run === drill.id) yield { type: 'events', events: [...failedDrill] };
+      else yield* runOf(which).follow(signal);
     },
     'runs.list': ({ dir }) => {
       const { run } = clusterOf(dir).summary;
-      return Promise.resolve(run === undefined ? [] : [{ ...run, live: run.outcome === undefined }]);
+      return Promise.resolve(run === undefined ? [] : [{ ...run, live: run.outcome === undefined }, drill]);
     },
     'runs.pause': (which) => {
       runOf(which).paused = true;

@@ -31,6 +31,7 @@ const applications = shared('components/application');
  * every scenario deploys a cluster first. That alone does not count: `smoke` and `stacked` cover it.
  */
 export const covered: Readonly<Record<string, readonly string[]>> = {
+  drill: [...endpoint, ...shared('operations/drill'), ...engine('operations/drill', 'cluster/availability')],
   smoke: [...deployment, ...shared('catalog'), ...engine('bundle/fetch')],
   stacked: deployment,
   version: [...shared('catalog', 'templates')],

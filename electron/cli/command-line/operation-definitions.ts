@@ -9,6 +9,8 @@ import type { RequestMaker } from '../commands/operation.ts';
 import { define, hosts } from './define.ts';
 import type { CommandDefinition } from './definition.ts';
 import { monitorFields, mostServices } from '../../../shared/operations/monitor-fields.ts';
+import { timedFaults } from '../../../shared/plan/resources/fault.ts';
+import { drillRequest } from '../../../shared/operations/drill/request.ts';
 
 /** Loads the command that runs the request that `requestOf` makes from the arguments. */
 const operation = (requestOf: RequestMaker) => async (): Promise<Command> =>
@@ -115,6 +117,24 @@ export const operationDefinitions: readonly CommandDefinition[] = [
         throw wrongValue(`--batch ${batch}`, `1 … ${limits.nodes}`);
       const size = batch === undefined ? undefined : Number(batch);
       return { operation: 'upgrade', bundle, accepted: [], batch: size, discardEdits, ...rollingOptions(given) };
+    }),
+  ),
+  define(
+    {
+      words: 'drill',
+      about: { en: 'inject one fault at a time, and measure the failover', zh: '故障切换演练：逐个注入故障并测量中断时间' },
+      oneOf: ['file', 'workspace'],
+      options: [...hosts, 'fault', 'reboot', 'unplug', 'service', 'skip-backup', 'dry-run', 'markdown'],
+      json: ['run', 'plan'],
+      examples: ['drill -w prod.barque', 'drill -w prod.barque --fault etcd-leader --unplug m1'],
+    },
+    operation((given, ordered) => {
+      const { success, data: faults } = drillRequest.shape.faults.safeParse(
+        given.fault.length > 0 ? [...new Set(given.fault)] : undefined,
+      );
+      if (!success) throw wrongValue('--fault', timedFaults.join(', '));
+      const { reboot, unplug } = given;
+      return { operation: 'drill', ordered, faults, reboot, unplug, services: rollingOptions(given).services };
     }),
   ),
   define(

@@ -2,6 +2,7 @@ import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { leafGroups } from '../../../shared/cluster/certificates/leaf-groups.ts';
 import type { Words } from '../../../shared/model/language.ts';
 import { presets } from '../../../shared/spec/example.ts';
+import { timedFaults } from '../../../shared/plan/resources/fault.ts';
 
 /** An option of the command line. */
 export interface OptionDefinition {
@@ -218,6 +219,22 @@ export const options = define({
       en: 'measure the availability of this Service meanwhile; may be repeated',
       zh: '在此期间监测该 Service 的可用性；可重复指定',
     },
+  },
+  fault: {
+    value: { en: 'NAME', zh: '名称' },
+    repeated: true,
+    about: {
+      en: `only this fault; may be repeated: ${timedFaults.join(', ')}`,
+      zh: `只注入该故障，可重复指定：${timedFaults.join('、')}`,
+    },
+  },
+  reboot: {
+    value: { en: 'NODE', zh: '节点' },
+    about: { en: 'at the end, reboot this node without a drain', zh: '最后重启该节点，不先排空' },
+  },
+  unplug: {
+    value: { en: 'NODE', zh: '节点' },
+    about: { en: "at the end, wait for you to cut this node's power", zh: '最后等待您切断该节点的电源' },
   },
   base: {
     value: { en: 'BUNDLE', zh: '离线包' },

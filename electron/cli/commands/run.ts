@@ -9,6 +9,7 @@ import { openProgress } from '../progress/open.ts';
 import type { Session } from '../session.ts';
 import type { Invocation } from './command.ts';
 import { type Availability, availabilityLines } from '../../../shared/operations/run/availability.ts';
+import { faultLine } from '../../../shared/operations/drill/verdict.ts';
 
 const texts = {
   en: {
@@ -19,6 +20,7 @@ const texts = {
     start: 'Start?',
     declined: 'Nothing was started.',
     done: 'Done.',
+    report: (path: string) => `The report is in ${path}`,
     skipped: (step: string, cost: string) => `Skipped: ${step}. ${cost}`,
     skippable: (flags: string) => `These failed steps can be skipped: ${flags}`,
     resume: (flags: string) => `Finished steps are kept. After removing the cause, continue with: barque resume ${flags}`,
@@ -31,6 +33,7 @@ const texts = {
     start: '开始吗？',
     declined: '没有开始任何操作。',
     done: '已完成。',
+    report: (path: string) => `报告位于 ${path}`,
     skipped: (step: string, cost: string) => `已跳过：${step}。${cost}`,
     skippable: (flags: string) => `失败的步骤中可以跳过：${flags}`,
     resume: (flags: string) => `已完成的步骤会保留。排除故障后继续：barque resume ${flags}`,
@@ -73,6 +76,7 @@ export async function runInTerminal(
     event: (event) => {
       if (event.type === 'run-finished') measured = event.availability ?? [];
       progress.event(event);
+      if (event.type === 'fault-measured') progress.note(faultLine(event.result, language));
     },
   };
   try {
@@ -85,7 +89,7 @@ export async function runInTerminal(
       until: until?.getTime(),
       allowUnsigned: given['allow-unsigned'],
     };
-    const { ended, announced } = await startRun({ ...options, reaching: () => Promise.resolve(session) }, listener, signal);
+    const { run, ended, announced } = await startRun({ ...options, reaching: () => Promise.resolve(session) }, listener, signal);
     const end = await ended;
     if (end === 'declined') {
       progress.note(say.declined);
@@ -95,6 +99,10 @@ export async function runInTerminal(
     for (const line of availabilityLines(measured, language)) progress.note(line);
     console.problems(end.problems);
     console.problems(await announced);
+    if (request.operation === 'drill') {
+      const path = await (await import('../../engine/use-cases/drill.ts')).saveDrillReport(session.workspace, run);
+      if (path !== undefined) progress.note(say.report(path));
+    }
     for (const line of await lastLines(request, end, session, language, signal)) progress.note(line);
     return exit[end.outcome];
   } finally {

@@ -129,6 +129,7 @@ export async function prepareClusterOperation<Request extends OperationRequest>(
     cleanup: [...snapshotCleanup(backup.steps), ...(intent.cleanup ?? [])],
     // practice hosts have no network
     monitoring: workspace.cluster.practice ? undefined : intent.monitoring,
+    drill: intent.drill,
     salvage: (result, abort) => keepUntested(plan.steps, result, fleet.nodes, keeper, abort),
     finish: async () => {
       const stay = new Set((intent.after(record) ?? record).nodes.map(({ name }) => name));

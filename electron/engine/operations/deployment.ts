@@ -21,6 +21,7 @@ import type { Workspace } from '../workspace/workspace.ts';
 import type { Recording } from './current-record.ts';
 import type { RunResult } from '../util/scheduler/steps.ts';
 import type { Monitoring } from '../../../shared/operations/run/availability.ts';
+import type { DrillSetup } from '../../../shared/operations/drill/setup.ts';
 
 /** What a deployment needs. */
 export interface DeploymentOptions extends SecretKeeper {
@@ -58,6 +59,7 @@ export interface Deployment extends Omit<DeploymentOptions, 'conceal'> {
   /** The steps that run after a failure or a cancel. */
   readonly cleanup?: readonly CleanupStep[];
   readonly monitoring?: Monitoring | undefined;
+  readonly drill?: DrillSetup | undefined;
   /** Saves what it can after a failure or a cancel, before the clean-up steps; returns what the operator should know. */
   readonly salvage?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
   /** What remains to be done on this machine at the end, while the run still holds the leases. @throws {ProblemError} */

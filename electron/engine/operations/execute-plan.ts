@@ -30,6 +30,8 @@ import { saveFormerRecord, retireRecord } from '../workspace/record.ts';
 import { RecordStore } from '../cluster/replicas.ts';
 import { changesRecord, refuseReplaced, refuseStale, refuseUnsafe } from './current-record.ts';
 import { adminCredentials, type Monitor, startMonitor } from '../cluster/availability/monitor.ts';
+import { Drill } from './drill/drill.ts';
+import type { ResourceContext } from '../resources/context.ts';
 
 /** How to carry out a deployment. */
 export interface ExecutionOptions {
@@ -112,6 +114,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
   const reconnecting = new Reconnecting(reach, (host) => fleet.nodes.has(host), options.persistence);
   let supply: Supply | undefined;
   let monitor: Monitor | undefined;
+  const drill = deployment.drill && new Drill(deployment.drill, fleet.nodes);
   try {
     const { run, speed } = options;
     emit({
@@ -126,7 +129,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     supply = lease ? await supplyOf(deployment, all) : undefined;
     monitor = lease ? await monitorOf(deployment, all) : undefined;
     const lanes = supply ? { ...limits, sending: limits.overall } : limits;
-    const perform = performer(deployment, options, emit, reconnecting, supply, store);
+    const perform = performer(deployment, options, emit, reconnecting, { supply, inject: drill?.inject }, store);
     const late: StepId[] = [];
     const inTime: typeof perform = (step, abort) => {
       monitor?.stepStarts(step);
@@ -137,6 +140,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     };
     let result = await runSteps(plan.steps, inTime, lanes, emit, all, options.pausing);
     if (late.length > 0) result = { ...result, problems: [...result.problems, problem('run.window-over', { steps: late })] };
+    if (drill) result = drill.judged(result);
     if (result.outcome === 'success') {
       const ended = await reconnecting
         .lasting(
@@ -188,6 +192,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     return result;
   } finally {
     monitor?.stop();
+    drill?.stop();
     await supply?.close();
     if (lease) await drop();
     await journal.close();
@@ -216,7 +221,7 @@ function performer(
   options: ExecutionOptions,
   emit: (happening: RunEventBody) => void,
   reconnecting: Reconnecting,
-  supply: Supply | undefined,
+  means: Pick<ResourceContext, 'supply' | 'inject'>,
   store: RecordStore,
 ) {
   const { diffs, contextOf } = deployment;
@@ -239,7 +244,7 @@ function performer(
       await store.replicate(signal);
     }
     const told = boundedOutput((event) => emit({ ...event, step: step.id }));
-    const context = { ...contextOf(step.host, told, signal), supply };
+    const context = { ...contextOf(step.host, told, signal), ...means };
     const lost = new Set<string>();
     const waiting = (host: string) => {
       lost.add(host);

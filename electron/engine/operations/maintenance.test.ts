@@ -87,3 +87,10 @@ it('a command that fails stops the run before the reboot', async () => {
   });
   expect([steps, await cordoned()]).toEqual([[], ['worker-1']]);
 });
+
+it('practice hosts get no drill, which would measure nothing', async () => {
+  ({ practice, spec } = await savedCluster(3, 1));
+  await expect(practice.operate({ ...reboot, operation: 'drill' }, { spec })).rejects.toMatchObject({
+    problems: [{ code: 'drill.practice' }],
+  });
+});

@@ -4,6 +4,7 @@ import type { HealthCheckResource } from '../../../shared/plan/resources/health-
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { RunEventBody } from '../../../shared/operations/run/event.ts';
 import type { Node } from '../node/node.ts';
+import type { FaultResource } from '../../../shared/plan/resources/fault.ts';
 
 /** The blobs of the bundle, by digest (`sha256:...`). */
 export interface Blobs {
@@ -34,7 +35,7 @@ export interface Arrivals {
 type WithoutStep<E> = E extends unknown ? Omit<E, 'step'> : never;
 /** Events about the resources of a step; the runner adds the step's id and the time. */
 export type ResourceEvent = WithoutStep<
-  Extract<RunEventBody, { type: 'resource-changing' | 'resource-changed' | 'step-progress' | 'step-output' | 'step-waiting' }>
+  Extract<RunEventBody, { type: `resource-${string}` | `fault-${string}` | 'step-progress' | 'step-output' | 'step-waiting' }>
 >;
 
 /** Everything that is needed to observe and apply resources. */
@@ -49,6 +50,8 @@ export interface ResourceContext {
   readonly cluster: string;
   readonly emit: (event: ResourceEvent) => void;
   readonly prove: (resource: HealthCheckResource, context: ResourceContext) => Promise<void>;
+  /** Absent unless the run is a drill. */
+  readonly inject?: ((resource: FaultResource, context: ResourceContext) => Promise<void>) | undefined;
   /**
    * Copies a snapshot into the workspace; absent if the run may not store any. `progress` gets the bytes that have arrived, and
    * the total.

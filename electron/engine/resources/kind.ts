@@ -53,6 +53,8 @@ export interface ReconcileState {
 
 /** A kind that tests something and changes nothing that lasts. */
 export interface HealthCheckKind<R> extends Diffable<R> {
+  /** Its step counts as one that has changed something. */
+  readonly disturbs?: true;
   readonly prove: (resource: R, context: ResourceContext) => Promise<void>;
 }
 

@@ -37,8 +37,10 @@ export async function reconcile(resources: readonly Resource[], context: Resourc
     // earlier resources may have changed what this one depends on, or this one itself; a test may have waited for minutes
     const now = changed || waited ? await lookAgain() : known;
     waited ||= 'prove' in kind;
-    if ('prove' in kind) await kind.prove(first, context);
-    else if (diffResource(first, now).state === 'unsatisfied') {
+    if ('prove' in kind) {
+      await kind.prove(first, context);
+      changed ||= kind.disturbs === true;
+    } else if (diffResource(first, now).state === 'unsatisfied') {
       await changing(
         [first],
         context,

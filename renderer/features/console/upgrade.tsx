@@ -1,4 +1,4 @@
-import { TagsInput, TextInput } from '@mantine/core';
+import { TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { upgradeBundleOf } from '../../../shared/bundle/practice/practice.ts';
 import { type ClusterStatus, supportOf } from '../../../shared/cluster/status.ts';
@@ -8,13 +8,13 @@ import { useLanguage, useWords } from '../../locales/language.tsx';
 import { maintenanceWords } from '../../locales/maintenance.ts';
 import { offerOf } from '../../locales/operations.ts';
 import { useCluster, useDraft } from '../../store/use-cluster.tsx';
-import { mostServices, serviceName } from '../../../shared/operations/monitor-fields.ts';
 import { Screen } from '../../components/screen.tsx';
 import { consoleWords } from '../../locales/console.ts';
 import { shell } from '../../locales/shell.ts';
 import { FlowButton } from './flow-button.tsx';
 import { ResumeUpgrade } from './resume-upgrade.tsx';
 import { WithStatus } from './with-status.tsx';
+import { areServices, ServicesInput } from '../../components/services-input.tsx';
 
 /** The versions that the nodes run, how long they are supported, and the bundle to upgrade them with. */
 export function Upgrade() {
@@ -66,7 +66,6 @@ function Target({ variant }: { readonly variant: 'filled' | 'default' }) {
   const present = useDraft((draft) => draft.bundle);
   const [bundle, setBundle] = useState(practice ? upgradeBundleOf(present) : '');
   const [services, setServices] = useState<string[]>([]);
-  const isWrong = services.some((name) => !serviceName.safeParse(name).success);
   return (
     <Panel title={words.upgrade}>
       <div className="stack">
@@ -76,21 +75,12 @@ function Target({ variant }: { readonly variant: 'filled' | 'default' }) {
           value={bundle}
           onChange={(event) => setBundle(event.currentTarget.value)}
         />
-        {!practice && (
-          <TagsInput
-            label={words.services}
-            description={words.servicesHint}
-            error={isWrong && words.servicesWrong}
-            maxTags={mostServices}
-            value={services}
-            onChange={setServices}
-          />
-        )}
+        {!practice && <ServicesInput value={services} onChange={setServices} />}
         <div className="buttons">
           <BrowseButton size="xs" title={words.bundle} wanted="bundle" choose={setBundle} />
           <FlowButton
             variant={variant}
-            disabled={bundle.trim() === '' || isWrong}
+            disabled={bundle.trim() === '' || !areServices(services)}
             flow={() => ({ operation: 'upgrade', bundle: bundle.trim(), accepted: [], services })}
           >
             {offerOf('upgrade', language)}

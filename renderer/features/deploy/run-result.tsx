@@ -7,7 +7,7 @@ import { useLanguage, useWords } from '../../locales/language.tsx';
 import { hashOf, type ScreenName } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 
-type Next = Extract<ScreenName, 'hand-over' | 'confirm' | 'node-status' | 'backups' | 'certificates'> | 'overview';
+type Next = Extract<ScreenName, 'hand-over' | 'confirm' | 'node-status' | 'backups' | 'certificates' | 'drill'> | 'overview';
 
 /** The page that follows a successful run. */
 export function nextAfter({ operation = 'deploy', variant, nodes = [] }: RunName): Next {
@@ -15,6 +15,7 @@ export function nextAfter({ operation = 'deploy', variant, nodes = [] }: RunName
   if (variant === 'clean' || (operation === 'leave' && variant === 'replace')) return 'confirm';
   if (operation === 'deploy' && variant === undefined) return 'hand-over';
   if (operation === 'back-up' || operation === 'reset') return 'backups';
+  if (operation === 'drill') return 'drill';
   if (operation === 'renew') return 'certificates';
   return nodes.length > 0 && variant !== 'replace' ? 'node-status' : 'overview';
 }

@@ -36,6 +36,7 @@ import { ConfirmResume } from './confirm-resume.tsx';
 import { availabilityLines } from '../../../shared/operations/run/availability.ts';
 import { useCall } from '../../api/use-call.ts';
 import { NextStep, RunResult } from './run-result.tsx';
+import { faultLine } from '../../../shared/operations/drill/verdict.ts';
 
 /**
  * With at most this many hosts there is space below the matrix for running steps and output; with more the matrix uses the whole
@@ -70,6 +71,11 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const hosts = useStore(live, (state) => state.hosts.length);
   const skipped = useStore(live, (state) => state.counts.skipped);
   const availability = useStore(live, (state) => state.availability);
+  const faults = useStore(live, (state) => state.faults);
+  const measured = [
+    ...availabilityLines(availability ?? [], language),
+    ...(faults ?? []).map((fault) => faultLine(fault, language)),
+  ];
   // null if it was closed; undefined if nothing was selected, so that a failed cell is shown
   const [chosen, choose] = useState<Selected | null | undefined>(undefined);
   const [timeoutFactor, setTimeoutFactor] = useState(1);
@@ -110,7 +116,8 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
     await store.getState().refresh();
   });
   const interrupted = over && unfinished;
-  const canResume = isLatest && !lost && !goesOn && stage !== 'finished' && status !== 'success';
+  const isOpen = isLatest && !lost && !goesOn && stage !== 'finished' && status !== 'success';
+  const canResume = isOpen && operation !== 'drill';
   const summary = useCluster((known) => known.summary);
   const draft = useCluster((known) => known.draft);
   const bundle = useCluster((known) => known.bundle);
@@ -183,9 +190,9 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
       {total > 0 && <RunSummary store={live} title={title} now={now} over={!goesOn} goesOn={goesOn && !paused} />}
       {status === 'success' && over && named && <RunResult run={named} isLatest={isLatest} />}
       {cards}
-      {availability && (
+      {measured.length > 0 && (
         <ul>
-          {availabilityLines(availability, language).map((line) => (
+          {measured.map((line) => (
             <li key={line}>{line}</li>
           ))}
         </ul>
@@ -249,6 +256,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
       );
     // the next run of a replacement may be about to appear
     if (status === 'success') return stage === 'running' ? undefined : <NextStep run={{ ...named, operation }} />;
+    if (operation === 'drill') return <NextStep run={{ operation }} />;
     // the problem's card has the button already
     if (!canResume || problems.length > 0) return undefined;
     if (changed)

@@ -65,6 +65,7 @@ export function verify(site: Site): StepDraft[] {
     risk: 'read-only',
     resources: [{ kind: 'proof', proof: healthCheck, timeoutSeconds }],
   });
+  const hasNewNodes = site.scope.kind === 'create' || site.scope.joining.size > 0;
   const ready = [stepId(healthChecks.nodesReady, first)];
   return [
     prove(healthChecks.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, [
@@ -96,6 +97,9 @@ export function verify(site: Site): StepDraft[] {
       node: first,
       needs: [stepId(healthChecks.systemPodsReady, first)],
       resources: [
+        ...(hasNewNodes && nodes.length > 1
+          ? [{ kind: 'proof', proof: { name: 'dns-spread' }, timeoutSeconds: 60 } as const]
+          : []),
         {
           kind: 'proof',
           proof: {

@@ -1,16 +1,28 @@
-import type { Language, Words } from '../../model/language.ts';
+import type { Language } from '../../model/language.ts';
+import { probeName } from '../../model/probe-names.ts';
 
 /** A request that is repeated during a run, from a node of the cluster. */
-export type Probe = { readonly id: string; readonly address: string; readonly port: number } & (
+export type Probe = {
+  readonly id: string;
+  readonly address: string;
+  readonly port: number;
+  /** By default that of the monitoring. */
+  readonly periodMs?: number;
+} & (
   | {
       readonly kind: 'api';
       readonly path: string;
-      /** The object to apply. Without one the request is a GET. */
-      readonly applies?: object;
+      /** Applies ConfigMaps below `path` whose names begin like this. Without it the request is a GET. */
+      readonly writes?: string;
+      /** All requests share one HTTP/2 connection, as those of a kubelet do. */
       readonly reusesConnection?: boolean;
+      /** The address of the API server that this connection should lead to at first, if a load balancer leads there. */
+      readonly servedBy?: string;
     }
   /** Asks for the address of `name`, over TCP. */
   | { readonly kind: 'dns'; readonly name: string }
+  /** Expects the status 200. */
+  | { readonly kind: 'http'; readonly path: string }
   /** Opens a connection. */
   | { readonly kind: 'tcp' }
 );
@@ -99,15 +111,6 @@ const lengthOf = ({ from, to }: Outage): number => to - from;
 /** In ms. @param during only outages that overlap this time count, and those whole */
 export const longestOutage = ({ outages }: Availability, during: Outage = { from: 0, to: Infinity }): number =>
   Math.max(0, ...outages.filter(({ from, to }) => from < during.to && to > during.from).map(lengthOf));
-
-const names: Readonly<Record<string, Words>> = {
-  api: { en: 'API reads', zh: 'API 读取' },
-  dns: { en: 'Cluster DNS', zh: '集群 DNS' },
-};
-
-/** The ids of other probes, such as `service default/shop`, are their names in both languages. */
-export const probeName = (id: string, language: Language): string =>
-  (Object.hasOwn(names, id) ? names[id]?.[language] : undefined) ?? id;
 
 /** One line for each probe. */
 export const availabilityLines = (results: readonly Availability[], language: Language): string[] =>

@@ -3,6 +3,7 @@ import { phases } from '../../plan/plan.ts';
 import { problem } from '../../problems/problem-schema.ts';
 import type { RunEvent } from './event.ts';
 import type { Skip } from './skipping.ts';
+import { faultNames } from '../../plan/resources/fault.ts';
 
 const at = z.int().min(0).describe('milliseconds since the epoch');
 const step = z.string().min(1);
@@ -27,6 +28,25 @@ const availability = z.strictObject({
   outages: z.array(z.strictObject({ from: at, to: at })).describe('the longest times in which no request succeeded'),
 });
 
+const fault = z.enum(faultNames);
+const faultResult = z.strictObject({
+  fault,
+  host: z.string(),
+  from: z.string().describe('the node that sent the requests'),
+  isBalanced: z.boolean().describe('whether a load balancer is in front of the API servers'),
+  injectedAt: at,
+  healedAt: at,
+  recoveredAt: at.optional().describe('when the health checks passed again'),
+  endedAt: at,
+  holders: z.array(z.string()).optional().describe('the masters that had the VIP late in the fault'),
+  probes: z.array(
+    availability.extend({
+      budgetMs: z.int().min(0).describe('the longest outage that passes'),
+      errors: z.array(z.strictObject({ from: at, to: at })).describe('the times in which any request failed'),
+    }),
+  ),
+});
+
 /** The schema of a `RunEvent` from a journal or another process. */
 export const runEvent: z.ZodType<RunEvent> = z.discriminatedUnion('type', [
   z.strictObject({
@@ -49,6 +69,8 @@ export const runEvent: z.ZodType<RunEvent> = z.discriminatedUnion('type', [
   z.strictObject({ at, type: z.literal('resource-changed'), step, what: z.string() }),
   z.strictObject({ at, type: z.literal('step-output'), step, line: z.string().describe('what a command on the host printed') }),
   z.strictObject({ at, type: z.literal('step-waiting'), step, what: z.string().describe('such as `nodes-ready: w1`') }),
+  z.strictObject({ at, type: z.literal('fault-injected'), step, fault, host: z.string() }),
+  z.strictObject({ at, type: z.literal('fault-measured'), step, result: faultResult }),
   z.strictObject({ at, type: z.literal('step-skipped'), step, by: z.string().describe('who decided it'), decided: at }),
   z.strictObject({
     at,

@@ -1,6 +1,8 @@
 import type { Problem } from '../../problems/problem.ts';
 import type { Phase, StepId } from '../../plan/plan.ts';
 import type { Availability } from './availability.ts';
+import type { FaultName } from '../../plan/resources/fault.ts';
+import type { FaultResult } from './fault-result.ts';
 
 /** The result of a step; `skipped` if somebody decided to continue without it. */
 export type Outcome = 'satisfied' | 'changed' | 'skipped' | 'failed' | 'cancelled';
@@ -29,6 +31,9 @@ export type RunEventBody =
   | { readonly type: 'step-output'; readonly step: StepId; readonly line: string }
   /** What a running step waits for, in the words of a health check (`nodes-ready: w1`). */
   | { readonly type: 'step-waiting'; readonly step: StepId; readonly what: string }
+  /** A drill has injected a fault, which heals by itself. */
+  | { readonly type: 'fault-injected'; readonly step: StepId; readonly fault: FaultName; readonly host: string }
+  | { readonly type: 'fault-measured'; readonly step: StepId; readonly result: FaultResult }
   /** The step is left out: who decided that, and when (ms since the epoch). */
   | { readonly type: 'step-skipped'; readonly step: StepId; readonly by: string; readonly decided: number }
   | { readonly type: 'step-finished'; readonly step: StepId; readonly outcome: Outcome; readonly problems: readonly Problem[] }

@@ -42,6 +42,10 @@ export function reduce(state: RunState, event: RunEvent): RunState {
         waitingFor: event.what,
         since: step.waitingFor === event.what ? step.since : at,
       }));
+    case 'fault-injected':
+      return onStep(state, at, event.step, (step) => step);
+    case 'fault-measured':
+      return { ...state, at, faults: [...(state.faults ?? []), event.result] };
     case 'step-skipped': {
       const { by, decided } = event;
       return onStep(state, at, event.step, (step) => ({ ...step, skip: { by, at: decided } }));

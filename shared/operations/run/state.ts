@@ -3,6 +3,7 @@ import type { Problem } from '../../problems/problem.ts';
 import type { Outcome, RunOutcome, StepSummary } from './event.ts';
 import { Vector } from './vector.ts';
 import type { Availability } from './availability.ts';
+import type { FaultResult } from './fault-result.ts';
 
 export type StepStatus = 'waiting' | 'running' | Outcome;
 
@@ -77,6 +78,8 @@ export interface RunState {
   /** First the problems of steps, in the order in which they occurred, then those of the run itself. */
   readonly problems: readonly Problem[];
   readonly availability?: readonly Availability[];
+  /** Of a drill: what was measured so far. */
+  readonly faults?: readonly FaultResult[];
 }
 
 export const initialRunState: RunState = {

@@ -5,7 +5,7 @@ import type { ResourceKind } from './resource-kind.ts';
 
 /**
  * A health check of the whole cluster, read-only but for `pod-network`, which runs pods and removes them, and for `stands-aside`,
- * `follows`, `etcd-compacted` and `etcd-disarmed`, which establish what they check: it holds while a step is at work, and is nothing that should stand.
+ * `follows`, `dns-spread`, `etcd-compacted` and `etcd-disarmed`, which establish what they check: it holds while a step is at work, and is nothing that should stand.
  */
 export interface HealthCheckResource {
   readonly kind: 'proof';
@@ -42,6 +42,8 @@ export type HealthCheck =
     }
   /** Every node has the latest pods of all DaemonSets in these namespaces. */
   | { readonly name: 'rolled-out'; readonly namespaces: readonly string[] }
+  /** If all DNS pods are on one node, one of them is deleted, so that the scheduler may choose another node. */
+  | { readonly name: 'dns-spread' }
   | { readonly name: 'single-vip'; readonly address: string; readonly hosts: readonly string[] }
   /** These API servers (URLs) are ready. */
   | { readonly name: 'api-servers-ready'; readonly servers: readonly string[] }
@@ -131,6 +133,8 @@ function lookAt(healthCheck: HealthCheck): string {
       return `${kubectl} get nodes -o wide`;
     case 'system-pods-ready':
       return `${kubectl} get pods --all-namespaces -o wide`;
+    case 'dns-spread':
+      return `${kubectl} -n kube-system get pods -l k8s-app=kube-dns -o wide`;
     case 'rolled-out':
       return healthCheck.namespaces.map((namespace) => `${kubectl} -n ${quoted(namespace)} get daemonsets`).join('\n');
     case 'single-vip':

@@ -8,6 +8,7 @@ export { command } from './command.ts';
 export { directory } from './directory.ts';
 export { drained } from './drained.ts';
 export { etcdMember as 'etcd-member' } from './etcd-member.ts';
+export { fault } from './fault.ts';
 export { file } from './file.ts';
 export { hostname } from './hostname.ts';
 export { images } from './images.ts';

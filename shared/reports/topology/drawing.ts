@@ -14,7 +14,7 @@ const address = { top: 32, width: 220, height: 30 };
 const mastersTop = 96;
 
 /** Colours on paper. In the interface the style sheet has its own for the same classes. */
-const ink = { text: '#17212c', quiet: '#556372', line: '#8a97a6', accent: '#0f5d78' } as const;
+export const ink = { text: '#17212c', quiet: '#556372', line: '#8a97a6', accent: '#0f5d78' } as const;
 const fills: Readonly<Record<DrawnState, readonly [fill: string, stroke: string]>> = {
   good: ['#ffffff', '#1c7445'],
   busy: ['#e4edfb', '#1d5fbf'],
@@ -22,7 +22,7 @@ const fills: Readonly<Record<DrawnState, readonly [fill: string, stroke: string]
   unknown: ['#fdf0d8', '#8a5300'],
   planned: ['#ffffff', ink.line],
 };
-const fonts = "Inter, 'Segoe UI', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
+export const fonts = "Inter, 'Segoe UI', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
 /** A drawing of a cluster with its state: who asks, the address, the masters, the workers, and the networks. */
 export function drawingOf(cluster: DrawnCluster, language: Language): Svg {

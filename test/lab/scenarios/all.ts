@@ -53,6 +53,7 @@ import { xray } from './xray.ts';
 import { largeBackup } from './large-backup.ts';
 import { loseNothing } from './lose-nothing.ts';
 import { rebootVm, upgrade, upgradeEqualsNew, upgradeFirstRelease, upgradeOldEtcd, upgradeStacked } from './upgrade/upgrade.ts';
+import { drills } from './drill/drill.ts';
 
 /** Every scenario, the shortest complete deployment first. */
 export const scenarios: readonly Scenario[] = [
@@ -114,6 +115,7 @@ export const scenarios: readonly Scenario[] = [
   rebootVm,
   nodeLocal,
   ...endpoints,
+  ...drills,
   old,
   power,
   shutdown,

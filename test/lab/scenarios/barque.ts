@@ -36,8 +36,8 @@ export interface Ended {
 
 /** A barque process in the lab's network. */
 export interface Barque {
-  /** Like `kill -9`. */
-  readonly kill: () => void;
+  /** By default like `kill -9`. */
+  readonly kill: (signal?: NodeJS.Signals) => void;
   /** @throws if it printed anything but known lines, or could not be started */
   readonly ended: Promise<Ended>;
 }
@@ -108,7 +108,7 @@ export function startBarque(lab: Lab, args: readonly string[], options: BarqueOp
   });
   // the error is reported to whoever waits for the result later
   ended.catch(() => undefined);
-  return { ended, kill: () => void child.kill('SIGKILL') };
+  return { ended, kill: (how = 'SIGKILL') => void child.kill(how) };
 }
 
 function parsed(line: string): unknown {

@@ -36,8 +36,9 @@ export function startWriters(
   kubeconfig: string,
   namespace: string,
   from: readonly string[] = [],
+  connections: readonly Connections[] = ['new', 'reused'],
 ): Readonly<Record<Connections, Writer>> {
-  const writer = writing(lab, kubeconfig, namespace, ['new', 'reused'], from);
+  const writer = writing(lab, kubeconfig, namespace, connections, from);
   return { new: writer('new'), reused: writer('reused') };
 }
 

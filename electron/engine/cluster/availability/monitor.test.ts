@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { createServer as createHttpsServer } from 'node:https';
+import { createSecureServer } from 'node:http2';
 import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { Duplex } from 'node:stream';
 import { createSecureContext } from 'node:tls';
@@ -51,16 +51,70 @@ it.each([
 ])('an API probe fails with the status of the answer; reusing: %s, connections: %i', async (reusesConnection, connections) => {
   const pki = selfSigned();
   const seen = { connections: 0, bodies: new Set<string>() };
-  const server = createHttpsServer({ ...pki, requestCert: true }, (request, answer) => {
+  const server = createSecureServer({ ...pki, requestCert: true, allowHTTP1: true }, (request, answer) => {
     request.on('data', (body: Buffer) => seen.bodies.add(body.toString()));
     request.on('end', () => answer.writeHead(seen.bodies.size === 2 ? 503 : 200).end());
   }).on('connection', () => seen.connections++);
-  const probe = { id: 'api', kind: 'api', path: '/x', applies: {}, reusesConnection, ...(await listening(server)) } as const;
+  const probe = { id: 'api', kind: 'api', path: '/x', writes: 'probe', reusesConnection, ...(await listening(server)) } as const;
   const prober = proberOf(probe, dial, createSecureContext(pki)) ?? expect.unreachable();
   closing.push(() => prober.close?.());
   expect([await prober.send(signal), await prober.send(signal), await prober.send(signal)]).toEqual([true, false, true]);
   expect(seen.connections).toBe(connections);
   await expect(proberOf(probe, dial, createSecureContext(selfSigned()))?.send(signal)).rejects.toThrow(/certificate/);
+});
+
+/** A load balancer's API servers, by the order of their connections. Those in `silent` answer nothing but where they are. */
+async function balanced(silent: Set<number>) {
+  const pki = selfSigned();
+  const sessions: { destroy: () => void }[] = [];
+  const served: number[] = [];
+  const server = createSecureServer({ ...pki, requestCert: true }).on('session', (session) => {
+    const at = sessions.push(session.on('error', () => undefined));
+    session.on('stream', (stream, { ':path': path }) => {
+      stream.on('error', () => undefined).resume();
+      if (path !== '/api') served.push(at);
+      if (path !== '/api' && silent.has(at)) return;
+      stream.respond({ ':status': 200 });
+      stream.end(JSON.stringify({ serverAddressByClientCIDRs: [{ serverAddress: `10.0.0.${at}:6443` }] }));
+    });
+  });
+  const probe = {
+    id: 'api',
+    kind: 'api',
+    path: '/x',
+    reusesConnection: true,
+    servedBy: '10.0.0.3',
+    ...(await listening(server)),
+  } as const;
+  const prober = proberOf(probe, dial, createSecureContext(pki)) ?? expect.unreachable();
+  closing.push(() => prober.close?.());
+  return { prober, sessions, served };
+}
+
+it('a reused connection leads to the chosen server, and stays there while that is silent, until the load balancer closes it', async () => {
+  const silent = new Set<number>();
+  const { prober, sessions, served } = await balanced(silent);
+  expect(await prober.send(signal)).toBe(true);
+  silent.add(3);
+  for (const count of [2, 3]) {
+    const timeout = new AbortController();
+    const sent = prober.send(timeout.signal);
+    await until(() => served.length === count);
+    timeout.abort();
+    await expect(sent).rejects.toThrow(/aborted/);
+  }
+  sessions[2]?.destroy();
+  await vi.waitUntil(() => prober.send(AbortSignal.timeout(1000)).catch(() => false), { timeout: 30_000 });
+  expect(served).toEqual([3, 3, 3, 4]);
+});
+
+it.each([
+  ['HTTP/1.0 200 -\r\n\r\n', true],
+  ['HTTP/1.0 502 -\r\n\r\n', false],
+])('an HTTP probe that gets %j', async (answer, isOk) => {
+  const server = createServer((socket) => socket.on('error', () => undefined).once('data', () => socket.end(answer)));
+  const probe = { id: 'service', kind: 'http', path: '/', ...(await listening(server)) } as const;
+  expect(await proberOf(probe, dial, undefined)?.send(signal)).toBe(isOk);
 });
 
 it.each([

@@ -9,6 +9,7 @@ import type { Node } from '../../node/node.ts';
 import { read } from '../../node/verbs.ts';
 import type { Dial } from '../../ssh/transport.ts';
 import { type Prober, proberOf } from './probes.ts';
+import type { TimedSample } from '../../../../shared/operations/run/fault-result.ts';
 
 /** Measures availability during a run. */
 export interface Monitor {
@@ -26,9 +27,10 @@ export function startMonitor(
   { probes, periodMs, timeoutMs, from, disturbing }: Monitoring,
   dialOf: (host: string) => Dial | undefined,
   admin: SecureContext | undefined,
+  observe?: (probe: string, sample: TimedSample) => void,
 ): Monitor {
   const stopped = new AbortController();
-  const tallies = probes.map(({ id }) => new Tally(id, periodMs, Date.now()));
+  const tallies = probes.map(({ id, periodMs: own = periodMs }) => new Tally(id, own, Date.now()));
   let hosts = [...from];
   let probers: (Prober | undefined)[] = [];
   const connect = (): void => {
@@ -54,9 +56,15 @@ export function startMonitor(
     return probers[at] === prober ? 'failed' : 'unsent';
   };
   connect();
-  const timer = setInterval(() => {
-    tallies.forEach((tally, at) => void sample(at).then((one) => stopped.signal.aborted || tally.add(one, Date.now())));
-  }, periodMs);
+  const timers = probes.map(({ id, periodMs: own = periodMs }, at) => {
+    const send = async (sent: number): Promise<void> => {
+      const [one, done] = [await sample(at), Date.now()];
+      if (stopped.signal.aborted) return;
+      tallies[at]?.add(one, done);
+      if (one !== 'unsent') observe?.(id, { sent, done, isOk: one === 'ok' });
+    };
+    return setInterval(() => void send(Date.now()), own);
+  });
   return {
     stepStarts: ({ title, host }) => {
       if (disturbing.includes(title)) avoid(host);
@@ -64,7 +72,7 @@ export function startMonitor(
     results: () => tallies.map((tally) => tally.result(Date.now())),
     stop: () => {
       stopped.abort();
-      clearInterval(timer);
+      timers.forEach(clearInterval);
       for (const prober of probers) prober?.close?.();
     },
   };

@@ -1,9 +1,10 @@
-import { on } from 'node:events';
-import { Agent, request } from 'node:http';
-import { type Duplex, PassThrough } from 'node:stream';
-import { connect, type SecureContext } from 'node:tls';
+import { on, once } from 'node:events';
+import { request } from 'node:http';
+import type { Duplex } from 'node:stream';
+import { connect, type SecureContext, type TLSSocket } from 'node:tls';
 import type { Probe } from '../../../../shared/operations/run/availability.ts';
 import type { Dial } from '../../ssh/transport.ts';
+import { type ApiRequest, KeptConnection } from './kept-connection.ts';
 
 /** Sends the requests of one probe from one node. */
 export interface Prober {
@@ -19,6 +20,7 @@ export function proberOf(probe: Probe, dial: Dial, admin: SecureContext | undefi
     send: async (signal) => {
       const socket = await dial(probe, signal);
       try {
+        if (probe.kind === 'http') return (await statusOf(socket, probe, { method: 'GET', path: probe.path }, signal)) === 200;
         return probe.kind === 'tcp' || (await resolves(socket, probe.name, signal));
       } finally {
         hangUp(socket);
@@ -30,45 +32,60 @@ export function proberOf(probe: Probe, dial: Dial, admin: SecureContext | undefi
 /** An SSH channel closes only once its input has been read. */
 const hangUp = (socket: Duplex): void => void socket.resume().destroy();
 
+/** Writes to one object would conflict with those that are still under way, and slow each other down. */
+const writtenObjects = 25;
+
 function apiProber(probe: Probe & { kind: 'api' }, dial: Dial, secureContext: SecureContext): Prober {
-  const { address, port, path, applies, reusesConnection = false } = probe;
-  const closing = new AbortController();
-  const agent = new Agent({ keepAlive: reusesConnection });
-  agent.createConnection = (_options, created) => {
-    dial(probe, closing.signal).then(
-      (socket) => {
-        const secured = connect({ socket, host: address, secureContext });
-        // the request may have been given up meanwhile
-        secured.on('error', () => undefined).once('close', () => hangUp(socket));
-        created?.(null, secured);
-      },
-      (error: unknown) => created?.(error instanceof Error ? error : new Error('no connection'), new PassThrough()),
-    );
-    return undefined;
-  };
-  const write = applies && {
-    method: 'PATCH',
-    path: `${path}?fieldManager=barque&force=true`,
-    headers: { 'content-type': 'application/apply-patch+yaml' },
+  const { address, port, path, writes, reusesConnection = false } = probe;
+  const open = async (signal: AbortSignal): Promise<TLSSocket> => {
+    const socket = await dial(probe, signal);
+    const secured = connect({ socket, host: address, secureContext, ALPNProtocols: [reusesConnection ? 'h2' : 'http/1.1'] });
+    secured.on('error', () => undefined).once('close', () => hangUp(socket));
+    await once(secured, 'secureConnect', { signal }).catch((error: unknown) => {
+      secured.destroy();
+      throw error;
+    });
+    return secured;
   };
   let count = 0;
+  const next = (): ApiRequest => {
+    if (writes === undefined) return { method: 'GET', path };
+    const name = `${writes}-${++count % writtenObjects}`;
+    return {
+      method: 'PATCH',
+      path: `${path}/${name}?fieldManager=barque&force=true`,
+      headers: { 'content-type': 'application/apply-patch+yaml' },
+      // a write that changes nothing would not reach etcd
+      body: JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data: { at: String(Date.now()) } }),
+    };
+  };
+  if (reusesConnection) {
+    const kept = new KeptConnection(`${address}:${port}`, open, probe.servedBy);
+    return { send: async (signal) => (await kept.send(next(), signal)) < 300, close: () => kept.close() };
+  }
   return {
-    send: (signal) =>
-      new Promise((resolve, reject) => {
-        request({ host: address, port, path, agent, signal, ...write }, (answer) => {
-          answer.on('error', reject).on('end', () => resolve((answer.statusCode ?? 500) < 300));
-          answer.resume();
-        })
-          .on('error', reject)
-          // a write that changes nothing would not reach etcd
-          .end(applies && JSON.stringify({ ...applies, data: { count: String(++count) } }));
-      }),
-    close: () => {
-      closing.abort();
-      agent.destroy();
+    send: async (signal) => {
+      const secured = await open(signal);
+      return (await statusOf(secured, probe, next(), signal).finally(() => secured.destroy())) < 300;
     },
   };
 }
+
+/** The status of the answer to a request of HTTP/1.1 on this connection. */
+const statusOf = (
+  socket: Duplex,
+  { address: host, port }: Probe,
+  { body, ...head }: ApiRequest,
+  signal: AbortSignal,
+): Promise<number> =>
+  new Promise((resolve, reject) => {
+    request({ host, port, ...head, signal, createConnection: () => socket }, (answer) => {
+      answer.on('error', reject).on('end', () => resolve(answer.statusCode ?? 500));
+      answer.resume();
+    })
+      .on('error', reject)
+      .end(body);
+  });
 
 /** Asks for the A record of a name, and reads only the header of the answer (RFC 1035, 4.1 and 4.2.2). */
 async function resolves(socket: Duplex, name: string, signal: AbortSignal): Promise<boolean> {

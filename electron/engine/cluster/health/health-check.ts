@@ -12,7 +12,7 @@ import { certificateValidity } from './certificate-validity.ts';
 import { serversReady, isEtcdFollower, servesCertificate, vipReleased } from './maintenance.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
 import { etcdQuorum, etcdTakesMember } from './etcd-quorum.ts';
-import { nodesReady, rolledOut, systemPodsReady } from './kubernetes.ts';
+import { dnsSpread, nodesReady, rolledOut, systemPodsReady } from './kubernetes.ts';
 import { podNetwork } from './pod-network.ts';
 import { snapshotServes } from './snapshot-serves.ts';
 import { singleVip } from './single-vip.ts';
@@ -46,6 +46,8 @@ export function healthProbeOf(healthCheck: HealthCheck, node: Node, nodes: Nodes
       return { look: systemPodsReady(node, healthCheck, nodes), why: diagnosePods(node, healthCheck.namespaces) };
     case 'rolled-out':
       return { look: rolledOut(node, healthCheck), why: diagnosePods(node, healthCheck.namespaces) };
+    case 'dns-spread':
+      return { look: dnsSpread(node) };
     case 'single-vip':
       return { look: singleVip(nodes, healthCheck) };
     case 'api-servers-ready':

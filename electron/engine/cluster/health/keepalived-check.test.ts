@@ -85,6 +85,12 @@ describe('the health check', () => {
     expect(await passes()).toBe(false);
   });
 
+  test('signals Keepalived once when a healthy API server refuses a connection, and not for other failures', async () => {
+    await program('sleep', `[ "$1" != 0.3 ] || cat ${dir}/api-ended >>${dir}/pulses`);
+    for (const line of ['7 000', '0 200', '28 000', '0 200', '7 000', '7 000', '0 500']) await answers('api', line);
+    expect([await read('pulses'), await read('api-ended')]).toEqual(['1\n', '0\n']);
+  });
+
   test('succeeds while an answer is slow, and fails once the API server hangs', async () => {
     await answers('api', '200');
     await uptime('104.00');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
-import { systemPodsReady } from './kubernetes.ts';
+import { dnsSpread, systemPodsReady } from './kubernetes.ts';
 
 const { signal } = new AbortController();
 
@@ -30,4 +30,21 @@ test('a pod on a node that is unreachable is not waited for', async () => {
 
 test('nothing is waited for in a namespace without pods', async () => {
   expect(await awaited({ a: '' })).toEqual([]);
+});
+
+test.each([
+  ['a w1 \nb w1 \n', ['b']],
+  ['a w1 \nb m1 \n', []],
+  ['a w1 \n', []],
+  ['a w1 \nb w1 2026-01-31T09:30:00Z\nc  \n', []],
+  ['a w1 \n--all w1 \n', []],
+])('of the DNS pods %j, those deleted so that they spread are %j', async (output, expected) => {
+  const node = new MemoryNode();
+  const deleted: string[] = [];
+  node.run = (argv) => {
+    if (argv.includes('delete')) deleted.push(argv[argv.indexOf('pod') + 1] ?? '');
+    return { status: 0, output };
+  };
+  expect(await dnsSpread(node)(signal)).toEqual([]);
+  expect(deleted).toEqual(expected);
 });

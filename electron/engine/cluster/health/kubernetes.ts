@@ -9,6 +9,7 @@ import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
 import { KubeletReports, stalePods } from './fresh-status.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
+import { dnsNodes, dnsNodesQuery } from '../../../../shared/cluster/health/dns-spread.ts';
 
 /** Runs kubectl on a master, with the administrator's kubeconfig. */
 export const kubectl = (...args: readonly string[]): readonly string[] => [
@@ -96,4 +97,17 @@ export const rolledOut =
       signal,
     );
     return answers.flatMap((answer) => (answer.status === 0 ? notRolledOut(answer.output) : [unmet('api-silent')]));
+  };
+
+/** Both pods of CoreDNS start on whichever node is Ready first, and nothing in Kubernetes moves them later. */
+export const dnsSpread =
+  (node: Node): HealthProbe =>
+  async (signal) => {
+    const [listed] = await node.ask([run(10, kubectl(...dnsNodesQuery))], signal);
+    if (listed.status !== 0) return [unmet('api-silent')];
+    const { pods, nodes } = dnsNodes(listed.output);
+    const [, second] = pods;
+    if (second === undefined || nodes.length > 1) return [];
+    const remove = kubectl('-n', 'kube-system', 'delete', 'pod', second, '--ignore-not-found', '--wait=false');
+    return (await node.ask([run(10, remove)], signal))[0].status === 0 ? [] : [unmet('api-silent')];
   };

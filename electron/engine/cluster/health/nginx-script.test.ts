@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { nginx, nginxMasters, nginxScript } from '../../../../shared/components/endpoint/keepalived/nginx.ts';
+import { nginx, nginxConfig, nginxMasters, nginxScript } from '../../../../shared/components/endpoint/keepalived/nginx.ts';
 
 let dir: string;
 beforeEach(async () => {
@@ -14,40 +14,60 @@ afterEach(async () => rm(dir, { recursive: true }));
 const masters = ['10.0.0.11', '10.0.0.12', '10.0.0.13'].map((nodeAddress) => ({ nodeAddress }));
 const { text, revision } = nginxMasters([...masters, { nodeAddress: '10.0.0.14', gone: true }]);
 
-/** What one pass of the script's loop finds: whether the master has the address, and the last digits of the masters that are ready. */
-type Pass = readonly [holds: boolean, ready: string];
+/** What one pass of the script's loop finds: whether the master has the address, and the last digits of the masters that are ready, or slow. */
+type Pass = readonly [holds: boolean, ready: string, slow?: string];
+const settings = { address: '10.0.0.5', port: 6443, virtualRouterId: 51 };
 
-/** Runs the script for these passes, with functions in place of its programs. Returns the signals to NGINX and its servers after each pass. */
+/** Runs the script for these passes, with functions in place of its programs. Returns whose NGINX each pass starts (+) and ends (-). */
 async function played(...passes: readonly Pass[]): Promise<string[]> {
+  const here = (script: string) => script.replaceAll(nginx.run, dir).replaceAll(nginx.directory, dir);
   await writeFile(join(dir, 'nginx-masters'), text);
-  await writeFile(join(dir, 'passes'), passes.map(([holds, ready]) => `${holds} ${ready}\n`).join(''));
+  await writeFile(join(dir, 'nginx.conf'), here(nginxConfig(settings)));
+  await writeFile(join(dir, 'passes'), passes.map(([holds, ready, slow = '']) => `${holds}:${ready}:${slow}\n`).join(''));
   const programs = `exec 3<passes 4>&1 >/dev/null
-next() { read -r holds up <&3 || exit 0; }
-nginx() { :; }
+next() { IFS=: read -r holds up slow <&3 || exit 0; }
+nginx() { [ "$1" = -v ] || basename "$2" .conf >>started; }
 busybox() { "$@"; }
 ip() { if $holds; then echo '2: eth0 inet 10.0.0.5/24'; else echo '2: eth0 inet 10.0.0.55/24'; fi; }
-curl() { for digit in $up; do case $* in *10.0.0.1$digit:6443/readyz) return 0 ;; esac; done; return 22; }
-kill() { case $1 in -0) [ -n "$2" ] && [ -z "$ended" ] ;; -HUP) printf 'reload ' >&4 ;; *) ended=1; printf 'stop ' >&4 ;; esac; }
-sleep() { echo $(grep -so '1[0-9]:' nginx-servers.conf) >&4; next; }
+curl() {
+  for digit in $up; do case $* in *10.0.0.1$digit:6443/readyz) return 0 ;; esac; done
+  for digit in $slow; do case $* in *'--connect-timeout 2 '*10.0.0.1$digit:* | *http://10.0.0.1$digit:*) return 0 ;; esac; done
+  case $* in *time_connect*) printf 0.000000 ;; esac
+  return 28
+}
+kill() { [ "$1" = -0 ] || for pid; do for was in $before; do [ "\${was#*=}" != $pid ] || echo "-\${was%=*}" >>ended; done; done; }
+sleep() { wait; echo $(cat started ended 2>/dev/null | sed 's/nginx-/+/; s/10.0.0.//' | LC_ALL=C sort) >&4; rm -f started ended; next; }
 next
 `;
-  const script = nginxScript({ address: '10.0.0.5', port: 6443, virtualRouterId: 51 }, { nodeAddress: '10.0.0.11' });
-  const here = script.replaceAll(nginx.run, dir).replaceAll(nginx.directory, dir);
-  const { stdout, stderr } = spawnSync('/bin/sh', ['-c', programs + here], { cwd: dir, encoding: 'utf8' });
+  const script = here(nginxScript(settings, { nodeAddress: '10.0.0.11' }));
+  const { stdout, stderr } = spawnSync('/bin/sh', ['-c', programs + script], { cwd: dir, encoding: 'utf8' });
   expect(stderr).toBe('');
-  return stdout.replaceAll(':', '').split('\n').slice(0, -1);
+  return stdout.split('\n').slice(0, -1);
 }
 
-test('NGINX gets the masters that are ready, and reloads only when they change', async () => {
-  expect(await played([true, '1 2 3 4'], [true, '1 2 3'], [true, '1 3'])).toEqual(['11 12 13', '11 12 13', 'reload 11 13']);
+test("each ready master has an NGINX, and one that fails loses its own, and with it only that master's connections", async () => {
+  expect(await played([true, '1 2 3 4'], [true, '1 2 3'], [true, '1 3'], [true, '1 2 3'])).toEqual([
+    '+11 +12 +13',
+    '',
+    '-12',
+    '+12',
+  ]);
+  expect(await readFile(join(dir, 'nginx-10.0.0.12.conf'), 'utf8')).toContain(`include ${dir}/nginx-10.0.0.12.servers;`);
+  expect(await readFile(join(dir, 'nginx-10.0.0.12.servers'), 'utf8')).toBe(
+    'server 10.0.0.11:6443 backup;\nserver 10.0.0.13:6443 backup;\nserver 10.0.0.12:6443 fail_timeout=1s;\n',
+  );
+});
+
+test('a master whose TLS handshake is slow keeps its connections', async () => {
+  expect(await played([true, '1 2'], [true, '1', '2'])).toEqual(['+11 +12', '']);
 });
 
 test("if none is ready, the master's own API server gets the connections", async () => {
-  expect(await played([true, ''])).toEqual(['11']);
+  expect(await played([true, '2'], [true, ''])).toEqual(['+12', '+11 -12']);
 });
 
 test('it runs only while the master has the address', async () => {
-  expect(await played([false, '1 2'], [true, '1 2'], [false, '1 2'], [false, '1'])).toEqual(['', '11 12', 'stop 11 12', '11 12']);
+  expect(await played([false, '1 2'], [true, '1 2'], [false, '1 2'], [false, '1'])).toEqual(['', '+11 +12', '-11 -12', '']);
 });
 
 test('a master without the address records the revision of its list too', async () => {

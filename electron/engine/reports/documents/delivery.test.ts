@@ -11,6 +11,7 @@ import { paragraph, wordPackage } from './word-package.ts';
 import { wordTemplate } from './word-templates.ts';
 import { testsOf } from '../../../../shared/reports/records.ts';
 import { report as sample } from '../../../../shared/reports/report.fixture.ts';
+import { failedDrill } from '../../../../test/fixtures/drill.ts';
 
 const events: RunEvent[] = [
   {
@@ -202,4 +203,14 @@ test('nothing in a template is executed', () => {
 
 test('the same content gives the same template', () => {
   expect(wordTemplate('delivery', 'zh').equals(wordTemplate('delivery', 'zh'))).toBe(true);
+});
+
+test('the delivery document has a drill with its timelines only if there was one', () => {
+  const xmlOf = (runs: Report['runs']) =>
+    new PizZip(deliveryDocument({ ...report, runs }, 'zh')).file('word/document.xml')?.asText() ?? '';
+  expect(xmlOf(report.runs)).not.toContain('故障切换演练');
+  const xml = xmlOf([...report.runs, failedDrill.reduce(reduce, initialRunState)]);
+  expect(xml).toMatch(/故障切换演练.*未通过.*中断时间超过上限.*descr="隔离 master 网络：m1".*descr="隔离 worker 网络：w1"/s);
+  const ids = xml.match(/(?<=Pr id=")\d+/g) ?? [];
+  expect(new Set(ids).size).toBe(ids.length);
 });

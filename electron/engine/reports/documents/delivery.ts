@@ -16,6 +16,8 @@ import { drawingIn } from '../../../../shared/reports/html.ts';
 import { day, minute, zoneOf } from '../../../../shared/reports/local-time.ts';
 import { recordWords } from '../../../../shared/reports/record-words.ts';
 import { checkRows, checksLead, nodeRows, pointRows, renewalRows, testRows } from '../../../../shared/reports/records.ts';
+import { drillSummary, faultRow, findingLines, latestDrill } from '../../../../shared/reports/drill/record.ts';
+import { timelineOf } from '../../../../shared/reports/drill/timeline.ts';
 
 /** A custom template; `name` is used in error messages. */
 export interface OwnTemplate {
@@ -66,6 +68,14 @@ export function deliveryDocument(report: Report, language: Language, own?: OwnTe
       nodes: nodeRows(nodes),
       versions: versions.map(({ name, version }) => ({ name, version })),
       proofs: testRows(tested, made, language).map(({ purpose, ...rest }) => ({ proof: purpose, ...rest })),
+      drill: [latestDrill(runs) ?? []].flat().map((run) => ({
+        summary: drillSummary(run, made, language),
+        findings: findingLines(run, language).map((finding) => ({ finding })),
+        faults: (run.faults ?? []).map((result, at) => ({
+          ...faultRow(result, language),
+          timeline: wordDrawing(timelineOf(result, language), 100_000 * (at + 1)),
+        })),
+      })),
       checks: checked === undefined ? [] : checkRows(checked, language),
       checksEvidence: checksLead(checked, language),
       renewals: renewalRows(certificates, owner, made, language),

@@ -23,8 +23,9 @@ const paint = (colour: string | number | undefined): string =>
 /**
  * A drawing of rectangles, lines and texts as a paragraph with Word's own shapes, as wide as the page. Word takes SVG only together with a bitmap,
  * which cannot be made without fonts.
+ * @param id its shapes get the following ones, and all must be unique in the document
  */
-export function wordDrawing(drawing: Svg): string {
+export function wordDrawing(drawing: Svg, id = 1000): string {
   const [, , width = 1, height = 1] = String(drawing.attributes['viewBox']).split(' ').map(Number);
   const scaled = (length: number) => Math.round((length * textWidth * emu.perTwip) / width);
   const place = ([x, y, cx, cy]: Box) =>
@@ -34,7 +35,7 @@ export function wordDrawing(drawing: Svg): string {
     const { tag, attributes } = element;
     const n = (name: string, otherwise = 0) => Number(attributes[name] ?? otherwise);
     const shape = (form: string, box: Box, { flipped = false, text = '' } = {}) =>
-      `<wps:wsp><wps:cNvPr id="${1001 + index}" name="${tag} ${index}"/><wps:cNvSpPr/><wps:spPr><a:xfrm${flipped ? ' flipH="1"' : ''}>${place(box)}</a:xfrm>` +
+      `<wps:wsp><wps:cNvPr id="${id + 1 + index}" name="${tag} ${index}"/><wps:cNvSpPr/><wps:spPr><a:xfrm${flipped ? ' flipH="1"' : ''}>${place(box)}</a:xfrm>` +
       `<a:prstGeom prst="${form}"><a:avLst/></a:prstGeom>${paint(tag === 'rect' ? attributes['fill'] : undefined)}` +
       `<a:ln w="${scaled(n('stroke-width', 1))}">${paint(attributes['stroke'])}</a:ln></wps:spPr>${text}` +
       '<wps:bodyPr lIns="0" tIns="0" rIns="0" bIns="0"/></wps:wsp>';
@@ -59,7 +60,7 @@ export function wordDrawing(drawing: Svg): string {
   const title = elements.find(({ tag }) => tag === 'title') ?? drawing;
   const extent = `cx="${scaled(width)}" cy="${scaled(height)}"`;
   return (
-    `<w:p><w:r><w:drawing><wp:inline distT="0" distB="0" distL="0" distR="0" ${spaces}><wp:extent ${extent}/><wp:docPr id="1000" name="topology" descr="${textOf(title)}"/>` +
+    `<w:p><w:r><w:drawing><wp:inline distT="0" distB="0" distL="0" distR="0" ${spaces}><wp:extent ${extent}/><wp:docPr id="${id}" name="drawing ${id}" descr="${textOf(title)}"/>` +
     `<a:graphic><a:graphicData uri="${group}"><wpg:wgp xmlns:wpg="${group}"><wpg:cNvGrpSpPr/>` +
     `<wpg:grpSpPr><a:xfrm>${place([0, 0, width, height])}<a:chOff x="0" y="0"/><a:chExt ${extent}/></a:xfrm></wpg:grpSpPr>` +
     `${elements.map(shapeOf).join('')}</wpg:wgp></a:graphicData></a:graphic></wp:inline></w:drawing></w:r></w:p>`

@@ -91,6 +91,8 @@ export function maskEvent(event: RunEvent, hide: Mask): RunEvent {
     case 'step-started':
     case 'step-skipped':
     case 'step-progress':
+    case 'fault-injected':
+    case 'fault-measured':
       return event;
   }
 }

@@ -96,7 +96,7 @@ export const keepalived = endpoint({
       choices: {
         none: { en: 'None', zh: '无' },
         haproxy: { en: 'HAProxy: all masters answer', zh: 'HAProxy：所有 master 分担请求' },
-        nginx: { en: 'NGINX: the same, but slower to notice a lost master', zh: 'NGINX：同上，但发现 master 故障较慢' },
+        nginx: { en: 'NGINX: the same', zh: 'NGINX：同上' },
       },
       advanced: true,
     },

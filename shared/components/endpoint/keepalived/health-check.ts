@@ -19,6 +19,7 @@ const requests = 6000;
  * - A slow request is not aborted, which would close the connection. The age of the last success counts instead.
  * - curl before 7.84 has no `--rate`, and is started for each request, one at a time.
  * - Keepalived 2.2.7 starts a check while an earlier one still runs. If two start a poller at once, the one that is not recorded ends.
+ * - curl's exit status 7 is a refused connection.
  * - Files are overwritten in place, so that they are never empty. A poller is known by its PID and its start time, since the
  *   directory outlives the container.
  */
@@ -37,7 +38,7 @@ requests() {
   shift
   set -- --silent --no-buffer --http1.1 --max-time 30 "$@"
   if curl --rate 1/s --version >/dev/null; then
-    curl --rate ${60 / period}/m --write-out '%{stderr} %{http_code}\\n' "$@" "$url#[1-${requests}]" 2>&1
+    curl --rate ${60 / period}/m --write-out '%{stderr} %{exitcode} %{http_code}\\n' "$@" "$url#[1-${requests}]" 2>&1
   else
     left=${requests}
     while [ $((left -= 1)) -ge 0 ]; do
@@ -50,6 +51,7 @@ record() {
   read -r last failures _ <"$1" || last=0 failures=2
   while read -r answer; do
     polled "$1" && [ "$group" != $$ ] && kill -TERM -$$
+    [ "$failures $answer" != '0 7 000' ] || refused
     case $answer in
       *200) clock; last=$now failures=0 ;;
       *) failures=$((failures > 0 ? 2 : 1)) ;;
@@ -61,6 +63,8 @@ poll() {
   file=${keepalivedRun}/$1
   shift
   polled "$file" && return
+  # its predecessor may have ended within a pulse
+  echo 0 1<>${keepalivedPaths.ended}
   # a poller that cannot be recorded would be started again by every check
   echo 1<>"$file.pid" || return
   { requests "$@" | record "$file"; } >/dev/null &
@@ -70,6 +74,9 @@ healthy() {
   read -r last failures answer <"${keepalivedRun}/$1" && clock && [ "$failures" -lt 2 ] && [ $((now - last)) -le ${maxAge} ]
 }
 `;
+
+/** With HAProxy the VIP need not move when an API server ends. */
+const pulse = `echo 1 1<>${keepalivedPaths.ended}; sleep 0.3; echo 0 1<>${keepalivedPaths.ended}`;
 
 /** The files of a HAProxy beside Keepalived: the socket of its health page, and where the revision that it runs with is recorded. */
 export interface HealthPage {
@@ -84,7 +91,10 @@ export interface HealthPage {
  */
 export const keepalivedCheck = ({ port }: Settings, node: ComponentNode, haproxy?: HealthPage): string => `#!/bin/sh
 exec 2>/dev/null
-${pollers}note() {
+${pollers}refused() {
+  ${haproxy ? ':' : pulse}
+}
+note() {
   read -r noted <"$1"
   [ "$noted" = "$2" ] || echo "$2" >"$1"
 }

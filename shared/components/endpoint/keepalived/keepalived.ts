@@ -20,6 +20,8 @@ export const keepalivedPaths = {
   aside: `${run}/aside`,
   /** The file that the health check of an earlier Barque reads instead. The master releases the VIP while it exists. */
   asideBefore: `${directory}/aside`,
+  /** Has 1 for a moment when the API server has ended, and otherwise 0. */
+  ended: `${run}/api-ended`,
   /** The revision of the configuration that Keepalived is using, written by the health check. */
   revision: `${run}/revision`,
 } as const;
@@ -44,16 +46,17 @@ export interface Settings {
 }
 
 /**
- * keepalived.conf. Measured with `npm run bench -- power-cut`: the address is back 0.6 s after a power cut of its master, and 2.1
- * s after its API server was killed. No request fails when the master returns.
+ * keepalived.conf. docs/handbook/operations.md has the failover times. No request fails when a master returns.
  * - All masters start as BACKUP with the same priority, and a healthy API server adds 50. So the master with the address keeps it
  *   while it is healthy.
  * - No `nopreempt`: it would leave the address on a master without an API server.
  * - A single master always has a weight, so it keeps the address however slow its API server is.
  * - `init_fail`: a master that starts counts as unhealthy until its API server has answered.
- * - The check fails after two failed requests, 0.6 s apart. A killed API server is noticed after 0.6 to 1.6 s, and VRRP needs
- *   another 0.7 s (3 adverts and the skew). This is faster than counting two failed checks. An election in etcd delays at most
- *   one answer, so it has no effect.
+ * - The check fails after two failed requests, 0.6 s apart, and VRRP needs another 0.7 s (3 adverts and the skew). An election in
+ *   etcd delays at most one answer, so it has no effect.
+ * - A refused connection needs no second request. Keepalived sees the file `ended` change at once, enters the FAULT state, and its
+ *   advert with priority 0 lets a backup take over after the skew alone. It is only a pulse, so that somebody has the address even
+ *   if no API server runs.
  * - Two backups may take the address at the same moment, until one of them yields. If that one was the last to announce its MAC
  *   address, clients would send to it for 5 s, until the other repeats its announcement (seen in one of twenty moves). So the
  *   announcement is repeated every 100 ms for a second.
@@ -81,6 +84,10 @@ function configuration(settings: Settings, all: readonly Peer[], node: Component
   // a healthy master has 150 either way, so the address stays where it is while the masters change from one to the other
   const weight = settings.peersOnly && peers.length > 0 ? 0 : 50;
   const unicast = block && `${sources}    unicast_src_ip ${node.nodeAddress}\n    unicast_peer {\n${block}    }\n`;
+  const ended = block && {
+    file: `track_file ended {\n    file "${keepalivedPaths.ended}"\n    weight 0\n    init_file 0 overwrite\n}\n\n`,
+    tracked: '    track_file {\n        ended\n    }\n',
+  };
   return `global_defs {
     router_id ${node.hostname}
     vrrp_version 3
@@ -101,7 +108,7 @@ vrrp_script api {
     init_fail
 }
 
-vrrp_instance api {
+${ended && ended.file}vrrp_instance api {
     state BACKUP
     interface ${node.card.name}
     virtual_router_id ${settings.virtualRouterId}
@@ -113,7 +120,7 @@ ${unicast}    virtual_ipaddress {
     track_script {
         api
     }
-}
+${ended && ended.tracked}}
 `;
 }
 

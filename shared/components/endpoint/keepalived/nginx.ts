@@ -15,15 +15,14 @@ export const nginxFiles = {
   /** One line: its revision, then the addresses of the masters. */
   masters: `${directory}/nginx-masters`,
   pod: `${layout.staticPods}/${nginx.name}.yaml`,
-  /** The masters that are ready, as lines of nginx.conf; the script writes it. */
+  /** What nginx.conf includes. The script replaces the name for each NGINX; that of an earlier Barque writes this file. */
   servers: `${run}/nginx-servers.conf`,
   /** The revision of `masters` that the script is using. */
   revision: `${run}/nginx-revision`,
 } as const;
 
 /**
- * nginx.conf. Like HAProxy, NGINX shares the API server's port (`reuseport`) and listens on the VIP only. It cannot close the
- * connections to a master that was cut off: clients notice that by themselves, those of Kubernetes after 45 s at most.
+ * nginx.conf. Like HAProxy, NGINX shares the API server's port (`reuseport`) and listens on the VIP only.
  */
 export const nginxConfig = ({ address, port }: Settings): string => `load_module /usr/lib/nginx/modules/ngx_stream_module.so;
 daemon off;
@@ -59,41 +58,58 @@ export function nginxMasters(masters: readonly Peer[]): Configuration {
 }
 
 /**
- * The pod's program. It does two things that NGINX cannot:
+ * The pod's program. It does three things that NGINX cannot:
  * - NGINX cannot wait for an address that another master has, so it runs only while this master has it. Until it has started, the master's own
  *   API server answers.
  * - Without a subscription it only notices a master that accepts no connections, and not one that has lost its etcd. So the script asks each
  *   whether it is ready. If none is, the master's own API server gets the connections.
+ * - It cannot close the connections to one server, on which Kubernetes' clients would wait for 45 s. So each master that is ready has an NGINX of
+ *   its own, which ends when that master fails. They share the port, and the kernel spreads the connections over them. Until a
+ *   failure is noticed, new connections go to the other masters as backups.
+ *
+ * A master that is cut off is noticed after 2 s at most. One that is slow in the TLS handshake but accepts connections gets a second, longer try.
  */
 export const nginxScript = ({ address, port }: Settings, { nodeAddress: own }: Peer): string => `#!/bin/sh
 nginx -v || exit
 trap exit TERM
 trap : HUP
 answers() {
-  curl --silent --fail --output /dev/null --max-time 2 --cacert ${anchorInPod} "https://$1:${port}/readyz"
+  curl --silent --fail --output /dev/null --connect-timeout $2 --max-time 2 --cacert ${anchorInPod} "https://$1:${port}/readyz"
 }
-pid= used=
+accepts() {
+  [ "$(curl --silent --output /dev/null --max-time 0.5 --write-out '%{time_connect}' "http://$1:${port}/")" != 0.000000 ]
+}
+start() {
+  own=${run}/nginx-$1
+  for other in $masters; do
+    [ "$other" = "$1" ] || echo "server $other:${port} backup;"
+  done >"$own.servers"
+  echo "server $1:${port} fail_timeout=1s;" >>"$own.servers"
+  busybox sed "s|${nginxFiles.servers}|$own.servers|" ${nginxFiles.config} >"$own.conf"
+  nginx -c "$own.conf" -g "pid $own.pid;" &
+  running="$running $1=$!"
+  echo "ready: $1"
+}
+running=
 while :; do
   read -r revision masters <${nginxFiles.masters}
-  kill -0 "$pid" 2>/dev/null || pid=
+  ready=
   if ip -o -4 address | grep -qF ' ${address}/'; then
-    ready=$(for one in $masters; do { answers "$one" || answers "$one"; } && echo "$one" & done | busybox sort)
+    ready=$(for one in $masters; do { answers "$one" 0.5 || { accepts "$one" && answers "$one" 2; }; } && echo "$one" & done)
     ready=\${ready:-${own}}
-    if [ -z "$pid" ] || [ "$ready" != "$used" ]; then
-      used=$ready
-      echo 'ready:' $ready
-      printf 'server %s:${port} fail_timeout=3s;\\n' $ready >${nginxFiles.servers}.new
-      mv -f ${nginxFiles.servers}.new ${nginxFiles.servers}
-      if [ -n "$pid" ]; then
-        kill -HUP "$pid"
-      else
-        nginx -c ${nginxFiles.config} &
-        pid=$!
-      fi
-    fi
-  elif [ -n "$pid" ]; then
-    kill "$pid"
   fi
+  before=$running running= ending=
+  for one in $before; do
+    kill -0 "\${one#*=}" 2>/dev/null || continue
+    case " $(echo $ready) " in
+      *" \${one%=*} "*) running="$running $one" ;;
+      *) ending="$ending \${one#*=}"; echo "not ready: \${one%=*}" ;;
+    esac
+  done
+  for one in $ready; do
+    case $running in *" $one="*) ;; *) start "$one" ;; esac
+  done
+  [ -z "$ending" ] || kill $ending
   echo "$revision" >${nginxFiles.revision}
   sleep 1
 done

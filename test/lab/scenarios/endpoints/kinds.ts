@@ -5,6 +5,8 @@ import { argvInLab, networks } from '../../lab.ts';
 import type { DeployOptions } from '../deploy.ts';
 import type { Cluster } from '../proofs.ts';
 import type { Stage } from '../stage.ts';
+import { writeFile } from 'node:fs/promises';
+import { run } from '../../command.ts';
 
 /** Keepalived alone or with a load balancer, one on each worker, or the customer's. */
 export type Endpoint = 'keepalived' | 'haproxy' | 'nginx' | 'node-local' | 'external';
@@ -42,4 +44,30 @@ async function balance({ lab, signal }: Stage, { nodes, card }: Cluster) {
     once(child, 'exit').then(() => Promise.reject(new Error('the load balancer did not start'))),
   ]);
   return child;
+}
+
+/** Does some work while Debian's HAProxy is the customer's load balancer, configured as the handbook recommends. */
+export async function withHaproxy({ lab, directory }: Stage, { nodes }: Cluster, work: () => Promise<void>): Promise<void> {
+  const servers = nodes
+    .filter(({ role }) => role === 'master')
+    .map(({ name, addresses }) => `  server ${name} ${addresses[0] ?? ''}:6443\n`);
+  const home = await directory();
+  await writeFile(
+    join(home, 'haproxy.cfg'),
+    `listen api
+  bind ${networks[0]}.1:${balancedPort}
+  mode tcp
+  timeout connect 500ms
+  timeout check 2s
+  timeout client 1h
+  timeout server 1h
+  option redispatch 1
+  option httpchk GET /readyz
+  default-server check check-ssl verify none inter 1s fall 2 rise 2 on-marked-down shutdown-sessions
+${servers.join('')}`,
+  );
+  await run('sh', ['-c', 'command -v haproxy || apt-get install --yes --quiet haproxy']);
+  const [file, ...args] = argvInLab(lab, ['nice', '-n', '-15', 'haproxy', '-db', '-f', join(home, 'haproxy.cfg')]);
+  const child = spawn(file, args, { stdio: 'ignore' });
+  await work().finally(() => child.kill());
 }

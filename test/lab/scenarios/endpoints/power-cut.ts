@@ -90,7 +90,7 @@ export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, vic
   );
 
 /** A load balancer on a worker serves that worker only, so its clients run there. */
-async function placeOfClients({ lab, directory }: Stage, { operator }: Cluster, endpoint: Endpoint) {
+export async function placeOfClients({ lab, directory }: Stage, { operator }: Cluster, endpoint: Endpoint) {
   if (endpoint !== 'node-local') return { from: [], kubeconfig: operator.adminConf };
   const kubeconfig = join(await directory(), 'kubeconfig');
   const text = (await readFile(operator.adminConf, 'utf8')).replace(/server: .*/, 'server: https://127.0.0.1:6443');

@@ -1,0 +1,212 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { addressesQuery, periodsMs, probesOf } from '../../../../shared/operations/drill/probes.ts';
+import { faultDirectory, injection } from '../../../../shared/operations/drill/scripts.ts';
+import type { DrillNode, DrillSetup } from '../../../../shared/operations/drill/setup.ts';
+import { findingsOf } from '../../../../shared/operations/drill/verdict.ts';
+import type { Probe } from '../../../../shared/operations/run/availability.ts';
+import { type FaultResult, probeResult, type TimedSample } from '../../../../shared/operations/run/fault-result.ts';
+import type { FaultName, FaultResource } from '../../../../shared/plan/resources/fault.ts';
+import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
+import { unmet } from '../../../../shared/problems/unmet.ts';
+import { adminCredentials, type Monitor, startMonitor } from '../../cluster/availability/monitor.ts';
+import { kubectl } from '../../cluster/health/kubernetes.ts';
+import type { Nodes } from '../../cluster/health/probe.ts';
+import { holdersOf } from '../../cluster/health/single-vip.ts';
+import type { Node } from '../../node/node.ts';
+import { run } from '../../node/verbs.ts';
+import type { ResourceContext } from '../../resources/context.ts';
+import { evidenceOf } from '../../ssh/evidence.ts';
+import { breakagesOf, victimOf } from './victim.ts';
+import type { RunResult } from '../../util/scheduler/steps.ts';
+
+const timeoutMs = 2000;
+const pollMs = 250;
+/** Before a fault every probe must succeed this often in a row, within this time. */
+const baseline = { samples: 4, ms: 30_000 };
+/** How long a host may take to go down, by a reboot or by the operator's hand. */
+const hostSeconds = 600;
+/** A host that is silent for this long was unplugged. */
+const unpluggedMs = 5000;
+
+/** A fault from its injection until it is measured. */
+interface Trial {
+  readonly fault: FaultName;
+  readonly victim: DrillNode;
+  readonly sender: DrillNode;
+  readonly probes: readonly Probe[];
+  readonly samples: ReadonlyMap<string, TimedSample[]>;
+  injectedAt: number;
+  /** When the victim last answered that it still has the fault. */
+  seenAt: number;
+  healedAt?: number;
+  holders?: readonly string[];
+}
+
+const isOfHost = (fault: FaultName): boolean => fault === 'reboot' || fault === 'unplug';
+
+/** Injects the faults of one run, and measures them. The runner repeats a step that loses a host; its fault is injected only once. */
+export class Drill {
+  readonly #findings: Problem[] = [];
+  #trial: Trial | undefined;
+  #monitor: Monitor | undefined;
+  #healthyAt = 0;
+
+  constructor(
+    private readonly setup: DrillSetup,
+    private readonly nodes: Nodes,
+  ) {}
+
+  /** @throws {ProblemError} if the drill must not go on: the cluster is not healthy, or the fault cannot be measured */
+  readonly inject = async (resource: FaultResource, context: ResourceContext): Promise<void> => {
+    const healthy = async (): Promise<void> => {
+      for (const check of resource.healthChecks) await context.prove(check, context);
+    };
+    let trial = this.#trial;
+    if (trial?.fault !== resource.fault) {
+      // the fault before has just ended with the same checks, unless the run was paused
+      if (Date.now() - this.#healthyAt > 2 * timeoutMs) await healthy();
+      trial = await this.#begin(resource, context);
+    }
+    trial.healedAt ??= await this.#untilHealed(trial, context);
+    const measured = (recoveredAt?: number): void => {
+      const result = this.#result(trial, recoveredAt);
+      this.stop();
+      this.#findings.push(...findingsOf(result).filter(({ code }) => code !== 'drill.split-brain'));
+      context.emit({ type: 'fault-measured', result });
+    };
+    const { holders = [], fault, victim } = trial;
+    if (holders.length > 1) {
+      measured();
+      throw new ProblemError(problem('drill.split-brain', { fault, holders }, { host: victim.name }));
+    }
+    await healthy().catch((error: unknown) => {
+      if (error instanceof ProblemError && error.problems[0].code === 'proof.failed') measured();
+      throw error;
+    });
+    const recoveredAt = (this.#healthyAt = Date.now());
+    // until the requests from before the recovery have ended
+    await sleep(timeoutMs, undefined, { signal: context.signal });
+    measured(recoveredAt);
+  };
+
+  /** An outage over its budget does not stop the drill, but fails it in the end. */
+  judged(result: RunResult): RunResult {
+    this.stop();
+    if (this.#findings.length === 0) return result;
+    const outcome = result.outcome === 'success' ? 'failed' : result.outcome;
+    return { ...result, outcome, problems: [...this.#findings, ...result.problems] };
+  }
+
+  stop(): void {
+    this.#monitor?.stop();
+    this.#monitor = undefined;
+  }
+
+  #node({ name }: DrillNode): Node {
+    const node = this.nodes.get(name);
+    if (!node) throw new Error(`the drill names ${name}, which the fleet does not have`);
+    return node;
+  }
+
+  async #begin(resource: FaultResource, { node: master, signal, emit }: ResourceContext): Promise<Trial> {
+    const { setup, nodes } = this;
+    const { fault } = resource;
+    const victim = await victimOf(resource, setup, nodes, signal);
+    const from = setup.senders.find((name) => name !== victim.name);
+    const sender = setup.nodes.find(({ name }) => name === from);
+    if (!sender) throw new Error('a drill needs three masters');
+    const [addresses] = await master.ask([run(15, kubectl(...addressesQuery(setup.namespace)))], signal);
+    const probes = probesOf(setup, sender, victim, addresses.output);
+    const samples = new Map(probes.map(({ id }) => [id, new Array<TimedSample>()]));
+    const admin = await adminCredentials(master, signal);
+    this.stop();
+    this.#monitor = startMonitor(
+      { probes, periodMs: periodsMs.workload, timeoutMs, from: [sender.name], disturbing: [] },
+      (host) => nodes.get(host)?.dial,
+      admin,
+      (probe, sample) => samples.get(probe)?.push(sample),
+    );
+    await untilAllSucceed(samples, sender, signal);
+
+    const node = this.#node(victim);
+    const script = injection(
+      await breakagesOf(fault, victim, node, setup, signal),
+      isOfHost(fault) ? hostSeconds + 60 : setup.seconds,
+    );
+    // before the request, whose answer may be lost
+    const trial: Trial = (this.#trial = { fault, victim, sender, probes, samples, injectedAt: Date.now(), seenAt: Date.now() });
+    const [{ status, errors }] = await node.ask([run(45, ['sh', '-c', script])], signal);
+    if (status !== 0)
+      throw new ProblemError(problem('drill.not-injected', { fault }, { host: victim.name, evidence: evidenceOf(errors, 10) }));
+    emit({ type: 'fault-injected', fault, host: victim.name });
+    emit({ type: 'step-waiting', what: unmet(fault === 'unplug' ? 'pull-the-plug' : 'fault-heals', victim.name) });
+    return trial;
+  }
+
+  /** Waits for the host's own timer, or its boot. Returns the time. */
+  async #untilHealed(trial: Trial, { signal }: ResourceContext): Promise<number> {
+    const { fault, victim } = trial;
+    const { vip, seconds, nodes } = this.setup;
+    const at = { host: victim.name };
+    for (;;) {
+      const [mark] = await this.#node(victim)
+        .ask([run(15, ['test', '-e', faultDirectory])], signal)
+        .catch((error: unknown) => {
+          // a shutdown may end the helper before the connection
+          if (!isOfHost(fault) || !(error instanceof ProblemError)) throw error;
+          throw new ProblemError(problem('ssh.connection-lost', { address: victim.name, reason: 'closed' }, at));
+        });
+      const now = Date.now();
+      if (mark.status === 1 || (fault === 'unplug' && now - trial.seenAt > unpluggedMs)) {
+        if (fault === 'unplug') trial.injectedAt = trial.seenAt;
+        return now;
+      }
+      trial.seenAt = now;
+      const elapsed = (now - trial.injectedAt) / 1000;
+      if (isOfHost(fault) && elapsed > hostSeconds) throw new ProblemError(problem('drill.not-injected', { fault }, at));
+      // the clean-up heals it
+      if (!isOfHost(fault) && elapsed > seconds + 8) throw new ProblemError(problem('drill.fault-active', {}, at));
+      if (vip !== undefined && !isOfHost(fault) && elapsed > seconds - 3) {
+        const masters = nodes.filter(({ master }) => master).map(({ name }) => name);
+        trial.holders ??= await holdersOf(this.nodes, masters, vip, signal);
+      }
+      await sleep(pollMs, undefined, { signal });
+    }
+  }
+
+  #result({ fault, victim, sender, probes, samples, injectedAt, healedAt, holders }: Trial, recoveredAt?: number): FaultResult {
+    const { apiSeconds, workloadSeconds } = this.setup.budget;
+    const endedAt = Date.now();
+    return {
+      ...{
+        fault,
+        host: victim.name,
+        from: sender.name,
+        injectedAt,
+        healedAt: healedAt ?? endedAt,
+        recoveredAt,
+        endedAt,
+        holders,
+      },
+      isBalanced: this.setup.isBalanced,
+      probes: probes.map(({ id, kind, periodMs = periodsMs.workload }) => {
+        const budgetMs = Math.round(1000 * (kind === 'api' ? apiSeconds : workloadSeconds));
+        return probeResult({ id, periodMs, budgetMs }, samples.get(id) ?? [], { from: injectedAt, to: endedAt });
+      }),
+    };
+  }
+}
+
+/** @throws {ProblemError} `drill.probe-failed`: a probe that fails anyway, or cannot be sent, would say nothing of the fault */
+async function untilAllSucceed(samples: Trial['samples'], sender: DrillNode, signal: AbortSignal): Promise<void> {
+  const end = Date.now() + baseline.ms;
+  for (;;) {
+    await sleep(pollMs, undefined, { signal });
+    const failing = [...samples].filter(
+      ([, own]) => own.slice(-baseline.samples).filter(({ isOk }) => isOk).length < baseline.samples,
+    );
+    if (failing.length === 0) return;
+    if (Date.now() > end)
+      throwAll(failing.slice(0, 3).map(([probe]) => problem('drill.probe-failed', { probe }, { host: sender.name })));
+  }
+}

@@ -1,0 +1,86 @@
+import { etcdOwnStatusQuery, etcdStates } from '../../../../shared/cluster/health/etcd-leader.ts';
+import { keepalivedContainer } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
+import { layout } from '../../../../shared/model/layout.ts';
+import {
+  type Breakage,
+  frozen,
+  isolated,
+  killed,
+  rebooted,
+  withoutAddress,
+} from '../../../../shared/operations/drill/scripts.ts';
+import type { DrillNode, DrillSetup } from '../../../../shared/operations/drill/setup.ts';
+import type { FaultName, FaultResource } from '../../../../shared/plan/resources/fault.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import type { Nodes } from '../../cluster/health/probe.ts';
+import { holdersOf } from '../../cluster/health/single-vip.ts';
+import type { Node } from '../../node/node.ts';
+import { run } from '../../node/verbs.ts';
+import { ctr, idsQuery, runningOf, startsQuery } from '../../resources/running-containers.ts';
+
+/** The host on which a fault hurts most now: that with the VIP, or else etcd's leader. @throws {ProblemError} `drill.not-injected` */
+export async function victimOf(
+  { fault, hosts }: FaultResource,
+  setup: DrillSetup,
+  nodes: Nodes,
+  signal: AbortSignal,
+): Promise<DrillNode> {
+  const [holder] = setup.vip === undefined ? [] : await holdersOf(nodes, hosts, setup.vip, signal);
+  const query = run(10, [`${layout.bin}/etcdctl`, ...etcdOwnStatusQuery(setup.etcd.pki)]);
+  const states = await Promise.all(hosts.map(async (host) => (await nodes.get(host)?.ask([query], signal))?.[0].output ?? ''));
+  const leader = hosts.find((_, at) => etcdStates(states[at] ?? '')?.[0]?.leads);
+  const ranked = [holder, leader, ...hosts].filter((host) => host !== undefined);
+  const special: Partial<Record<FaultName, readonly (string | undefined)[]>> = {
+    'etcd-leader': [leader],
+    'etcd-member': ranked.filter((host) => host !== leader),
+    keepalived: [holder],
+    'backend-network': ranked.filter((host) => host !== holder),
+  };
+  const [name] = special[fault] ?? ranked;
+  const victim = setup.nodes.find((node) => node.name === name);
+  if (victim === undefined) throw new ProblemError(problem('drill.not-injected', { fault }));
+  return victim;
+}
+
+/** What breaks on the victim. @throws {ProblemError} `drill.not-injected` if its process does not run */
+export async function breakagesOf(
+  fault: FaultName,
+  victim: DrillNode,
+  node: Node,
+  setup: DrillSetup,
+  signal: AbortSignal,
+): Promise<Breakage[]> {
+  const found = (text: string): number[] => {
+    // 0 and 1 would signal a process group and systemd
+    const pids = [...text.matchAll(/^(?:MainPID=)?([1-9]\d{0,8})\b/gm)].map(([, pid]) => Number(pid)).filter((pid) => pid > 1);
+    if (pids.length === 0) throw new ProblemError(problem('drill.not-injected', { fault }, { host: victim.name }));
+    return pids.slice(0, 100);
+  };
+  const inStaticPod = async (container: string): Promise<number[]> => {
+    const { seconds, argv } = idsQuery({ namespace: 'kube-system', pod: `${container}-${victim.hostname}`, container });
+    const [running] = runningOf(...(await node.ask([run(seconds, argv), run(startsQuery.seconds, startsQuery.argv)], signal)));
+    return found(running ? (await node.ask([run(15, ctr('tasks', 'ps', running.id))], signal))[0].output : '');
+  };
+  const withoutVip = async (): Promise<Breakage[]> =>
+    setup.vip === undefined || !victim.master ? [] : [frozen(await inStaticPod(keepalivedContainer)), withoutAddress(setup.vip)];
+  switch (fault) {
+    case 'api-server':
+      return [killed(await inStaticPod('kube-apiserver'))];
+    case 'etcd-member':
+    case 'etcd-leader': {
+      if (setup.etcd.isStacked) return [frozen(await inStaticPod('etcd'))];
+      const [unit] = await node.ask([run(15, ['systemctl', 'show', '--property=MainPID', layout.etcdUnit])], signal);
+      return [frozen(found(unit.output))];
+    }
+    case 'keepalived':
+      return withoutVip();
+    case 'master-network':
+    case 'backend-network':
+    case 'worker-network':
+      return [...(await withoutVip()), isolated(setup.sshPorts, setup.podSubnet, setup.seconds)];
+    case 'reboot':
+      return [rebooted];
+    case 'unplug':
+      return [];
+  }
+}

@@ -1,0 +1,30 @@
+import { dictionary } from './dictionary.ts';
+
+export const drillPageWords = dictionary({
+  en: {
+    lead: 'Shows that the cluster survives the loss of a master: one fault at a time, each with its outage measured.',
+    practice: 'Practice hosts have no traffic to measure. A drill needs a cluster on real hosts.',
+    faults: 'Faults',
+    wholeHost: 'At the end, a whole host',
+    hostFaults: { none: 'No', reboot: 'Reboot it', unplug: 'I will cut its power' },
+    host: 'Host',
+    latest: 'Latest drill',
+    none: 'There has been no drill yet.',
+    save: 'Save the report',
+    saveJson: 'Save as JSON',
+    toRun: 'Show the run',
+  },
+  zh: {
+    lead: '验证集群能够承受 master 故障：逐个注入故障，并测量每次中断。',
+    practice: '练习主机没有可测量的流量，演练需要真实主机上的集群。',
+    faults: '故障',
+    wholeHost: '最后停掉整台主机',
+    hostFaults: { none: '不需要', reboot: '重启', unplug: '由我切断电源' },
+    host: '主机',
+    latest: '最近一次演练',
+    none: '尚未进行过演练。',
+    save: '保存报告',
+    saveJson: '保存为 JSON',
+    toRun: '查看运行',
+  },
+});

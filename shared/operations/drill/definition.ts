@@ -1,0 +1,32 @@
+import { clusterOperation } from '../operation.ts';
+import { drillRequest } from './request.ts';
+import { drillSteps } from './steps.ts';
+
+export const drillOperation = clusterOperation(drillRequest, {
+  planner: async () => (await import('./drill.ts')).drill,
+  // its own preflight refuses a degraded cluster, with the cause
+  allowedIn: ['standing', 'degraded'],
+  steps: drillSteps,
+  readOnly: true,
+  // no fault is injected without a new consent
+  resumable: 'never',
+  rebootsHosts: true,
+  titles: {
+    en: { name: 'Failover drill', running: 'Running the drill', success: 'The drill passed', failed: 'The drill failed' },
+    zh: { name: '故障切换演练', running: '正在演练', success: '演练通过', failed: '演练未通过' },
+  },
+  dialog: {
+    en: {
+      offer: 'Start the drill…',
+      title: () => 'Failover drill',
+      lead: () =>
+        'Injects one fault at a time into the running cluster, and measures each outage. Cancelling heals the fault at once.',
+    },
+    zh: {
+      offer: '开始演练…',
+      title: () => '故障切换演练',
+      lead: () => '向运行中的集群逐个注入故障，并测量每次中断。取消后故障立即恢复。',
+    },
+  },
+  done: () => ({ en: 'The drill passed.', zh: '演练通过。' }),
+});

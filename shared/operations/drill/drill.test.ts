@@ -1,0 +1,136 @@
+import { describe, expect, test } from 'vitest';
+import { memberOf } from '../../../test/fixtures/cluster.ts';
+import { foundWith } from '../../../test/fixtures/found-cluster.ts';
+import { specOf } from '../../../test/fixtures/site.ts';
+import type { ClusterSpec } from '../../spec/cluster-spec.ts';
+import { withAccessOf } from '../../spec/with-access.ts';
+import type { FoundCluster, HostQueryResult } from '../operation.ts';
+import { planOf } from '../planner/plan.ts';
+import { drill } from './drill.ts';
+import { faultsFor } from './faults.ts';
+import { probesOf } from './probes.ts';
+import type { DrillRequest } from './request.ts';
+
+const spec = specOf({ masters: 3, workers: 2 });
+const addressOf = (name: string) => spec.nodes.find((node) => node.name === name)?.address ?? '';
+type Answers = Readonly<Record<string, string | HostQueryResult>>;
+
+/** By a word of the question, or by a host and a word. */
+const healthy: Answers = {
+  services: 'kube-system/kube-dns 10.96.0.10 53 9153\n',
+  images: 'registry.k8s.io/pause:3.10\ndocker.io/library/busybox:1.37.0\n',
+  'k8s-app=kube-dns': 'coredns-a m1 \ncoredns-b w2 \n',
+  test: { status: 1, output: '' },
+};
+
+function intentOf(answers: Answers = {}, more: Partial<DrillRequest> = {}, cluster: FoundCluster = foundWith(spec)) {
+  const request = { operation: 'drill', ordered: '20260131-093005', ...more } as const;
+  const all = { ...healthy, ...answers };
+  const given = (drill.asks?.(cluster, request) ?? []).map(({ host, argv }) => {
+    const [found = ''] = [...argv.map((word) => `${host} ${word}`), ...argv].flatMap((key) => all[key] ?? []);
+    return typeof found === 'string' ? { status: 0, output: found } : found;
+  });
+  return drill.plan(cluster, request, given);
+}
+const refusals = (...given: Parameters<typeof intentOf>) =>
+  intentOf(...given).refused.map(({ code, host = '' }) => `${code} ${host}`.trim());
+
+describe('the plan', () => {
+  test('has one fault after the other, the whole host last, and isolates the worker that has a DNS pod', () => {
+    const intent = intentOf({}, { unplug: 'm2' });
+    const { steps } = planOf(foundWith(spec), intent.steps);
+    expect(intent.refused).toEqual([]);
+    expect(steps.map(({ needs }) => needs)).toEqual([[], ...steps.slice(0, -1).map(({ id }) => [id])]);
+    expect(
+      steps.flatMap(({ resources }) =>
+        resources.flatMap((one) => (one.kind === 'fault' ? `${one.fault} ${one.hosts.join()}` : [])),
+      ),
+    ).toEqual([
+      ...['api-server', 'etcd-member', 'etcd-leader', 'keepalived', 'master-network'].map((fault) => `${fault} m1,m2,m3`),
+      ...['worker-network w2', 'unplug m2'],
+    ]);
+    expect([intent.backup, intentOf().backup]).toEqual(['if-possible', 'none']);
+  });
+
+  test('heals every host that a fault may have hit, if it is cancelled', () => {
+    const healed = intentOf().cleanup?.filter(({ kind }) => kind.title === 'heal-fault');
+    expect(healed?.map(({ node }) => node.name)).toEqual(['m1', 'm2', 'm3', 'w2']);
+  });
+
+  test.each([
+    [{ ...spec.endpoint, balancer: 'nginx' }, ['keepalived', 'backend-network']],
+    [{ kind: 'external', address: 'lb.example', port: 443 }, []],
+  ])('has the faults of its endpoint: %j', (endpoint, faults) => {
+    const own = faultsFor({ ...spec, endpoint } as ClusterSpec).filter(
+      (one) => one === 'keepalived' || one === 'backend-network',
+    );
+    expect(own).toEqual(faults);
+  });
+
+  test("takes its budget from today's spec, and a fault outlasts that", () => {
+    const today = withAccessOf(spec, { ...spec, drill: { apiSeconds: 2.5, workloadSeconds: 25 } });
+    expect(intentOf({}, {}, { ...foundWith(spec), spec: today }).drill).toMatchObject({
+      seconds: 30,
+      budget: { apiSeconds: 2.5 },
+    });
+    expect(withAccessOf(today, spec)).not.toHaveProperty('drill');
+  });
+
+  test('says so if the test pods have no image', () => {
+    expect(intentOf({ images: 'docker.io/library/busybox:1 $(reboot)' }).warnings).toMatchObject([
+      { code: 'drill.no-test-image' },
+    ]);
+  });
+});
+
+describe('it is refused', () => {
+  test('with fewer than three masters, a learner, or a member that does not answer', () => {
+    expect(refusals({}, {}, foundWith(specOf({ masters: 2, workers: 1 })))).toEqual(['drill.too-few-masters']);
+    const own = memberOf('m1', ['m1', 'm2', 'm3']);
+    const members = own.members?.map((member) => ({ ...member, learner: member.name === 'm3' }));
+    expect(intentOf({}, {}, foundWith(spec, { m1: { etcd: { ...own, members } } })).refused).toMatchObject([
+      { code: 'drill.learner', params: { name: 'm3', voters: 2 } },
+    ]);
+    expect(refusals({}, {}, foundWith(spec, { m3: { etcd: undefined } }))).toEqual(['drill.degraded']);
+  });
+
+  test('if all DNS pods are on one node; one that is being deleted does not count', () => {
+    expect(refusals({ 'k8s-app=kube-dns': 'a w1 \nb w1 \nc m1 2026-01-31T09:30:00Z\n' })).toEqual(['drill.dns-on-one-node']);
+  });
+
+  test("if a kubelet or kube-proxy points at one master, unless that is the kubelet's own", () => {
+    const server = `https://${addressOf('m2')}:6443`;
+    expect(refusals({ sed: server })).toEqual(['m1', 'm3', 'w1', 'w2'].map((host) => `drill.pinned-client ${host}`));
+    expect(refusals({ 'kube-proxy': `data:\n  kubeconfig.conf: |\n        server: ${server}\n` })).toEqual([
+      'drill.pinned-client',
+    ]);
+  });
+
+  test('if a host has IPsec policies, only for its network, and while a fault is active', () => {
+    const ipsec = { 'm2 xfrm': 'src 10.0.0.0/8 dst 10.0.0.0/8\n\tdir out priority 5\n', 'w1 xfrm': { status: 2, output: '' } };
+    expect(refusals(ipsec)).toEqual(['drill.cannot-isolate m2']);
+    expect(refusals(ipsec, { faults: ['etcd-leader'] })).toEqual([]);
+    expect(refusals({ ...ipsec, 'm2 test': '' })).toEqual(['drill.fault-active m2']);
+  });
+
+  test('for a fault, a node or a Service that the cluster does not have, and without any fault', () => {
+    expect(refusals({}, { faults: ['backend-network'], reboot: 'x', services: ['a/b'] })).toEqual([
+      'leave.unknown',
+      'drill.no-such-fault',
+      'monitor.no-service',
+    ]);
+    expect(refusals({}, { faults: [] })).toEqual(['drill.no-such-fault']);
+  });
+});
+
+test('pod to pod is measured between nodes without the fault, and a reused connection aims at a balanced victim', () => {
+  const setup = intentOf().drill ?? expect.unreachable();
+  const node = (name: string) => setup.nodes.find((one) => one.name === name) ?? expect.unreachable();
+  const addresses = 'Service 10.96.0.9 \nPod 10.244.0.5 m1\nPod 10.244.1.5 w1\nPod $(x) w2\nPod 10.244.2.5 w2\n';
+  const probes = probesOf({ ...setup, isBalanced: true }, node('w1'), node('m1'), addresses);
+  expect(probes.at(-1)).toMatchObject({ id: 'pod-to-pod', address: '10.244.1.5', path: '/cgi-bin/peer?10.244.2.5' });
+  expect(probes.flatMap((probe) => ('servedBy' in probe ? [[probe.id, probe.servedBy]] : []))).toEqual([
+    ['api-read-reused', addressOf('m1')],
+    ['api-write-reused', addressOf('m1')],
+  ]);
+});

@@ -1,0 +1,210 @@
+import { practiceKernel } from '../../bundle/practice/practice.ts';
+import { repositories } from '../../catalog/repositories.ts';
+import { dnsNodes } from '../../cluster/health/dns-spread.ts';
+import type { SiteNode } from '../../cluster/site.ts';
+import { endpointOf } from '../../components/chosen.ts';
+import type { Words } from '../../model/language.ts';
+import { layout } from '../../model/layout.ts';
+import { commandLine } from '../../model/text/shell-words.ts';
+import { type FaultName, type FaultResource } from '../../plan/resources/fault.ts';
+import type { HealthCheckResource } from '../../plan/resources/health-check.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import type { StepKind } from '../../plan/step-kind.ts';
+import { type Problem, problem } from '../../problems/problem.ts';
+import { drillBudget } from '../../spec/cluster-spec.ts';
+import type { CleanupStep, FoundCluster, Planner } from '../operation.ts';
+import { kubectl } from '../planner/drain.ts';
+import { etcdClientPkiOf } from '../planner/etcd.ts';
+import { healthChecksAfter } from '../planner/health-checks-after.ts';
+import { monitoringOf, servicesQuery } from '../planner/monitoring.ts';
+import { api, healthCheck } from '../planner/renew/parts.ts';
+import type { StepDraft } from '../planner/step.ts';
+import { unknownNodes } from '../unknown-nodes.ts';
+import { obstacles, preflightQueries } from './preflight.ts';
+import { drillLabel, drillManifest } from './probes.ts';
+import type { DrillRequest } from './request.ts';
+import { faultDirectory, healScript } from './scripts.ts';
+import type { DrillSetup } from './setup.ts';
+import * as kinds from './steps.ts';
+import { faultsFor } from './faults.ts';
+
+/** A fault outlasts the budget by this time, so that an outage that ends only with it fails. */
+const marginSeconds = 5;
+const manifestPath = `${layout.run}/drill.yaml`;
+
+type Fault = Pick<FaultResource, 'fault' | 'hosts'>;
+
+/** Injects one fault after the other, each into a cluster that has just passed its health checks. */
+export const drill: Planner<DrillRequest> = {
+  failsOnFaultyWorker: true,
+  asks: (cluster) => [
+    servicesQuery(cluster),
+    { host: cluster.first.name, argv: ['ctr', '-a', layout.containerdSocket, '-n', 'k8s.io', 'images', 'ls', '--quiet'] },
+    ...preflightQueries(cluster),
+  ],
+  plan: (cluster, request, [services, images, ...answers]) => {
+    const { spec, first, nodes } = cluster;
+    const { nodes: withDns } = dnsNodes(answers[0]?.output ?? '');
+    const worker = cluster.workers.find(({ hostname }) => withDns.includes(hostname)) ?? cluster.workers[0];
+    const possible = faultsFor(spec).map((fault): Fault => ({
+      fault,
+      hosts: (fault === 'worker-network' ? [worker ?? []].flat() : cluster.masters).map(({ name }) => name),
+    }));
+    const faults = [
+      ...possible.filter(({ fault }) => request.faults?.some((one) => one === fault) ?? true),
+      ...(['reboot', 'unplug'] as const).flatMap((fault): Fault[] => {
+        const node = request[fault];
+        return node === undefined ? [] : [{ fault, hosts: [node] }];
+      }),
+    ];
+    const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, services);
+    const senders = [...new Set([...cluster.workers, ...cluster.masters])].slice(0, 3);
+    const setup = setupOf(
+      cluster,
+      request,
+      senders,
+      monitoring.probes.filter(({ kind }) => kind !== 'api'),
+    );
+    const image = images?.output
+      .split('\n')
+      .find((name) => name.startsWith(`${repositories.busybox}:`) && /^[\w./:-]+$/.test(name));
+
+    const step = (kind: StepKind, resources: readonly Resource[]): StepDraft => ({
+      phase: 'drill',
+      kind,
+      node: first,
+      resources,
+    });
+    const start = step(kinds.startProbes, [
+      { kind: 'manifest', path: manifestPath, content: drillManifest(setup.namespace, senders, image) },
+      ...(image === undefined ? [] : [healthCheck({ name: 'system-pods-ready', namespaces: [setup.namespace] }, 120)]),
+    ]);
+    const healthChecks = healthChecksOf(cluster);
+    const end = step(kinds.deleteProbes, withoutProbes);
+    // named after the cluster: the master that runs them need not be the one that they hit
+    const injections = faults.map((one) => ({
+      ...step(kinds.faultStep(one.fault), [{ kind: 'fault', ...one, healthChecks }]),
+      of: spec,
+    }));
+    const steps = [start, ...injections, end].map((one, at, all) => ({
+      ...one,
+      needs: all.slice(Math.max(0, at - 1), at).map(({ kind, node, of = node }) => stepId(kind, of)),
+    }));
+    const cleanup = { after: stepId(kinds.startProbes, first), unless: stepId(kinds.deleteProbes, first), timeoutSeconds: 60 };
+    const hit = (some: readonly Fault[]) => new Set(some.flatMap(({ hosts }) => hosts));
+    const losesHost = request.reboot !== undefined || request.unplug !== undefined;
+    return {
+      refused: first.facts.kernel.includes(practiceKernel)
+        ? [problem('drill.practice', {})]
+        : [
+            ...unknownNodes(cluster, [request.reboot ?? [], request.unplug ?? []].flat()),
+            ...impossible(request, possible, faults),
+            ...unknownServices,
+            ...obstacles(cluster, hit(faults.filter(({ fault }) => fault.endsWith('-network'))), answers),
+          ],
+      warnings: image === undefined ? [problem('drill.no-test-image', {}, { host: first.name })] : [],
+      steps,
+      cleanup: [
+        ...nodes
+          .filter(({ name }) => hit(faults).has(name))
+          .map((node): CleanupStep => ({ ...step(kinds.healFault, [healed]), node, ...cleanup })),
+        { ...end, of: { name: `${first.name}@cleanup` }, ...cleanup },
+      ],
+      drill: setup,
+      notes: () => notesOf(setup, faults, worker),
+      backup: losesHost ? 'if-possible' : 'none',
+      after: (record) => record,
+    };
+  },
+};
+
+function impossible({ faults: asked = [] }: DrillRequest, possible: readonly Fault[], chosen: readonly Fault[]): Problem[] {
+  const names: FaultName[] = possible.map(({ fault }) => fault);
+  const faults = asked.filter((fault) => !names.includes(fault));
+  return faults.length > 0 || chosen.length === 0 ? [problem('drill.no-such-fault', { faults, possible: names })] : [];
+}
+
+function setupOf(
+  { spec, nodes }: FoundCluster,
+  request: DrillRequest,
+  senders: readonly SiteNode[],
+  probes: DrillSetup['probes'],
+): DrillSetup {
+  const budget = spec.drill ?? drillBudget.parse({});
+  const { virtualAddress, serving } = endpointOf(spec.endpoint);
+  return {
+    budget,
+    seconds: Math.ceil(Math.max(budget.apiSeconds, budget.workloadSeconds)) + marginSeconds,
+    nodes: nodes.map(({ name, hostname, nodeAddress, master }) => ({ name, hostname, nodeAddress, master })),
+    senders: senders.map(({ name }) => name),
+    endpoint: { address: spec.endpoint.address, port: spec.endpoint.port },
+    isBalanced: virtualAddress === undefined || serving !== undefined,
+    vip: virtualAddress,
+    etcd: { pki: etcdClientPkiOf(spec), isStacked: spec.etcd.topology === 'stacked' },
+    // behind port forwarding sshd has another port than the spec says, which is usually 22
+    sshPorts: [...new Set([22, ...spec.nodes.map(({ port }) => port)])].slice(0, 20),
+    podSubnet: spec.network.podSubnet,
+    namespace: `barque-drill-${request.ordered}`,
+    probes,
+  };
+}
+
+const healthChecksOf = (cluster: FoundCluster): HealthCheckResource[] => [
+  healthCheck({ name: 'api-servers-ready', servers: cluster.masters.map((node) => api(cluster, node)) }, 240),
+  ...healthChecksAfter(cluster, []).flatMap(({ resources }) => resources.filter((resource) => resource.kind === 'proof')),
+];
+
+const healed: Resource = {
+  kind: 'command',
+  unit: 'heal-fault',
+  // the timer may be faster
+  argv: ['sh', '-c', 'sh "$0"; true', healScript],
+  done: ['test', '!', '-e', faultDirectory],
+  timeoutSeconds: 30,
+  undo: 'none-needed',
+};
+
+const namespaces = (verb: string, ...more: string[]): string =>
+  commandLine([...kubectl, verb, 'namespaces', '-l', drillLabel, ...more]);
+const withoutProbes: readonly Resource[] = [
+  {
+    kind: 'command',
+    unit: 'delete-drill-pods',
+    // after a cancel the API may still be failing over
+    argv: ['sh', '-c', `for try in 1 2 3 4; do ${namespaces('delete', '--wait=false')} && exit; sleep 2; done; exit 1`],
+    done: ['sh', '-c', `left=$(${namespaces('get', '--field-selector=status.phase=Active', '-o', 'name')}) && [ -z "$left" ]`],
+    timeoutSeconds: 60,
+    undo: 'none-needed',
+  },
+  { kind: 'absent', path: manifestPath },
+];
+
+function notesOf({ seconds, budget }: DrillSetup, faults: readonly Fault[], worker: SiteNode | undefined): Words[] {
+  const hosts = (...names: FaultName[]) => faults.filter(({ fault }) => names.includes(fault)).flatMap((one) => one.hosts);
+  const whole = [...new Set(hosts('reboot', 'unplug'))].join(', ');
+  return [
+    {
+      en: `Each fault lasts ${seconds} s. A timer on its host heals it, even if Barque is killed or this computer is lost.`,
+      zh: `每个故障持续 ${seconds} 秒，由所在主机上的定时器自动恢复，即使 Barque 被终止或本机失联也是如此。`,
+    },
+    {
+      en: `Budgets: ${budget.apiSeconds} s for the API, ${budget.workloadSeconds} s for DNS, Services and the pod network.`,
+      zh: `中断上限：API ${budget.apiSeconds} 秒；DNS、Service 和 Pod 网络 ${budget.workloadSeconds} 秒。`,
+    },
+    ...(hosts('master-network', 'backend-network').length > 0
+      ? [{ en: 'Pods on an isolated master are unreachable meanwhile.', zh: '被隔离的 master 上的 Pod 在此期间无法访问。' }]
+      : []),
+    ...(worker && hosts('worker-network').length > 0
+      ? [
+          {
+            en: `Pods on ${worker.name} are unreachable for ${seconds} s. They keep running, and are not evicted.`,
+            zh: `${worker.name} 上的 Pod 将有 ${seconds} 秒无法访问，但会继续运行，不会被驱逐。`,
+          },
+        ]
+      : []),
+    ...(whole === ''
+      ? []
+      : [{ en: `${whole}: not drained first, so all pods there stop.`, zh: `${whole}：不会先排空，其上所有 Pod 都将停止。` }]),
+  ];
+}

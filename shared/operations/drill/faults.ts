@@ -1,0 +1,14 @@
+import { endpointOf } from '../../components/chosen.ts';
+import { type TimedFault, timedFaults } from '../../plan/resources/fault.ts';
+import type { ClusterSpec } from '../../spec/cluster-spec.ts';
+
+/** The faults that a cluster with this spec can have. */
+export function faultsFor({ endpoint, nodes }: ClusterSpec): TimedFault[] {
+  const { virtualAddress, serving } = endpointOf(endpoint);
+  const applies: Partial<Record<TimedFault, boolean>> = {
+    keepalived: virtualAddress !== undefined,
+    'backend-network': serving !== undefined,
+    'worker-network': nodes.some(({ roles }) => !roles.includes('master')),
+  };
+  return timedFaults.filter((fault) => applies[fault] ?? true);
+}

@@ -1,0 +1,63 @@
+import type { SiteNode } from '../../cluster/site.ts';
+import { type Problem, problem } from '../../problems/problem.ts';
+import type { FoundCluster, HostQuery, HostQueryResult } from '../operation.ts';
+import { kubectl } from '../planner/drain.ts';
+import { dnsNodes, dnsNodesQuery } from '../../cluster/health/dns-spread.ts';
+import { faultDirectory } from './scripts.ts';
+
+/** Asked of every node. */
+const ofNode = [
+  ['sed', '-n', 's/^ *server: //p', '/etc/kubernetes/kubelet.conf'],
+  ['test', '-e', faultDirectory],
+  ['ip', 'xfrm', 'policy', 'list'],
+] as const;
+
+export const preflightQueries = ({ first, nodes }: FoundCluster): HostQuery[] => [
+  { host: first.name, argv: [...kubectl, ...dnsNodesQuery] },
+  { host: first.name, argv: [...kubectl, '-n', 'kube-system', 'get', 'configmap', 'kube-proxy', '-o', 'yaml'] },
+  ...nodes.flatMap(({ name: host }) => ofNode.map((argv) => ({ host, argv }))),
+];
+
+/**
+ * What shows without any fault that the cluster cannot stand the loss of a master, and what would keep a fault from healing.
+ * @param isolated the hosts whose network may be cut
+ */
+export function obstacles(
+  cluster: FoundCluster,
+  isolated: ReadonlySet<string>,
+  [dns, proxy, ...answers]: readonly HostQueryResult[],
+): Problem[] {
+  const { masters, nodes } = cluster;
+  const pinned = (client: string, kubeconfig: string, own?: SiteNode): Problem[] => {
+    const [, server] = /https:\/\/([\w.-]+)/.exec(kubeconfig) ?? [];
+    const master = masters.find((one) => one !== own && (one.nodeAddress === server || one.hostname === server));
+    return master ? [problem('drill.pinned-client', { client, master: master.name }, own && { host: own.name })] : [];
+  };
+  const [only, ...more] = dnsNodes(dns?.output ?? '').nodes;
+  const quorum = quorumObstacles(cluster);
+  return [
+    ...quorum,
+    ...(only !== undefined && more.length === 0 && masters.length >= 3 ? [problem('drill.dns-on-one-node', { node: only })] : []),
+    ...pinned('kube-proxy', /^ *server: \S+/m.exec(proxy?.output ?? '')?.[0] ?? ''),
+    ...nodes.flatMap((node, at) => {
+      const [kubeconfig, fault, policies] = answers.slice(at * ofNode.length);
+      const host = { host: node.name };
+      const isUsable = policies?.status === 0 && !/^\s*dir /m.test(policies.output);
+      return [
+        ...pinned('kubelet', kubeconfig?.output ?? '', node),
+        ...(fault?.status === 0 ? [problem('drill.fault-active', {}, host)] : []),
+        ...(fault?.status !== 0 && isolated.has(node.name) && !isUsable ? [problem('drill.cannot-isolate', {}, host)] : []),
+      ];
+    }),
+  ];
+}
+
+function quorumObstacles({ masters, away, observed, state }: FoundCluster): Problem[] {
+  const count = masters.length + away.filter(({ master }) => master).length;
+  if (count < 3) return [problem('drill.too-few-masters', { masters: count })];
+  const members = observed.hosts.find(({ etcd }) => etcd?.members)?.etcd?.members ?? [];
+  const learners = members.filter(({ learner }) => learner);
+  if (learners.length > 0)
+    return learners.map(({ id, name }) => problem('drill.learner', { id, name, voters: members.length - learners.length }));
+  return state.kind === 'standing' && away.length === 0 ? [] : [problem('drill.degraded', {})];
+}

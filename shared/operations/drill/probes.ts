@@ -1,0 +1,104 @@
+import { address as ipv4 } from '../../model/scalars.ts';
+import { yaml } from '../../model/text/yaml.ts';
+import type { Probe } from '../run/availability.ts';
+import type { DrillNode, DrillSetup } from './setup.ts';
+
+/** On the namespace of every drill, so that a later one deletes what a killed one has left. */
+export const drillLabel = 'barque/drill';
+const port = 8080;
+/** The pods of a drill that was killed end after this time. */
+const podSeconds = 3600;
+
+/** The API is sampled more often: its outages are a second or less. */
+export const periodsMs = { api: 100, workload: 250 } as const;
+
+/** Serves a page, and at `/cgi-bin/peer?ADDRESS` fetches that of another test pod. */
+const script = `mkdir -p /tmp/www/cgi-bin && cd /tmp/www && echo ok >index.html
+cat >cgi-bin/peer <<'END'
+#!/bin/sh
+case $QUERY_STRING in *[!0-9.]*) exit ;; esac
+[ "$(timeout 2 wget -q -O - "http://$QUERY_STRING:${port}/")" = ok ] && status=200 || status=502
+printf 'HTTP/1.0 %s -\\r\\n\\r\\n' $status
+END
+chmod +x cgi-bin/peer && exec httpd -f -p ${port}`;
+
+/** The drill's namespace; with an image also a test pod on each of these nodes, and their Service. */
+export function drillManifest(namespace: string, nodes: readonly DrillNode[], image: string | undefined): string {
+  const labels = { app: 'barque-drill' };
+  const pod = (nodeName: string) => ({
+    nodeName,
+    restartPolicy: 'OnFailure',
+    tolerations: [{ operator: 'Exists' }],
+    terminationGracePeriodSeconds: 0,
+    automountServiceAccountToken: false,
+    securityContext: { runAsNonRoot: true, runAsUser: 65534, seccompProfile: { type: 'RuntimeDefault' } },
+    volumes: [{ name: 'tmp', emptyDir: {} }],
+    containers: [
+      {
+        name: 'probe',
+        image,
+        imagePullPolicy: 'IfNotPresent',
+        command: ['sh', '-c', script],
+        securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
+        volumeMounts: [{ name: 'tmp', mountPath: '/tmp' }],
+        readinessProbe: { httpGet: { port }, periodSeconds: 1, failureThreshold: 10 },
+      },
+    ],
+  });
+  const workloads = [
+    { apiVersion: 'v1', kind: 'Service', metadata: { name: 'probe', namespace }, spec: { selector: labels, ports: [{ port }] } },
+    ...nodes.map(({ hostname }, at) => ({
+      apiVersion: 'batch/v1',
+      kind: 'Job',
+      metadata: { name: `probe-${at}`, namespace },
+      spec: {
+        activeDeadlineSeconds: podSeconds,
+        ttlSecondsAfterFinished: 0,
+        template: { metadata: { labels }, spec: pod(hostname) },
+      },
+    })),
+  ];
+  return [
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, labels: { [drillLabel]: 'true' } } },
+    ...(image === undefined ? [] : workloads),
+  ]
+    .map((object) => yaml(object))
+    .join('---\n');
+}
+
+/** The arguments of kubectl for `probesOf`. */
+export const addressesQuery = (namespace: string): string[] => [
+  ...['-n', namespace, 'get', 'services,pods', '-o'],
+  'jsonpath={range .items[*]}{.kind} {.spec.clusterIP}{.status.podIP} {.spec.nodeName}{"\\n"}{end}',
+];
+
+/** The probes that a node sends during a fault. Reused connections lead to the victim if they can: that is the worst case. */
+export function probesOf(setup: DrillSetup, sender: DrillNode, victim: DrillNode, addresses: string): Probe[] {
+  const { endpoint, namespace, isBalanced } = setup;
+  const api = (['new', 'reused'] as const).flatMap((connection): Probe[] => {
+    const reused = connection === 'reused' && {
+      reusesConnection: true,
+      ...(isBalanced && victim.master && { servedBy: victim.nodeAddress }),
+    };
+    const common = { kind: 'api', ...endpoint, periodMs: periodsMs.api, ...reused } as const;
+    const path = `/api/v1/namespaces/${namespace}`;
+    return [
+      { ...common, id: `api-read-${connection}`, path },
+      { ...common, id: `api-write-${connection}`, path: `${path}/configmaps`, writes: connection },
+    ];
+  });
+  const found = addresses
+    .split('\n')
+    .map((line) => line.split(' '))
+    .flatMap(([kind, address = '', node = '']) => (ipv4.safeParse(address).success ? [{ kind, address, node }] : []));
+  const service = found.find(({ kind }) => kind === 'Service');
+  const pods = found.filter(({ kind, node }) => kind === 'Pod' && node !== victim.hostname);
+  const [own, peer] = [pods.find(({ node }) => node === sender.hostname), pods.find(({ node }) => node !== sender.hostname)];
+  const page = (id: string, address: string, path: string): Probe => ({ id, kind: 'http', address, port, path });
+  return [
+    ...api,
+    ...setup.probes,
+    ...(service ? [page('service', service.address, '/')] : []),
+    ...(own && peer ? [page('pod-to-pod', own.address, `/cgi-bin/peer?${peer.address}`)] : []),
+  ];
+}

@@ -1,0 +1,21 @@
+import { z } from 'zod';
+import { timedFaults } from '../../plan/resources/fault.ts';
+import { backupName } from '../backup/backup.ts';
+import { monitorFields } from '../monitor-fields.ts';
+
+/** Faults are injected one at a time, and the outages that they cause are measured. */
+export const drillRequest = z.object({
+  operation: z.literal('drill'),
+  /** When it was requested. */
+  ordered: backupName,
+  /** By default all that the cluster can have. */
+  faults: z.array(z.enum(timedFaults)).max(timedFaults.length).optional(),
+  /** A node that is rebooted at the end, without a drain. */
+  reboot: z.string().optional(),
+  /** A node whose power the operator cuts at the end. */
+  unplug: z.string().optional(),
+  /** Without the backup that precedes the loss of a whole host. */
+  skipBackup: z.boolean().optional(),
+  ...monitorFields,
+});
+export type DrillRequest = z.infer<typeof drillRequest>;

@@ -1,0 +1,32 @@
+import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
+import type { DrillBudget } from '../../spec/cluster-spec.ts';
+import type { Probe } from '../run/availability.ts';
+
+export interface DrillNode {
+  readonly name: string;
+  readonly hostname: string;
+  readonly nodeAddress: string;
+  readonly master: boolean;
+}
+
+/** What all faults of a drill have in common. */
+export interface DrillSetup {
+  readonly budget: DrillBudget;
+  /** How long a fault lasts. */
+  readonly seconds: number;
+  readonly nodes: readonly DrillNode[];
+  /** The nodes that may send the probes, and have a test pod if there are any. The first without the fault does. */
+  readonly senders: readonly string[];
+  readonly endpoint: { readonly address: string; readonly port: number };
+  /** Whether a connection to the endpoint may lead to any master. */
+  readonly isBalanced: boolean;
+  readonly vip: string | undefined;
+  readonly etcd: { readonly pki: EtcdClientPki; readonly isStacked: boolean };
+  /** An isolated host still lets through these TCP ports, so that a cancel heals it at once. */
+  readonly sshPorts: readonly number[];
+  readonly podSubnet: string;
+  /** The namespace of the test pods, and of the objects that the probes write. */
+  readonly namespace: string;
+  /** Those of DNS and of the operator's Services. */
+  readonly probes: readonly Probe[];
+}

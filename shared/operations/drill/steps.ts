@@ -1,0 +1,20 @@
+import { type FaultName, faultNames, faultWords } from '../../plan/resources/fault.ts';
+import type { StepKind } from '../../plan/step-kind.ts';
+
+export const startProbes: StepKind = {
+  title: 'start-drill-pods',
+  words: { en: 'start the test pods', zh: '启动测试 Pod' },
+  usualMs: 4_000,
+};
+
+export const faultStep = (fault: FaultName): StepKind => ({ title: `fault-${fault}`, words: faultWords[fault], usualMs: 24_000 });
+
+export const healFault: StepKind = { title: 'heal-fault', words: { en: 'heal the fault', zh: '恢复故障' } };
+
+export const deleteProbes: StepKind = {
+  title: 'delete-drill-pods',
+  words: { en: 'delete the test pods', zh: '删除测试 Pod' },
+  usualMs: 1_000,
+};
+
+export const drillSteps: readonly StepKind[] = [startProbes, ...faultNames.map(faultStep), healFault, deleteProbes];

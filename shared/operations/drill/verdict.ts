@@ -1,0 +1,59 @@
+import type { Language } from '../../model/language.ts';
+import { probeName } from '../../model/probe-names.ts';
+import { faultWords } from '../../plan/resources/fault.ts';
+import { type Problem, problem } from '../../problems/problem.ts';
+import { longestOutage } from '../run/availability.ts';
+import type { FaultResult, ProbeResult } from '../run/fault-result.ts';
+
+/** Requests that fail for this long after the budget is spent are no accident, in ms. */
+const persistentMs = 2000;
+
+const isApi = ({ probe }: ProbeResult): boolean => probe.startsWith('api-');
+export const isOverBudget = (probe: ProbeResult): boolean => longestOutage(probe) > probe.budgetMs;
+export const inSeconds = (ms: number): number => Math.round(ms / 100) / 10;
+
+/** Why a fault fails the drill, by its most likely cause; empty if it passes. */
+export function findingsOf({ fault, host, holders, isBalanced, injectedAt, healedAt, probes }: FaultResult): Problem[] {
+  const at = { host };
+  const worst = (some: readonly ProbeResult[]) => {
+    const [first] = some.filter(isOverBudget).toSorted((a, b) => longestOutage(b) - longestOutage(a));
+    return first && { fault, probe: first.probe, seconds: inSeconds(longestOutage(first)), budget: first.budgetMs / 1000 };
+  };
+  const apiFinding = (): Problem | undefined => {
+    if (holders !== undefined && holders.length > 1) return problem('drill.split-brain', { fault, holders }, at);
+    if (holders?.length === 0) return problem('drill.no-vip', { fault }, at);
+    const fresh = probes.filter((probe) => isApi(probe) && probe.probe.endsWith('-new'));
+    const outage = worst(fresh);
+    if (outage) return problem('drill.over-budget', outage, at);
+    const failing = fresh.find(({ errors, budgetMs }) =>
+      errors.some(({ from, to }) => Math.min(to, healedAt) - Math.max(from, injectedAt + budgetMs) >= persistentMs),
+    );
+    if (failing)
+      return problem(
+        isBalanced ? 'drill.no-health-check' : 'drill.keeps-failing',
+        { fault, failed: failing.failed, sent: failing.sent },
+        at,
+      );
+    const stale = worst(probes.filter(isApi));
+    return stale && problem(isBalanced ? 'drill.stale-connections' : 'drill.over-budget', stale, at);
+  };
+  const workloads = probes.filter((probe) => !isApi(probe)).flatMap((probe) => worst([probe]) ?? []);
+  return [
+    ...[apiFinding() ?? []].flat(),
+    ...workloads.map((outage) => problem('drill.over-budget', outage, at)),
+    ...probes.filter(({ sent }) => sent === 0).map(({ probe }) => problem('drill.probe-failed', { probe }, at)),
+  ];
+}
+
+export const hasPassed = (result: FaultResult): boolean => result.recoveredAt !== undefined && findingsOf(result).length === 0;
+
+/** A fault's result in a line: its longest outage, and whether it passed. */
+export function faultLine(result: FaultResult, language: Language): string {
+  const [worst] = result.probes.toSorted((a, b) => longestOutage(b) - longestOutage(a));
+  const ms = worst ? longestOutage(worst) : 0;
+  const [name, probe, seconds] = [faultWords[result.fault][language], probeName(worst?.probe ?? '', language), inSeconds(ms)];
+  return {
+    en: `${name} (${result.host}): ${hasPassed(result) ? 'passed' : 'FAILED'}; ${ms === 0 ? 'no outage' : `longest outage ${seconds} s (${probe})`}`,
+    zh: `${name}（${result.host}）：${hasPassed(result) ? '通过' : '未通过'}；${ms === 0 ? '无中断' : `最长中断 ${seconds} 秒，${probe}`}`,
+  }[language];
+}

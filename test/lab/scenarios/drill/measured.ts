@@ -1,0 +1,73 @@
+import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import { longestOutage } from '../../../../shared/operations/run/availability.ts';
+import type { FaultResult } from '../../../../shared/operations/run/fault-result.ts';
+import { outage, periodMs as subtractedMs } from '../../../bench/probe.ts';
+import { serveFirst } from '../../processor-time.ts';
+import type { BarqueOptions, Ended } from '../barque.ts';
+import { succeeded } from '../deploy.ts';
+import type { Endpoint } from '../endpoints/kinds.ts';
+import { placeOfClients } from '../endpoints/power-cut.ts';
+import { kubectlOutside } from '../kubectl.ts';
+import type { Cluster } from '../proofs.ts';
+import type { Stage } from '../stage.ts';
+import { startWriters, writePeriodMs } from '../writer.ts';
+
+/** By how much the drill's figures may differ from those of the independent client, in ms. */
+const toleranceMs = 300;
+
+export const resultsOf = ({ events }: Ended): FaultResult[] =>
+  events.flatMap((event) => (event.type === 'fault-measured' ? [event.result] : []));
+
+/** Runs `barque drill`, while the programs that serve get processor time first. */
+export async function drilled(
+  { lab }: Stage,
+  { operator }: Cluster,
+  args: readonly string[] = [],
+  options?: BarqueOptions,
+): Promise<Ended> {
+  const stop = await serveFirst(lab);
+  return operator.operate(['drill', ...args], options).ended.finally(stop);
+}
+
+const seconds = (ms: number): string => (ms / 1000).toFixed(2);
+
+/** A whole drill passes, while a client of the lab's own writes on new connections and sees the same outages. */
+export async function passesBesideClient(
+  stage: Stage,
+  cluster: Cluster,
+  endpoint: Endpoint,
+  args: readonly string[] = [],
+): Promise<void> {
+  const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
+  const namespace = `written-${randomUUID()}`;
+  await kubectl(['create', 'namespace', namespace]);
+  const { from, kubeconfig } = await placeOfClients(stage, cluster, endpoint);
+  const writer = startWriters(stage.lab, kubeconfig, namespace, from, ['new']).new;
+  const ended = await drilled(stage, cluster, args).finally(writer.stop);
+  const differences = resultsOf(ended).flatMap((result) => {
+    const of = (id: string) =>
+      Math.max(0, ...result.probes.filter(({ probe }) => probe.includes(id)).map((one) => longestOutage(one)));
+    const seen = outage(writer.writes, 'write', result.injectedAt, result.endedAt - 1100).awayMs + subtractedMs - writePeriodMs;
+    // a client on the isolated node says nothing of the cluster
+    const isBlind = from.length > 0 && result.host === 'w1';
+    stage.say(
+      `        ${endpoint}, ${result.fault} on ${result.host}: writes ${seconds(of('api-write-new'))} s (independent client ${isBlind ? 'none' : seconds(seen)}), ` +
+        `reused ${seconds(of('-reused'))}, DNS ${seconds(of('dns'))}, Service ${seconds(of('service'))}, pod to pod ${seconds(of('pod-to-pod'))}`,
+    );
+    return isBlind ? [] : [Math.abs(of('api-write-new') - seen)];
+  });
+  await stage.check(`${endpoint}: the drill passes, and no acknowledged write is lost`, async () => {
+    await succeeded(Promise.resolve(ended));
+    assert.ok(resultsOf(ended).every(({ probes }) => probes.length === 7));
+    const there = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
+    assert.deepEqual(
+      writer.writes.filter(({ ok, name }) => ok && !there.has(`configmap/${name}`)),
+      [],
+    );
+  });
+  await stage.check(`${endpoint}: its figures are within ${toleranceMs} ms of the independent client's`, () => {
+    assert.ok(differences.length > 0 && Math.max(...differences) <= toleranceMs, differences.map(Math.round).join(', '));
+    return Promise.resolve();
+  });
+}
