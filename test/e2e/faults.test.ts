@@ -249,8 +249,8 @@ describe.skipIf(browser === undefined)('a simulated fault, with the interface in
       await check(page);
       await confirm(page);
       await cards(page).getByText('A command failed: /opt/barque/bin/kubeadm join', { exact: true }).waitFor(patience);
+      // this also resumes
       await button(page, 'Repair the simulated fault').click();
-      await button(page, 'Resume').first().click();
       await page.getByRole('heading', { level: 1, name: 'Cluster deployed' }).waitFor(patience);
       for (const host of hosts)
         await page.getByRole('gridcell', { name: new RegExp(`^${host}, etcd: (done|up to date)`) }).waitFor();

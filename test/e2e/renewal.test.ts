@@ -67,7 +67,7 @@ describe.skipIf(browser === undefined)(
           await page.getByRole('link', { name: /Hand-over/ }).click();
           await button(page, 'Export').waitFor(patience);
           await page.locator('.header a.name').click();
-          await page.getByText('latest run cancelled').waitFor(patience);
+          await page.locator('.banner.warn', { hasText: 'Renewal cancelled' }).waitFor(patience);
           await openPage(page, 'Certificates');
           await page.getByRole('button', { name: /^(Check now|Check again|Probe)/ }).click();
           await page.getByText('is not finished').waitFor(patience);
