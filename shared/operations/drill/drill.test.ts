@@ -84,14 +84,14 @@ describe('the plan', () => {
 });
 
 describe('it is refused', () => {
-  test('with fewer than three masters, a learner, or a member that does not answer', () => {
+  test('with fewer than three masters, a learner, or a node that does not answer', () => {
     expect(refusals({}, {}, foundWith(specOf({ masters: 2, workers: 1 })))).toEqual(['drill.too-few-masters']);
     const own = memberOf('m1', ['m1', 'm2', 'm3']);
     const members = own.members?.map((member) => ({ ...member, learner: member.name === 'm3' }));
     expect(intentOf({}, {}, foundWith(spec, { m1: { etcd: { ...own, members } } })).refused).toMatchObject([
       { code: 'drill.learner', params: { name: 'm3', voters: 2 } },
     ]);
-    expect(refusals({}, {}, foundWith(spec, { m3: { etcd: undefined } }))).toEqual(['drill.degraded']);
+    expect(refusals({}, {}, foundWith(spec, { w1: { reached: false } }))).toEqual(['drill.degraded']);
   });
 
   test('if all DNS pods are on one node; one that is being deleted does not count', () => {
