@@ -45,7 +45,7 @@ const zh: Heads = {
   leave: ['移除', '移除'],
   power: ['启停', '启停'],
   maintenance: ['维护', '节点维护'],
-  drill: ['演练', '故障切换演练'],
+  drill: ['切换', '故障切换测试'],
 };
 
 /** Short names of the phases, so that all fit above the matrix; their full names are `phaseWords` (shared/operations/run). */

@@ -76,7 +76,7 @@ export const shell = dictionary({
       backups: '备份',
       certificates: '证书',
       upgrade: '升级',
-      drill: '故障切换演练',
+      drill: '故障切换测试',
       security: '安全',
       history: '操作记录',
     },

@@ -16,10 +16,10 @@ export const drillProblems = {
       remedies: ['To see how Barque handles a lost master, use the exercise of that name'],
     }),
     zh: () => ({
-      what: '练习集群无法进行故障切换演练',
+      what: '演练集群无法进行故障切换测试',
       found: '模拟主机，没有可测量的流量',
       expected: '真实主机上的集群',
-      remedies: ['如需了解 Barque 如何处理 master 故障，请使用相应的练习'],
+      remedies: ['如需了解 Barque 如何处理 master 故障，请使用相应的演练场景'],
     }),
   }),
   'drill.no-such-fault': kind<{ faults: readonly string[]; possible: readonly string[] }>({
@@ -127,7 +127,7 @@ export const drillProblems = {
       remedies: ['Wait for its timer, or heal it now, as root on the host: sh /run/barque/fault/heal'],
     }),
     zh: () => ({
-      what: '上一次演练的故障尚未恢复',
+      what: '上一次测试的故障尚未恢复',
       found: '/run/barque/fault',
       expected: '同一时间只有一个故障',
       remedies: ['请等待定时器，或在该主机上以 root 立即恢复：sh /run/barque/fault/heal'],
@@ -174,7 +174,7 @@ export const drillProblems = {
     zh: (p) => ({
       what: `探测不可用：${probeName(p.probe, 'zh')}`,
       found: '没有故障时请求也失败，或无法发出',
-      expected: '探测正常，否则演练没有意义',
+      expected: '探测正常，否则测试没有意义',
       remedies: ['探测经由 SSH 发出：请在该节点的 sshd_config 中设置 AllowTcpForwarding yes', '请验证集群'],
     }),
   }),
@@ -190,7 +190,7 @@ export const drillProblems = {
       what: `故障未能注入：${faultName(p.fault, 'zh')}`,
       found: '找不到进程、命令失败，或主机一直在线',
       expected: '故障生效',
-      remedies: ['请检查集群状态，然后重新演练'],
+      remedies: ['请检查集群状态，然后重新测试'],
     }),
   }),
   'drill.split-brain': kind<{ fault: string; holders: readonly string[] }>({

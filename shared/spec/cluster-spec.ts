@@ -559,7 +559,7 @@ export const clusterSpec = z.strictObject({
   drill: setting(drillBudget.optional(), {
     about: {
       en: 'the budgets of the [failover drill](handbook/operations.md#failover-drill)',
-      zh: '[故障切换演练](handbook/operations.zh-CN.md#故障切换演练)的中断上限',
+      zh: '[故障切换测试](handbook/operations.zh-CN.md#故障切换测试)的中断上限',
     },
     later: 'operators-own',
   }),

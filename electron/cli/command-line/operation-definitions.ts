@@ -122,7 +122,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   define(
     {
       words: 'drill',
-      about: { en: 'inject one fault at a time, and measure the failover', zh: '故障切换演练：逐个注入故障并测量中断时间' },
+      about: { en: 'inject one fault at a time, and measure the failover', zh: '故障切换测试：逐个注入故障并测量中断时间' },
       oneOf: ['file', 'workspace'],
       options: [...hosts, 'fault', 'reboot', 'unplug', 'service', 'skip-backup', 'dry-run', 'markdown'],
       json: ['run', 'plan'],

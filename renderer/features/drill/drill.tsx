@@ -55,7 +55,7 @@ function Choice({ spec, disabled }: { readonly spec: ClusterSpec; readonly disab
   return (
     <Panel title={words.faults}>
       <div className="stack">
-        <div className="buttons">
+        <div className="stack">
           {possible.map((fault) => (
             <Checkbox
               key={fault}

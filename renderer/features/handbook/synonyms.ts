@@ -13,7 +13,7 @@ const groups: readonly (readonly string[])[] = [
   ['upgrade', 'update', '升级', '更新'],
   ['maintenance', 'drain', 'cordon', 'reboot', '维护', '排空', '驱逐', '重启'],
   ['vip', 'virtual ip', 'virtual address', '虚拟 ip', '虚拟地址', '浮动'],
-  ['drill', 'failover', 'chaos', '演练', '故障切换', '高可用测试'],
+  ['drill', 'failover', 'chaos', '故障切换', '故障演练', '高可用演练'],
   ['mlps', 'dengbao', '等保', '等级保护'],
   ['kylin', '麒麟', '信创', '国产化'],
   ['uos', '统信'],

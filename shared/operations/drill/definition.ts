@@ -13,7 +13,7 @@ export const drillOperation = clusterOperation(drillRequest, {
   rebootsHosts: true,
   titles: {
     en: { name: 'Failover drill', running: 'Running the drill', success: 'The drill passed', failed: 'The drill failed' },
-    zh: { name: '故障切换演练', running: '正在演练', success: '演练通过', failed: '演练未通过' },
+    zh: { name: '故障切换测试', running: '正在测试', success: '测试通过', failed: '测试未通过' },
   },
   dialog: {
     en: {
@@ -23,10 +23,10 @@ export const drillOperation = clusterOperation(drillRequest, {
         'Injects one fault at a time into the running cluster, and measures each outage. Cancelling heals the fault at once.',
     },
     zh: {
-      offer: '开始演练…',
-      title: () => '故障切换演练',
+      offer: '开始测试…',
+      title: () => '故障切换测试',
       lead: () => '向运行中的集群逐个注入故障，并测量每次中断。取消后故障立即恢复。',
     },
   },
-  done: () => ({ en: 'The drill passed.', zh: '演练通过。' }),
+  done: () => ({ en: 'The drill passed.', zh: '测试通过。' }),
 });

@@ -21,5 +21,5 @@ export const phaseWords: Readonly<Record<Phase, Words>> = {
   leave: { en: 'removal', zh: '移除' },
   power: { en: 'shutdown and start', zh: '停机与启动' },
   maintenance: { en: 'node maintenance', zh: '节点维护' },
-  drill: { en: 'failover drill', zh: '故障切换演练' },
+  drill: { en: 'failover drill', zh: '故障切换测试' },
 };

@@ -22,7 +22,7 @@ export function drillSummary({ status, startedAt = 0, faults = [] }: DrillRun, m
   return words.summary(`${minute(startedAt, made)} ${zoneOf(made)}`, outcome, faults.filter(hasPassed).length, faults.length);
 }
 
-/** A fault's row under `drillWords.columns`. Each outage is followed by its budget. */
+/** A fault's row under `drillWords.columns`. */
 export function faultRow(
   result: FaultResult,
   language: Language,
@@ -32,7 +32,7 @@ export function faultRow(
     const probes = result.probes.filter(({ probe }) => probe.startsWith('api-') === isApi);
     const [first] = probes;
     return first
-      ? `${words.seconds(inSeconds(Math.max(...probes.map((one) => longestOutage(one)))))} (≤ ${first.budgetMs / 1000})`
+      ? words.withBudget(words.seconds(inSeconds(Math.max(...probes.map((one) => longestOutage(one))))), first.budgetMs / 1000)
       : '–';
   };
   const { recoveredAt, injectedAt } = result;

@@ -51,7 +51,7 @@ export function timelineOf(result: FaultResult, language: Language): Svg {
     span({ from: injectedAt, to: healedAt }, plot.top - 4, bottom - plot.top + 4, colours.fault),
     ...probes.flatMap((probe, at) => {
       const y = plot.top + at * row.height;
-      const outage = `${words.seconds(inSeconds(longestOutage(probe)))}  ·  ${probe.failed} / ${probe.sent}`;
+      const outage = `${words.seconds(inSeconds(longestOutage(probe)))}  ·  ${words.failed(probe.failed, probe.sent)}`;
       return [
         text(8, y + 9, probeName(probe.probe, language).slice(0, 30)),
         span({ from: injectedAt, to: endedAt }, y, row.bar, colours.ok),

@@ -16,6 +16,8 @@ const en = {
     result: 'Result',
   },
   findings: 'Findings',
+  withBudget: (outage: string, budget: number) => `${outage} (budget ${budget})`,
+  failed: (failed: number, sent: number) => `${failed}/${sent} failed`,
   seconds: (seconds: number) => `${seconds.toFixed(1)} s`,
   heading: (fault: string, host: string) => `${fault}: ${host}`,
   sentFrom: (node: string) => `probes from ${node}`,
@@ -26,13 +28,15 @@ const en = {
 export const drillWords: Readonly<Record<Language, typeof en>> = {
   en,
   zh: {
-    title: '故障切换演练',
+    title: '故障切换测试',
     outcome: { success: '通过', failed: '未通过', other: '未完成' },
-    summary: (when, outcome, passed, all) => `${when} 的演练：${outcome}。已测量 ${all} 个故障，其中 ${passed} 个通过。`,
+    summary: (when, outcome, passed, all) => `${when} 的测试：${outcome}。已测量 ${all} 个故障，其中 ${passed} 个通过。`,
     method:
       '向运行中的集群逐个注入故障。由无故障的节点发出探测：API 请求每 100 毫秒一次，其余每 250 毫秒一次，超时 2 秒。中断指没有任何请求成功的时间段，不足 0.2 秒的不计。通过标准：各项中断不超过上限，API 请求在上限内停止失败，至多一台 master 持有虚拟 IP，且健康检查重新通过。',
     columns: { fault: '故障', host: '主机', api: 'API 中断', workload: '业务中断', recovery: '恢复健康用时', result: '结论' },
     findings: '发现的问题',
+    withBudget: (outage, budget) => `${outage}（上限 ${budget}）`,
+    failed: (failed, sent) => `失败 ${failed}/${sent}`,
     seconds: (seconds) => `${seconds.toFixed(1)} 秒`,
     heading: (fault, host) => `${fault}：${host}`,
     sentFrom: (node) => `由 ${node} 探测`,

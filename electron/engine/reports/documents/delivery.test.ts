@@ -208,9 +208,9 @@ test('the same content gives the same template', () => {
 test('the delivery document has a drill with its timelines only if there was one', () => {
   const xmlOf = (runs: Report['runs']) =>
     new PizZip(deliveryDocument({ ...report, runs }, 'zh')).file('word/document.xml')?.asText() ?? '';
-  expect(xmlOf(report.runs)).not.toContain('故障切换演练');
+  expect(xmlOf(report.runs)).not.toContain('故障切换测试');
   const xml = xmlOf([...report.runs, failedDrill.reduce(reduce, initialRunState)]);
-  expect(xml).toMatch(/故障切换演练.*未通过.*中断时间超过上限.*descr="隔离 master 网络：m1".*descr="隔离 worker 网络：w1"/s);
+  expect(xml).toMatch(/故障切换测试.*未通过.*中断时间超过上限.*descr="隔离 master 网络：m1".*descr="隔离 worker 网络：w1"/s);
   const ids = xml.match(/(?<=Pr id=")\d+/g) ?? [];
   expect(new Set(ids).size).toBe(ids.length);
 });
