@@ -12,16 +12,19 @@ import { kubectlOutside } from '../kubectl.ts';
 import { provePods } from '../pods.ts';
 import type { Scenario } from '../stage.ts';
 import { until } from '../until.ts';
-import { containerCommands, installCurrent, translateKubeadm } from './current-programs.ts';
+import { installPackages } from '../debian-packages.ts';
+import { lacksConda } from '../../kit/kit.ts';
+import { containerCommands, partsOf, translateKubeadm, withDocker, writePackages } from './stand-ins.ts';
 
-/** The script that `barque classic` writes, unchanged. Point 5 installs programs of 2018, and Tiller of point 15 needs an API of that time. */
+/** The script that `barque classic` writes, unchanged. Tiller of point 15 needs an API of 2018. */
 export const classic: Scenario = {
   name: 'classic',
-  shows: 'the procedure of 2018 by its own script, with a current Kubernetes: all points but 5 (packages) and 15 (Helm 2)',
+  shows: `the procedure of 2018 by its own script, with Debian's Docker and Kubernetes ${withDocker}: all points but 15 (Helm 2)`,
+  lacks: lacksConda,
   minutes: 30,
   run: async (stage) => {
     const { lab, step, signal } = stage;
-    const cluster = await prepare(stage, { as: 'root', version: '1.34.4' });
+    const cluster = await prepare(stage, { as: 'root', version: partsOf });
     const { operator, nodes, version } = cluster;
     const [first, second] = nodes;
     assert.ok(first && second);
@@ -30,6 +33,7 @@ export const classic: Scenario = {
     await step('barque classic writes the procedure', async () => {
       await run(process.execPath, [program, 'classic', '-f', operator.specFile, '--to', folder], { signal });
       await translateKubeadm(folder, cluster);
+      await writePackages(stage, join(folder, 'packages'));
       await writeFile(join(bin, 'ssh'), `#!/bin/sh\nexec /usr/bin/${commandLine(sshArgv(lab, first).slice(0, -1))} "$@"\n`, {
         mode: 0o755,
       });
@@ -41,9 +45,12 @@ export const classic: Scenario = {
 
     for (const number of [1, 2, 3]) await point(number);
     assert.match(await point(4), /2379-2380\/tcp/);
-    await step('in place of point 5: current programs', () => installCurrent(stage, cluster));
+    await step("Debian's Docker", () => Promise.all(nodes.map((node) => installPackages(stage, node, ['docker.io']))));
+    await point(5);
     assert.equal((await point(6)).match(/Cgroup Driver: systemd/g)?.length, nodes.length);
-    for (const number of [7, 8, 9, 10, 11, 12, 13, 14, 16, 17]) await point(number);
+    for (const number of [7, 8, 9, 10, 11, 12]) await point(number);
+    await step('a rule in conflict, which point 13 must cure', () => onNode(lab, first.name, 'iptables -I FORWARD -j DROP'));
+    for (const number of [13, 14, 16, 17]) await point(number);
 
     const server = `server: https://${virtualAddress(1)}:6443`;
     await mkdir(dirname(operator.adminConf), { recursive: true });
@@ -55,6 +62,11 @@ export const classic: Scenario = {
         (await kubectl(['-n', 'kube-system', 'get', 'configmap', 'kube-proxy', '-o', 'jsonpath={.data}'])).includes(server),
       );
       assert.ok((await onNode(lab, 'w1', 'cat /etc/kubernetes/kubelet.conf')).includes(server));
+    });
+    await step('every kubelet runs its pods in Docker', async () => {
+      const runtimes = await kubectl(['get', 'nodes', '-o', 'jsonpath={.items[*].status.nodeInfo.containerRuntimeVersion}']);
+      assert.equal(runtimes.match(/docker:\/\//g)?.length, nodes.length);
+      stage.say(`        ${nodes.length} nodes with ${runtimes.split(' ')[0] ?? ''}`);
     });
     await provePods(stage, kubectl, { nodes: nodes.map(({ name }) => name), image: 'docker.io/library/busybox:1.37.0' });
     await step('the master with the address loses its power: the API answers, and the worker reports', async () => {
