@@ -117,7 +117,7 @@ export async function writePackages(stage: Stage, packages: string): Promise<voi
     .flat()
     .map((name) => [name, join(built, name)] as const);
   const programs: Kit = new Map([...(await kit(lab, partsOf, say, signal)), ...own]);
-  await mkdir(packages);
+  await mkdir(packages, { recursive: true });
   const cni = ['bridge', 'host-local', 'loopback', 'portmap'].map((name) => `cni-${name}`);
   for (const name of [...kubernetesPrograms.host, ...cni]) await copyFile(programIn(programs, name), join(packages, name));
   await writeFile(join(packages, 'kubelet.service'), kubelet);
