@@ -25,13 +25,13 @@ const serving = ['etcd', 'kube-apiserver', 'keepalived', 'haproxy', 'nginx'];
  * installs software takes nothing from those that serve; here all share the processors. Does nothing with cgroup v2, where a process
  * cannot leave the group of its node for one controller.
  */
-export async function serveFirst(lab: Lab): Promise<() => Promise<void>> {
+export async function serveFirst(lab: Lab, also: readonly string[] = []): Promise<() => Promise<void>> {
   if (!existsSync(join(v1.in, v1.file))) return () => Promise.resolve();
   const group = join(lab.net, 'serving');
   await mkdir(join(v1.in, group), { recursive: true });
   await weigh(group, 64);
   const move = async () => {
-    const found = await run('pgrep', ['-x', serving.join('|')]).catch(() => '');
+    const found = await run('pgrep', ['-x', [...serving, ...also].join('|')]).catch(() => '');
     for (const pid of found.split('\n').filter(Boolean)) {
       // it may have ended meanwhile
       const groups = await readFile(`/proc/${pid}/cgroup`, 'utf8').catch(() => '');

@@ -9,8 +9,8 @@ const port = 8080;
 /** The pods of a drill that was killed end after this time. */
 const podSeconds = 3600;
 
-/** The API is sampled more often: its outages are a second or less. */
-export const periodsMs = { api: 100, workload: 250 } as const;
+/** Writes show every outage of the API, so they are sampled more often. Each new connection costs the API server a TLS handshake. */
+export const periodsMs = { write: 100, other: 250 } as const;
 
 /** Serves a page, and at `/cgi-bin/peer?ADDRESS` fetches that of another test pod. */
 const script = `mkdir -p /tmp/www/cgi-bin && cd /tmp/www && echo ok >index.html
@@ -39,6 +39,8 @@ export function drillManifest(namespace: string, nodes: readonly DrillNode[], im
         image,
         imagePullPolicy: 'IfNotPresent',
         command: ['sh', '-c', script],
+        // without a request it would starve on a busy node, which looks like an outage
+        resources: { requests: { cpu: '50m', memory: '8Mi' } },
         securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
         volumeMounts: [{ name: 'tmp', mountPath: '/tmp' }],
         readinessProbe: { httpGet: { port }, periodSeconds: 1, failureThreshold: 10 },
@@ -80,11 +82,11 @@ export function probesOf(setup: DrillSetup, sender: DrillNode, victim: DrillNode
       reusesConnection: true,
       ...(isBalanced && victim.master && { servedBy: victim.nodeAddress }),
     };
-    const common = { kind: 'api', ...endpoint, periodMs: periodsMs.api, ...reused } as const;
+    const common = { kind: 'api', ...endpoint, ...reused } as const;
     const path = `/api/v1/namespaces/${namespace}`;
     return [
       { ...common, id: `api-read-${connection}`, path },
-      { ...common, id: `api-write-${connection}`, path: `${path}/configmaps`, writes: connection },
+      { ...common, id: `api-write-${connection}`, path: `${path}/configmaps`, writes: connection, periodMs: periodsMs.write },
     ];
   });
   const found = addresses

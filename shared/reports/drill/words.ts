@@ -6,7 +6,7 @@ const en = {
   summary: (when: string, outcome: string, passed: number, all: number) =>
     `Drill of ${when}: ${outcome}. ${passed} of ${all} faults that were measured passed.`,
   method:
-    'One fault at a time was injected into the running cluster. A node without the fault sent each API request every 100 ms and the others every 250 ms, with a timeout of 2 s. An outage is a time in which no request succeeded; those under 0.2 s are not counted. A fault passes if each outage is within its budget, API requests stop failing within it, one master at most has the VIP, and the health checks pass again.',
+    'One fault at a time was injected into the running cluster. A node without the fault sent writes every 100 ms and the other requests every 250 ms, with a timeout of 2 s. An outage is a time in which no request succeeded; those under 0.2 s are not counted. A fault passes if each outage is within its budget, API requests stop failing within it, one master at most has the VIP, and the health checks pass again.',
   columns: {
     fault: 'Fault',
     host: 'Host',
@@ -32,7 +32,7 @@ export const drillWords: Readonly<Record<Language, typeof en>> = {
     outcome: { success: '通过', failed: '未通过', other: '未完成' },
     summary: (when, outcome, passed, all) => `${when} 的测试：${outcome}。已测量 ${all} 个故障，其中 ${passed} 个通过。`,
     method:
-      '向运行中的集群逐个注入故障。由无故障的节点发出探测：API 请求每 100 毫秒一次，其余每 250 毫秒一次，超时 2 秒。中断指没有任何请求成功的时间段，不足 0.2 秒的不计。通过标准：各项中断不超过上限，API 请求在上限内停止失败，至多一台 master 持有虚拟 IP，且健康检查重新通过。',
+      '向运行中的集群逐个注入故障。由无故障的节点发出探测：写入每 100 毫秒一次，其余每 250 毫秒一次，超时 2 秒。中断指没有任何请求成功的时间段，不足 0.2 秒的不计。通过标准：各项中断不超过上限，API 请求在上限内停止失败，至多一台 master 持有虚拟 IP，且健康检查重新通过。',
     columns: { fault: '故障', host: '主机', api: 'API 中断', workload: '业务中断', recovery: '恢复健康用时', result: '结论' },
     findings: '发现的问题',
     withBudget: (outage, budget) => `${outage}（上限 ${budget}）`,

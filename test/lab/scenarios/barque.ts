@@ -48,6 +48,8 @@ export interface BarqueOptions {
   readonly onText?: (text: string) => void;
   /** A module that Node loads first. */
   readonly preload?: string;
+  /** It measures something, and must not wait for a processor. */
+  readonly isUrgent?: true;
   /** Another build of barque. */
   readonly program?: string;
   readonly signal?: AbortSignal;
@@ -60,7 +62,14 @@ export const trusting = (lab: Lab) => ({ BARQUE_TRUSTED_KEYS: trustedKeysOf(lab)
 export function startBarque(lab: Lab, args: readonly string[], options: BarqueOptions = {}): Barque {
   const { onEvent, onText, preload, program: file = program, signal } = options;
   const preloads = preload === undefined ? [] : ['--import', preload];
-  const [command, ...argv] = argvInLab(lab, [process.execPath, ...preloads, file, ...args, '--json']);
+  const [command, ...argv] = argvInLab(lab, [
+    ...(options.isUrgent ? ['nice', '-n', '-15'] : []),
+    process.execPath,
+    ...preloads,
+    file,
+    ...args,
+    '--json',
+  ]);
   const from = performance.now();
   const child = spawn(command, argv, {
     stdio: ['ignore', 'pipe', 'pipe'],

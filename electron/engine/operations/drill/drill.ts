@@ -121,7 +121,7 @@ export class Drill {
     const admin = await adminCredentials(master, signal);
     this.stop();
     this.#monitor = startMonitor(
-      { probes, periodMs: periodsMs.workload, timeoutMs, from: [sender.name], disturbing: [] },
+      { probes, periodMs: periodsMs.other, timeoutMs, from: [sender.name], disturbing: [] },
       (host) => nodes.get(host)?.dial,
       admin,
       (probe, sample) => samples.get(probe)?.push(sample),
@@ -189,7 +189,7 @@ export class Drill {
         holders,
       },
       isBalanced: this.setup.isBalanced,
-      probes: probes.map(({ id, kind, periodMs = periodsMs.workload }) => {
+      probes: probes.map(({ id, kind, periodMs = periodsMs.other }) => {
         const budgetMs = Math.round(1000 * (kind === 'api' ? apiSeconds : workloadSeconds));
         return probeResult({ id, periodMs, budgetMs }, samples.get(id) ?? [], { from: injectedAt, to: endedAt });
       }),

@@ -19,15 +19,15 @@ const toleranceMs = 300;
 export const resultsOf = ({ events }: Ended): FaultResult[] =>
   events.flatMap((event) => (event.type === 'fault-measured' ? [event.result] : []));
 
-/** Runs `barque drill`, while the programs that serve get processor time first. */
+/** Runs `barque drill`, while it and the programs that answer its probes get processor time first. */
 export async function drilled(
   { lab }: Stage,
   { operator }: Cluster,
   args: readonly string[] = [],
   options?: BarqueOptions,
 ): Promise<Ended> {
-  const stop = await serveFirst(lab);
-  return operator.operate(['drill', ...args], options).ended.finally(stop);
+  const stop = await serveFirst(lab, ['sshd', 'coredns', 'httpd']);
+  return operator.operate(['drill', ...args], { ...options, isUrgent: true }).ended.finally(stop);
 }
 
 const seconds = (ms: number): string => (ms / 1000).toFixed(2);
