@@ -59,7 +59,7 @@ export async function translateKubeadm(folder: string, { nodes }: Cluster): Prom
 }
 
 /**
- * The kernel has its modules built in, and kubeadm cannot read its configuration. A system container may not lower oom_score_adj, and Docker
+ * The kernel has its modules built in, and kubeadm cannot read its configuration. A system container may lack CAP_SYS_RESOURCE, and Docker
  * has no setting for that. `yum` installs the files of `writePackages`, in place of RPMs.
  */
 export const containerCommands = `cd /usr/local/sbin
@@ -72,7 +72,7 @@ END
 cat >runc <<'END'
 #!/bin/sh
 for word; do
-  [ "$before" != --bundle ] || sed -i 's/"oomScoreAdj":-[0-9]*/"oomScoreAdj":0/' "$word/config.json"
+  [ "$before" != --bundle ] || sed -i 's/"oomScoreAdj":-[0-9]*/"oomScoreAdj":0/; s/"CAP_SYS_RESOURCE",//g' "$word/config.json"
   before=$word
 done
 exec /usr/sbin/runc "$@"
@@ -101,6 +101,7 @@ const images = imagesFor(partsOf).flatMap((image): ImageContents[] => {
   const [, program = ''] = /([^/]+):[^:]+$/.exec(image.name) ?? [];
   if (program.startsWith('kube-'))
     return [{ name: `k8s.gcr.io/${program}:v${withDocker}`, layers: [{ rootfs: 'netbase' }, ...image.layers.slice(-1)] }];
+  if (program === 'flannel') return [{ ...image, layers: [...image.layers, { files: { 'opt/bin/install-conf': 'copy' } }] }];
   const names: Readonly<Record<string, string>> = { pause: 'k8s.gcr.io/pause:3.6', coredns: 'k8s.gcr.io/coredns/coredns:v1.8.6' };
   return program === 'etcd' ? [] : [{ ...image, name: names[program] ?? image.name }];
 });
@@ -116,7 +117,11 @@ export async function writePackages(stage: Stage, packages: string): Promise<voi
   const own = Object.values(kubernetesPrograms)
     .flat()
     .map((name) => [name, join(built, name)] as const);
-  const programs: Kit = new Map([...(await kit(lab, partsOf, say, signal)), ...own]);
+  const work = await stage.directory();
+  // in place of the program with which Flannel's own manifest installs its configuration
+  const copy = join(work, 'copy');
+  await writeFile(copy, '#!/bin/sh\nexec cp -f "$@"\n', { mode: 0o755 });
+  const programs: Kit = new Map([...(await kit(lab, partsOf, say, signal)), ...own, ['copy', copy]]);
   await mkdir(packages, { recursive: true });
   const cni = ['bridge', 'host-local', 'loopback', 'portmap'].map((name) => `cni-${name}`);
   for (const name of [...kubernetesPrograms.host, ...cni]) await copyFile(programIn(programs, name), join(packages, name));
@@ -124,7 +129,6 @@ export async function writePackages(stage: Stage, packages: string): Promise<voi
   const sources = await sourcesOf(`${flannel.module ?? ''}@v${flannel.version}`, signal);
   await copyFile(join(sources, 'Documentation/kube-flannel.yml'), join(packages, 'kube-flannel.yml'));
 
-  const work = await stage.directory();
   await mkdir(join(work, 'release'));
   for (const name of ['etcd', 'etcdctl']) await symlink(programIn(programs, name), join(work, 'release', name));
   const archive = join(packages, `etcd-v${versions.etcd}-linux-amd64.tar.gz`);
