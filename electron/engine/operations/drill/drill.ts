@@ -18,6 +18,7 @@ import type { ResourceContext } from '../../resources/context.ts';
 import { evidenceOf } from '../../ssh/evidence.ts';
 import { breakagesOf, victimOf } from './victim.ts';
 import type { RunResult } from '../../util/scheduler/steps.ts';
+import { splitBrainAmong } from './vip-rotation.ts';
 
 const timeoutMs = 2000;
 const pollMs = 250;
@@ -74,15 +75,24 @@ export class Drill {
       this.#findings.push(...findingsOf(result).filter(({ code }) => code !== 'drill.split-brain'));
       context.emit({ type: 'fault-measured', result });
     };
-    const { holders = [], fault, victim } = trial;
-    if (holders.length > 1) {
+    const { fault, victim } = trial;
+    const stopIfSplit = ({ holders = [] }: Trial): void => {
+      if (holders.length < 2) return;
       measured();
       throw new ProblemError(problem('drill.split-brain', { fault, holders }, { host: victim.name }));
-    }
+    };
+    stopIfSplit(trial);
     await healthy().catch((error: unknown) => {
       if (error instanceof ProblemError && error.problems[0].code === 'proof.failed') measured();
       throw error;
     });
+    const { vip } = this.setup;
+    if (fault === 'keepalived' && vip !== undefined) {
+      const rotation = { vip, masters: resource.hosts, tested: [victim.name, ...(trial.holders ?? [])] };
+      const split = await splitBrainAmong(this.nodes, rotation, context.signal);
+      if (split) trial.holders = split;
+      stopIfSplit(trial);
+    }
     const recoveredAt = (this.#healthyAt = Date.now());
     // until the requests from before the recovery have ended
     await sleep(timeoutMs, undefined, { signal: context.signal });

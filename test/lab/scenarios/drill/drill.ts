@@ -13,8 +13,7 @@ const reports = join(import.meta.dirname, '../../../../coverage/lab-drill');
 
 const vip: Scenario = {
   name: 'drill',
-  shows:
-    'the failover drill beside an independent client, with Keepalived alone, HAProxy and NGINX; four clusters that are not highly available',
+  shows: 'the failover drill beside an independent client, with Keepalived alone, HAProxy and NGINX',
   minutes: 60,
   run: async (stage) => {
     const cluster = await deploy(stage);
@@ -25,9 +24,15 @@ const vip: Scenario = {
       await stage.step(`the endpoint becomes ${endpoint}`, () => succeeded(operator.run('apply')));
       await passesBesideClient(stage, cluster, endpoint);
     }
-    await findsDefects(stage, cluster);
     await cp(join(operator.workspace, 'exports'), reports, { recursive: true, filter: (path) => /exports$|drill/.test(path) });
   },
+};
+
+const defects: Scenario = {
+  name: 'drill-defects',
+  shows: 'four clusters that look healthy and are not highly available: the drill names each cause',
+  minutes: 20,
+  run: async (stage) => findsDefects(stage, await deploy(stage)),
 };
 
 const killed: Scenario = {
@@ -65,4 +70,4 @@ const external: Scenario = {
   },
 };
 
-export const drills: readonly Scenario[] = [vip, killed, nodeLocal, external];
+export const drills: readonly Scenario[] = [vip, defects, killed, nodeLocal, external];

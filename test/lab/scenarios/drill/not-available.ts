@@ -33,17 +33,22 @@ export async function findsDefects(stage: Stage, cluster: Cluster): Promise<void
   const masters = cluster.nodes.filter(({ role }) => role === 'master');
   const addressOf = (name: string) => masters.find((node) => node.name === name)?.addresses[0] ?? '';
 
-  await stage.check('VRRP is blocked from one backup to the other', async () => {
-    const holder = await holderOf(stage, cluster);
-    // the higher address wins the election
-    const [deaf = '', winner = ''] = masters.map(({ name }) => name).filter((name) => name !== holder);
-    const policy = `src ${addressOf(winner)} dst ${addressOf(deaf)} proto 112 dir in`;
-    await onNode(lab, deaf, `ip xfrm policy add ${policy} action block`);
-    await failsWith(stage, cluster, ['--fault', 'keepalived'], 'drill.split-brain').finally(() =>
-      onNode(lab, deaf, `ip xfrm policy delete ${policy}`),
-    );
-    await until('one holder of the VIP', 10, () => holderOf(stage, cluster), signal);
-  });
+  // whichever backup wins the election, one direction is not used by it
+  for (const [first, second] of [
+    [0, 1],
+    [1, 0],
+  ] as const)
+    await stage.check(`VRRP is blocked from the ${first === 0 ? 'lower' : 'higher'} backup to the other`, async () => {
+      const holder = await holderOf(stage, cluster);
+      const backups = masters.map(({ name }) => name).filter((name) => name !== holder);
+      const [unheard = '', deaf = ''] = [backups[first], backups[second]];
+      const policy = `src ${addressOf(unheard)} dst ${addressOf(deaf)} proto 112 dir in`;
+      await onNode(lab, deaf, `ip xfrm policy add ${policy} action block`);
+      await failsWith(stage, cluster, ['--fault', 'keepalived'], 'drill.split-brain').finally(() =>
+        onNode(lab, deaf, `ip xfrm policy delete ${policy}`),
+      );
+      await until('one holder of the VIP', 10, () => holderOf(stage, cluster), signal);
+    });
 
   await stage.check('a kubelet points at one master', async () => {
     const conf = '/etc/kubernetes/kubelet.conf';
