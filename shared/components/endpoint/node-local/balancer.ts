@@ -16,9 +16,9 @@ export const isReady = haproxyIsReady(balancer);
 /**
  * haproxy.cfg: spreads a worker's connections over all masters.
  * - Only programs on the node reach it.
- * - Every worker asks every master whether it is ready, so it asks only every 5 s: of 500 workers a master gets 100 requests a second. Failed
- *   connections count too, and then it asks every second. The connections to a master that was cut off end after 10 s at most, and a new one goes to
- *   another master after 0.5 s.
+ * - Every worker asks every master whether it is ready, so it asks only every 3 s: of 500 workers a master gets 170 requests a second. Failed
+ *   connections count too, and then it asks every second. A new connection goes to another master after 0.5 s.
+ * - `tcp-ut`: a connection ends when a master that was cut off has not acknowledged its data for 2 s, without waiting for the checks.
  * - The checks trust any certificate: the balancer passes on encrypted connections, and the programs at their ends look at the certificates.
  */
 export const balancerConfiguration = (port: number, masters: readonly Peer[]): Configuration =>
@@ -31,7 +31,7 @@ export const balancerConfiguration = (port: number, masters: readonly Peer[]): C
 backend masters
     balance leastconn
     option httpchk GET /readyz
-    default-server check check-ssl verify none inter 5s fastinter 1s fall 2 rise 2 observe layer4 on-error fastinter on-marked-down shutdown-sessions
+    default-server check check-ssl verify none tcp-ut 2s inter 3s fastinter 1s fall 2 rise 2 observe layer4 on-error fastinter on-marked-down shutdown-sessions
 ${haproxyServers(
   masters.flatMap(({ nodeAddress, gone }) => (gone ? [] : [nodeAddress])),
   port,
