@@ -111,6 +111,9 @@ export function verify(site: Site): StepDraft[] {
           },
           timeoutSeconds: 120,
         },
+        ...(site.scope.kind === 'create' && nodes.length > 1
+          ? [{ kind: 'proof', proof: { name: 'dns-settled' }, timeoutSeconds: 120 } as const]
+          : []),
         // this test runs pods, so it runs once for the same nodes; this file records that it passed
         { kind: 'file', path: `${layout.state}/proven`, mode: 0o600, content: nodes.map((n) => `${n.hostname}\n`).join('') },
       ],

@@ -44,6 +44,8 @@ export type HealthCheck =
   | { readonly name: 'rolled-out'; readonly namespaces: readonly string[] }
   /** If all DNS pods are on one node, one of them is deleted, so that the scheduler may choose another node. */
   | { readonly name: 'dns-spread' }
+  /** No DNS pod is still starting or ending. */
+  | { readonly name: 'dns-settled' }
   | { readonly name: 'single-vip'; readonly address: string; readonly hosts: readonly string[] }
   /** These API servers (URLs) are ready. */
   | { readonly name: 'api-servers-ready'; readonly servers: readonly string[] }
@@ -134,6 +136,7 @@ function lookAt(healthCheck: HealthCheck): string {
     case 'system-pods-ready':
       return `${kubectl} get pods --all-namespaces -o wide`;
     case 'dns-spread':
+    case 'dns-settled':
       return `${kubectl} -n kube-system get pods -l k8s-app=kube-dns -o wide`;
     case 'rolled-out':
       return healthCheck.namespaces.map((namespace) => `${kubectl} -n ${quoted(namespace)} get daemonsets`).join('\n');

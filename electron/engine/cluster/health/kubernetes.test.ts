@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
-import { dnsSpread, systemPodsReady } from './kubernetes.ts';
+import { dnsSettled, dnsSpread, systemPodsReady } from './kubernetes.ts';
 
 const { signal } = new AbortController();
 
@@ -47,4 +47,15 @@ test.each([
   };
   expect(await dnsSpread(node)(signal)).toEqual([]);
   expect(deleted).toEqual(expected);
+});
+
+test('a deployment waits for the DNS pod that ends and for the one that replaces it', async () => {
+  const node = new MemoryNode();
+  node.run = (argv) => ({
+    status: 0,
+    output: argv.includes('k8s-app=kube-dns')
+      ? 'a w1 \nb w1 2026-01-31T09:30:00Z\nc m1 \n'
+      : 'a Running True w1\nb Running True w1\nc Running False m1\nother Pending False m1\n',
+  });
+  expect(await dnsSettled(node)(signal)).toEqual(['b', 'c']);
 });

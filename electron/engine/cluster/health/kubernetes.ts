@@ -111,3 +111,16 @@ export const dnsSpread =
     const remove = kubectl('-n', 'kube-system', 'delete', 'pod', second, '--ignore-not-found', '--wait=false');
     return (await node.ask([run(10, remove)], signal))[0].status === 0 ? [] : [unmet('api-silent')];
   };
+
+export const dnsSettled =
+  (node: Node): HealthProbe =>
+  async (signal) => {
+    const [listed, all] = await node.ask(
+      [run(10, kubectl(...dnsNodesQuery)), run(10, kubectl(...podsQuery('kube-system')))],
+      signal,
+    );
+    if (listed.status !== 0 || all.status !== 0) return [unmet('api-silent')];
+    const [{ pods }, waiting] = [dnsNodes(listed.output), podsNotReady(all.output)];
+    const names = listed.output.match(/^[a-z0-9.-]{1,253}(?= )/gm) ?? [];
+    return names.filter((name) => !pods.includes(name) || waiting.includes(name));
+  };
