@@ -3,6 +3,7 @@ import { keepalivedPaths } from '../../../../shared/components/endpoint/keepaliv
 import type { Nodes } from '../../cluster/health/probe.ts';
 import { holdersOf } from '../../cluster/health/single-vip.ts';
 import { change, remove } from '../../node/verbs.ts';
+import { withoutAddress } from '../../../../shared/operations/drill/scripts.ts';
 
 /** The others stand aside for this long at most, also if Barque is killed. */
 const asideSeconds = 12;
@@ -33,8 +34,13 @@ export async function splitBrainAmong(
     const meanwhile = await holders();
     await Promise.all(others.map((node) => node.ask([remove(keepalivedPaths.aside, 'own')], signal)));
     await pause(settleMs);
-    const split = [meanwhile, await holders()].find(({ length }) => length > 1);
-    if (split) return split;
+    const now = await holders();
+    if (now.length > 1) return now;
+    if (meanwhile.length < 2) continue;
+    // clients may still send to the master that has yielded; an election ends with a gratuitous ARP, whatever Keepalived's configuration
+    await nodes.get(now[0] ?? '')?.ask([change(['sh', '-c', withoutAddress(vip).inject.join('\n')])], signal);
+    await pause(settleMs);
+    return meanwhile;
   }
   return undefined;
 }

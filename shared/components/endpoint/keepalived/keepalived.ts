@@ -59,7 +59,7 @@ export interface Settings {
  *   if no API server runs.
  * - Two backups may take the address at the same moment, until one of them yields. If that one was the last to announce its MAC
  *   address, clients would send to it for 5 s, until the other repeats its announcement (seen in one of twenty moves). So the
- *   announcement is repeated every 100 ms for a second.
+ *   announcement is repeated every 100 ms for a second, and then every 5 s: a holder that did not hear its rival has no other reason to repeat it.
  * - Each unicast peer needs its own line: keepalived ignores all but the first on a line.
  * - `peersOnly`: otherwise one pod with a raw socket can make all masters give up the address. A removed master that comes back
  *   may then hear nobody, because it does not know its successor. So a master without an API server does not take part at all (weight 0).
@@ -96,6 +96,7 @@ function configuration(settings: Settings, all: readonly Peer[], node: Component
     vrrp_garp_master_repeat 10
     vrrp_garp_interval 0.1
     vrrp_garp_master_delay 1
+    vrrp_garp_master_refresh 5
 }
 
 vrrp_script api {
