@@ -100,7 +100,8 @@ export async function findsDefects(stage: Stage, cluster: Cluster): Promise<void
       async () => /started, m3,.*true/.exec(await onNode(lab, 'm1', etcdctl('external', 'member', 'list'))) ?? undefined,
       signal,
     );
-    assert.ok((await getObjects(kubectl, 'nodes')).every(isReady));
+    // m3 may have had the VIP
+    await until('all nodes are Ready', 60, async () => (await getObjects(kubectl, 'nodes')).every(isReady) || undefined, signal);
     await failsWith(stage, cluster, [], 'drill.learner');
   });
 }
