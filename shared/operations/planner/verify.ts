@@ -65,7 +65,8 @@ export function verify(site: Site): StepDraft[] {
     risk: 'read-only',
     resources: [{ kind: 'proof', proof: healthCheck, timeoutSeconds }],
   });
-  const hasNewNodes = site.scope.kind === 'create' || site.scope.joining.size > 0;
+  // only in a new cluster: nodes that join later restart nothing elsewhere
+  const spreadsDns = site.scope.kind === 'create' && nodes.length > 1;
   const ready = [stepId(healthChecks.nodesReady, first)];
   return [
     prove(healthChecks.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, [
@@ -97,9 +98,7 @@ export function verify(site: Site): StepDraft[] {
       node: first,
       needs: [stepId(healthChecks.systemPodsReady, first)],
       resources: [
-        ...(hasNewNodes && nodes.length > 1
-          ? [{ kind: 'proof', proof: { name: 'dns-spread' }, timeoutSeconds: 60 } as const]
-          : []),
+        ...(spreadsDns ? [{ kind: 'proof', proof: { name: 'dns-spread' }, timeoutSeconds: 60 } as const] : []),
         {
           kind: 'proof',
           proof: {
@@ -111,9 +110,7 @@ export function verify(site: Site): StepDraft[] {
           },
           timeoutSeconds: 120,
         },
-        ...(site.scope.kind === 'create' && nodes.length > 1
-          ? [{ kind: 'proof', proof: { name: 'dns-settled' }, timeoutSeconds: 120 } as const]
-          : []),
+        ...(spreadsDns ? [{ kind: 'proof', proof: { name: 'dns-settled' }, timeoutSeconds: 120 } as const] : []),
         // this test runs pods, so it runs once for the same nodes; this file records that it passed
         { kind: 'file', path: `${layout.state}/proven`, mode: 0o600, content: nodes.map((n) => `${n.hostname}\n`).join('') },
       ],
