@@ -34,8 +34,8 @@ export const followed: readonly Followed[] = [...clusterRules.keys(), ...nodeRul
 /** Whether the steps of a deployment apply it, so that it can also be changed while the cluster is not finished. */
 export const isDeployed = (setting: Followed): boolean => ruleOf(setting) === 'deploy';
 
-/** Whether the nodes must be online for it. */
-export const needsNodes = (setting: Followed): boolean => ruleOf(setting) !== 'api';
+/** Whether the nodes must be online for it. With all directors lost no worker is Ready, until there are new ones. */
+export const needsNodes = (setting: Followed): boolean => ruleOf(setting) !== 'api' && setting !== 'directors';
 
 /** The rule with the longest matching path counts. Without one a change is refused. */
 export function changeableOf({ path, node }: Pick<Difference, 'path' | 'node'>): Changeable {

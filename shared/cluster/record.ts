@@ -50,7 +50,7 @@ export const clusterRecord = z.strictObject({
   attempted: z.array(clusterSpec).optional(),
   /** The steps that were skipped by somebody's decision: the next apply tries them again. */
   left: z.array(z.string().max(300)).max(20_000).optional(),
-  /** Node addresses of masters that were removed while they were off: they may come back, and must hear then who has the endpoint. */
+  /** Addresses of masters and directors that were removed while they were off: they may come back, and must hear then who has the endpoint. */
   gone: z.array(address).max(100).optional(),
   /** The latest restore that was begun, by its request's `ordered`, and the revision that etcd starts with after it. */
   restore: z.strictObject({ ordered: z.string().max(40), revision: lastSeen.shape.revision }).optional(),
@@ -63,6 +63,10 @@ export type ClusterRecord = z.infer<typeof clusterRecord>;
 /** Whether data are those of an earlier cluster of the same workspace. @param kubeSystem the uid of the namespace kube-system in them, if known */
 export const isOfFormer = (kubeSystem: string | undefined, { seen }: Pick<ClusterRecord, 'seen'>): boolean =>
   kubeSystem !== undefined && seen !== undefined && kubeSystem !== seen.uid;
+
+/** The specs that were applied or begun: parts of them may be in place. */
+export const specsIn = (record: ClusterRecord | undefined): ClusterSpec[] =>
+  record === undefined ? [] : [record.spec, ...(record.attempted ?? [])];
 
 export const identityOf = (record: Pick<ClusterRecord, 'nodes'> | undefined, name: string): NodeIdentity | undefined =>
   record?.nodes.find((node) => node.name === name);

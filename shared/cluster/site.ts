@@ -1,6 +1,6 @@
 import type { Scope } from './changes.ts';
 import type { BeyondBaseline } from './pod-security.ts';
-import { type ClusterRecord, identityOf, inRecordedOrder } from './record.ts';
+import { type ClusterRecord, identityOf, inRecordedOrder, specsIn } from './record.ts';
 import type { BundleManifest } from '../model/bundle.ts';
 import type { Nic, HostFacts } from '../model/facts.ts';
 import type { NodeIdentity } from '../model/identity.ts';
@@ -17,6 +17,12 @@ export interface SiteNode extends NamedNode {
   readonly identity: NodeIdentity | undefined;
 }
 
+/** A host that runs LVS for the cluster, or has done so. It is no node, and has no role. */
+export interface Director extends SiteNode {
+  /** The kernel's virtual services with their real servers; undefined if it has no IPVS. */
+  readonly services: ReadonlyMap<string, readonly string[]> | undefined;
+}
+
 /** What is known of a site before there is a bundle for it, and before the masters are chosen. */
 export interface SurveyedSite {
   readonly spec: ClusterSpec;
@@ -27,7 +33,9 @@ export interface SurveyedSite {
   readonly masters: readonly SiteNode[];
   /** Existing nodes whose hosts were not reached; only their recorded identities are known. */
   readonly away: readonly NamedNode[];
-  /** Node addresses of masters that were removed while they were off. */
+  /** Those of this spec and of earlier ones that were reached; absent unless the operation connects to directors. */
+  readonly directors?: readonly Director[] | undefined;
+  /** Addresses of masters and directors that were removed while they were off. */
   readonly gone?: readonly string[] | undefined;
   /** The spec that the cluster runs with; absent until a deployment has finished. */
   readonly deployed?: ClusterSpec;
@@ -80,7 +88,7 @@ const named = (spec: ClusterSpec, node: NodeSpec, identity: NodeIdentity | undef
   return identity === undefined ? withHostname(resolved, found) : { ...resolved, hostname: identity.hostname };
 };
 
-function siteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFacts, record: ClusterRecord | undefined): SiteNode {
+export function siteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFacts, record?: ClusterRecord): SiteNode {
   const identity = settled(record, node.name);
   const own = named(spec, node, identity, facts.hostname);
   const here = ({ address }: { address: string }) => address === own.nodeAddress;
@@ -139,7 +147,7 @@ export function siteOf(
     workers: surveyed.nodes.filter((n) => !n.master),
     first,
     scope,
-    formerly: record === undefined ? [] : [record.spec, ...(record.attempted ?? [])],
+    formerly: specsIn(record),
     gone: record?.gone,
     away: unreachable,
   };

@@ -15,6 +15,9 @@ import { limits } from '../model/limits.ts';
 import { releases } from '../catalog/releases.ts';
 import { compareVersions, minorOf, versionIn } from '../catalog/upgrade-path.ts';
 import { clusterCondition } from './condition.ts';
+import { ipvsName } from '../components/endpoint/lvs/ipvs.ts';
+import { directorRows } from '../spec/directors.ts';
+import type { Director } from './site.ts';
 
 // The state of a cluster as `barque status` prints it and the interface shows it. The schema limits text that came from hosts.
 
@@ -68,6 +71,14 @@ export type MemberStatus = z.infer<typeof memberStatus>;
 export const apiStatus = z.strictObject({ host: said(), state: z.enum(['answers', 'refuses', 'silent', 'unknown']) });
 export type ApiStatus = z.infer<typeof apiStatus>;
 
+export const directorStatus = z.strictObject({
+  host: said(),
+  address: said(),
+  state: z.enum(['running', 'stopped', 'unknown']).describe('unknown if the host was not reached'),
+  pool: z.array(said()).max(limits.nodes).describe('the masters that it forwards to'),
+});
+export type DirectorStatus = z.infer<typeof directorStatus>;
+
 export const nodeStatus = z.strictObject({
   name: said(),
   uid: said(),
@@ -88,8 +99,9 @@ export const clusterStatus = z.strictObject({
   /** One entry for each master. */
   etcd: z.array(memberStatus).max(limits.nodes),
   apiServers: z.array(apiStatus).max(limits.nodes),
-  /** The VIP and the masters that hold it (exactly one if all is well); absent if the masters hold none. */
+  /** The VIP and the masters or directors that hold it (exactly one if all is well); absent without a VIP. */
   vip: z.strictObject({ address: said(), holders: z.array(said()).max(limits.nodes) }).optional(),
+  directors: z.array(directorStatus).max(limits.nodes).optional().describe('with LVS'),
   /** Why hosts were not reached. */
   problems: z.array(problem),
   /** The ids of the steps that were skipped in the latest deployment. */
@@ -134,6 +146,7 @@ export interface Seen extends Pick<ClusterStatus, 'problems' | 'skipped' | 'expi
   readonly record: ClusterRecord | undefined;
   readonly observed: Observed;
   readonly vipHolders: readonly string[];
+  readonly directors?: readonly Director[];
   /** The backups in the workspace, oldest first. */
   readonly backups: readonly { readonly name: string; readonly at: number; readonly kubeSystem?: string | undefined }[];
   readonly scheduled?: SeenSchedule;
@@ -155,7 +168,13 @@ export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterSta
   const masters = resolved.map(({ name }) => name);
   const places = observed.hosts.flatMap(({ etcd }) => etcd?.members ?? []).filter(({ name }) => name === '');
   const hasPlace = (address: string) => places.some(({ peerAddresses }) => peerAddresses.includes(address));
-  const { virtualAddress } = endpointOf(spec.endpoint);
+  const { virtualService, virtualAddress = virtualService?.address } = endpointOf(spec.endpoint);
+  const directors = directorRows(spec).map(({ name: host, address }): DirectorStatus => {
+    const found = seen.directors?.find(({ name }) => name === host);
+    const servers = virtualService && found?.services?.get(ipvsName(virtualService));
+    const pool = resolved.filter(({ nodeAddress }) => servers?.includes(nodeAddress)).map(({ name }) => name);
+    return { host, address, state: found === undefined ? 'unknown' : servers ? 'running' : 'stopped', pool };
+  });
   return clusterStatus.parse({
     at: observed.at,
     state: stateOf(uid, record, observed),
@@ -183,6 +202,7 @@ export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterSta
       return { host, state: view === undefined ? 'unknown' : (view.api?.kind ?? 'silent') };
     }),
     ...(virtualAddress !== undefined && { vip: { address: virtualAddress, holders: vipHolders } }),
+    ...(virtualService && { directors }),
     problems,
     skipped,
     backups: backups
@@ -258,7 +278,7 @@ export function etcdWarnings({ etcd }: Pick<ClusterStatus, 'etcd'>): Problem[] {
 }
 
 /** Whether everything is good on every host of the spec. */
-export const isHealthy = ({ state, hosts, nodes = [], etcd, apiServers, vip, problems, scheduled }: ClusterStatus): boolean =>
+export const isHealthy = ({ state, hosts, nodes = [], etcd, apiServers, vip, directors = [], problems, scheduled }: ClusterStatus): boolean =>
   state.kind === 'standing' &&
   problems.length === 0 &&
   scheduled?.overdue !== true &&
@@ -269,6 +289,7 @@ export const isHealthy = ({ state, hosts, nodes = [], etcd, apiServers, vip, pro
   etcd.length > 0 &&
   etcd.every((member) => member.state === 'healthy') &&
   apiServers.every(({ state: api }) => api === 'answers') &&
+  directors.every(({ pool }) => pool.length === apiServers.length) &&
   (vip === undefined || vip.holders.length === 1);
 
 /** Whether the API answers and etcd has quorum. */

@@ -2,3 +2,4 @@
 export { keepalived } from './endpoint/keepalived/definition.ts';
 export { external } from './endpoint/external/definition.ts';
 export { nodeLocal as 'node-local' } from './endpoint/node-local/definition.ts';
+export { lvs } from './endpoint/lvs/definition.ts';

@@ -32,8 +32,8 @@ export function imagesOf(
   ofPods: readonly string[] = podImages(spec),
 ): readonly string[] {
   const { etcd, endpoint } = spec;
-  const { runsOn } = choiceOf(endpointChoices, endpoint.kind);
-  const ofEndpoint = (runsOn === 'workers') !== node.master ? repositoriesOf(endpoint.kind) : [];
+  const { runsOn = 'masters' } = choiceOf(endpointChoices, endpoint.kind);
+  const ofEndpoint = runsOn === (node.master ? 'masters' : 'workers') ? repositoriesOf(endpoint.kind) : [];
   const everywhere = [r.pause, r.proxy, ...ofPods, r.coredns, r.busybox];
   if (!node.master) return [...everywhere, ...ofEndpoint];
   return [

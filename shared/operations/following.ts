@@ -19,6 +19,7 @@ import * as leaving from '../plan/steps/leaving.ts';
 import { type Naming, stepId } from '../plan/step-draft.ts';
 import type { FoundCluster } from './operation.ts';
 import { arch as architecture } from '../model/scalars.ts';
+import { updatedDirectors } from './planner/directors.ts';
 
 /** The cluster without the nodes that leave; undefined if no reached master remains. */
 export function stayingSite(cluster: FoundCluster, stays: (node: NamedNode) => boolean): Site | undefined {
@@ -84,7 +85,8 @@ export function following(site: Site, mastersLeft: boolean, needs: readonly Step
         : []),
     ],
   }));
-  return [...steps, ...healthChecksAfter(site, steps)];
+  const all = [...steps, ...(mastersLeft ? updatedDirectors(site, needs) : [])];
+  return [...all, ...healthChecksAfter(site, all)];
 }
 
 /** The ids of the steps that nodes which are unreachable have missed. The next apply runs them. */

@@ -46,6 +46,7 @@ import { swap } from './swap.ts';
 import { system } from './system.ts';
 import { time } from './time.ts';
 import { vxlan } from './vxlan.ts';
+import { directors } from './directors.ts';
 
 /** The checks that need only facts about hosts. */
 export const hostChecks: readonly HostCheck[] = [
@@ -90,6 +91,7 @@ export const checks: readonly Check[] = [
   bundle,
   podSubnet,
   ...hostChecks,
+  directors,
   connections,
   time,
   quorum,

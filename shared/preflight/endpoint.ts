@@ -14,8 +14,13 @@ export const endpoint: HostCheck = {
   needs: { addresses: (settings) => [endpointOf(settings).virtualAddress ?? []].flat() },
   appliesTo: ({ spec }) => endpointOf(spec.endpoint).virtualAddress !== undefined,
   run: ({ spec, cluster, nodes, masters }) => {
-    const { virtualAddress: vip } = endpointOf(spec.endpoint);
-    if (vip === undefined) return [];
+    const { virtualAddress } = endpointOf(spec.endpoint);
+    return virtualAddress === undefined ? [] : vipFindings(virtualAddress, cluster, nodes, masters);
+  },
+};
+
+/** @param masters those of the hosts that are to hold it */
+export function vipFindings(vip: string, cluster: string, nodes: readonly SiteNode[], masters: readonly SiteNode[]): Omit<Finding, 'check'>[] {
     const holders = nodes.filter((n) => n.facts.cards.some((c) => c.addresses.some((a) => a.address === vip)));
     const strangers = holders.filter((n) => n.facts.cluster !== cluster);
     const held = strangers.map((n) => refusal(problem('check.vip-on-node', { address: vip }, { host: n.name })));
@@ -37,8 +42,7 @@ export const endpoint: HostCheck = {
     });
     const reserved = masters.flatMap((master) => reservedAt(master, vip)).slice(0, 1);
     return [...reserved, ...held, ...seen, ...outside];
-  },
-};
+}
 
 /**
  * Addresses of a master's network that no host can have, or that its router has. A router that is silent or off cannot be

@@ -70,6 +70,7 @@ const kinds = {
   'still-held': { en: (address) => `it still holds ${address}`, zh: (address) => `仍持有 ${address}` },
   'held-by-none': { en: (address) => `nobody holds ${address}`, zh: (address) => `没有主机持有 ${address}` },
   'held-by-several': { en: (hosts) => `held by several: ${hosts}`, zh: (hosts) => `同时被多台主机持有：${hosts}` },
+  'not-in-pool': { en: (about) => `not in the pool of a director: ${about}`, zh: (about) => `不在调度器的后端池中：${about}` },
   'not-served': { en: (about) => `not served: ${about}`, zh: (about) => `未提供服务：${about}` },
   connection: {
     en: (host) => `the connection to ${host} is lost`,

@@ -4,6 +4,7 @@ import type { Language, Words } from '../model/language.ts';
 import { flowsTo } from '../needs/flows.ts';
 import type { Bastion, ClusterSpec } from '../spec/cluster-spec.ts';
 import { apiPort, resolveNode, type ResolvedNode } from '../spec/resolve.ts';
+import { directorAddresses, directorRows } from '../spec/directors.ts';
 
 /** Who is at one end of a connection: a group by its name, and its addresses as far as the spec has them. */
 interface End {
@@ -33,23 +34,29 @@ export function connectionsOf(spec: ClusterSpec): Connection[] {
   const masters = named('masters', 'master 节点', ...addresses(rows.filter(({ master }) => master)));
   const nodes = named('all nodes', '全部节点', ...addresses(rows));
   const { endpoint, registry, time, network } = spec;
-  const { virtualAddress, balancer } = endpointOf(endpoint);
+  const { virtualAddress, virtualService, balancer } = endpointOf(endpoint);
   const sources = { masters: [masters], nodes: [nodes], pods: [], anybody: [nodes, users] };
   const virtual = virtualAddress === undefined ? [] : [named('VIP', '虚拟 IP', virtualAddress)];
-  const balancers = balancer === undefined ? [] : [named('load balancer', '负载均衡', balancer)];
+  const directors = virtualService ? [named('LVS directors', 'LVS 调度器', ...directorAddresses(spec))] : [];
+  const balancers = [balancer ?? virtualService?.address ?? []].flat().map((one) => named('load balancer', '负载均衡', one));
   // SSH has rows of its own, since hosts may have different ports
   const flows = { ...spec, mutualTrust: false };
   const everywhere = flowsTo('worker', flows, 0);
   const received = flowsTo('master', flows, 0).map(({ protocol, port, clients: { who, why } }): Connection => {
     const isApi = port === apiPort(spec) && protocol === 'tcp';
     const to = everywhere.some((one) => one.protocol === protocol && one.port === port) ? nodes : masters;
-    const from = isApi && balancers.length > 0 ? [nodes, ...balancers] : who.flatMap((one): readonly End[] => sources[one]);
+    const from = isApi && balancers.length > 0 ? [nodes, ...(virtualService ? directors : balancers)] : who.flatMap((one): readonly End[] => sources[one]);
     return { from, to: isApi ? [to, ...virtual] : [to], protocol, port: port === undefined ? '' : String(port), why };
   });
   const applications = { en: 'applications in the cluster (NodePort)', zh: '集群中的应用（NodePort）' };
   return [
     ...logins(spec, rows),
+    ...logins({ ...spec, mutualTrust: false }, directorRows(spec).map((row) => resolveNode(spec, row)), ['LVS directors', 'LVS 调度器']),
     ...received,
+    ...directors.map((all) => ({
+      ...{ from: [all], to: [all], protocol: 'vrrp' as const, port: '' },
+      why: { en: 'VRRP: which director has the VIP', zh: 'VRRP：决定虚拟 IP 在哪台调度器上' },
+    })),
     ...balancers.map((one) => ({
       ...{ from: [nodes, users], to: [one], protocol: 'tcp' as const, port: String(endpoint.port) },
       why: { en: 'the Kubernetes API, through the load balancer', zh: 'Kubernetes API，经由负载均衡' },
@@ -77,7 +84,7 @@ export function connectionsOf(spec: ClusterSpec): Connection[] {
 }
 
 /** By which addresses and ports the hosts are logged in to: those of SSH, which may differ from those inside the cluster. */
-function logins({ mutualTrust }: ClusterSpec, rows: readonly ResolvedNode[]): Connection[] {
+function logins({ mutualTrust }: ClusterSpec, rows: readonly ResolvedNode[], who: readonly [string, string] = ['nodes', '节点']): Connection[] {
   const bastions = rows.flatMap(({ access }) => access.bastion ?? []);
   const ssh = { protocol: 'tcp', why: { en: 'SSH: deployment and maintenance', zh: 'SSH：部署与维护' } } as const;
   const chain = bastions.flatMap((one): Bastion[] => (one.via ? [one.via, one] : [one]));
@@ -92,7 +99,7 @@ function logins({ mutualTrust }: ClusterSpec, rows: readonly ResolvedNode[]): Co
     ...ports.map((port) => {
       const here = rows.filter((row) => row.port === port);
       const direct = here.some(({ access }) => access.bastion === undefined);
-      const nodes = named('nodes', '节点', ...here.map(({ address }) => address));
+      const nodes = named(...who, ...here.map(({ address }) => address));
       const hops = [...new Set(here.flatMap(({ access }) => access.bastion?.address ?? []))];
       return {
         ...ssh,

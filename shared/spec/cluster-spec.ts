@@ -212,6 +212,18 @@ export type NodeSpec = z.infer<typeof nodeSpec>;
 
 export const endpoint = endpointSchema;
 
+const director = z.strictObject({
+  address: nodeSpec.shape.address,
+  port: nodeSpec.shape.port,
+  nodeAddress: setting(address.optional(), {
+    about: { en: "its address in the VIP's network, if that is another one", zh: '虚拟 IP 所在网段中的地址，仅当与上面不同时填写' },
+  }),
+  access: setting(access.optional(), {
+    about: { en: 'another login for this director, in place of the common one', zh: '该调度器单独的登录方式，取代共用的登录方式' },
+  }),
+});
+export type DirectorSpec = z.infer<typeof director>;
+
 const nodePorts = z
   .string(as('portRange'))
   .regex(/^\d{1,5}-\d{1,5}$/, { ...as('portRange'), abort: true })
@@ -491,9 +503,16 @@ export const clusterSpec = z.strictObject({
   etcd: etcd.prefault({}),
   endpoint: setting(endpoint, {
     about: {
-      en: 'what keeps the API reachable: a VIP, an external load balancer, or one on every worker',
-      zh: 'API 的高可用方式：虚拟 IP、已有的负载均衡，或每台 worker 上的负载均衡',
+      en: 'what keeps the API reachable: a VIP, an external load balancer, one on every worker, or LVS',
+      zh: 'API 的高可用方式：虚拟 IP、已有的负载均衡、每台 worker 上的负载均衡，或 LVS',
     },
+  }),
+  directors: setting(z.array(director, as('list')).min(1, as('filledList')).optional(), {
+    about: {
+      en: 'with `lvs`: the hosts that run it, usually two and at most 8. They are no nodes: [LVS](handbook/operations.md#lvs)',
+      zh: '用于 `lvs`：运行 LVS 的主机，通常 2 台，最多 8 台。它们不是集群节点，见 [LVS](handbook/operations.zh-CN.md#lvs)',
+    },
+    later: 'deploy',
   }),
   network: network.prefault({}),
   access,

@@ -8,6 +8,7 @@ import { directories } from './directories.ts';
 import { apiPort, defaultStorage, resolveStorage } from './resolve.ts';
 import { written } from './shape.ts';
 import { contradictions } from './site-settings.ts';
+import { directorAddress, directorName, maxDirectors } from './directors.ts';
 
 /** Rules between several settings of a spec that can be checked without any host. */
 export const rules = (spec: ClusterSpec): Problem[] => [...basicRules(spec), ...laterRules(spec)];
@@ -24,6 +25,7 @@ export const basicRules = (spec: ClusterSpec): Problem[] =>
     roles,
     duplicates,
     endpoint,
+    directors,
     reserved,
     networks,
     networkSizes,
@@ -51,18 +53,25 @@ type Placed = readonly [path: string, value: string];
 
 const place = (i: number, key: keyof Node): string => `nodes[${i}].${key}`;
 
-/** The address of each node inside the cluster. */
-const nodeAddresses = ({ nodes }: ClusterSpec): readonly Placed[] =>
-  nodes.map((node, i) =>
-    node.nodeAddress === undefined ? [place(i, 'address'), node.address] : [place(i, 'nodeAddress'), node.nodeAddress],
+/** The hosts by their paths: the nodes, and the directors of LVS. */
+const hosts = ({ nodes, directors = [] }: ClusterSpec) => [
+  ...nodes.map((host, i) => [`nodes[${i}]`, host] as const),
+  ...directors.slice(0, maxDirectors).map((host, i) => [`directors[${i}]`, host] as const),
+];
+
+/** The address of each host inside the cluster. */
+const nodeAddresses = (spec: ClusterSpec): readonly Placed[] =>
+  hosts(spec).map(([path, { address, nodeAddress }]) =>
+    nodeAddress === undefined ? [`${path}.address`, address] : [`${path}.nodeAddress`, nodeAddress],
   );
 
 function duplicates(spec: ClusterSpec): Problem[] {
-  const { nodes } = spec;
+  const { nodes, directors = [] } = spec;
+  const ofDirectors = [...new Set(directors.map(directorAddress))].map((one): Placed => ['directors', directorName(one)]);
   const groups = [
-    ...repeated(nodes.map((node, i) => [place(i, 'name'), node.name])),
+    ...repeated([...nodes.map((node, i): Placed => [place(i, 'name'), node.name]), ...ofDirectors]),
     ...repeated(nodes.flatMap((node, i) => (node.hostname === undefined ? [] : [[place(i, 'hostname'), node.hostname]]))),
-    ...repeated(nodes.map((node, i) => [place(i, 'address'), `${node.address}:${node.port}`])),
+    ...repeated(hosts(spec).map(([path, { address, port }]) => [`${path}.address`, `${address}:${port}`])),
     ...repeated(nodeAddresses(spec)),
   ];
   // The SSH address and the node address are often the same; a duplicate of both is reported once.
@@ -80,12 +89,18 @@ function repeated(entries: readonly Placed[]): { paths: readonly string[]; value
   return [...places].flatMap(([value, paths]) => (paths.length > 1 ? [{ paths, value }] : []));
 }
 
-function endpoint({ endpoint: { address }, nodes }: ClusterSpec): Problem[] {
-  return nodes.flatMap((node, i) =>
+function endpoint(spec: ClusterSpec): Problem[] {
+  const { address } = spec.endpoint;
+  return hosts(spec).flatMap(([path, host]) =>
     (['address', 'nodeAddress'] as const)
-      .filter((key) => node[key] === address)
-      .map((key) => problem('spec.endpoint-is-node', { address, path: place(i, key) })),
+      .filter((key) => host[key] === address)
+      .map((key) => problem('spec.endpoint-is-node', { address, path: `${path}.${key}` })),
   );
+}
+
+function directors({ endpoint: { kind }, directors: { length } = [] }: ClusterSpec): Problem[] {
+  const isRight = kind === 'lvs' ? length > 0 && length <= maxDirectors : length === 0;
+  return isRight ? [] : [problem('spec.directors', { path: 'directors', found: length, kind, limit: maxDirectors })];
 }
 
 /** Addresses with a special meaning: loopback, the host itself, multicast, reserved (RFC 6890). */
@@ -148,7 +163,7 @@ function pools(spec: ClusterSpec): Problem[] {
     (applicationOf(one).addresses ?? []).map((range, at): Placed => [`applications[${i}].addresses[${at}]`, range]),
   );
   if (ranges.length === 0) return [];
-  const reached = spec.nodes.map((node, i): Placed => [place(i, 'address'), node.address]);
+  const reached = hosts(spec).map(([path, { address }]): Placed => [`${path}.address`, address]);
   const addresses: readonly Placed[] = [['endpoint.address', spec.endpoint.address], ...reached, ...nodeAddresses(spec)];
   const taken: readonly Placed[] = [
     ...addresses.filter(([, address]) => isAddress(address)),

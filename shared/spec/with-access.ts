@@ -1,4 +1,5 @@
 import type { ClusterSpec } from './cluster-spec.ts';
+import { directorAddress } from './directors.ts';
 
 /**
  * A spec that was applied, with how its hosts are reached today, and today's budgets for a drill.
@@ -6,7 +7,7 @@ import type { ClusterSpec } from './cluster-spec.ts';
  */
 export function withAccessOf(
   applied: ClusterSpec,
-  { access, nodes, drill }: ClusterSpec,
+  { access, nodes, drill, directors: today = [] }: ClusterSpec,
   also: readonly string[] = [],
 ): ClusterSpec {
   const own = applied.nodes.map((row) => {
@@ -16,7 +17,8 @@ export function withAccessOf(
   });
   const more = nodes.filter(({ name }) => also.includes(name) && !own.some((row) => row.name === name));
   const { drill: _earlier, ...rest } = applied;
-  return { ...rest, ...(drill && { drill }), access, nodes: [...own, ...more] };
+  const directors = applied.directors?.map((row) => today.find((now) => directorAddress(now) === directorAddress(row)) ?? row);
+  return { ...rest, ...(drill && { drill }), ...(directors && { directors }), access, nodes: [...own, ...more] };
 }
 
 /**
@@ -30,6 +32,7 @@ export function withoutLogins(held: ClusterSpec, own: ClusterSpec): ClusterSpec 
     ...held,
     access: own.access,
     ...(registry?.kind === 'external' && registry.login && { registry: { ...registry, login: { ...registry.login, secret } } }),
+    ...(held.directors && { directors: held.directors.map((row) => ({ ...row, access: undefined })) }),
     nodes: held.nodes.map((row) => ({ ...row, access: undefined })),
   };
 }

@@ -7,6 +7,7 @@ import { specIn } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { statusOf } from './status.ts';
 import type { ClusterObserver } from './watch.ts';
+import { withDirectors } from '../../../shared/spec/directors.ts';
 
 /**
  * Looks at the hosts of the latest deployment, whichever these are at the time. A host is connected to when it is first looked at,
@@ -31,11 +32,12 @@ export async function clusterObserver(
     look: async (signal) => {
       const spec = specIn(await presentSpec(workspace));
       // a node that was removed or replaced must not be judged by its former host
-      const now = new Map(spec.nodes.map(({ name, address, port }) => [name, `${address} ${port}`]));
+      const hosts = withDirectors(spec).nodes;
+      const now = new Map(hosts.map(({ name, address, port }) => [name, `${address} ${port}`]));
       forget([...addresses].filter(([name, address]) => now.get(name) !== address).map(([name]) => name));
       for (const [name, address] of now) addresses.set(name, address);
       const known = new Set([...nodes.keys(), ...unreachable.map(({ host }) => host)]);
-      const rows = spec.nodes.filter(({ name }) => !known.has(name));
+      const rows = hosts.filter(({ name }) => !known.has(name));
       try {
         await concurrently(rows, handshakesFor(spec), async (row) => void nodes.set(row.name, await open(row, signal)));
       } catch (error) {

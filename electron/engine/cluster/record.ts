@@ -18,6 +18,8 @@ import { readOwn } from '../util/own-file.ts';
 import { isFromEarlier, readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { newMachineIds } from '../../../shared/preflight/clones.ts';
+import { lostDirectors } from '../../../shared/cluster/directors.ts';
+import { directorAddresses } from '../../../shared/spec/directors.ts';
 
 /**
  * The workspace's record of its cluster. Workspaces from earlier versions have none: then it is derived from the last applied
@@ -136,6 +138,9 @@ export const recordAtEnd = (
   const reached = new Set(site.nodes.map(({ name }) => name));
   // changes that an offline node has missed are still pending
   const owed = (begun.left ?? []).filter((step) => site.away.some(({ name }) => step.endsWith(`/${name}`)));
+  // a lost host cannot come back at an address that another one has now
+  const inUse = new Set([...site.masters.map(({ nodeAddress }) => nodeAddress), ...directorAddresses(site.spec)]);
+  const gone = [...new Set([...(begun.gone ?? []), ...lostDirectors(site)])].filter((address) => !inUse.has(address));
   return {
     ...begun,
     attempted: undefined,
@@ -145,8 +150,7 @@ export const recordAtEnd = (
       reached.has(node.name) && !node.joined ? { ...node, joined: true, joinedAt: Date.now() } : node,
     ),
     left: [...new Set([...(left ?? []), ...owed])],
-    // a lost master cannot come back at an address that another one has now
-    ...(begun.gone && { gone: begun.gone.filter((address) => !site.masters.some(({ nodeAddress }) => nodeAddress === address)) }),
+    ...((begun.gone !== undefined || gone.length > 0) && { gone }),
     ...(seen && { seen }),
   };
 };

@@ -21,6 +21,7 @@ import { skippedInLatest } from '../workspace/journal/skips.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { usageOf, usageQuery } from '../../../shared/cluster/usage.ts';
 import { conditionOf, noteStarted } from '../workspace/condition.ts';
+import { observeDirectors } from './directors.ts';
 
 /**
  * Asks for the state of the cluster once; changes nothing and does not wait. A host that is lost in between counts as not
@@ -36,12 +37,13 @@ export async function statusOf(
   // before the hosts are asked: a shutdown may end meanwhile. A damaged run must not hide the status.
   const condition = await conditionOf(workspace).catch(() => undefined);
   const [sight] = await withoutFaulty(fleet, new Set(fleet.nodes.keys()), (hosts) => seenBy(spec, hosts, signal));
-  const { look, vipHolders, scheduled, quotas, usages, problems } = sight;
+  const { look, vipHolders, directors, scheduled, quotas, usages, problems } = sight;
   const expires = await firstToExpire(workspace, spec);
   const status = statusIn(spec, workspace.cluster.uid, {
     record: await recordOf(workspace, look),
     observed: look.observed,
     vipHolders,
+    directors,
     problems,
     skipped: [...(await skippedInLatest(workspace))],
     mounts: new Map([...look.facts].map(([host, { mounts }]) => [host, mounts])),
@@ -68,20 +70,21 @@ async function firstToExpire(workspace: Workspace, spec: ClusterSpec): Promise<C
   return { certificate: name, ...(host !== undefined && { host }), from: notBefore, until: notAfter };
 }
 
-interface Sight extends Required<Pick<Seen, 'problems' | 'vipHolders' | 'scheduled' | 'quotas' | 'usages'>> {
+interface Sight extends Required<Pick<Seen, 'problems' | 'vipHolders' | 'directors' | 'scheduled' | 'quotas' | 'usages'>> {
   readonly look: Observation;
 }
 
 async function seenBy(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Sight> {
-  const { virtualAddress } = endpointOf(spec.endpoint);
+  const { virtualService, virtualAddress = virtualService?.address } = endpointOf(spec.endpoint);
   const masters = spec.nodes.filter((row) => resolveNode(spec, row).master).map(({ name }) => name);
-  const reached = masters.filter((name) => fleet.nodes.has(name));
   const look = await observeCluster(spec, fleet, signal);
-  const vipHolders = virtualAddress === undefined ? [] : await holdersOf(fleet.nodes, reached, virtualAddress, signal);
+  const directors = await observeDirectors([spec], fleet.nodes, signal);
+  const candidates = virtualService ? directors.map(({ name }) => name) : masters;
+  const vipHolders = virtualAddress === undefined ? [] : await holdersOf(fleet.nodes, candidates, virtualAddress, signal);
   const scheduled = await scheduledOn(fleet, masters, look.observed.at, signal);
   const quotas = await quotasOn(fleet, look, signal);
   const usages = await usagesOn(spec, fleet, look, signal);
-  return { look, vipHolders, scheduled, quotas, usages, problems: [...fleet.unreachable] };
+  return { look, vipHolders, directors, scheduled, quotas, usages, problems: [...fleet.unreachable] };
 }
 
 async function usagesOn(

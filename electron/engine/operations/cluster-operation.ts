@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { identityOf } from '../../../shared/cluster/record.ts';
+import { identityOf, specsIn } from '../../../shared/cluster/record.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
 import type { HostQueryResult, ClusterOperation, FoundCluster, HostQuery } from '../../../shared/operations/operation.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
@@ -37,6 +37,8 @@ import { fingerprintOf, keyOnMasters } from '../cluster/material/encryption-key.
 import { type Recording, refuseUnsafe } from './current-record.ts';
 import { deletions } from './deletions.ts';
 import type { PrepareContext, PreparedRun } from './prepared-run.ts';
+import { withDirectors } from '../../../shared/spec/directors.ts';
+import { observeDirectors } from '../cluster/directors.ts';
 
 /** Plans an operation on an existing cluster and compares the plan with the hosts. @throws {ProblemError} why it is not allowed */
 export async function prepareClusterOperation<Request extends OperationRequest>(
@@ -50,7 +52,8 @@ export async function prepareClusterOperation<Request extends OperationRequest>(
   const planner = await operation.planner();
   const also = planner.alsoOn?.(request) ?? [];
   const spec = await reachableSpec(workspace, context.spec, also);
-  const reached = await context.connect(spec, planner);
+  const formerly = planner.needsDirectors && specsIn((await readRecord(workspace.dir)) ?? (await endedRecord(workspace)));
+  const reached = await context.connect(formerly ? withDirectors(spec, formerly) : spec, planner);
   stage('survey');
   const known = planner.nodesMayBeGone ? await readRecord(workspace.dir) : undefined;
   // a workspace of an earlier Barque has no record yet, and all rows of its spec are nodes
@@ -69,7 +72,8 @@ export async function prepareClusterOperation<Request extends OperationRequest>(
   const findings = needsBundle(request) ? await checkSignature(context, accepted) : [];
   const { state, record } = found;
   const keys = await nodeTrust(workspace, record.spec);
-  const site = { ...found.site, trust: keys?.publicKeys };
+  const directors = formerly && (await observeDirectors([spec, ...formerly], fleet.nodes, signal));
+  const site = { ...found.site, directors, trust: keys?.publicKeys };
   stage('plan');
   const backups = await listBackups(workspace);
   const { observed } = found.look;

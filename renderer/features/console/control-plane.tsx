@@ -9,12 +9,14 @@ import { statusWords } from '../../locales/status.ts';
 import { FlowButton } from './flow-button.tsx';
 import { Mark } from './mark.tsx';
 import { isExpected } from './tones.ts';
+import { directorWords } from '../../../shared/reports/director-words.ts';
 
 /** The API server and the etcd member of each master, by their own answers, and which master has the VIP. */
 export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
   const words = useWords(statusWords);
-  const offer = offerOf('defrag', useLanguage());
-  const { etcd, apiServers, vip, state } = status;
+  const language = useLanguage();
+  const offer = offerOf('defrag', language);
+  const { etcd, apiServers, vip, directors, state } = status;
   const missed = isExpected(status);
   const toneOf = (isGood: boolean, found: string) => (isGood || !missed ? '' : found === 'unknown' ? 'warn' : 'bad');
   return (
@@ -27,6 +29,13 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
         vip !== undefined && (
           <p className="note">
             {words.vip} <span className="mono">{vip.address}</span> <Holder vip={vip} missed={missed} />
+            {directors?.map((one) => (
+              <span key={one.host}>
+                <br />
+                <span className="mono">{one.host}</span>{' '}
+                <Mark as={toneOf(one.pool.length === apiServers.length, one.state)}>{directorWords(one, language)}</Mark>
+              </span>
+            ))}
           </p>
         )
       }

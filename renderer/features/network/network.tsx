@@ -102,6 +102,16 @@ export function Network() {
             besides={atHosts}
             change={(address) => put({ address })}
           />
+          {endpoint.kind === 'lvs' && (
+            <DraftText
+              label={words.directors}
+              hint={words.directorsHint}
+              value={endpoint['directors'] ?? ''}
+              wrong={wrong}
+              at="endpoint.directors"
+              change={(directors) => put({ directors })}
+            />
+          )}
           <ComponentFields
             component={chosen}
             advanced={false}

@@ -1,10 +1,18 @@
-import type { z } from 'zod';
+import { z } from 'zod';
+import { as } from '../../model/format.ts';
 import { port } from '../../model/scalars.ts';
 import { setting } from '../../model/setting.ts';
 import type { HealthCheck } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Words } from '../../plan/step-kind.ts';
-import type { Choice, ComponentNode, Peer, Place, Planned, Port } from '../component.ts';
+import type { Choice, ComponentNode, FieldWords, Peer, Place, Planned, Port } from '../component.ts';
+
+/** The VIP that LVS directors hold, and its port. */
+export interface VirtualService {
+  readonly address: string;
+  readonly port: number;
+  readonly virtualRouterId: number;
+}
 
 /** What the settings of an endpoint mean for the cluster. */
 export interface EndpointPart {
@@ -18,6 +26,8 @@ export interface EndpointPart {
   readonly onNodesOnly?: true;
   /** The address of the customer's load balancer, which has to know every master. */
   readonly balancer?: string;
+  /** Present if the spec's `directors` hold the address. */
+  readonly virtualService?: VirtualService;
   /** The port that every API server listens on. */
   readonly apiPort: number;
   /** The ports that it needs on the workers. */
@@ -50,7 +60,7 @@ export const endpoint = <const Id extends string, Schema extends z.ZodObject>(
     /** What ends it on a host before the kubelet has run there. */
     readonly leftovers: readonly Resource[];
     /** Who runs its images, if not the masters. */
-    readonly runsOn?: 'workers';
+    readonly runsOn?: 'workers' | 'directors';
     /**
      * The file in which a master records the configuration that is in use, so that `peers` can be updated without a restart.
      * Masters that were deployed by an earlier Barque have no such file; there the endpoint's part is restarted.
@@ -68,3 +78,19 @@ export const portSetting = setting(port.default(6443), {
     zh: 'API 地址的端口。API server 使用相同的端口，但 `external` 时固定为 6443',
   },
 });
+
+export const routerIdSetting = setting(z.int(as('routerId')).min(1, as('routerId')).max(255, as('routerId')).default(51), {
+  about: {
+    en: 'the VRRP group; nobody else in that network may have the same',
+    zh: 'VRRP 组号，所在网络中不能有其他设备使用',
+  },
+});
+
+export const routerIdField: FieldWords = {
+  label: { en: 'Virtual router ID', zh: '虚拟路由器 ID' },
+  hint: {
+    en: 'The VRID, 1 to 255, by which the holders of the VIP recognise each other. Change it if another Keepalived or a router in this network has the same.',
+    zh: '即 VRID（1 到 255），持有虚拟 IP 的主机以此相互识别。同一网段中其他 Keepalived 或路由器已使用该值时，请更改。',
+  },
+  advanced: true,
+};

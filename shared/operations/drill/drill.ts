@@ -25,9 +25,10 @@ import { obstacles, preflightQueries } from './preflight.ts';
 import { drillLabel, drillManifest } from './probes.ts';
 import type { DrillRequest } from './request.ts';
 import { faultDirectory, healScript } from './scripts.ts';
-import type { DrillSetup } from './setup.ts';
+import type { DrillNode, DrillSetup } from './setup.ts';
 import * as kinds from './steps.ts';
 import { faultsFor } from './faults.ts';
+import { wantedDirectors } from '../../cluster/directors.ts';
 
 /** A fault outlasts the budget by this time, so that an outage that ends only with it fails. */
 const marginSeconds = 5;
@@ -38,6 +39,7 @@ type Fault = Pick<FaultResource, 'fault' | 'hosts'>;
 /** Injects one fault after the other, each into a cluster that has just passed its health checks. */
 export const drill: Planner<DrillRequest> = {
   failsOnFaultyWorker: true,
+  needsDirectors: true,
   asks: (cluster) => [
     servicesQuery(cluster),
     { host: cluster.first.name, argv: ['ctr', '-a', layout.containerdSocket, '-n', 'k8s.io', 'images', 'ls', '--quiet'] },
@@ -47,9 +49,14 @@ export const drill: Planner<DrillRequest> = {
     const { spec, first, nodes } = cluster;
     const { nodes: withDns } = dnsNodes(answers[0]?.output ?? '');
     const worker = cluster.workers.find(({ hostname }) => withDns.includes(hostname)) ?? cluster.workers[0];
+    const directors = wantedDirectors(cluster);
+    const targets: Partial<Record<FaultName, readonly SiteNode[]>> = {
+      'worker-network': [worker ?? []].flat(),
+      ...(spec.directors && { keepalived: directors }),
+    };
     const possible = faultsFor(spec).map((fault): Fault => ({
       fault,
-      hosts: (fault === 'worker-network' ? [worker ?? []].flat() : cluster.masters).map(({ name }) => name),
+      hosts: (targets[fault] ?? cluster.masters).map(({ name }) => name),
     }));
     const faults = [
       ...possible.filter(({ fault }) => request.faults?.some((one) => one === fault) ?? true),
@@ -106,7 +113,7 @@ export const drill: Planner<DrillRequest> = {
       warnings: image === undefined ? [problem('drill.no-test-image', {}, { host: first.name })] : [],
       steps,
       cleanup: [
-        ...nodes
+        ...[...nodes, ...directors]
           .filter(({ name }) => hit(faults).has(name))
           .map((node): CleanupStep => ({ ...step(kinds.healFault, [healed]), node, ...cleanup })),
         { ...end, of: { name: `${first.name}@cleanup` }, ...cleanup },
@@ -126,21 +133,23 @@ function impossible({ faults: asked = [] }: DrillRequest, possible: readonly Fau
 }
 
 function setupOf(
-  { spec, nodes }: FoundCluster,
+  { spec, nodes, directors }: FoundCluster,
   request: DrillRequest,
   senders: readonly SiteNode[],
   probes: DrillSetup['probes'],
 ): DrillSetup {
   const budget = spec.drill ?? drillBudget.parse({});
-  const { virtualAddress, serving } = endpointOf(spec.endpoint);
+  const { virtualAddress, virtualService, serving } = endpointOf(spec.endpoint);
+  const named = ({ name, hostname, nodeAddress, master }: SiteNode): DrillNode => ({ name, hostname, nodeAddress, master });
   return {
     budget,
     seconds: Math.ceil(Math.max(budget.apiSeconds, budget.workloadSeconds)) + marginSeconds,
-    nodes: nodes.map(({ name, hostname, nodeAddress, master }) => ({ name, hostname, nodeAddress, master })),
+    nodes: nodes.map(named),
     senders: senders.map(({ name }) => name),
     endpoint: { address: spec.endpoint.address, port: spec.endpoint.port },
     isBalanced: virtualAddress === undefined || serving !== undefined,
-    vip: virtualAddress,
+    vip: virtualAddress ?? virtualService?.address,
+    directors: wantedDirectors({ spec, directors }).map(named),
     etcd: { pki: etcdClientPkiOf(spec), isStacked: spec.etcd.topology === 'stacked' },
     // behind port forwarding sshd has another port than the spec says, which is usually 22
     sshPorts: [...new Set([22, ...spec.nodes.map(({ port }) => port)])].slice(0, 20),

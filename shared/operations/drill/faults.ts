@@ -4,9 +4,9 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 
 /** The faults that a cluster with this spec can have. */
 export function faultsFor({ endpoint, nodes }: ClusterSpec): TimedFault[] {
-  const { virtualAddress, serving } = endpointOf(endpoint);
+  const { virtualAddress, virtualService, serving } = endpointOf(endpoint);
   const applies: Partial<Record<TimedFault, boolean>> = {
-    keepalived: virtualAddress !== undefined,
+    keepalived: virtualAddress !== undefined || virtualService !== undefined,
     'backend-network': serving !== undefined,
     'worker-network': nodes.some(({ roles }) => !roles.includes('master')),
   };

@@ -4,6 +4,7 @@ import type { FoundCluster, HostQuery, HostQueryResult } from '../operation.ts';
 import { kubectl } from '../planner/drain.ts';
 import { dnsNodes, dnsNodesQuery } from '../../cluster/health/dns-spread.ts';
 import { faultDirectory } from './scripts.ts';
+import { wantedDirectors } from '../../cluster/directors.ts';
 
 /** Asked of every node. */
 const ofNode = [
@@ -52,12 +53,15 @@ export function obstacles(
   ];
 }
 
-function quorumObstacles({ masters, away, observed, state }: FoundCluster): Problem[] {
+function quorumObstacles(cluster: FoundCluster): Problem[] {
+  const { spec, masters, away, observed, state } = cluster;
   const count = masters.length + away.filter(({ master }) => master).length;
   if (count < 3) return [problem('drill.too-few-masters', { masters: count })];
   const members = observed.hosts.find(({ etcd }) => etcd?.members)?.etcd?.members ?? [];
   const learners = members.filter(({ learner }) => learner);
   if (learners.length > 0)
     return learners.map(({ id, name }) => problem('drill.learner', { id, name, voters: members.length - learners.length }));
-  return state.kind === 'standing' && away.length === 0 ? [] : [problem('drill.degraded', {})];
+  const directors = spec.directors?.length ?? 0;
+  if (directors === 1) return [problem('check.one-director', {})];
+  return state.kind === 'standing' && away.length === 0 && wantedDirectors(cluster).length === directors ? [] : [problem('drill.degraded', {})];
 }

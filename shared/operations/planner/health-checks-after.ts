@@ -7,18 +7,20 @@ import type { StepKind } from '../../plan/step-kind.ts';
 import { etcdClientPkiOf } from './etcd.ts';
 import type { StepDraft } from './step.ts';
 import { systemPodsReady } from './verify.ts';
+import { directorsHealthy } from './directors.ts';
 
 /** Tests after all of these steps that the cluster still works. etcd is not tested while a master is unreachable. */
 export function healthChecksAfter(
-  { spec, nodes, masters, first, away }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'away'>,
+  { spec, nodes, masters, first, away, directors }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'away' | 'directors'>,
   steps: readonly StepDraft[],
 ): StepDraft[] {
   const { virtualAddress } = endpointOf(spec.endpoint);
+  const needs = steps.map(({ kind, node, of = node }) => stepId(kind, of));
   const done = (kind: StepKind, healthCheck: HealthCheckResource['proof'], timeoutSeconds: number): StepDraft => ({
     phase: 'verify',
     kind,
     node: first,
-    needs: steps.map(({ kind: before, node, of = node }) => stepId(before, of)),
+    needs,
     risk: 'read-only',
     resources: [{ kind: 'proof', proof: healthCheck, timeoutSeconds }],
   });
@@ -37,5 +39,6 @@ export function healthChecksAfter(
             60,
           ),
         ]),
+    ...directorsHealthy({ spec, masters, first, directors }, needs),
   ];
 }

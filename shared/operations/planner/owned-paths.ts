@@ -111,6 +111,12 @@ export const programPaths = (spec: ClusterSpec): Owned[] => [
   [layout.bin, partial, ...new Set([...wantedOf(spec).binaries, etcdProgram, registryProgram, 'crictl', 'helm']), 'kubeadm-1.*'],
 ];
 
+/** Barque's configuration and programs on an LVS director. */
+export const directorOwned: readonly Owned[] = [
+  [layout.config, partial, 'firewall', 'lvs'],
+  [parentOf(layout.bin), partial, 'lvs', 'lvs.part', 'lvs.tar.gz'],
+];
+
 /** Barque's state. The notes of what was there before, and the mark, go last. */
 export const statePaths: readonly Owned[] = [
   // containerd makes it, empty, beside the programs

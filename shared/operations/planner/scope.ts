@@ -156,7 +156,7 @@ function afterOthers(drafts: readonly StepDraft[]): StepDraft[] {
 }
 
 /** Nobody depends on the load balancer of a worker but that worker. */
-const ofMasters = endpointChoices.filter(({ runsOn }) => runsOn !== 'workers');
+const ofMasters = endpointChoices.filter(({ runsOn }) => runsOn === undefined);
 const startsAgain = new Set<StepKind>([core.runtime, ...registrySteps, ...ofMasters.flatMap(({ steps }) => steps)]);
 
 /** Steps that restart a service on nodes in use run one node after the other. */

@@ -14,6 +14,7 @@ import { archOf, imageOf } from '../../bundle/resources.ts';
 import { placeOf } from './place.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
+import { directors, directorsHealthy } from './directors.ts';
 
 /** Every system pod is Ready, except those on nodes that are offline. */
 export const systemPodsReady = ({ spec, nodes, away }: Pick<Site, 'spec' | 'nodes' | 'away'>): HealthCheck => ({
@@ -31,12 +32,12 @@ const certificatePlaces = (site: Site): CertificatePlace[] =>
   });
 
 /**
- * The customer's load balancer must pass TLS on, lead to API servers that are ready, and also lead a master to itself, which many cannot
+ * LVS or the customer's load balancer must pass TLS on, lead to API servers that are ready, and also lead a master to itself, which many cannot
  * (hairpin). Each master asks it so often that all are met. One that knows no health checks fails while a master is unreachable, so nobody asks then.
  * Nor does an apply that brings no new master.
  */
 function balancerTests({ spec, masters, away, scope }: Site, needs: readonly string[]): StepDraft[] {
-  const { balancer } = endpointOf(spec.endpoint);
+  const { virtualService, balancer = virtualService?.address } = endpointOf(spec.endpoint);
   const hasNew = scope.kind === 'create' || masters.some(({ name }) => scope.joining.has(name));
   if (balancer === undefined || !hasNew || away.some(({ master }) => master)) return [];
   const servers = new Array<string>(3 * masters.length).fill(`https://${balancer}:${spec.endpoint.port}`);
@@ -72,6 +73,7 @@ export function verify(site: Site): StepDraft[] {
     prove(healthChecks.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, [
       ...joined,
       ...idsOf(endpoint(site).filter(({ node }) => node !== first)),
+      ...idsOf(directors(site)),
       ...idsOf(network(site)),
     ]),
     prove(healthChecks.systemPodsReady, systemPodsReady(site), ready),
@@ -86,6 +88,7 @@ export function verify(site: Site): StepDraft[] {
             60,
           ),
         ]),
+    ...directorsHealthy(site, ready),
     ...balancerTests(site, ready),
     // an earlier Barque made clusters on which some certificates are valid for a year, whatever the spec says: `certs list` shows them
     ...(site.scope.kind === 'create'

@@ -21,6 +21,7 @@ export const leave: Planner<LeaveRequest> = {
   // those whose join was cut off may have a place in etcd, and a kubelet that runs
   alsoOn: ({ nodes }) => nodes,
   nodesMayBeGone: true,
+  needsDirectors: true,
   asks: (cluster, request) => drainQueries(cluster.first.name, leavingOf(cluster, request)),
   plan: (cluster, request, answers) => {
     const nodes = leavingOf(cluster, request);

@@ -3,6 +3,9 @@ import { problem, type Problem } from '../../problems/problem.ts';
 import { cleaning } from '../cleaning.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import type { ResetRequest } from './request.ts';
+import { unreachedDirectors } from '../../cluster/directors.ts';
+import { directorName } from '../../spec/directors.ts';
+import { cleanedDirectors } from '../planner/directors.ts';
 
 /** Undoes everything that Barque changed, on all hosts at the same time. No pods are moved to other nodes first. */
 export const reset: Planner<ResetRequest> = {
@@ -10,6 +13,7 @@ export const reset: Planner<ResetRequest> = {
   // hosts that were unreachable when their cluster was deleted can be reset when they are back
   worksOnDeleted: true,
   failsOnFaultyWorker: true,
+  needsDirectors: true,
   // after an interruption the cluster goes on falling apart
   mayBecome: (state, { nodes }) => nodes === undefined && (state === 'degraded' || state === 'silent'),
   plan: (cluster, request) => {
@@ -18,11 +22,12 @@ export const reset: Planner<ResetRequest> = {
     // one that came back after it was removed is now as good as any other host
     const notCleaned = (gone: readonly string[]) =>
       gone.filter((address) => !nodes.some((node) => isMeant(node) && node.nodeAddress === address));
-    const unreached = away.filter(isMeant).map(({ name }) => problem('reset.unreached', {}, { host: name }));
+    const directors = unreachedDirectors(cluster).map((address) => ({ name: directorName(address) }));
+    const unreached = [...away, ...directors].filter(isMeant).map(({ name }) => problem('reset.unreached', {}, { host: name }));
     return {
       refused: request.nodes === undefined ? notNamed(cluster, request) : unfit(cluster, request.nodes),
       warnings: unreached,
-      steps: nodes.filter(isMeant).flatMap((node) => cleaning(cluster, node)),
+      steps: [...nodes.filter(isMeant).flatMap((node) => cleaning(cluster, node)), ...(request.nodes ? [] : cleanedDirectors(cluster))],
       after: (record) =>
         request.nodes === undefined ? undefined : { ...record, ...(record.gone && { gone: notCleaned(record.gone) }) },
     };

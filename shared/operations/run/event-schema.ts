@@ -38,7 +38,7 @@ const faultResult = z.strictObject({
   healedAt: at,
   recoveredAt: at.optional().describe('when the health checks passed again'),
   endedAt: at,
-  holders: z.array(z.string()).optional().describe('the masters that had the VIP late in the fault'),
+  holders: z.array(z.string()).optional().describe('the hosts that had the VIP late in the fault'),
   probes: z.array(
     availability.extend({
       budgetMs: z.int().min(0).describe('the longest outage that passes'),

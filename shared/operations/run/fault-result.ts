@@ -29,7 +29,7 @@ export interface FaultResult {
   /** When the health checks passed again; absent if they did not. */
   readonly recoveredAt?: number | undefined;
   readonly endedAt: number;
-  /** The masters that had the VIP late in the fault; absent without a VIP. */
+  /** The hosts that had the VIP late in the fault; absent without a VIP. */
   readonly holders?: readonly string[] | undefined;
   readonly probes: readonly ProbeResult[];
 }

@@ -47,6 +47,13 @@ export type HealthCheck =
   /** No DNS pod is still starting or ending. */
   | { readonly name: 'dns-settled' }
   | { readonly name: 'single-vip'; readonly address: string; readonly hosts: readonly string[] }
+  /** On each of these LVS directors, the virtual service forwards to all of these masters. */
+  | {
+      readonly name: 'lvs-pool';
+      readonly service: { readonly address: string; readonly port: number };
+      readonly hosts: readonly string[];
+      readonly masters: readonly string[];
+    }
   /** These API servers (URLs) are ready. */
   | { readonly name: 'api-servers-ready'; readonly servers: readonly string[] }
   /** These servers (URLs) on the loopback address answer at /healthz. Their certificates are self-signed. */
@@ -142,6 +149,8 @@ function lookAt(healthCheck: HealthCheck): string {
       return healthCheck.namespaces.map((namespace) => `${kubectl} -n ${quoted(namespace)} get daemonsets`).join('\n');
     case 'single-vip':
       return `ip -o addr show to ${quoted(`${healthCheck.address}/32`)}`;
+    case 'lvs-pool':
+      return `say ${quoted(`${healthCheck.hosts.join(', ')}: cat /proc/net/ip_vs`)}`;
     case 'api-servers-ready':
       return healthCheck.servers.map((server) => `${kubectl} --server ${quoted(server)} get --raw /readyz`).join('\n');
     case 'components-healthy':

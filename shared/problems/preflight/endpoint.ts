@@ -61,21 +61,21 @@ export const endpoint = {
   'check.vip-outside': kind<{ address: string; network: string; card: string }>({
     retry: false,
     en: (p) => ({
-      what: "The VIP is not in the network of the master's NIC",
+      what: "The VIP is not in the network of the host's NIC",
       found: `${p.address}, and ${p.card} is in ${p.network}`,
       expected: 'an address in that network: Keepalived moves it between hosts of one network',
       remedies: [
         'Choose an address of that network for the endpoint (`endpoint.address`)',
-        'Or give the masters their addresses in the network of the VIP (`nodeAddress`)',
+        'Or give the hosts that hold it their addresses in the network of the VIP (`nodeAddress`)',
       ],
     }),
     zh: (p) => ({
-      what: '虚拟 IP 不在 master 网卡所在的网络',
+      what: '虚拟 IP 不在该主机网卡所在的网络',
       found: `${p.address}，而 ${p.card} 属于 ${p.network}`,
       expected: '该网络中的地址：Keepalived 只能在同一网络的网卡之间漂移',
       remedies: [
         '为 API 地址选择该网络中的地址（`endpoint.address`）',
-        '或为各 master 填写其在 VIP 所在网络中的地址（`nodeAddress`）',
+        '或为持有虚拟 IP 的各主机填写其在 VIP 所在网络中的地址（`nodeAddress`）',
       ],
     }),
   }),

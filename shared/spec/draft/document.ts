@@ -33,6 +33,7 @@ export function documentOf(draft: Draft): DraftDocument {
     ...text('name', draft.name),
     ...nested('kubernetes', text('version', draft.kubernetes)),
     endpoint: endpointOf(draft.endpoint),
+    ...directorsOf(draft.endpoint),
     ...nested('network', pluginOf(draft)),
     access: { ...accessOf(draft.access, scopes.common), ...(bastion && { bastion }) },
     nodes: rows.map((row) => nodeOf(row, bastion)),
@@ -153,6 +154,11 @@ export const usualAddress = (kind: Draft['endpoint']['kind']): string =>
 
 const endpointOf = (endpoint: Draft['endpoint']): JsonObject =>
   settingsTyped(choiceOf(endpointChoices, endpoint.kind), endpoint, { text, number });
+
+function directorsOf({ kind, directors = '' }: Draft['endpoint']): JsonObject {
+  const addresses = kind === 'lvs' ? entries(directors) : [];
+  return addresses.length === 0 ? {} : { directors: addresses.map((address) => ({ address })) };
+}
 
 function pluginOf({ network, podNetwork }: Draft): JsonObject {
   const chosen = choiceOf(networkChoices, podNetwork);

@@ -86,6 +86,7 @@ function editedFields(spec: ClusterSpec): Draft {
       ...asTyped(choiceOf(endpointChoices, endpoint.kind), endpoint),
       kind: endpoint.kind,
       address: endpoint.address,
+      ...(spec.directors && { directors: spec.directors.map(({ address }) => address).join(', ') }),
     },
     network: { ...empty.network, ...asTyped(choiceOf(networkChoices, network.plugin.kind), network.plugin) },
     ...(network.plugin.kind === networkIds[0] ? {} : { podNetwork: network.plugin.kind }),

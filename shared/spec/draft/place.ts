@@ -19,6 +19,7 @@ const fields: Table = [
   ...same('nodes', 'name', 'kubernetes', 'access.user', 'access.become', 'time.servers'),
   ...endpointChoices.flatMap((choice) => same(...fieldsOf(choice).map(({ key }) => `endpoint.${key}`))),
   ...networkChoices.flatMap((choice) => fieldsOf(choice).map(({ key }) => [`network.plugin.${key}`, `network.${key}`] as const)),
+  ['directors', 'endpoint.directors'],
   ['network.plugin', 'podNetwork'],
   ['access.bastion.via.address', 'bastion.via.address'],
   ['access.bastion.via.port', 'bastion.via.port'],

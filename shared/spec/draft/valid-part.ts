@@ -36,7 +36,7 @@ export function validSpec(document: JsonObject): ClusterSpec | undefined {
 
 /** Removes the whole field, not a part of it. */
 const cut = (path: Path): Path =>
-  path.slice(0, path[0] === 'nodes' ? 3 : path[0] === 'access' || path[0] === 'time' || path[0] === 'registry' ? 1 : 2);
+  path.slice(0, path[0] === 'nodes' ? 3 : ['access', 'time', 'registry', 'directors'].includes(String(path[0])) ? 1 : 2);
 
 function without(value: Json, [key, ...rest]: Path): Json {
   if (key === undefined) return value;
@@ -62,7 +62,10 @@ const filled = (rest: JsonObject, nodes: readonly Json[]): JsonObject => {
     endpoint:
       'address' in endpoint && 'kind' in endpoint
         ? endpoint
-        : { kind: 'external', address: 'unknown.invalid', ...('port' in endpoint ? { port: endpoint['port'] ?? null } : {}) },
+        : {
+            ...('directors' in rest ? { kind: 'lvs', address: '240.255.255.1' } : { kind: 'external', address: 'unknown.invalid' }),
+            ...('port' in endpoint ? { port: endpoint['port'] ?? null } : {}),
+          },
     nodes: nodes.map((node, i) => ({
       name: `unnamed-${i}`,
       address: `240.${Math.floor(i / 65_536)}.${Math.floor(i / 256) % 256}.${i % 256}`,

@@ -54,6 +54,7 @@ import { largeBackup } from './large-backup.ts';
 import { loseNothing } from './lose-nothing.ts';
 import { rebootVm, upgrade, upgradeEqualsNew, upgradeFirstRelease, upgradeOldEtcd, upgradeStacked } from './upgrade/upgrade.ts';
 import { drills } from './drill/drill.ts';
+import { withLvs } from './endpoints/lvs.ts';
 
 /** Every scenario, the shortest complete deployment first. */
 export const scenarios: readonly Scenario[] = [
@@ -116,6 +117,7 @@ export const scenarios: readonly Scenario[] = [
   nodeLocal,
   ...endpoints,
   ...drills,
+  ...withLvs,
   old,
   power,
   shutdown,

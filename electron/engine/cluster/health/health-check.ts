@@ -17,6 +17,7 @@ import { podNetwork } from './pod-network.ts';
 import { snapshotServes } from './snapshot-serves.ts';
 import { singleVip } from './single-vip.ts';
 import { type Diagnose, diagnoseNodes, diagnosePods } from './diagnose.ts';
+import { lvsPool } from '../directors.ts';
 
 const pauseMs = 500;
 
@@ -50,6 +51,8 @@ export function healthProbeOf(healthCheck: HealthCheck, node: Node, nodes: Nodes
       return { look: dnsSpread(node) };
     case 'dns-settled':
       return { look: dnsSettled(node), why: diagnosePods(node, ['kube-system']) };
+    case 'lvs-pool':
+      return { look: lvsPool(nodes, healthCheck) };
     case 'single-vip':
       return { look: singleVip(nodes, healthCheck) };
     case 'api-servers-ready':

@@ -10,11 +10,14 @@ import { changesOf, type Deployment } from '../deployment.ts';
 import { writeReport } from '../hand-over.ts';
 import type { Prepare } from '../prepared-run.ts';
 import { prepareDeployment } from './plan.ts';
+import { specsIn } from '../../../../shared/cluster/record.ts';
+import { withDirectors } from '../../../../shared/spec/directors.ts';
+import { readRecord } from '../../workspace/record.ts';
 
 /** Reconciles the cluster with its spec. If there is nothing to change, only the tests run. */
 export const prepareApply: Prepare<BundleFields> = async (request, context, signal) => {
   const { workspace, spec, yaml, bundle, accepted, reach, conceal, blocked, hide, stage } = context;
-  const fleet = await context.connect(spec);
+  const fleet = await context.connect(withDirectors(spec, specsIn(await readRecord(workspace.dir))));
   const deployment = await prepareDeployment(
     { workspace, spec, bundle, fleet, accepted, secrets: reach.secrets, conceal, blocked },
     signal,

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { findBinary } from '../../../../shared/bundle/find.ts';
 import { changesBetween, type Scope } from '../../../../shared/cluster/changes.ts';
 import { withFrozenDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
-import type { ClusterRecord } from '../../../../shared/cluster/record.ts';
+import { type ClusterRecord, specsIn } from '../../../../shared/cluster/record.ts';
 import { seenIn, stateOf } from '../../../../shared/cluster/state.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../../shared/preflight/accept.ts';
 import { runChecks } from '../../../../shared/preflight/run.ts';
@@ -48,6 +48,8 @@ import { type Recording, refuseStale, refuseUnsafe } from '../current-record.ts'
 import { deferredForUnreachable } from '../../../../shared/operations/planner/scope.ts';
 import { contextsOf, type Deployment, diffPlan, type PreparationStage, type DeploymentOptions } from '../deployment.ts';
 import { refuseOtherVersion } from './other-version.ts';
+import { directorRows } from '../../../../shared/spec/directors.ts';
+import { observeDirectors } from '../../cluster/directors.ts';
 
 /**
  * Phases 1 and 2, and the plan. Observes the hosts and their cluster, decides what to change, runs the checks, creates missing
@@ -68,7 +70,7 @@ export async function prepareDeployment(
   const registry = await externalRegistry(ordered, options);
   const [{ found, fleet }, keys] = await whileMakingKeys(workspace, ordered, async () => {
     const look = (hosts: Fleet) => observeForPreflight(ordered, hosts, signal);
-    const [found, fleet] = await withoutFaulty(options.fleet, workersOf(ordered), look);
+    const [found, fleet] = await withoutFaulty(withoutLost(options.fleet, ordered), workersOf(ordered), look);
     if (registry) await askRegistry(registry, fleet, found.facts, signal);
     await askNeighbours(ordered, fleet, found.facts, signal);
     return { found, fleet };
@@ -98,7 +100,8 @@ export async function prepareDeployment(
   const known = { record, scope, first: firstAsked(found.observed, before) };
   const seen = siteOf(spec, uid, found.facts, bundle.manifest, known);
   const timeoutFactor = fleet.nodes.get(seen.first.name)?.pace.chosen;
-  const site = { ...seen, timeoutFactor, trust: trust?.publicKeys, ...(await askWorkloads(seen, fleet, signal)) };
+  const directors = spec.directors && (await observeDirectors([spec, ...specsIn(before)], fleet.nodes, signal, [spec.endpoint.address]));
+  const site = { ...seen, directors, timeoutFactor, trust: trust?.publicKeys, ...(await askWorkloads(seen, fleet, signal)) };
   const all = [...(await signatureFindings(bundle, workspace.cluster.practice === true)), ...runChecks(site)];
   // other findings on hosts of another cluster are irrelevant here
   const findings = state.kind === 'foreign' ? all.filter(({ check }) => check === 'leftovers') : all;
@@ -178,6 +181,12 @@ const unreachableFrom = ({ unreachable }: Fleet, scope: Scope): readonly Problem
   scope.kind === 'follow' && scope.joining.size > 0
     ? unreachable.filter(({ host }) => host !== undefined && scope.joining.has(host))
     : unreachable;
+
+/** A director that is no longer in the spec need not be reached; preflight warns of it. */
+function withoutLost(fleet: Fleet, spec: ClusterSpec): Fleet {
+  const hosts = new Set([...spec.nodes, ...directorRows(spec)].map(({ name }) => name));
+  return { ...fleet, unreachable: fleet.unreachable.filter(({ host }) => host === undefined || hosts.has(host)) };
+}
 
 const unreached = (found: Problem): Finding => ({ check: 'unreached', ...warning(found) });
 

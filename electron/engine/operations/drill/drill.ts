@@ -156,7 +156,7 @@ export class Drill {
   /** Waits for the host's own timer, or its boot. Returns the time. */
   async #untilHealed(trial: Trial, { signal }: ResourceContext): Promise<number> {
     const { fault, victim } = trial;
-    const { vip, seconds, nodes } = this.setup;
+    const { vip, seconds, nodes, directors } = this.setup;
     const at = { host: victim.name };
     for (;;) {
       const [mark] = await this.#node(victim)
@@ -177,8 +177,8 @@ export class Drill {
       // the clean-up heals it
       if (!isOfHost(fault) && elapsed > seconds + 8) throw new ProblemError(problem('drill.fault-active', {}, at));
       if (vip !== undefined && !isOfHost(fault) && elapsed > seconds - 3) {
-        const masters = nodes.filter(({ master }) => master).map(({ name }) => name);
-        trial.holders ??= await holdersOf(this.nodes, masters, vip, signal);
+        const hosts = (directors.length > 0 ? directors : nodes.filter(({ master }) => master)).map(({ name }) => name);
+        trial.holders ??= await holdersOf(this.nodes, hosts, vip, signal);
       }
       await sleep(pollMs, undefined, { signal });
     }

@@ -17,6 +17,9 @@ import { holdersOf } from '../../cluster/health/single-vip.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
 import { ctr, idsQuery, runningOf, startsQuery } from '../../resources/running-containers.ts';
+import { keepalivedRun } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
+
+const directorPids = run(15, ['sh', '-c', `cat ${keepalivedRun}/*.pid`]);
 
 /** The host on which a fault hurts most now: that with the VIP, or else etcd's leader. @throws {ProblemError} `drill.not-injected` */
 export async function victimOf(
@@ -37,7 +40,7 @@ export async function victimOf(
     'backend-network': ranked.filter((host) => host !== holder),
   };
   const [name] = special[fault] ?? ranked;
-  const victim = setup.nodes.find((node) => node.name === name);
+  const victim = [...setup.nodes, ...setup.directors].find((node) => node.name === name);
   if (victim === undefined) throw new ProblemError(problem('drill.not-injected', { fault }));
   return victim;
 }
@@ -62,7 +65,12 @@ export async function breakagesOf(
     return found(running ? (await node.ask([run(15, ctr('tasks', 'ps', running.id))], signal))[0].output : '');
   };
   const withoutVip = async (): Promise<Breakage[]> =>
-    setup.vip === undefined || !victim.master ? [] : [frozen(await inStaticPod(keepalivedContainer)), withoutAddress(setup.vip)];
+    {
+    const { vip, directors } = setup;
+    if (vip === undefined || !(directors.length === 0 ? victim.master : directors.includes(victim))) return [];
+    const pids = victim.master ? await inStaticPod(keepalivedContainer) : found((await node.ask([directorPids], signal))[0].output);
+    return [frozen(pids), withoutAddress(vip)];
+  };
   switch (fault) {
     case 'api-server':
       return [killed(await inStaticPod('kube-apiserver'))];

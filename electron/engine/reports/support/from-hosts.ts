@@ -12,8 +12,9 @@ import { kubectl } from '../../cluster/health/kubernetes.ts';
 import { probeQueryOf } from '../../cluster/survey/survey.ts';
 import { printable } from '../../../runtime/printable.ts';
 import type { Part } from './fit.ts';
+import { directorUnit } from '../../../../shared/components/endpoint/lvs/director.ts';
 
-const units = [layout.kubeletUnit, layout.containerdUnit, layout.etcdUnit, layout.registryUnit];
+const units = [layout.kubeletUnit, layout.containerdUnit, layout.etcdUnit, layout.registryUnit, directorUnit];
 /** The lines of each log, fewer if there are many hosts. */
 const lines = { all: 40_000, most: 2000, least: 50 };
 /** How many hosts are asked at the same time. */

@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { archOf, imageOf } from '../../../bundle/resources.ts';
-import { as } from '../../../model/format.ts';
 import { layout } from '../../../model/layout.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import { address, dnsName } from '../../../model/scalars.ts';
@@ -9,7 +8,7 @@ import * as core from '../../../plan/steps/core.ts';
 import { stepId } from '../../../plan/step-draft.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
 import type { ComponentNode, Peer, Place } from '../../component.ts';
-import { endpoint, portSetting } from '../endpoint.ts';
+import { endpoint, portSetting, routerIdField, routerIdSetting } from '../endpoint.ts';
 import { balancers } from './balancers.ts';
 import { keepalivedCheck } from './health-check.ts';
 import {
@@ -37,12 +36,7 @@ const schema = z.strictObject({
     },
   }),
   port: portSetting,
-  virtualRouterId: setting(z.int(as('routerId')).min(1, as('routerId')).max(255, as('routerId')).default(51), {
-    about: {
-      en: 'the VRRP group of the masters; nobody else in their network may have the same',
-      zh: 'master 的 VRRP 组号，所在网络中不能有其他设备使用',
-    },
-  }),
+  virtualRouterId: routerIdSetting,
   balancer: setting(z.enum(['none', 'haproxy', 'nginx']).default('none'), {
     about: {
       en: '`haproxy` or `nginx`: all masters answer, and not only the one with the VIP',
@@ -79,14 +73,7 @@ export const keepalived = endpoint({
         zh: '写入各节点的 /etc/hosts 和证书；可留空',
       },
     },
-    virtualRouterId: {
-      label: { en: 'Virtual router ID', zh: '虚拟路由器 ID' },
-      hint: {
-        en: 'The VRID, 1 to 255, by which the masters recognise each other. Change it if another Keepalived or a router in this network has the same.',
-        zh: '即 VRID（1 到 255），各 master 以此相互识别。同一网段中其他 Keepalived 或路由器已使用该值时，请更改。',
-      },
-      advanced: true,
-    },
+    virtualRouterId: routerIdField,
     balancer: {
       label: { en: 'Load balancer', zh: '负载均衡' },
       hint: {

@@ -74,17 +74,29 @@ export const keepalivedConfig = (settings: Settings, all: readonly Peer[], node:
 export const keepalivedRevision = (settings: Settings, all: readonly Peer[], node: ComponentNode): string =>
   revisionOf(configuration(settings, all, node, ''));
 
+/** The lines of `global_defs` for gratuitous ARP. */
+export const announcements = `    vrrp_garp_master_repeat 10
+    vrrp_garp_interval 0.1
+    vrrp_garp_master_delay 1
+    vrrp_garp_master_refresh 5
+`;
+
+/** The lines of `vrrp_instance` that name the peers. A lone host has none: an empty block is an error, and a source without peers one to come. */
+export function unicastTo(all: readonly string[], { nodeAddress }: Peer, peersOnly: boolean): string {
+  // the address of one that was removed may be that of another host now
+  const peers = [...new Set(all)].filter((address) => address !== nodeAddress);
+  const block = peers.map((peer) => `        ${peer}\n`).join('');
+  const sources = peersOnly ? '    check_unicast_src\n' : '';
+  return block && `${sources}    unicast_src_ip ${nodeAddress}\n    unicast_peer {\n${block}    }\n`;
+}
+
 function configuration(settings: Settings, all: readonly Peer[], node: ComponentNode, revision: string): string {
   if (!node.card) throw new Error(`no card has the node address of ${node.name}: the checks refuse that`);
-  // the address of one that was removed may be that of another master now
-  const peers = [...new Set(all.map(({ nodeAddress }) => nodeAddress))].filter((address) => address !== node.nodeAddress);
-  // A lone master has nobody to tell: an empty block is an error, and a source without peers one to come.
-  const block = peers.map((peer) => `        ${peer}\n`).join('');
-  const sources = settings.peersOnly ? '    check_unicast_src\n' : '';
+  const addresses = all.map(({ nodeAddress }) => nodeAddress);
+  const unicast = unicastTo(addresses, node, settings.peersOnly === true);
   // a healthy master has 150 either way, so the address stays where it is while the masters change from one to the other
-  const weight = settings.peersOnly && peers.length > 0 ? 0 : 50;
-  const unicast = block && `${sources}    unicast_src_ip ${node.nodeAddress}\n    unicast_peer {\n${block}    }\n`;
-  const ended = block && {
+  const weight = settings.peersOnly && unicast !== '' ? 0 : 50;
+  const ended = unicast && {
     file: `track_file ended {\n    file "${keepalivedPaths.ended}"\n    weight 0\n    init_file 0 overwrite\n}\n\n`,
     tracked: '    track_file {\n        ended\n    }\n',
   };
@@ -93,11 +105,7 @@ function configuration(settings: Settings, all: readonly Peer[], node: Component
     vrrp_version 3
     script_user root
     enable_script_security
-    vrrp_garp_master_repeat 10
-    vrrp_garp_interval 0.1
-    vrrp_garp_master_delay 1
-    vrrp_garp_master_refresh 5
-}
+${announcements}}
 
 vrrp_script api {
     script "${inside}/check-api ${revision}"

@@ -8,8 +8,8 @@ import type { Stage } from '../stage.ts';
 import { writeFile } from 'node:fs/promises';
 import { run } from '../../command.ts';
 
-/** Keepalived alone or with a load balancer, one on each worker, or the customer's. */
-export type Endpoint = 'keepalived' | 'haproxy' | 'nginx' | 'node-local' | 'external';
+/** Keepalived alone or with a load balancer, one on each worker, the customer's, or LVS. */
+export type Endpoint = 'keepalived' | 'haproxy' | 'nginx' | 'node-local' | 'external' | 'lvs';
 
 /** The port of the customer's load balancer, which is on the operator's machine. */
 const balancedPort = 8443;
@@ -23,6 +23,8 @@ export function settingsOf(endpoint: Endpoint, card: 1 | 2 = 1): NonNullable<Dep
       return { kind: 'keepalived', address: `${network}.5`, balancer: endpoint === 'keepalived' ? 'none' : endpoint };
     case 'node-local':
       return { kind: 'node-local' };
+    case 'lvs':
+      return { kind: 'lvs', address: `${network}.5` };
     case 'external':
       return { kind: 'external', address: `${network}.1`, port: balancedPort };
   }

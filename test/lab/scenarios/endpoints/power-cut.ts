@@ -20,13 +20,13 @@ const longest = 3000;
 /** How long the writers are watched after the cut at least, in ms: longer than a load balancer takes to notice it. */
 const watched = 15_000;
 
-/** Which master loses its power: the one with the VIP, or another that a load balancer has led Kubernetes' client to. */
+/** Which host loses its power: the one with the VIP, or another that a load balancer has led Kubernetes' client to. */
 export type Victim = 'holder' | 'behind';
 
 /** Cuts the power of a master that does not lead etcd, and starts it again. Reports what three clients of the endpoint notice. */
 export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, victim: Victim): Promise<void> =>
   stage.step(
-    `${endpoint}: power cut of ${victim === 'holder' ? 'the master with the address' : 'a master behind it'}`,
+    `${endpoint}: power cut of ${victim === 'holder' ? 'the host with the address' : 'a master behind it'}`,
     async () => {
       const { lab, signal, say } = stage;
       const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
@@ -70,7 +70,7 @@ export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, vic
         report('power cut', cutAt, [`Kubernetes' client ${((answered - cutAt) / 1000).toFixed(1)} s`]);
         const onAt = now();
         await on(lab, name, { signal });
-        await isHealthy(stage, cluster, kubectl, name);
+        await isHealthy(stage, cluster, kubectl, name.startsWith('m') ? name : 'm1');
         await sleep(5000, undefined, { signal });
         report('back again', onAt);
       } finally {

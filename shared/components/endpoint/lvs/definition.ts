@@ -1,0 +1,39 @@
+import { z } from 'zod';
+import { address } from '../../../model/scalars.ts';
+import { setting } from '../../../model/setting.ts';
+import type { StepKind } from '../../../plan/step-kind.ts';
+import { endpoint, portSetting, routerIdField, routerIdSetting } from '../endpoint.ts';
+import { repository } from '../keepalived/repository.ts';
+
+export const directorSteps = {
+  configure: { title: 'director', words: { en: 'LVS director', zh: 'LVS 调度器' }, usualMs: 3_000 },
+  remove: { title: 'remove-director', words: { en: 'remove the LVS director', zh: '移除 LVS 调度器' }, usualMs: 2_000 },
+  updatePeers: { title: 'director-peers', words: { en: 'update the VRRP peers', zh: '更新 VRRP 对端' }, usualMs: 1_500 },
+} as const satisfies Record<string, StepKind>;
+
+/** A VIP on directors, which are hosts outside the cluster (docs/decisions/lvs.md). Their steps are in operations/planner/directors.ts. */
+export const lvs = endpoint({
+  id: 'lvs',
+  schema: z.strictObject({
+    kind: z.literal('lvs'),
+    address: setting(address, {
+      about: {
+        en: "a free address of the directors' network, which moves to another director when one is lost",
+        zh: '调度器所在网段中的空闲地址；某台调度器故障时转移到其他调度器',
+      },
+    }),
+    port: portSetting,
+    virtualRouterId: routerIdSetting,
+  }),
+  name: { en: 'LVS', zh: 'LVS' },
+  addressHint: {
+    en: "A free address of the directors' network; it moves to another director when one is lost",
+    zh: '调度器所在网段中的空闲 IP；某台调度器故障时漂移到其他调度器',
+  },
+  fields: { virtualRouterId: routerIdField },
+  leftovers: [],
+  images: [{ repository }],
+  runsOn: 'directors',
+  steps: Object.values(directorSteps),
+  with: (settings) => ({ virtualService: settings, apiPort: settings.port, steps: () => [] }),
+});

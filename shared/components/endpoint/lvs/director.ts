@@ -1,0 +1,195 @@
+import { layout } from '../../../model/layout.ts';
+import type { Configuration } from '../balancer-pod.ts';
+import { revisionOf } from '../../../model/text/revision.ts';
+import type { ComponentNode } from '../../component.ts';
+import type { VirtualService } from '../endpoint.ts';
+import { announcements, keepalivedPaths, keepalivedRun, unicastTo } from '../keepalived/keepalived.ts';
+import { standsAside } from '../keepalived/health-check.ts';
+import { ipvsName, ipvsTable } from './ipvs.ts';
+
+// Facts: keepalived.conf(5), ld.so(8), https://docs.kernel.org/networking/ipvs-sysctl.html
+
+export const directorUnit = 'barque-lvs.service';
+
+const root = '/opt/barque/lvs';
+export const directorPaths = {
+  /** The layer of Keepalived's image, and where it is unpacked. */
+  archive: `${root}.tar.gz`,
+  root,
+  program: `${root}/usr/sbin/keepalived`,
+  config: `${layout.config}/lvs/keepalived.conf`,
+  script: `${layout.config}/lvs/director`,
+  /** The revision of the configuration that Keepalived is using. */
+  revision: keepalivedPaths.revision,
+} as const;
+
+/** The kernel settings that a director turns on. */
+export const directorSysctls = [
+  // replies are routed back through the director
+  'net.ipv4.ip_forward',
+  // lets the masquerading rule see what IPVS forwards
+  'net.ipv4.vs.conntrack',
+  // resets the connections to a master that has left the pool
+  'net.ipv4.vs.expire_nodest_conn',
+  // a segment outside the window would miss the translation, and be answered with a reset
+  'net.netfilter.nf_conntrack_tcp_be_liberal',
+] as const;
+
+/** Whom a director knows, by their addresses. */
+export interface Members {
+  readonly masters: readonly string[];
+  readonly directors: readonly string[];
+  /** Whether adverts of other hosts are ignored. */
+  readonly peersOnly: boolean;
+}
+
+/**
+ * keepalived.conf. The director that has the VIP keeps it while it can forward to a master.
+ * - Two checks for each master. The kernel accepts a connection however busy the host is, so that check can be impatient: it finds a
+ *   lost host in 1.3 s, before the third retransmission of a client. `/readyz` may take as long as an election in etcd.
+ * - `alpha`: a master gets requests only once it has passed both.
+ * - `rr`: by least connections, all new ones would go to a master that was just lost.
+ * - `lvs_flush` removes what a killed Keepalived has left. A reload keeps the table and its connections.
+ */
+export function directorConfiguration(service: VirtualService, members: Members, node: ComponentNode): Configuration {
+  const { address, port, virtualRouterId } = service;
+  const { card } = node;
+  if (!card) throw new Error(`no NIC has the address of ${node.name}: the checks refuse that`);
+  const realServer = (master: string): string => `    real_server ${master} ${port} {
+        TCP_CHECK {
+            delay_loop 0.25
+            connect_timeout 0.5
+            retry 1
+            delay_before_retry 0.05
+        }
+        SSL_GET {
+            url {
+                path /readyz
+                status_code 200
+            }
+            delay_loop 1
+            connect_timeout 2
+            retry 1
+            delay_before_retry 0.5
+        }
+    }
+`;
+  const text = (revision: string): string => `global_defs {
+    router_id ${node.name}
+    process_names
+    lvs_flush
+    vrrp_version 3
+    script_user root
+    enable_script_security
+${announcements}}
+
+vrrp_script forwards {
+    script "/bin/sh ${directorPaths.script} check ${revision}"
+    interval 1
+    timeout 5
+    fall 1
+    rise 2
+    weight 50
+    init_fail
+}
+
+vrrp_instance api {
+    state BACKUP
+    interface ${card.name}
+    virtual_router_id ${virtualRouterId}
+    priority 100
+    advert_int 0.2
+${unicastTo(members.directors.toSorted(), node, members.peersOnly)}    virtual_ipaddress {
+        ${address}/${node.prefix} dev ${card.name}
+    }
+    track_script {
+        forwards
+    }
+}
+
+virtual_server ${address} ${port} {
+    protocol TCP
+    lvs_method NAT
+    lvs_sched rr
+    alpha
+${members.masters.toSorted().map(realServer).join('')}}
+`;
+  const revision = revisionOf(text(''));
+  return { text: text(revision), revision };
+}
+
+/**
+ * Runs Keepalived with the loader and the libraries of its image, so that the host needs no package and no container runtime.
+ * Every check puts back the masquerading rule and the kernel settings, which a reload of the host's firewall or sysctls removes.
+ */
+export function directorScript(service: VirtualService): string {
+  const { address, port } = service;
+  const { config, revision, program } = directorPaths;
+  return `# An LVS director: start | check REVISION | ready | stopped
+rule='POSTROUTING -p tcp -m conntrack --ctorigdst ${address} --ctorigdstport ${port} -j MASQUERADE'
+if command -v iptables >/dev/null; then
+  masquerades() { iptables -w -t nat -C $rule 2>/dev/null; }
+  masquerade() { iptables -w -t nat -I $rule; }
+  unmasquerade() { iptables -w -t nat -D $rule; }
+else
+  masquerades() { nft list table ip barque-lvs 2>/dev/null | grep -q masquerade; }
+  masquerade() {
+    nft 'add table ip barque-lvs
+      add chain ip barque-lvs postrouting { type nat hook postrouting priority 100; }
+      add rule ip barque-lvs postrouting ct original ip daddr ${address} tcp dport ${port} masquerade'
+  }
+  unmasquerade() { nft delete table ip barque-lvs; }
+fi
+forward() {
+  masquerades || masquerade || return
+  for setting in ${directorSysctls.map((key) => key.replaceAll('.', '/')).join(' ')}; do
+    read -r value <"/proc/sys/$setting" && { [ "$value" = 1 ] || echo 1 >"/proc/sys/$setting"; } || return
+  done
+}
+
+case $1 in
+  start)
+    mkdir -p ${keepalivedRun} && modprobe -a ip_vs ip_vs_rr && forward || exit
+    set -- ${root}/lib/*-linux-gnu
+    OPENSSL_CONF=/dev/null exec "$1"/ld-linux-* --inhibit-cache --library-path "$1:${root}/usr/lib/\${1##*/}" ${program} \\
+      --dont-fork --log-console --no-syslog --use-file ${config} \\
+      --pid ${keepalivedRun}/main.pid --vrrp_pid ${keepalivedRun}/vrrp.pid --checkers_pid ${keepalivedRun}/checkers.pid
+    ;;
+  check)
+    exec 2>/dev/null
+    read -r noted <${revision}
+    [ "$noted" = "$2" ] || echo "$2" >${revision}
+    forward || exit
+${standsAside.replace(/^(?=.)/gm, '    ')}    grep -A1 '^${ipvsName(service)} ' ${ipvsTable} | grep -q -e '->'
+    ;;
+  ready)
+    [ -s ${revision} ] && masquerades && grep -q '^${ipvsName(service)} ' ${ipvsTable}
+    ;;
+  stopped)
+    # a killed Keepalived leaves the VIP
+    ip -o -4 address show to ${address}/32 | while read -r _ nic _ cidr _; do ip address del "$cidr" dev "$nic"; done
+    rm -f ${revision} ${keepalivedRun}/*.pid
+    ! masquerades || unmasquerade
+    ;;
+esac
+`;
+}
+
+export const directorUnitText = `[Unit]
+Description=LVS director of the Kubernetes API (Barque)
+Wants=network-online.target
+After=network-online.target
+RequiresMountsFor=${root}
+
+[Service]
+ExecStart=/bin/sh ${directorPaths.script} start
+ExecReload=/bin/sh -c 'kill -HUP $$MAINPID'
+ExecStopPost=/bin/sh ${directorPaths.script} stopped
+KillMode=mixed
+Restart=always
+RestartSec=3
+Nice=-10
+
+[Install]
+WantedBy=multi-user.target
+`;

@@ -1,0 +1,148 @@
+import { archOf, imageOf } from '../../bundle/resources.ts';
+import { isUpdatable, leavingDirectors, lostDirectors, wantedDirectors } from '../../cluster/directors.ts';
+import type { Director, Site } from '../../cluster/site.ts';
+import { endpointOf, hardeningOf } from '../../components/chosen.ts';
+import type { VirtualService } from '../../components/endpoint/endpoint.ts';
+import { repository } from '../../components/endpoint/keepalived/repository.ts';
+import { directorSteps } from '../../components/endpoint/lvs/definition.ts';
+import {
+  directorConfiguration,
+  directorPaths,
+  directorScript,
+  directorSysctls,
+  directorUnit,
+  directorUnitText,
+  type Members,
+} from '../../components/endpoint/lvs/director.ts';
+import type { Rule } from '../../components/firewall/firewall.ts';
+import { firewallPaths, firewallUnit, opened } from '../../components/firewall/opened.ts';
+import { networksOf } from '../../model/cidr.ts';
+import { layout, unitPath } from '../../model/layout.ts';
+import type { StepId } from '../../plan/plan.ts';
+import type { HealthCheck } from '../../plan/resources/health-check.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import type { StepKind } from '../../plan/step-kind.ts';
+import { directorsServe } from '../../plan/steps/health-checks.ts';
+import { directorAddresses } from '../../spec/directors.ts';
+import { directorOwned, statePaths } from './owned-paths.ts';
+import type { StepDraft } from './step.ts';
+
+/**
+ * Reconciles the directors of LVS, one at a time. A director that hears no other takes the VIP. So the running ones get to know a new
+ * one before it starts, and forget a leaving one only after it has stopped. Every apply has these steps: that repairs a director
+ * that was off or reinstalled.
+ */
+export function directors(site: Site): StepDraft[] {
+  const { cluster } = site;
+  const [wanted, leaving] = [wantedDirectors(site), leavingDirectors(site)];
+  const running = [...leaving, ...wanted].filter((one) => isUpdatable(one, cluster));
+  const joining = wanted.filter((one) => !running.includes(one));
+  const step = (kind: StepKind, node: Director, resources: readonly Resource[]): StepDraft => ({
+    ...{ phase: 'endpoint', kind, node, resources },
+    names: { whom: 'always', resources },
+  });
+  return inOrder([
+    ...running.map((node) => step(directorSteps.configure, node, configured(site, node, leaving))),
+    ...joining.map((node) => step(directorSteps.configure, node, [...installed(site, node), ...configured(site, node, leaving)])),
+    ...leaving.map((node) => step(directorSteps.remove, node, removed)),
+    ...(leaving.length === 0 ? [] : wanted).map((node) => step(directorSteps.updatePeers, node, configured(site, node, []))),
+  ]);
+}
+
+/** Gives the running directors the site's masters, without a bundle. */
+export const updatedDirectors = (site: Site, needs: readonly StepId[]): StepDraft[] =>
+  (site.directors ?? [])
+    .filter((node) => isUpdatable(node, site.cluster))
+    .map((node) => ({
+      ...{ phase: 'leave', kind: directorSteps.configure, node, needs },
+      resources: configured(site, node, leavingDirectors(site)),
+    }));
+
+/** Cleans every director that has this cluster's mark. */
+export const cleanedDirectors = ({ cluster, directors: all = [] }: Pick<Site, 'cluster' | 'directors'>): StepDraft[] =>
+  all
+    .filter(({ facts }) => facts.cluster === cluster)
+    .map((node) => ({ phase: 'leave', kind: directorSteps.remove, node, resources: removed }));
+
+/** The health check of the directors that were reached; none without any. */
+export function directorsHealthy(
+  site: Pick<Site, 'spec' | 'masters' | 'first' | 'directors'>,
+  needs: readonly StepId[],
+): StepDraft[] {
+  const { spec, masters, first } = site;
+  const hosts = wantedDirectors(site).map(({ name }) => name);
+  if (hosts.length === 0) return [];
+  const { address, port } = spec.endpoint;
+  const checks: HealthCheck[] = [
+    { name: 'lvs-pool', service: { address, port }, hosts, masters: masters.map(({ nodeAddress }) => nodeAddress) },
+    // one that was not reached may hold it
+    ...(hosts.length === spec.directors?.length ? [{ name: 'single-vip', address, hosts } as const] : []),
+  ];
+  const resources = checks.map((proof): Resource => ({ kind: 'proof', proof, timeoutSeconds: 60 }));
+  return [{ phase: 'verify', kind: directorsServe, node: first, needs, risk: 'read-only', resources }];
+}
+
+const inOrder = (drafts: readonly StepDraft[]): StepDraft[] =>
+  drafts.map((draft, at) => ({ ...draft, needs: drafts.slice(Math.max(0, at - 1), at).map(({ kind, node }) => stepId(kind, node)) }));
+
+function installed({ bundle, cluster }: Site, node: Director): Resource[] {
+  const { archive, root, program } = directorPaths;
+  // the image has one layer, and a small configuration
+  const layer = imageOf(bundle, archOf(node), repository).blobs.reduce((a, b) => (b.size > a.size ? b : a));
+  const unpack = 'rm -rf "$1" "$1.part" && mkdir "$1.part" && tar -xzf "$0" -C "$1.part" && sync && mv "$1.part" "$1"';
+  return [
+    { kind: 'inventory', directories: directorOwned.map(([directory]) => directory) },
+    { kind: 'file', path: layout.mark, mode: 0o600, content: `${cluster}\n` },
+    { kind: 'noted', settings: directorSysctls },
+    { kind: 'binary', path: archive, mode: 0o644, blob: { ...layer, compression: 'none' }, installed: layer.digest },
+    {
+      ...{ kind: 'command', unit: 'unpack-lvs', argv: ['sh', '-c', unpack, archive, root] },
+      ...{ done: ['test', '-e', program], timeoutSeconds: 120, undo: 'none-needed' },
+    },
+  ];
+}
+
+/** A changed configuration is reloaded, which keeps the VIP and the connections. */
+function configured(site: Site, node: Director, leaving: readonly Director[]): Resource[] {
+  const { spec, masters, away, gone = [] } = site;
+  const { virtualService } = endpointOf(spec.endpoint);
+  if (virtualService === undefined) return [];
+  const addresses = (hosts: readonly { readonly nodeAddress: string }[]): string[] => hosts.map(({ nodeAddress }) => nodeAddress);
+  const members: Members = {
+    masters: addresses([...masters, ...away.filter(({ master }) => master)]),
+    directors: [...new Set([...directorAddresses(spec), ...addresses(leaving), ...lostDirectors(site), ...gone])],
+    peersOnly: hardeningOf(spec.hardening)?.peersOnly === true,
+  };
+  const { config, script, revision: noted } = directorPaths;
+  const { text, revision } = directorConfiguration(virtualService, members, node);
+  return [
+    ...(spec.firewall === 'leave' ? [] : opened(node.facts.firewalls, rulesOf(virtualService, members, node))),
+    { kind: 'file', path: script, mode: 0o644, content: directorScript(virtualService) },
+    { kind: 'file', path: config, mode: 0o644, content: text },
+    { kind: 'file', path: unitPath(directorUnit), mode: 0o644, content: directorUnitText },
+    {
+      ...{ kind: 'service', unit: directorUnit, started: true, watch: [] },
+      serves: { argv: ['sh', script, 'ready'], restart: true, timeoutSeconds: 60 },
+    },
+    {
+      ...{ kind: 'command', unit: 'reload-lvs', argv: ['systemctl', 'reload', directorUnit] },
+      ...{ done: ['cat', noted], donePrints: revision, timeoutSeconds: 30, undo: 'none-needed' },
+    },
+  ];
+}
+
+function rulesOf({ port }: VirtualService, { masters, directors: all }: Members, { nodeAddress, facts }: Director): Rule[] {
+  const peers = networksOf(all.filter((address) => address !== nodeAddress));
+  // The masters' replies are forwarded. firewalld does that by itself, and would trust these sources with everything.
+  const replying = facts.firewalls.includes('firewalld') ? [] : networksOf(masters);
+  return [`tcp ${port} 0.0.0.0/0`, ...peers.map((from): Rule => `vrrp - ${from}`), ...replying.map((from): Rule => `from - ${from}`)];
+}
+
+const removed: readonly Resource[] = [
+  { kind: 'no-service', unit: directorUnit },
+  { kind: 'cleared', what: 'firewall', of: [firewallPaths.script] },
+  { kind: 'no-service', unit: firewallUnit },
+  { kind: 'cleared', what: 'settings', of: [] },
+  ...[...directorOwned, ...statePaths].map((of): Resource => ({ kind: 'cleared', what: 'tree', of })),
+];

@@ -1,0 +1,208 @@
+import assert from 'node:assert/strict';
+import { z } from 'zod';
+import { directorName } from '../../../../shared/spec/directors.ts';
+import { run } from '../../command.ts';
+import { inLab, type LabNode, labSpec, list, off, on, onNode, virtualAddress } from '../../lab.ts';
+import { files } from '../../settings.ts';
+import { lastWords, program } from '../barque.ts';
+import { applyAgain, prepare, succeeded } from '../deploy.ts';
+import { passesBesideClient } from '../drill/measured.ts';
+import { kubectlOutside } from '../kubectl.ts';
+import type { Cluster } from '../proofs.ts';
+import type { Scenario, Stage } from '../stage.ts';
+import { until } from '../until.ts';
+import { settingsOf } from './kinds.ts';
+import { holderOf } from './masters.ts';
+import { cutPower } from './power-cut.ts';
+
+/** The directors are virtual machines, because the containers' kernel may have no IPVS. */
+const vms = ['w2', 'w3'];
+
+const firewall = `flush ruleset
+table inet filter {
+  chain input { type filter hook input priority 0; policy drop; iif lo accept; ct state established,related accept; tcp dport 22 accept; }
+  chain forward { type filter hook forward priority 0; policy drop; }
+}`;
+
+interface Site {
+  readonly cluster: Cluster;
+  /** The cluster with its directors, one of which has the VIP. */
+  readonly whole: Cluster;
+  readonly directors: readonly LabNode[];
+  readonly writeSpec: (directors: readonly LabNode[]) => Promise<void>;
+}
+
+const nameOf = ({ addresses }: LabNode): string => directorName(addresses[0] ?? '');
+
+async function prepareSite(stage: Stage): Promise<Site> {
+  const { lab } = stage;
+  const endpoint = settingsOf('lvs');
+  const choose = (all: readonly LabNode[]) => all.filter(({ vm }) => !vm);
+  const cluster = await prepare(stage, { workers: 3, vms, endpoint, choose });
+  const directors = (await list(lab)).filter(({ vm }) => vm);
+  const writeSpec = (some: readonly LabNode[]) =>
+    cluster.operator.writeSpec({
+      ...labSpec(cluster.nodes, { endpoint }),
+      directors: some.map(({ addresses: [address = ''] }) => ({ address })),
+    });
+  await writeSpec(directors);
+  await ownProcessors(stage);
+  return { cluster, whole: { ...cluster, nodes: [...cluster.nodes, ...directors], holders: 1 }, directors, writeSpec };
+}
+
+/** A real director does not wait for the processors of the masters. */
+const ownProcessors = ({ lab }: Stage): Promise<unknown> =>
+  run('sh', ['-c', 'for vm; do renice -n -15 -p $(ls /proc/$(cat "$vm/pid")/task); done', 'sh', ...vms.map((vm) => files.node(lab, vm))]);
+
+const statusLine = z.object({
+  vipHolders: z.array(z.string()),
+  directors: z.array(z.object({ host: z.string(), state: z.string(), pool: z.array(z.string()) })),
+});
+
+async function statusOf({ lab }: Stage, { operator: { workspace, secrets } }: Cluster) {
+  const argv = [process.execPath, program, 'status', '-w', workspace, '--secrets', secrets, '--json'];
+  const stdout = await inLab(lab, ['sh', '-c', '"$@"; true', 'sh', ...argv]);
+  return statusLine.parse(JSON.parse(stdout.trim().split('\n').at(-1) ?? ''));
+}
+
+const hasPools = (stage: Stage, { cluster }: Site, directors: readonly LabNode[], pool: readonly string[]): Promise<boolean> =>
+  until(
+    `the directors forward to ${pool.join(', ')}`,
+    60,
+    async () => {
+      const status = await statusOf(stage, cluster);
+      assert.deepEqual(
+        status.directors,
+        directors.map((one) => ({ host: nameOf(one), state: 'running', pool })),
+      );
+      assert.equal(status.vipHolders.length, 1);
+      return true;
+    },
+    stage.signal,
+  );
+
+async function spreads(stage: Stage, { operator, version, nodes }: Cluster): Promise<void> {
+  const kubectl = await kubectlOutside(stage, operator, version);
+  const answers: string[] = [];
+  while (answers.length < 60) answers.push(await kubectl(['get', '--raw', '/api']));
+  const counts = nodes
+    .filter(({ role }) => role === 'master')
+    .map(({ addresses: [address = ''] }) => answers.filter((answer) => answer.includes(`"${address}:6443"`)).length);
+  stage.say(`        60 connections to the VIP were answered by the masters as ${counts.join(', ')}`);
+  assert.ok(counts.every((count) => count >= 15));
+}
+
+async function isClean({ lab }: Stage, { name }: LabNode): Promise<void> {
+  const traces = `ls -d /etc/barque /opt/barque /var/lib/barque/cluster /etc/systemd/system/barque* 2>/dev/null
+    grep ^TCP /proc/net/ip_vs; nft list ruleset | grep barque; ip -o address show to ${virtualAddress(1)}; grep 1 /proc/sys/net/ipv4/ip_forward; true`;
+  assert.equal(await onNode(lab, name, traces), '');
+}
+
+const all = ['m1', 'm2', 'm3'];
+
+async function membersFollow(stage: Stage, site: Site): Promise<void> {
+  const { lab, step, signal } = stage;
+  const { cluster, whole, directors, writeSpec } = site;
+  const { operator } = cluster;
+  const apply = () => succeeded(operator.run('apply'));
+  const configured = async () => (await onNode(lab, 'w2', 'grep -c real_server /etc/barque/lvs/keepalived.conf')).trim();
+  await step('a master leaves and joins again: the directors follow, and the VIP stays', async () => {
+    const holder = await holderOf(stage, whole);
+    await succeeded(operator.operate(['node', 'remove', 'm3']).ended);
+    assert.equal(await configured(), '2');
+    await hasPools(stage, site, directors, ['m1', 'm2']);
+    await writeSpec(directors);
+    await apply();
+    await hasPools(stage, site, directors, all);
+    assert.equal(await holderOf(stage, whole), holder);
+  });
+  await step('the director with the VIP is removed and cleaned, and added again', async () => {
+    const holder = await holderOf(stage, whole);
+    const staying = directors.filter(({ name }) => name !== holder);
+    await writeSpec(staying);
+    await apply();
+    await hasPools(stage, site, staying, all);
+    for (const one of directors.filter(({ name }) => name === holder)) await isClean(stage, one);
+    await writeSpec(directors);
+    await apply();
+    await hasPools(stage, site, directors, all);
+  });
+  await step('LVS is stopped on both directors: an apply starts it', async () => {
+    for (const name of vms) await onNode(lab, name, 'systemctl stop barque-lvs');
+    assert.deepEqual(
+      (await statusOf(stage, cluster)).directors.map(({ state }) => state),
+      ['stopped', 'stopped'],
+    );
+    await apply();
+    await hasPools(stage, site, directors, all);
+  });
+  await step('a director that is off is removed; when it comes back, it leaves the VIP to the other', async () => {
+    await off(lab, 'w3');
+    await writeSpec(directors.slice(0, 1));
+    const { warnings } = await apply();
+    assert.ok(warnings.some(({ problem }) => problem.code === 'check.director-not-cleaned'));
+    await on(lab, 'w3', { signal });
+    const hasPool = () => onNode(lab, 'w3', 'sh /etc/barque/lvs/director ready').then(() => true);
+    await until('it runs LVS', 120, hasPool, signal);
+    await apply();
+    assert.equal(await holderOf(stage, whole), 'w2');
+    await writeSpec(directors);
+    await apply();
+  });
+}
+
+const lvs: Scenario = {
+  name: 'lvs',
+  shows: 'LVS on two directors with kernels of their own: the spread, power cuts, a firewall, changing members, a reset',
+  minutes: 45,
+  run: async (stage) => {
+    const { lab, step, check, signal } = stage;
+    const site = await prepareSite(stage);
+    const { cluster, whole, directors } = site;
+    const { operator } = cluster;
+    await step('a Kubernetes node is refused as a director', async () => {
+      await onNode(lab, 'w3', 'mkdir /etc/kubernetes && touch /etc/kubernetes/kubelet.conf');
+      const ended = await operator.run('apply');
+      await onNode(lab, 'w3', 'rm -r /etc/kubernetes');
+      assert.deepEqual(
+        ended.problems.map(({ code }) => code),
+        ['check.director-in-use'],
+        lastWords(ended),
+      );
+    });
+    await step('the directors get a firewall that drops all but SSH', async () => {
+      const raise = `echo '${firewall}' >/etc/nftables.conf && systemctl enable --now nftables`;
+      await Promise.all(vms.map((name) => onNode(lab, name, raise)));
+    });
+    await step('apply', () => succeeded(operator.run('apply')));
+    await applyAgain(stage, operator);
+    await check('requests spread over three masters', () => spreads(stage, cluster));
+    await cutPower(stage, cluster, 'lvs', 'behind');
+    await cutPower(stage, whole, 'lvs', 'holder');
+    await ownProcessors(stage);
+    await step('a reload of the firewalls deletes all rules, and the directors put theirs back', async () => {
+      await hasPools(stage, site, directors, all);
+      await Promise.all(vms.map((name) => onNode(lab, name, 'systemctl reload nftables')));
+      const kubectl = await kubectlOutside(stage, operator, cluster.version);
+      await until('the API answers', 20, () => kubectl(['--request-timeout=2s', 'get', '--raw', '/readyz']), signal);
+    });
+    await membersFollow(stage, site);
+    await step('a reset cleans the directors', async () => {
+      await succeeded(operator.operate(['reset', '--all', '--confirm', 'lab']).ended);
+      for (const one of directors) await isClean(stage, one);
+    });
+  },
+};
+
+const drill: Scenario = {
+  name: 'drill-lvs',
+  shows: 'the drill with LVS',
+  minutes: 25,
+  run: async (stage) => {
+    const { cluster } = await prepareSite(stage);
+    await stage.step('apply', () => succeeded(cluster.operator.run('apply')));
+    await passesBesideClient(stage, cluster, 'lvs');
+  },
+};
+
+export const withLvs: readonly Scenario[] = [lvs, drill];
