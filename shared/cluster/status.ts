@@ -278,7 +278,17 @@ export function etcdWarnings({ etcd }: Pick<ClusterStatus, 'etcd'>): Problem[] {
 }
 
 /** Whether everything is good on every host of the spec. */
-export const isHealthy = ({ state, hosts, nodes = [], etcd, apiServers, vip, directors = [], problems, scheduled }: ClusterStatus): boolean =>
+export const isHealthy = ({
+  state,
+  hosts,
+  nodes = [],
+  etcd,
+  apiServers,
+  vip,
+  directors = [],
+  problems,
+  scheduled,
+}: ClusterStatus): boolean =>
   state.kind === 'standing' &&
   problems.length === 0 &&
   scheduled?.overdue !== true &&

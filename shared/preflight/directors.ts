@@ -52,7 +52,8 @@ function inUse({ cluster, nodes, away }: Site, director: Director): Problem[] {
     return [problem('check.other-cluster', { found: facts.cluster, expected: cluster }, { host })];
   const own = new Set(facts.cards.flatMap(({ addresses }) => addresses.map(({ address }) => address)));
   const isNode =
-    [...nodes, ...away].some(({ nodeAddress }) => own.has(nodeAddress)) || leftoverPaths.some((path) => facts.present.includes(path));
+    [...nodes, ...away].some(({ nodeAddress }) => own.has(nodeAddress)) ||
+    leftoverPaths.some((path) => facts.present.includes(path));
   if (isNode) return [problem('check.director-in-use', { by: 'kubernetes' }, { host })];
   const hasOthers = !isInstalled(director, cluster) && (services?.size ?? 0) > 0;
   return hasOthers ? [problem('check.director-in-use', { by: 'ipvs' }, { host })] : [];

@@ -20,28 +20,33 @@ export const endpoint: HostCheck = {
 };
 
 /** @param masters those of the hosts that are to hold it */
-export function vipFindings(vip: string, cluster: string, nodes: readonly SiteNode[], masters: readonly SiteNode[]): Omit<Finding, 'check'>[] {
-    const holders = nodes.filter((n) => n.facts.cards.some((c) => c.addresses.some((a) => a.address === vip)));
-    const strangers = holders.filter((n) => n.facts.cluster !== cluster);
-    const held = strangers.map((n) => refusal(problem('check.vip-on-node', { address: vip }, { host: n.name })));
-    // for a while ARP remembers who had the address: one of these hosts, which says itself that it has it no more
-    const own = new Set(nodes.flatMap((n) => n.facts.cards.map(({ mac }) => mac)));
-    const answers = (a: SiteNode['facts']['answering'][number]) =>
-      a.address === vip && a.answers && !(a.onlyArp && a.mac !== undefined && own.has(a.mac));
-    const seen =
-      holders.length > 0
-        ? []
-        : nodes
-            .flatMap((n) => n.facts.answering.filter(answers).map((a) => ({ n, a })))
-            .slice(0, 1)
-            .map(({ n, a }) => refusal(problem('check.vip-taken', { address: vip, mac: a.mac ?? '?' }, { host: n.name })));
-    const outside = masters.flatMap(({ name: host, card, nodeAddress, prefix }) => {
-      const network = networkAround(`${nodeAddress}/${prefix}`);
-      if (card === undefined || contains(network, vip)) return [];
-      return [blocker(problem('check.vip-outside', { address: vip, network, card: card.name }, { host }))];
-    });
-    const reserved = masters.flatMap((master) => reservedAt(master, vip)).slice(0, 1);
-    return [...reserved, ...held, ...seen, ...outside];
+export function vipFindings(
+  vip: string,
+  cluster: string,
+  nodes: readonly SiteNode[],
+  masters: readonly SiteNode[],
+): Omit<Finding, 'check'>[] {
+  const holders = nodes.filter((n) => n.facts.cards.some((c) => c.addresses.some((a) => a.address === vip)));
+  const strangers = holders.filter((n) => n.facts.cluster !== cluster);
+  const held = strangers.map((n) => refusal(problem('check.vip-on-node', { address: vip }, { host: n.name })));
+  // for a while ARP remembers who had the address: one of these hosts, which says itself that it has it no more
+  const own = new Set(nodes.flatMap((n) => n.facts.cards.map(({ mac }) => mac)));
+  const answers = (a: SiteNode['facts']['answering'][number]) =>
+    a.address === vip && a.answers && !(a.onlyArp && a.mac !== undefined && own.has(a.mac));
+  const seen =
+    holders.length > 0
+      ? []
+      : nodes
+          .flatMap((n) => n.facts.answering.filter(answers).map((a) => ({ n, a })))
+          .slice(0, 1)
+          .map(({ n, a }) => refusal(problem('check.vip-taken', { address: vip, mac: a.mac ?? '?' }, { host: n.name })));
+  const outside = masters.flatMap(({ name: host, card, nodeAddress, prefix }) => {
+    const network = networkAround(`${nodeAddress}/${prefix}`);
+    if (card === undefined || contains(network, vip)) return [];
+    return [blocker(problem('check.vip-outside', { address: vip, network, card: card.name }, { host }))];
+  });
+  const reserved = masters.flatMap((master) => reservedAt(master, vip)).slice(0, 1);
+  return [...reserved, ...held, ...seen, ...outside];
 }
 
 /**

@@ -45,13 +45,20 @@ export function connectionsOf(spec: ClusterSpec): Connection[] {
   const received = flowsTo('master', flows, 0).map(({ protocol, port, clients: { who, why } }): Connection => {
     const isApi = port === apiPort(spec) && protocol === 'tcp';
     const to = everywhere.some((one) => one.protocol === protocol && one.port === port) ? nodes : masters;
-    const from = isApi && balancers.length > 0 ? [nodes, ...(virtualService ? directors : balancers)] : who.flatMap((one): readonly End[] => sources[one]);
+    const from =
+      isApi && balancers.length > 0
+        ? [nodes, ...(virtualService ? directors : balancers)]
+        : who.flatMap((one): readonly End[] => sources[one]);
     return { from, to: isApi ? [to, ...virtual] : [to], protocol, port: port === undefined ? '' : String(port), why };
   });
   const applications = { en: 'applications in the cluster (NodePort)', zh: '集群中的应用（NodePort）' };
   return [
     ...logins(spec, rows),
-    ...logins({ ...spec, mutualTrust: false }, directorRows(spec).map((row) => resolveNode(spec, row)), ['LVS directors', 'LVS 调度器']),
+    ...logins(
+      { ...spec, mutualTrust: false },
+      directorRows(spec).map((row) => resolveNode(spec, row)),
+      ['LVS directors', 'LVS 调度器'],
+    ),
     ...received,
     ...directors.map((all) => ({
       ...{ from: [all], to: [all], protocol: 'vrrp' as const, port: '' },
@@ -84,7 +91,11 @@ export function connectionsOf(spec: ClusterSpec): Connection[] {
 }
 
 /** By which addresses and ports the hosts are logged in to: those of SSH, which may differ from those inside the cluster. */
-function logins({ mutualTrust }: ClusterSpec, rows: readonly ResolvedNode[], who: readonly [string, string] = ['nodes', '节点']): Connection[] {
+function logins(
+  { mutualTrust }: ClusterSpec,
+  rows: readonly ResolvedNode[],
+  who: readonly [string, string] = ['nodes', '节点'],
+): Connection[] {
   const bastions = rows.flatMap(({ access }) => access.bastion ?? []);
   const ssh = { protocol: 'tcp', why: { en: 'SSH: deployment and maintenance', zh: 'SSH：部署与维护' } } as const;
   const chain = bastions.flatMap((one): Bastion[] => (one.via ? [one.via, one] : [one]));

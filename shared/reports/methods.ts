@@ -172,7 +172,10 @@ export const testMethods: Readonly<Record<string, Method>> = {
     zh: ['在每台 master 的网卡上查找虚拟 IP', '恰好一台 master 持有'],
   },
   'directors-serve': {
-    en: ['Read the IPVS table of every director, and look for the VIP on its NICs', 'Each lists all masters, and exactly one has the VIP'],
+    en: [
+      'Read the IPVS table of every director, and look for the VIP on its NICs',
+      'Each lists all masters, and exactly one has the VIP',
+    ],
     zh: ['读取每台调度器的 IPVS 表，并在其网卡上查找虚拟 IP', '每台均列出所有 master，恰好一台持有虚拟 IP'],
   },
   'balancer-serves': {

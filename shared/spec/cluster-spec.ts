@@ -216,10 +216,16 @@ const director = z.strictObject({
   address: nodeSpec.shape.address,
   port: nodeSpec.shape.port,
   nodeAddress: setting(address.optional(), {
-    about: { en: "its address in the VIP's network, if that is another one", zh: '虚拟 IP 所在网段中的地址，仅当与上面不同时填写' },
+    about: {
+      en: "its address in the VIP's network, if that is another one",
+      zh: '虚拟 IP 所在网段中的地址，仅当与上面不同时填写',
+    },
   }),
   access: setting(access.optional(), {
-    about: { en: 'another login for this director, in place of the common one', zh: '该调度器单独的登录方式，取代共用的登录方式' },
+    about: {
+      en: 'another login for this director, in place of the common one',
+      zh: '该调度器单独的登录方式，取代共用的登录方式',
+    },
   }),
 });
 export type DirectorSpec = z.infer<typeof director>;

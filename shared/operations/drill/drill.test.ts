@@ -10,6 +10,7 @@ import { drill } from './drill.ts';
 import { faultsFor } from './faults.ts';
 import { probesOf } from './probes.ts';
 import type { DrillRequest } from './request.ts';
+import { lvsSpec, runningDirector } from '../../../test/fixtures/directors.ts';
 
 const spec = specOf({ masters: 3, workers: 2 });
 const addressOf = (name: string) => spec.nodes.find((node) => node.name === name)?.address ?? '';
@@ -133,4 +134,24 @@ test('pod to pod is measured between nodes without the fault, and a reused conne
     ['api-read-reused', addressOf('m1')],
     ['api-write-reused', addressOf('m1')],
   ]);
+});
+
+describe('with LVS', () => {
+  const withDirectors = (inSpec: readonly number[], reached = inSpec): FoundCluster => ({
+    ...foundWith(lvsSpec(...inSpec)),
+    directors: reached.map((host) => runningDirector(host)),
+  });
+
+  test('Keepalived is frozen on a director, and healed there after a cancel', () => {
+    const { refused, steps, cleanup = [] } = intentOf({}, { faults: ['keepalived'] }, withDirectors([3, 4]));
+    const names = ['lvs-10-0-0-3', 'lvs-10-0-0-4'];
+    expect(refused).toEqual([]);
+    expect(steps[1]?.resources).toMatchObject([{ fault: 'keepalived', hosts: names }]);
+    expect(cleanup.slice(0, -1).map(({ node }) => node.name)).toEqual(names);
+  });
+
+  test('it needs a second director, and all of them reached', () => {
+    expect(refusals({}, {}, withDirectors([3]))).toEqual(['check.one-director']);
+    expect(refusals({}, {}, withDirectors([3, 4], [3]))).toEqual(['drill.degraded']);
+  });
 });

@@ -63,5 +63,7 @@ function quorumObstacles(cluster: FoundCluster): Problem[] {
     return learners.map(({ id, name }) => problem('drill.learner', { id, name, voters: members.length - learners.length }));
   const directors = spec.directors?.length ?? 0;
   if (directors === 1) return [problem('check.one-director', {})];
-  return state.kind === 'standing' && away.length === 0 && wantedDirectors(cluster).length === directors ? [] : [problem('drill.degraded', {})];
+  return state.kind === 'standing' && away.length === 0 && wantedDirectors(cluster).length === directors
+    ? []
+    : [problem('drill.degraded', {})];
 }

@@ -84,7 +84,10 @@ export function directorsHealthy(
 }
 
 const inOrder = (drafts: readonly StepDraft[]): StepDraft[] =>
-  drafts.map((draft, at) => ({ ...draft, needs: drafts.slice(Math.max(0, at - 1), at).map(({ kind, node }) => stepId(kind, node)) }));
+  drafts.map((draft, at) => ({
+    ...draft,
+    needs: drafts.slice(Math.max(0, at - 1), at).map(({ kind, node }) => stepId(kind, node)),
+  }));
 
 function installed({ bundle, cluster }: Site, node: Director): Resource[] {
   const { archive, root, program } = directorPaths;
@@ -136,7 +139,11 @@ function rulesOf({ port }: VirtualService, { masters, directors: all }: Members,
   const peers = networksOf(all.filter((address) => address !== nodeAddress));
   // The masters' replies are forwarded. firewalld does that by itself, and would trust these sources with everything.
   const replying = facts.firewalls.includes('firewalld') ? [] : networksOf(masters);
-  return [`tcp ${port} 0.0.0.0/0`, ...peers.map((from): Rule => `vrrp - ${from}`), ...replying.map((from): Rule => `from - ${from}`)];
+  return [
+    `tcp ${port} 0.0.0.0/0`,
+    ...peers.map((from): Rule => `vrrp - ${from}`),
+    ...replying.map((from): Rule => `from - ${from}`),
+  ];
 }
 
 const removed: readonly Resource[] = [

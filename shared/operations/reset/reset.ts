@@ -27,7 +27,10 @@ export const reset: Planner<ResetRequest> = {
     return {
       refused: request.nodes === undefined ? notNamed(cluster, request) : unfit(cluster, request.nodes),
       warnings: unreached,
-      steps: [...nodes.filter(isMeant).flatMap((node) => cleaning(cluster, node)), ...(request.nodes ? [] : cleanedDirectors(cluster))],
+      steps: [
+        ...nodes.filter(isMeant).flatMap((node) => cleaning(cluster, node)),
+        ...(request.nodes ? [] : cleanedDirectors(cluster)),
+      ],
       after: (record) =>
         request.nodes === undefined ? undefined : { ...record, ...(record.gone && { gone: notCleaned(record.gone) }) },
     };

@@ -36,9 +36,15 @@ export const singleVip: StepKind = {
 
 export const directorsServe: StepKind = {
   title: 'directors-serve',
-  words: { en: 'test: each director forwards to all masters, and one holds the VIP', zh: '验证：各调度器转发到所有 master，虚拟 IP 只在一台上' },
+  words: {
+    en: 'test: each director forwards to all masters, and one holds the VIP',
+    zh: '验证：各调度器转发到所有 master，虚拟 IP 只在一台上',
+  },
   usualMs: 500,
-  without: notVerified('each director forwards to all masters, and one holds the VIP', '各调度器转发到所有 master，虚拟 IP 只在一台上'),
+  without: notVerified(
+    'each director forwards to all masters, and one holds the VIP',
+    '各调度器转发到所有 master，虚拟 IP 只在一台上',
+  ),
 };
 
 export const balancerServes: StepKind = {

@@ -63,7 +63,9 @@ const filled = (rest: JsonObject, nodes: readonly Json[]): JsonObject => {
       'address' in endpoint && 'kind' in endpoint
         ? endpoint
         : {
-            ...('directors' in rest ? { kind: 'lvs', address: '240.255.255.1' } : { kind: 'external', address: 'unknown.invalid' }),
+            ...('directors' in rest
+              ? { kind: 'lvs', address: '240.255.255.1' }
+              : { kind: 'external', address: 'unknown.invalid' }),
             ...('port' in endpoint ? { port: endpoint['port'] ?? null } : {}),
           },
     nodes: nodes.map((node, i) => ({

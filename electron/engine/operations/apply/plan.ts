@@ -100,7 +100,8 @@ export async function prepareDeployment(
   const known = { record, scope, first: firstAsked(found.observed, before) };
   const seen = siteOf(spec, uid, found.facts, bundle.manifest, known);
   const timeoutFactor = fleet.nodes.get(seen.first.name)?.pace.chosen;
-  const directors = spec.directors && (await observeDirectors([spec, ...specsIn(before)], fleet.nodes, signal, [spec.endpoint.address]));
+  const directors =
+    spec.directors && (await observeDirectors([spec, ...specsIn(before)], fleet.nodes, signal, [spec.endpoint.address]));
   const site = { ...seen, directors, timeoutFactor, trust: trust?.publicKeys, ...(await askWorkloads(seen, fleet, signal)) };
   const all = [...(await signatureFindings(bundle, workspace.cluster.practice === true)), ...runChecks(site)];
   // other findings on hosts of another cluster are irrelevant here

@@ -64,11 +64,12 @@ export async function breakagesOf(
     const [running] = runningOf(...(await node.ask([run(seconds, argv), run(startsQuery.seconds, startsQuery.argv)], signal)));
     return found(running ? (await node.ask([run(15, ctr('tasks', 'ps', running.id))], signal))[0].output : '');
   };
-  const withoutVip = async (): Promise<Breakage[]> =>
-    {
+  const withoutVip = async (): Promise<Breakage[]> => {
     const { vip, directors } = setup;
     if (vip === undefined || !(directors.length === 0 ? victim.master : directors.includes(victim))) return [];
-    const pids = victim.master ? await inStaticPod(keepalivedContainer) : found((await node.ask([directorPids], signal))[0].output);
+    const pids = victim.master
+      ? await inStaticPod(keepalivedContainer)
+      : found((await node.ask([directorPids], signal))[0].output);
     return [frozen(pids), withoutAddress(vip)];
   };
   switch (fault) {

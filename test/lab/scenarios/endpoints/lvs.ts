@@ -52,7 +52,12 @@ async function prepareSite(stage: Stage): Promise<Site> {
 
 /** A real director does not wait for the processors of the masters. */
 const ownProcessors = ({ lab }: Stage): Promise<unknown> =>
-  run('sh', ['-c', 'for vm; do renice -n -15 -p $(ls /proc/$(cat "$vm/pid")/task); done', 'sh', ...vms.map((vm) => files.node(lab, vm))]);
+  run('sh', [
+    '-c',
+    'for vm; do renice -n -15 -p $(ls /proc/$(cat "$vm/pid")/task); done',
+    'sh',
+    ...vms.map((vm) => files.node(lab, vm)),
+  ]);
 
 const statusLine = z.object({
   vipHolders: z.array(z.string()),

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { recordFor } from '../../test/fixtures/cluster.ts';
+import { lvsSpec, newDirector, runningDirector } from '../../test/fixtures/directors.ts';
+import { card, siteWith } from '../../test/fixtures/findings.ts';
+import type { Director } from '../cluster/site.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import { directors } from './directors.ts';
+
+const found = (reached: readonly Director[], spec = lvsSpec(3, 4), deployed?: ClusterSpec) =>
+  directors
+    .run({ ...siteWith({ spec, known: { record: deployed && recordFor(deployed) } }), directors: reached })
+    .map(({ severity, problem: { host = '-', code, params } }) => [severity, host, code, params['need'] ?? params['by'] ?? []].flat().join(' '));
+const answering = [{ address: '10.0.0.5', answers: true }];
+
+test('two suitable hosts, new or running: no finding', () => {
+  expect(found([newDirector(3), runningDirector(4)])).toEqual([]);
+});
+
+test.each<[string, Director]>([
+  ['check.director-lacks ip_vs', { ...newDirector(4), services: undefined }],
+  ['check.director-lacks tar', newDirector(4, { programs: ['gzip', 'iptables'] })],
+  ['check.director-lacks nat', newDirector(4, { programs: ['gzip', 'tar'] })],
+  ['check.director-lacks systemd', newDirector(4, { systemd: false })],
+  ['check.director-in-use ipvs', { ...newDirector(4), services: runningDirector(4).services }],
+  ['check.director-in-use kubernetes', newDirector(4, { present: ['/etc/kubernetes/kubelet.conf'] })],
+  ['check.director-in-use kubernetes', newDirector(4, { cards: [card('eth0', '10.0.0.4'), card('eth1', '10.1.0.1')] })],
+  ['check.other-cluster', newDirector(4, { cluster: 'another' })],
+  ['check.node-address', newDirector(4, { cards: [card('eth0', '10.0.0.44')] })],
+  ['check.vip-outside', newDirector(4, { cards: [card('eth0', '10.0.0.4', 32)] })],
+  ['check.vip-taken', newDirector(4, { answering })],
+])('%s', (finding, director) => {
+  expect(found([newDirector(3), director])).toEqual([`blocker lvs-10-0-0-4 ${finding}`]);
+});
+
+test('a single director, and one that is removed while it is not reached, are warnings', () => {
+  expect(found([runningDirector(3)], lvsSpec(3), lvsSpec(3, 4))).toEqual([
+    'warning - check.one-director',
+    'warning lvs-10-0-0-4 check.director-not-cleaned',
+  ]);
+});
+
+test('the VIP may be with a director that does not answer SSH', () => {
+  expect(found([newDirector(3, { answering })], lvsSpec(3, 4), lvsSpec(3, 4))).toEqual([]);
+});
