@@ -55,6 +55,7 @@ export function settingsIn(language: Language): Readonly<Record<string, Setting>
     at('endpoint.kind', endpoint),
     at('endpoint.address', endpoint, network.address),
     at('endpoint.name', endpoint, network.name),
+    at('endpoint.directors', endpoint, network.directors),
     at('endpoint.port', endpoint, network.port),
     // the field is shown if there is a choice
     ...(networkChoices.length > 1 ? [at('podNetwork', network.podNetwork)] : []),

@@ -46,4 +46,4 @@ export function imagesOf(
   ];
 }
 
-const repositoriesOf = (kind: Parameters<typeof imagesOfChoice>[0]) => imagesOfChoice(kind).map(({ repository }) => repository);
+export const repositoriesOf = (kind: Parameters<typeof imagesOfChoice>[0]): string[] => imagesOfChoice(kind).map(({ repository }) => repository);

@@ -2,14 +2,14 @@ import * as addOns from '../components/add-ons.ts';
 import { networkOf, registryOf, runtimeOf } from '../components/chosen.ts';
 import type { Wanted } from '../bundle/find.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
-import { imagesOf } from './images.ts';
+import { imagesOf, repositoriesOf } from './images.ts';
 import { etcdProgram, etcdToolPrograms, kubernetesPrograms } from '../catalog/programs.ts';
 
 /** Everything that a spec needs from a bundle. @param ofPods the images of the pod network and of the applications */
 export const wantedOf = (spec: ClusterSpec, ofPods?: readonly string[]): Wanted => ({
   kubernetes: spec.kubernetes.version,
   arch: spec.arch,
-  images: [...new Set([true, false].flatMap((master) => imagesOf({ master }, spec, ofPods)))],
+  images: [...new Set([...[true, false].flatMap((master) => imagesOf({ master }, spec, ofPods)), ...repositoriesOf(spec.endpoint.kind)])],
   binaries: [
     ...runtimeOf(spec.runtime).programs,
     ...kubernetesPrograms,

@@ -9,7 +9,9 @@ import { directors } from './directors.ts';
 const found = (reached: readonly Director[], spec = lvsSpec(3, 4), deployed?: ClusterSpec) =>
   directors
     .run({ ...siteWith({ spec, known: { record: deployed && recordFor(deployed) } }), directors: reached })
-    .map(({ severity, problem: { host = '-', code, params } }) => [severity, host, code, params['need'] ?? params['by'] ?? []].flat().join(' '));
+    .map(({ severity, problem: { host = '-', code, params } }) =>
+      [severity, host, code, params['need'] ?? params['by'] ?? []].flat().join(' '),
+    );
 const answering = [{ address: '10.0.0.5', answers: true }];
 
 test('two suitable hosts, new or running: no finding', () => {
@@ -23,7 +25,7 @@ test.each<[string, Director]>([
   ['check.director-lacks systemd', newDirector(4, { systemd: false })],
   ['check.director-in-use ipvs', { ...newDirector(4), services: runningDirector(4).services }],
   ['check.director-in-use kubernetes', newDirector(4, { present: ['/etc/kubernetes/kubelet.conf'] })],
-  ['check.director-in-use kubernetes', newDirector(4, { cards: [card('eth0', '10.0.0.4'), card('eth1', '10.1.0.1')] })],
+  ['check.director-in-use kubernetes', newDirector(4, { cards: [card('eth0', '10.0.0.4'), card('eth1', '10.1.0.2')] })],
   ['check.other-cluster', newDirector(4, { cluster: 'another' })],
   ['check.node-address', newDirector(4, { cards: [card('eth0', '10.0.0.44')] })],
   ['check.vip-outside', newDirector(4, { cards: [card('eth0', '10.0.0.4', 32)] })],

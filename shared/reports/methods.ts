@@ -37,6 +37,10 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     en: ['Look for the VIP, if there is one', 'Used by nobody else, in the masters’ network'],
     zh: ['探测虚拟 IP（如有）', '未被他人占用，且在 master 网段内'],
   },
+  directors: {
+    en: ['Read the kernel modules, programs, NICs and IPVS table of each director', 'A host of its own with IPVS, in the VIP’s network'],
+    zh: ['读取每台调度器的内核模块、程序、网卡和 IPVS 表', '支持 IPVS 的独立主机，且在虚拟 IP 所在网段内'],
+  },
   ports: {
     en: ['List the listening ports of new nodes', 'Those of the cluster are free'],
     zh: ['列出新节点的监听端口', '集群所需端口空闲'],

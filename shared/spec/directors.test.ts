@@ -10,7 +10,9 @@ import { withAccessOf, withoutLogins } from './with-access.ts';
 
 const ownLogin = clusterSpec.parse({
   ...lvsSpec(3),
-  directors: [{ address: '192.168.0.3', port: 2222, nodeAddress: '10.0.0.3', access: { auth: { kind: 'password', secret: 'lb' } } }],
+  directors: [
+    { address: '192.168.0.3', port: 2222, nodeAddress: '10.0.0.3', access: { auth: { kind: 'password', secret: 'lb' } } },
+  ],
 });
 
 test.each<[string, ClusterSpec, string[]]>([
@@ -21,7 +23,11 @@ test.each<[string, ClusterSpec, string[]]>([
   ['one director twice', lvsSpec(3, 3), ['spec.duplicate']],
   ['a master as a director', lvsSpec(3, 11), ['spec.duplicate']],
   ['the VIP as a director', lvsSpec(3, 5), ['spec.endpoint-is-node']],
-  ["a director in the pods' network", { ...lvsSpec(3), directors: [{ address: '10.244.0.9', port: 22 }] }, ['spec.address-in-network']],
+  [
+    "a director in the pods' network",
+    { ...lvsSpec(3), directors: [{ address: '10.244.0.9', port: 22 }] },
+    ['spec.address-in-network'],
+  ],
   [
     "a node with a director's name",
     { ...lvsSpec(3), nodes: specOf({ masters: 1, workers: 0 }).nodes.map((node) => ({ ...node, name: 'lvs-10-0-0-3' })) },

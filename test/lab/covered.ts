@@ -104,6 +104,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   reconfigure: shared('operations/planner/reconfigure', 'cluster/changeable.ts'),
   'node-local': shared('components/endpoint/node-local'),
   endpoints: endpoint,
+  lvs: [...shared('components/endpoint/lvs', 'operations/planner/directors.ts'), ...engine('cluster/directors.ts')],
   old: knowing,
   power: units,
   shutdown: [...shared('operations/shutdown', 'operations/start'), ...engine('resources/no-containers.ts')],

@@ -42,8 +42,9 @@ export async function make(lab: Lab, node: LabNode, tree: string): Promise<void>
   const isSelinux = existsSync(contexts);
   // here, because a relabelling at the first boot would take minutes
   if (isSelinux) await run('setfiles', ['-r', root, contexts, root]);
-  // coarse timers let Go programs wake less often, and a context switch is what costs the most under emulation
-  const options = `root=/dev/vda rw console=ttyS0 mitigations=off highres=off init_on_alloc=0${node.name.startsWith('m') ? slowClock : ''}${isSelinux ? ' security=selinux' : ''}`;
+  // coarse timers let Go programs wake less often, and a context switch is what costs the most under emulation;
+  // a program at random addresses is translated anew at each start
+  const options = `root=/dev/vda rw console=ttyS0 mitigations=off highres=off init_on_alloc=0 norandmaps${node.name.startsWith('m') ? slowClock : ''}${isSelinux ? ' security=selinux' : ''}`;
   await writeFile(file('cmdline'), options);
   for (const name of ['vmlinuz', 'initrd.img']) await symlink(await realpath(join(tree, name)), file(name));
   await run('mke2fs', ['-q', '-t', 'ext4', '-E', 'assume_storage_prezeroed=1', '-d', root, file('disk.img'), '60G']);

@@ -30,25 +30,37 @@ const peersIn = (steps: readonly Step[]) =>
   onDirectors(steps).map((step) => [step.id, ...(configOf(step).match(/(?<=^ +10\.0\.0\.)\d+$/gm) ?? [])].join(' '));
 
 describe('a new cluster', () => {
-  const { steps } = planSite({ ...siteWith({ spec: lvsSpec(3, 4) }), directors: [newDirector(3, { firewalls: ['nftables'] }), newDirector(4)] });
+  const { steps } = planSite({
+    ...siteWith({ spec: lvsSpec(3, 4) }),
+    directors: [newDirector(3, { firewalls: ['nftables'] }), newDirector(4)],
+  });
 
   test('has its directors before kubeadm init, and no node gets Keepalived', () => {
-    expect(steps.find(({ title }) => title === 'init')?.needs).toEqual(expect.arrayContaining(onDirectors(steps).map(({ id }) => id)));
+    expect(steps.find(({ title }) => title === 'init')?.needs).toEqual(
+      expect.arrayContaining(onDirectors(steps).map(({ id }) => id)),
+    );
     expect(peersIn(steps)).toEqual(['director/lvs-10-0-0-3 4', 'director/lvs-10-0-0-4 3']);
-    expect(JSON.stringify(steps.flatMap(({ resources }) => resources.filter(({ kind }) => kind === 'images')))).not.toContain('keepalived');
+    expect(JSON.stringify(steps.flatMap(({ resources }) => resources.filter(({ kind }) => kind === 'images')))).not.toContain(
+      'keepalived',
+    );
   });
 
   test('the files of a director', async () => {
     const files = onDirectors(steps)[0]?.resources.flatMap((one) =>
-      one.kind === 'file' && /lvs|rules/.test(one.path) && typeof one.content === 'string' ? [`# ${one.path}\n${one.content}`] : [],
+      one.kind === 'file' && /lvs|rules/.test(one.path) && typeof one.content === 'string'
+        ? [`# ${one.path}\n${one.content}`]
+        : [],
     );
     await expect(files?.join('\n')).toMatchFileSnapshot('golden/director.golden');
   });
 
   test('is tested on the directors, and through them from each master', () => {
-    expect(steps.filter(({ title }) => /^(directors-serve|balancer-serves|single-vip)$/.test(title)).map(({ id }) => id).toSorted()).toEqual([
-      ...['balancer-serves/m1', 'balancer-serves/m2', 'balancer-serves/m3', 'directors-serve/m1'],
-    ]);
+    expect(
+      steps
+        .filter(({ title }) => /^(directors-serve|balancer-serves|single-vip)$/.test(title))
+        .map(({ id }) => id)
+        .toSorted(),
+    ).toEqual([...['balancer-serves/m1', 'balancer-serves/m2', 'balancer-serves/m3', 'directors-serve/m1']]);
   });
 });
 

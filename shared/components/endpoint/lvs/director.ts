@@ -85,10 +85,10 @@ ${announcements}}
 
 vrrp_script forwards {
     script "/bin/sh ${directorPaths.script} check ${revision}"
-    interval 1
-    timeout 5
+    interval 2
+    timeout 10
     fall 1
-    rise 2
+    rise 1
     weight 50
     init_fail
 }
@@ -132,7 +132,7 @@ if command -v iptables >/dev/null; then
   masquerade() { iptables -w -t nat -I $rule; }
   unmasquerade() { iptables -w -t nat -D $rule; }
 else
-  masquerades() { nft list table ip barque-lvs 2>/dev/null | grep -q masquerade; }
+  masquerades() { case $(nft list table ip barque-lvs 2>/dev/null) in *masquerade*) ;; *) false ;; esac; }
   masquerade() {
     nft 'add table ip barque-lvs
       add chain ip barque-lvs postrouting { type nat hook postrouting priority 100; }
@@ -143,7 +143,10 @@ fi
 forward() {
   masquerades || masquerade || return
   for setting in ${directorSysctls.map((key) => key.replaceAll('.', '/')).join(' ')}; do
-    read -r value <"/proc/sys/$setting" && { [ "$value" = 1 ] || echo 1 >"/proc/sys/$setting"; } || return
+    # dash gets one byte of such a file, and then fails
+    value=
+    read -r value <"/proc/sys/$setting"
+    [ "$value" = 1 ] || echo 1 >"/proc/sys/$setting" || return
   done
 }
 
@@ -160,7 +163,11 @@ case $1 in
     read -r noted <${revision}
     [ "$noted" = "$2" ] || echo "$2" >${revision}
     forward || exit
-${standsAside.replace(/^(?=.)/gm, '    ')}    grep -A1 '^${ipvsName(service)} ' ${ipvsTable} | grep -q -e '->'
+${standsAside.replace(/^(?=.)/gm, '    ')}    # whether a real server follows the service's line
+    while read -r line; do
+      case $line in '${ipvsName(service)} '*) read -r arrow _ && [ "$arrow" = '->' ] && exit ;; esac
+    done <${ipvsTable}
+    exit 1
     ;;
   ready)
     [ -s ${revision} ] && masquerades && grep -q '^${ipvsName(service)} ' ${ipvsTable}

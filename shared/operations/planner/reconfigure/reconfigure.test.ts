@@ -35,8 +35,8 @@ const namesOf = ({ resources }: Step) =>
     return 'path' in resource ? resource.path.replace(/^.*\//, '') : resource.kind;
   });
 
-/** The steps of these depend on the bundle and on the workspace's keys. */
-const others: readonly Followed[] = ['time', 'firewall', 'selinux', 'packages', 'mutualTrust'];
+/** The steps of these depend on the bundle, the workspace's keys and other hosts. */
+const others: readonly Followed[] = ['directors', 'time', 'firewall', 'selinux', 'packages', 'mutualTrust'];
 test.each(followed.filter((setting) => !others.includes(setting)))('%s has steps', (setting) => {
   expect(ids(planFor([setting])).length).toBeGreaterThan(0);
 });

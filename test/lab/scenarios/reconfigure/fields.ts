@@ -266,6 +266,7 @@ export const fields: readonly Field[] = [
 export const elsewhere: Readonly<Partial<Record<Followed, string>>> = {
   'runtime.classes': 'the scenario add-ons',
   hardening: 'the scenario hardening',
+  directors: 'the scenario lvs',
   'etcd.quota': 'the scenario etcd-full',
   backup: 'the scenario scheduled-backup',
   registry: 'the scenario registry',
