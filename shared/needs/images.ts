@@ -46,4 +46,5 @@ export function imagesOf(
   ];
 }
 
-export const repositoriesOf = (kind: Parameters<typeof imagesOfChoice>[0]): string[] => imagesOfChoice(kind).map(({ repository }) => repository);
+export const repositoriesOf = (kind: Parameters<typeof imagesOfChoice>[0]): string[] =>
+  imagesOfChoice(kind).map(({ repository }) => repository);

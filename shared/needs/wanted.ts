@@ -9,7 +9,9 @@ import { etcdProgram, etcdToolPrograms, kubernetesPrograms } from '../catalog/pr
 export const wantedOf = (spec: ClusterSpec, ofPods?: readonly string[]): Wanted => ({
   kubernetes: spec.kubernetes.version,
   arch: spec.arch,
-  images: [...new Set([...[true, false].flatMap((master) => imagesOf({ master }, spec, ofPods)), ...repositoriesOf(spec.endpoint.kind)])],
+  images: [
+    ...new Set([...[true, false].flatMap((master) => imagesOf({ master }, spec, ofPods)), ...repositoriesOf(spec.endpoint.kind)]),
+  ],
   binaries: [
     ...runtimeOf(spec.runtime).programs,
     ...kubernetesPrograms,

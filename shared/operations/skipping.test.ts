@@ -20,7 +20,7 @@ test('for every step it is defined whether it may be skipped', () => {
         'etcd-level',
         'single-vip',
         'balancer-serves',
-'directors-serve',
+        'directors-serve',
         'rolled-out',
         'pod-network',
         'registry-serves',

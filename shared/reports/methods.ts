@@ -38,7 +38,10 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['探测虚拟 IP（如有）', '未被他人占用，且在 master 网段内'],
   },
   directors: {
-    en: ['Read the kernel modules, programs, NICs and IPVS table of each director', 'A host of its own with IPVS, in the VIP’s network'],
+    en: [
+      'Read the kernel modules, programs, NICs and IPVS table of each director',
+      'A host of its own with IPVS, in the VIP’s network',
+    ],
     zh: ['读取每台调度器的内核模块、程序、网卡和 IPVS 表', '支持 IPVS 的独立主机，且在虚拟 IP 所在网段内'],
   },
   ports: {

@@ -30,7 +30,7 @@ const second: readonly Typed[] = [
   ['storage.root', '/', 'not the root of the file system', '不能使用根目录'],
 ];
 const third: readonly Typed[] = [
-  ['endpoint.address', '192.168.77.5', 'is not in the network of the master', '不在 master 网卡所在的网络'],
+  ['endpoint.address', '192.168.77.5', 'is not in the network of the host', '不在该主机网卡所在的网络'],
   ['network.podSubnet', '10.90.0.0/16', 'is in this network', '位于该网段内'],
 ];
 const understood: readonly (readonly [field: string, typed: string])[] = [

@@ -62,7 +62,9 @@ export async function start(lab: Lab, name: string, signal?: AbortSignal): Promi
   const qemu = [
     ...['qemu-system-x86_64', '-nodefaults', '-display', 'none', '-daemonize', '-pidfile', file('pid')],
     // x86-64-v2 and no more: emulated vector and crypto instructions are slower than the plain code that programs fall back to
-    ...['-accel', 'tcg,thread=multi,tb-size=2048', '-cpu', 'qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt', '-smp', '2', '-m', '6144'],
+    ...['-accel', 'tcg,thread=multi,tb-size=2048', '-cpu', 'qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt', '-m', '6144'],
+    // kubeadm demands two of a master. With two, QEMU 7.2 sometimes panics a kernel that patches its own code.
+    ...['-smp', name.startsWith('m') ? '2' : '1'],
     ...['-kernel', file('vmlinuz'), '-initrd', file('initrd.img'), '-append', await readFile(file('cmdline'), 'utf8')],
     ...['-drive', `file=${file('disk.img')},format=raw,if=virtio,cache=unsafe`, '-device', 'virtio-rng-pci'],
     ...['-serial', `file:${file('log')}`, ...nics],

@@ -7,8 +7,8 @@ import type { NamedNode } from '../../spec/resolve.ts';
 
 /** What must be known before anything of the procedure is used. */
 export const notice: Words = {
-  en: 'For Kubernetes 1.10 only, which has had no security fixes for years. Barque writes this procedure, but does not run it, and it was only tested with current programs.',
-  zh: '仅适用于 Kubernetes 1.10，该版本多年前已停止安全更新。Barque 只生成此部署步骤，不会执行；仅用当前版本的程序测试过。',
+  en: 'For Kubernetes 1.10 only, which has had no security fixes for years. Barque writes this procedure, but does not run it, and it was only tested with Kubernetes 1.23 and Docker 20.10.',
+  zh: '仅适用于 Kubernetes 1.10，该版本多年前已停止安全更新。Barque 只生成此部署步骤，不会执行；仅用 Kubernetes 1.23 和 Docker 20.10 测试过。',
 };
 
 /** The programs of the procedure. */
