@@ -123,6 +123,33 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
   );
 
   test(
+    'LVS asks for its directors, and refuses a node as one',
+    async () => {
+      const { page, complaints, close } = await openFace(browser ?? '');
+      try {
+        await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
+        await page.getByRole('link', { name: /Cluster settings/ }).click();
+        await field(page, 'endpoint.kind').getByText('LVS').click();
+        for (const [typed, message] of [
+          ['10.90.0.3, 10.90.0.300', 'An IPv4 address has four'],
+          ['10.90.0.3, 10.90.0.11', '10.90.0.11'],
+          ['', 'LVS needs directors'],
+        ] as const) {
+          await field(page, 'endpoint.directors').fill(typed);
+          await beside(page, 'endpoint.directors').getByText(message).waitFor();
+        }
+        await field(page, 'endpoint.directors').fill('10.90.0.3，10.90.0.4');
+        await page.getByText(/needs? attention$/).first().waitFor({ state: 'detached' });
+        await photograph(page, 'network-lvs', '.screen h1');
+        expect(complaints).toEqual([]);
+      } finally {
+        await close();
+      }
+    },
+    2 * minute,
+  );
+
+  test(
     'offers the renewal by the masters for short terms, and says when it cannot work',
     async () => {
       const { page, complaints, close } = await openFace(browser ?? '');

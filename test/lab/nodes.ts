@@ -45,13 +45,14 @@ export async function up(
     workers = 1,
     cards = 1,
     vms = [],
+    cpus,
     bare = false,
     selinux = false,
     signal,
     tell = () => undefined,
   }: UpOptions = {},
 ): Promise<LabNode[]> {
-  const nodes = nodesFor({ masters, workers, cards, vms });
+  const nodes = nodesFor({ masters, workers, cards, vms, cpus });
   const image = bare ? 'node-bare' : 'node';
   const wait = { signal, tell };
   if (vms.length > 0) await provide(['vm'], signal);

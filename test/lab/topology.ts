@@ -7,6 +7,7 @@ export const labNode = z.strictObject({
   addresses: z.array(z.ipv4()).min(1).max(2),
   /** A virtual machine with its own kernel, instead of a container. */
   vm: z.literal(true).optional(),
+  cpus: z.int().optional(),
 });
 export type LabNode = z.infer<typeof labNode>;
 
@@ -17,6 +18,8 @@ export interface Size {
   readonly cards: 1 | 2;
   /** The names of the nodes that are virtual machines. */
   readonly vms?: readonly string[];
+  /** Their processors; by default two. With one, QEMU 7.2 never panics a kernel that patches its own code. */
+  readonly cpus?: number | undefined;
 }
 
 /** The networks of the first and the second cards; the operator's machine is host 1 on both. */
@@ -35,7 +38,7 @@ export const hardwareAddress = (address: string): string =>
   ['02', '00', ...address.split('.').map((byte) => Number(byte).toString(16).padStart(2, '0'))].join(':');
 
 /** m1 and so on from host 11, w1 and so on from host 21. */
-export function nodesFor({ masters, workers, cards, vms = [] }: Size): LabNode[] {
+export function nodesFor({ masters, workers, cards, vms = [], cpus }: Size): LabNode[] {
   if (!(masters >= 1 && masters <= 9 && workers >= 0 && workers <= 200))
     throw new Error('a lab has 1 to 9 masters and 0 to 200 workers');
   const node = (role: LabNode['role'], host: number, index: number): LabNode => ({
@@ -49,5 +52,5 @@ export function nodesFor({ masters, workers, cards, vms = [] }: Size): LabNode[]
   ];
   const unknown = vms.find((name) => !nodes.some((one) => one.name === name));
   if (unknown !== undefined) throw new Error(`no node '${unknown}' that could be a virtual machine`);
-  return nodes.map((one) => (vms.includes(one.name) ? { ...one, vm: true } : one));
+  return nodes.map((one) => (vms.includes(one.name) ? { ...one, vm: true, ...(cpus !== undefined && { cpus }) } : one));
 }

@@ -54,7 +54,7 @@ export async function make(lab: Lab, node: LabNode, tree: string): Promise<void>
 /** Turns a machine on; its console goes to the file `log`. A reboot from inside keeps the process. */
 export async function start(lab: Lab, name: string, signal?: AbortSignal): Promise<void> {
   const file = (one: string): string => fileOf(lab, name, one);
-  const { addresses } = await nodeNamed(lab, name);
+  const { addresses, cpus = 2 } = await nodeNamed(lab, name);
   const nics = addresses.flatMap((address, card) => [
     ...['-netdev', `tap,id=nic${card},ifname=${cable(name, card)},script=no,downscript=no`],
     ...['-device', `virtio-net-pci,netdev=nic${card},mac=${hardwareAddress(address)},romfile=`],
@@ -63,8 +63,7 @@ export async function start(lab: Lab, name: string, signal?: AbortSignal): Promi
     ...['qemu-system-x86_64', '-nodefaults', '-display', 'none', '-daemonize', '-pidfile', file('pid')],
     // x86-64-v2 and no more: emulated vector and crypto instructions are slower than the plain code that programs fall back to
     ...['-accel', 'tcg,thread=multi,tb-size=2048', '-cpu', 'qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt', '-m', '6144'],
-    // kubeadm demands two of a master. With two, QEMU 7.2 sometimes panics a kernel that patches its own code.
-    ...['-smp', name.startsWith('m') ? '2' : '1'],
+    ...['-smp', String(cpus)],
     ...['-kernel', file('vmlinuz'), '-initrd', file('initrd.img'), '-append', await readFile(file('cmdline'), 'utf8')],
     ...['-drive', `file=${file('disk.img')},format=raw,if=virtio,cache=unsafe`, '-device', 'virtio-rng-pci'],
     ...['-serial', `file:${file('log')}`, ...nics],

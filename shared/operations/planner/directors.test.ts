@@ -39,14 +39,18 @@ describe('a new cluster', () => {
     expect(steps.find(({ title }) => title === 'init')?.needs).toEqual(
       expect.arrayContaining(onDirectors(steps).map(({ id }) => id)),
     );
-    expect(peersIn(steps)).toEqual(['director/lvs-10-0-0-3 4', 'director/lvs-10-0-0-4 3']);
+    expect(peersIn(steps)).toEqual(['prepare-director/lvs-10-0-0-3', 'prepare-director/lvs-10-0-0-4', 'director/lvs-10-0-0-3 4', 'director/lvs-10-0-0-4 3']);
     expect(JSON.stringify(steps.flatMap(({ resources }) => resources.filter(({ kind }) => kind === 'images')))).not.toContain(
       'keepalived',
     );
   });
 
+  test('notes what a director has before anything is sent to it', () => {
+    expect(onDirectors(steps)[0]?.resources.map(({ kind }) => kind)).toEqual(['inventory', 'file', 'noted']);
+  });
+
   test('the files of a director', async () => {
-    const files = onDirectors(steps)[0]?.resources.flatMap((one) =>
+    const files = onDirectors(steps)[2]?.resources.flatMap((one) =>
       one.kind === 'file' && /lvs|rules/.test(one.path) && typeof one.content === 'string'
         ? [`# ${one.path}\n${one.content}`]
         : [],
@@ -74,6 +78,7 @@ describe('an existing cluster', () => {
   test('a director is replaced so that the running ones always hear each other', () => {
     const steps = applied(lvsSpec(2, 4), lvsSpec(3, 4), [newDirector(2), runningDirector(4), runningDirector(3)]);
     expect(peersIn(steps)).toEqual([
+      'prepare-director/lvs-10-0-0-2',
       'director/lvs-10-0-0-3 2 4',
       'director/lvs-10-0-0-4 2 3',
       'director/lvs-10-0-0-2 3 4',

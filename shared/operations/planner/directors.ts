@@ -43,6 +43,7 @@ export function directors(site: Site): StepDraft[] {
     names: { whom: 'always', resources },
   });
   return inOrder([
+    ...joining.map((node) => step(directorSteps.prepare, node, marked(cluster))),
     ...running.map((node) => step(directorSteps.configure, node, configured(site, node, leaving))),
     ...joining.map((node) => step(directorSteps.configure, node, [...installed(site, node), ...configured(site, node, leaving)])),
     ...leaving.map((node) => step(directorSteps.remove, node, removed)),
@@ -89,15 +90,19 @@ const inOrder = (drafts: readonly StepDraft[]): StepDraft[] =>
     needs: drafts.slice(Math.max(0, at - 1), at).map(({ kind, node }) => stepId(kind, node)),
   }));
 
-function installed({ bundle, cluster }: Site, node: Director): Resource[] {
+/** In a step of its own: a step sends its blobs first, and the inventory would take them for the host's. */
+const marked = (cluster: string): Resource[] => [
+    { kind: 'inventory', directories: directorOwned.map(([directory]) => directory) },
+    { kind: 'file', path: layout.mark, mode: 0o600, content: `${cluster}\n` },
+    { kind: 'noted', settings: directorSysctls },
+];
+
+function installed({ bundle }: Site, node: Director): Resource[] {
   const { archive, root, program } = directorPaths;
   // the image has one layer, and a small configuration
   const layer = imageOf(bundle, archOf(node), repository).blobs.reduce((a, b) => (b.size > a.size ? b : a));
   const unpack = 'rm -rf "$1" "$1.part" && mkdir "$1.part" && tar -xzf "$0" -C "$1.part" && sync && mv "$1.part" "$1"';
   return [
-    { kind: 'inventory', directories: directorOwned.map(([directory]) => directory) },
-    { kind: 'file', path: layout.mark, mode: 0o600, content: `${cluster}\n` },
-    { kind: 'noted', settings: directorSysctls },
     { kind: 'binary', path: archive, mode: 0o644, blob: { ...layer, compression: 'none' }, installed: layer.digest },
     {
       ...{ kind: 'command', unit: 'unpack-lvs', argv: ['sh', '-c', unpack, archive, root] },

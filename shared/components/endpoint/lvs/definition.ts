@@ -6,6 +6,7 @@ import { endpoint, portSetting, routerIdField, routerIdSetting } from '../endpoi
 import { repository } from '../keepalived/repository.ts';
 
 export const directorSteps = {
+  prepare: { title: 'prepare-director', words: { en: 'prepare the LVS director', zh: '准备 LVS 调度器' }, usualMs: 200 },
   configure: { title: 'director', words: { en: 'LVS director', zh: 'LVS 调度器' }, usualMs: 3_000 },
   remove: { title: 'remove-director', words: { en: 'remove the LVS director', zh: '移除 LVS 调度器' }, usualMs: 2_000 },
   updatePeers: { title: 'director-peers', words: { en: 'update the VRRP peers', zh: '更新 VRRP 对端' }, usualMs: 1_500 },

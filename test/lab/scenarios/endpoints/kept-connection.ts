@@ -23,7 +23,10 @@ export async function keptConnection({ lab, signal, directory }: Stage, kubectl:
   const child = spawn(file, args, { stdio: ['ignore', 'pipe', 'ignore'] });
   const close = () => void child.kill();
   signal.addEventListener('abort', close);
-  await once(child.stdout, 'data', { signal });
+  await Promise.race([
+    once(child.stdout, 'data', { signal }),
+    once(child, 'exit').then(() => Promise.reject(new Error('kubectl proxy did not start'))),
+  ]);
   const server = async () => {
     const body = await new Promise<string>((resolve, reject) => {
       get({ socketPath, path: '/api', signal: AbortSignal.timeout(1000) }, (answer) => resolve(text(answer))).on('error', reject);

@@ -38,7 +38,7 @@ async function prepareSite(stage: Stage): Promise<Site> {
   const { lab } = stage;
   const endpoint = settingsOf('lvs');
   const choose = (all: readonly LabNode[]) => all.filter(({ vm }) => !vm);
-  const cluster = await prepare(stage, { workers: 3, vms, endpoint, choose });
+  const cluster = await prepare(stage, { workers: 3, vms, cpus: 1, endpoint, choose });
   const directors = (await list(lab)).filter(({ vm }) => vm);
   const writeSpec = (some: readonly LabNode[]) =>
     cluster.operator.writeSpec({
@@ -158,12 +158,40 @@ async function membersFollow(stage: Stage, site: Site): Promise<void> {
 
 const lvs: Scenario = {
   name: 'lvs',
-  shows: 'LVS on two directors with kernels of their own: the spread, power cuts, a firewall, changing members, a reset',
+  shows: 'LVS on two directors with kernels of their own: the spread, power cuts, a firewall, the drill',
   minutes: 45,
   run: async (stage) => {
     const { lab, step, check, signal } = stage;
     const site = await prepareSite(stage);
     const { cluster, whole, directors } = site;
+    const { operator } = cluster;
+    await step('the directors get a firewall that drops all but SSH', async () => {
+      const raise = `echo '${firewall}' >/etc/nftables.conf && systemctl enable --now nftables`;
+      await Promise.all(vms.map((name) => onNode(lab, name, raise)));
+    });
+    await step('apply', () => succeeded(operator.run('apply')));
+    await check('requests spread over three masters', () => spreads(stage, cluster));
+    await cutPower(stage, cluster, 'lvs', 'behind');
+    await cutPower(stage, whole, 'lvs', 'holder');
+    await ownProcessors(stage);
+    await step('a reload of the firewalls deletes all rules, and the directors put theirs back', async () => {
+      await hasPools(stage, site, directors, all);
+      await Promise.all(vms.map((name) => onNode(lab, name, 'systemctl reload nftables')));
+      const kubectl = await kubectlOutside(stage, operator, cluster.version);
+      await until('the API answers', 20, () => kubectl(['--request-timeout=2s', 'get', '--raw', '/readyz']), signal);
+    });
+    await passesBesideClient(stage, cluster, 'lvs');
+  },
+};
+
+const members: Scenario = {
+  name: 'lvs-members',
+  shows: 'LVS: masters and directors come and go, stopped directors are repaired, and a reset cleans them',
+  minutes: 50,
+  run: async (stage) => {
+    const { lab, step } = stage;
+    const site = await prepareSite(stage);
+    const { cluster, directors } = site;
     const { operator } = cluster;
     await step('a Kubernetes node is refused as a director', async () => {
       await onNode(lab, 'w3', 'mkdir /etc/kubernetes && touch /etc/kubernetes/kubelet.conf');
@@ -175,22 +203,8 @@ const lvs: Scenario = {
         lastWords(ended),
       );
     });
-    await step('the directors get a firewall that drops all but SSH', async () => {
-      const raise = `echo '${firewall}' >/etc/nftables.conf && systemctl enable --now nftables`;
-      await Promise.all(vms.map((name) => onNode(lab, name, raise)));
-    });
     await step('apply', () => succeeded(operator.run('apply')));
     await applyAgain(stage, operator);
-    await check('requests spread over three masters', () => spreads(stage, cluster));
-    await cutPower(stage, cluster, 'lvs', 'behind');
-    await cutPower(stage, whole, 'lvs', 'holder');
-    await ownProcessors(stage);
-    await step('a reload of the firewalls deletes all rules, and the directors put theirs back', async () => {
-      await hasPools(stage, site, directors, all);
-      await Promise.all(vms.map((name) => onNode(lab, name, 'systemctl reload nftables')));
-      const kubectl = await kubectlOutside(stage, operator, cluster.version);
-      await until('the API answers', 20, () => kubectl(['--request-timeout=2s', 'get', '--raw', '/readyz']), signal);
-    });
     await membersFollow(stage, site);
     await step('a reset cleans the directors', async () => {
       await succeeded(operator.operate(['reset', '--all', '--confirm', 'lab']).ended);
@@ -199,15 +213,4 @@ const lvs: Scenario = {
   },
 };
 
-const drill: Scenario = {
-  name: 'drill-lvs',
-  shows: 'the drill with LVS',
-  minutes: 25,
-  run: async (stage) => {
-    const { cluster } = await prepareSite(stage);
-    await stage.step('apply', () => succeeded(cluster.operator.run('apply')));
-    await passesBesideClient(stage, cluster, 'lvs');
-  },
-};
-
-export const withLvs: readonly Scenario[] = [lvs, drill];
+export const withLvs: readonly Scenario[] = [lvs, members];

@@ -14,6 +14,7 @@ import { startWriters } from '../writer.ts';
 import { keptConnection } from './kept-connection.ts';
 import type { Endpoint } from './kinds.ts';
 import { holderOf, isHealthy, lead } from './masters.ts';
+import { kit, programIn } from '../../kit/kit.ts';
 
 /** The longest time without a successful write, in ms. */
 const longest = 3000;
@@ -36,7 +37,7 @@ export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, vic
       const { kept, name } = await connected(
         stage,
         cluster,
-        [...from, join(cluster.operator.directory, 'kubectl'), '--kubeconfig', kubeconfig],
+        [...from, programIn(await kit(lab, cluster.version, say, signal), 'kubectl'), '--kubeconfig', kubeconfig],
         victim,
       );
       await lead(stage, cluster, (other) => other !== name);
