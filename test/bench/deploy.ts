@@ -31,7 +31,7 @@ export const endOf = ({ own, ready }: Run): number => Math.max(own, ready);
 
 /**
  * Compares a simple script with `barque apply`: the same cluster, alternately, on new nodes each time. Goal: a ratio of at most
- * 0.6.
+ * 0.45.
  */
 export const deploy =
   (times: number) =>
@@ -128,7 +128,7 @@ function report(runs: readonly Run[], times: number): string {
   ];
   const ratio = median(of('barque').map(endOf)) / median(of('straight-line').map(endOf));
   const typical = [...of('barque')].sort((a, b) => endOf(a) - endOf(b))[Math.floor((times - 1) / 2)];
-  return [table(rows), `ratio of the medians: ${ratio.toFixed(2)} (goal: 0.60 or less)\n`, typical ? where(typical) : ''].join(
+  return [table(rows), `ratio of the medians: ${ratio.toFixed(2)} (goal: 0.45 or less)\n`, typical ? where(typical) : ''].join(
     '\n',
   );
 }

@@ -6,7 +6,7 @@ import type { Cluster } from '../lab/scenarios/proofs.ts';
 import type { Stage } from '../lab/scenarios/stage.ts';
 import { median, milliseconds, row, seconds, table } from './figures.ts';
 
-/** Measures an apply without changes. Goals: 1.5 s for a whole apply, 1 s for 60 resources on each of four nodes. */
+/** Measures an apply without changes. Goals: 1 s for a whole apply, 1 s for 60 resources on each of four nodes. */
 export const noop =
   (runs: number) =>
   async (stage: Stage): Promise<void> =>

@@ -139,7 +139,10 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
           await beside(page, 'endpoint.directors').getByText(message).waitFor();
         }
         await field(page, 'endpoint.directors').fill('10.90.0.3，10.90.0.4');
-        await page.getByText(/needs? attention$/).first().waitFor({ state: 'detached' });
+        await page
+          .getByText(/needs? attention$/)
+          .first()
+          .waitFor({ state: 'detached' });
         await photograph(page, 'network-lvs', '.screen h1');
         expect(complaints).toEqual([]);
       } finally {

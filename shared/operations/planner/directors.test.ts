@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { observedOf, recordFor } from '../../../test/fixtures/cluster.ts';
+import { memberOf, observedOf, recordFor } from '../../../test/fixtures/cluster.ts';
 import { lvsSpec, newDirector, runningDirector } from '../../../test/fixtures/directors.ts';
 import { siteWith } from '../../../test/fixtures/findings.ts';
 import { foundWith } from '../../../test/fixtures/found-cluster.ts';
@@ -13,8 +13,8 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { leave } from '../remove-node/leave.ts';
 import { reset } from '../reset/reset.ts';
 import { planOf, planSite } from './plan.ts';
+import type { ClusterState } from '../../cluster/state.ts';
 
-const ordered = '20260131-093005';
 const both = [runningDirector(3), runningDirector(4)];
 
 const applied = (spec: ClusterSpec, deployed: ClusterSpec, directors: readonly Director[]) =>
@@ -39,7 +39,12 @@ describe('a new cluster', () => {
     expect(steps.find(({ title }) => title === 'init')?.needs).toEqual(
       expect.arrayContaining(onDirectors(steps).map(({ id }) => id)),
     );
-    expect(peersIn(steps)).toEqual(['prepare-director/lvs-10-0-0-3', 'prepare-director/lvs-10-0-0-4', 'director/lvs-10-0-0-3 4', 'director/lvs-10-0-0-4 3']);
+    expect(peersIn(steps)).toEqual([
+      'prepare-director/lvs-10-0-0-3',
+      'prepare-director/lvs-10-0-0-4',
+      'director/lvs-10-0-0-3 4',
+      'director/lvs-10-0-0-4 3',
+    ]);
     expect(JSON.stringify(steps.flatMap(({ resources }) => resources.filter(({ kind }) => kind === 'images')))).not.toContain(
       'keepalived',
     );
@@ -101,7 +106,7 @@ describe('an existing cluster', () => {
 
   test('directors can be replaced while no worker is Ready; their order and logins are no change', () => {
     const record = recordFor(lvsSpec(3, 4));
-    const state = { kind: 'degraded', away: [{ host: 'w1', how: 'not-ready' }] } as const;
+    const state: ClusterState = { kind: 'degraded', away: [{ host: 'w1', how: 'not-ready' }] };
     const changes = (spec: ClusterSpec) => changesBetween({ spec, record, state, observed: observedOf(spec) });
     expect(changes(lvsSpec(1, 2))).toMatchObject({ refused: [], scope: { settings: new Set(['directors']) } });
     const directors = lvsSpec(4, 3).directors?.map((one) => ({ ...one, port: 2222 }));
@@ -109,10 +114,13 @@ describe('an existing cluster', () => {
   });
 
   test('a master that leaves is taken out of every pool', () => {
-    const cluster = { ...foundWith(lvsSpec(3, 4)), directors: both };
-    const request = { operation: 'leave', ordered, nodes: ['m3'] } as const;
-    const answers = leave.asks?.(cluster, { ...request, nodes: ['m3'] }).map(() => ({ status: 0, output: '' })) ?? [];
-    const { steps } = planOf(cluster, leave.plan(cluster, { ...request, nodes: ['m3'] }, answers).steps);
+    // without a list of members, the record says who votes
+    const voting = (name: string) => ({ etcd: { ...memberOf(name, ['m1', 'm2', 'm3']), members: undefined } });
+    const cluster = { ...foundWith(lvsSpec(3, 4), { m1: voting('m1'), m2: voting('m2'), m3: voting('m3') }), directors: both };
+    const noPods = { status: 0, output: '{"items":[]}' };
+    const intent = leave.plan(cluster, { operation: 'leave', nodes: ['m3'] }, [noPods, noPods, noPods]);
+    const { steps } = planOf(cluster, intent.steps);
+    expect(intent.refused).toEqual([]);
     expect(onDirectors(steps).map((step) => configOf(step).match(/(?<=real_server )\S+/g))).toEqual([
       ['10.0.0.11', '10.0.0.12'],
       ['10.0.0.11', '10.0.0.12'],
@@ -121,7 +129,7 @@ describe('an existing cluster', () => {
 
   test('a reset cleans the directors, and names one that it does not reach', () => {
     const cluster = { ...foundWith(lvsSpec(3, 4)), directors: [runningDirector(3)] };
-    const { steps, warnings } = reset.plan(cluster, { operation: 'reset', ordered, cluster: 'demo' }, []);
+    const { steps, warnings } = reset.plan(cluster, { operation: 'reset', cluster: 'demo' }, []);
     expect(peersIn(planOf(cluster, steps).steps)).toEqual(['remove-director/lvs-10-0-0-3']);
     expect(warnings).toMatchObject([{ code: 'reset.unreached', host: 'lvs-10-0-0-4' }]);
   });

@@ -92,9 +92,9 @@ const inOrder = (drafts: readonly StepDraft[]): StepDraft[] =>
 
 /** In a step of its own: a step sends its blobs first, and the inventory would take them for the host's. */
 const marked = (cluster: string): Resource[] => [
-    { kind: 'inventory', directories: directorOwned.map(([directory]) => directory) },
-    { kind: 'file', path: layout.mark, mode: 0o600, content: `${cluster}\n` },
-    { kind: 'noted', settings: directorSysctls },
+  { kind: 'inventory', directories: directorOwned.map(([directory]) => directory) },
+  { kind: 'file', path: layout.mark, mode: 0o600, content: `${cluster}\n` },
+  { kind: 'noted', settings: directorSysctls },
 ];
 
 function installed({ bundle }: Site, node: Director): Resource[] {

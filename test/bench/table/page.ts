@@ -11,9 +11,9 @@ interface Goal {
 }
 
 const rows: readonly (readonly [Figure, what: string, goal?: Goal])[] = [
-  ['deploy', 'Deploy three masters and a worker', { most: 0.6, times: ['deploy', 'the script'] }],
+  ['deploy', 'Deploy three masters and a worker', { most: 0.45, times: ['deploy', 'the script'] }],
   ['deploy-and-tests', 'The same, with all tests of the new cluster'],
-  ['again', 'Apply again, with nothing to do', { most: 1.5 }],
+  ['again', 'Apply again, with nothing to do', { most: 1 }],
   ['steps', 'Sixty steps with nothing to do, on each of four nodes', { most: 1 }],
   ['one-fast', 'Send 400 MB to one node', { most: 1 / 0.9, times: ['one-fast', 'scp'] }],
   ['one-slow', 'The same over a line of 200 Mbit/s'],
@@ -71,6 +71,8 @@ ${lines(figures)}
 - [The playbook](../test/bench/ansible/deploy.yml) does the script's steps with Ansible's own modules: with pipelining, shared connections and
   20 forks, and without gathering facts. Python is put on the nodes before the time starts. It is not Kubespray, which does much more.
 - Barque also verifies the bundle, checks the hosts and their connections, and looks at every change again after making it.
+- A deployment keeps the lab's two processors 88 % busy, mostly with containerd, the API servers and etcd; Barque itself takes 7 % of that. The pause in a
+  master's join, at \`mark-control-plane\`, is the start of its own API server: its kubelet registers half a second after that.
 - The lab's nodes have zstd and openssl. Barque decompresses and hashes programs with them; a host without them needs longer.
 - For the sixty steps, the 400 MB and the connections, Barque's time starts when it is connected. The times of scp and Ansible include starting
   and connecting.
