@@ -144,6 +144,12 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
           .first()
           .waitFor({ state: 'detached' });
         await photograph(page, 'network-lvs', '.screen h1');
+        // practice connects to no real address
+        await page.locator('.rail a[href$="/nodes"]').click();
+        await page.getByRole('button', { name: /^Connect/ }).click();
+        await page.locator('.rail a[href$="/nodes"][data-state=done]').waitFor();
+        await page.locator('.rail a[href$="/confirm"]').click();
+        await page.getByText('A practice cluster cannot use LVS').waitFor();
         expect(complaints).toEqual([]);
       } finally {
         await close();

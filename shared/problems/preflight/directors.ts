@@ -54,6 +54,21 @@ export const directors = {
       ],
     }),
   }),
+  'check.director-practice': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'A practice cluster cannot use LVS',
+      found: 'directors, which are not simulated',
+      expected: 'another kind of endpoint',
+      remedies: ['Choose another one (`endpoint.kind`)'],
+    }),
+    zh: () => ({
+      what: '演练集群无法使用 LVS',
+      found: '配置了调度器，而演练不模拟调度器',
+      expected: '其他类型的 API 地址',
+      remedies: ['选择其他类型（`endpoint.kind`）'],
+    }),
+  }),
   'check.one-director': kind<Record<string, never>>({
     retry: false,
     en: () => ({

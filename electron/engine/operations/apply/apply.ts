@@ -13,10 +13,13 @@ import { prepareDeployment } from './plan.ts';
 import { specsIn } from '../../../../shared/cluster/record.ts';
 import { withDirectors } from '../../../../shared/spec/directors.ts';
 import { readRecord } from '../../workspace/record.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 
 /** Reconciles the cluster with its spec. If there is nothing to change, only the tests run. */
 export const prepareApply: Prepare<BundleFields> = async (request, context, signal) => {
   const { workspace, spec, yaml, bundle, accepted, reach, conceal, blocked, hide, stage } = context;
+  // their addresses would be real ones
+  if (workspace.cluster.practice && spec.directors) throw new ProblemError(problem('check.director-practice', {}));
   const fleet = await context.connect(withDirectors(spec, specsIn(await readRecord(workspace.dir))));
   const deployment = await prepareDeployment(
     { workspace, spec, bundle, fleet, accepted, secrets: reach.secrets, conceal, blocked },

@@ -70,8 +70,8 @@ function drilled({ outageMs = 1000, healsAfterMs = 15_000, holders = ['d1'], isL
         node: nodeOf('m1')[1],
         prove: () => Promise.resolve(void happened.push('healthy')),
         emit: (event) => {
- if (event.type === 'fault-measured') results.push(event.result);
-},
+          if (event.type === 'fault-measured') results.push(event.result);
+        },
       },
     );
   const verdict = () => drill.judged({ outcome: 'success', problems: [], skipped: [], steps: new Map(), notStarted: [] });
