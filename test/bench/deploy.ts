@@ -67,6 +67,8 @@ export async function byScript(stage: Stage, nodes: readonly LabNode[]): Promise
     nodes.filter((node) => node.role === role).map((node) => `${node.name}=${node.addresses[0] ?? ''}`);
   const args = ['external', version, virtualAddress(1), ...named('master'), '--', ...named('worker')];
   const ready = readyAt(stage, lab);
+  // after a failure nobody waits for it
+  ready.catch(() => undefined);
   const from = clock();
   const env = { ...process.env, NET: lab.net, KEY: files.key(lab), OFFLINE_FILES: offlineFiles };
   const child = spawn(script, args, { env, stdio: ['ignore', 'pipe', 'pipe'], signal });
@@ -86,6 +88,7 @@ export async function byScript(stage: Stage, nodes: readonly LabNode[]): Promise
 export async function byBarque(stage: Stage, nodes: readonly LabNode[]): Promise<Run & { readonly operator: Operator }> {
   const operator = await newOperator(stage, version, labSpec(nodes, { as: 'root', kubernetes: version }));
   const ready = readyAt(stage, stage.lab);
+  ready.catch(() => undefined);
   const from = clock();
   const ended = await operator.run('apply');
   if (ended.status !== 0) throw new Error(lastWords(ended));

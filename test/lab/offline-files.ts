@@ -25,6 +25,7 @@ export async function pack(stage: Stage, version: string, bundle: string, spec: 
     plugin: named('/flannel-cni-plugin:'),
   });
   await writeFile(join(directory, 'flannel.yaml'), manifest);
+  await writeFile(join(directory, 'pause-image'), named('/pause:'));
   return directory;
 }
 

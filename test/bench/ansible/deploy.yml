@@ -16,9 +16,9 @@
       copy: { src: '{{ item }}', dest: '/opt/cni/bin/{{ item | basename | replace("cni-", "") }}', mode: '0755' }
       loop: '{{ query("fileglob", offline ~ "/cni-*") | reject("search", "cni-flannel$") }}'
     - name: Configuration and images
-      copy: { src: '{{ item.src }}', dest: '{{ item.dest }}' }
+      copy: { src: '{{ item.src | default(omit) }}', content: '{{ item.content | default(omit) }}', dest: '{{ item.dest }}' }
       loop:
-        - { src: containerd.toml, dest: /etc/containerd/config.toml }
+        - { content: "{{ lookup('template', 'containerd.toml.j2') }}", dest: /etc/containerd/config.toml }
         - { src: containerd.service, dest: /etc/systemd/system/ }
         - { src: kubelet.service, dest: /etc/systemd/system/ }
         - { src: '{{ offline }}/images.tar', dest: /root/in/ }
