@@ -39,7 +39,7 @@ const setup: DrillSetup = {
 const healthCheck = { kind: 'proof', proof: { name: 'dns-settled' }, timeoutSeconds: 1 } as const;
 
 /** Keepalived is frozen on d2, which has the VIP. */
-function drilled({ outageMs = 1000, healsAfterMs = 15_000, holders = ['d1'], isLostOnce = false } = {}) {
+function drilled({ outageMs = 1000, healsAfterMs = 15_000, holders = (_: number) => ['d1'], isLostOnce = false } = {}) {
   const happened: string[] = [];
   const results: FaultResult[] = [];
   let injectedAt = Infinity;
@@ -49,7 +49,8 @@ function drilled({ outageMs = 1000, healsAfterMs = 15_000, holders = ['d1'], isL
   const nodeOf = (name: string) => {
     const node = new MemoryNode();
     node.run = ([program, ...args]) => {
-      if (program === 'ip') return { status: 0, output: (since() < 0 ? ['d2'] : holders).includes(name) ? ' 10.0.0.5/24' : '' };
+      if (program === 'ip')
+        return { status: 0, output: (since() < 0 ? ['d2'] : holders(since())).includes(name) ? ' 10.0.0.5/24' : '' };
       if (program === 'test' && losses-- > 0)
         throw new ProblemError(problem('ssh.connection-lost', { address: name, reason: 'closed' }));
       if (program === 'test') return { status: since() < healsAfterMs ? 0 : 1, output: '' };
@@ -95,9 +96,15 @@ test('an outage over its budget lets the drill go on, and fails it in the end', 
 });
 
 test('two holders of the VIP stop it, and what was measured is kept', async () => {
-  const { inject, results } = drilled({ holders: ['d1', 'd2'] });
+  const { inject, results } = drilled({ holders: () => ['d1', 'd2'] });
   await expect(inject()).rejects.toMatchObject(refusedWith('drill.split-brain'));
   expect(results).toHaveLength(1);
+});
+
+test('a VIP that is seen while it moves is no split brain', async () => {
+  const { inject, results } = drilled({ holders: (ms) => (ms < 12_500 ? ['d1', 'd2'] : ['d1']) });
+  await inject();
+  expect(results).toMatchObject([{ holders: ['d1'] }]);
 });
 
 test('a fault that does not heal stops it', async () => {

@@ -178,7 +178,7 @@ export class Drill {
       if (!isOfHost(fault) && elapsed > seconds + 8) throw new ProblemError(problem('drill.fault-active', {}, at));
       if (vip !== undefined && !isOfHost(fault) && elapsed > seconds - 3) {
         const hosts = (directors.length > 0 ? directors : nodes.filter(({ master }) => master)).map(({ name }) => name);
-        trial.holders ??= await holdersOf(this.nodes, hosts, vip, signal);
+        trial.holders ??= await settledHolders(() => holdersOf(this.nodes, hosts, vip, signal), signal);
       }
       await sleep(pollMs, undefined, { signal });
     }
@@ -205,6 +205,14 @@ export class Drill {
       }),
     };
   }
+}
+
+/** The hosts do not answer at the same instant, so a VIP that just moves is seen on two of them, or on none. */
+async function settledHolders(look: () => Promise<string[]>, signal: AbortSignal): Promise<string[]> {
+  const holders = await look();
+  if (holders.length === 1) return holders;
+  await sleep(2 * pollMs, undefined, { signal });
+  return look();
 }
 
 /** @throws {ProblemError} `drill.probe-failed`: a probe that fails anyway, or cannot be sent, would say nothing of the fault */

@@ -46,7 +46,8 @@ export interface Members {
 /**
  * keepalived.conf. The director that has the VIP keeps it while it can forward to a master.
  * - Two checks for each master. The kernel accepts a connection however busy the host is, so that check can be impatient: it finds a
- *   lost host in 1.3 s, before the third retransmission of a client. `/readyz` may take as long as an election in etcd.
+ *   lost host in 1.3 s, before the third retransmission of a client. `/readyz` may take as long as an election in etcd. It is refused twice within
+ *   the second in which a killed API server is away: its successor accepts connections long before it answers them.
  * - `alpha`: a master gets requests only once it has passed both.
  * - `rr`: by least connections, all new ones would go to a master that was just lost.
  * - `lvs_flush` removes what a killed Keepalived has left. A reload keeps the table and its connections.
@@ -67,10 +68,10 @@ export function directorConfiguration(service: VirtualService, members: Members,
                 path /readyz
                 status_code 200
             }
-            delay_loop 1
+            delay_loop 0.7
             connect_timeout 2
             retry 1
-            delay_before_retry 0.5
+            delay_before_retry 0.1
         }
     }
 `;
@@ -79,6 +80,7 @@ export function directorConfiguration(service: VirtualService, members: Members,
     process_names
     lvs_flush
     vrrp_version 3
+    vrrp_priority -20
     script_user root
     enable_script_security
 ${announcements}}
@@ -195,7 +197,6 @@ ExecStopPost=/bin/sh ${directorPaths.script} stopped
 KillMode=mixed
 Restart=always
 RestartSec=3
-Nice=-10
 
 [Install]
 WantedBy=multi-user.target

@@ -50,11 +50,11 @@ async function prepareSite(stage: Stage): Promise<Site> {
   return { cluster, whole: { ...cluster, nodes: [...cluster.nodes, ...directors], holders: 1 }, directors, writeSpec };
 }
 
-/** A real director does not wait for the processors of the masters. */
+/** A real director does not wait for the processors of the masters. Among sessions, the kernel goes by their autogroups. */
 const ownProcessors = ({ lab }: Stage): Promise<unknown> =>
   run('sh', [
     '-c',
-    'for vm; do renice -n -15 -p $(ls /proc/$(cat "$vm/pid")/task); done',
+    'for vm; do pid=$(cat "$vm/pid"); renice -n -15 -p $(ls /proc/$pid/task); until echo -19 >/proc/$pid/autogroup || [ ! -e /proc/$pid/autogroup ]; do sleep 0.2; done; done',
     'sh',
     ...vms.map((vm) => files.node(lab, vm)),
   ]);
