@@ -196,18 +196,18 @@ export const drillProblems = {
   'drill.split-brain': kind<{ fault: string; holders: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Not highly available: several masters took the VIP',
+      what: 'Not highly available: several hosts took the VIP',
       found: `${faultName(p.fault, 'en')}: the VIP on ${list(p.holders)}`,
       expected: 'exactly one holder',
       remedies: [
-        'Allow VRRP (IP protocol 112) between these masters in both directions. They keep the VIP until they hear each other',
+        'Allow VRRP (IP protocol 112) between these hosts in both directions. They keep the VIP until they hear each other',
       ],
     }),
     zh: (p) => ({
-      what: '不具备高可用：多台 master 同时持有虚拟 IP（脑裂）',
+      what: '不具备高可用：多台主机同时持有虚拟 IP（脑裂）',
       found: `${faultName(p.fault, 'zh')}：${list(p.holders, '、')} 都持有虚拟 IP`,
       expected: '只有一台持有',
-      remedies: ['请在这些 master 之间双向放行 VRRP（IP 协议 112）。在互通之前，它们会一直同时持有虚拟 IP'],
+      remedies: ['请在这些主机之间双向放行 VRRP（IP 协议 112）。在互通之前，它们会一直同时持有虚拟 IP'],
     }),
   }),
   'drill.no-vip': kind<{ fault: string }>({
