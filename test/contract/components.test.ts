@@ -25,8 +25,11 @@ interface Case {
 const casesOf = (group: string, all: readonly Component[], into: (spec: ClusterSpec, settings: object) => object): Case[] =>
   all.map(({ id }) => ({ title: `${group} ${id}`, change: (spec) => into(spec, { kind: id, ...required(spec)[id] }) }));
 
+/** The simulator has no directors. The lab's `lvs-members` takes a cluster with LVS through the same changes. */
+const simulatedEndpoints = endpointChoices.filter(({ runsOn }) => runsOn !== 'directors');
+
 const cases: readonly Case[] = [
-  ...casesOf('the endpoint', endpointChoices, (_, endpoint) => ({ endpoint })),
+  ...casesOf('the endpoint', simulatedEndpoints, (_, endpoint) => ({ endpoint })),
   ...Object.keys(balancers).map((balancer): Case => ({
     title: `the load balancer ${balancer}`,
     change: ({ endpoint }) => ({ endpoint: { ...endpoint, balancer } }),
