@@ -38,8 +38,10 @@ const setup: DrillSetup = {
 };
 const healthCheck = { kind: 'proof', proof: { name: 'dns-settled' }, timeoutSeconds: 1 } as const;
 
+const successor: (msSinceFault: number) => string[] = () => ['d1'];
+
 /** Keepalived is frozen on d2, which has the VIP. */
-function drilled({ outageMs = 1000, healsAfterMs = 15_000, holders = (_: number) => ['d1'], isLostOnce = false } = {}) {
+function drilled({ outageMs = 1000, healsAfterMs = 15_000, holders = successor, isLostOnce = false } = {}) {
   const happened: string[] = [];
   const results: FaultResult[] = [];
   let injectedAt = Infinity;
