@@ -19,12 +19,12 @@ export const endpoint: HostCheck = {
   },
 };
 
-/** @param masters those of the hosts that are to hold it */
+/** @param candidates the masters or directors that are to hold the VIP */
 export function vipFindings(
   vip: string,
   cluster: string,
   nodes: readonly SiteNode[],
-  masters: readonly SiteNode[],
+  candidates: readonly SiteNode[],
 ): Omit<Finding, 'check'>[] {
   const holders = nodes.filter((n) => n.facts.cards.some((c) => c.addresses.some((a) => a.address === vip)));
   const strangers = holders.filter((n) => n.facts.cluster !== cluster);
@@ -40,17 +40,17 @@ export function vipFindings(
           .flatMap((n) => n.facts.answering.filter(answers).map((a) => ({ n, a })))
           .slice(0, 1)
           .map(({ n, a }) => refusal(problem('check.vip-taken', { address: vip, mac: a.mac ?? '?' }, { host: n.name })));
-  const outside = masters.flatMap(({ name: host, card, nodeAddress, prefix }) => {
+  const outside = candidates.flatMap(({ name: host, card, nodeAddress, prefix }) => {
     const network = networkAround(`${nodeAddress}/${prefix}`);
     if (card === undefined || contains(network, vip)) return [];
     return [blocker(problem('check.vip-outside', { address: vip, network, card: card.name }, { host }))];
   });
-  const reserved = masters.flatMap((master) => reservedAt(master, vip)).slice(0, 1);
+  const reserved = candidates.flatMap((host) => reservedAt(host, vip)).slice(0, 1);
   return [...reserved, ...held, ...seen, ...outside];
 }
 
 /**
- * Addresses of a master's network that no host can have, or that its router has. A router that is silent or off cannot be
+ * Addresses of a host's network that no host can have, or that its router has. A router that is silent or off cannot be
  * detected otherwise.
  */
 function reservedAt({ name: host, card, nodeAddress, prefix, facts }: SiteNode, vip: string): Omit<Finding, 'check'>[] {
