@@ -6,9 +6,19 @@ import type { Director, Site } from './site.ts';
 export const wantedDirectors = ({ spec, directors = [] }: Pick<Site, 'spec' | 'directors'>): Director[] =>
   directors.filter(({ nodeAddress }) => directorAddresses(spec).includes(nodeAddress));
 
+type Reached = Pick<Site, 'spec' | 'cluster' | 'directors'>;
+
+/** Those with the cluster's mark. A former director that was cleaned and then made a node has it again, and is not among them. */
+export const markedDirectors = ({ spec, cluster, directors = [] }: Reached): Director[] =>
+  directors.filter(
+    (one) =>
+      one.facts.cluster === cluster &&
+      (isInstalled(one, cluster) || spec.nodes.every((node) => directorAddress(node) !== one.nodeAddress)),
+  );
+
 /** Those that are no longer in the spec, and still belong to the cluster. */
-export const leavingDirectors = ({ spec, cluster, directors = [] }: Pick<Site, 'spec' | 'cluster' | 'directors'>): Director[] =>
-  directors.filter(({ nodeAddress, facts }) => facts.cluster === cluster && !directorAddresses(spec).includes(nodeAddress));
+export const leavingDirectors = (site: Reached): Director[] =>
+  markedDirectors(site).filter(({ nodeAddress }) => !directorAddresses(site.spec).includes(nodeAddress));
 
 /** The addresses of the directors that were not reached, of the spec and of earlier ones. */
 export const unreachedDirectors = ({ spec, formerly, directors }: Pick<Site, 'spec' | 'formerly' | 'directors'>): string[] =>

@@ -5,6 +5,7 @@ import { card, siteWith } from '../../test/fixtures/findings.ts';
 import type { Director } from '../cluster/site.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { directors } from './directors.ts';
+import { clusterUid } from '../../test/fixtures/site.ts';
 
 const found = (reached: readonly Director[], spec = lvsSpec(3, 4), deployed?: ClusterSpec) =>
   directors
@@ -38,6 +39,16 @@ test('a single director, and one that is removed while it is not reached, are wa
   expect(found([runningDirector(3)], lvsSpec(3), lvsSpec(3, 4))).toEqual([
     'warning - check.one-director',
     'warning lvs-10-0-0-4 check.director-not-cleaned',
+  ]);
+});
+
+test('a former director can be a node once it was cleaned, even if the record still names it', () => {
+  const asNode = newDirector(11, { cluster: clusterUid, present: ['/etc/kubernetes/kubelet.conf'] });
+  const both = [runningDirector(3), runningDirector(4)];
+  const deployed = { ...lvsSpec(3, 4), directors: [...(lvsSpec(3, 4).directors ?? []), { address: '10.0.0.11', port: 22 }] };
+  expect(found([...both, asNode], lvsSpec(3, 4), deployed)).toEqual([]);
+  expect(found([...both, runningDirector(11)], lvsSpec(3, 4), deployed)).toEqual([
+    'blocker lvs-10-0-0-11 check.director-in-use kubernetes',
   ]);
 });
 

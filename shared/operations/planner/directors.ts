@@ -1,5 +1,5 @@
 import { archOf, imageOf } from '../../bundle/resources.ts';
-import { isUpdatable, leavingDirectors, lostDirectors, wantedDirectors } from '../../cluster/directors.ts';
+import { isUpdatable, leavingDirectors, lostDirectors, markedDirectors, wantedDirectors } from '../../cluster/directors.ts';
 import type { Director, Site } from '../../cluster/site.ts';
 import { endpointOf, hardeningOf } from '../../components/chosen.ts';
 import type { VirtualService } from '../../components/endpoint/endpoint.ts';
@@ -61,10 +61,8 @@ export const updatedDirectors = (site: Site, needs: readonly StepId[]): StepDraf
     }));
 
 /** Cleans every director that has this cluster's mark. */
-export const cleanedDirectors = ({ cluster, directors: all = [] }: Pick<Site, 'cluster' | 'directors'>): StepDraft[] =>
-  all
-    .filter(({ facts }) => facts.cluster === cluster)
-    .map((node) => ({ phase: 'leave', kind: directorSteps.remove, node, resources: removed }));
+export const cleanedDirectors = (site: Pick<Site, 'spec' | 'cluster' | 'directors'>): StepDraft[] =>
+  markedDirectors(site).map((node) => ({ phase: 'leave', kind: directorSteps.remove, node, resources: removed }));
 
 /** The health check of the directors that were reached; none without any. */
 export function directorsHealthy(
