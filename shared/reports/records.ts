@@ -44,8 +44,13 @@ export interface Tested {
 /** Where an export has the evidence of a run. */
 export const evidenceFiles = (run: string) => ({ journal: `journals/${run}.jsonl`, checks: `journals/${run}.checks.json` });
 
-export const nodeRows = (nodes: readonly ReportedNode[]) =>
-  nodes.map(({ name, address, roles, hardware }) => ({
+interface Hosts {
+  readonly nodes: readonly ReportedNode[];
+  readonly directors?: readonly ReportedNode[];
+}
+
+export const hostRows = ({ nodes, directors = [] }: Hosts) =>
+  [...nodes, ...directors].map(({ name, address, roles, hardware }) => ({
     name,
     address,
     roles: roles.join(', '),

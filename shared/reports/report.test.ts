@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { reduce } from '../operations/run/reduce.ts';
 import { initialRunState } from '../operations/run/state.ts';
 import type { RunEvent } from '../operations/run/event.ts';
-import { reportPage } from './html.ts';
+import { reportDrawing, reportPage } from './html.ts';
 import { readmeText } from './readme.ts';
 import { reportText } from './report.ts';
 import { reportWords } from './words.ts';
@@ -14,6 +14,12 @@ import { events, report } from './report.fixture.ts';
 describe('the report', () => {
   test.each(['en', 'zh'] as const)('has the text of the golden file (%s)', async (language) => {
     await expect(reportText(report, language)).toMatchFileSnapshot(`golden/report.${language}.md`);
+  });
+
+  test('lists the directors of LVS among the hosts, and draws them', () => {
+    const withLvs = { ...report, directors: [{ name: 'lvs-10-0-0-3', address: '10.0.0.3', roles: ['lvs'] }] };
+    expect(reportText(withLvs, 'en')).toContain('| lvs-10-0-0-3 | 10.0.0.3 | lvs |');
+    expect(reportDrawing(withLvs, 'en')).toContain('<title>LVS · 10.0.0.3</title>');
   });
 
   test('lists every passed test, also if nothing had to be changed for it', () => {

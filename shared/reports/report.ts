@@ -22,7 +22,7 @@ import {
   type Checked,
   checkRows,
   checksLead,
-  nodeRows,
+  hostRows,
   pointRows,
   renewalRows,
   type ReportedNode,
@@ -54,6 +54,8 @@ export interface Report {
   readonly project?: Project;
   /** With their addresses inside the cluster. */
   readonly nodes: readonly ReportedNode[];
+  /** Those of LVS, which the documents list after the nodes. */
+  readonly directors?: readonly ReportedNode[];
   /** Programs and images by name, with their versions. */
   readonly versions: readonly { readonly name: string; readonly version: string }[];
   readonly certificates: readonly CertificateSummary[];
@@ -80,7 +82,7 @@ export function reportText(report: Report, language: Language, reader: Reader = 
   const w = reportWords[language];
   const r = recordWords[language];
   const { made, owner = '' } = report;
-  const { cluster, practice, networks, nodes, versions, certificates, runs, unreadable = [], accepted, erasure, scan } = report;
+  const { cluster, practice, networks, versions, certificates, runs, unreadable = [], accepted, erasure, scan } = report;
   const drill = latestDrill(runs);
   const sections = [
     `# ${w.title(markdownCell(cluster.name))}`,
@@ -102,7 +104,7 @@ export function reportText(report: Report, language: Language, reader: Reader = 
         ],
       ),
     ),
-    section(w.nodes, tableOf(r.nodeColumns, nodeRows(nodes))),
+    section(w.nodes, tableOf(r.nodeColumns, hostRows(report))),
     section(r.openPoints, accepted.length === 0 ? w.noneAccepted : tableOf(r.pointColumns, pointRows(accepted, language))),
     section(r.renewals, tableOf(r.renewalColumns, renewalRows(certificates, owner, made, language))),
     ...recordSections(report, language),

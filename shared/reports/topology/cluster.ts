@@ -17,23 +17,35 @@ export interface DrawnCluster {
   /** Where the API is reached; empty if that is not decided. */
   readonly endpoint: string;
   readonly nodes: readonly DrawnNode[];
+  /** Those of LVS. */
+  readonly directors?: readonly DrawnNode[];
   /** In CIDR form. */
   readonly pods?: string;
   readonly services?: string;
 }
+
+export const drawnDirector = (address: string, state: DrawnState): DrawnNode => ({ name: 'LVS', address, master: false, state });
 
 /**
  * A cluster as its hosts last showed it. A host is only good if everything on it is. Before the cluster is finished, no host is good
  * or bad.
  * @param endpoint where the API is reached
  */
-export function drawnStatus({ state, hosts, nodes, etcd, apiServers, vip }: ClusterStatus, endpoint: string): DrawnCluster {
+export function drawnStatus(status: ClusterStatus, endpoint: string): DrawnCluster {
+  const { state, hosts, nodes, etcd, apiServers, vip, directors = [] } = status;
   const members = new Map(etcd.map((member) => [member.host, member]));
   const apis = new Map(apiServers.map(({ host, state }) => [host, state]));
   const ready = new Map(nodes?.map((node) => [node.name, node.ready]));
   const isUnfinished = state.kind === 'absent' || state.kind === 'begun';
+  const stateOf = (isReached: boolean, isGood: boolean): DrawnState =>
+    !isReached ? 'unknown' : isUnfinished ? 'planned' : isGood ? 'good' : 'bad';
+  const holding = (host: string): 'holds'[] => (vip?.holders.includes(host) ? ['holds'] : []);
   return {
     endpoint,
+    directors: directors.map(({ host, address, state: lvs, pool }) => ({
+      ...drawnDirector(address, stateOf(lvs !== 'unknown', pool.length === apiServers.length)),
+      also: holding(host),
+    })),
     nodes: hosts.map(({ name, address, nodeAddress = address, reached, belongs }): DrawnNode => {
       const member = members.get(name);
       const isGood =
@@ -45,8 +57,8 @@ export function drawnStatus({ state, hosts, nodes, etcd, apiServers, vip }: Clus
         name,
         address: nodeAddress,
         master: apis.has(name),
-        state: !reached ? 'unknown' : isUnfinished ? 'planned' : isGood ? 'good' : 'bad',
-        also: [...(leads(member) ? (['leads'] as const) : []), ...(vip?.holders.includes(name) ? (['holds'] as const) : [])],
+        state: stateOf(reached, isGood),
+        also: [...(leads(member) ? (['leads'] as const) : []), ...holding(name)],
       };
     }),
   };

@@ -1,6 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { DrawnNode, DrawnState } from './cluster.ts';
+import { observedOf, recordFor } from '../../../test/fixtures/cluster.ts';
+import { lvsSpec, runningDirector } from '../../../test/fixtures/directors.ts';
+import { clusterUid } from '../../../test/fixtures/site.ts';
+import { statusIn } from '../../cluster/status.ts';
+import { type DrawnNode, type DrawnState, drawnStatus } from './cluster.ts';
 import { drawingOf } from './drawing.ts';
 import { svgText } from './svg.ts';
 
@@ -16,6 +20,20 @@ test('a drawing shows the address, every node, and who has the address and leads
   for (const part of ['10.0.0.5:6443', '10.244.0.0/16', ...others.map(({ name }) => `>${name}<`)]) expect(text).toContain(part);
   expect(text).toContain('etcd leader, VIP');
   expect(text).toContain('<title>3 masters and 2 workers; the API is reached at 10.0.0.5:6443</title>');
+});
+
+test('with LVS, the API is reached through the director that has the VIP, and each director shows its state', () => {
+  const spec = lvsSpec(3, 4);
+  const status = statusIn(spec, clusterUid, {
+    ...{ record: recordFor(spec), observed: observedOf(spec), vipHolders: ['lvs-10-0-0-3'] },
+    ...{ directors: [runningDirector(3), runningDirector(4, [11])], problems: [], skipped: [], backups: [], mounts: new Map() },
+  });
+  const text = svgText(drawingOf(drawnStatus(status, '10.0.0.5:6443'), 'en'));
+  expect(text).toContain('<title>LVS · 10.0.0.3 · healthy · VIP</title>');
+  expect(text).toContain('<title>LVS · 10.0.0.4 · not healthy</title>');
+  expect(text).toContain('3 masters and 1 worker');
+  // from the VIP to that director, and on to each master
+  expect(text.match(/wire held/g)).toHaveLength(4);
 });
 
 test('of a large cluster those nodes are drawn that somebody must look at', () => {

@@ -11,7 +11,8 @@ const margin = 12;
 const width = perRow * (box.width + box.gap) - box.gap + 2 * margin;
 const middle = width / 2;
 const address = { top: 32, width: 220, height: 30 };
-const mastersTop = 96;
+/** Where the first row of hosts begins. */
+const hostsTop = 96;
 
 /** Colours on paper. In the interface the style sheet has its own for the same classes. */
 export const ink = { text: '#17212c', quiet: '#556372', line: '#8a97a6', accent: '#0f5d78' } as const;
@@ -24,11 +25,12 @@ const fills: Readonly<Record<DrawnState, readonly [fill: string, stroke: string]
 };
 export const fonts = "Inter, 'Segoe UI', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
-/** A drawing of a cluster with its state: who asks, the address, the masters, the workers, and the networks. */
+/** A drawing of a cluster with its state: who asks, the address, the directors, the masters, the workers, and the networks. */
 export function drawingOf(cluster: DrawnCluster, language: Language): Svg {
   const words = topologyWords[language];
-  const { endpoint, pods, services } = cluster;
+  const { endpoint, pods, services, directors = [] } = cluster;
   const [masters, workers] = [cluster.nodes.filter(({ master }) => master), cluster.nodes.filter(({ master }) => !master)];
+  const mastersTop = hostsTop + (directors.length === 0 ? 0 : heightOf(directors.length) + 26);
   const workersTop = mastersTop + heightOf(masters.length) + 22;
   const bottom = workersTop + heightOf(workers.length);
   const networks = [
@@ -36,6 +38,13 @@ export function drawingOf(cluster: DrawnCluster, language: Language): Svg {
     ...(services === undefined ? [] : [`${words.services} ${services}`]),
   ].join('   ·   ');
   const [drawnMasters, drawnWorkers] = [placed(masters, mastersTop), placed(workers, workersTop)];
+  const drawnDirectors = placed(directors, hostsTop);
+  const firstRow = (places: readonly Place[]): Place[] => places.filter(({ y }) => y === places[0]?.y);
+  const fromDirectors = drawnDirectors.flatMap((director) =>
+    firstRow(drawnMasters).map(({ x, y }) =>
+      wire(director.x + box.width / 2, director.y + box.height, x + box.width / 2, y, holds(director)),
+    ),
+  );
   return svg(
     'svg',
     {
@@ -61,11 +70,10 @@ export function drawingOf(cluster: DrawnCluster, language: Language): Svg {
     ...(networks === '' ? [] : [label(margin, bottom + 24, networks)]),
     label(middle, 16, words.clients, 'middle'),
     wire(middle, 22, middle, address.top),
-    ...drawnMasters
-      .filter(({ y }) => y === mastersTop)
-      .map(({ node, x }) =>
-        wire(middle, address.top + address.height, x + box.width / 2, mastersTop, node?.also?.includes('holds')),
-      ),
+    ...firstRow([...drawnDirectors, ...drawnMasters]).map((place) =>
+      wire(middle, address.top + address.height, place.x + box.width / 2, place.y, holds(place)),
+    ),
+    ...fromDirectors,
     svg(
       'g',
       { class: endpoint === '' ? 'vip missing' : 'vip' },
@@ -84,7 +92,7 @@ export function drawingOf(cluster: DrawnCluster, language: Language): Svg {
         endpoint === '' ? words.noAddress : endpoint,
       ),
     ),
-    ...[...drawnMasters, ...drawnWorkers].map((place) => drawnNode(place, language)),
+    ...[...drawnDirectors, ...drawnMasters, ...drawnWorkers].map((place) => drawnNode(place, language)),
   );
 }
 
@@ -95,6 +103,8 @@ interface Place {
   readonly x: number;
   readonly y: number;
 }
+
+const holds = ({ node }: Place): boolean => node?.also?.includes('holds') === true;
 
 const heightOf = (nodes: number): number => Math.ceil(Math.min(nodes, most) / perRow) * (box.height + box.gap);
 

@@ -15,7 +15,7 @@ import { wordDrawing } from './word-drawing.ts';
 import { drawingIn } from '../../../../shared/reports/html.ts';
 import { day, minute, zoneOf } from '../../../../shared/reports/local-time.ts';
 import { recordWords } from '../../../../shared/reports/record-words.ts';
-import { checkRows, checksLead, nodeRows, pointRows, renewalRows, testRows } from '../../../../shared/reports/records.ts';
+import { checkRows, checksLead, hostRows, pointRows, renewalRows, testRows } from '../../../../shared/reports/records.ts';
 import { drillSummary, faultRow, findingLines, latestDrill } from '../../../../shared/reports/drill/record.ts';
 import { timelineOf } from '../../../../shared/reports/drill/timeline.ts';
 
@@ -32,7 +32,7 @@ export interface OwnTemplate {
  */
 export function deliveryDocument(report: Report, language: Language, own?: OwnTemplate): Buffer {
   const w = reportWords[language];
-  const { cluster, practice, networks, nodes, versions, certificates, runs, unreadable = [], accepted } = report;
+  const { cluster, practice, networks, versions, certificates, runs, unreadable = [], accepted } = report;
   const finishing = finishingRun(runs);
   const { made, checked, tested = [], owner = '' } = report;
   const time = (at: number | undefined) => (at === undefined ? '' : minute(at, made));
@@ -65,7 +65,7 @@ export function deliveryDocument(report: Report, language: Language, own?: OwnTe
         })),
         ...unreadable.map((run) => ({ run, operation: '', begun: '', ended: '', outcome: w.unreadable })),
       ],
-      nodes: nodeRows(nodes),
+      nodes: hostRows(report),
       versions: versions.map(({ name, version }) => ({ name, version })),
       proofs: testRows(tested, made, language).map(({ purpose, ...rest }) => ({ proof: purpose, ...rest })),
       drill: [latestDrill(runs) ?? []].flat().map((run) => ({

@@ -26,6 +26,7 @@ import { choiceOf, networkChoices } from '../../../../shared/components/chosen.t
 import { unusedImages } from '../../../../shared/needs/unused-images.ts';
 import { type RunName, runNameOf } from '../../../../shared/operations/requests.ts';
 import { readProject } from '../../workspace/project.ts';
+import { directorAddress, directorRows } from '../../../../shared/spec/directors.ts';
 
 /** The content of a cluster's report, from its workspace only: the vault stays locked, and no host is contacted. */
 export async function gatherReport(workspace: Workspace, spec: ClusterSpec, signal: AbortSignal): Promise<Report> {
@@ -71,6 +72,7 @@ export async function gatherReport(workspace: Workspace, spec: ClusterSpec, sign
       roles,
       hardware: hardware.get(name),
     })),
+    directors: directorRows(spec).map((row) => ({ name: row.name, address: directorAddress(row), roles: ['lvs'] })),
     versions: await versionsOf(request?.bundle, spec, signal),
     certificates: summariesOf(spec, await savedCertificates(workspace)),
     runs,
