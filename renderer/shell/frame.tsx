@@ -6,6 +6,7 @@ import { useWords } from '../locales/language.tsx';
 import { shell } from '../locales/shell.ts';
 import { hashOf } from '../router/route.ts';
 import { useRoute } from '../router/use-route.tsx';
+import { ErrorBoundary } from './error-boundary.tsx';
 import { Header, type HeaderProps } from './header.tsx';
 
 /** The header, the sidebar of a cluster, and the main part, which gets the focus whenever the screen changes. */
@@ -45,7 +46,9 @@ export function Frame({
             <EngineLost at={0} />
           </div>
         )}
-        <Suspense fallback={<Loading />}>{children}</Suspense>
+        <ErrorBoundary screen={at}>
+          <Suspense fallback={<Loading />}>{children}</Suspense>
+        </ErrorBoundary>
       </main>
     </div>
   );

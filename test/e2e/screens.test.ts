@@ -154,6 +154,31 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     await other.close();
   });
 
+  test('a page that throws says so, and leaves the rest of the window usable', async () => {
+    const other = await newPage(opened);
+    await other.addInitScript(`{
+      const format = Object.getOwnPropertyDescriptor(Intl.DateTimeFormat.prototype, 'format').get;
+      Object.defineProperty(Intl.DateTimeFormat.prototype, 'format', {
+        get() { if (window.isBroken) throw new RangeError('planted'); return format.call(this); },
+      });
+    }`);
+    await other.goto(`${stage.url}?nodes=4&begin&steps=2&rate=4000${hashOf({ page: 'cluster', dir, step: 'nodes' })}`);
+    await other.locator('[role=grid]').waitFor();
+    const show = (step: 'backups' | 'nodes') =>
+      other.evaluate(`window.isBroken = true; window.location.hash = ${JSON.stringify(hashOf({ page: 'cluster', dir, step }))}`);
+    const crashed = other.getByRole('alert').filter({ hasText: 'RangeError: planted' });
+    await show('backups');
+    await crashed.waitFor();
+    await show('nodes');
+    await other.locator('[role=grid]').waitFor();
+    await show('backups');
+    await crashed.waitFor();
+    await other.evaluate('window.isBroken = false');
+    await crashed.getByRole('button', { name: 'Try again' }).click();
+    await other.locator('tbody tr').first().waitFor();
+    await other.close();
+  });
+
   test('the first page has the version, and refuses the name of another cluster', async () => {
     await open({ page: 'welcome' });
     await page.getByText('Barque 0.1.0').waitFor();
