@@ -50,11 +50,20 @@ async function prepareSite(stage: Stage): Promise<Site> {
   return { cluster, whole: { ...cluster, nodes: [...cluster.nodes, ...directors], holders: 1 }, directors, writeSpec };
 }
 
-/** A real director does not wait for the processors of the masters. Among sessions, the kernel goes by their autogroups. */
+/**
+ * A real director neither waits for the masters' processors nor takes them. So the emulators come first (among sessions, the kernel goes
+ * by their autogroups), but not on one processor: when both are busy, they would stop the masters and the measuring clients.
+ */
 const ownProcessors = ({ lab }: Stage): Promise<unknown> =>
   run('sh', [
     '-c',
-    'for vm; do pid=$(cat "$vm/pid"); renice -n -15 -p $(ls /proc/$pid/task); until echo -19 >/proc/$pid/autogroup || [ ! -e /proc/$pid/autogroup ]; do sleep 0.2; done; done',
+    `allowed=$(taskset -p $$); allowed=0x\${allowed##* }
+    for vm; do
+      pid=$(cat "$vm/pid")
+      taskset -a -p "$(printf %x $((allowed & (allowed - 1))))" $pid
+      renice -n -15 -p $(ls /proc/$pid/task)
+      until echo -19 >/proc/$pid/autogroup || [ ! -e /proc/$pid/autogroup ]; do sleep 0.2; done
+    done`,
     'sh',
     ...vms.map((vm) => files.node(lab, vm)),
   ]);
