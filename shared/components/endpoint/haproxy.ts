@@ -50,8 +50,8 @@ frontend health
 }
 
 /** The servers of a backend, one for each address. */
-export const haproxyServers = (addresses: readonly string[], port: number): string =>
-  [...new Set(addresses)].map((one) => `    server ${one} ${one}:${port}\n`).join('');
+export const haproxyServers = (addresses: readonly string[], port: number, options: readonly string[] = []): string =>
+  [...new Set(addresses)].map((one) => `    server ${[one, `${one}:${port}`, ...options].join(' ')}\n`).join('');
 
 /** A shell script that succeeds if HAProxy reaches an API server, and notes the revision that HAProxy runs with. */
 export function haproxyIsReady(of: Balancer): string {

@@ -17,7 +17,7 @@ export const balancer: Balancer = {
  *   gives a connection to the listener with the more specific address. So the port, the kubeconfigs and the certificates are the same with
  *   and without HAProxy, and if it ends, the master's own API server has the address again at once. No rule of a firewall is needed.
  * - `transparent`: the address is on one master only, but HAProxy waits on all of them.
- * - A master that was cut off is noticed after 6 s at most, then its connections are closed: clients would wait up to 45 s for an answer. Until
+ * - A master that was cut off is noticed after 2.5 s at most, then its connections are closed: clients would wait up to 45 s for an answer. Until
  *   then a new connection goes to another master after 0.5 s.
  * - If no master passes the check, the master's own API server gets the connections, as without HAProxy: on machines that are very busy all of them may
  *   be slow at once.
@@ -39,7 +39,7 @@ export const balancerConfiguration = (
 backend masters
     balance leastconn
     option httpchk GET /readyz
-    default-server check check-ssl verify required ca-file ${anchorInPod} inter 1s fall 2 rise 2 on-marked-down shutdown-sessions
+    default-server check check-ssl verify required ca-file ${anchorInPod} inter 1s fastinter 500ms fall 2 rise 2 on-marked-down shutdown-sessions
 ${haproxyServers(
   masters.flatMap(({ nodeAddress, gone }) => (gone ? [] : [nodeAddress])),
   port,

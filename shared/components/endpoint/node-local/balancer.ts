@@ -18,7 +18,8 @@ export const isReady = haproxyIsReady(balancer);
  * - Only programs on the node reach it.
  * - Every worker asks every master whether it is ready, so it asks only every 3 s: of 500 workers a master gets 170 requests a second. Failed
  *   connections count too, and then it asks every second. A new connection goes to another master after 0.5 s.
- * - `tcp-ut`: a connection ends when a master that was cut off has not acknowledged its data for 2 s, without waiting for the checks.
+ * - `tcp-ut`: a connection ends when a master that was cut off has not acknowledged its data for 1.5 s, without waiting for the checks.
+ *   HAProxy 2.6 ignores it in `default-server`. It also ends an upload that stalls, such as `kubectl cp`, so the balancer of a VIP has none.
  * - The checks trust any certificate: the balancer passes on encrypted connections, and the programs at their ends look at the certificates.
  */
 export const balancerConfiguration = (port: number, masters: readonly Peer[]): Configuration =>
@@ -31,9 +32,10 @@ export const balancerConfiguration = (port: number, masters: readonly Peer[]): C
 backend masters
     balance leastconn
     option httpchk GET /readyz
-    default-server check check-ssl verify none tcp-ut 2s inter 3s fastinter 1s fall 2 rise 2 observe layer4 on-error fastinter on-marked-down shutdown-sessions
+    default-server check check-ssl verify none inter 3s fastinter 1s fall 2 rise 2 observe layer4 on-error fastinter on-marked-down shutdown-sessions
 ${haproxyServers(
   masters.flatMap(({ nodeAddress, gone }) => (gone ? [] : [nodeAddress])),
   port,
+  ['tcp-ut 1500ms'],
 )}`,
   );

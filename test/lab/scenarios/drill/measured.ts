@@ -16,6 +16,9 @@ import { startWriters, writePeriodMs } from '../writer.ts';
 /** By how much the drill's figures may differ from those of the independent client, in ms. */
 const toleranceMs = 300;
 
+/** The longest outage of the API when a master is isolated, with an endpoint that Barque configures, in ms. */
+const failoverMs = 3000;
+
 export const resultsOf = ({ events }: Ended): FaultResult[] =>
   events.flatMap((event) => (event.type === 'fault-measured' ? [event.result] : []));
 
@@ -68,6 +71,14 @@ export async function passesBesideClient(
   });
   await stage.check(`${endpoint}: its figures are within ${toleranceMs} ms of the independent client's`, () => {
     assert.ok(differences.length > 0 && Math.max(...differences) <= toleranceMs, differences.map(Math.round).join(', '));
+    return Promise.resolve();
+  });
+  if (endpoint === 'external') return;
+  await stage.check(`${endpoint}: an isolated master interrupts no connection for more than ${failoverMs} ms`, () => {
+    const outages = resultsOf(ended)
+      .filter(({ fault }) => fault === 'master-network' || fault === 'backend-network')
+      .flatMap(({ probes }) => probes.filter(({ probe }) => probe.startsWith('api-')).map((one) => longestOutage(one)));
+    assert.ok(outages.length > 0 && Math.max(...outages) <= failoverMs, outages.join(', '));
     return Promise.resolve();
   });
 }
