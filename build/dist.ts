@@ -1,4 +1,5 @@
 // `npm run dist [-- PACKAGE...]`: the packages that users download, in dist/packages. Without names: all that can be made on this platform.
+import { spawnSync } from 'node:child_process';
 import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { sizeText } from '../shared/model/text/size.ts';
@@ -26,8 +27,13 @@ let packing: Promise<Packed> | undefined;
 const application = () =>
   (packing ??= packApplication(join(work, 'desktop'), { runtime: process.env['ELECTRON_OVERRIDE_DIST_PATH'] || undefined }));
 
+/** What linux-package.mjs runs. electron-builder would report a missing one only as a failed process. */
+const packagers: Readonly<Record<string, string>> = { deb: 'dpkg-deb', rpm: 'rpmbuild' };
+
 /** Makes the package in a folder of its own, because electron-builder writes other files beside it. */
 async function installer(target: string): Promise<string> {
+  const packager = packagers[target];
+  if (packager !== undefined && spawnSync(packager, ['--version']).error) throw new Error(`${packager} is not installed`);
   const folder = join(work, target);
   await rm(folder, { recursive: true, force: true });
   await (await application()).pack(target, folder);
