@@ -1,4 +1,7 @@
+import { layout } from '../model/layout.ts';
 import { kind, list } from './define.ts';
+
+const ctr = `${layout.bin}/ctr -a ${layout.containerdSocket} -n k8s.io images`;
 
 type Pods = { pods: readonly string[] };
 const some = (names: readonly string[], separator: string): string =>
@@ -248,6 +251,21 @@ export const leavingProblems = {
       found: some(p.claims, '、'),
       expected: '任意节点都能访问的存储卷',
       remedies: ['请先迁移数据；主机磁盘上的数据会保留在原处'],
+    }),
+  }),
+  'leave.local-images': kind<{ images: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'No other node has these images. Evicted pods start there only if they can pull them',
+      found: some(p.images, ', '),
+      expected: 'images that are in a registry, or on every worker',
+      remedies: [`Without a registry, copy them to the other workers first: \`${ctr} export\` here, \`${ctr} import\` there`],
+    }),
+    zh: (p) => ({
+      what: '其他节点上没有这些镜像，被驱逐的 Pod 只有在能拉取镜像时才能启动',
+      found: some(p.images, '、'),
+      expected: '镜像位于镜像仓库中，或每个 worker 上都有',
+      remedies: [`如无镜像仓库，请先复制到其他 worker：在此节点执行 \`${ctr} export\`，再到其他节点执行 \`${ctr} import\``],
     }),
   }),
   'leave.budget': kind<{ budgets: readonly string[] }>({

@@ -41,6 +41,7 @@ export const operationSamples = {
   'leave.balanced': [{ balancer: '10.0.0.5', address: '10.0.0.13' }],
   'leave.bare-pods': [{ pods: ['default/one-off'] }],
   'leave.scratch': [{ pods: ['default/cache-1', 'default/cache-2'] }],
+  'leave.local-images': [{ images: ['site.example/billing:4.2'] }],
   'leave.local-volumes': [{ claims: ['default/data-db-0'] }],
   'leave.budget': [{ budgets: ['default/web'] }],
   'leave.several-budgets': [{ pods: ['default/web-1 (web, frontend)'] }],

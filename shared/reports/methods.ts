@@ -174,8 +174,8 @@ export const testMethods: Readonly<Record<string, Method>> = {
     zh: ['执行健康检查', '除建议外没有发现问题'],
   },
   'system-pods-ready': {
-    en: ['List the pods of kube-system and of the pod network', 'Every pod that has not ended is Ready'],
-    zh: ['列出 kube-system 和网络插件的 Pod', '所有未结束的 Pod 均为 Ready'],
+    en: ['List the pods of the control plane, kube-proxy, CoreDNS and the pod network', 'Every pod that has not ended is Ready'],
+    zh: ['列出控制平面、kube-proxy、CoreDNS 和网络插件的 Pod', '所有未结束的 Pod 均为 Ready'],
   },
   'rolled-out': {
     en: ['Read the state of the DaemonSets', 'Every node has their latest pods'],

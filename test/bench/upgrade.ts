@@ -12,7 +12,7 @@ import { spansOf } from './spans.ts';
 
 // conda-forge's builds: somebody else's work, and no hour of compiling
 const from = condaForge.kubernetes;
-const minors = condaForgePath;
+const minors = [condaForgePath[0], condaForgePath[1], condaForgePath[2]] as const;
 const options = { masters: 3, workers: 2, etcd: 'stacked', as: 'root' } as const;
 const cases = [
   { what: 'one minor', count: 1, to: minors[0], goal: 0.7 },

@@ -71,6 +71,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   leave: [...cleaning, ...shared('operations/remove-node'), ...engine('resources/drained.ts')],
   reset: [...cleaning, ...shared('operations/reset')],
   upgrade: [...rolling, ...shared('operations/upgrade', 'catalog/upgrade-path.ts')],
+  life: shared('operations', 'health'),
   reboot: [...rolling, ...shared('operations/reboot'), ...engine('resources/rebooted.ts')],
   access: engine('ssh'),
   bastion: engine('ssh'),

@@ -5,9 +5,9 @@ import { repairRequest, replacementRuns } from '../../engine/use-cases/run-reque
 import { wayBack } from '../../engine/use-cases/going-back.ts';
 import { type Arguments, missing } from '../arguments.ts';
 import { exit } from '../exit.ts';
-import { openSession } from '../session.ts';
+import { openSession, type Session } from '../session.ts';
 import { untilOf } from '../until.ts';
-import type { Command } from './command.ts';
+import type { Command, Invocation } from './command.ts';
 import { dryRun } from './dry-run.ts';
 import { askName, runInTerminal } from './run.ts';
 
@@ -23,12 +23,16 @@ export const operationCommand =
     const until = untilOf(given.until);
     if (given.markdown && !given['dry-run']) throw missing('--dry-run');
     const session = await openSession(given, console, false, signal);
-    if (given['dry-run']) return dryRun(invocation, session, request);
-    const { confirmByName } = operationOf(request);
-    if (confirmByName && 'cluster' in request)
-      request = { ...request, cluster: await askName(invocation, confirmByName.prompt(session.spec.name)) };
-    return runInTerminal(invocation, session, request, { until });
+    if ('cluster' in request) request = { ...request, cluster: await confirmedName(invocation, session, request) };
+    return given['dry-run'] ? dryRun(invocation, session, request) : runInTerminal(invocation, session, request, { until });
   };
+
+/** The cluster's name as the operator types it, if the operation asks for that. A dry run asks nothing. */
+async function confirmedName(invocation: Invocation, { spec: { name } }: Session, request: AnyRequest): Promise<string> {
+  const { confirmByName } = operationOf(request);
+  if (confirmByName === undefined) return '';
+  return invocation.arguments['dry-run'] ? name : askName(invocation, confirmByName.prompt(name));
+}
 
 /** `barque repair`: by default with the bundle that was deployed. */
 export const repair: Command = async (invocation) => {
@@ -51,7 +55,9 @@ export const nodeReplace: Command = async (invocation) => {
   const session = await openSession(given, console, false, signal);
   const options = { ...session, allowUnsigned: given['allow-unsigned'] };
   for await (const { request, reach } of replacementRuns(options, operand.split(','), bundle, signal)) {
-    const end = await runInTerminal(invocation, { ...session, reach }, request);
+    const end = await runInTerminal(invocation, { ...session, reach }, request, {
+      isOneOfSeveral: request.operation === 'leave',
+    });
     if (end !== exit.success) return end;
   }
   return exit.success;
@@ -65,12 +71,15 @@ export const restore: Command = async (invocation) => {
   const asked = { operation: 'restore', backup: basename(operand), ordered: nameAt(new Date()), cluster: '' } as const;
   if (bundle === undefined) return operationCommand(() => asked)(invocation);
   const session = await openSession(given, console, false, signal);
-  const prompt = operationOf(asked).confirmByName?.prompt(session.spec.name);
-  const named = { ...asked, cluster: prompt ? await askName(invocation, prompt) : '' };
+  const named = { ...asked, cluster: await confirmedName(invocation, session, asked) };
   const { runs, notices } = await wayBack({ ...session, allowUnsigned: given['allow-unsigned'] }, named, bundle, signal);
   console.problems(notices);
   for (const { request, ...spec } of runs) {
-    const end = await runInTerminal(invocation, { ...session, ...spec }, request);
+    // the later runs can be planned only after the first
+    if (given['dry-run']) return dryRun(invocation, { ...session, ...spec }, request);
+    const end = await runInTerminal(invocation, { ...session, ...spec }, request, {
+      isOneOfSeveral: request.operation !== 'restore',
+    });
     if (end !== exit.success) return end;
   }
   return exit.success;

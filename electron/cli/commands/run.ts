@@ -23,6 +23,7 @@ const texts = {
     report: (path: string) => `The report is in ${path}`,
     skipped: (step: string, cost: string) => `Skipped: ${step}. ${cost}`,
     skippable: (flags: string) => `These failed steps can be skipped: ${flags}`,
+    again: 'Finished steps are kept. After removing the cause, give the same command again',
     resume: (flags: string) => `Finished steps are kept. After removing the cause, continue with: barque resume ${flags}`,
   },
   zh: {
@@ -36,6 +37,7 @@ const texts = {
     report: (path: string) => `报告位于 ${path}`,
     skipped: (step: string, cost: string) => `已跳过：${step}。${cost}`,
     skippable: (flags: string) => `失败的步骤中可以跳过：${flags}`,
+    again: '已完成的步骤会保留。排除故障后，再次执行同一命令即可继续',
     resume: (flags: string) => `已完成的步骤会保留。排除故障后继续：barque resume ${flags}`,
   },
 };
@@ -44,16 +46,20 @@ const texts = {
 export const askName = async ({ arguments: given, console, signal }: Invocation, prompt: Words): Promise<string> =>
   (given.confirm ?? (console.interactive ? await console.line(prompt[console.language], signal) : '')).trim();
 
+interface TerminalOptions {
+  readonly speed?: number;
+  readonly skipped?: readonly Skip[];
+  readonly until?: Date | undefined;
+  /** The command has further runs, which `resume` would not start. */
+  readonly isOneOfSeveral?: boolean;
+}
+
 /** Runs any request in the terminal: prints what it will do, asks for consent, and shows its progress and its end. */
 export async function runInTerminal(
   { arguments: given, console, signal }: Invocation,
   session: Session,
   asked: AnyRequest,
-  {
-    skipped,
-    until,
-    speed,
-  }: { readonly speed?: number; readonly skipped?: readonly Skip[]; readonly until?: Date | undefined } = {},
+  { skipped, until, speed, isOneOfSeveral = false }: TerminalOptions = {},
 ): Promise<Exit> {
   const { language } = console;
   const say = texts[language];
@@ -103,7 +109,9 @@ export async function runInTerminal(
       const path = await (await import('../../engine/use-cases/drill.ts')).saveDrillReport(session.workspace, run);
       if (path !== undefined) progress.note(say.report(path));
     }
-    for (const line of await lastLines(request, end, session, language, signal)) progress.note(line);
+    const last =
+      isOneOfSeveral && end.outcome !== 'success' ? [say.again] : await lastLines(request, end, session, language, signal);
+    for (const line of last) progress.note(line);
     return exit[end.outcome];
   } finally {
     progress.end();

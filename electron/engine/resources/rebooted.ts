@@ -36,7 +36,9 @@ async function reconcile({ requested, pending }: RebootedResource, { node, signa
     // systemctl also fails if a shutdown is under way already
     while (!deadline.passed) {
       await sleep(node.pace.pauseMs(1000), undefined, { signal });
-      await node.ask([paths([pending])], signal);
+      const [[state]] = await node.ask([paths([pending])], signal);
+      // it has booted between two looks
+      if (state?.type === 'missing') return undefined;
     }
   } catch (error) {
     if (!(error instanceof ProblemError)) throw error;

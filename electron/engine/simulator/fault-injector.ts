@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { layout } from '../../../shared/model/layout.ts';
 import { autoRenewal } from '../../../shared/templates/auto-renewal.ts';
 import { writeData } from './etcd/data-directory.ts';
 import { foundEtcd } from './cluster/etcd.ts';
@@ -7,6 +8,7 @@ import { settingsOfPod, settingsOfUnit } from './etcd/settings.ts';
 import { fill } from './etcd/space.ts';
 import { expireCertificates } from './expiry.ts';
 import { cutPower, start } from './host/power.ts';
+import { registerKubelet } from './kubernetes/registration.ts';
 import type { Host } from './program/program.ts';
 import { installDebian } from './machine/bare-debian.ts';
 import { startUnit, stopUnit } from './host/services.ts';
@@ -32,6 +34,11 @@ export interface FaultInjector {
   readonly muteKubelet: (isMuted: boolean) => void;
   /** Gives it another host name until its next start. */
   readonly rename: (hostname: string) => void;
+  /** The names of its images. */
+  readonly images: () => string[];
+  readonly importImage: (name: string) => void;
+  /** Joins the cluster without Barque, with the kubelet, the credentials and the images of a worker. */
+  readonly joinLike: (worker: string) => void;
   readonly cutPower: () => void;
   /** Turns the power on again; resolves when the host has booted. */
   readonly start: () => Promise<void>;
@@ -95,6 +102,9 @@ export const faultInjectorOf = (host: Host): FaultInjector => {
     reportAddress: (address) => change(() => void (machine.reportedAddress = address)),
     muteKubelet: (isMuted) => change(() => void (machine.isKubeletMuted = isMuted)),
     rename: (hostname) => change(() => void machine.sysctls.set('kernel/hostname', hostname)),
+    images: () => [...machine.images.keys()],
+    importImage: (name) => change(() => void machine.images.set(name, { digest: `sha256:${'0'.repeat(64)}`, pinned: false })),
+    joinLike: (worker) => change(() => joinLike(host, worker)),
     cutPower: () => cutPower(cluster, machine),
     start: () => start(host),
     reinstall: async () => {
@@ -129,4 +139,14 @@ function replaceEtcd({ machine, cluster }: Host): void {
   }
   cluster.etcds.set(etcd.key, etcd);
   machine.etcd = undefined;
+}
+
+function joinLike({ machine, cluster }: Host, name: string): void {
+  const worker = cluster.machines.get(name);
+  if (!worker) throw new RangeError(`no practice host ${name}`);
+  for (const path of ['/etc/kubernetes/kubelet.conf', `${layout.bin}/kubelet`])
+    machine.files.write(path, 0o700, worker.files.text(path) ?? '');
+  for (const [image, kept] of worker.images) machine.images.set(image, kept);
+  machine.setUnit(layout.kubeletUnit, { active: 'active', enabled: true, runs: `${layout.bin}/kubelet` });
+  registerKubelet(cluster, machine);
 }

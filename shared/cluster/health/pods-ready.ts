@@ -63,3 +63,10 @@ export const readyPodsIn = (answer: string): ReadyPod[] =>
 /** How many pods in an answer to `podsQuery` are Ready: `11/12 Ready`. */
 export const readyPods = (answer: string): string =>
   `${answer.match(/^\S+ \w* True\b/gm)?.length ?? 0}/${answer.match(/^\S+ /gm)?.length ?? 0} Ready`;
+
+/** An answer to `podsQuery` with only the static pods, and those of the workloads with these names. */
+export const onlyPodsOf = (answer: string, workloads: readonly string[]): string =>
+  [...answer.matchAll(podLine)]
+    .filter(([, name = '', , , node = '']) => name.endsWith(`-${node}`) || workloads.some((one) => name.startsWith(`${one}-`)))
+    .map(([line]) => `${line}\n`)
+    .join('');

@@ -12,10 +12,14 @@ export const daemonSetsQuery = (namespace: string): readonly string[] => {
  * The DaemonSets that do not have an available pod of their latest version on every node yet. Unreadable lines of an answer to
  * `daemonSetsQuery` are ignored; a number that is 0 may be missing.
  */
-export const notRolledOut = (answer: string, except: readonly string[] = []): string[] =>
+export const notRolledOut = (answer: string, except: readonly string[] = [], only?: readonly string[]): string[] =>
   bounded(
     [...answer.matchAll(/^([a-z0-9.-]{1,253}) (\d*) (\d*) (\d*) (\d*) (\d*)$/gm)].flatMap(([, name = '', ...numbers]) => {
       const [generation, observed, desired, updated, available] = numbers.map(Number);
-      return except.includes(name) || (generation === observed && desired === updated && desired === available) ? [] : [name];
+      return except.includes(name) ||
+        only?.includes(name) === false ||
+        (generation === observed && desired === updated && desired === available)
+        ? []
+        : [name];
     }),
   );

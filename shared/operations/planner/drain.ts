@@ -9,6 +9,7 @@ import {
   volumesQuery,
 } from '../../cluster/eviction.ts';
 import { evictedAnnotation, evictedQuery } from '../../cluster/health/workloads.ts';
+import { imagesOnlyOn, nodeImagesIn, nodeImagesQuery } from '../../cluster/node-images.ts';
 import { layout } from '../../model/layout.ts';
 import type { KubeNode } from '../../model/observed.ts';
 import type { StepId } from '../../plan/plan.ts';
@@ -39,7 +40,10 @@ export const drainOf = (
 
 /** The input of `drainCosts`, from the master `host`. */
 export const drainQueries = (host: string, nodes: readonly DrainedNode[]): HostQuery[] =>
-  [volumesQuery, budgetsQuery, ...nodes.map(({ hostname }) => podsQuery(hostname))].map((argv) => ({ host, argv }));
+  [volumesQuery, budgetsQuery, ...nodes.map(({ hostname }) => podsQuery(hostname)), nodeImagesQuery].map((argv) => ({
+    host,
+    argv,
+  }));
 
 export interface DrainOptions {
   /** Whether pods without a controller may be lost. */
@@ -55,14 +59,18 @@ export interface DrainOptions {
 /** What draining these nodes would lose or wait for. A query that failed is no proof that it loses nothing. */
 export function drainCosts(
   nodes: readonly DrainedNode[],
-  [volumes, budgets, ...pods]: readonly HostQueryResult[],
+  [volumes, budgets, ...answers]: readonly HostQueryResult[],
   { losePods = false, isOff = false, seconds = drainSeconds, now = Infinity }: DrainOptions,
 ): Pick<Intent, 'refused' | 'warnings'> {
+  const pods = answers.slice(0, nodes.length);
+  const nodeImages = nodeImagesIn(answers[nodes.length]?.output ?? '');
   const costs = nodes.flatMap(({ name: host, hostname }, at): Problem[] => {
     const claims = claimsBoundTo(hostname, volumes?.output ?? '');
     const eviction = isOff ? undefined : evictionOf(pods[at]?.output ?? '', budgets?.output ?? '');
     const { bare = [], scratch = [], budgets: holding = [], overlapping = [] } = eviction ?? {};
     const [stuck, slow] = eviction ? [stuckPods(eviction, now), slowPods(eviction, seconds)] : [[], []];
+    const evicted = eviction?.leaving.map(({ name }) => name) ?? [];
+    const images = imagesOnlyOn(hostname, nodeImages, pods[at]?.output ?? '', { evicted, localClaims: claims });
     return [
       ...(bare.length > 0 && !losePods ? [problem('leave.bare-pods', { pods: bare }, { host })] : []),
       ...(holding.length > 0 ? [problem('leave.budget', { budgets: holding }, { host })] : []),
@@ -71,6 +79,7 @@ export function drainCosts(
       ...(slow.length > 0 ? [problem('leave.long-grace', { pods: slow, seconds }, { host })] : []),
       ...(scratch.length > 0 ? [problem('leave.scratch', { pods: scratch }, { host })] : []),
       ...(claims.length > 0 ? [problem('leave.local-volumes', { claims }, { host })] : []),
+      ...(images.length > 0 ? [problem('leave.local-images', { images }, { host })] : []),
     ];
   });
   const ofPods = [['poddisruptionbudgets', budgets] as const, ...pods.map((answer) => ['pods', answer] as const)];

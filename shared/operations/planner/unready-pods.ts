@@ -14,7 +14,7 @@ export const unreadyPodsQuery = (host: string): HostQuery => ({ host, argv: [...
 
 export interface UnreadyPods {
   readonly warnings: readonly Problem[];
-  /** The same steps, with health checks that do not wait for these pods. */
+  /** The same steps, with health checks that do not wait for these pods. They do wait for the site's other pods in kube-system. */
   readonly excusedIn: (steps: readonly StepDraft[]) => StepDraft[];
 }
 
@@ -45,8 +45,9 @@ export function unreadyPods(
     // an application's own check is about what this run installs
     if (proof.name !== 'rolled-out' && (proof.name !== 'system-pods-ready' || proof.of)) return resource;
     const own = pods.filter(({ namespace }) => proof.namespaces.includes(namespace));
+    if (proof.name === 'system-pods-ready')
+      return answer?.status === 0 ? { ...resource, proof: { ...proof, except: own.map(patternOf), only: undefined } } : resource;
     if (own.length === 0) return resource;
-    if (proof.name === 'system-pods-ready') return { ...resource, proof: { ...proof, except: own.map(patternOf) } };
     const except = own.flatMap((pod) => (pod.owner?.kind === 'DaemonSet' && !isNetwork(pod) ? [pod.owner.name] : []));
     return { ...resource, proof: { ...proof, except } };
   };

@@ -16,10 +16,22 @@ import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 import { directors, directorsHealthy } from './directors.ts';
 
+/**
+ * The workloads that Barque has put into kube-system. The site's own may be broken for reasons that no run mends.
+ * Undefined if the site's own pod network is there, whose names are not known.
+ */
+export function systemWorkloads({ network: { plugin } }: Site['spec']): string[] | undefined {
+  const { namespaces, watching } = networkOf(plugin);
+  return namespaces.length === 0 && watching === undefined
+    ? undefined
+    : ['kube-proxy', 'coredns', ...(watching ? ['canal', ...watching] : [])];
+}
+
 /** Every system pod is Ready, except those on nodes that are offline. */
 export const systemPodsReady = ({ spec, nodes, away }: Pick<Site, 'spec' | 'nodes' | 'away'>): HealthCheck => ({
   name: 'system-pods-ready',
   namespaces: ['kube-system', ...networkOf(spec.network.plugin).namespaces],
+  only: systemWorkloads(spec),
   hosts: healthCheckHosts(nodes),
   ...(away.length > 0 && { away: away.map(({ hostname }) => hostname) }),
 });

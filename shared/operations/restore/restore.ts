@@ -65,7 +65,6 @@ export const restore: Planner<RestoreRequest> = {
     );
     const later = answers.slice(2 * reached.length + absentMasters(cluster).length);
     const versions = otherVersions(cluster, from, later.slice(0, reached.length));
-    // a restore may be meant to mend the pod network, so that is waited for
     const unready = unreadyPods(cluster, later[reached.length], true);
     const refused = [
       // one that has begun must come to its end
@@ -105,7 +104,8 @@ export const restore: Planner<RestoreRequest> = {
         ...unready.warnings,
         ...consequences(changes, leftOut),
       ],
-      steps: unready.excusedIn(restoreSteps(cluster, changes)),
+      // the backup's pods are not those that were listed, so only Barque's own are waited for
+      steps: restoreSteps(cluster, changes),
       backup: begunWith === undefined && hasPresentData(cluster) ? 'if-etcd-answers' : 'none',
       begun: (kept) => ({ ...withSettingsOf(from, kept), restore: { ordered, revision: String(revision) } }),
       after: (kept) => kept,

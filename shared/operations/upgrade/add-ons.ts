@@ -18,6 +18,7 @@ import { kubectl } from '../planner/drain.ts';
 import { rollOutSeconds } from '../planner/reconfigure/reconfigure.ts';
 import { healthCheck } from '../planner/renew/parts.ts';
 import type { Stage } from '../planner/sequence.ts';
+import { systemWorkloads } from '../planner/verify.ts';
 import type { AnswerTo } from './installed.ts';
 import * as kinds from './steps.ts';
 
@@ -94,7 +95,7 @@ export function addOnStages(site: Site, answerTo: AnswerTo): Stage[] {
         kind: rolledOut,
         node: first,
         risk: 'read-only',
-        resources: [healthCheck({ name: 'rolled-out', namespaces }, rollOutSeconds(nodes.length))],
+        resources: [healthCheck({ name: 'rolled-out', namespaces, only: systemWorkloads(spec) }, rollOutSeconds(nodes.length))],
       },
     ],
   });

@@ -40,6 +40,8 @@ export type HealthCheck =
       /** On these hosts, a pod counts as Ready only if the containers that its status names still run. */
       readonly hosts?: readonly HealthCheckHost[];
       readonly except?: readonly UnreadyPod[];
+      /** In kube-system, nothing is expected but of static pods and of the workloads with these names. */
+      readonly only?: readonly string[] | undefined;
     }
   /** Every node has the latest pods of all DaemonSets in these namespaces. */
   | {
@@ -47,6 +49,8 @@ export type HealthCheck =
       readonly namespaces: readonly string[];
       /** The names of DaemonSets of which nothing is expected. */
       readonly except?: readonly string[];
+      /** In kube-system, nothing is expected of other DaemonSets. */
+      readonly only?: readonly string[] | undefined;
     }
   /** The workloads that were evicted from this Kubernetes node have as many Ready pods as before its drain. */
   | {

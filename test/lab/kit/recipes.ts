@@ -40,8 +40,8 @@ export const kubernetesPrograms = {
 
 /** The version whose Kubernetes and Helm the kit takes from conda-forge: these builds are somebody else's work. */
 export const condaForge = { kubernetes: '1.30.3', helm: '3.18.5' } as const;
-/** The way across etcd 3.5 to 3.6 begins with these, which are also conda-forge's. */
-export const condaForgePath = ['1.31.4', '1.32.3', '1.33.4'] as const;
+/** Upgrades begin with these, which are also conda-forge's. */
+export const condaForgePath = ['1.31.4', '1.32.3', '1.33.4', '1.34.3'] as const;
 
 /** Kubernetes' programs, from upstream's own main packages. */
 export function kubernetes(version: string): Recipe {

@@ -18,6 +18,7 @@ import { hostile } from './hostile.ts';
 import { firewall, firewallStacked } from './firewall.ts';
 import { killed } from './killed.ts';
 import { leave } from './leave.ts';
+import { lives } from './life/life.ts';
 import { manifests } from './manifests/manifests.ts';
 import { matrix } from './matrix/matrix.ts';
 import { members, membersStacked } from './members/members.ts';
@@ -116,6 +117,7 @@ export const scenarios: readonly Scenario[] = [
   upgradeOldEtcd,
   upgradeEqualsNew,
   upgradeInUse,
+  ...lives,
   rebootVm,
   nodeLocal,
   ...endpoints,

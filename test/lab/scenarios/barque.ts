@@ -31,6 +31,8 @@ export interface Ended {
   readonly warnings: readonly z.infer<typeof warning>[];
   /** The steps of `barque plan`. */
   readonly plan: readonly z.infer<typeof plannedStep>[];
+  /** What it says to people besides. */
+  readonly notes: readonly string[];
   readonly stderr: string;
 }
 
@@ -76,13 +78,7 @@ export function startBarque(lab: Lab, args: readonly string[], options: BarqueOp
     env: { ...process.env, ...trusting(lab) },
     ...(signal && { signal }),
   });
-  const told = {
-    events: new Array<RunEvent>(),
-    problems: new Array<Problem>(),
-    warnings: new Array<z.infer<typeof warning>>(),
-    plan: new Array<z.infer<typeof plannedStep>>(),
-  };
-  const strange: string[] = [];
+  const { told, strange, read } = jsonOutput(onEvent);
   let stderr = '';
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
     stderr += text;
@@ -90,19 +86,7 @@ export function startBarque(lab: Lab, args: readonly string[], options: BarqueOp
   });
   child.stdout.setEncoding('utf8').on('data', (text: string) => onText?.(text));
   const lines = createInterface({ input: child.stdout });
-  lines.on('line', (line) => {
-    const event = runEvent.safeParse(parsed(line));
-    if (event.success) {
-      told.events.push(event.data);
-      onEvent?.(event.data);
-      return;
-    }
-    const { data } = report.safeParse(parsed(line));
-    if (data === undefined) strange.push(line.slice(0, 300));
-    else if (data.type === 'problems') told.problems.push(...data.problems);
-    else if (data.type === 'warnings') told.warnings.push(...data.findings);
-    else if (data.type === 'plan') told.plan.push(...data.steps);
-  });
+  lines.on('line', read);
   const drained = new Promise((resolve) => lines.once('close', resolve));
   const ended = new Promise<Ended>((resolve, reject) => {
     child.once('error', reject);
@@ -118,6 +102,33 @@ export function startBarque(lab: Lab, args: readonly string[], options: BarqueOp
   // the error is reported to whoever waits for the result later
   ended.catch(() => undefined);
   return { ended, kill: (how = 'SIGKILL') => void child.kill(how) };
+}
+
+/** Collects the lines of `--json`. Those of an unknown form are `strange`. */
+export function jsonOutput(onEvent: BarqueOptions['onEvent']) {
+  const told = {
+    events: new Array<RunEvent>(),
+    problems: new Array<Problem>(),
+    warnings: new Array<z.infer<typeof warning>>(),
+    plan: new Array<z.infer<typeof plannedStep>>(),
+    notes: new Array<string>(),
+  };
+  const strange: string[] = [];
+  const read = (line: string): void => {
+    const event = runEvent.safeParse(parsed(line));
+    if (event.success) {
+      told.events.push(event.data);
+      onEvent?.(event.data);
+      return;
+    }
+    const { data } = report.safeParse(parsed(line));
+    if (data === undefined) strange.push(line.slice(0, 300));
+    else if (data.type === 'problems') told.problems.push(...data.problems);
+    else if (data.type === 'warnings') told.warnings.push(...data.findings);
+    else if (data.type === 'plan') told.plan.push(...data.steps);
+    else told.notes.push(data.line);
+  };
+  return { told, strange, read };
 }
 
 function parsed(line: string): unknown {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { inLab, labSpec, sshArgv, type LabNode } from '../lab.ts';
+import { inLab, labSpec, onNode, sshArgv, type LabNode } from '../lab.ts';
 import { pack } from '../offline-files.ts';
 import type { Kubectl } from './kubectl.ts';
 import type { Cluster } from './proofs.ts';
@@ -19,7 +19,7 @@ for plugin in cni-*; do install -m 755 "$plugin" "/opt/cni/bin/\${plugin#cni-}";
 cat > /etc/containerd/config.toml <<'X'
 version = 3
 [plugins.'io.containerd.cri.v1.images'.pinned_images]
-sandbox = "registry.k8s.io/pause:3.10.1"
+sandbox = "PAUSE"
 [plugins.'io.containerd.cri.v1.runtime']
 restrict_oom_score_adj = true
 [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc]
@@ -27,6 +27,7 @@ runtime_type = "io.containerd.runc.v2"
 [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc.options]
 SystemdCgroup = true
 X
+sed -i "s|PAUSE|$(cat pause-image)|" /etc/containerd/config.toml
 cat > /etc/systemd/system/containerd.service <<'X'
 [Service]
 Type=notify
@@ -54,10 +55,9 @@ systemctl enable -q --now containerd
 systemctl enable -q kubelet
 ctr -n k8s.io images import images.tar >/dev/null`;
 
-/**
- * Joins a machine with the command from `barque join-command`. It is prepared by hand and has its own containerd. When it is
- * Ready and runs a pod of the pod network, it is removed from the cluster.
- */
+const podsOn = ({ name }: LabNode): string[] => ['get', 'pods', '-A', '--field-selector', `spec.nodeName=${name}`];
+
+/** Joins a machine with the command from `barque join-command`. It is prepared by hand and has its own containerd. */
 export async function joinByHand(stage: Stage, cluster: Cluster, node: LabNode, line: string, kubectl: Kubectl): Promise<void> {
   const { lab, signal } = stage;
   const offlineFiles = await pack(stage, cluster.version, cluster.operator.bundle, labSpec(cluster.nodes));
@@ -70,11 +70,13 @@ export async function joinByHand(stage: Stage, cluster: Cluster, node: LabNode, 
   const ready = async () =>
     (await kubectl(['wait', 'node', node.name, '--for', 'condition=Ready', '--timeout', '5s'])) || undefined;
   await until(`${node.name} is Ready`, 120, ready, signal);
-  const itsPods = ['get', 'pods', '-A', '--field-selector', `spec.nodeName=${node.name}`];
-  const running = async () => /kube-flannel.*Running/.test(await kubectl(itsPods)) || undefined;
+  const running = async () => /kube-flannel.*Running/.test(await kubectl(podsOn(node))) || undefined;
   await until(`${node.name} runs a pod of the network`, 120, running, signal);
+}
+
+export async function removeByHand({ lab, signal }: Stage, node: LabNode, kubectl: Kubectl): Promise<void> {
   await kubectl(['delete', 'node', node.name]);
-  await on('systemctl disable -q --now kubelet');
-  const gone = async () => (await kubectl([...itsPods, '-o', 'name'])) === '' || undefined;
+  await onNode(lab, node.name, 'systemctl disable -q --now kubelet');
+  const gone = async () => (await kubectl([...podsOn(node), '-o', 'name'])) === '' || undefined;
   await until(`the pods of ${node.name} are gone`, 180, gone, signal);
 }

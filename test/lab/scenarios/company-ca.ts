@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { inLab, labSpec, list, onNode, secretsFile, virtualAddress, type LabNode } from '../lab.ts';
 import { succeeds } from '../command.ts';
 import { program } from './barque.ts';
-import { joinByHand } from './by-hand.ts';
+import { joinByHand, removeByHand } from './by-hand.ts';
 import { type Company, newCompany } from './company.ts';
 import { applyAgain, changedSteps, prepare, succeeded } from './deploy.ts';
 import { type Kubectl, kubectlOutside } from './kubectl.ts';
@@ -62,9 +62,10 @@ export const companyCa: Scenario = {
     const everybody = await list(stage.lab);
     const byHand = everybody.filter(({ name }) => name === 'w3');
     for (const node of byHand)
-      await step('a worker that somebody prepared without Barque joins by the line that join-command prints', async () =>
-        joinByHand(stage, cluster, node, (await barque(stage, cluster, ['join-command'])).trim(), kubectl),
-      );
+      await step('a worker that somebody prepared without Barque joins by the line that join-command prints', async () => {
+        await joinByHand(stage, cluster, node, (await barque(stage, cluster, ['join-command'])).trim(), kubectl);
+        await removeByHand(stage, node, kubectl);
+      });
     assert.equal(byHand.length, 1);
 
     await step('25 hours later the old join credential is refused', () => oldCredential(stage, cluster));

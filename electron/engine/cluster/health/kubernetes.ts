@@ -2,7 +2,7 @@ import { layout } from '../../../../shared/model/layout.ts';
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
 import { unmet } from '../../../../shared/problems/unmet.ts';
 import { nodesNotReady, nodesOf, nodesQuery } from '../../../../shared/cluster/health/nodes-ready.ts';
-import { podsNotReady, podsQuery, readyPods, readyPodsIn } from '../../../../shared/cluster/health/pods-ready.ts';
+import { onlyPodsOf, podsNotReady, podsQuery, readyPods, readyPodsIn } from '../../../../shared/cluster/health/pods-ready.ts';
 import { daemonSetsQuery, notRolledOut } from '../../../../shared/cluster/health/rolled-out.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { Node } from '../../node/node.ts';
@@ -67,7 +67,7 @@ export function systemPodsReady(
   healthCheck: Extract<HealthCheck, { name: 'system-pods-ready' }>,
   connected: Nodes,
 ): HealthProbe {
-  const { namespaces, away, of, hosts = [], except = [] } = healthCheck;
+  const { namespaces, away, of, hosts = [], except = [], only } = healthCheck;
   const exceptIn = (namespace = '') => except.filter((pod) => pod.namespace === namespace);
   // one pod only: kubectl waits for several in turn, with requests for each, and at five requests a second
   let watching: ReturnType<typeof watchPod> = [];
@@ -75,11 +75,15 @@ export function systemPodsReady(
     if (!node.pace.isSlow) await node.ask(watching.slice(0, 1), signal);
     const ask = (namespace: string) => node.ask([run(10, kubectl(...podsQuery(namespace)))], signal);
     const answers = (await concurrently(namespaces, 2, ask)).flat();
-    const found = answers.map(({ status, output }, at) => ({
-      namespace: namespaces[at] ?? '',
-      output,
-      waiting: status === 0 ? podsNotReady(output, away, of, exceptIn(namespaces[at])) : [unmet('api-silent')],
-    }));
+    const found = answers.map(({ status, output: all }, at) => {
+      const namespace = namespaces[at] ?? '';
+      const output = only && namespace === 'kube-system' ? onlyPodsOf(all, only) : all;
+      return {
+        namespace,
+        output,
+        waiting: status === 0 ? podsNotReady(output, away, of, exceptIn(namespace)) : [unmet('api-silent')],
+      };
+    });
     saw?.(found.map(({ namespace, output }) => `${namespace}: ${readyPods(output)}`).join(', '));
     watching = found.flatMap(({ namespace, output, waiting }) => watchPod(namespace, output, waiting));
     const notReady = found.flatMap(({ waiting }) => waiting);
@@ -91,13 +95,15 @@ export function systemPodsReady(
 
 /** Every node has the latest pods of all DaemonSets in these namespaces. */
 export const rolledOut =
-  (node: Node, { namespaces, except }: Extract<HealthCheck, { name: 'rolled-out' }>): HealthProbe =>
+  (node: Node, { namespaces, except, only }: Extract<HealthCheck, { name: 'rolled-out' }>): HealthProbe =>
   async (signal) => {
     const answers = await node.ask(
       namespaces.map((namespace) => run(10, kubectl(...daemonSetsQuery(namespace)))),
       signal,
     );
-    return answers.flatMap((answer) => (answer.status === 0 ? notRolledOut(answer.output, except) : [unmet('api-silent')]));
+    return answers.flatMap(({ status, output }, at) =>
+      status === 0 ? notRolledOut(output, except, namespaces[at] === 'kube-system' ? only : undefined) : [unmet('api-silent')],
+    );
   };
 
 /** Both pods of CoreDNS start on whichever node is Ready first, and nothing in Kubernetes moves them later. */

@@ -42,6 +42,8 @@ export interface KubeNode {
   readonly taints: readonly Taint[];
   /** They are not saved: Barque keeps them only while a node is drained. */
   readonly annotations?: Readonly<Record<string, string>>;
+  /** Its latest drain, which is not saved either: when it was, and when the node was uncordoned afterwards. */
+  readonly drained?: { readonly at: number; readonly until?: number };
 }
 
 /** What a test has filled an etcd with, in bytes. It is part of the data, so a snapshot keeps it. */

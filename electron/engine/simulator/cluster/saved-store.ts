@@ -33,7 +33,7 @@ export type SavedStore = z.infer<typeof savedStore>;
 
 export const savedStoreOf = (store: KubeStore) => ({
   revision: store.revision,
-  nodes: [...store.nodes.values()].map(({ annotations: _unsaved, ...node }) => ({
+  nodes: [...store.nodes.values()].map(({ annotations: _unsaved, drained: _forgotten, ...node }) => ({
     ...node,
     labels: { ...node.labels },
     taints: [...node.taints],

@@ -1,3 +1,5 @@
+import { kubeadmTags, releaseOf } from '../../../../shared/catalog/releases.ts';
+import { repositories } from '../../../../shared/catalog/repositories.ts';
 import { reachApi } from '../kubernetes/reach-api.ts';
 import type { KubeObject } from '../cluster/kube-store.ts';
 import { servedEtcd } from '../etcd/running.ts';
@@ -54,7 +56,9 @@ export async function init(call: Call, documents: InitDocuments, ignored: readon
   );
   print('[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to get nodes\n');
   await takes(call, 1_500);
-  apply(object('apps/v1', 'Deployment', 'coredns'));
+  const release = releaseOf(version.replace(/^v/, ''));
+  const dns = { name: 'coredns', image: `${repositories.coredns}:${release ? kubeadmTags(release).coredns : 'latest'}` };
+  apply({ ...object('apps/v1', 'Deployment', 'coredns'), spec: { template: { spec: { containers: [dns] } } } });
   print('[addons] Applied essential addon: CoreDNS\n');
   apply({
     ...object('apps/v1', 'DaemonSet', 'kube-proxy'),

@@ -78,6 +78,7 @@ export function nodeObject(view: KubeView, node: KubeNode): KubeObject & { reado
         { type: 'Hostname', address: node.name },
       ],
       conditions: conditionsOf(view, node),
+      images: [...(machine?.images.keys() ?? [])].map((image) => ({ names: [image], sizeBytes: 1024 })),
       nodeInfo: {
         kubeletVersion: upgraded === undefined ? node.version : `v${upgraded}`,
         kernelVersion: practiceKernel,
@@ -113,7 +114,7 @@ export function podObject(cluster: PracticeCluster, pod: Pod): KubeObject & { re
       ...withLabels(pod.name, pod.namespace, pod.labels),
       ...{ ownerReferences: [{ kind: pod.owner, name: pod.ownerName, controller: true }] },
     },
-    spec: { nodeName: pod.node },
+    spec: { ...pod.spec, nodeName: pod.node },
     status: {
       phase: ready ? 'Running' : 'Pending',
       conditions: [condition('Ready', ready)],

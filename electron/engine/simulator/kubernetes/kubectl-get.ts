@@ -25,6 +25,7 @@ export const kinds: Readonly<Record<string, string>> = {
   deployments: 'Deployment',
   deploy: 'Deployment',
   statefulsets: 'StatefulSet',
+  persistentvolumes: 'PersistentVolume',
   secret: 'Secret',
   secrets: 'Secret',
   service: 'Service',
@@ -40,7 +41,15 @@ export const kinds: Readonly<Record<string, string>> = {
 };
 
 const paths: Readonly<Record<string, string>> = { daemonset: 'daemonset.apps', deployment: 'deployment.apps' };
-const clusterWide = ['Node', 'Namespace', 'ClusterRole', 'ClusterRoleBinding', 'StorageClass', 'IngressClass'];
+const clusterWide = [
+  'Node',
+  'Namespace',
+  'PersistentVolume',
+  'ClusterRole',
+  'ClusterRoleBinding',
+  'StorageClass',
+  'IngressClass',
+];
 
 /** The kind of a type, which may also be KIND.GROUP. */
 export const kindOf = (type: string): string => kinds[type] ?? type.replace(/\..*/, '');

@@ -1,4 +1,6 @@
 import { z } from 'zod';
+import { isObject } from '../../../../shared/model/merge.ts';
+import { type Json, json } from '../../../../shared/model/scalars.ts';
 import { jsonIn } from '../../../../shared/model/text/json.ts';
 import type { Call } from '../program/program.ts';
 import type { KubeView } from './kube-view.ts';
@@ -8,7 +10,7 @@ import { cordon, isCordoned } from './pods.ts';
 const operations = z.array(z.object({ op: z.string(), path: z.string(), value: z.unknown().optional() }));
 const labelPath = '/metadata/labels/';
 
-/** `patch node NAME --type=json`, for cordons and labels; `patch daemonset|deployment NAME`, which replaces its `spec`. */
+/** `patch node NAME --type=json`, for cordons and labels; `patch daemonset|deployment NAME`, as a strategic merge patch. */
 export function patch(
   { print, complain }: Call,
   { cluster, etcd: { store } }: KubeView,
@@ -20,7 +22,8 @@ export function patch(
   if (type !== 'node') {
     const kept = store.object(type, line.option('--namespace'), name);
     if (!kept) return refuse(`${type}s "${name}" not found`);
-    store.put({ ...kept.object, ...z.object({ spec: z.unknown() }).parse(given) }, cluster.clock.now());
+    const spec = strategic(json.parse(kept.object.spec ?? {}), z.object({ spec: json }).parse(given).spec);
+    store.put({ ...kept.object, spec }, cluster.clock.now());
   } else {
     const node = store.nodes.get(name);
     if (!node) return refuse(`nodes "${name}" not found`);
@@ -34,9 +37,25 @@ export function patch(
       else if (op === 'add') labels.set(path.slice(labelPath.length), String(value));
       else if (!labels.delete(path.slice(labelPath.length))) return refuse('unable to remove a nonexistent key');
     }
-    store.putNode({ ...node, taints, labels: Object.fromEntries(labels) });
+    const changed = { ...node, taints, labels: Object.fromEntries(labels) };
+    const { drained } = node;
+    const returns = drained && drained.until === undefined && !isCordoned(changed);
+    store.putNode(returns ? { ...changed, drained: { ...drained, until: cluster.clock.now() } } : changed);
   }
   cluster.tell();
   print(`${type}/${name} patched\n`);
   return 0;
+}
+
+const nameOf = (item: Json): Json | undefined => (isObject(item) ? item['name'] : undefined);
+
+/** Maps are merged, and lists by the names of their items. */
+function strategic(before: Json | undefined, change: Json): Json {
+  if (Array.isArray(before) && Array.isArray(change) && change.every((item) => nameOf(item) !== undefined)) {
+    const items = new Map(before.map((item) => [nameOf(item), item]));
+    for (const item of change) items.set(nameOf(item), strategic(items.get(nameOf(item)), item));
+    return [...items.values()];
+  }
+  if (!isObject(before) || !isObject(change)) return change;
+  return { ...before, ...Object.fromEntries(Object.entries(change).map(([key, value]) => [key, strategic(before[key], value)])) };
 }

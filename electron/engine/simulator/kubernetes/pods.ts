@@ -17,28 +17,43 @@ export interface Pod {
   readonly node: string;
   readonly labels: Readonly<Record<string, string>>;
   /** What creates it again. */
-  readonly owner: 'Node' | 'DaemonSet' | 'ReplicaSet';
+  readonly owner: 'Node' | 'DaemonSet' | 'ReplicaSet' | 'StatefulSet';
   readonly ownerName: string;
   readonly readyAt: number | undefined;
+  /** Whether a disruption budget refuses its eviction. */
+  readonly isHeld?: boolean;
+  /** What the forecast of a drain reads of it. */
+  readonly spec?: object | undefined;
   /** Its running container; only for static pods, since no others are queried. `started` is in seconds since the epoch. */
   readonly container?: { readonly id: string; readonly started: number } | undefined;
 }
 
-/** The relevant parts of a DaemonSet or a Deployment: its images, and the nodes that it is limited to. */
+/** The relevant parts of a workload: its images, and the nodes that it is limited to. */
 const workload = z.object({
   template: z.object({
     metadata: z.object({ labels: z.record(z.string(), z.string()) }).optional(),
     spec: z.object({
-      containers: z.array(z.object({ image: z.string() })),
+      containers: z.array(
+        z.object({
+          image: z.string(),
+          imagePullPolicy: z.string().optional(),
+          command: z.array(z.string()).optional(),
+          readinessProbe: z.object({ initialDelaySeconds: z.number().default(0) }).optional(),
+        }),
+      ),
+      nodeSelector: z.record(z.string(), z.string()).optional(),
+      tolerations: z.array(z.object({ key: z.string().optional(), effect: z.string().optional() })).default([]),
       volumes: z.array(z.object({ hostPath: z.object({ path: z.string() }).optional() })).default([]),
       affinity: z
         .object({
           nodeAffinity: z.object({
-            requiredDuringSchedulingIgnoredDuringExecution: z.object({
-              nodeSelectorTerms: z.array(
-                z.object({ matchFields: z.array(z.object({ values: z.array(z.string()) })).default([]) }),
-              ),
-            }),
+            requiredDuringSchedulingIgnoredDuringExecution: z
+              .object({
+                nodeSelectorTerms: z.array(
+                  z.object({ matchFields: z.array(z.object({ values: z.array(z.string()) })).default([]) }),
+                ),
+              })
+              .optional(),
           }),
         })
         .optional(),
@@ -92,6 +107,7 @@ export function podsOf(view: KubeView): Pod[] {
     ...nodes.flatMap((node) => staticPods(view, node)),
     ...store.objectsOf('DaemonSet').flatMap((kept) => daemonPods(view, nodes, kept)),
     ...store.objectsOf('Deployment').flatMap((kept) => deployedPods(view, nodes, kept)),
+    ...store.objectsOf('StatefulSet').flatMap((kept) => statefulPods(view, kept)),
   ];
 }
 
@@ -145,14 +161,19 @@ export function daemonPods(view: KubeView, nodes: readonly KubeNode[], kept: Kep
 
 /** The nodes that the pods of a workload may run on; undefined for all. */
 function boundTo(kept: Kept): ReadonlySet<string> | undefined {
-  const affinity = workloadOf(kept)?.template.spec.affinity;
-  const terms = affinity?.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms ?? [];
+  const { affinity, nodeSelector } = workloadOf(kept)?.template.spec ?? {};
+  const hostname = nodeSelector?.['kubernetes.io/hostname'];
+  if (hostname !== undefined) return new Set([hostname]);
+  const terms = affinity?.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
   const names = terms.flatMap(({ matchFields }) => matchFields.flatMap(({ values }) => values));
   return names.length === 0 ? undefined : new Set(names);
 }
 
 /** Whether a node gets no new pods. */
 export const isCordoned = ({ taints }: KubeNode): boolean => taints.some(({ key }) => key === cordon.key);
+/** Whether it was drained, and is cordoned since. */
+export const isDrained = (node: KubeNode): boolean =>
+  isCordoned(node) && node.drained !== undefined && node.drained.until === undefined;
 export const cordon = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' } as const;
 
 const budget = z.object({
@@ -176,27 +197,85 @@ const isHeld = ({ etcd }: KubeView, namespace: string | undefined, labels: Reado
 
 const replicas = z.object({ replicas: z.int().min(0).max(100) });
 
-/** The replicas run on the first node that is Ready and accepts them. They leave a cordoned node as soon as they may. */
+const replicasOf = ({ object }: Kept): number => replicas.safeParse(object.spec).data?.replicas ?? 2;
+
+/** Whether a node has the images that a workload never pulls. */
+const hasImages = (view: KubeView, node: KubeNode, kept: Kept): boolean =>
+  (workloadOf(kept)?.template.spec.containers ?? []).every(
+    ({ image, imagePullPolicy }) => imagePullPolicy !== 'Never' || view.machineOf(node)?.images.has(image),
+  );
+
+/** When a replica is Ready that could start at this moment; never if its command is `false`. */
+function replicaReadyAt(view: KubeView, node: KubeNode, kept: Kept, moment: number | undefined): number | undefined {
+  const containers = workloadOf(kept)?.template.spec.containers ?? [];
+  if (!hasImages(view, node, kept) || containers.some(({ command }) => command?.[0] === 'false')) return undefined;
+  const delay = Math.max(0, ...containers.map(({ readinessProbe }) => readinessProbe?.initialDelaySeconds ?? 0));
+  return after(latest(kept.since, moment), durations.coredns + 1000 * delay);
+}
+
+/**
+ * The replicas run on the first node that is Ready and accepts them, if possible a worker with their images. They leave a cordoned node as
+ * soon as they may; the only one with their images, when it is drained. One that tolerates the cordon is replaced there by a drain.
+ */
 function deployedPods(view: KubeView, nodes: readonly KubeNode[], kept: Kept): Pod[] {
   const { metadata } = kept.object;
   const labels = { 'k8s-app': metadata.name };
   const bound = boundTo(kept);
+  const spec = workloadOf(kept)?.template.spec;
   const hash = `${suffix(metadata.name)}0000`;
   const stays = isHeld(view, metadata.namespace, labels);
+  const tolerates = spec?.tolerations.some(({ key, effect }) => key === undefined && effect === undefined) === true;
+  const isDns = metadata.name === 'coredns';
+  const rank = (node: KubeNode): number => (isDns ? 0 : 2 * Number(!hasImages(view, node, kept)) + Number(node.controlPlane));
+  const needs = (node: KubeNode): boolean =>
+    hasImages(view, node, kept) && !nodes.some((other) => other !== node && hasImages(view, other, kept));
   const ready = nodes
-    .filter((node) => bound?.has(node.name) !== false && (stays || !isCordoned(node)))
+    .filter(
+      (node) => bound?.has(node.name) !== false && (stays || tolerates || !isCordoned(node) || (needs(node) && !isDrained(node))),
+    )
     .map((node) => ({ node, at: nodeReadyAt(view, node) }))
     .filter(({ at }) => reached(view.cluster, at))
-    .sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
-  // CoreDNS has an anti-affinity
-  const placeOf = (replica: number) => ready[metadata.name === 'coredns' ? replica % ready.length : 0];
-  return Array.from({ length: replicas.safeParse(kept.object.spec).data?.replicas ?? 2 }, (_, replica) => ({
-    namespace: metadata.namespace ?? 'default',
-    name: `${metadata.name}-${hash}-${suffix(`${metadata.name} ${replica}`)}`,
-    node: placeOf(replica)?.node.name ?? '',
-    labels: { ...labels, 'pod-template-hash': hash },
-    owner: 'ReplicaSet',
-    ownerName: `${metadata.name}-${hash}`,
-    readyAt: after(latest(kept.since, placeOf(replica)?.at), durations.coredns),
-  }));
+    .sort((a, b) => rank(a.node) - rank(b.node) || (a.at ?? 0) - (b.at ?? 0));
+  return Array.from({ length: replicasOf(kept) }, (_, replica) => {
+    // CoreDNS has an anti-affinity
+    const { node, at } = ready[isDns ? replica % ready.length : 0] ?? {};
+    const evicted = tolerates ? node?.drained?.at : undefined;
+    return {
+      namespace: metadata.namespace ?? 'default',
+      name: `${metadata.name}-${hash}-${suffix(`${metadata.name} ${replica}${evicted ?? ''}`)}`,
+      node: node?.name ?? '',
+      labels: { ...labels, 'pod-template-hash': hash },
+      owner: 'ReplicaSet',
+      ownerName: `${metadata.name}-${hash}`,
+      readyAt: node && replicaReadyAt(view, node, kept, latest(at, evicted ?? 0)),
+      isHeld: stays,
+      spec: spec && { containers: spec.containers, nodeSelector: spec.nodeSelector },
+    };
+  });
+}
+
+const localVolume = z.object({
+  claimRef: z.object({ name: z.string() }),
+  nodeAffinity: z.object({
+    required: z.object({
+      nodeSelectorTerms: z.array(z.object({ matchExpressions: z.array(z.object({ values: z.array(z.string()) })) })),
+    }),
+  }),
+});
+
+/** Each replica runs on the node of its local volume. After a drain it is Pending until that node is uncordoned. */
+function statefulPods(view: KubeView, kept: Kept): Pod[] {
+  const { store } = view.etcd;
+  const { name, namespace = 'default' } = kept.object.metadata;
+  const volumes = store.objectsOf('PersistentVolume').flatMap(({ object }) => localVolume.safeParse(object.spec).data ?? []);
+  return Array.from({ length: replicasOf(kept) }, (_, replica) => {
+    const volume = volumes.find(({ claimRef }) => claimRef.name.endsWith(`-${name}-${replica}`));
+    const home = store.nodes.get(volume?.nodeAffinity.required.nodeSelectorTerms[0]?.matchExpressions[0]?.values[0] ?? '');
+    const node = home && !isDrained(home) ? home : undefined;
+    return {
+      ...{ namespace, name: `${name}-${replica}`, node: node?.name ?? '', labels: { 'k8s-app': name } },
+      ...{ owner: 'StatefulSet' as const, ownerName: name },
+      readyAt: node && replicaReadyAt(view, node, kept, latest(nodeReadyAt(view, node), node.drained?.until ?? 0)),
+    };
+  });
 }

@@ -13,6 +13,7 @@ import { kernelSettings } from '../prepare.ts';
 import { api, of, healthCheck } from '../renew/parts.ts';
 import type { StepDraft } from '../step.ts';
 import { renamedLeaves } from './renamed-leaves.ts';
+import { systemWorkloads } from '../verify.ts';
 
 /** The settings that the kubelet's configuration was last made from. */
 const settings = `${layout.config}/kubelet.yaml`;
@@ -69,7 +70,15 @@ export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: re
           ? [
               healthCheck({ name: 'api-servers-ready', servers: [api(site, node)] }, 120),
               // its own pods only: another node may be what this change is to fixed
-              healthCheck({ name: 'system-pods-ready', namespaces: ['kube-system'], away: othersThan(site, node) }, 240),
+              healthCheck(
+                {
+                  name: 'system-pods-ready',
+                  namespaces: ['kube-system'],
+                  away: othersThan(site, node),
+                  only: systemWorkloads(spec),
+                },
+                240,
+              ),
             ]
           : []),
       ],

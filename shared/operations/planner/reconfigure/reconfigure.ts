@@ -18,6 +18,7 @@ import { atFirst, secretsRewritten } from './encryption.ts';
 import { changeQuota } from './etcd.ts';
 import { changeKubelets } from './kubelets.ts';
 import { changeLabels } from './labels.ts';
+import { systemWorkloads } from '../verify.ts';
 
 /** Settings that kubeadm reads from the cluster: when a master joins, and when the cluster is upgraded. */
 const ofKubeadm: readonly Followed[] = [
@@ -129,7 +130,13 @@ export function rolledOut({ spec, nodes, first }: Site, steps: readonly StepDraf
       node: first,
       needs: idsOf(rolling),
       risk: 'read-only',
-      resources: [{ kind: 'proof', proof: { name: 'rolled-out', namespaces }, timeoutSeconds: rollOutSeconds(nodes.length) }],
+      resources: [
+        {
+          kind: 'proof',
+          proof: { name: 'rolled-out', namespaces, only: systemWorkloads(spec) },
+          timeoutSeconds: rollOutSeconds(nodes.length),
+        },
+      ],
     },
   ];
 }

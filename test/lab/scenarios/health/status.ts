@@ -16,9 +16,13 @@ export type Health = z.infer<typeof statusLine>['health'] & { readonly exitStatu
 export async function healthOf({ lab, signal }: Stage, { workspace, secrets }: Operator): Promise<Health> {
   const argv = [process.execPath, program, 'status', '-w', workspace, '--secrets', secrets, '--json'];
   const lines = (await inLab(lab, ['sh', '-c', '"$@"; echo $?', 'sh', ...argv], { signal })).trim().split('\n');
+  return healthIn(lines, Number(lines.at(-1)));
+}
+
+export function healthIn(lines: readonly string[], exitStatus: number): Health {
   const line = lines.find((one) => one.startsWith('{"type":"status"'));
   assert.ok(line !== undefined, lines.join('\n'));
-  return { ...statusLine.parse(JSON.parse(line)).health, exitStatus: Number(lines.at(-1)) };
+  return { ...statusLine.parse(JSON.parse(line)).health, exitStatus };
 }
 
 export const described = ({ severity, problem: { host = '-', code, params } }: Pick<Finding, 'severity' | 'problem'>): string =>

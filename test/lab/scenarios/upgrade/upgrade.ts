@@ -18,7 +18,7 @@ import { obstaclesAreNamed } from './obstacles.ts';
 import { deployService, whileCalling } from './workload.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 
-const [v131, v134, v135, v136, v137] = [condaForgePath[0], '1.34.4', '1.35.12', '1.36.8', '1.37.3'];
+const [v131, v134, v135, v136, v137] = [condaForgePath[0], condaForgePath[3], '1.35.12', '1.36.8', '1.37.3'];
 /** The longest silence of the API, in ms. */
 const silence = 1500;
 const monitored = ['--service', 'default/shop'];
@@ -146,7 +146,7 @@ export const upgradeFirstRelease: Scenario = {
   name: 'upgrade-first-release',
   shows: `${v134}, deployed by ${releases.first}, to ${v135}, external etcd; then runc alone`,
   minutes: 30,
-  lacks: () => lacksCommit(releases.first),
+  lacks: async () => (await lacksCommit(releases.first)) ?? lacksConda(),
   run: async (stage) => {
     const cluster = await upgradable(stage, v134, v135, { workers: 2 }, releases.first);
     await stage.step('both CoreDNS pods are on w1', async () => {

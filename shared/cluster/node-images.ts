@@ -1,0 +1,75 @@
+import { z } from 'zod';
+import { readReference, referenceName } from '../bundle/reference.ts';
+import { layout } from '../model/layout.ts';
+import { jsonIn } from '../model/text/json.ts';
+
+// Without a registry, an evicted pod starts only on a node that has its image already.
+
+const fields = ['.metadata.name', '.spec.taints[*].effect', '.status.images[*].sizeBytes', '.status.images[*].names[*]'];
+
+/** The input of `nodeImagesIn`, from a master. */
+export const nodeImagesQuery: readonly string[] = [
+  ...[`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, '--request-timeout=10s', 'get', 'nodes', '-o'],
+  `jsonpath={range .items[*]}${fields.map((field) => `{${field}}`).join('{"\\t"}')}{"\\n"}{end}`,
+];
+
+/** A kubelet reports only its largest images (`nodeStatusMaxImages`). */
+const mostReported = 50;
+
+export interface NodeImages {
+  readonly name: string;
+  /** Neither cordoned nor tainted. */
+  readonly takesPods: boolean;
+  /** Undefined if it may have others too. */
+  readonly images: ReadonlySet<string> | undefined;
+}
+
+export const nodeImagesIn = (answer: string): NodeImages[] =>
+  answer.split('\n').flatMap((line) => {
+    const [name = '', effects = '', sizes = '', names] = line.split('\t');
+    if (names === undefined) return [];
+    const isComplete = sizes !== '' && sizes.split(' ').length < mostReported;
+    return [
+      { name, takesPods: !/\bNo(Schedule|Execute)\b/.test(effects), images: isComplete ? new Set(names.split(' ')) : undefined },
+    ];
+  });
+
+const containers = z.array(z.object({ image: z.string().max(1000) })).default([]);
+const pods = z.object({
+  items: z.array(
+    z.object({
+      metadata: z.object({ namespace: z.string().default('default'), name: z.string() }),
+      spec: z.object({
+        containers,
+        initContainers: containers,
+        nodeSelector: z.record(z.string(), z.string()).default({}),
+        volumes: z.array(z.object({ persistentVolumeClaim: z.object({ claimName: z.string() }).optional() })).default([]),
+      }),
+    }),
+  ),
+});
+
+/**
+ * The images that evicted pods need and no other node has. Pods that are bound to their node wait for it, and need none.
+ * @param podsJson `kubectl get pods -o json` of the node
+ * @param evicted the pods that count, and `localClaims` the claims whose volumes are on the node; both as `namespace/name`
+ */
+export function imagesOnlyOn(
+  hostname: string,
+  nodes: readonly NodeImages[],
+  podsJson: string,
+  { evicted, localClaims }: Record<'evicted' | 'localClaims', readonly string[]>,
+): string[] {
+  const others = nodes.filter(({ name, takesPods }) => takesPods && name !== hostname);
+  if (others.length === 0) return [];
+  const needed = (pods.safeParse(jsonIn(podsJson)).data?.items ?? []).flatMap(({ metadata: { namespace, name }, spec }) => {
+    const isBound =
+      'kubernetes.io/hostname' in spec.nodeSelector ||
+      spec.volumes.some(({ persistentVolumeClaim: claim }) => claim && localClaims.includes(`${namespace}/${claim.claimName}`));
+    if (isBound || !evicted.includes(`${namespace}/${name}`)) return [];
+    // nodes list an image by its tag, and by digest only if it was pulled
+    const references = [...spec.initContainers, ...spec.containers].filter(({ image }) => !image.includes('@'));
+    return references.flatMap(({ image }) => readReference(image) ?? []).map(referenceName);
+  });
+  return [...new Set(needed)].filter((image) => others.every(({ images }) => images?.has(image) === false));
+}

@@ -1,0 +1,97 @@
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { layout } from '../../../../shared/model/layout.ts';
+import { bundleManifest, type ImagePart } from '../../../../shared/model/bundle.ts';
+import { siteImages } from '../../../life/furniture.ts';
+import type { Site } from '../../../life/site.ts';
+import { Blobs } from '../../bundle/blobs.ts';
+import { imageParts } from '../../bundle/bundle.ts';
+import { run } from '../../command.ts';
+import { programsOf } from '../../kit/kit.ts';
+import { inLab, list, off, on, onNode, sshArgv } from '../../lab.ts';
+import { archive } from '../../offline-files.ts';
+import { program } from '../barque.ts';
+import { joinByHand } from '../by-hand.ts';
+import { healthOf } from '../health/status.ts';
+import { kubectlOutside } from '../kubectl.ts';
+import type { Cluster } from '../proofs.ts';
+import type { Stage } from '../stage.ts';
+import { reinstall } from '../standing/harms.ts';
+import { until } from '../until.ts';
+import { image } from '../upgrade/workload.ts';
+
+const spare = 'w3';
+const ctr = (host: string): string =>
+  `${host === spare ? 'ctr' : `${layout.bin}/ctr -a ${layout.containerdSocket}`} -n k8s.io images`;
+
+/** Builds the site's own images into a directory of blobs. */
+async function ownImages({ lab, say, signal }: Stage, directory: string): Promise<ImagePart[]> {
+  const recipes = ['pause', 'webhook'].map((name) => ({ name, version: '1', main: `${name}.go`, programs: { [name]: '.' } }));
+  const of = (name: string, main: string) => ({ name, layers: [{ files: { main } }], entrypoint: ['/main'] });
+  await new Blobs(directory).prepare();
+  const images = [of(siteImages.billing, 'pause'), of(siteImages.webhook, 'webhook')];
+  return imageParts(directory, await programsOf(lab, recipes, say, signal), images, signal);
+}
+
+async function webhookKeys({ directory, signal }: Stage): Promise<Site['webhookKeys']> {
+  const cwd = await directory();
+  const request = ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', '/CN=webhook'];
+  const names = ['-addext', 'subjectAltName=DNS:webhook.policy.svc'];
+  await run('openssl', [...request, ...names, '-keyout', 'key', '-out', 'certificate'], { cwd, signal });
+  return { certificate: await readFile(join(cwd, 'certificate'), 'utf8'), key: await readFile(join(cwd, 'key'), 'utf8') };
+}
+
+/** @param cluster on all nodes of the lab but `w3` */
+export async function labSite(stage: Stage, cluster: Cluster, next: string, say: Site['say']): Promise<Site> {
+  const { lab, signal } = stage;
+  const { operator } = cluster;
+  const kubectl = await kubectlOutside(stage, operator, cluster.version);
+  const nodes = await list(lab);
+  const nodeOf = (host: string) => nodes.find(({ name }) => name === host) ?? assert.fail(host);
+  const shell = (host: string, command: string, input?: string) =>
+    onNode(lab, host, command, { signal, ...(input !== undefined && { input }) });
+
+  const blobs = await stage.directory();
+  const { parts } = bundleManifest.parse(JSON.parse(await readFile(join(next, 'barque.json'), 'utf8')));
+  const own = await ownImages(stage, blobs);
+  return {
+    masters: nodes.filter(({ role }) => role === 'master').map(({ name }) => name),
+    ...{ workers: ['w1', 'w2'], spare, workspace: operator.workspace, bundles: { deployed: operator.bundle, next } },
+    ...{ shellImage: image, startSeconds: 9, webhookKeys: await webhookKeys(stage), say },
+    barque: (words, options) => operator.operate(words, options),
+    health: () => healthOf(stage, operator),
+    kubectl: (...args) => kubectl(args),
+    put: async (...items) => {
+      const verb = JSON.stringify(items).includes('"resourceVersion"') ? 'replace' : 'create';
+      await kubectl([verb, '--validate=false', '-f', '-'], { input: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) });
+    },
+    readFile: async (host, path) => (await shell(host, `! test -e ${path} || cat ${path}`)) || undefined,
+    writeFile: async (host, path, text) =>
+      void (await shell(host, text === undefined ? `rm ${path}` : `mkdir -p $(dirname ${path}) && cat >${path}`, text)),
+    systemctl: async (host, verb, unit) => void (await shell(host, `systemctl ${verb} ${unit}`)),
+    images: async (host) => (await shell(host, `${ctr(host)} ls -q`)).split('\n'),
+    importImages: async (host, names) => {
+      const isOwn = own.some(({ name }) => names.includes(name));
+      const images = (isOwn ? own : parts).filter(
+        (part): part is ImagePart => part.kind === 'image' && names.includes(part.name),
+      );
+      assert.equal(images.length, names.length, names.join());
+      const directory = await stage.directory();
+      await archive(directory, isOwn ? blobs : next, images);
+      const carry = ['sh', '-c', 'exec "$@" <"$0"', join(directory, 'images.tar')];
+      await inLab(lab, [...carry, ...sshArgv(lab, nodeOf(host)), `${ctr(host)} import -`], { signal });
+    },
+    joinByHand: async () => {
+      const access = ['-w', operator.workspace, '--secrets', operator.secrets];
+      const line = await inLab(lab, [process.execPath, program, 'join-command', ...access], { signal });
+      await joinByHand(stage, cluster, nodeOf(spare), line.trim(), kubectl);
+    },
+    powerOff: (host) => off(lab, host),
+    powerOn: (host) => on(lab, host, { signal }),
+    reinstall: (host) => reinstall(stage, host),
+    wait: (seconds) => sleep(1000 * seconds, undefined, { signal }),
+    eventually: async (what, seconds, check) => void (await until(what, seconds, () => check().then(() => true), signal, 2000)),
+  };
+}

@@ -1,0 +1,99 @@
+import { expect, test, vi } from 'vitest';
+import type * as Reach from '../../electron/engine/hosts/reach.ts';
+import type { Practice } from '../../electron/engine/simulator/practise.fixture.ts';
+import { savedCluster } from '../../electron/engine/simulator/saved-cluster.fixture.ts';
+import { saveRunRequest } from '../../electron/engine/workspace/journal/run-request.ts';
+import type { AnyRequest } from '../../shared/operations/requests.ts';
+import { yaml } from '../../shared/model/text/yaml.ts';
+import { play } from './episodes.ts';
+import { Life } from './life.ts';
+import { simulatedSite } from './simulated-site.ts';
+import { storyOf } from './story.ts';
+
+// BARQUE_SEQUENCES=1000 plays more, beginning with the seed in BARQUE_SEED.
+const count = Number(process.env['BARQUE_SEQUENCES'] ?? 12);
+const firstSeed = Number(process.env['BARQUE_SEED'] ?? 1);
+/** Sequences mostly wait for their hosts, so several run at once, each on its own cluster. */
+const lanes = Math.min(count, 6);
+
+const practices = vi.hoisted(() => new Map<string, Practice>());
+
+// the command line reaches the simulated hosts without SSH, which would take most of the time
+vi.mock('../../electron/engine/hosts/reach.ts', async (original) => {
+  const real = await original<typeof Reach>();
+  const openReach: typeof real.openReach = (workspace, operator, signal) =>
+    real.openReach(workspace, { ...operator, inProcess: practices.get(workspace.dir)?.hosts.transport }, signal);
+  return { ...real, openReach };
+});
+
+async function lived(seed: number, lane: number, log: string[]): Promise<Life> {
+  const [topology, masters] = [seed % 2 === 0 ? 'external' : 'stacked', seed % 7 === 0 ? 1 : 3] as const;
+  const variant = { name: `life ${lane}`, prepare: () => undefined };
+  const { practice, spec } = await savedCluster(masters, 3, { topology, spare: ['worker-3'], variant });
+  practices.set(practice.workspace.dir, practice);
+  try {
+    const { workspace, hosts } = practice;
+    await workspace.keepSpec(yaml(spec));
+    // as an apply on the command line leaves it
+    const deployed = { operation: 'deploy', bundle: hosts.bundle, accepted: [] } satisfies AnyRequest;
+    await saveRunRequest(workspace, (await workspace.runs()).at(-1) ?? '', {
+      ...deployed,
+      by: 'ops@laptop',
+      spec: yaml(spec),
+      skipped: [],
+    });
+    const life = new Life(
+      await simulatedSite(practice, (line) => (count === 1 ? process.stdout.write(`${line}\n`) : log.push(line))),
+    );
+    await life.begin();
+    await play(
+      life,
+      storyOf(seed, {
+        operations: 3,
+        masters,
+        upgrades: seed % 5 === 0,
+        goesBack: seed % 25 === 5,
+        without: 'drill',
+        mishapEvery: 2,
+      }),
+    );
+    return life;
+  } finally {
+    await practice.close();
+  }
+}
+
+test(
+  'seeded operations with kills, power cuts and faults keep data, edits and workloads, and Barque’s advice leads out',
+  { timeout: 180_000 + count * 30_000 },
+  async () => {
+    const S = new (await import('node:inspector/promises')).Session();
+    if (process.env['PROF']) {
+      S.connect();
+      await S.post('Profiler.enable');
+      await S.post('Profiler.start');
+    } //PROF
+    const seeds = Array.from({ length: count }, (_, at) => firstSeed + at);
+    const [failures, tally] = [new Array<string>(), new Map<string, number>()];
+    const lane = async (at: number) => {
+      for (let seed = seeds.shift(); seed !== undefined && failures.length < 12; seed = seeds.shift()) {
+        const log = [`seed ${seed}`];
+        try {
+          const { operator, operations } = await lived(seed, at, log);
+          for (const [what, times] of [...operator.tally, ['operations', operations] as const])
+            tally.set(what, (tally.get(what) ?? 0) + times);
+        } catch (error) {
+          failures.push([...log, error instanceof Error ? error.message : String(error)].join('\n'));
+          process.stdout.write(`${failures.at(-1)}\n\n`);
+        }
+      }
+    };
+    await Promise.all(Array.from({ length: lanes }, (_, at) => lane(at)));
+    if (process.env['PROF'])
+      (await import('node:fs')).writeFileSync('/tmp/w/p.json', JSON.stringify((await S.post('Profiler.stop')).profile)); //PROF
+    if (process.env['BARQUE_SEQUENCES'] !== undefined)
+      process.stdout.write(`${JSON.stringify(Object.fromEntries([...tally].sort()))}\n`);
+    expect(failures.map((log) => log.split('\n')[0])).toEqual([]);
+    expect(tally.get('operations')).toBe(3 * count);
+  },
+);

@@ -1,0 +1,134 @@
+import assert from 'node:assert/strict';
+import { listBackups } from '../../electron/engine/workspace/backups/backups.ts';
+import { openWorkspace } from '../../electron/engine/workspace/workspace.ts';
+import { faultsIn } from '../../shared/cluster/health-report.ts';
+import { lastWords } from '../lab/scenarios/barque.ts';
+import { described } from '../lab/scenarios/health/status.ts';
+import { type Fault, faultOf } from './faults.ts';
+import { cordonedBySite, editsAreThere, enforcePolicy, furnish, volumePath } from './furniture.ts';
+import { Client, type Expected, isInOrder } from './observer.ts';
+import { Operator } from './operator.ts';
+import type { Site } from './site.ts';
+import type { Mishap } from './story.ts';
+
+export interface Operation {
+  readonly words: readonly string[];
+  readonly mishap: Mishap | undefined;
+  /** Hosts that no power cut or fault hits. */
+  readonly spares?: readonly string[];
+  /** Whether it stops the workloads by design. */
+  readonly stopsWorkloads?: true;
+  /** Brings the expectations up to date, after its success. */
+  readonly done?: () => Promise<void> | void;
+}
+
+/** A cluster in use, and the judge of what operations do to it. */
+export class Life {
+  readonly operator: Operator;
+  readonly client: Client;
+  /** The masters that are in the cluster. */
+  masters: readonly string[];
+  /** The node that Barque has cordoned on request. */
+  maintenance: { readonly node: string; readonly isDrained: boolean } | undefined;
+  isShutDown = false;
+  operations = 0;
+  /** For each backup, the writes that were acknowledged before the operation that made it. */
+  readonly backups = new Map<string, readonly string[]>();
+  #rows = 'row 0\n';
+  #fault: Fault | undefined;
+
+  constructor(readonly site: Site) {
+    this.operator = new Operator(site);
+    this.client = new Client(site);
+    this.masters = site.masters;
+  }
+
+  get #expected(): Expected {
+    const { site, masters, maintenance } = this;
+    return {
+      nodes: [...masters, ...site.workers, site.spare],
+      cordoned: [cordonedBySite(site), ...(maintenance ? [maintenance.node] : [])],
+      isDrained: maintenance?.isDrained === true,
+    };
+  }
+
+  settled(): Promise<void> {
+    return this.site.eventually('every node and pod is in order', 240, () => isInOrder(this.site, this.#expected));
+  }
+
+  async begin(): Promise<void> {
+    await furnish(this.site);
+    await this.settled();
+    await enforcePolicy(this.site);
+    await this.client.write();
+    await this.operator.run(['backup']);
+    await this.#noteBackups([...this.client.acknowledged]);
+  }
+
+  async plant(pick: number, spares: readonly string[] = []): Promise<void> {
+    const masters = this.masters.filter((master) => !spares.includes(master));
+    this.#fault = faultOf(this.site, masters, pick);
+    const { what, finding, plant } = this.#fault;
+    this.operator.note('fault', what);
+    await plant();
+    await this.site.eventually('the fault is named', 60, async () => {
+      const { verdict, findings } = await this.site.health();
+      const isNamed = findings.some(({ problem: { code, host } }) => code === finding.code && host === finding.host);
+      assert.ok(isNamed && verdict !== 'healthy', `${verdict}: ${findings.map(described).join('\n')}`);
+    });
+  }
+
+  /** Runs one operation to its success, and judges the cluster. */
+  async operate({ words, mishap, spares = [], stopsWorkloads, done }: Operation): Promise<void> {
+    const { site, operator, client } = this;
+    const from = performance.now();
+    site.say(`${++this.operations}. barque ${words.map((word) => word.replace(/^\/.*\//, '')).join(' ')}`);
+    this.#rows += `row ${this.operations}\n`;
+    await Promise.all(site.workers.map((worker) => site.writeFile(worker, `${volumePath}/rows`, this.#rows)));
+    if (mishap?.kind === 'fault' && !this.isShutDown) await this.plant(mishap.pick, spares);
+    const before = [...client.acknowledged];
+    const hosts = [...this.masters, ...site.workers].filter((host) => !spares.includes(host));
+    let cut: readonly string[] = [];
+    const down = await client.during(async () => void (cut = await operator.run(words, mishap, hosts)));
+    if (!stopsWorkloads && !site.workers.some((worker) => cut.includes(worker)))
+      assert.deepEqual(down, [], 'workloads had no Ready replica');
+    await this.#noteBackups(before);
+    await done?.();
+    if (!this.isShutDown) await this.#judge();
+    else assert.notEqual((await site.health()).works, 'yes', 'a cluster that is shut down is said to work');
+    site.say(`  ${((performance.now() - from) / 1000).toFixed(0)} s`);
+  }
+
+  async #noteBackups(acknowledged: readonly string[]): Promise<void> {
+    for (const { name } of await listBackups(await openWorkspace(this.site.workspace)))
+      if (!this.backups.has(name)) this.backups.set(name, acknowledged);
+  }
+
+  get newestBackup(): string {
+    return [...this.backups.keys()].sort().at(-1) ?? assert.fail('no backup');
+  }
+
+  async #judge(): Promise<void> {
+    const { site } = this;
+    if (this.#fault) {
+      const { findings } = await site.health();
+      if (findings.some(({ repair }) => repair === 'automatic')) await this.operator.run(['repair']);
+      this.#fault = undefined;
+    }
+    await this.settled();
+    const isHealthy = async () => {
+      const health = await site.health();
+      assert.deepEqual([health.verdict, faultsIn(health).map(described)], ['healthy', []]);
+    };
+    const isAccepted = async () => {
+      const ended = await site.barque(['restore', this.newestBackup, '--dry-run']).ended;
+      assert.equal(ended.status, 0, `the newest backup is refused: ${lastWords(ended)}`);
+    };
+    const hasData = async () => {
+      assert.deepEqual(await this.client.lost(), [], 'acknowledged writes were lost');
+      for (const worker of site.workers) assert.equal(await site.readFile(worker, `${volumePath}/rows`), this.#rows);
+    };
+    // a standby scheduler or Keepalived may need a moment that kubectl does not show
+    await Promise.all([site.eventually('healthy', 30, isHealthy), isAccepted(), hasData(), editsAreThere(site)]);
+  }
+}

@@ -1,0 +1,101 @@
+import assert from 'node:assert/strict';
+import { z } from 'zod';
+import { replicas } from './furniture.ts';
+import type { Site } from './site.ts';
+
+// What somebody with kubectl sees, without Barque.
+
+const listed = z.object({
+  items: z.array(
+    z.object({
+      kind: z.string(),
+      metadata: z.object({
+        name: z.string(),
+        labels: z.record(z.string(), z.string()).default({}),
+        deletionTimestamp: z.string().optional(),
+      }),
+      spec: z.object({ unschedulable: z.boolean().optional() }),
+      status: z.object({
+        phase: z.string().optional(),
+        conditions: z.array(z.object({ type: z.string(), status: z.string() })).default([]),
+      }),
+    }),
+  ),
+});
+type Item = z.infer<typeof listed>['items'][number];
+
+const list = async (site: Site, ...args: readonly string[]): Promise<Item[]> =>
+  listed.parse(JSON.parse(await site.kubectl('get', ...args, '-o', 'json'))).items;
+const isReady = ({ metadata, status }: Item): boolean =>
+  metadata.deletionTimestamp === undefined && status.conditions.some((one) => one.type === 'Ready' && one.status === 'True');
+const workloadOf = ({ metadata }: Item): string => metadata.labels['k8s-app'] ?? '';
+const names = (items: readonly Item[]): string[] => items.map(({ metadata }) => metadata.name).sort();
+const readyIn = (pods: readonly Item[], workload: string): number =>
+  pods.filter((pod) => workloadOf(pod) === workload && isReady(pod)).length;
+
+export interface Expected {
+  readonly nodes: readonly string[];
+  readonly cordoned: readonly string[];
+  /** Whether a worker is drained, so that a replica of the database waits for it. */
+  readonly isDrained: boolean;
+}
+
+/** @throws unless every node and every pod is as it should be */
+export async function isInOrder(site: Site, { nodes, cordoned, isDrained }: Expected): Promise<void> {
+  const items = await list(site, 'nodes,pods', '--all-namespaces');
+  const found = items.filter(({ kind }) => kind === 'Node');
+  const pods = items.filter(({ kind, status }) => kind === 'Pod' && !['Succeeded', 'Failed'].includes(status.phase ?? ''));
+  assert.deepEqual(
+    {
+      ready: names(found.filter(isReady)),
+      notReady: names(found.filter((node) => !isReady(node))),
+      cordoned: names(found.filter(({ spec }) => spec.unschedulable)),
+      replicas: Object.fromEntries(Object.keys(replicas).map((name) => [name, readyIn(pods, name)])),
+      unreadyPods: names(pods.filter((pod) => !isReady(pod) && !['db', 'crashing'].includes(workloadOf(pod)))),
+    },
+    {
+      ...{ ready: nodes.toSorted(), notReady: [], cordoned: cordoned.toSorted() },
+      ...{ replicas: { ...replicas, db: replicas.db - Number(isDrained) }, unreadyPods: [] },
+    },
+  );
+}
+
+/** Writes Secrets, and knows which of them the cluster must have. */
+export class Client {
+  #count = 0;
+  acknowledged: string[] = [];
+  /** All that were ever acknowledged. */
+  total = 0;
+
+  constructor(private readonly site: Site) {}
+
+  async write(): Promise<void> {
+    const name = `write-${++this.#count}`;
+    await this.site.put({ apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace: 'default' } }).then(
+      () => (this.acknowledged.push(name), this.total++),
+      () => undefined,
+    );
+  }
+
+  async lost(): Promise<string[]> {
+    const found = new Set((await this.site.kubectl('get', 'secrets', '-o', 'name')).split('\n'));
+    return this.acknowledged.filter((name) => !found.has(`secret/${name}`));
+  }
+
+  /** Writes during the work, and looks at the workloads. @returns those that had no Ready replica at some time */
+  async during(work: () => Promise<void>): Promise<string[]> {
+    const { site } = this;
+    const done = new AbortController();
+    const down = new Set<string>();
+    const watching = (async () => {
+      while (!done.signal.aborted) {
+        await this.write();
+        const pods = await list(site, 'pods').catch(() => undefined);
+        for (const workload of ['db', 'shop']) if (pods && readyIn(pods, workload) === 0) down.add(workload);
+        await site.wait(site.startSeconds / 3);
+      }
+    })();
+    await work().finally(() => (done.abort(), watching));
+    return [...down];
+  }
+}

@@ -1,0 +1,173 @@
+import assert from 'node:assert/strict';
+import { writeFile } from 'node:fs/promises';
+import { z } from 'zod';
+import { specIn } from '../../electron/engine/workspace/spec-text.ts';
+import { openWorkspace } from '../../electron/engine/workspace/workspace.ts';
+import { yaml } from '../../shared/model/text/yaml.ts';
+import { explain, type Problem } from '../../shared/problems/problem.ts';
+import type { ClusterSpec } from '../../shared/spec/cluster-spec.ts';
+import { type Ended, lastWords } from '../lab/scenarios/barque.ts';
+import { kubeletEdit } from './furniture.ts';
+import type { Site } from './site.ts';
+import type { Mishap } from './story.ts';
+
+type Words = readonly string[];
+const names = z.array(z.string());
+
+/** The commands of Barque that a problem's remedies name. */
+const commandsIn = (problems: readonly Problem[]): string[] =>
+  problems.flatMap((one) =>
+    [
+      ...explain(one, 'en')
+        .remedies.join('\n')
+        .matchAll(/\bbarque ([a-z]+)/g),
+    ].map(([, word = '']) => word),
+  );
+
+/** Gives a command until it has succeeded, and does nothing else than what Barque advises. */
+export class Operator {
+  bundle: string;
+  /** How often each mishap has happened, and each advice was followed. */
+  readonly tally = new Map<string, number>();
+  #outage: Promise<void> | undefined;
+
+  constructor(private readonly site: Site) {
+    this.bundle = site.bundles.deployed;
+  }
+
+  note(what: string, more = ''): void {
+    this.tally.set(what, (this.tally.get(what) ?? 0) + 1);
+    this.site.say(`  ${what}${more === '' ? '' : `: ${more}`}`);
+  }
+
+  async spec(): Promise<ClusterSpec> {
+    return specIn(await (await openWorkspace(this.site.workspace)).readSpec());
+  }
+
+  /** The options that give a command a changed spec. */
+  async withSpec(change: (spec: ClusterSpec) => ClusterSpec): Promise<Words> {
+    const path = `${this.site.workspace}.yaml`;
+    await writeFile(path, yaml(change(await this.spec())));
+    return ['-f', path];
+  }
+
+  /** Reads the forecast of a command that drains, and follows its advice about images. */
+  async prepareDrain(words: Words): Promise<void> {
+    const { site } = this;
+    const { warnings } = await site.barque([...words, '--dry-run']).ended;
+    for (const { code, params, host } of warnings.map(({ problem }) => problem)) {
+      if (code !== 'leave.local-images') continue;
+      const others = [...site.workers, site.spare].filter((worker) => worker !== host);
+      this.note(`advice ${code}`);
+      await Promise.all(others.map((worker) => site.importImages(worker, names.parse(params['images']))));
+    }
+  }
+
+  /** The options that an upgrade needs on this site, by the advice of its dry runs. */
+  async prepareUpgrade(words: Words): Promise<Words> {
+    let given = words;
+    for (let attempt = 0; attempt < 3; attempt++) {
+      const ended = await this.site.barque([...given, '--dry-run']).ended;
+      if (ended.status === 0) break;
+      given = await this.#advised(ended, given, given);
+    }
+    await this.prepareDrain(given);
+    return given;
+  }
+
+  /**
+   * @param hosts those that a power cut may hit
+   * @returns the hosts that lost power
+   */
+  async run(words: Words, mishap?: Mishap, hosts: readonly string[] = []): Promise<string[]> {
+    const cut = mishap?.kind === 'power cut' ? hosts[mishap.pick % hosts.length] : undefined;
+    let ended = await this.#first(words, mishap, cut);
+    const lost = this.#outage && cut !== undefined ? [cut] : [];
+    let given = words;
+    for (let attempt = 0; ended.status !== 0; attempt++) {
+      assert.ok(attempt < 6, `the advice does not lead out: ${lastWords(ended)}`);
+      given = ended.status === null ? await this.#afterKill(words, mishap) : await this.#advised(ended, given, words);
+      ended = await this.site.barque(given).ended;
+    }
+    await this.#outage;
+    this.#outage = undefined;
+    return lost;
+  }
+
+  async #first(words: Words, mishap: Mishap | undefined, cut: string | undefined): Promise<Ended> {
+    const { site } = this;
+    const cutPower = (host: string, seconds: number, moment: string): Promise<void> => {
+      this.note('power cut', `${host}, ${moment}`);
+      const off = site.powerOff(host);
+      this.#outage = off.then(() => site.wait(seconds)).then(() => site.powerOn(host));
+      // it is awaited later
+      this.#outage.catch(() => undefined);
+      return off;
+    };
+    const at = mishap && 'at' in mishap ? mishap.at : undefined;
+    if (cut !== undefined && at === 0) await cutPower(cut, 20, 'before the command');
+    let changes = 0;
+    const barque = site.barque(words, {
+      onEvent: (event) => {
+        if (event.type !== 'resource-changing' || ++changes !== at) return;
+        const moment = `at ${event.step}, ${event.what}`;
+        if (cut !== undefined) void cutPower(cut, 5, moment).catch(() => undefined);
+        if (mishap?.kind !== 'kill') return;
+        this.note('kill', moment);
+        barque.kill();
+      },
+    });
+    return barque.ended;
+  }
+
+  /** `resume` continues the latest run. After another command, or for one of several runs, the handbook says to give it again. */
+  async #afterKill(words: Words, mishap: Mishap | undefined): Promise<Words> {
+    const meanwhile = mishap?.kind === 'kill' ? mishap.meanwhile : 'nothing';
+    if (meanwhile === 'nothing') {
+      const isOneRun = words[1] !== 'replace' && !(words[0] === 'restore' && words.includes('-b'));
+      return isOneRun && !['verify', 'repair'].includes(words[0] ?? '') ? ['resume'] : words;
+    }
+    const ended = await this.site.barque(meanwhile === 'apply' ? ['apply', '-b', this.bundle] : [meanwhile]).ended;
+    this.note(`${meanwhile} meanwhile`, `exit status ${ended.status} ${ended.problems.map(({ code }) => code).join(' ')}`);
+    return words;
+  }
+
+  /** Follows the advice of a refusal or a failure. @returns the next command */
+  async #advised(ended: Ended, given: Words, original: Words): Promise<Words> {
+    const { site } = this;
+    const { problems, notes, status } = ended;
+    const codes = [...new Set(problems.map(({ code }) => code))];
+    for (const code of codes) this.note(`${status === 1 ? 'failure' : 'refusal'} ${code}`);
+    if (status === 1) {
+      assert.ok(this.#outage, `a failure without a power cut: ${lastWords(ended)}`);
+      await this.#outage;
+      return notes.some((line) => line.includes('barque resume')) ? ['resume'] : original;
+    }
+    assert.equal(status, 2, lastWords(ended));
+    const unmanaged = problems.find(({ code }) => code === 'upgrade.unmanaged-nodes');
+    if (unmanaged) {
+      await site.importImages(site.spare, names.parse(unmanaged.params['images']));
+      return [...given, '--allow-unmanaged'];
+    }
+    if (codes.includes('drift.edit-overwritten')) {
+      const file = given.includes('-f') ? [] : await this.withSpec(withKubeletEdit);
+      return [...given, ...file, '--discard-edits'];
+    }
+    if (this.#outage) {
+      await this.#outage;
+      await site.wait(10);
+      return given;
+    }
+    const commands = commandsIn(problems);
+    const command = ['repair', 'start'].find((one) => commands.includes(one) && one !== original[0]);
+    assert.ok(command !== undefined, `no advice to follow: ${lastWords(ended)}`);
+    const followed = await site.barque([command]).ended;
+    assert.equal(followed.status, 0, `barque ${command}, as advised: ${lastWords(followed)}`);
+    return original;
+  }
+}
+
+const withKubeletEdit = ({ merge, ...spec }: ClusterSpec): ClusterSpec => ({
+  ...spec,
+  merge: { ...merge, kubeadm: { ...merge.kubeadm, kubelet: { ...merge.kubeadm.kubelet, ...kubeletEdit } } },
+});

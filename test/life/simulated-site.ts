@@ -1,0 +1,129 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { readCommandLine } from '../../electron/cli/command-line/program.ts';
+import type { Console } from '../../electron/cli/console.ts';
+import { exit } from '../../electron/cli/exit.ts';
+import { problemLines } from '../../electron/cli/explain.ts';
+import { makePracticeBundle } from '../../electron/engine/simulator/practice-bundle.ts';
+import type { Practice } from '../../electron/engine/simulator/practise.fixture.ts';
+import { layout } from '../../shared/model/layout.ts';
+import { ProblemError } from '../../shared/problems/problem.ts';
+import { type Barque, type BarqueOptions, type Ended, jsonOutput } from '../lab/scenarios/barque.ts';
+import { healthIn } from '../lab/scenarios/health/status.ts';
+import type { Site } from './site.ts';
+
+const nobody = (): Promise<never> => Promise.reject(new Error('nobody to ask'));
+
+/** A command that has printed nothing for so long waits for something that never comes. In ms. */
+const patience = 12_000;
+
+/** The command line in this process. It cannot be killed, so it is cancelled. */
+function commandLine(argv: readonly string[], { onEvent }: Pick<BarqueOptions, 'onEvent'> = {}): Barque & { lines: string[] } {
+  const { told, read } = jsonOutput(onEvent);
+  const lines: string[] = [];
+  const cancel = new AbortController();
+  const watchdog = setTimeout(
+    () => cancel.abort(new Error(`${argv.join(' ')} hangs after:\n${lines.slice(-4).join('')}`)),
+    patience,
+  );
+  const console: Console = {
+    ...{ language: 'en', interactive: false, confirm: nobody, secret: nobody, line: nobody, lines: nobody },
+    print: (text) => {
+      watchdog.refresh();
+      lines.push(text);
+      read(text);
+    },
+    note: () => undefined,
+    problems: (problems) => told.problems.push(...problems),
+    warnings: (findings) => told.warnings.push(...findings),
+  };
+  const run = async (): Promise<Ended> => {
+    const from = performance.now();
+    const asked = readCommandLine(argv, 'en');
+    if ('prints' in asked) throw new Error(asked.prints);
+    const status = await asked.definition.run(asked.given, console, cancel.signal).catch((error: unknown) => {
+      if (error instanceof ProblemError) return (console.problems(error.problems), exit.refused);
+      if (cancel.signal.aborted) return exit.cancelled;
+      throw error;
+    });
+    clearTimeout(watchdog);
+    if (cancel.signal.reason instanceof Error && cancel.signal.reason.name !== 'AbortError') throw cancel.signal.reason;
+    const stderr = told.problems.flatMap((one) => problemLines(one, 'en')).join('\n');
+    const isKilled = cancel.signal.aborted && status !== exit.success;
+    return { ...told, status: isKilled ? null : status, seconds: (performance.now() - from) / 1000, stderr };
+  };
+  return { lines, ended: run(), kill: () => cancel.abort() };
+}
+
+/** @param practice a deployed cluster with two workers, and a third one that is not in its spec */
+export async function simulatedSite(practice: Practice, say: Site['say']): Promise<Site> {
+  const { folder, hosts, workspace } = practice;
+  const [next, secrets] = [join(folder, 'next'), join(folder, 'secrets')];
+  await makePracticeBundle(next, '1.35.12');
+  await writeFile(secrets, JSON.stringify({ [hosts.credentials.secret]: hosts.credentials.password }), { mode: 0o600 });
+  const access = ['-w', workspace.dir, '--secrets', secrets, '--yes', '--json'];
+  const masters = hosts.all.filter(({ role }) => role === 'master').map(({ name }) => name);
+  const wait = (seconds: number) => sleep((1000 * seconds) / hosts.speed);
+
+  /** Through the endpoint, on the first master that can. */
+  const kubectl = async (args: readonly string[], input?: string): Promise<string> => {
+    let errors = '';
+    for (const master of masters) {
+      if (input !== undefined) practice.harm(master).writeFile('/run/input.yaml', input);
+      const ran = await practice
+        .run(master, `${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, ...args)
+        .catch(() => undefined);
+      if (ran?.status === 0) return ran.output;
+      errors += ran?.errors ?? '';
+    }
+    throw new Error(`kubectl ${args.join(' ')}: ${errors}`);
+  };
+  let lastNamed = 0;
+  return {
+    ...{ masters, workers: ['worker-1', 'worker-2'], spare: 'worker-3', workspace: workspace.dir, say, wait },
+    ...{ bundles: { deployed: hosts.bundle, next }, shellImage: 'busybox', startSeconds: 600 },
+    webhookKeys: { certificate: 'certificate', key: 'key' },
+    barque: (words, options) => {
+      let started: Barque | undefined;
+      // backups and restores are named by the second
+      const isNamed = ['backup', 'restore'].includes(words[0] ?? '') && !words.includes('--dry-run');
+      const ended = sleep(isNamed ? Math.max(0, 1000 * Math.ceil(lastNamed / 1000) - Date.now()) : 0)
+        .then(() => (started = commandLine([...words, ...access], options)).ended)
+        .finally(() => (lastNamed = Date.now() + 1));
+      return { ended, kill: () => started?.kill() };
+    },
+    health: async () => {
+      const { lines, ended } = commandLine(['status', ...access]);
+      return healthIn(lines, (await ended).status ?? -1);
+    },
+    kubectl: (...args) => kubectl(args),
+    put: async (...objects) =>
+      void (await kubectl(['apply', '-f', '/run/input.yaml'], objects.map((one) => JSON.stringify(one)).join('\n---\n'))),
+    readFile: (host, path) => Promise.resolve(practice.harm(host).readFile(path)),
+    writeFile: (host, path, text) =>
+      Promise.resolve(text === undefined ? practice.harm(host).removeFile(path) : practice.harm(host).writeFile(path, text)),
+    systemctl: async (host, verb, unit) => {
+      const { stopUnit, disableUnit, startUnit } = practice.harm(host);
+      if (verb === 'restart') await startUnit(unit);
+      else (verb === 'stop' ? stopUnit : disableUnit)(unit);
+    },
+    images: (host) => Promise.resolve(practice.harm(host).images()),
+    importImages: (host, names) => Promise.resolve(names.forEach(practice.harm(host).importImage)),
+    joinByHand: () => Promise.resolve(practice.harm('worker-3').joinLike('worker-1')),
+    powerOff: (host) => Promise.resolve(practice.harm(host).cutPower()),
+    powerOn: (host) => practice.harm(host).start(),
+    reinstall: (host) => practice.harm(host).reinstall(),
+    // counted in attempts, so that a busy machine does not shorten it
+    eventually: async (what, seconds, check) => {
+      for (let waited = 0; ; waited += 10) {
+        try {
+          return await check();
+        } catch (error) {
+          if (waited > seconds) throw new Error(`${what}: ${error instanceof Error ? error.message : ''}`, { cause: error });
+        }
+        await wait(200);
+      }
+    },
+  };
+}

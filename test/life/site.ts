@@ -1,0 +1,48 @@
+import type { Barque, BarqueOptions } from '../lab/scenarios/barque.ts';
+import type { Health } from '../lab/scenarios/health/status.ts';
+
+/** A deployed cluster with its hosts, as an operator and the site's people reach it: lab nodes, or the simulator. */
+export interface Site {
+  readonly masters: readonly string[];
+  readonly workers: readonly [string, string];
+  /** A host that is not in the spec. */
+  readonly spare: string;
+  readonly workspace: string;
+  /** The bundle that was deployed, and the one that upgrades it. */
+  readonly bundles: Readonly<Record<'deployed' | 'next', string>>;
+  /** An image with a shell, which every node has. */
+  readonly shellImage: string;
+  /** How long a replica of the database takes to become Ready, by the hosts' clocks. */
+  readonly startSeconds: number;
+  /** The certificate and the key of the admission webhook, as PEM. */
+  readonly webhookKeys: Readonly<Record<'certificate' | 'key', string>>;
+
+  /** `barque WORDS -w WORKSPACE --yes --json`. */
+  readonly barque: (words: readonly string[], options?: Pick<BarqueOptions, 'onEvent'>) => Barque;
+  readonly health: () => Promise<Health>;
+  /** Independent of Barque. @throws if it fails */
+  readonly kubectl: (...args: readonly string[]) => Promise<string>;
+  /** Creates objects, or replaces those that `kubectl` has printed. @throws unless the API has acknowledged it */
+  readonly put: (...objects: readonly object[]) => Promise<void>;
+
+  readonly readFile: (host: string, path: string) => Promise<string | undefined>;
+  /** Without a text the file is removed. */
+  readonly writeFile: (host: string, path: string, text?: string) => Promise<void>;
+  readonly systemctl: (host: string, verb: 'stop' | 'restart' | 'disable', unit: string) => Promise<void>;
+  readonly images: (host: string) => Promise<readonly string[]>;
+  /** The site's own images, or those of the next bundle. */
+  readonly importImages: (host: string, names: readonly string[]) => Promise<void>;
+  /** Prepares the spare host, and joins it as a worker without Barque. */
+  readonly joinByHand: () => Promise<void>;
+  readonly powerOff: (host: string) => Promise<void>;
+  /** Resolves when the host accepts logins. */
+  readonly powerOn: (host: string) => Promise<void>;
+  /** Gives a host an empty disk. */
+  readonly reinstall: (host: string) => Promise<void>;
+
+  /** Lets time pass, by the hosts' clocks. */
+  readonly wait: (seconds: number) => Promise<void>;
+  /** Repeats `check` until it no longer throws. @throws its last error, after this time by the hosts' clocks */
+  readonly eventually: (what: string, seconds: number, check: () => Promise<void>) => Promise<void>;
+  readonly say: (line: string) => void;
+}
