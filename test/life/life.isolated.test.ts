@@ -67,12 +67,6 @@ test(
   'seeded operations with kills, power cuts and faults keep data, edits and workloads, and Barque’s advice leads out',
   { timeout: 180_000 + count * 30_000 },
   async () => {
-    const S = new (await import('node:inspector/promises')).Session();
-    if (process.env['PROF']) {
-      S.connect();
-      await S.post('Profiler.enable');
-      await S.post('Profiler.start');
-    } //PROF
     const seeds = Array.from({ length: count }, (_, at) => firstSeed + at);
     const [failures, tally] = [new Array<string>(), new Map<string, number>()];
     const lane = async (at: number) => {
@@ -89,8 +83,6 @@ test(
       }
     };
     await Promise.all(Array.from({ length: lanes }, (_, at) => lane(at)));
-    if (process.env['PROF'])
-      (await import('node:fs')).writeFileSync('/tmp/w/p.json', JSON.stringify((await S.post('Profiler.stop')).profile)); //PROF
     if (process.env['BARQUE_SEQUENCES'] !== undefined)
       process.stdout.write(`${JSON.stringify(Object.fromEntries([...tally].sort()))}\n`);
     expect(failures.map((log) => log.split('\n')[0])).toEqual([]);
