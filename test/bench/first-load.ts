@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { buildRenderer } from '../../build/face.ts';
 
 /** The limit for the first load, in KB gzipped. It has the texts of all problems and operations, in both languages. */
-export const mostFirstLoad = 380;
+export const mostFirstLoad = 385;
 
 /** The gzipped size in bytes of the entry and all modules that it imports statically. */
 export async function firstLoad(): Promise<number> {

@@ -91,6 +91,10 @@ export class Operator {
     }
     await this.#outage;
     this.#outage = undefined;
+    if (ended.warnings.some(({ problem }) => problem.code === 'upgrade.apply-afterwards')) {
+      this.note('advice upgrade.apply-afterwards');
+      await this.run(['apply', '-b', this.site.bundles.next]);
+    }
     return lost;
   }
 
@@ -106,11 +110,11 @@ export class Operator {
     };
     const at = mishap && 'at' in mishap ? mishap.at : undefined;
     if (cut !== undefined && at === 0) await cutPower(cut, 20, 'before the command');
-    let changes = 0;
+    let events = 0;
     const barque = site.barque(words, {
       onEvent: (event) => {
-        if (event.type !== 'resource-changing' || ++changes !== at) return;
-        const moment = `at ${event.step}, ${event.what}`;
+        if ((event.type !== 'resource-changing' && event.type !== 'step-started') || ++events !== at) return;
+        const moment = `at ${event.step}${'what' in event ? `, ${event.what}` : ''}`;
         if (cut !== undefined) void cutPower(cut, 5, moment).catch(() => undefined);
         if (mishap?.kind !== 'kill') return;
         this.note('kill', moment);

@@ -1,29 +1,29 @@
 import fc from 'fast-check';
 
-/** How many operations each episode has, and how often it is in the deck from which a story is drawn. */
+/** Of each episode: its operations, its copies in the deck that stories are drawn from, and about how many steps and changes a run has. */
 const deck = {
-  backup: { operations: 1, copies: 4 },
-  restore: { operations: 1, copies: 1 },
-  repair: { operations: 1, copies: 3 },
-  apply: { operations: 1, copies: 2 },
-  reconfigure: { operations: 1, copies: 1 },
-  verify: { operations: 1, copies: 2 },
-  renew: { operations: 1, copies: 1 },
-  defrag: { operations: 1, copies: 2 },
-  reboot: { operations: 1, copies: 2 },
-  cordon: { operations: 2, copies: 2 },
-  drain: { operations: 2, copies: 2 },
-  shutdown: { operations: 2, copies: 1 },
-  drill: { operations: 1, copies: 1, needsQuorum: true },
-  'remove and add': { operations: 2, copies: 1, needsQuorum: true },
-  replace: { operations: 1, copies: 1, needsQuorum: true },
-  upgrade: { operations: 1, copies: 0 },
-  'go back': { operations: 1, copies: 0 },
+  backup: { operations: 1, copies: 4, events: 4 },
+  restore: { operations: 1, copies: 1, events: 50 },
+  repair: { operations: 1, copies: 3, events: 4 },
+  apply: { operations: 1, copies: 2, events: 20 },
+  reconfigure: { operations: 1, copies: 1, events: 40 },
+  verify: { operations: 1, copies: 2, events: 8 },
+  renew: { operations: 1, copies: 1, events: 40 },
+  defrag: { operations: 1, copies: 2, events: 6 },
+  reboot: { operations: 1, copies: 2, events: 18 },
+  cordon: { operations: 2, copies: 2, events: 2 },
+  drain: { operations: 2, copies: 2, events: 4 },
+  shutdown: { operations: 2, copies: 1, events: 16 },
+  drill: { operations: 1, copies: 1, events: 1, needsQuorum: true },
+  'remove and add': { operations: 2, copies: 1, events: 50, needsQuorum: true },
+  replace: { operations: 1, copies: 1, events: 80, needsQuorum: true },
+  upgrade: { operations: 1, copies: 0, events: 220 },
+  'go back': { operations: 1, copies: 0, events: 300 },
 } as const;
 export type EpisodeKind = keyof typeof deck;
 export const episodeKinds = Object.keys(deck).filter((name): name is EpisodeKind => name in deck);
 
-/** What happens to an operation. `at` counts its changes of resources; a power cut at 0 comes before the command. */
+/** What happens to an operation. `at` counts its steps and changes; a power cut at 0 comes before the command. */
 export type Mishap =
   | { readonly kind: 'kill'; readonly at: number; readonly meanwhile: 'nothing' | 'backup' | 'apply' | 'repair' }
   | { readonly kind: 'power cut'; readonly at: number; readonly pick: number }
@@ -51,24 +51,10 @@ export interface StoryOptions {
 
 const pick = fc.nat(839);
 
-/** About how many resources an episode's operation changes. */
-const changesOf = (kind: EpisodeKind): number =>
-  ({
-    upgrade: 120,
-    'go back': 150,
-    restore: 25,
-    renew: 25,
-    reconfigure: 15,
-    'remove and add': 30,
-    replace: 40,
-    reboot: 7,
-    shutdown: 8,
-  })[String(kind)] ?? 2;
-
 function mishapOf(kind: EpisodeKind, every: number): fc.Arbitrary<Mishap | undefined> {
   // the drill injects its own faults
   if (kind === 'drill') return fc.constant(undefined);
-  const at = (min: number) => fc.integer({ min, max: changesOf(kind) });
+  const at = (min: number) => fc.integer({ min, max: deck[kind].events });
   const kill = fc.record({
     ...{ kind: fc.constant('kill' as const), at: at(1) },
     meanwhile: fc.constantFrom('nothing', 'nothing', 'nothing', 'backup', 'apply', 'repair'),

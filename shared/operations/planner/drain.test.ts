@@ -73,6 +73,34 @@ describe('the forecast of a drain', () => {
       expected,
     );
   });
+
+  const app = 'docker.io/library/app:1';
+  const node = (name: string, images: string[], taints = '') =>
+    `${name}\t${taints}\t${images.map(() => 1).join(' ')}\t${images.join(' ')}\n`;
+  const running = (spec: object = {}) => pod({}, { containers: [{ image: 'app:1' }], ...spec });
+  const others = Array.from({ length: 50 }, (_, at) => `site.example/other:${at}`);
+  const bound = { volumes: [{ persistentVolumeClaim: { claimName: 'data' } }] };
+
+  test.each<[string, object, string[], string[]]>([
+    ['no other node has', running(), [node('w2', ['pause'])], [app]],
+    ['only a cordoned node has', running(), [node('w2', ['pause']), node('w3', [app], 'NoSchedule')], [app]],
+    ['an init container needs', pod({}, { initContainers: [{ image: app }] }), [node('w2', ['pause'])], [app]],
+    ['another worker has', running(), [node('w2', ['pause']), node('w3', [app])], []],
+    ['a node with more images than it reports may have', running(), [node('w2', others)], []],
+    ['a pod needs that has no other node to go to', running(), [node('m1', ['pause'], 'NoSchedule')], []],
+    ['a pod with a local volume needs', running(bound), [node('w2', ['pause'])], []],
+    [
+      'a DaemonSet needs',
+      { ...running(), metadata: { name: 'd', ownerReferences: [{ kind: 'DaemonSet', controller: true }] } },
+      [node('w2', ['pause'])],
+      [],
+    ],
+  ])('with an image that %s', (_, one, nodes, expected) => {
+    const volume = { spec: { claimRef: { namespace: 'mail', name: 'data' }, nodeAffinity: ['w1'] } };
+    const answers = [listed(volume), listed(), listed(one), { status: 0, output: [node('w1', [app]), ...nodes].join('') }];
+    const { warnings } = drainCosts([{ name: 'w1', hostname: 'w1' }], answers, { now });
+    expect(warnings.flatMap(({ code, params }) => (code === 'leave.local-images' ? params['images'] : []))).toEqual(expected);
+  });
 });
 
 const cluster = foundWith(specOf({ workers: 3 }));

@@ -10,7 +10,7 @@ import { labSite } from './site.ts';
 const [from, to] = ['1.36.8', '1.37.3'];
 const operations = 25;
 
-/** Together these seeds draw every episode but going back, which the scenario `upgrade-in-use` has. */
+/** Together these seeds draw every episode but going back. */
 export const labLives = [
   { name: 'external', etcd: 'external', masters: 3, seed: 1 },
   { name: 'stacked', etcd: 'stacked', masters: 3, seed: 2 },
