@@ -14,7 +14,7 @@ import { storyOf } from './story.ts';
 const count = Number(process.env['BARQUE_SEQUENCES'] ?? 12);
 const firstSeed = Number(process.env['BARQUE_SEED'] ?? 1);
 /** Sequences mostly wait for their hosts, so several run at once, each on its own cluster. */
-const lanes = Math.min(count, 6);
+const lanes = Math.min(count, 3);
 
 const practices = vi.hoisted(() => new Map<string, Practice>());
 
@@ -70,7 +70,7 @@ test(
     const seeds = Array.from({ length: count }, (_, at) => firstSeed + at);
     const [failures, tally] = [new Array<string>(), new Map<string, number>()];
     const lane = async (at: number) => {
-      for (let seed = seeds.shift(); seed !== undefined && failures.length < 12; seed = seeds.shift()) {
+      for (let seed = seeds.shift(); seed !== undefined && failures.length < 20; seed = seeds.shift()) {
         const log = [`seed ${seed}`];
         try {
           const { operator, operations } = await lived(seed, at, log);

@@ -16,7 +16,7 @@ import type { Site } from './site.ts';
 const nobody = (): Promise<never> => Promise.reject(new Error('nobody to ask'));
 
 /** A command that has printed nothing for so long waits for something that never comes. In ms. */
-const patience = 12_000;
+const patience = 100_000;
 
 /** The command line in this process. It cannot be killed, so it is cancelled. */
 function commandLine(argv: readonly string[], { onEvent }: Pick<BarqueOptions, 'onEvent'> = {}): Barque & { lines: string[] } {

@@ -1,11 +1,10 @@
-import { X509Certificate } from 'node:crypto';
 import { leavesOf } from '../../../../shared/cluster/certificates/leaves.ts';
 import { unsurveyed } from '../../../../shared/cluster/certificates/unsurveyed.ts';
 import type { CertificateSummary } from '../../../../shared/contract/hand-over.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { isUserCertificate } from '../../../../shared/model/pki-names.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { describe } from '../../secrets/pki/inspect.ts';
+import { certificateIn, describe } from '../../secrets/pki/inspect.ts';
 
 /**
  * The fields of the certificates that a workspace keeps, by name: CAs, those of the cluster's nodes, and those of users. Join credentials are not
@@ -35,7 +34,7 @@ function said(name: string, pem: string): Omit<CertificateSummary, 'name' | 'hos
       issuer,
       notBefore: notBefore.toISOString(),
       notAfter: notAfter.toISOString(),
-      authority: new X509Certificate(pem).ca,
+      authority: certificateIn(pem).ca,
       names: [...sans],
     };
   } catch {

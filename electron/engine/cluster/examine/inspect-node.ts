@@ -1,4 +1,3 @@
-import { X509Certificate } from 'node:crypto';
 import { isServing } from '../../../../shared/cluster/state.ts';
 import { endpointOf } from '../../../../shared/components/chosen.ts';
 import { largestCopy } from '../../../../shared/health/baseline.ts';
@@ -19,6 +18,7 @@ import { evidenceOf } from '../../ssh/evidence.ts';
 import { proberOf } from '../availability/probes.ts';
 import { certificatesQuery } from '../certificates/inventory.ts';
 import { listing, trackedAsks, trackedIn } from './tracked-files.ts';
+import { certificateIn } from '../../secrets/pki/inspect.ts';
 
 type Subject = Omit<inspection.ExaminedNode, 'seen'>;
 
@@ -156,7 +156,7 @@ async function firstLook(
 
 function endOf(pem: string): number {
   try {
-    return Date.parse(new X509Certificate(pem).validTo);
+    return Date.parse(certificateIn(pem).validTo);
   } catch {
     return NaN;
   }

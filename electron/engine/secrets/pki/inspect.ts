@@ -1,4 +1,5 @@
 import { createHash, X509Certificate } from 'node:crypto';
+import { memoized } from '../../util/memoized.ts';
 
 export interface CertificateDescription {
   /** Such as `O=kubeadm:cluster-admins, CN=kubernetes-admin`. */
@@ -21,9 +22,12 @@ export const subjectText = (certificate: X509Certificate): string => oneLine(cer
 /** The issuer. */
 export const issuerText = (certificate: X509Certificate): string => oneLine(certificate.issuer);
 
+/** Every health check reads the same certificates, and a CA once for each node. Throws the error of node:crypto if one is invalid. */
+export const certificateIn = memoized((pem) => new X509Certificate(pem));
+
 /** The fields of a certificate. Throws the error of node:crypto if `pem` is invalid. */
 export function describe(pem: string): CertificateDescription {
-  const certificate = new X509Certificate(pem);
+  const certificate = certificateIn(pem);
   const publicKey = certificate.publicKey.export({ type: 'spki', format: 'der' });
   return {
     subject: subjectText(certificate),

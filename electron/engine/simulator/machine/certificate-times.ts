@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import type { Machine } from './machine.ts';
-import { memoized } from './memoized.ts';
+import { memoized } from '../../util/memoized.ts';
 
 /** Until when the certificate in a file is valid, in ms since the epoch; undefined if there is no readable one. */
 export function validUntil({ files }: Machine, path: string): number | undefined {

@@ -1,5 +1,5 @@
 import { load } from 'js-yaml';
-import { memoized } from '../machine/memoized.ts';
+import { memoized } from '../../util/memoized.ts';
 
 const parsed = memoized((text): unknown => {
   try {
