@@ -157,6 +157,16 @@ const en = {
     folder: 'Folder',
     former: 'former cluster',
     action: 'Action',
+    rollBack: {
+      offer: 'Roll back…',
+      title: (version: string) => `Roll back to Kubernetes ${version}`,
+      lost: 'Lost: what was written to Kubernetes since this backup, edits to the hosts’ cluster files, and images that the bundle does not have.',
+      kept: 'Kept: the data in volumes, the certificate authorities, and a backup of the present state.',
+      downtime:
+        'All pods are down during a reset, a deployment and a restore. After an interruption, roll back again to continue.',
+      bundle: (version: string) => `Bundle of ${version}`,
+      confirm: 'Roll back',
+    },
   },
   exercises: {
     title: 'Exercises…',
@@ -324,6 +334,15 @@ export const consoleWords = dictionary({
       folder: '文件夹',
       former: '原集群',
       action: '操作',
+      rollBack: {
+        offer: '回退…',
+        title: (version) => `回退到 Kubernetes ${version}`,
+        lost: '将丢失：此备份之后写入 Kubernetes 的内容、对主机上集群文件的手工修改，以及离线包中没有的镜像。',
+        kept: '将保留：存储卷中的数据、CA 证书，以及当前状态的一份备份。',
+        downtime: '重置、部署和恢复期间所有 Pod 均会停止。如被中断，再次回退即可继续。',
+        bundle: (version) => `${version} 的离线包`,
+        confirm: '回退',
+      },
     },
     exercises: {
       title: '演练场景…',

@@ -48,6 +48,7 @@ export type Flow =
   | { readonly operation: 'discard' }
   | { readonly operation: 'repair' }
   | { readonly operation: 'replace'; readonly node: string }
+  | { readonly operation: 'roll-back'; readonly backup: string; readonly version: string }
   | { readonly operation: 'renew'; readonly goesOn: boolean };
 
 /** Everything that the window knows of the open cluster. */

@@ -64,6 +64,8 @@ export interface Site extends SurveyedSite {
   readonly beyondBaseline?: BeyondBaseline | undefined;
   /** The specs that were applied or begun before: parts of them may be in place. */
   readonly formerly: readonly ClusterSpec[];
+  /** For a cluster that is created anew, the specs of the workspace's backups: a restore needs their settings. */
+  readonly backedUp?: readonly ClusterSpec[];
 }
 
 /** What is known of the cluster besides its spec and its hosts. */

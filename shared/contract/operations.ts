@@ -5,6 +5,7 @@ import { question } from './hosts.ts';
 import { finding, plannedStep } from './plans.ts';
 import { host, path } from './scalars.ts';
 import { leaveRequest } from '../operations/remove-node/request.ts';
+import { restoreRequest } from '../operations/restore/request.ts';
 import { nodeDraft } from '../spec/draft/draft.ts';
 
 const input = z.strictObject({ dir: path, order: operationRequest });
@@ -44,5 +45,16 @@ export const operations = {
       skipBackup: leaveRequest.shape.skipBackup,
     }),
     z.strictObject({ run: z.string() }),
+  ),
+  /**
+   * Goes back to a backup from before an upgrade, with the earlier bundle: a reset, a deployment and a restore. The stream ends once hosts,
+   * bundle and backup are checked and the first run has started. After an interruption it goes on. @throws `restore.*`, `bundle.*`, `ssh.*`
+   */
+  'operations.rollBack': stream(
+    restoreRequest.pick({ backup: true, cluster: true }).extend({ dir: path, bundle: path }),
+    z.discriminatedUnion('type', [
+      z.strictObject({ type: z.literal('question'), question }),
+      z.strictObject({ type: z.literal('started'), run: z.string() }),
+    ]),
   ),
 };

@@ -129,8 +129,9 @@ describe.skipIf(browser === undefined)(
       await page.getByText('deleted', { exact: true }).waitFor();
     });
 
-    test('cordon, drain, uncordon, reboot, and an upgrade that is paused and resumed', async () => {
+    test('cordon, drain, uncordon, reboot, and an upgrade that is paused, resumed and rolled back', async () => {
       const { page, api, dir } = await opened(1, 1);
+      const { bundle: deployedBundle } = await api['clusters.draft']({ dir }, signal);
       for (const [action, headline] of [
         ['Cordon', 'Cordoned'],
         ['Drain', 'Drained'],
@@ -166,6 +167,21 @@ describe.skipIf(browser === undefined)(
       await start(page, 'Upgrade', 'practice');
       await ends(page, 'Cluster upgraded', 'Upgrade', 'healthy');
       await page.locator('.gauges').getByText('Kubernetes 1.37.3').waitFor();
+
+      await openPage(page, 'Backups');
+      await page
+        .getByRole('row')
+        .filter({ hasText: '1.34.4' })
+        .getByRole('button', { name: /^Roll back/ })
+        .first()
+        .click();
+      await page.getByLabel('Bundle of 1.34.4').fill(deployedBundle);
+      await page.getByPlaceholder("Cluster's name").fill('practice');
+      await look(page, 'operation-roll-back', '[role=dialog]');
+      await click(page, 'Roll back');
+      await ends(page, 'Backup restored', 'Restore', 'healthy');
+      await page.locator('.gauges').getByText('Kubernetes 1.34.4').waitFor();
+      expect(await page.locator('.pending-bar').count()).toBe(0);
     });
 
     test('a setting is pending until it is discarded or applied; nodes are added and removed; a disk fills', async () => {

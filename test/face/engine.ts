@@ -171,6 +171,9 @@ export function stageEngine(options: StageOptions): Engine {
       yield await Promise.resolve({ type: 'log' as const, lines: ['Started kubelet.service'] });
     },
     'operations.replace': async ({ dir }) => Promise.resolve(begin(dir)),
+    'operations.rollBack': async function* ({ dir }) {
+      yield await Promise.resolve({ type: 'started' as const, ...begin(dir) });
+    },
     'handOver.setProject': nothing,
     'practice.hosts': () => Promise.resolve([]),
     'clusters.draft': async ({ dir }) => Promise.resolve(clusterOf(dir).draft),

@@ -4,6 +4,8 @@ import { specOf } from '../../../shared/spec/draft/spec.ts';
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
 import type { OperationPreview, operations } from '../../../shared/contract/operations.ts';
 import { clusterOperationOf, type OperationRequest } from '../../../shared/operations/requests.ts';
+import { nameAt } from '../../../shared/operations/backup/backup.ts';
+import { type WayBack, wayBack } from '../use-cases/going-back.ts';
 import { planRun } from '../use-cases/plans.ts';
 import { presentSpec } from '../workspace/present-spec.ts';
 import { specIn } from '../workspace/spec-text.ts';
@@ -11,7 +13,7 @@ import type { Workspace } from '../workspace/workspace.ts';
 import { beginRun } from './begin-run.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
-import { reachBy } from './operator.ts';
+import { accessTo, reachBy } from './operator.ts';
 import { withNewHost } from '../use-cases/replacement.ts';
 import { kubernetesIn, verifyRequest } from '../use-cases/run-requests.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
@@ -58,4 +60,19 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
       { beforeStart, afterSuccess },
     );
   },
+  'operations.rollBack': ({ dir, bundle, ...named }, signal) =>
+    progressStream(async (put, abort) => {
+      const access = await accessTo(engine, dir, put, abort);
+      const { runs } = await wayBack(access, { operation: 'restore', ordered: nameAt(new Date()), ...named }, bundle, abort);
+      const begin = async ([first, ...later]: WayBack['runs']): Promise<{ run: string } | undefined> =>
+        first &&
+        beginRun(
+          engine,
+          access.workspace,
+          { ...first.request, spec: first.yaml, skipped: [] },
+          { afterSuccess: () => begin(later) },
+        );
+      const started = await begin(runs);
+      if (started) put({ type: 'started', ...started });
+    }, signal),
 });

@@ -1,4 +1,5 @@
 import { Button } from '@mantine/core';
+import { minorOf } from '../../../shared/catalog/upgrade-path.ts';
 import type { ClusterStatus } from '../../../shared/cluster/status.ts';
 import type { SavedBackup } from '../../../shared/contract/clusters.ts';
 import { mayDo } from '../../../shared/operations/requests.ts';
@@ -15,7 +16,7 @@ import { offerOf } from '../../locales/operations.ts';
 import { shell } from '../../locales/shell.ts';
 import { statusWords } from '../../locales/status.ts';
 import { hashOf } from '../../router/route.ts';
-import { useCluster } from '../../store/use-cluster.tsx';
+import { useCluster, useDraft } from '../../store/use-cluster.tsx';
 import { useLive } from '../../store/use-look.ts';
 import { FlowButton } from './flow-button.tsx';
 import { Mark } from './mark.tsx';
@@ -100,6 +101,10 @@ function Saved({ backups, mayRestore }: { readonly backups: readonly SavedBackup
   const cluster = useCluster(({ summary }) => summary.name);
   const timeOf = (at: number) => `${day(at, language)} ${clock(at, language)}`;
   const offer = offerOf('restore', language);
+  const present = minorOf(useDraft((draft) => draft.kubernetes));
+  const isInUpgrade = useCluster(({ summary }) => summary.condition?.kind === 'upgrade-paused');
+  const isEarlier = (version: string): boolean => minorOf(version) < present;
+  const hasActions = mayRestore || backups.some(({ kubernetes }) => isEarlier(kubernetes));
   return (
     <TablePanel
       title={words.saved}
@@ -110,7 +115,7 @@ function Saved({ backups, mayRestore }: { readonly backups: readonly SavedBackup
         { right: words.size },
         words.testRestore,
         words.folder,
-        ...(mayRestore ? [{ right: words.action }] : []),
+        ...(hasActions ? [{ right: words.action }] : []),
       ]}
       rows={backups}
       textOf={({ at, name }) => `${timeOf(at)} ${name}`}
@@ -130,14 +135,25 @@ function Saved({ backups, mayRestore }: { readonly backups: readonly SavedBackup
           <td className="mono whole" title={path}>
             backups/{name}
           </td>
-          {mayRestore && (
+          {hasActions && (
             <td className="right">
-              <FlowButton
-                label={`${offer} ${timeOf(at)}`}
-                flow={(ordered) => ({ operation: 'restore', backup: name, ordered, cluster })}
-              >
-                {offer}
-              </FlowButton>
+              {mayRestore && !isEarlier(kubernetes) && (
+                <FlowButton
+                  label={`${offer} ${timeOf(at)}`}
+                  flow={(ordered) => ({ operation: 'restore', backup: name, ordered, cluster })}
+                >
+                  {offer}
+                </FlowButton>
+              )}{' '}
+              {(isEarlier(kubernetes) || (isInUpgrade && minorOf(kubernetes) === present)) && (
+                <FlowButton
+                  variant="outline"
+                  label={`${words.rollBack.offer} ${timeOf(at)}`}
+                  flow={() => ({ operation: 'roll-back', backup: name, version: kubernetes })}
+                >
+                  {words.rollBack.offer}
+                </FlowButton>
+              )}
             </td>
           )}
         </tr>

@@ -6,6 +6,7 @@ import { DiscardDialog } from './discard-dialog.tsx';
 import { OperationDialog } from './operation-dialog.tsx';
 import { RepairDialog } from './repair-dialog.tsx';
 import { ReplaceDialog } from './replace-dialog.tsx';
+import { RollBackDialog } from './roll-back-dialog.tsx';
 
 /** The dialog with which an operation begins. */
 export function FlowDialog({ flow }: { readonly flow: Flow }) {
@@ -16,6 +17,7 @@ export function FlowDialog({ flow }: { readonly flow: Flow }) {
   if (flow.operation === 'discard') return <DiscardDialog close={close} />;
   if (flow.operation === 'repair') return <RepairDialog close={close} />;
   if (flow.operation === 'replace') return <ReplaceDialog node={flow.node} close={close} />;
+  if (flow.operation === 'roll-back') return <RollBackDialog {...flow} close={close} />;
   if (flow.operation === 'renew') return <RenewDialog dir={dir} goesOn={flow.goesOn} close={close} />;
   return <OperationDialog order={flow} close={close} />;
 }

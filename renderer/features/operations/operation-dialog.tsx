@@ -178,7 +178,7 @@ function overridesOf(request: OperationRequest, problems: readonly Problem[]): O
   const drains = operation === 'leave' || operation === 'node-maintenance' || operation === 'reboot' || operation === 'upgrade';
   return [
     ...(drains && has('leave.bare-pods') ? [['losePods', { ...request, losePods: true }] as const] : []),
-    ...(operation === 'upgrade' && has('upgrade.edited-manifests')
+    ...(operation === 'upgrade' && (has('upgrade.edited-manifests') || has('drift.edit-overwritten'))
       ? [['discardEdits', { ...request, discardEdits: true }] as const]
       : []),
     ...(operation === 'upgrade' && has('upgrade.unmanaged-nodes')

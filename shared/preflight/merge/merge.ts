@@ -1,4 +1,5 @@
 import { systemOf, systems } from '../../catalog/systems/all.ts';
+import { minorOf } from '../../catalog/upgrade-path.ts';
 import type { Site } from '../../cluster/site.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
@@ -29,17 +30,18 @@ const subjectOf = ({ spec, first, nodes }: Site): Subject => ({
   cgroupDrivers: [...new Set(nodes.map(({ facts }) => systems[systemOf(facts)]?.cgroupDriver ?? 'systemd'))],
 });
 
-/** The site's own settings, against the version of Kubernetes and against what Barque owns. What a cluster runs with is never refused. */
+/** The site's own settings, against the version of Kubernetes and against what Barque owns. What a cluster runs or ran with is never refused. */
 export const merge: Check = {
   id: 'merge',
   name: { en: 'Settings below merge', zh: 'merge 中的设置' },
   appliesTo: ({ spec }) =>
     [spec.merge.containerd, ...Object.values(spec.merge.kubeadm)].some((map) => Object.keys(map).length > 0),
   run: (site) => {
-    const { scope, formerly } = site;
+    const { spec, scope, formerly, backedUp = [] } = site;
     const subject = subjectOf(site);
-    const applied = scope.kind === 'follow' || scope.founded ? formerly[0] : undefined;
-    const inUse = new Set((applied ? faultsOf({ ...subject, spec: applied }) : []).map(identityOf));
+    const applied = scope.kind === 'follow' || scope.founded ? formerly.slice(0, 1) : [];
+    const toRestore = backedUp.filter(({ kubernetes }) => minorOf(kubernetes.version) === minorOf(spec.kubernetes.version));
+    const inUse = new Set([...applied, ...toRestore].flatMap((one) => faultsOf({ ...subject, spec: one })).map(identityOf));
     return faultsOf(subject).map((fault) => {
       if (!fault.refuses) return warning(fault.problem);
       if (!inUse.has(identityOf(fault))) return refusal(fault.problem);

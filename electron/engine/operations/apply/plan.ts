@@ -65,6 +65,7 @@ import { mayRepairInApply, type Repair, repairDeployment, repairOf, withLeavesFo
 import { refuseOtherVersion } from './other-version.ts';
 import { directorRows } from '../../../../shared/spec/directors.ts';
 import { observeDirectors } from '../../cluster/directors.ts';
+import { listBackups } from '../../workspace/backups/backups.ts';
 
 export interface ApplyOptions extends DeploymentOptions {
   /** What becomes of manual edits that the plan would overwrite; by default they stop it. `discard` also undoes all others. */
@@ -132,7 +133,15 @@ export async function prepareDeployment(
   const timeoutFactor = fleet.nodes.get(seen.first.name)?.pace.chosen;
   const directors =
     spec.directors && (await observeDirectors([spec, ...specsIn(before)], fleet.nodes, signal, [spec.endpoint.address]));
-  const site = { ...seen, directors, timeoutFactor, trust: trust?.publicKeys, ...(await askWorkloads(seen, fleet, signal)) };
+  const backedUp = scope.kind === 'create' ? (await listBackups(workspace)).map((backup) => backup.record.spec) : [];
+  const site = {
+    ...seen,
+    backedUp,
+    directors,
+    timeoutFactor,
+    trust: trust?.publicKeys,
+    ...(await askWorkloads(seen, fleet, signal)),
+  };
   const all = [...(await signatureFindings(bundle, workspace.cluster.practice === true)), ...runChecks(site)];
   // other findings on hosts of another cluster are irrelevant here
   const findings = state.kind === 'foreign' ? all.filter(({ check }) => check === 'leftovers') : all;

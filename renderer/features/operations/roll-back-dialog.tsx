@@ -1,0 +1,61 @@
+import { TextInput } from '@mantine/core';
+import { useState } from 'react';
+import { useAction } from '../../api/use-action.ts';
+import { FormDialog } from '../../components/form-dialog.tsx';
+import { BrowseButton } from '../../components/path-picker.tsx';
+import { consoleWords } from '../../locales/console.ts';
+import { useWords } from '../../locales/language.tsx';
+import { operationWords } from '../../locales/operations.ts';
+import { goTo } from '../../router/use-route.tsx';
+import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
+
+interface Props {
+  readonly backup: string;
+  /** The version of Kubernetes that ran then. */
+  readonly version: string;
+  readonly close: () => void;
+}
+
+/** Goes back to a backup from before an upgrade. The engine checks hosts, bundle and backup before it resets anything. */
+export function RollBackDialog({ backup, version, close }: Props) {
+  const words = useWords(consoleWords).backups.rollBack;
+  const { sure, typeName } = useWords(operationWords);
+  const store = useClusterStore();
+  const { dir, name } = useCluster(({ summary }) => summary);
+  const [bundle, setBundle] = useState('');
+  const [typed, setTyped] = useState('');
+  const rollBack = useAction(async (engine, signal) => {
+    const { flush, ask, catchUp } = store.getState();
+    await flush();
+    for await (const item of engine['operations.rollBack']({ dir, backup, bundle: bundle.trim(), cluster: name }, signal))
+      if (item.type === 'question') ask(item.question);
+    await catchUp();
+    close();
+    goTo({ page: 'cluster', dir, step: 'deploy' });
+  });
+  const ready = bundle.trim() !== '' && typed.trim() === name;
+  return (
+    <FormDialog title={words.title(version)} word={words.confirm} does={rollBack} dangerous ready={ready} close={close}>
+      <ul>
+        <li>{words.lost}</li>
+        <li>{words.kept}</li>
+        <li>{words.downtime}</li>
+      </ul>
+      <TextInput
+        label={words.bundle(version)}
+        value={bundle}
+        onChange={(event) => setBundle(event.currentTarget.value)}
+        data-autofocus
+      />
+      <div className="buttons">
+        <BrowseButton size="xs" title={words.bundle(version)} wanted="bundle" choose={setBundle} />
+      </div>
+      <TextInput
+        label={sure(name)}
+        placeholder={typeName}
+        value={typed}
+        onChange={(event) => setTyped(event.currentTarget.value)}
+      />
+    </FormDialog>
+  );
+}
