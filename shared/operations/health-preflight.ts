@@ -46,13 +46,19 @@ function writes(resource: Resource, path: string): boolean {
   );
 }
 
+/** Whether changes wait for the static pod of a manifest that none of them writes. */
+const awaitsPodOf = (path: string, changes: readonly Resource[]): boolean =>
+  changes.some((one) => one.kind === 'static-pods' && one.pods.some(({ component }) => manifestPath(component) === path)) &&
+  !changes.some((one) => writes(one, path) || (one.kind === 'moved' && one.to === path));
+
 function blocks(
   { question, blocksRestart, fix, problem: { code, params, host = '' } }: Diagnosis,
   { restarts, changesOn, isResumed }: Intended,
 ): boolean {
-  if (restarts === undefined || !changesOn(host).some(({ kind }) => ['rebooted', 'service', 'static-pods'].includes(kind)))
-    return false;
+  const changes = changesOn(host);
   const isLost = fix?.kind === 'file' && fix.why !== 'edited';
+  if (isLost && !isResumed && awaitsPodOf(fix.file.path, changes)) return true;
+  if (restarts === undefined || !changes.some(({ kind }) => ['rebooted', 'service', 'static-pods'].includes(kind))) return false;
   if (isLost && question === 'reboot') return !isResumed;
   // the rolling update itself waits for the other API servers and for the quorum
   if (code === 'health.single-point') return !isResumed && [params['lacks']].flat().includes('endpoint');

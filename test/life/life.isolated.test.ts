@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import type * as Reach from '../../electron/engine/hosts/reach.ts';
+import type * as Saving from '../../electron/engine/simulator/saved/autosave.ts';
 import type { Practice } from '../../electron/engine/simulator/practise.fixture.ts';
 import { savedCluster } from '../../electron/engine/simulator/saved-cluster.fixture.ts';
 import { saveRunRequest } from '../../electron/engine/workspace/journal/run-request.ts';
@@ -24,6 +25,16 @@ vi.mock('../../electron/engine/hosts/reach.ts', async (original) => {
   const openReach: typeof real.openReach = (workspace, operator, signal) =>
     real.openReach(workspace, { ...operator, inProcess: practices.get(workspace.dir)?.hosts.transport }, signal);
   return { ...real, openReach };
+});
+
+// nobody starts these hosts again, so they are saved only when they are closed
+vi.mock('../../electron/engine/simulator/saved/autosave.ts', async (original) => {
+  const { Autosave } = await original<typeof Saving>();
+  class OnClose extends Autosave {
+    override save = () => Promise.resolve();
+    override close = () => super.close().then(() => super.save());
+  }
+  return { Autosave: OnClose };
 });
 
 async function lived(seed: number, lane: number, log: string[]): Promise<Life> {

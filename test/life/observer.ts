@@ -92,7 +92,7 @@ export class Client {
         await this.write();
         const pods = await list(site, 'pods').catch(() => undefined);
         for (const workload of ['db', 'shop']) if (pods && readyIn(pods, workload) === 0) down.add(workload);
-        await site.wait(site.startSeconds / 3);
+        await site.nextLook(done.signal);
       }
     })();
     await work().finally(() => (done.abort(), watching));

@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -8,6 +9,7 @@ import { problemLines } from '../../electron/cli/explain.ts';
 import { makePracticeBundle } from '../../electron/engine/simulator/practice-bundle.ts';
 import type { Practice } from '../../electron/engine/simulator/practise.fixture.ts';
 import { layout } from '../../shared/model/layout.ts';
+import type { RunEvent } from '../../shared/operations/run/event.ts';
 import { ProblemError } from '../../shared/problems/problem.ts';
 import { type Barque, type BarqueOptions, type Ended, jsonOutput } from '../lab/scenarios/barque.ts';
 import { healthIn } from '../lab/scenarios/health/status.ts';
@@ -16,7 +18,7 @@ import type { Site } from './site.ts';
 const nobody = (): Promise<never> => Promise.reject(new Error('nobody to ask'));
 
 /** A command that has printed nothing for so long waits for something that never comes. In ms. */
-const patience = 100_000;
+const patience = 60_000;
 
 /** The command line in this process. It cannot be killed, so it is cancelled. */
 function commandLine(argv: readonly string[], { onEvent }: Pick<BarqueOptions, 'onEvent'> = {}): Barque & { lines: string[] } {
@@ -80,16 +82,23 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
     throw new Error(`kubectl ${args.join(' ')}: ${errors}`);
   };
   let lastNamed = 0;
+  const runs = new EventEmitter();
   return {
     ...{ masters, workers: ['worker-1', 'worker-2'], spare: 'worker-3', workspace: workspace.dir, say, wait },
     ...{ bundles: { deployed: hosts.bundle, next }, shellImage: 'busybox', startSeconds: 600 },
     webhookKeys: { certificate: 'certificate', key: 'key' },
+    // nothing happens to simulated hosts between changes
+    nextLook: (signal) => once(runs, 'changed', { signal }).catch(() => undefined),
     barque: (words, options) => {
+      const onEvent = (event: RunEvent): void => {
+        if (event.type === 'step-finished' && event.outcome === 'changed') runs.emit('changed');
+        options?.onEvent?.(event);
+      };
       let started: Barque | undefined;
       // backups and restores are named by the second
       const isNamed = ['backup', 'restore'].includes(words[0] ?? '') && !words.includes('--dry-run');
       const ended = sleep(isNamed ? Math.max(0, 1000 * Math.ceil(lastNamed / 1000) - Date.now()) : 0)
-        .then(() => (started = commandLine([...words, ...access], options)).ended)
+        .then(() => (started = commandLine([...words, ...access], { onEvent })).ended)
         .finally(() => (lastNamed = Date.now() + 1));
       return { ended, kill: () => started?.kill() };
     },

@@ -218,6 +218,13 @@ describe('on an existing cluster', () => {
     ]);
   });
 
+  test('a cluster that is made anew may have what a backup of its minor version needs', () => {
+    const site = siteWith({ spec: { ...on('1.34.4'), merge: mergeOf(text) } });
+    const isAccepted = (version: string) =>
+      merge.run({ ...site, backedUp: [{ ...record.spec, ...on(version) }] }).every(({ acceptable }) => acceptable);
+    expect([isAccepted('1.34.1'), isAccepted('1.33.4')]).toEqual([true, false]);
+  });
+
   test('the same spec is refused for a cluster that is made anew', () => {
     expect(findings(text, {}, { known: { record } })).toEqual([expect.stringMatching(/^refuses owned/)]);
   });

@@ -92,6 +92,7 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
     powerOn: (host) => on(lab, host, { signal }),
     reinstall: (host) => reinstall(stage, host),
     wait: (seconds) => sleep(1000 * seconds, undefined, { signal }),
+    nextLook: (done) => sleep(3000, undefined, { signal: done }).catch(() => undefined),
     eventually: async (what, seconds, check) => void (await until(what, seconds, () => check().then(() => true), signal, 2000)),
   };
 }
