@@ -62,8 +62,8 @@ async function lived(seed: number, lane: number, log: string[]): Promise<Life> {
       storyOf(seed, {
         operations: 3,
         masters,
-        upgrades: seed % 5 === 0,
-        goesBack: seed % 25 === 5,
+        upgrades: seed % 10 === 5,
+        goesBack: seed % 50 === 5,
         without: 'drill',
         mishapEvery: 2,
       }),

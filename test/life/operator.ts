@@ -157,7 +157,7 @@ export class Operator {
       const file = given.includes('-f') ? [] : await this.withSpec(withKubeletEdit);
       return [...given, ...file, '--discard-edits'];
     }
-    if (this.#outage) {
+    if (this.#outage ?? codes.includes('leave.still-ready')) {
       await this.#outage;
       await site.wait(10);
       return given;
