@@ -19,14 +19,14 @@ export interface UnreadyPods {
 }
 
 /**
- * The pods that are not Ready before a run. Those of the control plane are always waited for.
+ * The pods that are not Ready before a run.
  * @param answer to `unreadyPodsQuery`
- * @param awaitsNetwork those of kube-proxy and the pod network are waited for too, as after an interruption: the run itself may have broken them
+ * @param isResumed those of the control plane, kube-proxy and the pod network are waited for then: the run itself may have broken them
  */
 export function unreadyPods(
   { spec }: Pick<FoundCluster, 'spec'>,
   answer: HostQueryResult | undefined,
-  awaitsNetwork: boolean,
+  isResumed: boolean,
 ): UnreadyPods {
   const { namespaces, watching = [] } = networkOf(spec.network.plugin);
   const isNetwork = ({ namespace, owner }: WorkloadPod): boolean =>
@@ -35,13 +35,13 @@ export function unreadyPods(
   const isControlPlane = ({ name, node }: WorkloadPod): boolean =>
     [...controlPlanePods, 'etcd'].some((pod) => name === `${pod}-${node}`);
   const pods = workloadPodsIn(answer?.output ?? '').filter(
-    (pod) => !pod.isReady && !isControlPlane(pod) && !(awaitsNetwork && isNetwork(pod)),
+    (pod) => !pod.isReady && !(isResumed && (isControlPlane(pod) || isNetwork(pod))),
   );
   const hasUnreadyDns = pods.some(({ namespace, owner }) => namespace === 'kube-system' && owner?.name === 'coredns');
   const excused = (resource: Resource): Resource | [] => {
     if (resource.kind !== 'proof') return resource;
     const { proof } = resource;
-    if (proof.name === 'dns-rolled-out' && hasUnreadyDns && !awaitsNetwork) return [];
+    if (proof.name === 'dns-rolled-out' && hasUnreadyDns && !isResumed) return [];
     // an application's own check is about what this run installs
     if (proof.name !== 'rolled-out' && (proof.name !== 'system-pods-ready' || proof.of)) return resource;
     const own = pods.filter(({ namespace }) => proof.namespaces.includes(namespace));

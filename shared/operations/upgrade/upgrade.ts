@@ -5,6 +5,7 @@ import { layout } from '../../model/layout.ts';
 import { yaml } from '../../model/text/yaml.ts';
 import { imagesOf, podImages } from '../../needs/images.ts';
 import { controlPlaneImages } from '../../needs/waypoints.ts';
+import { stepId } from '../../plan/step-draft.ts';
 import { podNetwork } from '../../plan/steps/health-checks.ts';
 import { storeSettings } from '../../plan/steps/settings.ts';
 import { bundle as bundleCheck } from '../../preflight/bundle.ts';
@@ -212,21 +213,26 @@ function backupsOf(
   );
 }
 
-/** Everything that a node needs on the way is there before anything restarts. */
+/**
+ * Everything that a node needs on the way is there before anything restarts. Masters take turns: unpacking images stalls the disk that
+ * etcd syncs to, and with two members stalled no write succeeds.
+ */
 function staging(site: Site, installed: readonly Installed[], path: Path): Stage {
   const { spec, bundle } = site;
   const ofPods = podImages(spec, bundle);
   const stackedVersions = spec.etcd.topology === 'stacked' ? path.etcd : [];
   const kubeadms = new Set([...path.kubernetes, ...stackedVersions.map((one) => kubeadmForEtcd(site, one)), bundle.kubernetes]);
+  const masters = installed.map(({ node }) => node).filter(({ master }) => master);
   return {
     steps: installed.map(({ node }) => {
+      const previous = masters[masters.indexOf(node) - 1];
       const between = [
         ...path.kubernetes.flatMap(controlPlaneImages),
         ...stackedVersions.map((one) => etcdImageOf(site, node, one)),
       ];
       const { images } = imagesResource(bundle, archOf(node), [...imagesOf(node, spec, ofPods), ...(node.master ? between : [])]);
       return {
-        ...{ phase: 'images', kind: kinds.stage, node },
+        ...{ phase: 'images', kind: kinds.stage, node, needs: previous ? [stepId(kinds.stage, previous)] : [] },
         resources: [
           { kind: 'directory', path: workDirectory, mode: 0o700 },
           // after a run that was killed

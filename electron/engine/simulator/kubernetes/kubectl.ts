@@ -10,7 +10,7 @@ import { durations } from '../machine/durations.ts';
 import { receives } from '../machine/firewall.ts';
 import type { KubeNode, KubeObject, Taint } from '../cluster/kube-store.ts';
 import { KubeView } from './kube-view.ts';
-import { cordon, isCordoned, isDrained, isReady, podsOf, reached } from './pods.ts';
+import { cordon, isCordoned, isReady, podsOf, reached } from './pods.ts';
 import { get, kindOf, kinds, nameOf } from './kubectl-get.ts';
 import { type Line, parseLine } from './kubectl-line.ts';
 import { otherAnswers, serverOf } from './kubectl-server.ts';
@@ -288,7 +288,7 @@ async function drain(call: Call, line: Line, name: string): Promise<number> {
       complain(`Error from server (NotFound): nodes "${name}" not found\n`);
       return 1;
     }
-    if (!isDrained(node)) changeNode(view, name, () => ({ drained: { at: machine.clock.now() } }));
+    changeNode(view, name, () => ({ drained: { at: machine.clock.now() } }));
     const staying = podsOf(view).find((pod) => pod.node === name && pod.isHeld);
     if (!staying) {
       print(`node/${name} drained\n`);

@@ -114,25 +114,28 @@ export function podsOf(view: KubeView): Pod[] {
 function staticPods(view: KubeView, node: KubeNode): Pod[] {
   const machine = view.machineOf(node);
   if (!machine) return [];
-  return componentsOf(machine).map((component): Pod => {
-    // the API keeps returning the pods of a node that is gone
-    const container = view.isReported(node) ? containerOf(machine, component) : undefined;
-    // until the kubelet reports one that it has started, the API names an earlier one
-    const isOutdated = view.isStale(node) && (container?.since ?? 0) >= (machine.unit(layout.kubeletUnit)?.since ?? 0);
-    return {
-      namespace: 'kube-system',
-      name: `${component}-${node.name}`,
-      node: node.name,
-      labels: { component, tier: 'control-plane' },
-      owner: 'Node',
-      ownerName: node.name,
-      readyAt: serves(view.cluster, machine, component) ? after(container?.since, durations.staticPod) : undefined,
-      container: container && {
-        id: idOf(machine, component, isOutdated ? { ...container, since: -1 } : container),
-        started: container.entered,
-      },
-    };
-  });
+  const isDefined = (component: string): boolean => machine.files.text(`${layout.staticPods}/${component}.yaml`) !== '';
+  return componentsOf(machine)
+    .filter(isDefined)
+    .map((component): Pod => {
+      // the API keeps returning the pods of a node that is gone
+      const container = view.isReported(node) ? containerOf(machine, component) : undefined;
+      // until the kubelet reports one that it has started, the API names an earlier one
+      const isOutdated = view.isStale(node) && (container?.since ?? 0) >= (machine.unit(layout.kubeletUnit)?.since ?? 0);
+      return {
+        namespace: 'kube-system',
+        name: `${component}-${node.name}`,
+        node: node.name,
+        labels: { component, tier: 'control-plane' },
+        owner: 'Node',
+        ownerName: node.name,
+        readyAt: serves(view.cluster, machine, component) ? after(container?.since, durations.staticPod) : undefined,
+        container: container && {
+          id: idOf(machine, component, isOutdated ? { ...container, since: -1 } : container),
+          started: container.entered,
+        },
+      };
+    });
 }
 
 /** Whether a component's readiness probe succeeds, if it depends on more than the component itself. */
