@@ -1,5 +1,5 @@
 import type { Diagnosis } from '../health/diagnosis.ts';
-import { manifestPath } from '../health/tracked.ts';
+import { manifestPath, type TrackedFile } from '../health/tracked.ts';
 import { layout } from '../model/layout.ts';
 import type { Resource } from '../plan/resources/resource.ts';
 import { type Problem, problem } from '../problems/problem.ts';
@@ -46,10 +46,14 @@ function writes(resource: Resource, path: string): boolean {
   );
 }
 
-/** Whether changes wait for the static pod of a manifest that none of them writes. */
-const awaitsPodOf = (path: string, changes: readonly Resource[]): boolean =>
-  changes.some((one) => one.kind === 'static-pods' && one.pods.some(({ component }) => manifestPath(component) === path)) &&
-  !changes.some((one) => writes(one, path) || (one.kind === 'moved' && one.to === path));
+/** Whether changes restart or await the unit or static pod that needs a lost file, and none of them writes it. */
+function startsWithout({ path, user }: TrackedFile, changes: readonly Resource[]): boolean {
+  const starts = (one: Resource): boolean =>
+    one.kind === 'service'
+      ? one.unit === user
+      : one.kind === 'static-pods' && one.pods.some(({ component }) => component === user);
+  return changes.some(starts) && !changes.some((one) => writes(one, path) || (one.kind === 'moved' && one.to === path));
+}
 
 function blocks(
   { question, blocksRestart, fix, problem: { code, params, host = '' } }: Diagnosis,
@@ -57,7 +61,7 @@ function blocks(
 ): boolean {
   const changes = changesOn(host);
   const isLost = fix?.kind === 'file' && fix.why !== 'edited';
-  if (isLost && !isResumed && awaitsPodOf(fix.file.path, changes)) return true;
+  if (isLost && fix.why === 'lost' && !isResumed && startsWithout(fix.file, changes)) return true;
   if (restarts === undefined || !changes.some(({ kind }) => ['rebooted', 'service', 'static-pods'].includes(kind))) return false;
   if (isLost && question === 'reboot') return !isResumed;
   // the rolling update itself waits for the other API servers and for the quorum

@@ -133,7 +133,8 @@ export class Operator {
     }
     const ended = await this.site.barque(meanwhile === 'apply' ? ['apply', '-b', this.bundle] : [meanwhile]).ended;
     this.note(`${meanwhile} meanwhile`, `exit status ${ended.status} ${ended.problems.map(({ code }) => code).join(' ')}`);
-    return words;
+    // an apply is the second run of a replacement
+    return words[1] === 'replace' && meanwhile === 'apply' && ended.status === 0 ? ['verify'] : words;
   }
 
   /** Follows the advice of a refusal or a failure. @returns the next command */
@@ -142,12 +143,13 @@ export class Operator {
     const { problems, notes, status } = ended;
     const codes = [...new Set(problems.map(({ code }) => code))];
     for (const code of codes) this.note(`${status === 1 ? 'failure' : 'refusal'} ${code}`);
-    if (status === 1) {
+    // a verification fails for what it finds
+    if (status === 1 && (original[0] !== 'verify' || this.#outage)) {
       assert.ok(this.#outage, `a failure without a power cut: ${lastWords(ended)}`);
       await this.#outage;
       return notes.some((line) => line.includes('barque resume')) ? ['resume'] : original;
     }
-    assert.equal(status, 2, lastWords(ended));
+    if (codes.includes('restore.not-named')) return [...given, '--confirm', (await this.spec()).name];
     const unmanaged = problems.find(({ code }) => code === 'upgrade.unmanaged-nodes');
     if (unmanaged) {
       await site.importImages(site.spare, names.parse(unmanaged.params['images']));
