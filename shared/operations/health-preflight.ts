@@ -1,10 +1,12 @@
 import type { Diagnosis } from '../health/diagnosis.ts';
 import { manifestPath, type TrackedFile } from '../health/tracked.ts';
 import { layout } from '../model/layout.ts';
+import type { HealthCheckHost } from '../plan/resources/health-check.ts';
 import type { Resource } from '../plan/resources/resource.ts';
 import { type Problem, problem } from '../problems/problem.ts';
 import type { Operation } from './operation.ts';
 import { unitOf } from './planner/reconfigure/written-by-kubeadm.ts';
+import type { StepDraft } from './planner/step.ts';
 
 /** An operation that is about to run. */
 export interface Intended extends Pick<Operation<unknown>, 'restarts'> {
@@ -34,6 +36,39 @@ export function healthPreflight(diagnoses: readonly Diagnosis[], intended: Inten
     refused: [...blockers.map(({ problem: found }) => asReleased(found)), ...(intended.protectsEdits ? lost : [])],
     warnings: [...others.map(({ problem: found }) => found), ...(intended.protectsEdits ? [] : lost)],
   };
+}
+
+/**
+ * The same steps, whose last health checks do not wait for the nodes that were down before, unless a step starts them. The preflight names these.
+ * @param nodes with the names that Kubernetes has for them
+ */
+export function excusingNodes(
+  diagnoses: readonly Diagnosis[],
+  nodes: readonly HealthCheckHost[],
+  steps: readonly StepDraft[],
+): StepDraft[] {
+  const isDown = (host: string): boolean =>
+    diagnoses.some(
+      ({ problem: { code, params, host: on } }) =>
+        on === host &&
+        (code === 'health.node-not-ready' || (code === 'drift.unit-stopped' && params['unit'] === layout.kubeletUnit)),
+    );
+  const starts = (one: Resource): boolean =>
+    one.kind === 'rebooted' || (one.kind === 'service' && one.unit === layout.kubeletUnit);
+  const down = nodes.filter(
+    ({ name }) => isDown(name) && !steps.some(({ node, resources }) => node.name === name && resources.some(starts)),
+  );
+  if (down.length === 0) return [...steps];
+  const isUp = ({ name }: HealthCheckHost): boolean => !down.some((one) => one.name === name);
+  const excused = (resource: Resource): Resource => {
+    if (resource.kind !== 'proof') return resource;
+    const { proof } = resource;
+    if (proof.name === 'nodes-ready') return { ...resource, proof: { ...proof, nodes: proof.nodes.filter(isUp) } };
+    if (proof.name !== 'system-pods-ready') return resource;
+    const away = [...(proof.away ?? []), ...down.map(({ hostname }) => hostname)];
+    return { ...resource, proof: { ...proof, away, hosts: (proof.hosts ?? []).filter(isUp) } };
+  };
+  return steps.map((step) => (step.phase === 'verify' ? { ...step, resources: step.resources.map(excused) } : step));
 }
 
 function writes(resource: Resource, path: string): boolean {

@@ -81,13 +81,19 @@ export const maintenanceProblems = {
       what: 'A rolling update needs this node',
       found: 'a node that is unreachable or unhealthy',
       expected: 'a healthy node that answers over SSH; nothing was changed',
-      remedies: ['Repair the node, or remove it from the cluster if it is lost'],
+      remedies: [
+        { cli: 'Start its host, or run `barque repair`', window: 'Start its host, or click Repair' },
+        'If it is lost, remove it from the cluster',
+      ],
     }),
     zh: () => ({
       what: '滚动更新需要此节点',
       found: '节点无法连接或状态异常',
       expected: '节点健康且可通过 SSH 连接；未做任何更改',
-      remedies: ['请修复该节点；若已永久失效，请将其移出集群'],
+      remedies: [
+        { cli: '请为其主机开机，或执行 `barque repair`', window: '请为其主机开机，或点击“修复”' },
+        '若已永久失效，请将其移出集群',
+      ],
     }),
   }),
   'node.not-rebooted': kind<{ seconds: number }>({

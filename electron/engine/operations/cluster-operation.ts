@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { excusingNodes } from '../../../shared/operations/health-preflight.ts';
 import { identityOf, specsIn } from '../../../shared/cluster/record.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
 import type { HostQueryResult, ClusterOperation, FoundCluster, HostQuery } from '../../../shared/operations/operation.ts';
@@ -95,8 +96,9 @@ export async function prepareClusterOperation<Request extends OperationRequest>(
     isEnded: ended !== undefined,
   };
   if (planner.workspaceBytes) await requireDiskSpace(workspace, planner.workspaceBytes(cluster));
-  const intent = planner.plan(cluster, request, await answersTo(planner.asks?.(cluster, request) ?? [], fleet, signal));
-  throwAll(intent.refused);
+  const planned = planner.plan(cluster, request, await answersTo(planner.asks?.(cluster, request) ?? [], fleet, signal));
+  throwAll(planned.refused);
+  const intent = { ...planned, steps: excusingNodes(health?.diagnoses ?? [], site.nodes, planned.steps) };
   const material = await savedMaterial(workspace);
   const pki = () => {
     if (!material) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));

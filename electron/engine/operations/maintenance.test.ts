@@ -4,6 +4,7 @@ import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Practice } from '../simulator/practise.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
+import { refusalOf } from '../simulator/two-operators.fixture.ts';
 
 let practice: Practice;
 let spec: ClusterSpec;
@@ -93,4 +94,16 @@ it('practice hosts get no drill, which would measure nothing', async () => {
   await expect(practice.operate({ ...reboot, operation: 'drill' }, { spec })).rejects.toMatchObject({
     problems: [{ code: 'drill.practice' }],
   });
+});
+
+it('a host that would not come back is refused before its drain', async () => {
+  ({ practice, spec } = await savedCluster(1, 1));
+  const worker = practice.harm('worker-1');
+  const fstab = worker.readFile('/etc/fstab') ?? '';
+  worker.writeFile('/etc/fstab', `${fstab}/swapfile none swap defaults 0 0\n`);
+  expect(await refusalOf(practice.operate(reboot, { spec }))).toEqual([expect.stringMatching(/^health\.swap/)]);
+  worker.writeFile('/etc/fstab', fstab);
+  worker.rename('renamed');
+  expect(await refusalOf(practice.operate(reboot, { spec }))).toEqual(['cluster.host-renamed']);
+  expect(await cordoned()).toEqual([]);
 });

@@ -57,8 +57,15 @@ it.each(['external', 'stacked'] as const)(
   async (topology) => {
     ({ practice, spec } = await savedCluster(3, 1, { topology }));
     const steps: string[] = [];
-    expect(await upgrade('1.37.3', { observer: changedIn(steps) })).toMatchObject(success);
+    const staging: string[] = [];
+    const observer = (event: RunEvent) => {
+      changedIn(steps)(event);
+      if (/^step-(started|finished)$/.test(event.type) && 'step' in event && event.step.startsWith('stage-upgrade/master'))
+        staging.push(event.type);
+    };
+    expect(await upgrade('1.37.3', { observer })).toMatchObject(success);
     expect(await versions()).toEqual({ state: 'standing', controlPlane: ['1.37.3'], etcd: ['3.7.0'], kubelets: ['v1.37.3'] });
+    expect(staging, 'one master at a time').toEqual(masters.flatMap(() => ['step-started', 'step-finished']));
     const thrice = (...all: string[]) => all.flatMap((version) => [version, version, version]);
     expect(labelsOf(steps, 'upgrade-control-plane')).toEqual(thrice('1.35.12', '1.36.8', '1.37.3'));
     expect(labelsOf(steps, 'upgrade-etcd')).toEqual(thrice('3.6.16', '3.7.0'));

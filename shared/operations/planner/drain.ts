@@ -117,6 +117,20 @@ export function cordonedNodes(answer: HostQueryResult | undefined): Problem[] {
   return nodes.length === 0 ? [] : [problem('node.stays-cordoned', { nodes })];
 }
 
+/**
+ * A node that an interrupted turn has left cordoned comes first: its workloads lack a replica until it is back.
+ * @param answer to `cordonsQuery`
+ */
+export function unfinishedFirst<T>(
+  turns: readonly T[],
+  nodeOf: (turn: T) => DrainedNode,
+  answer: HostQueryResult | undefined,
+): T[] {
+  const unfinished = new Set((answer?.output ?? '').split('\n').flatMap((line) => /^(\S+) true\/true$/.exec(line)?.[1] ?? []));
+  const isUnfinished = (turn: T): number => Number(unfinished.has(nodeOf(turn).hostname));
+  return turns.toSorted((a, b) => isUnfinished(b) - isUnfinished(a));
+}
+
 /** Waits until the workloads that were evicted from a node are as available as before. @param sharedWith only those with pods on these nodes */
 export const workloadsAvailable = ({ hostname }: DrainedNode, sharedWith?: readonly string[]): Resource => ({
   kind: 'proof',

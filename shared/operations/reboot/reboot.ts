@@ -7,7 +7,7 @@ import { returnToService } from '../../plan/steps/leaving.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import { idsOf } from '../planner/components.ts';
-import { cordonedNodes, cordonsQuery, drainCosts, drainOf, drainQueries } from '../planner/drain.ts';
+import { cordonedNodes, cordonsQuery, drainCosts, drainOf, drainQueries, unfinishedFirst } from '../planner/drain.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { etcdQuorum, healthCheck } from '../planner/renew/parts.ts';
 import {
@@ -57,10 +57,8 @@ export const reboot: Planner<RebootRequest> = {
     const costs = drain
       ? drainCosts(nodes, answers.slice(2 * nodes.length), { ...request, now: cluster.observed.at })
       : { refused: [], warnings: [] };
-    const inTurn = [
-      ...done,
-      ...[...nodes.filter(({ master }) => !master), ...leaderLast(cluster, nodes)].filter((node) => !done.includes(node)),
-    ];
+    const open = [...nodes.filter(({ master }) => !master), ...leaderLast(cluster, nodes)].filter((node) => !done.includes(node));
+    const inTurn = [...done, ...unfinishedFirst(open, (node) => node, cordons)];
     const update = {
       phase: 'maintenance',
       kind: kinds.prepareReboot,

@@ -15,7 +15,15 @@ import { kubeadmSettings, kubeletSettings } from '../../templates/cluster-settin
 import { snapshotCleanup } from '../backup/back-up.ts';
 import { type BackupFirst, backupFirst } from '../backup/backup-first.ts';
 import type { FoundCluster, HostQuery, HostQueryResult, Intent, Planner } from '../operation.ts';
-import { cordonedNodes, kubeNodesOf, cordonsQuery, drainCosts, drainOf, drainQueries } from '../planner/drain.ts';
+import {
+  cordonedNodes,
+  kubeNodesOf,
+  cordonsQuery,
+  drainCosts,
+  drainOf,
+  drainQueries,
+  unfinishedFirst,
+} from '../planner/drain.ts';
 import { noStores } from '../planner/hand-over.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { apiOutage, leaderLast } from '../planner/rolling-update.ts';
@@ -117,7 +125,12 @@ export const upgrade: Planner<UpgradeRequest> = {
       ...path.kubernetes.flatMap((one) => backedUp(controlPlaneStage(site, masters, one))),
       stored(site, cluster.spec),
       ...path.etcd.flatMap((one) => backedUp(etcdStage(site, masters, one))),
-      nodesStage(site, begunFirst(cluster, installed, version), drain, request.batch ?? Math.ceil(cluster.workers.length / 10)),
+      nodesStage(
+        site,
+        unfinishedFirst(begunFirst(cluster, installed, version), ({ node }) => node, cordons),
+        drain,
+        request.batch ?? Math.ceil(cluster.workers.length / 10),
+      ),
       ...addOnStages(site, answerTo),
       { steps: healthChecksAfter(site, []) },
       { steps: verify(site).filter(({ kind }) => kind === podNetwork) },

@@ -12,9 +12,9 @@ const operations = 25;
 
 /** Together these seeds draw every episode but going back. */
 export const labLives = [
-  { name: 'external', etcd: 'external', masters: 3, seed: 1 },
   { name: 'stacked', etcd: 'stacked', masters: 3, seed: 2 },
   { name: 'single', etcd: 'stacked', masters: 1, seed: 3 },
+  { name: 'single-external', etcd: 'external', masters: 1, seed: 1 },
 ] as const;
 
 export const labStory = (seed: number, masters: number): Episode[] =>
@@ -22,7 +22,7 @@ export const labStory = (seed: number, masters: number): Episode[] =>
 
 export const lives: readonly Scenario[] = labLives.map(({ name, etcd, masters, seed: usual }) => ({
   name: `life-${name}`,
-  shows: `a year in the life of a cluster in use: ${operations} seeded operations with kills, power cuts and faults; ${masters === 1 ? 'one master' : `${etcd} etcd`}, ${from} to ${to}`,
+  shows: `a year in the life of a cluster in use: ${operations} seeded operations with kills, power cuts and faults; ${masters === 1 ? 'one master' : 'three masters'}, ${etcd} etcd, ${from} to ${to}`,
   minutes: 90,
   run: async (stage) => {
     const { step, say } = stage;

@@ -128,12 +128,15 @@ export const upgrade: Scenario = {
       ['drain', 2],
       ['upgrade-node', 9],
     ] as const;
+    // all members share one disk here, so unpacking on any node delays every fdatasync (README.md, Known difficulties)
+    await whileWriting(stage, cluster, 'the images are staged', () =>
+      killedAt((onEvent) => operator.operate(['upgrade', '-b', path, ...monitored], { onEvent }), 'take-snapshot', 1),
+    );
     const interrupted = async () => {
       const runs: Ended[] = [];
       for (const [title, most] of kills) {
-        const words = runs.length === 0 ? ['upgrade', '-b', path, ...monitored] : ['resume'];
         const [nth = 1] = fc.sample(fc.noBias(fc.integer({ min: 1, max: most })), { seed: seed + runs.length, numRuns: 1 });
-        runs.push(await killedAt((onEvent) => operator.operate(words, { onEvent }), title, nth));
+        runs.push(await killedAt((onEvent) => operator.operate(['resume'], { onEvent }), title, nth));
       }
       return joined([...runs, await succeeded(operator.operate(['resume']).ended)]);
     };

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { warning } from '../health/diagnosis.ts';
+import { manifestPath } from '../health/tracked.ts';
+import { layout } from '../model/layout.ts';
+import type { Resource } from '../plan/resources/resource.ts';
+import { problem } from '../problems/problem.ts';
+import { healthPreflight } from './health-preflight.ts';
+
+const scheduler = [manifestPath('kube-scheduler'), 'kube-scheduler'] as const;
+const kubelet = [layout.kubeletConfig, layout.kubeletUnit] as const;
+const restart: Resource = { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [] };
+const pods = (component: string): Resource => ({
+  ...{ kind: 'static-pods', node: 'm1', pods: [{ component, watch: [] }] },
+  ...{ graceSeconds: 1, timeoutSeconds: 1 },
+});
+const written: Resource = { kind: 'file', path: layout.kubeletConfig, mode: 0o644, content: '' };
+
+test.each<[string, readonly [string, string], Resource[], 'refused' | 'warnings']>([
+  ['waits for its static pod', scheduler, [pods('kube-scheduler')], 'refused'],
+  ['restarts its unit', kubelet, [restart], 'refused'],
+  ['writes it before the restart', kubelet, [written, restart], 'warnings'],
+  ['restarts something else', scheduler, [pods('kube-apiserver'), restart], 'warnings'],
+])('a lost file, and an operation that %s', (_, [path, user], changes, expected) => {
+  const found = problem('drift.file-lost', { path, how: 'missing', user }, { host: 'm1' });
+  const lost = warning('reboot', found, {
+    fix: { kind: 'file', why: 'lost', file: { path, user, kind: 'config', required: true } },
+  });
+  const result = healthPreflight([lost], { changesOn: () => changes, isResumed: false, protectsEdits: false });
+  expect(result).toEqual({ refused: [], warnings: [], [expected]: [found] });
+});
