@@ -30,7 +30,8 @@ export function healthPreflight(diagnoses: readonly Diagnosis[], intended: Inten
   );
   // an operation declares the states that it is for
   const faults = diagnoses.filter(({ severity, problem: { code } }) => severity !== 'advice' && code !== 'health.cluster-state');
-  const blockers = faults.filter((one) => blocks(one, intended));
+  const isEndpointDown = faults.some(({ problem: { code } }) => code === 'health.endpoint-down');
+  const blockers = faults.filter((one) => blocks(one, intended, isEndpointDown));
   const others = faults.filter((one) => !blockers.includes(one)).slice(0, mostWarnings);
   return {
     refused: [...blockers.map(({ problem: found }) => asReleased(found)), ...(intended.protectsEdits ? lost : [])],
@@ -81,22 +82,26 @@ function writes(resource: Resource, path: string): boolean {
   );
 }
 
-/** Whether changes restart or await the unit or static pod that needs a lost file, and none of them writes it. */
-function startsWithout({ path, user }: TrackedFile, changes: readonly Resource[]): boolean {
+/**
+ * Whether changes restart or await the unit or static pod that needs a lost file, and none of them writes it. While the endpoint is down,
+ * its pod may be the one that is lost, and no restart of another one can be verified.
+ */
+function startsWithout({ path, user }: TrackedFile, changes: readonly Resource[], isEndpointDown: boolean): boolean {
+  const isAwaited = ({ component }: { readonly component: string }): boolean =>
+    component === user || (isEndpointDown && path.startsWith(layout.staticPods));
   const starts = (one: Resource): boolean =>
-    one.kind === 'service'
-      ? one.unit === user
-      : one.kind === 'static-pods' && one.pods.some(({ component }) => component === user);
+    one.kind === 'service' ? one.unit === user : one.kind === 'static-pods' && one.pods.some(isAwaited);
   return changes.some(starts) && !changes.some((one) => writes(one, path) || (one.kind === 'moved' && one.to === path));
 }
 
 function blocks(
   { question, blocksRestart, fix, problem: { code, params, host = '' } }: Diagnosis,
   { restarts, changesOn, isResumed }: Intended,
+  isEndpointDown: boolean,
 ): boolean {
   const changes = changesOn(host);
   const isLost = fix?.kind === 'file' && fix.why !== 'edited';
-  if (isLost && fix.why === 'lost' && !isResumed && startsWithout(fix.file, changes)) return true;
+  if (isLost && fix.why === 'lost' && !isResumed && startsWithout(fix.file, changes, isEndpointDown)) return true;
   if (restarts === undefined || !changes.some(({ kind }) => ['rebooted', 'service', 'static-pods'].includes(kind))) return false;
   if (isLost && question === 'reboot') return !isResumed;
   // the rolling update itself waits for the other API servers and for the quorum
