@@ -14,6 +14,17 @@ const faults: readonly (readonly [happens: string, mustHold: string, scenario: s
   ['A cluster is half made, degraded, silent or split', 'it is reported as such, and no apply harms it', 'states'],
   ['Files, services, certificates, add-ons or an etcd member are lost', 'each is named; `repair` restores it', 'health-faults'],
   ['A master loses power after redundancy was lost', '`status` has predicted the outcome', 'health-predictions'],
+  [
+    'A cluster in use is operated for a year, with kills, power cuts and faults',
+    'data and edits stay; the advice leads out',
+    'life-stacked',
+  ],
+  ['The same with one master and external etcd', 'the same', 'life-single-external'],
+  [
+    'Barque is killed five times in an upgrade of three minor versions',
+    '`resume` finishes it; no acknowledged write is lost',
+    'upgrade',
+  ],
   ['A newer Barque meets a cluster of an older one', 'an apply changes nothing', 'old'],
   ['All machines lose power', 'the cluster becomes Ready by itself, in any order of starting', 'power'],
   ['Masters join, leave or are lost, and Barque is killed meanwhile', 'it goes on; no acknowledged write is lost', 'members'],

@@ -107,3 +107,19 @@ it('a host that would not come back is refused before its drain', async () => {
   expect(await refusalOf(practice.operate(reboot, { spec }))).toEqual(['cluster.host-renamed']);
   expect(await cordoned()).toEqual([]);
 });
+
+it('a crashing pod of the site in kube-system stops no apply, and a stopped kubelet no defragmentation', async () => {
+  ({ practice, spec } = await savedCluster(3, 1));
+  const template = { spec: { containers: [{ image: 'busybox', command: ['false'] }] } };
+  const crashing = {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'agent', namespace: 'kube-system' },
+    spec: { template },
+  };
+  practice.harm('master-1').writeFile('/root/agent.yaml', JSON.stringify(crashing));
+  await kubectl('apply', '-f', '/root/agent.yaml');
+  expect((await practice.deploy({ spec })).result).toMatchObject(success);
+  practice.harm('master-3').stopUnit(layout.kubeletUnit);
+  expect(await practice.operate({ operation: 'defrag', ordered: reboot.ordered }, { spec })).toMatchObject(success);
+});

@@ -163,3 +163,10 @@ describe('a pod that is not Ready before the run', () => {
     expect(unreadyPods(cluster, own, true).warnings).toEqual([]);
   });
 });
+
+test('a reboot begins with the node that an interrupted turn has left cordoned', () => {
+  const request = { operation: 'reboot', ordered: '20260301-120000' } as const;
+  const { steps } = planned(reboot, request, [cordonsQuery(cluster.first.name), `${w1} /\n${w2} true/true\n`]);
+  const drained = steps.flatMap(({ resources }) => resources).flatMap((one) => (one.kind === 'drained' ? [one.node] : []));
+  expect(drained.slice(0, 2)).toEqual([w2, w1]);
+});
