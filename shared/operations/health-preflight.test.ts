@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { warning } from '../health/diagnosis.ts';
+import { critical, warning } from '../health/diagnosis.ts';
 import { manifestPath } from '../health/tracked.ts';
 import { layout } from '../model/layout.ts';
 import type { Resource } from '../plan/resources/resource.ts';
@@ -27,4 +27,14 @@ test.each<[string, readonly [string, string], Resource[], 'refused' | 'warnings'
   });
   const result = healthPreflight([lost], { changesOn: () => changes, isResumed: false, protectsEdits: false });
   expect(result).toEqual({ refused: [], warnings: [], [expected]: [found] });
+});
+
+test('a stopped kubelet refuses the restart of a static pod, unless it is started first', () => {
+  const stopped = critical(
+    'works',
+    problem('drift.unit-stopped', { unit: layout.kubeletUnit, state: 'inactive' }, { host: 'm1' }),
+  );
+  const refusals = (...changes: Resource[]) =>
+    healthPreflight([stopped], { changesOn: () => changes, isResumed: false, protectsEdits: false }).refused.length;
+  expect([refusals(pods('etcd'), restart), refusals(restart, pods('etcd')), refusals(written)]).toEqual([1, 0, 0]);
 });

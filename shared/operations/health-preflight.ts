@@ -94,6 +94,11 @@ function startsWithout({ path, user }: TrackedFile, changes: readonly Resource[]
   return changes.some(starts) && !changes.some((one) => writes(one, path) || (one.kind === 'moved' && one.to === path));
 }
 
+/** Whether changes end a static pod before they start the kubelet, which alone would start it again. */
+const needsKubelet = (changes: readonly Resource[]): boolean =>
+  changes.find((one) => one.kind === 'static-pods' || (one.kind === 'service' && one.unit === layout.kubeletUnit))?.kind ===
+  'static-pods';
+
 function blocks(
   { question, blocksRestart, fix, problem: { code, params, host = '' } }: Diagnosis,
   { restarts, changesOn, isResumed }: Intended,
@@ -102,6 +107,13 @@ function blocks(
   const changes = changesOn(host);
   const isLost = fix?.kind === 'file' && fix.why !== 'edited';
   if (isLost && fix.why === 'lost' && !isResumed && startsWithout(fix.file, changes, isEndpointDown)) return true;
+  if (
+    code === 'drift.unit-stopped' &&
+    params['unit'] === layout.kubeletUnit &&
+    params['state'] === 'inactive' &&
+    needsKubelet(changes)
+  )
+    return true;
   if (restarts === undefined || !changes.some(({ kind }) => ['rebooted', 'service', 'static-pods'].includes(kind))) return false;
   if (isLost && question === 'reboot') return !isResumed;
   // the rolling update itself waits for the other API servers and for the quorum

@@ -28,10 +28,10 @@ export const leave: Planner<LeaveRequest> = {
   nodesMayBeGone: true,
   needsDirectors: true,
   asks: (cluster, request) => [
-    unreadyPodsQuery(cluster.first.name),
     ...drainQueries(cluster.first.name, leavingOf(cluster, request)),
+    unreadyPodsQuery(cluster.first.name),
   ],
-  plan: (cluster, request, [pods, ...evictions]) => {
+  plan: (cluster, request, answers) => {
     const nodes = leavingOf(cluster, request);
     const masters = nodes.filter(({ master }) => master);
     const staying = stayingSite(withoutEmptied(cluster), ({ name }) => !request.nodes.includes(name));
@@ -40,8 +40,8 @@ export const leave: Planner<LeaveRequest> = {
       : cluster.gone;
     const site = staying && { ...staying, gone };
     const options = { losePods: request.losePods, isOff: isGone(request), seconds: drainSeconds, now: cluster.observed.at };
-    const costs = drainCosts(nodes, evictions, options);
-    const unready = unreadyPods(cluster, pods, false);
+    const costs = drainCosts(nodes, answers, options);
+    const unready = unreadyPods(cluster, answers.at(-1), false);
     const refused = [
       ...unfit(cluster, request),
       ...(masters.length > 0 ? lostQuorum(cluster, request) : []),
