@@ -20,6 +20,7 @@ const short: Readonly<Record<string, string>> = {
   'renderer/features/deploy/run.tsx': 'the probes of a run: the API, DNS and twenty Services at most',
   'renderer/features/deploy/running-now.tsx': 'what runs at the same time',
   'renderer/features/make-package/line.tsx': 'the parts of one line',
+  'renderer/features/operations/roll-back-dialog.tsx': 'what is lost, kept and interrupted',
   'renderer/features/survey/newest-kubernetes.tsx': 'the reasons for one version',
   'renderer/components/trusted-keys.tsx': 'the makers of packages that are trusted',
   'renderer/components/engine-lost.tsx': 'what to do, step by step',

@@ -154,12 +154,12 @@ describe('a pod that is not Ready before the run', () => {
     expect(new Set(waitedFor)).toEqual(new Set(['audit-5d9c-ddddd,logs-eeeee']));
   });
 
-  test('is waited for if it is of the control plane, or of the network after an interruption', () => {
+  test('is waited for after an interruption, if it is of the control plane or the network', () => {
     const own = {
       status: 0,
       output: line(`kube-scheduler-${w1}`, 'Node', w1) + line('kube-proxy-aaaaa', 'DaemonSet', 'kube-proxy'),
     };
-    expect(unreadyPods(cluster, own, false).warnings).toMatchObject([{ params: { count: 1 } }]);
+    expect(unreadyPods(cluster, own, false).warnings).toMatchObject([{ params: { count: 2 } }]);
     expect(unreadyPods(cluster, own, true).warnings).toEqual([]);
   });
 });
