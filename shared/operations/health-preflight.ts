@@ -91,7 +91,9 @@ function startsWithout({ path, user }: TrackedFile, changes: readonly Resource[]
     component === user || (isEndpointDown && path.startsWith(layout.staticPods));
   const starts = (one: Resource): boolean =>
     one.kind === 'service' ? one.unit === user : one.kind === 'static-pods' && one.pods.some(isAwaited);
-  return changes.some(starts) && !changes.some((one) => writes(one, path) || (one.kind === 'moved' && one.to === path));
+  const checksVip = (one: Resource): boolean => one.kind === 'proof' && one.proof.name === 'single-vip';
+  const isNeeded = changes.some(starts) || (isEndpointDown && path.startsWith(layout.staticPods) && changes.some(checksVip));
+  return isNeeded && !changes.some((one) => writes(one, path) || (one.kind === 'moved' && one.to === path));
 }
 
 /** Whether changes end a static pod before they start the kubelet, which alone would start it again. */

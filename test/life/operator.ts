@@ -165,6 +165,8 @@ export class Operator {
       return given;
     }
     const commands = commandsIn(problems);
+    // a restore brings back the backup's settings
+    if (codes.includes('run.not-finished') && commands.includes('apply')) return ['apply', '-b', this.bundle];
     const command = ['repair', 'start'].find((one) => commands.includes(one) && one !== original[0]);
     assert.ok(command !== undefined, `no advice to follow: ${lastWords(ended)}`);
     const followed = await site.barque([command]).ended;
