@@ -181,7 +181,7 @@ describe.skipIf(browser === undefined)(
       await click(page, 'Roll back');
       await ends(page, 'Backup restored', 'Restore', 'healthy');
       await page.locator('.gauges').getByText('Kubernetes 1.34.4').waitFor();
-      expect(await page.locator('.pending-bar').count()).toBe(0);
+      await expect.poll(() => page.locator('.pending-bar').count()).toBe(0);
     });
 
     test('a setting is pending until it is discarded or applied; nodes are added and removed; a disk fills', async () => {

@@ -15,6 +15,9 @@ import { type Barque, type BarqueOptions, type Ended, jsonOutput } from '../lab/
 import { healthIn } from '../lab/scenarios/health/status.ts';
 import type { Site } from './site.ts';
 
+/** A change of a simulated host, which takes no time. */
+const atOnce = (change: () => void): Promise<void> => Promise.resolve().then(change);
+
 const nobody = (): Promise<never> => Promise.reject(new Error('nobody to ask'));
 
 /** A command that has printed nothing for so long waits for something that never comes. In ms. */
@@ -45,7 +48,10 @@ function commandLine(argv: readonly string[], { onEvent }: Pick<BarqueOptions, '
     const asked = readCommandLine(argv, 'en');
     if ('prints' in asked) throw new Error(asked.prints);
     const status = await asked.definition.run(asked.given, console, cancel.signal).catch((error: unknown) => {
-      if (error instanceof ProblemError) return (console.problems(error.problems), exit.refused);
+      if (error instanceof ProblemError) {
+        console.problems(error.problems);
+        return exit.refused;
+      }
       if (cancel.signal.aborted) return exit.cancelled;
       throw error;
     });
@@ -107,27 +113,32 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
       return healthIn(lines, (await ended).status ?? -1);
     },
     kubectl: (...args) => kubectl(args),
-    put: async (...objects) =>
-      void (await kubectl(['apply', '-f', '/run/input.yaml'], objects.map((one) => JSON.stringify(one)).join('\n---\n'))),
+    put: async (...objects) => {
+      await kubectl(['apply', '-f', '/run/input.yaml'], objects.map((one) => JSON.stringify(one)).join('\n---\n'));
+    },
     readFile: (host, path) => Promise.resolve(practice.harm(host).readFile(path)),
     writeFile: (host, path, text) =>
-      Promise.resolve(text === undefined ? practice.harm(host).removeFile(path) : practice.harm(host).writeFile(path, text)),
+      atOnce(() => {
+        if (text === undefined) practice.harm(host).removeFile(path);
+        else practice.harm(host).writeFile(path, text);
+      }),
     systemctl: async (host, verb, unit) => {
       const { stopUnit, disableUnit, startUnit } = practice.harm(host);
       if (verb === 'restart') await startUnit(unit);
       else (verb === 'stop' ? stopUnit : disableUnit)(unit);
     },
     images: (host) => Promise.resolve(practice.harm(host).images()),
-    importImages: (host, names) => Promise.resolve(names.forEach(practice.harm(host).importImage)),
-    joinByHand: () => Promise.resolve(practice.harm('worker-3').joinLike('worker-1')),
-    powerOff: (host) => Promise.resolve(practice.harm(host).cutPower()),
+    importImages: (host, names) => atOnce(() => names.forEach(practice.harm(host).importImage)),
+    joinByHand: () => atOnce(() => practice.harm('worker-3').joinLike('worker-1')),
+    powerOff: (host) => atOnce(practice.harm(host).cutPower),
     powerOn: (host) => practice.harm(host).start(),
     reinstall: (host) => practice.harm(host).reinstall(),
     // counted in attempts, so that a busy machine does not shorten it
     eventually: async (what, seconds, check) => {
       for (let waited = 0; ; waited += 10) {
         try {
-          return await check();
+          await check();
+          return;
         } catch (error) {
           if (waited > seconds) throw new Error(`${what}: ${error instanceof Error ? error.message : ''}`, { cause: error });
         }

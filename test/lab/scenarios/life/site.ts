@@ -68,9 +68,12 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
       await kubectl([verb, '--validate=false', '-f', '-'], { input: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) });
     },
     readFile: async (host, path) => (await shell(host, `! test -e ${path} || cat ${path}`)) || undefined,
-    writeFile: async (host, path, text) =>
-      void (await shell(host, text === undefined ? `rm ${path}` : `mkdir -p $(dirname ${path}) && cat >${path}`, text)),
-    systemctl: async (host, verb, unit) => void (await shell(host, `systemctl ${verb} ${unit}`)),
+    writeFile: async (host, path, text) => {
+      await shell(host, text === undefined ? `rm ${path}` : `mkdir -p $(dirname ${path}) && cat >${path}`, text);
+    },
+    systemctl: async (host, verb, unit) => {
+      await shell(host, `systemctl ${verb} ${unit}`);
+    },
     images: async (host) => (await shell(host, `${ctr(host)} ls -q`)).split('\n'),
     importImages: async (host, names) => {
       const isOwn = own.some(({ name }) => names.includes(name));
@@ -93,6 +96,8 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
     reinstall: (host) => reinstall(stage, host),
     wait: (seconds) => sleep(1000 * seconds, undefined, { signal }),
     nextLook: (done) => sleep(3000, undefined, { signal: done }).catch(() => undefined),
-    eventually: async (what, seconds, check) => void (await until(what, seconds, () => check().then(() => true), signal, 2000)),
+    eventually: async (what, seconds, check) => {
+      await until(what, seconds, () => check().then(() => true), signal, 2000);
+    },
   };
 }
