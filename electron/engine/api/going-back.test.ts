@@ -1,8 +1,9 @@
+import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { makeSentinel, shownOn } from '../simulator/cluster-view.fixture.ts';
 import { makePracticeBundle } from '../simulator/practice-bundle.ts';
-import type { Practice } from '../simulator/practise.fixture.ts';
+import { type Practice, practise } from '../simulator/practise.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 import { wayBack } from '../use-cases/going-back.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
@@ -50,4 +51,13 @@ it('the way back from an upgrade checks before it resets, goes on after each run
   const after = await shownOn(practice, 'master-1');
   expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
   expect((await readRecord(workspace.dir))?.spec.kubernetes.version).toBe('1.34.4');
+});
+
+it('a damaged backup does not prevent a new deployment', async () => {
+  practice = await practise(1, 0, 1000, 'memory');
+  const folder = join(practice.workspace.dir, 'backups', '20260131-093005');
+  await mkdir(folder, { recursive: true });
+  await writeFile(join(folder, 'backup.json'), '{', { mode: 0o600 });
+  await expect(listBackups(practice.workspace)).rejects.toMatchObject({ problems: [{ code: 'workspace.broken' }] });
+  expect((await practice.deploy()).result).toMatchObject(success);
 });

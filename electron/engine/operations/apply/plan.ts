@@ -133,7 +133,9 @@ export async function prepareDeployment(
   const timeoutFactor = fleet.nodes.get(seen.first.name)?.pace.chosen;
   const directors =
     spec.directors && (await observeDirectors([spec, ...specsIn(before)], fleet.nodes, signal, [spec.endpoint.address]));
-  const backedUp = scope.kind === 'create' ? (await listBackups(workspace)).map((backup) => backup.record.spec) : [];
+  // a damaged backup must not prevent a deployment; a restore reports it
+  const backups = scope.kind === 'create' ? await listBackups(workspace).catch(() => []) : [];
+  const backedUp = backups.map((backup) => backup.record.spec);
   const site = {
     ...seen,
     backedUp,
