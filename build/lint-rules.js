@@ -32,7 +32,7 @@ export default {
     'use-cases-only': importRule(pastUseCases),
     'no-current-date': forbid("NewExpression[callee.name='Date'][arguments.length=0]", 'shared/ has no clock.'),
     'no-unwaited-page-query': forbid(
-      "CallExpression[callee.name='expect'] > AwaitExpression > CallExpression[callee.property.name=/^(all(InnerTexts|TextContents)|all|count|is(Visible|Hidden))$/]",
+      "CallExpression[callee.name='expect'] > AwaitExpression > CallExpression[callee.property.name=/^(all(InnerTexts|TextContents)|innerText|all|count|is(Visible|Hidden))$/]",
       'This asks the page once and does not wait for what it shows: use a locator that waits, or expect.poll.',
     ),
   },

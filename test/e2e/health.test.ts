@@ -43,9 +43,9 @@ describe.skipIf(browser === undefined)(
       await look('health-good', '.gauges');
       await exercise(page, 'Lose redundancy unnoticed');
       await verdict('.warn', 'at risk');
-      expect(await page.locator('.seen-state').innerText()).toMatch(
-        /master-1 is needed: .*scheduler[^]*Would not come back: .*worker-2/,
-      );
+      await expect
+        .poll(() => page.locator('.seen-state').innerText())
+        .toMatch(/master-1 is needed: .*scheduler[^]*Would not come back: .*worker-2/);
       await expect.poll(() => finding('keepalived.yaml').getByRole('link').allInnerTexts()).toEqual(['master-2', 'master-3']);
       await look('health-at-risk', '.health-findings');
 
@@ -75,7 +75,7 @@ describe.skipIf(browser === undefined)(
       await look('health-nodes', '.node-row');
       await toStart();
       await chip('.clusters', '.bad', 'unhealthy');
-      expect(await page.locator('.clusters').innerText()).toMatch(/checked \d/);
+      await expect.poll(() => page.locator('.clusters').innerText()).toMatch(/checked \d/);
       await look('welcome-health', '.clusters');
 
       await face.api['repair.begin']({ dir, discardEdits: false }, signal);
@@ -106,11 +106,11 @@ describe.skipIf(browser === undefined)(
       await openStep(page, dir);
       await verdict('.warn', 'unknown');
       await finding('cannot log in').getByRole('link', { name: 'worker-1' }).waitFor();
-      expect(await page.locator('.main').innerText()).not.toMatch(/replace/i);
+      expect(await page.locator('.main').textContent()).not.toMatch(/replace/i);
       await look('health-unknown', '.health-findings');
       await finding('cannot log in').getByRole('link').click();
       await button('Drain…').waitFor();
-      expect(await page.locator('.main').innerText()).not.toMatch(/replace/i);
+      expect(await page.locator('.main').textContent()).not.toMatch(/replace/i);
     });
   },
 );

@@ -49,7 +49,7 @@ async function ends(page: Page, headline: string, entry: string, leaves: string)
   await heading(page, headline);
   await page.locator('.actions a').waitFor();
   await openPage(page, 'History');
-  expect(await page.locator('tbody tr').first().innerText()).toMatch(new RegExp(`^${entry}\\t.*\\tsuccess`));
+  await expect.poll(() => page.locator('tbody tr').first().innerText()).toMatch(new RegExp(`^${entry}\\t.*\\tsuccess`));
   await lookAtStatus(page);
   await state(page, leaves);
 }
@@ -77,14 +77,14 @@ describe.skipIf(browser === undefined)(
       expect(toBackup).toBe(2);
       await page.getByText(/^\d.* encrypted, passed a test restore\. Saved in .*backups.\d{8}-/).waitFor();
       await look(page, 'result-backup', '.banner.ok');
-      expect(await next(page).innerText()).toBe('To the backups');
+      await expect.poll(() => next(page).innerText()).toBe('To the backups');
       await ends(page, 'Backup made', 'Backup', 'healthy');
 
       await openPage(page, 'Backups');
       await look(page, 'backups-saved', 'tbody tr');
       await page.getByRole('button', { name: /^Restore…/ }).click();
       const notice = page.getByRole('article').filter({ hasText: 'restore.goes-back' });
-      expect(await notice.innerText()).not.toMatch(/Found|Expected|T\d\d:.*Z/);
+      expect(await notice.textContent()).not.toMatch(/Found|Expected|T\d\d:.*Z/);
       await start(page, 'Restore', 'practice');
       await ends(page, 'Backup restored', 'Restore', 'healthy');
 
@@ -124,7 +124,7 @@ describe.skipIf(browser === undefined)(
       await page.getByText('former cluster').nth(1).waitFor();
       await look(page, 'backups-deleted', 'tbody tr');
       await openPage(page, 'History');
-      expect(await page.locator('tbody tr').first().innerText()).toMatch(/^Deletion/);
+      await expect.poll(() => page.locator('tbody tr').first().innerText()).toMatch(/^Deletion/);
       await openPage(page, 'Overview');
       await page.getByText('deleted', { exact: true }).waitFor();
     });
@@ -197,7 +197,7 @@ describe.skipIf(browser === undefined)(
       await page.getByText(/^The masters back up etcd (?!every 2 hours)/).waitFor();
       await lookAtStatus(page);
       await look(page, 'status-pending', '.pending-bar');
-      expect(await page.locator('.seen-state').innerText()).not.toContain('nothing to do');
+      expect(await page.locator('.seen-state').textContent()).not.toContain('nothing to do');
       await click(page, 'Discard…');
       await click(page, 'Discard');
       await bar.waitFor({ state: 'detached' });
@@ -205,7 +205,7 @@ describe.skipIf(browser === undefined)(
       await schedule();
       await bar.getByRole('link', { name: 'Review' }).click();
       const requested = page.getByRole('table', { name: 'Requested changes' }).locator('tbody tr').first();
-      expect(await requested.innerText()).toMatch(/back up etcd\t.+\tevery 2 hours/);
+      await expect.poll(() => requested.innerText()).toMatch(/back up etcd\t.+\tevery 2 hours/);
       await look(page, 'review-setting', '.planned');
       await click(page, 'Apply');
       await ends(page, 'Settings applied', 'Reconfiguration', 'healthy');
@@ -217,7 +217,7 @@ describe.skipIf(browser === undefined)(
       await look(page, 'operation-add', '[role=dialog]');
       await click(page, 'Review');
       await trustHost(page);
-      expect(await requested.innerText()).toMatch(/^Add worker-2\t–\tworker · 10\.90\.0\.101/);
+      await expect.poll(() => requested.innerText()).toMatch(/^Add worker-2\t–\tworker · 10\.90\.0\.101/);
       await look(page, 'review-add', '.planned');
       await page.getByPlaceholder("Cluster's name").fill('practice');
       await click(page, 'Apply');

@@ -64,7 +64,7 @@ describe.skipIf(browser === undefined)('the interface in a browser, in practice 
         await confirm(page);
         const card = page.getByRole('alert').getByRole('article').first();
         await card.waitFor({ timeout: 3 * minute });
-        expect(await card.locator('.host').innerText()).toBe('master-2');
+        await expect.poll(() => card.locator('.host').innerText()).toBe('master-2');
         await card.locator('.remedies li').first().waitFor();
         // without the pointer on a cell, the line below the matrix describes the failed one
         await page.mouse.move(0, 0);
@@ -72,7 +72,7 @@ describe.skipIf(browser === undefined)('the interface in a browser, in practice 
         await page.locator('.matrix .cell.failed').first().click();
         await page.getByRole('region', { name: /^master-2/ }).waitFor();
         await photograph(page, 'problem', '.problem');
-        expect(await card.locator('h3').innerText()).toMatch(/kubeadm join$/);
+        await expect.poll(() => card.locator('h3').innerText()).toMatch(/kubeadm join$/);
         const etcdTicks = () => page.locator('.matrix .cell[aria-label*=", etcd: "]:is(.changed, .satisfied)').count();
         expect(await etcdTicks()).toBe(3);
         await card.getByRole('button', { name: 'Repair the simulated fault' }).click();

@@ -75,7 +75,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
       await page.getByRole('button', { name: 'Repair…' }).click();
       const dialog = page.getByRole('dialog');
       const kept = dialog.getByRole('list', { name: 'Manual edits, which stay' }).getByRole('listitem');
-      expect(await kept.locator('.added').innerText()).toContain('--profiling=<b>true</b>');
+      await expect.poll(() => kept.locator('.added').innerText()).toContain('--profiling=<b>true</b>');
       expect([await kept.count(), await dialog.getByRole('button', { name: 'Repair' }).isDisabled()]).toEqual([1, true]);
       await dialog.getByLabel('Discard manual edits').check();
       await dialog.getByRole('list', { name: 'Manual edits, which will be discarded' }).waitFor();
@@ -219,12 +219,12 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     await open({ page: 'cluster', dir, step: 'node-status' });
     const hosts = page.getByRole('region', { name: 'All nodes', exact: true });
     const rows = hosts.locator('tbody tr');
-    expect(await rows.first().innerText()).toMatch(/^m3.*Unreachable/s);
+    await expect.poll(() => rows.first().innerText()).toMatch(/^m3.*Unreachable/s);
     await hosts.getByRole('button', { name: 'Show all 30' }).click();
     await rows.nth(29).waitFor();
     await hosts.getByRole('searchbox').fill('w27');
     await rows.nth(1).waitFor({ state: 'detached' });
-    expect(await rows.innerText()).toMatch(/^w27/);
+    await expect.poll(() => rows.innerText()).toMatch(/^w27/);
   });
 
   test('findings are filtered; a link to a login selects its node, which stays connected with a login of its own', async () => {
@@ -256,7 +256,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     await page.getByRole('button', { name: 'Next problem (2)' }).click();
     await page.getByRole('heading', { name: 'Selected node: w25' }).waitFor();
     await open({ page: 'cluster', dir, step: 'checks' });
-    expect(await page.getByRole('row').filter({ hasText: 'an IPv4 address' }).innerText()).toMatch(/w25.*w26/s);
+    await expect.poll(() => page.getByRole('row').filter({ hasText: 'an IPv4 address' }).innerText()).toMatch(/w25.*w26/s);
   });
 
   test(

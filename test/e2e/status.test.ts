@@ -121,7 +121,7 @@ describe.skipIf(browser === undefined)(
           await row(page, 'Control plane', 'master-3').getByText('host unreachable').nth(1).waitFor();
           await expect.poll(() => page.locator('.main .chip.ok').allInnerTexts()).toEqual([]);
           const card = page.getByRole('article');
-          expect(await card.locator('.host').innerText()).toBe('master-3');
+          await expect.poll(() => card.locator('.host').innerText()).toBe('master-3');
           await page.locator('h1').scrollIntoViewIfNeeded();
           await photograph(page, 'status-degraded', '.seen-state');
           expect(await seriousFaults(page)).toEqual([]);
