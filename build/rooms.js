@@ -45,8 +45,12 @@ export const rooms = [
   'renderer/app',
 ];
 
+/** What a feature declares for a lower layer stays in the feature's folder, and may import only what that layer may. */
+const declarations = [{ path: /^shared\/.*\/problems(\/|(\.test)?\.ts$)/, room: 'shared/problems' }];
+
 /** The room that a file (a path from the top of the repository) is in. @param {string} file */
-export const roomOf = (file) => rooms.find((room) => file.startsWith(`${room}/`));
+export const roomOf = (file) =>
+  declarations.find(({ path }) => path.test(file))?.room ?? rooms.find((room) => file.startsWith(`${room}/`));
 
 /** What is wrong with an import of one file by another; undefined where nothing is. @param {string} file @param {string} imported */
 export function misplaced(file, imported) {

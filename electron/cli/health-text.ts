@@ -1,6 +1,6 @@
 import { allOf, type Answer, type HealthReport } from '../../shared/cluster/health-report.ts';
 import type { Language } from '../../shared/model/language.ts';
-import { healthWords } from '../../shared/problems/health/words.ts';
+import { healthWords } from '../../shared/health/problems/words.ts';
 import { padTo } from './columns.ts';
 import { problemLines } from './explain.ts';
 

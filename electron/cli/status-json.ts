@@ -9,7 +9,7 @@ import {
 } from '../../shared/cluster/status.ts';
 import { healthFinding, healthReport } from '../../shared/cluster/health-report.ts';
 import type { Language } from '../../shared/model/language.ts';
-import { findingText } from '../../shared/problems/health/words.ts';
+import { findingText } from '../../shared/health/problems/words.ts';
 import { problem } from '../../shared/problems/problem-schema.ts';
 
 const health = {

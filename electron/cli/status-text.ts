@@ -9,7 +9,7 @@ import {
   type MemberStatus,
 } from '../../shared/cluster/status.ts';
 import { answerLines, findingLines } from './health-text.ts';
-import { stateWords, toleranceWords } from '../../shared/problems/cluster-words.ts';
+import { stateWords, toleranceWords } from '../../shared/cluster/problems/words.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { titleIn } from '../../shared/operations/run/skipping.ts';
 import { skipCost } from '../../shared/operations/step-kinds.ts';

@@ -3,7 +3,7 @@ import { useLanguage, useWords } from '../locales/language.tsx';
 import { welcome } from '../locales/welcome.ts';
 import { lastHealthTone } from './last-health.ts';
 import { useNow } from './use-now.ts';
-import { stateWords } from '../../shared/problems/cluster-words.ts';
+import { stateWords } from '../../shared/cluster/problems/words.ts';
 
 type Shown = Stage | 'paused' | 'cancelled';
 

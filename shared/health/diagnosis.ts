@@ -1,6 +1,6 @@
 import type { HealthFinding } from '../cluster/health-report.ts';
 import type { Resource } from '../plan/resources/resource.ts';
-import type { EtcdDamage } from '../problems/health/cluster.ts';
+import type { EtcdDamage } from './problems/cluster.ts';
 import type { Problem } from '../problems/problem.ts';
 import type { TrackedFile } from './tracked.ts';
 

@@ -1,4 +1,4 @@
-/** The formats of values in a spec. shared/problems/spec.ts describes each in both languages. */
+/** The formats of values in a spec. shared/spec/problems/spec.ts describes each in both languages. */
 export type Format =
   | 'address'
   | 'addressOrName'

@@ -5,7 +5,7 @@ import { problemSamples } from '../problems/samples.ts';
 import { clusterUid } from '../../test/fixtures/site.ts';
 import { releases, newestOf } from '../catalog/releases.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
-import { checkProblems } from '../problems/preflight/all.ts';
+import { checkProblems } from './problems/all.ts';
 import { checks } from './all.ts';
 
 test('every check has its own id', () => {

@@ -1,6 +1,6 @@
 import { problem } from '../problems/problem.ts';
 import { termOf } from '../cluster/certificates/validity.ts';
-import type { ValidityFault } from '../problems/preflight/certificates.ts';
+import type { ValidityFault } from './problems/certificates.ts';
 import { type Check, warning } from './check.ts';
 
 /**

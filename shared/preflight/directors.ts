@@ -3,7 +3,7 @@ import type { FactsQuery } from '../cluster/facts/query.ts';
 import type { Director, Site } from '../cluster/site.ts';
 import { endpointOf } from '../components/chosen.ts';
 import { directorPaths, directorUnit } from '../components/endpoint/lvs/director.ts';
-import type { DirectorNeed } from '../problems/preflight/directors.ts';
+import type { DirectorNeed } from './problems/directors.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { directorName } from '../spec/directors.ts';
 import { type Check, refusal, warning } from './check.ts';

@@ -1,77 +1,7 @@
-import { accessProblems } from './access.ts';
-import { backupProblems } from './backup.ts';
-import { bundleProblems } from './bundle.ts';
-import { certificateProblems } from './certificates.ts';
-import { checkProblems } from './preflight/all.ts';
-import { clusterProblems } from './cluster.ts';
-import { membershipProblems } from './membership.ts';
 import type { Language } from '../model/language.ts';
 import { type Reader, saidTo, sentencesFor } from '../model/sentence.ts';
+import { catalog } from './catalog.ts';
 import type { ProblemKind, ProblemParams, ProblemText } from './define.ts';
-import { doctorProblems } from './doctor.ts';
-import { engineProblems } from './engine.ts';
-import { documentProblems } from './documents.ts';
-import { etcdProblems } from './etcd.ts';
-import { clusterHealthProblems } from './health/cluster.ts';
-import { driftProblems } from './health/drift.ts';
-import { hostHealthProblems } from './health/hosts.ts';
-import { importProblems } from './import.ts';
-import { leavingProblems } from './leaving.ts';
-import { drillProblems } from './drill.ts';
-import { maintenanceProblems } from './maintenance.ts';
-import { nodeProblems } from './node.ts';
-import { notifyProblems } from './notify.ts';
-import { pkiProblems } from './pki.ts';
-import { powerProblems } from './power.ts';
-import { healthCheckProblems } from './health-checks.ts';
-import { recoverProblems } from './recover.ts';
-import { resourceProblems } from './resource.ts';
-import { runProblems } from './run.ts';
-import { rootProblems } from './root.ts';
-import { specProblems } from './spec.ts';
-import { specValueProblems } from './spec-values.ts';
-import { sshProblems } from './ssh.ts';
-import { upgradeProblems } from './upgrade.ts';
-import { vaultProblems } from './vault.ts';
-import { workspaceOwnerProblems } from './workspace-owner.ts';
-import { workspaceProblems } from './workspace.ts';
-
-const catalog = {
-  ...healthCheckProblems,
-  ...clusterHealthProblems,
-  ...hostHealthProblems,
-  ...driftProblems,
-  ...accessProblems,
-  ...backupProblems,
-  ...bundleProblems,
-  ...certificateProblems,
-  ...checkProblems,
-  ...clusterProblems,
-  ...membershipProblems,
-  ...doctorProblems,
-  ...engineProblems,
-  ...documentProblems,
-  ...etcdProblems,
-  ...importProblems,
-  ...leavingProblems,
-  ...maintenanceProblems,
-  ...drillProblems,
-  ...nodeProblems,
-  ...notifyProblems,
-  ...pkiProblems,
-  ...powerProblems,
-  ...recoverProblems,
-  ...resourceProblems,
-  ...runProblems,
-  ...rootProblems,
-  ...specProblems,
-  ...specValueProblems,
-  ...sshProblems,
-  ...upgradeProblems,
-  ...vaultProblems,
-  ...workspaceOwnerProblems,
-  ...workspaceProblems,
-};
 
 export type ProblemCode = keyof typeof catalog;
 /** Whether this version of Barque knows a problem code; a journal may be from another version. */

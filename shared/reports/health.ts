@@ -2,7 +2,7 @@
 import { allOf, faultsIn, type HealthReport } from '../cluster/health-report.ts';
 import type { Language } from '../model/language.ts';
 import type { Reader } from '../model/sentence.ts';
-import { findingText, healthWords } from '../problems/health/words.ts';
+import { findingText, healthWords } from '../health/problems/words.ts';
 import { explain, explainInWindow, type Problem } from '../problems/problem.ts';
 import { type Made, minute } from './local-time.ts';
 import { recordWords } from './record-words.ts';

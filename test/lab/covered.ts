@@ -17,7 +17,7 @@ const cleaning = [
   ...shared('operations/cleaning.ts', 'operations/planner/owned-paths.ts'),
   ...engine('node/helper/clean.sh', 'resources/cleared.ts', 'resources/binary.ts'),
 ];
-const renewal = [...shared('operations/planner/renew', 'cluster/certificates'), ...engine('operations/renew')];
+const renewal = [...shared('operations/renew', 'cluster/certificates'), ...engine('operations/renew')];
 const backup = [...shared('operations/backup', 'operations/restore'), ...engine('workspace/backups')];
 const units = shared('templates/etcd.ts', 'templates/kubelet.ts', 'components/runtime', 'components/endpoint/keepalived');
 const rolling = [

@@ -7,7 +7,7 @@ import { wantedLeaves } from '../../../shared/cluster/certificates/wanted-leaves
 import type { Scope } from '../../../shared/cluster/changes.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
 import { planSite } from '../../../shared/operations/planner/plan.ts';
-import { planRenewal, renewedLeaves } from '../../../shared/operations/planner/renew/renew.ts';
+import { planRenewal, renewedLeaves } from '../../../shared/operations/renew/renew.ts';
 import { leafGroups } from '../../../shared/cluster/certificates/leaves.ts';
 import { clusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { siteOf } from '../../../shared/cluster/site.ts';

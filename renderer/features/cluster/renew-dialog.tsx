@@ -4,7 +4,7 @@ import { leafGroups, type LeafGroup } from '../../../shared/cluster/certificates
 import { unsurveyed } from '../../../shared/cluster/certificates/unsurveyed.ts';
 import { registryOf } from '../../../shared/components/chosen.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { type Turn, renewalOutline } from '../../../shared/operations/planner/renew/turns.ts';
+import { type Turn, renewalOutline } from '../../../shared/operations/renew/turns.ts';
 import { useAction } from '../../api/use-action.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { clusterWords } from '../../locales/cluster.ts';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { HealthFinding } from '../../../shared/cluster/health-report.ts';
-import { healthWords } from '../../../shared/problems/health/words.ts';
+import { healthWords } from '../../../shared/health/problems/words.ts';
 import { explainInWindow } from '../../../shared/problems/problem.ts';
 import { sentencesFor } from '../../../shared/model/sentence.ts';
 import { useLongList } from '../../components/long-list.tsx';

@@ -3,7 +3,7 @@ import { clusterState, type ClusterState } from '../../../shared/cluster/state.t
 import { type ClusterStatus, meaningOf } from '../../../shared/cluster/status.ts';
 import type { HealthFinding, HealthReport } from '../../../shared/cluster/health-report.ts';
 import { problem } from '../../../shared/problems/problem.ts';
-import { stateWords } from '../../../shared/problems/cluster-words.ts';
+import { stateWords } from '../../../shared/cluster/problems/words.ts';
 import { drawnStatus } from '../../../shared/reports/topology/cluster.ts';
 import { statusWords } from '../../locales/status.ts';
 import { nodeRows } from './node-rows.ts';

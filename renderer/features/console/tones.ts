@@ -1,7 +1,7 @@
 import type { HealthFinding } from '../../../shared/cluster/health-report.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import { stateWords } from '../../../shared/problems/cluster-words.ts';
-import { healthWords } from '../../../shared/problems/health/words.ts';
+import { stateWords } from '../../../shared/cluster/problems/words.ts';
+import { healthWords } from '../../../shared/health/problems/words.ts';
 import { verdictTones } from '../../components/last-health.ts';
 import { type ClusterStatus, type Meaning, meaningOf } from '../../../shared/cluster/status.ts';
 

@@ -5,7 +5,7 @@ import type { EtcdView } from '../../model/observed.ts';
 import { idsOf } from '../planner/components.ts';
 import { etcdClientPkiOf } from '../planner/etcd.ts';
 import { disarmStep, etcdRollingUpdate, etcdctlWithLongTimeout, rewritingSeconds } from '../planner/etcd-maintenance.ts';
-import { healthCheck } from '../planner/renew/parts.ts';
+import { healthCheck } from '../renew/parts.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { type Problem, problem } from '../../problems/problem.ts';

@@ -18,7 +18,7 @@ import { kubectl } from '../planner/drain.ts';
 import { etcdClientPkiOf } from '../planner/etcd.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { monitoringOf, servicesQuery } from '../planner/monitoring.ts';
-import { api, healthCheck } from '../planner/renew/parts.ts';
+import { api, healthCheck } from '../renew/parts.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { unknownNodes } from '../unknown-nodes.ts';
 import { obstacles, preflightQueries } from './preflight.ts';

@@ -10,7 +10,7 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import type { CleanupStep, FoundCluster } from '../operation.ts';
 import { cordoned, cordonLabels, type Drain, uncordoned, workloadsAvailable, workloadsForgotten } from './drain.ts';
 import { etcdClientPkiOf } from './etcd.ts';
-import { api, healthCheck, type RenewalSite } from './renew/parts.ts';
+import { api, healthCheck, type RenewalSite } from '../renew/parts.ts';
 import type { StepDraft } from './step.ts';
 import { systemPodsReady } from './verify.ts';
 

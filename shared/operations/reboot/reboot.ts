@@ -9,7 +9,7 @@ import type { FoundCluster, Planner } from '../operation.ts';
 import { idsOf } from '../planner/components.ts';
 import { cordonedNodes, cordonsQuery, drainCosts, drainOf, drainQueries, unfinishedFirst } from '../planner/drain.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
-import { etcdQuorum, healthCheck } from '../planner/renew/parts.ts';
+import { etcdQuorum, healthCheck } from '../renew/parts.ts';
 import {
   apiOutage,
   leaderLast,

@@ -1,6 +1,6 @@
 import type { Leaf } from '../../cluster/certificates/leaves.ts';
 import type { Language } from '../../model/language.ts';
-import type { RenewalStrategy } from '../planner/renew/renew.ts';
+import type { RenewalStrategy } from './renew.ts';
 import type { Problem } from '../../problems/problem.ts';
 
 /** What a renewal will do, before it starts. */

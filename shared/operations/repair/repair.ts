@@ -7,7 +7,7 @@ import { etcdSettingsPath, etcdUser } from '../../health/tracked.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { idsOf } from '../planner/components.ts';
 import { images } from '../planner/images.ts';
-import { healthCheck } from '../planner/renew/parts.ts';
+import { healthCheck } from '../renew/parts.ts';
 import { apiOutage, leaderLast, rollingUpdate } from '../planner/rolling-update.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { keptData } from '../restore/new-member.ts';

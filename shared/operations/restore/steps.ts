@@ -5,7 +5,7 @@ import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { etcdClientPkiOf, etcdService } from '../planner/etcd.ts';
 import { nospaceCleared } from '../planner/etcd-maintenance.ts';
-import { api, healthCheck, staticPods } from '../planner/renew/parts.ts';
+import { api, healthCheck, staticPods } from '../renew/parts.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';

@@ -16,7 +16,7 @@ import { addOnSteps, changedEndpoint, network } from '../planner/components.ts';
 import { addOnsOf } from '../../templates/add-ons.ts';
 import { kubectl } from '../planner/drain.ts';
 import { rollOutSeconds } from '../planner/reconfigure/reconfigure.ts';
-import { healthCheck } from '../planner/renew/parts.ts';
+import { healthCheck } from '../renew/parts.ts';
 import type { Stage } from '../planner/sequence.ts';
 import { systemWorkloads } from '../planner/verify.ts';
 import type { AnswerTo } from './installed.ts';

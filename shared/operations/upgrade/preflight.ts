@@ -12,7 +12,7 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import { refusesCgroup } from '../../spec/system-verification.ts';
 import type { FoundCluster, HostQuery, Intent } from '../operation.ts';
 import { kubectl, kubeNodesOf } from '../planner/drain.ts';
-import { api } from '../planner/renew/parts.ts';
+import { api } from '../renew/parts.ts';
 import { withVersion } from './control-plane.ts';
 import type { AnswerTo, Installed } from './installed.ts';
 import type { Path } from './path.ts';

@@ -1,5 +1,5 @@
 import type { Language } from '../../model/language.ts';
-import { notTriedWords } from '../../problems/preflight/connections.ts';
+import { notTriedWords } from '../problems/connections.ts';
 import { connectivityWords } from './words.ts';
 import type { Gap, ConnectivityCheck } from './check.ts';
 

@@ -1,7 +1,7 @@
 import { additions } from '../../catalog/additions.ts';
 import { earlyRemovals, type Program, type Removal, removals } from '../../catalog/removals.ts';
 import { isObject, type JsonObject } from '../../model/merge.ts';
-import type { MergeOption } from '../../problems/preflight/merge.ts';
+import type { MergeOption } from '../problems/merge.ts';
 import { problem } from '../../problems/problem.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { nearest } from '../../spec/issues.ts';

@@ -1,6 +1,6 @@
 import { isObject } from '../../model/merge.ts';
 import type { Json } from '../../model/scalars.ts';
-import type { MergeType } from '../../problems/preflight/merge.ts';
+import type { MergeType } from '../problems/merge.ts';
 import { problem } from '../../problems/problem.ts';
 import { nearest } from '../../spec/issues.ts';
 import { minor } from '../../templates/kubeadm.ts';

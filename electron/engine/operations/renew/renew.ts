@@ -1,12 +1,7 @@
 import { leafGroups } from '../../../../shared/cluster/certificates/leaves.ts';
 import { identity } from '../../../../shared/preflight/identity.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import {
-  type RenewalStrategy,
-  planRenewal,
-  type Renewal,
-  renewedLeaves,
-} from '../../../../shared/operations/planner/renew/renew.ts';
+import { type RenewalStrategy, planRenewal, type Renewal, renewedLeaves } from '../../../../shared/operations/renew/renew.ts';
 import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import type { ClusterState } from '../../../../shared/cluster/state.ts';
 import { mayDo, type RequestOf } from '../../../../shared/operations/requests.ts';

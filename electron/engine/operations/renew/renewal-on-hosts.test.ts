@@ -2,7 +2,7 @@ import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { type Leaf, leafGroups } from '../../../../shared/cluster/certificates/leaves.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import type { Step } from '../../../../shared/plan/plan.ts';
-import { planRenewal, renewedLeaves } from '../../../../shared/operations/planner/renew/renew.ts';
+import { planRenewal, renewedLeaves } from '../../../../shared/operations/renew/renew.ts';
 import { siteOf } from '../../../../shared/cluster/site.ts';
 import { keepalivedPaths } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
 import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../../test/fixtures/site.ts';

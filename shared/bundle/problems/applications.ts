@@ -1,0 +1,259 @@
+import { kind, list } from '../../problems/define.ts';
+import { because } from '../../problems/file-faults.ts';
+
+const mebibytes = (bytes: number): string => `${(bytes / 1024 ** 2).toFixed(1)} MiB`;
+const valuesFile = (chart: string): string => `${chart.replace(/\.(tgz|tar\.gz)$/, '')}.values.yaml`;
+
+const addImages = {
+  en: [
+    {
+      cli: 'Build again with --image NAME:TAG for each one that is needed',
+      window: 'Add each one that is needed under “Additional images”',
+    },
+    'If the manifest or chart does not have exactly that name, also list it in the `images` of the application in the spec',
+  ],
+  zh: [
+    { cli: '用 --image 名称:标签 指定需要的镜像，重新制作', window: '把需要的镜像填入“更多镜像”，重新制作' },
+    '如果清单或 chart 中没有完全相同的名称，还要写在配置中该应用的 `images` 里',
+  ],
+};
+
+/** Problems with the manifests and charts that go into a bundle. The first four end a build; the others are its warnings. */
+export const bundleApplicationProblems = {
+  'build.manifest-invalid': kind<{ path: string; line: number; reason: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A manifest cannot be read',
+      found: `${p.path}, line ${p.line}: ${because(p.reason, 'en')}`,
+      expected: 'YAML or JSON that kubectl can apply',
+      remedies: [
+        'Correct the file at or near this line',
+        'To carry it along without reading it, give it another ending, such as .txt',
+      ],
+    }),
+    zh: (p) => ({
+      what: '清单无法读取',
+      found: `${p.path} 第 ${p.line} 行：${because(p.reason, 'zh')}`,
+      expected: 'kubectl 可以应用的 YAML 或 JSON',
+      remedies: ['更正该行或其附近的内容', '如果只需携带而无需读取，请改用其他扩展名，例如 .txt'],
+    }),
+  }),
+  'build.manifest-too-large': kind<{ path: string; size: number; most: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A manifest is too large, or all of them together are',
+      found: `${p.path}: ${mebibytes(p.size)}`,
+      expected: `at most ${mebibytes(p.most)}`,
+      remedies: [
+        'Split a single large file at a --- line, or bundle the application as a Helm chart',
+        'To carry a file along without reading it, give it another ending, such as .txt',
+      ],
+    }),
+    zh: (p) => ({
+      what: '单个清单或全部清单的总量过大',
+      found: `${p.path}：${mebibytes(p.size)}`,
+      expected: `不超过 ${mebibytes(p.most)}`,
+      remedies: ['单个文件过大时，请在 --- 处拆分；也可以改用 Helm chart', '如果只需携带而无需读取，请改用其他扩展名，例如 .txt'],
+    }),
+  }),
+  'build.chart-invalid': kind<{ path: string; where: string; reason: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A chart cannot be rendered, so its images are not known',
+      found: `${p.path} (${p.where}): ${because(p.reason, 'en')}`,
+      expected: 'a chart that Helm renders to Kubernetes objects',
+      remedies: [
+        `If it needs values, put them into ${valuesFile(p.path)}. That file is not bundled, and a placeholder will do for a password`,
+        'Otherwise correct the chart, or use a newer Helm',
+      ],
+    }),
+    zh: (p) => ({
+      what: 'Chart 无法渲染，因此无法识别其镜像',
+      found: `${p.path}（${p.where}）：${because(p.reason, 'zh')}`,
+      expected: 'Helm 能渲染为 Kubernetes 对象的 chart',
+      remedies: [
+        `如果它需要 values，请写入 ${valuesFile(p.path)}。该文件不会放入离线包，密码可以用占位值`,
+        '否则请更正 chart，或使用更新的 Helm',
+      ],
+    }),
+  }),
+  'build.same-name': kind<{ name: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Two different manifests or charts have the same name',
+      found: p.name,
+      expected: 'one of each name, because the spec refers to them by name',
+      remedies: ['Rename one of the files', 'Of a chart, give only one version'],
+    }),
+    zh: (p) => ({
+      what: '两个不同的清单或 chart 同名',
+      found: p.name,
+      expected: '名称互不相同，因为配置按名称引用它们',
+      remedies: ['重命名其中一个文件', '同一个 chart 只提供一个版本'],
+    }),
+  }),
+  'build.image-candidates': kind<{ source: string; images: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Images that an application may start are not in the bundle',
+      found: `${p.source} names ${list(p.images)}`,
+      expected: 'every image that the application starts at the site',
+      remedies: ["Compare them with the vendor's list of images", ...addImages.en],
+    }),
+    zh: (p) => ({
+      what: '应用可能启动的镜像不在离线包中',
+      found: `${p.source} 中提到 ${list(p.images, '、')}`,
+      expected: '应用在现场会启动的全部镜像',
+      remedies: ['与厂商的镜像列表核对', ...addImages.zh],
+    }),
+  }),
+  'build.operator-images': kind<{ source: string; kinds: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An operator may start images that its manifest or chart does not name',
+      found: `${p.source} has ${list(p.kinds)} with a field about images, but names no image for it`,
+      expected: 'every image that the application starts at the site',
+      remedies: ["Look up the default images in the vendor's documentation", ...addImages.en],
+    }),
+    zh: (p) => ({
+      what: 'Operator 可能启动其清单或 chart 中没有写出的镜像',
+      found: `${p.source} 中的 ${list(p.kinds, '、')} 带有与镜像有关的字段，但没有给出镜像`,
+      expected: '应用在现场会启动的全部镜像',
+      remedies: ['在厂商文档中查找默认镜像', ...addImages.zh],
+    }),
+  }),
+  'build.helm-missing': kind<{ chart: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The images of a chart are not in the bundle, because this machine has no Helm',
+      found: `the chart ${p.chart} was not rendered`,
+      expected: 'helm in the PATH',
+      remedies: [
+        'Install Helm and build again',
+        { cli: 'Or name its images with --image', window: 'Or add its images under “Additional images”' },
+        'Images that you add yourself also belong in the `images` of the chart in the spec',
+      ],
+    }),
+    zh: (p) => ({
+      what: '本机没有 Helm，chart 的镜像未放入离线包',
+      found: `未能渲染 chart ${p.chart}`,
+      expected: 'PATH 中有 helm',
+      remedies: [
+        '安装 Helm 后重新制作',
+        { cli: '或用 --image 指定其镜像', window: '或把其镜像填入“更多镜像”' },
+        '自行添加的镜像还要写在配置中该 chart 的 `images` 里',
+      ],
+    }),
+  }),
+  'build.chart-digests': kind<{ chart: string; images: readonly string[]; values: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A chart names images by digest, which nodes cannot find without a registry',
+      found: `${p.chart}: ${list(p.images)}`,
+      expected: 'images with a tag and no digest',
+      remedies: [
+        `Clear the digests in the values of the chart in the spec${p.values.length > 0 ? `: ${list(p.values)}` : ''}`,
+        'Put the same values beside the chart, as NAME.values.yaml for NAME.tgz, and build again to check them',
+      ],
+    }),
+    zh: (p) => ({
+      what: 'Chart 按摘要引用镜像，没有镜像仓库时节点找不到它们',
+      found: `${p.chart}：${list(p.images, '、')}`,
+      expected: '只带标签、不带摘要的镜像',
+      remedies: [
+        `在配置中该 chart 的 values 里清空摘要${p.values.length > 0 ? `：${list(p.values, '、')}` : ''}`,
+        '把同样的 values 放在 chart 旁（名称.tgz 对应 名称.values.yaml），重新制作以确认',
+      ],
+    }),
+  }),
+  'build.chart-pulls': kind<{ chart: string; images: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Pods of a chart always pull their images, which fails without a registry',
+      found: `${p.chart}: ${list(p.images)}`,
+      expected: 'imagePullPolicy: IfNotPresent',
+      remedies: ['Set the pull policy to IfNotPresent in the values of the chart in the spec'],
+    }),
+    zh: (p) => ({
+      what: 'Chart 的 Pod 总是拉取镜像，没有镜像仓库时会失败',
+      found: `${p.chart}：${list(p.images, '、')}`,
+      expected: 'imagePullPolicy: IfNotPresent',
+      remedies: ['在配置中该 chart 的 values 里把拉取策略设为 IfNotPresent'],
+    }),
+  }),
+  'build.resource-pulls': kind<{ source: string; objects: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Pods that an operator makes always pull their images, which fails without a registry',
+      found: `${p.source}: ${list(p.objects)}`,
+      expected: 'imagePullPolicy: IfNotPresent',
+      remedies: ['Set the pull policy to IfNotPresent in the manifest, or in the values of the chart in the spec'],
+    }),
+    zh: (p) => ({
+      what: 'Operator 创建的 Pod 总是拉取镜像，没有镜像仓库时会失败',
+      found: `${p.source}：${list(p.objects, '、')}`,
+      expected: 'imagePullPolicy: IfNotPresent',
+      remedies: ['在清单中，或在配置中该 chart 的 values 里，把拉取策略设为 IfNotPresent'],
+    }),
+  }),
+  'build.chart-namespace': kind<{ chart: string; namespace: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A chart cannot be installed in the namespace default',
+      found: `${p.chart} was rendered in ${p.namespace} to find its images`,
+      expected: 'another namespace for it at the site',
+      remedies: [`Give the chart \`namespace: ${p.namespace}\` in the spec`],
+    }),
+    zh: (p) => ({
+      what: 'Chart 无法安装到 default 命名空间',
+      found: `为查找镜像，${p.chart} 改在 ${p.namespace} 中渲染`,
+      expected: '在现场为它指定其他命名空间',
+      remedies: [`在配置中为该 chart 设置 \`namespace: ${p.namespace}\``],
+    }),
+  }),
+  'build.manifest-digests': kind<{ file: string; images: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A manifest gives an operator images by digest, which nodes cannot find without a registry',
+      found: `${p.file}: ${list(p.images)}`,
+      expected: 'images with a tag and no digest',
+      remedies: ['Write these images with a tag and without @sha256:…, and build again'],
+    }),
+    zh: (p) => ({
+      what: '清单按摘要向 Operator 指定镜像，没有镜像仓库时节点找不到它们',
+      found: `${p.file}：${list(p.images, '、')}`,
+      expected: '只带标签、不带摘要的镜像',
+      remedies: ['为这些镜像写上标签并去掉 @sha256:…，重新制作'],
+    }),
+  }),
+  'build.manifest-encoding': kind<{ file: string; encoding: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A manifest is not valid UTF-8, so characters outside ASCII may be wrong',
+      found: `${p.file} was read as ${p.encoding}`,
+      expected: 'UTF-8',
+      remedies: ['Save the file as UTF-8 and build again'],
+    }),
+    zh: (p) => ({
+      what: '清单不是有效的 UTF-8，非 ASCII 字符可能有误',
+      found: `${p.file} 按 ${p.encoding} 读取`,
+      expected: 'UTF-8',
+      remedies: ['把文件另存为 UTF-8，重新制作'],
+    }),
+  }),
+  'build.plain-file': kind<{ file: string; why: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A file is bundled as a plain file: it cannot be an application, and no images were taken for it',
+      found: p.why === 'name' ? `${p.file} looks like a manifest, but has another ending` : `${p.file} has no Kubernetes objects`,
+      expected: 'for a manifest: objects with apiVersion, kind and metadata, in a .yaml, .yml or .json file',
+      remedies: [`If it is meant as a manifest, ${p.why === 'name' ? 'rename it' : 'check its content'} and build again`],
+    }),
+    zh: (p) => ({
+      what: '文件仅作为普通文件放入离线包：不能用作应用，也未为它添加镜像',
+      found: p.why === 'name' ? `${p.file} 看起来是清单，但扩展名不符` : `${p.file} 中没有 Kubernetes 对象`,
+      expected: '清单应为 .yaml、.yml 或 .json 文件，其中的对象带有 apiVersion、kind 和 metadata',
+      remedies: [`如果它应当是清单，请${p.why === 'name' ? '重命名' : '检查其内容'}后重新制作`],
+    }),
+  }),
+};

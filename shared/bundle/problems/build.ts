@@ -1,0 +1,362 @@
+import { bundleApplicationProblems } from './applications.ts';
+import { kind } from '../../problems/define.ts';
+import { because } from '../../problems/file-faults.ts';
+import { repositoryProblems } from './repositories.ts';
+
+const where = {
+  en: {
+    cli: 'If you use a mirror, add a rule: --mirror HOST=MIRROR/PATH',
+    window: 'If you use a mirror, add or correct its rule under “Mirrors”: HOST=MIRROR/PATH',
+  },
+  zh: {
+    cli: '如需经由镜像站，请添加规则：--mirror 主机=镜像站/路径',
+    window: '如需经由镜像站，请在“镜像站规则”中添加或更正：主机=镜像站/路径',
+  },
+};
+
+/** Problems while building a bundle: downloads from registries, websites and package repositories. */
+export const bundleBuildProblems = {
+  'build.unknown-version': kind<{ version: string; known: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The catalogue does not have this Kubernetes version',
+      found: p.version,
+      expected: `up to one of ${p.known.join(', ')}`,
+      remedies: ['Choose a version that is known', { cli: 'Refresh the catalogue: npm run catalog' }],
+    }),
+    zh: (p) => ({
+      what: '版本目录中没有该 Kubernetes 版本',
+      found: p.version,
+      expected: `不高于 ${p.known.join('、')} 之一`,
+      remedies: ['选择已知的版本', { cli: '更新版本目录：npm run catalog' }],
+    }),
+  }),
+  'build.mirror-invalid': kind<{ rule: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A mirror rule cannot be read',
+      found: p.rule,
+      expected: 'HOST[/PATH]=[http://]HOST[:PORT][/PATH]',
+      remedies: ['Write it as registry.k8s.io=mirror.example.com/k8s'],
+    }),
+    zh: (p) => ({
+      what: '镜像规则无法识别',
+      found: p.rule,
+      expected: '主机[/路径]=[http://]主机[:端口][/路径]',
+      remedies: ['写成 registry.k8s.io=mirror.example.com/k8s 的形式'],
+    }),
+  }),
+  'build.proxy-invalid': kind<{ proxy: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The proxy address is invalid, or its protocol is not supported',
+      found: p.proxy,
+      expected: 'http://HOST:PORT, https://HOST:PORT or socks5://HOST:PORT',
+      remedies: [
+        { cli: 'Correct HTTPS_PROXY, HTTP_PROXY or ALL_PROXY', window: "Correct the proxy's address" },
+        'In a password, write characters such as # and / as %23 and %2F',
+      ],
+    }),
+    zh: (p) => ({
+      what: '代理地址无效，或不支持其协议',
+      found: p.proxy,
+      expected: 'http://主机:端口、https://主机:端口 或 socks5://主机:端口',
+      remedies: [
+        { cli: '更正 HTTPS_PROXY、HTTP_PROXY 或 ALL_PROXY', window: '更正代理地址' },
+        '密码中的 #、/ 等字符请写成 %23、%2F',
+      ],
+    }),
+  }),
+  'build.mirror-unproven': kind<{ url: string; program: string; version: string; checksum?: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A program would come from a mirror without encryption, and nothing proves that it is genuine',
+      found: `${p.program} ${p.version} from ${p.url}`,
+      expected: 'a mirror with HTTPS, or a checksum from another source',
+      remedies: [
+        'Use the mirror over HTTPS',
+        {
+          cli: `Or get ${p.checksum ?? 'its published checksum'} on a machine that reaches it, and give the sum or the file with --program-sha256`,
+          window: `Or get ${p.checksum ?? 'its published checksum'} on a machine that reaches it, and enter the sum or the file under “Checksums of programs”`,
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '程序将从未加密的镜像站下载，无法证明其真实性',
+      found: `${p.url} 上的 ${p.program} ${p.version}`,
+      expected: '使用 HTTPS 的镜像站，或来自其他渠道的校验值',
+      remedies: [
+        '通过 HTTPS 使用该镜像站',
+        {
+          cli: `或在能访问外网的机器上获取 ${p.checksum ?? '官方校验值'}，用 --program-sha256 指定校验值或该文件`,
+          window: `或在能访问外网的机器上获取 ${p.checksum ?? '官方校验值'}，把校验值或该文件填入“程序校验值”`,
+        },
+      ],
+    }),
+  }),
+  'build.unpinned': kind<{ programs: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: "Some programs were checked only against their server's own checksum",
+      found: p.programs.join(', '),
+      expected: "a digest in Barque's catalogue",
+      remedies: [
+        'Nothing is to be done if you trust these servers',
+        {
+          cli: 'Otherwise give the checksums that the makers publish with --program-sha256: a program that matches is no longer listed',
+          window:
+            'Otherwise enter the checksums that the makers publish under “Checksums of programs”: a program that matches is no longer listed',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '部分程序仅用下载服务器自己提供的校验值验证过',
+      found: p.programs.join('、'),
+      expected: 'Barque 版本目录中的摘要',
+      remedies: [
+        '如果信任这些服务器，无需处理',
+        {
+          cli: '否则请用 --program-sha256 指定官方公布的校验值：相符的程序不再列出',
+          window: '否则请把官方公布的校验值填入“程序校验值”：相符的程序不再列出',
+        },
+      ],
+    }),
+  }),
+  'build.image-name': kind<{ image: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This is not the name of an image',
+      found: p.image,
+      expected: '[HOST/]REPOSITORY:TAG',
+      remedies: ['Give it with a tag; with only a digest it would have no name on the nodes'],
+    }),
+    zh: (p) => ({
+      what: '这不是镜像名称',
+      found: p.image,
+      expected: '[主机/]仓库:标签',
+      remedies: ['请使用标签；仅有摘要时节点上无法引用该镜像'],
+    }),
+  }),
+  'build.file-unreadable': kind<{ path: string; reason: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A file for the bundle cannot be read',
+      found: `${p.path}: ${because(p.reason, 'en')}`,
+      expected: 'a file that this user may read',
+      remedies: [
+        p.reason.includes('SHA-256') ? 'Give a file with whole SHA-256 sums, as sha256sum prints them' : 'Check the path',
+      ],
+    }),
+    zh: (p) => ({
+      what: '要放入离线包的文件无法读取',
+      found: `${p.path}：${because(p.reason, 'zh')}`,
+      expected: '当前用户可读的文件',
+      remedies: [p.reason.includes('SHA-256') ? '请提供包含完整 SHA-256 校验值的文件，格式同 sha256sum 的输出' : '检查路径'],
+    }),
+  }),
+  'build.unreachable': kind<{ url: string; reason: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'A download failed',
+      found: `${p.url}: ${because(p.reason, 'en')}`,
+      expected: 'a stable connection',
+      remedies: [
+        'Start again: the download continues where it stopped',
+        { cli: 'Set HTTPS_PROXY if you use a proxy', window: 'If you use a proxy, enter it under “Downloads”' },
+        { cli: 'In mainland China: --mirror china', window: 'In mainland China, choose “Add mirrors for mainland China”' },
+        where.en,
+      ],
+    }),
+    zh: (p) => ({
+      what: '下载未完成',
+      found: `${p.url}：${because(p.reason, 'zh')}`,
+      expected: '稳定的网络连接',
+      remedies: [
+        '再次执行即可：已下载的部分会保留，从中断处继续',
+        { cli: '如有代理，请设置 HTTPS_PROXY', window: '如有代理，请在“获取方式”中填写' },
+        { cli: '在中国大陆可使用：--mirror china', window: '在中国大陆可点击“添加国内镜像站”' },
+        where.zh,
+      ],
+    }),
+  }),
+  'build.refused': kind<{ url: string; status: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A download was refused',
+      found: `${p.url} answers ${p.status}`,
+      expected: 'the requested file',
+      remedies:
+        p.status === 404 ? ['Check the name and the version', where.en] : ['Check that this account may download it', where.en],
+    }),
+    zh: (p) => ({
+      what: '下载被拒绝',
+      found: `${p.url} 返回 ${p.status}`,
+      expected: '返回内容',
+      remedies: p.status === 404 ? ['检查名称和版本', where.zh] : ['确认该账号有权下载', where.zh],
+    }),
+  }),
+  'build.package-replaced': kind<{ url: string; status: number; snapshot: string; reason: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Debian has replaced a package of the Keepalived image, and the download from its snapshot archive failed',
+      found: `${p.url} answers ${p.status}; ${p.snapshot}: ${because(p.reason, 'en')}`,
+      expected: 'the pinned version of the package at one of these addresses',
+      remedies: [
+        'Try again later: snapshot.debian.org limits downloads, and what has arrived is kept',
+        {
+          cli: 'Allow snapshot.debian.org in the proxy or firewall, or add a rule: --mirror snapshot.debian.org=MIRROR/PATH',
+          window: 'Allow snapshot.debian.org in the proxy or firewall, or add or correct its rule under “Mirrors”',
+        },
+        'Or use a newer Barque, which pins newer packages',
+      ],
+    }),
+    zh: (p) => ({
+      what: 'Debian 已更新 Keepalived 镜像所需的软件包，从其快照归档下载也失败了',
+      found: `${p.url} 返回 ${p.status}；${p.snapshot}：${because(p.reason, 'zh')}`,
+      expected: '其中一个地址提供固定版本的软件包',
+      remedies: [
+        '稍后重试：snapshot.debian.org 会限流，已下载的内容会保留',
+        {
+          cli: '在代理或防火墙中放行 snapshot.debian.org，或添加规则：--mirror snapshot.debian.org=镜像站/路径',
+          window: '在代理或防火墙中放行 snapshot.debian.org，或在“镜像站规则”中添加或更正它的规则',
+        },
+        '或使用新版 Barque，它使用较新的软件包',
+      ],
+    }),
+  }),
+  'build.going-on': kind<{ path: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'A bundle is being made already',
+      found: `${p.path} is being made`,
+      expected: 'one bundle at a time',
+      remedies: ['Wait until it is finished, or stop it'],
+    }),
+    zh: (p) => ({
+      what: '已有一个离线包正在制作',
+      found: `正在制作 ${p.path}`,
+      expected: '一次只制作一个离线包',
+      remedies: ['等待制作完成，或停止它'],
+    }),
+  }),
+  'build.no-repository': kind<{ system: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'No package repository is known for this system',
+      found: `${p.system}: the catalogue has no repository for it`,
+      expected: `a repository for ${p.system}`,
+      remedies: ['Name one: deb URL SUITE COMPONENT..., rpm URL, or the path of an ISO image (FILE.iso)'],
+    }),
+    zh: (p) => ({
+      what: '不知道该系统的软件包在哪里',
+      found: `${p.system}：版本目录中没有它的软件仓库`,
+      expected: `${p.system} 的软件仓库`,
+      remedies: ['指定一个：deb 网址 发行版 组件...，rpm 网址，或 ISO 映像的路径（文件.iso）'],
+    }),
+  }),
+  'build.repository-unclear': kind<{ text: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The address of a package repository cannot be understood',
+      found: p.text,
+      expected: 'deb URL SUITE COMPONENT..., rpm URL, or the path of an ISO image (FILE.iso)',
+      remedies: ['Write it in this form, such as: deb https://deb.example.com/debian bookworm main'],
+    }),
+    zh: (p) => ({
+      what: '无法识别软件仓库的地址',
+      found: p.text,
+      expected: 'deb 网址 发行版 组件...，rpm 网址，或 ISO 映像的路径（文件.iso）',
+      remedies: ['按此格式填写，例如：deb https://deb.example.com/debian bookworm main'],
+    }),
+  }),
+  'build.defect': kind<{ reason: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The bundle could not be made',
+      found: p.reason,
+      expected: 'a bundle',
+      remedies: ['Try again: what has arrived is kept', 'Otherwise this is a defect of Barque: report it'],
+    }),
+    zh: (p) => ({
+      what: '无法制作离线包',
+      found: p.reason,
+      expected: '制作完成的离线包',
+      remedies: ['重试：已下载的内容会保留', '否则这是 Barque 的缺陷，请反馈'],
+    }),
+  }),
+  'build.login': kind<{ host: string; known: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A login is needed',
+      found:
+        p.known === 'yes'
+          ? `${p.host} refuses the login that is given for it`
+          : `${p.host} wants a login, and none is given for it`,
+      expected: `a login for ${p.host}`,
+      remedies: [
+        {
+          cli: `Put it into a file of mode 0600, {"${p.host}": {"user": "…", "password": "…"}}, and give it with --credentials FILE`,
+          window: `Enter it under “Logins” for ${p.host}`,
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '需要登录',
+      found: p.known === 'yes' ? `${p.host} 拒绝了所给的登录信息` : `${p.host} 要求登录，但没有提供登录信息`,
+      expected: `${p.host} 的登录信息`,
+      remedies: [
+        {
+          cli: `写入权限为 0600 的文件，{"${p.host}": {"user": "…", "password": "…"}}，并用 --credentials 文件 指定`,
+          window: `在“登录信息”中为 ${p.host} 填写`,
+        },
+      ],
+    }),
+  }),
+  'build.corrupt': kind<{ url: string; expected: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'A download has the wrong content',
+      found: `${p.url} has another digest`,
+      expected: p.expected,
+      remedies: ['Start again', 'If it happens again, the file on the server or a proxy in between has changed it'],
+    }),
+    zh: (p) => ({
+      what: '下载内容与预期不符',
+      found: `${p.url} 的摘要不同`,
+      expected: p.expected,
+      remedies: ['重新执行', '如果再次出现，说明该处内容已被改动，或被代理改动'],
+    }),
+  }),
+  'build.malformed': kind<{ url: string; reason: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A download has the wrong format',
+      found: `${p.url}: ${because(p.reason, 'en')}`,
+      expected: 'the format that the catalogue or the protocol defines',
+      remedies: ['Check what this address returns', where.en],
+    }),
+    zh: (p) => ({
+      what: '下载内容的格式不符合要求',
+      found: `${p.url}：${because(p.reason, 'zh')}`,
+      expected: '符合目录或协议的格式',
+      remedies: ['检查该地址提供的内容', where.zh],
+    }),
+  }),
+  'build.no-platform': kind<{ image: string; arch: string; held: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An image does not exist for this architecture',
+      found: `${p.image}: ${p.held.join(', ') || 'for none'}`,
+      expected: `linux/${p.arch}`,
+      remedies: ['Choose another tag', 'Leave out the architecture or the image'],
+    }),
+    zh: (p) => ({
+      what: '镜像没有该架构的版本',
+      found: `${p.image}：${p.held.join('、') || '无'}`,
+      expected: `linux/${p.arch}`,
+      remedies: ['选择其他标签', '去掉该架构或该镜像'],
+    }),
+  }),
+  ...repositoryProblems,
+  ...bundleApplicationProblems,
+};

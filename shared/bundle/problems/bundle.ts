@@ -1,0 +1,331 @@
+import { bundleBuildProblems } from './build.ts';
+import { bundleSignatureProblems } from './signature.ts';
+import { kind, list } from '../../problems/define.ts';
+import { because } from '../../problems/file-faults.ts';
+
+const copyAgain = {
+  en: 'Copy the bundle again from where it was made, and compare the two copies',
+  zh: '从制作处重新拷贝离线包，并比对两份拷贝',
+};
+
+/** Why something is not a bundle: the path is empty, a file is missing, or Barque did not write it. */
+export type NoBundle = 'nothing-there' | 'lacks' | 'foreign';
+const noBundle = {
+  'nothing-there': { en: 'there is nothing', zh: '不存在' },
+  lacks: { en: 'it lacks', zh: '其中没有' },
+  foreign: { en: 'Barque did not write it', zh: '不是 Barque 生成的文件' },
+} as const satisfies Record<NoBundle, Record<'en' | 'zh', string>>;
+const whyNone = ({ path, reason, document }: { path: string; reason: NoBundle; document: string }, language: 'en' | 'zh') =>
+  `${path}${language === 'en' ? ': ' : '：'}${noBundle[reason][language]}${document === '' ? '' : ` ${document}`}`;
+
+/** Problems with a bundle: its format, its blobs, and missing parts. */
+export const bundleProblems = {
+  ...bundleBuildProblems,
+  ...bundleSignatureProblems,
+  'bundle.not-a-bundle': kind<{ path: string; reason: NoBundle; document: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This is not a bundle',
+      found: whyNone(p, 'en'),
+      expected: 'a .barque file, its first part (.001), or a directory with oci-layout, index.json, barque.json and blobs/sha256',
+      remedies: [
+        { cli: 'Choose the right file or directory (on the command line: --bundle)', window: 'Choose the right file or folder' },
+        copyAgain.en,
+      ],
+    }),
+    zh: (p) => ({
+      what: '这不是离线包',
+      found: whyNone(p, 'zh'),
+      expected: '.barque 文件、其第一个分卷（.001），或内含 oci-layout、index.json、barque.json 和 blobs/sha256 的目录',
+      remedies: [{ cli: '选择带入现场的文件或目录（命令行中为 --bundle）', window: '选择带入现场的文件或文件夹' }, copyAgain.zh],
+    }),
+  }),
+  'bundle.missing': kind<{ path: string; folder: string; lies: readonly string[]; others: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'There is nothing at this path',
+      found: `no ${p.path}; in ${p.folder} ${p.lies.length === 0 ? 'there is nothing' : `there is ${list(p.lies)}${p.others > 0 ? ` and ${p.others} more` : ''}`}`,
+      expected: 'a .barque file, its first part (.001), or a folder',
+      remedies: [
+        {
+          cli: 'Choose it again, or correct the path (on the command line: --bundle)',
+          window: 'Choose it again, or correct the path',
+        },
+        'If it is on a removable medium, check that this is connected and mounted',
+      ],
+    }),
+    zh: (p) => ({
+      what: '该路径不存在',
+      found: `没有 ${p.path}；${p.folder} 中${p.lies.length === 0 ? '没有内容' : `有 ${list(p.lies, '、')}${p.others > 0 ? `，另有 ${p.others} 项` : ''}`}`,
+      expected: '.barque 文件、其第一个分卷（.001）或文件夹',
+      remedies: [
+        { cli: '重新选择，或更正路径（命令行中为 --bundle）', window: '重新选择，或更正路径' },
+        '如果位于存储介质上，确认介质已连接并已挂载',
+      ],
+    }),
+  }),
+  'bundle.manifest-invalid': kind<{ path: string; issues: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A document of the bundle has the wrong format',
+      found: `${p.path}: ${p.issues.join('; ')}`,
+      expected: 'a document in the form barque-bundle/v1',
+      remedies: ['Use a bundle made for this version of Barque', copyAgain.en],
+    }),
+    zh: (p) => ({
+      what: '离线包中的清单文件内容不符合要求',
+      found: `${p.path}：${p.issues.join('；')}`,
+      expected: '符合 barque-bundle/v1 格式的文件',
+      remedies: ['使用与当前 Barque 版本配套的离线包', copyAgain.zh],
+    }),
+  }),
+  'bundle.file-size': kind<{ path: string; expected: number; found: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The bundle file has the wrong size',
+      found: `${p.path} has ${p.found} bytes`,
+      expected: `${p.expected} bytes`,
+      remedies: ['If it is split, put all parts (.001, .002, …) into one folder', copyAgain.en],
+    }),
+    zh: (p) => ({
+      what: '离线包文件不完整或过长',
+      found: `${p.path} 为 ${p.found} 字节`,
+      expected: `${p.expected} 字节`,
+      remedies: ['如果文件已分卷，请将所有分卷（.001、.002 等）放在同一目录', copyAgain.zh],
+    }),
+  }),
+  'bundle.not-canonical': kind<{ path: string; at: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The bundle file is not in the form that Barque writes',
+      found: `${p.path}: unexpected content at byte ${p.at}`,
+      expected: 'the documents, then every blob of the manifest in the order of digests, and nothing else',
+      remedies: ['Do not use this bundle unless you know who changed it', copyAgain.en],
+    }),
+    zh: (p) => ({
+      what: '离线包文件的排列与 Barque 写入的不同',
+      found: `${p.path}：第 ${p.at} 字节处是其他内容`,
+      expected: '先是各文档，然后按摘要顺序排列清单中的全部数据，此外没有其他内容',
+      remedies: ['在弄清是谁改动之前，不要使用该离线包', copyAgain.zh],
+    }),
+  }),
+  'bundle.unsafe': kind<{ path: string; found: 'link' | 'directory' | 'file' | 'other' }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The bundle contains something other than plain files and directories',
+      found: `${p.path} is ${{ link: 'a symbolic link', directory: 'a directory', file: 'a file', other: 'a device or pipe' }[p.found]}`,
+      expected: 'plain files in plain directories, no links',
+      remedies: ['Do not use this bundle unless you know who changed it', copyAgain.en],
+    }),
+    zh: (p) => ({
+      what: '离线包中有既非普通文件也非目录的内容',
+      found: `${p.path} 是${{ link: '符号链接', directory: '目录', file: '文件', other: '设备或管道' }[p.found]}`,
+      expected: '只含普通文件和普通目录，没有链接',
+      remedies: ['在弄清是谁改动之前，不要使用该离线包', copyAgain.zh],
+    }),
+  }),
+  'bundle.unreadable': kind<{ path: string; reason: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'A file of the bundle cannot be read',
+      found: `${p.path}: ${because(p.reason, 'en')}`,
+      expected: 'a bundle that this user may read, on an intact medium',
+      remedies: ['Check the permissions, and that the medium is still connected', copyAgain.en],
+    }),
+    zh: (p) => ({
+      what: '无法读取离线包中的文件',
+      found: `${p.path}：${because(p.reason, 'zh')}`,
+      expected: '当前用户可读、存储介质无故障的离线包',
+      remedies: ['检查权限，以及存储介质是否仍然连接', copyAgain.zh],
+    }),
+  }),
+  'bundle.unwritable': kind<{ path: string; reason: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The bundle cannot be written',
+      found: `${p.path}: ${because(p.reason, 'en')}`,
+      expected: 'a directory that this user may write to, with enough space',
+      remedies: [
+        { cli: 'Free some space, or choose another place with -o', window: 'Free some space, or choose another file' },
+        {
+          cli: 'On a FAT32 medium, split it: barque bundle split --size 4000M',
+          window: 'For a FAT32 medium, choose parts of 4000 MiB',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '无法写入离线包',
+      found: `${p.path}：${because(p.reason, 'zh')}`,
+      expected: '当前用户可写、空间足够的目录',
+      remedies: [
+        { cli: '腾出空间，或用 -o 指定其他位置', window: '腾出空间，或选择其他位置' },
+        { cli: 'FAT32 介质请分卷：barque bundle split --size 4000M', window: 'FAT32 介质请选择每卷 4000 MiB' },
+      ],
+    }),
+  }),
+  'bundle.blob-missing': kind<{ path: string; digest: string; part: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The bundle lacks a file that its manifest lists',
+      found: `${p.path} does not exist`,
+      expected: `${p.digest}, which belongs to ${p.part}`,
+      remedies: [copyAgain.en],
+    }),
+    zh: (p) => ({
+      what: '离线包缺少其清单中列出的文件',
+      found: `${p.path} 不存在`,
+      expected: `${p.digest}，属于 ${p.part}`,
+      remedies: [copyAgain.zh],
+    }),
+  }),
+  'bundle.blob-unlisted': kind<{ path: string; digest: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The plan needs a file that is not in this bundle',
+      found: `${p.path} does not list ${p.digest}`,
+      expected: 'the bundle that the plan was made with',
+      remedies: [
+        'Make a new plan with this bundle',
+        {
+          cli: 'Use the bundle that the plan was made with (--bundle)',
+          window: 'Choose the bundle that the plan was made with',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '计划需要的文件不在该离线包中',
+      found: `${p.path} 中没有列出 ${p.digest}`,
+      expected: '制作计划时使用的离线包',
+      remedies: [
+        '使用该离线包重新生成计划',
+        { cli: '将 --bundle 指向制作计划时使用的离线包', window: '选择制作计划时使用的离线包' },
+      ],
+    }),
+  }),
+  'bundle.blob-size': kind<{ path: string; part: string; expected: number; found: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A file of the bundle has the wrong size',
+      found: `${p.path} (${p.part}) has ${p.found} bytes`,
+      expected: `${p.expected} bytes`,
+      remedies: ['Check that the copy was not interrupted and that the medium was not full', copyAgain.en],
+    }),
+    zh: (p) => ({
+      what: '离线包中的文件大小不符',
+      found: `${p.path}（${p.part}）为 ${p.found} 字节`,
+      expected: `${p.expected} 字节`,
+      remedies: ['检查拷贝是否中断、存储介质是否已满', copyAgain.zh],
+    }),
+  }),
+  'bundle.blob-corrupt': kind<{ path: string; part: string; expected: string; found: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A file of the bundle has changed since the bundle was made',
+      found: `${p.path} (${p.part}) has the digest ${p.found}`,
+      expected: p.expected,
+      remedies: [copyAgain.en, 'If it happens again, use another medium'],
+    }),
+    zh: (p) => ({
+      what: '离线包中的文件在制作之后被改动',
+      found: `${p.path}（${p.part}）的摘要为 ${p.found}`,
+      expected: p.expected,
+      remedies: [copyAgain.zh, '如果再次出现，请更换存储介质'],
+    }),
+  }),
+  'bundle.program-wrong': kind<{ path: string; part: string; expected: string; found: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A program of the bundle does not match the manifest',
+      found: `${p.part} in ${p.path}, decompressed: ${p.found}`,
+      expected: p.expected,
+      remedies: ['Do not use this bundle: its manifest is wrong', 'Make the bundle again'],
+    }),
+    zh: (p) => ({
+      what: '离线包中的程序与清单不符',
+      found: `${p.path} 中的 ${p.part} 解压后为 ${p.found}`,
+      expected: p.expected,
+      remedies: ['不要使用该离线包：其清单有误', '重新制作离线包'],
+    }),
+  }),
+  'bundle.image-wrong': kind<{ path: string; image: string; reason: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An image of the bundle does not match the manifest',
+      found: `${p.image} in ${p.path}: ${because(p.reason, 'en')}`,
+      expected: 'an image manifest whose configuration and layers are all listed, with their sizes',
+      remedies: ['Do not use this bundle: its manifest is wrong', 'Make the bundle again'],
+    }),
+    zh: (p) => ({
+      what: '离线包中的镜像与清单不符',
+      found: `${p.path} 中的 ${p.image}：${because(p.reason, 'zh')}`,
+      expected: '镜像清单所引用的配置和各层均已列出，且大小一致',
+      remedies: ['不要使用该离线包：其清单有误', '重新制作离线包'],
+    }),
+  }),
+  'bundle.version-missing': kind<{ wanted: string; held: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The bundle has another Kubernetes version than the spec',
+      found: `the bundle has ${p.held}`,
+      expected: p.wanted,
+      remedies: [`Set kubernetes.version to ${p.held} in the spec`, `Use a bundle made for ${p.wanted}`],
+    }),
+    zh: (p) => ({
+      what: '离线包不含配置中指定的 Kubernetes 版本',
+      found: `离线包中的版本是 ${p.held}`,
+      expected: p.wanted,
+      remedies: [`将配置中的 kubernetes.version 改为 ${p.held}`, `使用为 ${p.wanted} 制作的离线包`],
+    }),
+  }),
+  'bundle.part-missing': kind<{ part: string; arch: string; held: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The bundle lacks a part that the spec needs',
+      found: p.held.length > 0 ? `of this kind the bundle has ${p.held.join(', ')}` : 'the bundle has nothing of this kind',
+      expected: `${p.part} for ${p.arch}`,
+      remedies: [`Make the bundle again with ${p.part} for ${p.arch} in it`],
+    }),
+    zh: (p) => ({
+      what: '离线包缺少配置所需的部件',
+      found: p.held.length > 0 ? `离线包中同类部件有 ${p.held.join('、')}` : '离线包中没有同类部件',
+      expected: `${p.part}（${p.arch}）`,
+      remedies: [`重新制作离线包，并包含 ${p.arch} 架构的 ${p.part}`],
+    }),
+  }),
+  'bundle.manifest-lacking': kind<{ file: string; held: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The bundle lacks a manifest that the spec needs',
+      found: p.held.length > 0 ? `the bundle has ${list(p.held)}` : 'the bundle has no manifests',
+      expected: p.file,
+      remedies: [
+        'For a pod network or an add-on, make the bundle again with it',
+        `For a manifest of your own, add the file ${p.file} when you make the bundle`,
+      ],
+    }),
+    zh: (p) => ({
+      what: '离线包缺少配置所需的清单',
+      found: p.held.length > 0 ? `离线包中有 ${list(p.held, '、')}` : '离线包中没有清单',
+      expected: p.file,
+      remedies: ['如为 Pod 网络或附加组件，请重新制作包含它的离线包', `如为自备清单，请在制作离线包时加入文件 ${p.file}`],
+    }),
+  }),
+  'bundle.manifest-unfit': kind<{ file: string; lacks: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A manifest in the bundle has another form than expected',
+      found: `${p.file} lacks a valid ${p.lacks}`,
+      expected: 'a manifest that can be adapted to this cluster',
+      remedies: [
+        'Make the bundle again with this version of Barque, which knows which manifest it needs',
+        'Or choose the pod network by its manifest: that is applied as it is',
+      ],
+    }),
+    zh: (p) => ({
+      what: 'Pod 网络清单的格式与预期不同',
+      found: `${p.file} 中没有有效的 ${p.lacks}`,
+      expected: '可以适配此集群的清单',
+      remedies: ['用当前版本的 Barque 重新制作离线包，它会选用正确的清单', '或选择“使用自备清单”的 Pod 网络，清单将原样应用'],
+    }),
+  }),
+};

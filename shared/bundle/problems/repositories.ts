@@ -1,0 +1,156 @@
+import { kind } from '../../problems/define.ts';
+import { because } from '../../problems/file-faults.ts';
+
+/** Problems with repositories of OS packages, on the network and in ISO images, while a bundle is built. */
+export const repositoryProblems = {
+  'build.repository-untrusted': kind<{ url: string; reason: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A package repository cannot be trusted',
+      found: `${p.url}: ${because(p.reason, 'en')}`,
+      expected: {
+        cli: 'current metadata (or rpm packages) signed by a key in --repository-keys, and files with the digests listed there',
+        window: 'current metadata (or rpm packages) signed by one of its keys, and files with the digests listed there',
+      },
+      remedies: [
+        {
+          cli: "Give the repository's public keys: --repository-keys SYSTEM=FILE",
+          window: "Choose the file with the repository's public keys, under its system",
+        },
+        'Check that the mirror is complete and up to date, and the date of this machine',
+        {
+          cli: 'Or take the packages from the installation DVD: --repository SYSTEM=FILE.iso --iso-sha256 SUM',
+          window: 'Or enter the ISO image of the installation DVD as the repository, with its checksum',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '软件仓库不可信',
+      found: `${p.url}：${because(p.reason, 'zh')}`,
+      expected: {
+        cli: '元数据未过期，且元数据或 rpm 软件包由 --repository-keys 中的密钥签名，内容与其摘要一致',
+        window: '元数据未过期，且元数据或 rpm 软件包由其密钥签名，内容与其摘要一致',
+      },
+      remedies: [
+        { cli: '提供仓库的公钥：--repository-keys 系统=文件', window: '在相应系统下选择仓库的公钥文件' },
+        '确认镜像站完整且为最新，并检查本机日期',
+        {
+          cli: '或从安装 DVD 获取软件包：--repository 系统=文件.iso --iso-sha256 校验值',
+          window: '或将安装 DVD 的 ISO 映像填为软件仓库，并提供其校验值',
+        },
+      ],
+    }),
+  }),
+  'build.iso-malformed': kind<{ path: string; reason: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An ISO image cannot be read',
+      found: `${p.path}: ${because(p.reason, 'en')}`,
+      expected: 'a complete ISO 9660 image, as the distribution publishes it',
+      remedies: ['Compare its SHA-256 with the published one', 'Download or copy it again'],
+    }),
+    zh: (p) => ({
+      what: '无法读取 ISO 映像',
+      found: `${p.path}：${because(p.reason, 'zh')}`,
+      expected: '发行版发布的完整 ISO 9660 映像',
+      remedies: ['将其 SHA-256 与发布值比对', '重新下载或拷贝'],
+    }),
+  }),
+  'build.iso-unproven': kind<{ path: string; lacks: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The content of an ISO image cannot be verified',
+      found: `${p.path} has no ${p.lacks}, and its SHA-256 is not given`,
+      expected: "signed metadata on the image, or the image's SHA-256 as the distribution publishes it",
+      remedies: [
+        {
+          cli: 'Give the checksum, or the published list: --iso-sha256 SUM, --iso-sha256 SHA256SUMS',
+          window: 'Enter the checksum, or choose the published list, under its system',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '无法证明 ISO 映像的内容',
+      found: `${p.path} 中没有 ${p.lacks}，也没有给出其 SHA-256`,
+      expected: '映像中有已签名的元数据，或提供发行版公布的映像 SHA-256',
+      remedies: [
+        {
+          cli: '提供校验值或公布的列表：--iso-sha256 校验值，--iso-sha256 SHA256SUMS',
+          window: '在相应系统下填写校验值，或选择公布的列表',
+        },
+      ],
+    }),
+  }),
+  'build.iso-other': kind<{ path: string; found: string; given: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An ISO image has the wrong checksum',
+      found: `${p.path} has the digest ${p.found}`,
+      expected: p.given === 1 ? 'the SHA-256 that was given' : `one of the ${p.given} SHA-256 sums that were given`,
+      remedies: ['Check that the checksum or the list is for this image', 'Download or copy the image again'],
+    }),
+    zh: (p) => ({
+      what: 'ISO 映像与预期不符',
+      found: `${p.path} 的摘要为 ${p.found}`,
+      expected: p.given === 1 ? '与给出的 SHA-256 一致' : `与给出的 ${p.given} 个 SHA-256 之一一致`,
+      remedies: ['确认校验值或列表属于该映像', '重新下载或拷贝该映像'],
+    }),
+  }),
+  'build.iso-no-repository': kind<{ path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An ISO image has no package repository',
+      found: `${p.path} has neither dists/SUITE/Release nor repodata/repomd.xml`,
+      expected: "a distribution's installation medium with packages on it",
+      remedies: ['Use the DVD, not the medium that installs over the network'],
+    }),
+    zh: (p) => ({
+      what: 'ISO 映像中没有软件仓库',
+      found: `${p.path} 中既没有 dists/发行版/Release，也没有 repodata/repomd.xml`,
+      expected: '带有软件包的发行版安装介质',
+      remedies: ['请使用 DVD 映像，而不是网络安装介质'],
+    }),
+  }),
+  'build.iso-lacks': kind<{ path: string; file: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An ISO image lacks a file that its index lists',
+      found: `${p.path} has no ${p.file}`,
+      expected: 'a complete image',
+      remedies: [
+        {
+          cli: 'Add the other images of the set: --repository SYSTEM=FILE.iso',
+          window: 'Add the other images of the set to its repositories',
+        },
+        'Download or copy the image again',
+      ],
+    }),
+    zh: (p) => ({
+      what: 'ISO 映像缺少其列表中的文件',
+      found: `${p.path} 中没有 ${p.file}`,
+      expected: '完整的映像',
+      remedies: [
+        { cli: '添加该套介质的其他映像：--repository 系统=文件.iso', window: '在软件仓库中添加该套介质的其他映像' },
+        '重新下载或拷贝该映像',
+      ],
+    }),
+  }),
+  'build.packages-missing': kind<{ os: string; missing: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The repositories lack packages',
+      found: `for ${p.os} there is no ${p.missing.join(', ')}`,
+      expected: 'every named package and its dependencies',
+      remedies: [
+        'Check the names',
+        { cli: 'Add the repository that has them: --repository SYSTEM=…', window: 'Add the repository that has them' },
+      ],
+    }),
+    zh: (p) => ({
+      what: '软件仓库中缺少软件包',
+      found: `${p.os} 没有 ${p.missing.join('、')}`,
+      expected: '指定的每个软件包及其依赖',
+      remedies: ['检查名称', { cli: '添加包含它们的仓库：--repository 系统=…', window: '添加包含它们的仓库' }],
+    }),
+  }),
+};

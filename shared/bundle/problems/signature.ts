@@ -1,0 +1,94 @@
+import { kind } from '../../problems/define.ts';
+import { because } from '../../problems/file-faults.ts';
+
+/** Problems with a bundle's signature, and with signing keys and trusted keys. */
+export const bundleSignatureProblems = {
+  'bundle.signature-wrong': kind<{ path: string; key: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The signature does not match the bundle',
+      found: `${p.path}: the signature of ${p.key} does not match barque.json`,
+      expected: 'a manifest that has not changed since it was signed',
+      remedies: ['Do not use this bundle: it was changed after it was signed', 'Copy the bundle again from where it was made'],
+    }),
+    zh: (p) => ({
+      what: '离线包的签名与其内容不符',
+      found: `${p.path}：密钥 ${p.key} 的签名与 barque.json 不符`,
+      expected: '清单与签名时一致',
+      remedies: ['不要使用该离线包：它在签名之后被改动', '从制作处重新拷贝离线包'],
+    }),
+  }),
+  'bundle.unsigned': kind<{ path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The bundle is not signed',
+      found: `${p.path} has no signature`,
+      expected: 'a bundle signed with a key that you trust',
+      remedies: [
+        {
+          cli: `Sign it where it was made: barque bundle sign ${p.path} --key FILE.key`,
+          window: 'Make it again with a signing key',
+        },
+        {
+          cli: 'If you know where it comes from, use it with --allow-unsigned',
+          window: 'If you know where it comes from, accept this finding under your name',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '离线包没有签名',
+      found: `${p.path} 没有签名`,
+      expected: '由您信任的人签名的离线包',
+      remedies: [
+        { cli: `在制作处为它签名：barque bundle sign ${p.path} --key 文件.key`, window: '使用签名密钥重新制作' },
+        { cli: '如果清楚其来源，可加 --allow-unsigned 使用', window: '如果清楚其来源，可填写姓名并接受此项' },
+      ],
+    }),
+  }),
+  'bundle.untrusted': kind<{ path: string; keys: readonly string[]; trusted: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The bundle is not signed with a key that you trust',
+      found: `${p.path} is signed by ${p.keys.join(', ')}`,
+      expected: `a signature by a key that you trust (you trust ${p.trusted === 0 ? 'none yet' : p.trusted})`,
+      remedies: [
+        {
+          cli: 'Get the public key from the person who made the bundle, compare it with the one above, and trust it: barque bundle trust FILE.pub',
+          window:
+            'Get the public key from the person who made the bundle, compare it with the one above, and trust it on the page “Bundle”',
+        },
+        {
+          cli: 'If you know where the bundle comes from, use it with --allow-unsigned',
+          window: 'If you know where the bundle comes from, accept this finding under your name',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '没有您信任的人为该离线包签名',
+      found: `${p.path} 的签名密钥为 ${p.keys.join('、')}`,
+      expected: `受信任密钥的签名（${p.trusted === 0 ? '尚未信任任何密钥' : `已信任 ${p.trusted} 个`}）`,
+      remedies: [
+        {
+          cli: '请制作者将公钥交给您，与上面的密钥比对后信任它：barque bundle trust 文件.pub',
+          window: '请制作者将公钥交给您，与上面的密钥比对后，在“离线包”页面信任它',
+        },
+        { cli: '如果清楚离线包的来源，可加 --allow-unsigned 使用', window: '如果清楚离线包的来源，可填写姓名并接受此项' },
+      ],
+    }),
+  }),
+  'bundle.key-unusable': kind<{ path: string; reason: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A key file cannot be used',
+      found: `${p.path}: ${because(p.reason, 'en')}`,
+      expected: 'a private Ed25519 key (NAME.key) or a file of public keys (NAME.pub)',
+      remedies: [{ cli: 'Make a pair of keys: barque bundle keygen NAME' }, 'Check the path and what is in the file'],
+    }),
+    zh: (p) => ({
+      what: '密钥文件无法使用',
+      found: `${p.path}：${because(p.reason, 'zh')}`,
+      expected: 'Ed25519 私钥（名称.key）或公钥文件（名称.pub）',
+      remedies: [{ cli: '生成一对密钥：barque bundle keygen 名称' }, '检查路径和文件内容'],
+    }),
+  }),
+};

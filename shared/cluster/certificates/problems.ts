@@ -1,0 +1,60 @@
+import { kind } from '../../problems/define.ts';
+
+/** Problems with the certificates of a cluster: listing, renewing and exporting them. */
+export const certificateProblems = {
+  'certificates.renewal-unfinished': kind<{ begun: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A renewal of certificates is not finished',
+      found: `one that was started at ${p.begun}`,
+      expected:
+        'no unfinished renewal: it replaces certificates one master at a time, and an apply would replace them on all at once',
+      remedies: [{ cli: 'Finish it: barque certs renew', window: 'Resume the renewal on the page “Certificates”' }],
+    }),
+    zh: (p) => ({
+      what: '证书续期尚未完成',
+      found: `有一次续期开始于 ${p.begun}`,
+      expected: '没有未完成的续期：续期逐台 master 进行，而部署会同时更换所有 master 的证书',
+      remedies: [{ cli: '继续完成续期：barque certs renew', window: '在“证书”页面继续续期' }],
+    }),
+  }),
+  'certificates.unknown-node': kind<{ nodes: readonly string[]; known: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'There is no such node in this cluster',
+      found: p.nodes.join(', '),
+      expected: `one of ${p.known.join(', ')}`,
+      remedies: ['Use the names in the spec'],
+    }),
+    zh: (p) => ({
+      what: '此集群中没有该节点',
+      found: p.nodes.join('、'),
+      expected: `以下之一：${p.known.join('、')}`,
+      remedies: ['请使用配置中的节点名称'],
+    }),
+  }),
+  'certificates.none': kind<{ path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This cluster has no certificates yet',
+      found: `no certificate in the workspace ${p.path}`,
+      expected: 'a cluster that was deployed from this workspace',
+      remedies: [
+        { cli: 'Deploy the cluster first: barque apply', window: 'Deploy the cluster first' },
+        {
+          cli: 'If it was deployed from another workspace, use that one: -w WORKSPACE',
+          window: 'If it was deployed from another workspace, open that one',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '此集群还没有证书',
+      found: `工作区 ${p.path} 中没有证书`,
+      expected: '由此工作区部署的集群',
+      remedies: [
+        { cli: '请先部署集群：barque apply', window: '请先部署集群' },
+        { cli: '如果集群由其他工作区部署，请指定该工作区：-w 工作区', window: '如果集群由其他工作区部署，请打开该工作区' },
+      ],
+    }),
+  }),
+};

@@ -1,0 +1,280 @@
+import { allUnreachableInWords, operationWords, stateWords } from './words.ts';
+import { kind, list } from '../../problems/define.ts';
+
+/** Why an existing cluster cannot be changed: its state, or the change itself. */
+export const clusterProblems = {
+  'cluster.silent': kind<{ said: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The cluster was deployed successfully before, but does not answer now',
+      found: list(p.said, '; '),
+      expected: 'an API server and a quorum of etcd members that answer',
+      remedies: [
+        {
+          cli: 'If it was shut down, start it: barque start',
+          window: 'If it was shut down, start it on the page “Overview”',
+        },
+        'Start the masters that are off, check barque-etcd, containerd and the kubelet there, and try again',
+        'Barque does not deploy now, because the cluster may only be slow and a second kubeadm init could destroy its data',
+        'If a majority of the masters is lost for good, etcd has to be restored from a snapshot',
+      ],
+    }),
+    zh: (p) => ({
+      what: '集群曾经部署完成，但目前没有应答',
+      found: list(p.said, '；'),
+      expected: '有 API server 应答，且多数 etcd 成员可用',
+      remedies: [
+        { cli: '如果集群已停机，请启动：barque start', window: '如果集群已停机，请在“概览”页面启动' },
+        '启动已关机的 master，检查其上的 barque-etcd、containerd 和 kubelet，然后重试',
+        'Barque 现在不会部署：集群可能只是响应缓慢，再次执行 kubeadm init 可能毁掉其数据',
+        '如果多数 master 已永久丢失，需要从快照恢复 etcd',
+      ],
+    }),
+  }),
+  'cluster.locked-out': kind<{ said: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The cluster is running but refuses the credentials on its masters',
+      found: list(p.said, '; '),
+      expected: 'certificates that are valid now',
+      remedies: [
+        {
+          cli: 'If they have expired, renew the certificates first (barque certs renew)',
+          window: 'If they have expired, renew the certificates first, on the page “Certificates”',
+        },
+        "Compare the hosts' clocks with the true time",
+      ],
+    }),
+    zh: (p) => ({
+      what: '集群仍在运行，但拒绝了 master 上的凭据',
+      found: list(p.said, '；'),
+      expected: '证书在有效期内',
+      remedies: [
+        { cli: '如果证书已过期，请先更换证书（barque certs renew）', window: '如果证书已过期，请先在“证书”页面续期' },
+        '核对各主机的时钟',
+      ],
+    }),
+  }),
+  'cluster.split': kind<{ said: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The masters disagree about which cluster they belong to, or its data is older than before',
+      found: list(p.said, '; '),
+      expected: 'one cluster, with the same etcd members and data on all masters',
+      remedies: [
+        'Change nothing, and save a snapshot of etcd from each master',
+        'Find out which master has the right data; only a person can decide that',
+      ],
+    }),
+    zh: (p) => ({
+      what: '各 master 不属于同一个集群，或数据比之前见到的更旧',
+      found: list(p.said, '；'),
+      expected: '所有 master 属于同一个集群，etcd 成员与数据一致',
+      remedies: ['不要做任何更改，先在每台 master 上保存 etcd 快照', '确认哪台 master 上的数据是需要保留的；这必须由人来决定'],
+    }),
+  }),
+  'cluster.foreign': kind<{ said: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Some hosts belong to another cluster',
+      found: list(p.said, '; '),
+      expected: 'hosts without a cluster, or of this cluster',
+      remedies: ['Open the workspace of the other cluster', 'Or use other hosts'],
+    }),
+    zh: (p) => ({
+      what: '部分主机属于另一个集群',
+      found: list(p.said, '；'),
+      expected: '没有集群的主机，或属于本集群的主机',
+      remedies: ['使用创建另一个集群时的工作区', '或换用其他主机'],
+    }),
+  }),
+  'cluster.no-record': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'The hosts have a cluster of this workspace, but the workspace has no record of it',
+      found: 'no cluster-record.json',
+      expected: 'the record of how the cluster was deployed, to compare the spec with it',
+      remedies: [
+        { cli: 'Fetch it from the masters: barque workspace sync', window: 'Sync the workspace, to fetch it from the masters' },
+        'Or restore cluster-record.json from a backup of the workspace',
+        'Nothing is deployed, because without the comparison running services could be restarted',
+      ],
+    }),
+    zh: () => ({
+      what: '主机上有本工作区的集群，但工作区丢失了它的记录',
+      found: '没有 cluster-record.json',
+      expected: '有该集群的记录，以便与配置比对',
+      remedies: [
+        { cli: '从 master 取回记录：barque workspace sync', window: '同步工作区，从 master 取回记录' },
+        '或从工作区的副本恢复 cluster-record.json',
+        '不会进行部署：未经比对就执行可能重启正在运行的组件',
+      ],
+    }),
+  }),
+  'cluster.emptied': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'A node has lost its data',
+      found: 'no etcd data, no kubelet and no certificates: its disk was replaced, or the system was reinstalled',
+      expected: 'the node as it joined',
+      remedies: [
+        'If a disk is not mounted, mount it and check again',
+        {
+          cli: 'Otherwise replace the node: barque node replace. An apply does not do this, because a member that returns without its data can cause acknowledged writes to be lost',
+          window:
+            'Otherwise replace the node on the page “Nodes”. A deployment does not do this, because a member that returns without its data can cause acknowledged writes to be lost',
+        },
+      ],
+    }),
+    zh: () => ({
+      what: '有一个节点丢失了数据',
+      found: '没有 etcd 数据、kubelet 和证书：磁盘被更换，或系统被重装',
+      expected: '节点保持加入集群时的状态',
+      remedies: [
+        '如果是磁盘未挂载，请挂载后重新检查',
+        {
+          cli: '否则需要替换该节点：barque node replace。apply 不会这样做，因为丢失数据的 etcd 成员直接回归可能丢失已确认的写入',
+          window: '否则请在“节点”页面替换该节点。部署不会这样做，因为丢失数据的 etcd 成员直接回归可能丢失已确认的写入',
+        },
+      ],
+    }),
+  }),
+  'cluster.founder-lost': kind<{ others: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The first master has lost its data, and other masters have already joined',
+      found: `nothing on it; the cluster is on ${list(p.others)}`,
+      expected: 'the first master with its data',
+      remedies: [
+        'If a disk is not mounted, mount it and check again',
+        'Otherwise start again: reset the hosts, and deploy with a new workspace',
+      ],
+    }),
+    zh: (p) => ({
+      what: '第一台 master 丢失了数据，而其他 master 已经加入',
+      found: `该主机为空；集群位于 ${list(p.others, '、')}`,
+      expected: '该 master 保持其他节点加入时的状态',
+      remedies: ['如果是磁盘未挂载，请挂载后重新检查', '否则请重置这些主机，用新的工作区重新部署'],
+    }),
+  }),
+  'cluster.degraded': kind<{ settings: readonly string[]; away: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Settings cannot be changed while nodes are missing',
+      found: `${allUnreachableInWords(p.away, 'en')}; to be changed: ${list(p.settings)}`,
+      expected: 'all nodes reachable and Ready',
+      remedies: [
+        'Bring the missing nodes back, then apply again',
+        'Workers can join meanwhile: apply without the changed settings',
+      ],
+    }),
+    zh: (p) => ({
+      what: '有节点缺失或未就绪时，不能更改设置',
+      found: `${allUnreachableInWords(p.away, 'zh')}；要更改：${list(p.settings, '、')}`,
+      expected: '所有节点都在并且就绪',
+      remedies: ['先恢复缺失的节点，再重新部署', '期间仍可加入 worker：去掉设置更改后重新部署'],
+    }),
+  }),
+  'cluster.other-etcd': kind<{ runs: string; bundle: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The bundle has another version of etcd than the cluster',
+      found: `etcd ${p.bundle} in the bundle, ${p.runs} in the cluster`,
+      expected: 'the same version: an apply cannot upgrade etcd',
+      remedies: [`Make the bundle with etcd ${p.runs}, or use the bundle that the cluster was deployed with`],
+    }),
+    zh: (p) => ({
+      what: '离线包中的 etcd 版本与集群运行的不同',
+      found: `离线包中为 etcd ${p.bundle}，集群中为 ${p.runs}`,
+      expected: '与运行中的版本一致：etcd 成员需逐个升级，部署不会升级 etcd',
+      remedies: [`用 etcd ${p.runs} 制作离线包，或使用部署该集群时的离线包`],
+    }),
+  }),
+  'cluster.changed-meanwhile': kind<{ was: string; is: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The state of the cluster has changed since the check, so nothing was done',
+      found: `${stateWords.en[p.is] ?? p.is}; when it was decided what to do: ${stateWords.en[p.was] ?? p.was}`,
+      expected: 'the same state as during the check',
+      remedies: ['Find out whether somebody else is working on the cluster', 'Run the command again: it checks and asks again'],
+    }),
+    zh: (p) => ({
+      what: '集群在查看之后发生了变化，未执行任何操作',
+      found: `现在：${stateWords.zh[p.is] ?? p.is}；作出决定时：${stateWords.zh[p.was] ?? p.was}`,
+      expected: '集群与作出决定时一致',
+      remedies: ['确认是否有其他人正在操作该集群', '重新执行：将重新查看并重新确认'],
+    }),
+  }),
+  'cluster.no-renewal': kind<{ state: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Certificates can be renewed only in a completed cluster',
+      found: `its state: ${stateWords.en[p.state] ?? p.state}`,
+      expected: 'a completed cluster, and a majority of masters that answer or refuse only expired certificates',
+      remedies: [
+        { cli: 'Check its status: barque status', window: 'Open the page “Overview”' },
+        'Finish the deployment first, or bring back the missing masters',
+      ],
+    }),
+    zh: (p) => ({
+      what: '只能为已建成的集群续期证书',
+      found: `当前状态：${stateWords.zh[p.state] ?? p.state}`,
+      expected: '集群已部署完成，且多数 master 有应答（或仅因证书过期而拒绝）',
+      remedies: [{ cli: '查看现状：barque status', window: '打开“概览”页面' }, '先完成部署，或恢复缺失的 master'],
+    }),
+  }),
+  'cluster.master-silent': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'Certificates cannot be renewed while a master does not answer',
+      found: 'the cluster works, but the API server or etcd of a master does not',
+      expected: 'all masters answer: each is out of service for a moment, and the others have to serve meanwhile',
+      remedies: [
+        'If the master has just started, try again in a minute',
+        { cli: 'See which master it is: barque status', window: 'See which master it is on the page “Overview”' },
+      ],
+    }),
+    zh: () => ({
+      what: '有 master 无应答，无法续期证书',
+      found: '集群可用，但某台 master 的 API server 或 etcd 无应答',
+      expected: '所有 master 都有应答：每台都会短暂停止服务，其间须由其他 master 承担',
+      remedies: [
+        '如果该 master 刚刚启动，请一分钟后重试',
+        { cli: '查看是哪台 master：barque status', window: '在“概览”页面查看是哪台 master' },
+      ],
+    }),
+  }),
+  'cluster.not-now': kind<{ operation: string; state: string; en?: string; zh?: string }>({
+    retry: true,
+    en: (p) => ({
+      what: `The state of the cluster does not allow this: ${p.en ?? operationWords.en[p.operation] ?? p.operation}`,
+      found: `its state: ${stateWords.en[p.state] ?? p.state}`,
+      expected: 'a completed cluster with enough running nodes',
+      remedies: [
+        { cli: 'Check its status: barque status', window: 'Open the page “Overview”' },
+        'Finish the deployment, or bring the missing nodes back',
+      ],
+    }),
+    zh: (p) => ({
+      what: `集群当前的状态不允许此操作：${p.zh ?? operationWords.zh[p.operation] ?? p.operation}`,
+      found: `当前状态：${stateWords.zh[p.state] ?? p.state}`,
+      expected: '集群已部署完成，且有足够的成员可用',
+      remedies: [{ cli: '查看现状：barque status', window: '打开“概览”页面' }, '先完成已开始的操作，或恢复缺失的节点'],
+    }),
+  }),
+  'cluster.identity-unknown': kind<{ address: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The Kubernetes name of a node is not known',
+      found: `no Node object with the address ${p.address}, and no certificate of it in the workspace`,
+      expected: 'the API, so that the node can be recognised by its address',
+      remedies: ['Bring an API server back and try again', 'Or set `hostname` of the node to its name in Kubernetes'],
+    }),
+    zh: (p) => ({
+      what: '无法确定节点的 Kubernetes 名称，也不能采信主机自报的名称',
+      found: `没有地址为 ${p.address} 的 Node 对象，工作区中也没有它的证书`,
+      expected: 'API 可用，以便按地址识别节点',
+      remedies: ['恢复一个 API server 后重试', '或在该行的 `hostname` 中填写 Kubernetes 中的节点名'],
+    }),
+  }),
+};

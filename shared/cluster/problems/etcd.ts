@@ -1,0 +1,177 @@
+import type { Language } from '../../model/language.ts';
+import type { Sentence } from '../../model/sentence.ts';
+import { binarySizeText, sizeText } from '../../model/text/size.ts';
+import { unmetWords } from '../../problems/unmet.ts';
+import { kind, list } from '../../problems/define.ts';
+
+type Wanted = 'unstarted' | 'listed' | 'voter' | 'absent';
+const changes: Readonly<Record<Language, Readonly<Record<Wanted, string>>>> = {
+  en: { unstarted: 'added', listed: 'added', voter: 'given a vote', absent: 'removed' },
+  zh: { unstarted: '加入', listed: '加入', voter: '转为投票成员', absent: '移除' },
+};
+
+const defragment: Readonly<Record<Language, Sentence>> = {
+  en: { cli: 'Defragment etcd: barque etcd defrag', window: 'Defragment etcd on the page “Overview”' },
+  zh: { cli: '整理 etcd 碎片：barque etcd defrag', window: '在“概览”页面整理 etcd 碎片' },
+};
+const makeRoom: Readonly<Record<Language, string>> = {
+  en: 'If the data in use fills the quota, raise `etcd: { quota: … }` and apply, or delete what fills it (often events, or the objects of an operator)',
+  zh: '如果实际使用的数据已接近配额，请调高 `etcd: { quota: … }` 并重新应用，或删除占用空间的对象（常见的是事件或某个 operator 创建的对象）',
+};
+
+/** Problems of etcd's members and of its database. Sizes are in bytes. */
+export const etcdProblems = {
+  'etcd.nospace': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'etcd is full and refuses writes; its data is intact',
+      found: 'the alarm NOSPACE: a database has reached its quota',
+      expected: 'no alarm',
+      remedies: [defragment.en, makeRoom.en],
+    }),
+    zh: () => ({
+      what: 'etcd 已写满，拒绝写入；数据完好',
+      found: 'NOSPACE 告警：数据库已达到配额',
+      expected: '没有告警',
+      remedies: [defragment.zh, makeRoom.zh],
+    }),
+  }),
+  'etcd.corrupt': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'The data of an etcd member differs from that of the others',
+      found: 'the alarm CORRUPT: etcd refuses reads and writes',
+      expected: 'no alarm',
+      remedies: [
+        'Find the member with `etcdctl alarm list`, and check the disk and memory of its host',
+        'Replace that member, and only then run `etcdctl alarm disarm` (etcd.io: Data Corruption)',
+      ],
+    }),
+    zh: () => ({
+      what: '某个 etcd 成员的数据与其他成员不一致',
+      found: 'CORRUPT 告警：etcd 拒绝读写',
+      expected: '没有告警',
+      remedies: [
+        '用 `etcdctl alarm list` 找出该成员，并检查其主机的磁盘和内存',
+        '先替换该成员，再执行 `etcdctl alarm disarm`（etcd.io：Data Corruption）',
+      ],
+    }),
+  }),
+  'etcd.nearly-full': kind<{ size: number; inUse: number; quota: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The database of etcd is close to its quota, at which it refuses writes',
+      found: `${binarySizeText(p.size)} of ${binarySizeText(p.quota)}, with ${binarySizeText(p.inUse)} in use`,
+      expected: 'less than 80 % of the quota',
+      remedies: [defragment.en, makeRoom.en],
+    }),
+    zh: (p) => ({
+      what: 'etcd 数据库接近配额，达到配额后将拒绝写入',
+      found: `${binarySizeText(p.size)}，配额 ${binarySizeText(p.quota)}，实际使用 ${binarySizeText(p.inUse)}`,
+      expected: '低于配额的 80%',
+      remedies: [defragment.zh, makeRoom.zh],
+    }),
+  }),
+  'etcd.still-full': kind<{ size: number; quota: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The data of etcd still fills its quota, so it cannot accept writes',
+      found: binarySizeText(p.size),
+      expected: `less than the quota of ${binarySizeText(p.quota)}, with room for a write`,
+      remedies: ['Raise `etcd: { quota: … }` and apply', 'Or delete objects, which etcd still allows, and defragment again'],
+    }),
+    zh: (p) => ({
+      what: 'etcd 的数据仍占满配额，无法接受写入',
+      found: binarySizeText(p.size),
+      expected: `小于配额 ${binarySizeText(p.quota)}，并留有写入空间`,
+      remedies: ['调高 `etcd: { quota: … }` 并重新应用', '或删除部分对象（etcd 仍允许删除），然后再次整理碎片'],
+    }),
+  }),
+  'etcd.quota-too-small': kind<{ size: number; quota: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'With this quota etcd would refuse all writes',
+      found: `a database of ${binarySizeText(p.size)}, and a quota of ${binarySizeText(p.quota)}`,
+      expected: 'a quota that is larger than the database',
+      remedies: ['Set a larger `etcd: { quota: … }`', defragment.en],
+    }),
+    zh: (p) => ({
+      what: '使用该配额后 etcd 将拒绝所有写入',
+      found: `数据库 ${binarySizeText(p.size)}，配额 ${binarySizeText(p.quota)}`,
+      expected: '配额大于数据库',
+      remedies: ['设置更大的 `etcd: { quota: … }`', defragment.zh],
+    }),
+  }),
+  'etcd.member-away': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'etcd cannot be defragmented while a member is unavailable',
+      found: 'the member of this master is unreachable, has no quorum, or is still joining',
+      expected: 'all members serve, because each is blocked during its turn',
+      remedies: [
+        'Bring the master back, or replace it',
+        'If a defragmentation was interrupted, wait until the member has finished',
+      ],
+    }),
+    zh: () => ({
+      what: '有成员不可用，不能整理 etcd 碎片',
+      found: '该 master 的成员无法连接、没有多数成员，或仍在加入',
+      expected: '所有成员均可用，因为每个成员在整理期间会阻塞',
+      remedies: ['恢复或替换该 master', '如果上次碎片整理被中断，请等待该成员整理完毕'],
+    }),
+  }),
+  'etcd.no-room': kind<{ path: string; free: number; needed: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The disk of etcd has too little space for a defragmentation',
+      found: `${sizeText(p.free)} free for ${p.path}`,
+      expected: `${sizeText(p.needed)}, for a copy of the data in use`,
+      remedies: ['Free space on that file system'],
+    }),
+    zh: (p) => ({
+      what: 'etcd 所在磁盘空间不足，无法整理碎片',
+      found: `${p.path} 可用 ${sizeText(p.free)}`,
+      expected: `${sizeText(p.needed)}，用于存放实际使用数据的副本`,
+      remedies: ['清理该文件系统的空间'],
+    }),
+  }),
+  'etcd.defrag-blocks': kind<{ members: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The API may not answer while etcd is defragmented; pods keep running',
+      found: p.members === 1 ? 'one master' : `${p.members} masters`,
+      expected: 'three masters or more, so that the others serve meanwhile',
+      remedies: ['Choose a time at which a pause of the API does no harm'],
+    }),
+    zh: (p) => ({
+      what: '整理 etcd 碎片期间 API 可能无应答；Pod 继续运行',
+      found: `${p.members} 台 master`,
+      expected: '至少三台 master，整理期间由其他 master 提供服务',
+      remedies: ['选择允许 API 暂停的时间执行'],
+    }),
+  }),
+  'etcd.member-unchanged': kind<{ member: string; wanted: Wanted; amiss: readonly string[]; seconds: number }>({
+    retry: true,
+    en: (p) => ({
+      what: `The etcd member ${p.member} could not be ${changes.en[p.wanted]}`,
+      found: `after ${p.seconds} s: ${list(p.amiss.map((one) => unmetWords(one, 'en')))}`,
+      expected: 'every voting member answers, and no other member is joining, so that quorum is not at risk',
+      remedies: [
+        'Repair the member named above (`journalctl -u barque-etcd`, or the etcd pod’s log, on its host)',
+        'Then resume the run',
+      ],
+    }),
+    zh: (p) => ({
+      what: `etcd 成员 ${p.member} 未能${changes.zh[p.wanted]}`,
+      found: `${p.seconds} 秒后：${list(
+        p.amiss.map((one) => unmetWords(one, 'zh')),
+        '、',
+      )}`,
+      expected: '所有投票成员均有应答，且没有其他成员正在加入：这样更改才不会使 etcd 失去多数成员',
+      remedies: [
+        '恢复所列成员（在其主机上查看 `journalctl -u barque-etcd` 或 etcd Pod 的日志）',
+        '然后继续运行：会从该成员的当前状态接着进行',
+      ],
+    }),
+  }),
+};

@@ -1,0 +1,52 @@
+import { unmetWords } from '../../problems/unmet.ts';
+import { kind, list } from '../../problems/define.ts';
+import { longerLimits } from '../../problems/slow-hosts.ts';
+
+/** Why VXLAN may carry nothing between nodes that reach each other. */
+const withVxlan = {
+  en: (port: number): string[] => [
+    `A firewall or the hypervisor may drop VXLAN on UDP ${port}; VMware NSX does so on 8472. Allow it, or choose another port, such as 4790: \`network.plugin.port\``,
+    'Checksum offload may corrupt VXLAN packets, above all with vmxnet3 NICs. Try this on each node, with the name of its VXLAN device: `ethtool -K flannel.1 tx-checksum-ip-generic off`',
+    'With Flannel and all nodes in one subnet, host-gw needs no VXLAN: `network.plugin.backend`',
+  ],
+  zh: (port: number): string[] => [
+    `防火墙或虚拟化平台可能丢弃了 UDP ${port} 上的 VXLAN 数据包（VMware NSX 会丢弃 8472）。请放行该端口，或改用其他端口，例如 4790：\`network.plugin.port\``,
+    '校验和卸载可能损坏 VXLAN 数据包，使用 vmxnet3 网卡时尤其常见。可在每个节点上尝试（换成其 VXLAN 设备名）：`ethtool -K flannel.1 tx-checksum-ip-generic off`',
+    '使用 Flannel 且所有节点在同一网段时，可改用不需要 VXLAN 的 host-gw：`network.plugin.backend`',
+  ],
+};
+
+/** Problems found by the tests of a finished cluster. */
+export const healthCheckProblems = {
+  'proof.failed': kind<{ proof: string; amiss: readonly string[]; seconds: number; vxlanPort?: number }>({
+    retry: true,
+    en: (p) => ({
+      what: `Verification failed: ${p.proof}`,
+      found: `after ${p.seconds} s still wrong: ${list(p.amiss.map((one) => unmetWords(one, 'en')))}`,
+      expected: 'no problems',
+      remedies: [
+        ...(p.vxlanPort === undefined ? [] : withVxlan.en(p.vxlanPort)),
+        {
+          cli: 'Check the hosts named above (barque status)',
+          window: 'Check the hosts named above on the page “Nodes”',
+        },
+        { cli: 'Then run barque verify again; the deployment itself is kept', window: 'Then try again; finished steps are kept' },
+        longerLimits.en,
+      ],
+    }),
+    zh: (p) => ({
+      what: `验证“${p.proof}”未通过`,
+      found: `${p.seconds} 秒后仍异常：${list(
+        p.amiss.map((one) => unmetWords(one, 'zh')),
+        '、',
+      )}`,
+      expected: '没有异常',
+      remedies: [
+        ...(p.vxlanPort === undefined ? [] : withVxlan.zh(p.vxlanPort)),
+        { cli: '查看所列主机的状态（barque status）', window: '在“节点”页面查看所列主机' },
+        { cli: '然后再次运行 barque verify；没有任何内容被撤销', window: '然后重试；已完成的步骤会保留' },
+        longerLimits.zh,
+      ],
+    }),
+  }),
+};

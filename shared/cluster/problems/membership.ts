@@ -1,0 +1,177 @@
+import { allUnreachableInWords } from './words.ts';
+import { kind, list } from '../../problems/define.ts';
+
+/** Why the nodes of a spec cannot become those of its cluster. */
+export const membershipProblems = {
+  'cluster.row-removed': kind<{ node: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A node that is part of the cluster is missing from the spec',
+      found: `no row named ${p.node}`,
+      expected: 'every node of the cluster in the spec, in any order',
+      remedies: [
+        `Add ${p.node} to the spec again`,
+        {
+          cli: `To remove the node from the cluster: barque node remove ${p.node}. This moves its pods and cleans the host`,
+          window: `To remove ${p.node} from the cluster, open the page “Nodes”. This moves its pods and cleans the host`,
+        },
+        'If you have only renamed the node in the spec, restore its old name',
+      ],
+    }),
+    zh: (p) => ({
+      what: '配置中缺少集群已有的节点',
+      found: `没有名为 ${p.node} 的行`,
+      expected: '集群的每个节点都在配置中，顺序不限',
+      remedies: [
+        `恢复 ${p.node} 这一行`,
+        {
+          cli: `如需将节点移出集群：barque node remove ${p.node}，会迁移 Pod 并清理主机`,
+          window: `如需将 ${p.node} 移出集群，请打开“节点”页面；会迁移 Pod 并清理主机`,
+        },
+        '如果只是改了名称，请改回集群中原有的名称',
+      ],
+    }),
+  }),
+  'cluster.added-elsewhere': kind<{ nodes: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The cluster has masters that this workspace does not know',
+      found: `members of etcd: ${list(p.nodes)}`,
+      expected: 'the masters that were deployed from this workspace',
+      remedies: [
+        {
+          cli: 'If another copy of this workspace has added them: barque workspace sync',
+          window: 'If another copy of this workspace has added them, sync the workspace',
+        },
+        'If they were added by hand, remove them from etcd and from Kubernetes, and add them with Barque',
+      ],
+    }),
+    zh: (p) => ({
+      what: '集群中有本工作区未知的 master',
+      found: `etcd 成员：${list(p.nodes, '、')}`,
+      expected: '由本工作区部署的 master',
+      remedies: [
+        {
+          cli: '如果它们由本工作区的另一份副本加入：barque workspace sync',
+          window: '如果它们由本工作区的另一份副本加入，请同步工作区',
+        },
+        '如果是手工加入的，请先将其从 etcd 和 Kubernetes 中移除，再用 Barque 加入',
+      ],
+    }),
+  }),
+  'cluster.left-before': kind<{ paths: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The host was removed from this cluster while it was off',
+      found: list(p.paths),
+      expected: 'a host that was cleaned',
+      remedies: [
+        {
+          cli: 'Clean it, then apply again: barque reset --node NAME -f SPEC',
+          window: 'Clean the host (“Clean …” on the page “Review changes”), then deploy again',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '该主机曾属于本集群，在关机期间已被移除',
+      found: list(p.paths, '、'),
+      expected: '已清理的主机',
+      remedies: [
+        {
+          cli: '先清理主机再重新应用：barque reset --node 节点名 -f 配置',
+          window: '请先在“审核变更”页面点击按钮清理该主机，再重新部署',
+        },
+      ],
+    }),
+  }),
+  'cluster.master-added': kind<{ node: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A master cannot be added to an unfinished cluster',
+      found: `${p.node} is a new master`,
+      expected: 'the same masters as at the start, until the deployment is finished',
+      remedies: [`Remove ${p.node} from the spec, finish the deployment, then add it again and apply`],
+    }),
+    zh: (p) => ({
+      what: '尚未部署完成的集群不能再加入 master',
+      found: `${p.node} 是新的 master`,
+      expected: '在集群建成之前，保持开始部署时的 master',
+      remedies: [`先删除 ${p.node} 这一行并完成部署，然后重新加入并再次部署`],
+    }),
+  }),
+  'cluster.master-waits': kind<{ nodes: readonly string[]; away: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Masters cannot join while nodes are missing',
+      found: `${allUnreachableInWords(p.away, 'en')}; to join: ${list(p.nodes)}`,
+      expected: 'all nodes reachable and Ready, because with another member etcd may need more members for quorum',
+      remedies: ['Bring the missing nodes back, then apply again', 'Workers can join meanwhile: apply without the new masters'],
+    }),
+    zh: (p) => ({
+      what: '有节点缺失或未就绪时，不能加入 master',
+      found: `${allUnreachableInWords(p.away, 'zh')}；要加入：${list(p.nodes, '、')}`,
+      expected: '所有节点都在并且就绪：etcd 每增加一个成员，构成多数所需的成员数就可能增加',
+      remedies: ['先恢复缺失的节点，再重新部署', '期间仍可加入 worker：去掉新的 master 后重新部署'],
+    }),
+  }),
+  'workspace.stale': kind<{ own: number; generation: number; by: string; nodes: readonly string[]; settings: readonly string[] }>(
+    {
+      retry: false,
+      en: (p) => ({
+        what: 'The workspace is stale: another copy of it has changed the cluster',
+        found: [
+          p.generation > 0 ? `generation ${p.generation} on the masters, by ${p.by}` : 'a change by an earlier release of Barque',
+          ...(p.nodes.length > 0 ? [`nodes that this workspace lacks: ${list(p.nodes)}`] : []),
+          ...(p.settings.length > 0 ? [`other settings: ${list(p.settings)}`] : []),
+        ].join('; '),
+        expected: `the record of this workspace, generation ${p.own}; nothing was changed`,
+        remedies: [
+          { cli: 'Bring it up to date, then try again: barque workspace sync', window: 'Sync the workspace, then try again' },
+        ],
+      }),
+      zh: (p) => ({
+        what: '工作区已过期：另一份副本更改了集群',
+        found: [
+          p.generation > 0 ? `master 上是第 ${p.generation} 代，由 ${p.by} 更改` : '由较早版本的 Barque 更改',
+          ...(p.nodes.length > 0 ? [`本工作区缺少的节点：${list(p.nodes, '、')}`] : []),
+          ...(p.settings.length > 0 ? [`不同的设置：${list(p.settings, '、')}`] : []),
+        ].join('；'),
+        expected: `与本工作区的记录（第 ${p.own} 代）一致；未做任何更改`,
+        remedies: [{ cli: '请先同步再重试：barque workspace sync', window: '请先同步工作区再重试' }],
+      }),
+    },
+  ),
+  'cluster.masters-unreached': kind<{ nodes: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'etcd has a quorum, but too few masters are reachable to change the cluster safely',
+      found: `no SSH connection: ${list(p.nodes)}`,
+      expected: 'a majority of the masters, so that a change by another operator cannot go unseen',
+      remedies: ['Restore SSH access to these masters, and try again'],
+    }),
+    zh: (p) => ({
+      what: 'etcd 的多数成员正常，但可连接的 master 太少，无法安全地更改集群',
+      found: `SSH 无法连接：${list(p.nodes, '、')}`,
+      expected: '可连接多数 master，以免遗漏其他操作者的更改',
+      remedies: ['恢复这些 master 的 SSH 连接后重试'],
+    }),
+  }),
+  'cluster.record-unreadable': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'The record of the cluster on this master cannot be read',
+      found: '/var/lib/barque/cluster-record.json is damaged, or was written by a newer Barque',
+      expected: 'a record that tells whether this workspace is up to date',
+      remedies: [
+        'If another operator uses a newer Barque, use that version too',
+        'Otherwise make sure that this is the workspace that was used last, and delete the file on the master',
+      ],
+    }),
+    zh: () => ({
+      what: '无法读取此 master 上的集群记录',
+      found: '/var/lib/barque/cluster-record.json 已损坏，或由更新版本的 Barque 写入',
+      expected: '可用于判断本工作区是否最新的记录',
+      remedies: ['如果其他操作者使用更新的 Barque，请使用相同版本', '否则请确认这是最后使用的工作区，然后删除 master 上的该文件'],
+    }),
+  }),
+};

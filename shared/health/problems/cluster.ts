@@ -1,0 +1,351 @@
+import { lackWords, stateWords } from '../../cluster/problems/words.ts';
+import { list } from '../../problems/define.ts';
+import { finding, repair } from './define.ts';
+
+const stateCures = {
+  en: {
+    'shut-down': { cli: 'Switch the hosts on, and run `barque start`', window: 'Switch the hosts on, and start the cluster' },
+    'locked-out': { cli: 'Run `barque certs renew`', window: 'Renew the certificates on the page “Certificates”' },
+    split: 'Change nothing until it is certain which masters have the right data',
+    foreign: 'Open the workspace of the cluster that these hosts belong to',
+    'upgrade-paused': { cli: 'Continue the upgrade: `barque resume`', window: 'Resume the upgrade' },
+  },
+  zh: {
+    'shut-down': { cli: '为主机开机，然后执行 `barque start`', window: '为主机开机，然后启动集群' },
+    'locked-out': { cli: '执行 `barque certs renew`', window: '在“证书”页面续期' },
+    split: '在确定哪些 master 的数据正确之前，不要做任何更改',
+    foreign: '打开这些主机所属集群的工作区',
+    'upgrade-paused': { cli: '继续升级：`barque resume`', window: '请继续升级' },
+  },
+} as const;
+
+const damages = {
+  en: {
+    missing: 'Its data directory has no member data.',
+    damaged: 'Its log says that it cannot read its data.',
+    removed: 'It was removed from the member list.',
+    diverged: 'It runs as another cluster than the majority.',
+    learner: 'It is a learner that was never promoted.',
+  },
+  zh: {
+    missing: '其数据目录中没有成员数据。',
+    damaged: '其日志表明无法读取数据。',
+    removed: '它已被移出成员列表。',
+    diverged: '它作为另一个集群运行，与多数成员不一致。',
+    learner: '它仍是 learner，尚未被提升。',
+  },
+} as const;
+export type EtcdDamage = keyof typeof damages.en;
+
+/** Findings of the health check about the control plane, the add-ons and the cluster as a whole. */
+export const clusterHealthProblems = {
+  'health.cluster-state': finding<{ state: keyof typeof stateCures.en }>(
+    (p) => [
+      'The cluster is not in its normal state',
+      stateWords.en[p.state] ?? p.state,
+      p.state === 'upgrade-paused' ? 'Its components run different versions.' : 'It does not serve as one cluster.',
+      stateCures.en[p.state],
+    ],
+    (p) => [
+      '集群不处于正常状态',
+      stateWords.zh[p.state] ?? p.state,
+      p.state === 'upgrade-paused' ? '各组件的版本不一致。' : '它无法作为一个整体提供服务。',
+      stateCures.zh[p.state],
+    ],
+  ),
+  'health.api-down': finding(
+    () => [
+      'No API server answers',
+      'Each reachable master was asked at its own address.',
+      'Running pods continue, but nothing is scheduled, restarted elsewhere or changed.',
+      'Resolve the findings of the masters',
+    ],
+    () => [
+      '没有 API server 应答',
+      '已按各自的地址询问每台可达的 master。',
+      '运行中的 Pod 不受影响，但无法调度、迁移或更改任何内容。',
+      '请解决各 master 的问题',
+    ],
+  ),
+  'health.endpoint-down': finding<{ address: string }>(
+    (p) => [
+      'The API does not answer at its endpoint',
+      `${p.address} does not answer, although an API server does at its own address.`,
+      'Workers and clients cannot reach the API.',
+      'Resolve the findings about the VIP or the load balancer',
+    ],
+    (p) => [
+      'API 地址无应答',
+      `${p.address} 无应答，但有 API server 在其自身地址上应答。`,
+      'worker 和客户端无法访问 API。',
+      '请解决虚拟 IP 或负载均衡的问题',
+    ],
+  ),
+  'health.vip-split': finding<{ address: string; holders: readonly string[] }>(
+    (p) => [
+      'Several hosts hold the VIP (split brain)',
+      `${list(p.holders)} have ${p.address}.`,
+      'Connections to the API break whenever clients learn the other host’s MAC address.',
+      'Let VRRP (IP protocol 112) through between these hosts',
+    ],
+    (p) => [
+      '多台主机同时持有虚拟 IP（脑裂）',
+      `${list(p.holders, '、')} 都持有 ${p.address}。`,
+      '客户端每次学到另一台主机的 MAC 地址，API 连接就会中断。',
+      '在这些主机之间放行 VRRP（IP 协议 112）',
+    ],
+  ),
+  'health.director': finding<{ missing: readonly string[] }>(
+    (p) => [
+      'An LVS director does not forward to every master',
+      `Its pool lacks ${list(p.missing)}.`,
+      'While it holds the VIP, these masters get no requests.',
+      'Resolve the findings of these masters. If they have none, apply the spec again',
+    ],
+    (p) => [
+      'LVS 调度器未转发到全部 master',
+      `其后端缺少 ${list(p.missing, '、')}。`,
+      '它持有虚拟 IP 期间，这些 master 收不到请求。',
+      '先解决这些 master 的问题；如果没有，请重新应用配置',
+    ],
+  ),
+  'health.component-down': finding<{ component: string }>(
+    (p) => [
+      `${p.component} does not work on this host`,
+      'Its container is not running, or is not ready.',
+      'The cluster has one instance fewer of it.',
+      'Resolve the other findings of this host. If there are none, read the pod’s log in /var/log/pods',
+    ],
+    (p) => [
+      `此主机上的 ${p.component} 未正常工作`,
+      '其容器未运行或未就绪。',
+      '集群少了该组件的一个实例。',
+      '先解决此主机的其他问题；如果没有，请查看 /var/log/pods 中该 Pod 的日志',
+    ],
+  ),
+  'health.etcd-member-down': finding(
+    () => [
+      'The etcd member does not serve',
+      'It does not answer, or has no leader.',
+      'It does not count for the quorum, and the API server on this master does not work.',
+      'Resolve the other findings of the masters. If there are none, check ports 2379 and 2380 between them',
+    ],
+    () => [
+      'etcd 成员未提供服务',
+      '它无应答，或没有 leader。',
+      '它不计入多数，此 master 上的 API server 也无法工作。',
+      '先解决各 master 的其他问题；如果没有，请检查它们之间的 2379 和 2380 端口',
+    ],
+  ),
+  'health.etcd-member-damaged': finding<{ how: EtcdDamage; quorum: 'kept' | 'lost' }>(
+    (p) => [
+      'The etcd member has no usable data or vote',
+      damages.en[p.how],
+      'It cannot be relied on for the quorum, and a restart does not help.',
+      ...(p.quorum === 'kept'
+        ? [repair.en]
+        : [
+            'Bring all other members back; a repair can then rebuild this one',
+            'If the quorum is lost for good, restore a backup',
+          ]),
+    ],
+    (p) => [
+      'etcd 成员没有可用的数据或投票权',
+      damages.zh[p.how],
+      '不能依靠它维持多数，重启也无济于事。',
+      ...(p.quorum === 'kept'
+        ? [repair.zh]
+        : ['先恢复其他所有成员，之后即可通过修复重建此成员', '如果多数已永久丢失，请从备份恢复']),
+    ],
+  ),
+  'health.etcd-stranger': finding<{ member: string; id: string }>(
+    (p) => [
+      'etcd has a member that is no master of this cluster',
+      `${p.member} (${p.id})`,
+      'A voter raises the size of the quorum, and a learner keeps masters from joining.',
+      `If it no longer exists, remove it: \`etcdctl member remove ${p.id}\``,
+    ],
+    (p) => [
+      'etcd 中有不属于本集群 master 的成员',
+      `${p.member}（${p.id}）`,
+      '投票成员会提高所需的多数，learner 会阻止 master 加入。',
+      `如果它已不存在，请移除：\`etcdctl member remove ${p.id}\``,
+    ],
+  ),
+  'health.add-on-missing': finding<{ object: string }>(
+    (p) => [
+      'An add-on was deleted',
+      `The cluster has no ${p.object}.`,
+      'DNS, Services or the pod network fail without it.',
+      repair.en,
+    ],
+    (p) => ['集群插件已被删除', `集群中没有 ${p.object}。`, '缺少它，DNS、Service 或 Pod 网络将无法工作。', repair.zh],
+  ),
+  'health.dns-scaled-down': finding(
+    () => [
+      'CoreDNS is scaled to zero',
+      'The Deployment kube-system/coredns has 0 replicas.',
+      'Pods cannot resolve any name.',
+      repair.en,
+    ],
+    () => ['CoreDNS 已被缩容为零', 'Deployment kube-system/coredns 的副本数为 0。', 'Pod 无法解析任何域名。', repair.zh],
+  ),
+  'health.dns-down': finding(
+    () => [
+      'No CoreDNS pod is Ready',
+      'None runs on a node that is Ready.',
+      'Pods cannot resolve any name.',
+      'Look at its pods: `kubectl -n kube-system describe pods -l k8s-app=kube-dns`',
+    ],
+    () => [
+      '没有就绪的 CoreDNS Pod',
+      '没有任何副本运行在 Ready 的节点上。',
+      'Pod 无法解析任何域名。',
+      '查看其 Pod：`kubectl -n kube-system describe pods -l k8s-app=kube-dns`',
+    ],
+  ),
+  'health.dns-unanswered': finding<{ address: string }>(
+    (p) => [
+      'A DNS query from this node got no answer',
+      `The cluster’s DNS Service, ${p.address}, did not resolve kubernetes.default in two attempts.`,
+      'Pods on this node may be unable to reach Services or other nodes.',
+      'Resolve the findings about CoreDNS, kube-proxy and the pod network. If there are none, check the Corefile and the firewalls between the nodes',
+    ],
+    (p) => [
+      '此节点发出的 DNS 查询没有应答',
+      `集群 DNS Service（${p.address}）两次都未能解析 kubernetes.default。`,
+      '此节点上的 Pod 可能无法访问 Service 或其他节点。',
+      '先解决 CoreDNS、kube-proxy 和 Pod 网络的问题；如果没有，请检查 Corefile 和节点间的防火墙',
+    ],
+  ),
+  'health.dns-one-node': finding<{ replicas: number }>(
+    (p) => [
+      'CoreDNS runs on only one node',
+      `${p.replicas} of its pods ${p.replicas === 1 ? 'is' : 'are'} Ready, on this node.`,
+      'If the node fails, pods cannot resolve names for about six minutes.',
+      p.replicas > 1 ? repair.en : 'Run two replicas: `kubectl -n kube-system scale deployment coredns --replicas=2`',
+    ],
+    (p) => [
+      'CoreDNS 只运行在一个节点上',
+      `其 ${p.replicas} 个就绪的 Pod 都在此节点上。`,
+      '该节点故障后，Pod 约有六分钟无法解析域名。',
+      p.replicas > 1 ? repair.zh : '运行两个副本：`kubectl -n kube-system scale deployment coredns --replicas=2`',
+    ],
+  ),
+  'health.system-pod': finding<{ namespace: string; pod: string; reason: string }>(
+    (p) => [
+      'A system pod is not Ready',
+      `${p.namespace}/${p.pod}${p.reason === '' ? '' : `: ${p.reason}`}`,
+      'DNS, Services or the pod network may fail on this node.',
+      p.reason.includes('Image') ? repair.en : `Look at it: \`kubectl -n ${p.namespace} describe pod ${p.pod}\``,
+    ],
+    (p) => [
+      '系统 Pod 未就绪',
+      `${p.namespace}/${p.pod}${p.reason === '' ? '' : `：${p.reason}`}`,
+      '此节点上的 DNS、Service 或 Pod 网络可能无法工作。',
+      p.reason.includes('Image') ? repair.zh : `查看详情：\`kubectl -n ${p.namespace} describe pod ${p.pod}\``,
+    ],
+  ),
+  'health.daemon-absent': finding<{ namespace: string; daemonSet: string }>(
+    (p) => [
+      'A system DaemonSet has no pod on this node',
+      `${p.namespace}/${p.daemonSet}`,
+      'Services or the pod network are no longer updated here, and fail after a reboot.',
+      `Check its node selector and events: \`kubectl -n ${p.namespace} describe daemonset ${p.daemonSet}\``,
+    ],
+    (p) => [
+      '系统 DaemonSet 在此节点上没有 Pod',
+      `${p.namespace}/${p.daemonSet}`,
+      '此节点的 Service 或 Pod 网络不再更新，重启后将失效。',
+      `检查其节点选择器和事件：\`kubectl -n ${p.namespace} describe daemonset ${p.daemonSet}\``,
+    ],
+  ),
+  'health.single-point': finding<{ lacks: readonly string[] }>(
+    (p) => [
+      'The cluster would not survive the loss of this master',
+      `Without it there is no ${lackWords(p.lacks, 'en')}.`,
+      'A power cut or a reboot of this host is an outage.',
+      'Resolve the other findings before any maintenance on it',
+    ],
+    (p) => [
+      '集群无法承受此 master 故障',
+      `没有它就缺少：${lackWords(p.lacks, 'zh')}。`,
+      '此主机断电或重启将导致服务中断。',
+      '对其进行任何维护之前，请先解决其他问题',
+    ],
+  ),
+  'health.few-masters': finding<{ masters: number }>(
+    (p) => [
+      'The control plane is not highly available',
+      `It has ${p.masters} master${p.masters === 1 ? '' : 's'}.`,
+      'The API is down while any master is.',
+      'Add masters until there are three',
+    ],
+    (p) => [
+      '控制平面不是高可用的',
+      `只有 ${p.masters} 台 master。`,
+      '任一 master 故障期间 API 都不可用。',
+      '将 master 增加到三台',
+    ],
+  ),
+  'health.balancer-unseen': finding<{ address: string }>(
+    (p) => [
+      'Barque cannot see the pool of the external load balancer',
+      p.address,
+      'The answer about the loss of a master assumes that the pool has every master, with health checks.',
+      { cli: 'Test it with `barque drill`', window: 'Test it with a failover drill' },
+    ],
+    (p) => [
+      'Barque 无法查看外部负载均衡的后端',
+      p.address,
+      '关于 master 故障的结论，以其后端包含全部 master 且配置了健康检查为前提。',
+      { cli: '用 `barque drill` 验证', window: '请通过故障切换测试验证' },
+    ],
+  ),
+  'health.backups-off': finding(
+    () => [
+      'Scheduled backups are off',
+      'The spec has no `backup`.',
+      'If etcd’s data is lost, so is everything since the last manual backup.',
+      'Turn on `backup` in the spec, and apply it',
+    ],
+    () => [
+      '未开启定时备份',
+      '集群配置中没有 `backup`。',
+      '一旦 etcd 数据丢失，上次手动备份之后的所有内容都将丢失。',
+      '在配置中开启 `backup` 并应用',
+    ],
+  ),
+  'health.backup-overdue': finding(
+    () => [
+      'A scheduled backup is overdue',
+      'No master has a snapshot as recent as the schedule demands.',
+      'A restore would lose more than planned.',
+      'Read `journalctl -u barque-backup` on the masters',
+    ],
+    () => [
+      '定时备份已逾期',
+      '没有任何 master 持有符合计划的最新快照。',
+      '恢复时丢失的数据将多于预期。',
+      '在各 master 上查看 `journalctl -u barque-backup`',
+    ],
+  ),
+  'health.renewal-off': finding<{ obstacles: readonly string[] }>(
+    (p) => [
+      'Automatic renewal of certificates is off',
+      '`certificates.autoRenew` is not set.',
+      'The control plane stops when its certificates expire, unless somebody renews them.',
+      p.obstacles.length === 0
+        ? 'Turn on `certificates.autoRenew` in the spec, and apply it'
+        : 'This cluster’s version, hardening or validity rules it out. Renew the certificates with Barque before they expire',
+    ],
+    (p) => [
+      '未开启证书自动续期',
+      '未设置 `certificates.autoRenew`。',
+      '如果无人续期，证书过期后控制平面将停止工作。',
+      p.obstacles.length === 0
+        ? '在配置中开启 `certificates.autoRenew` 并应用'
+        : '此集群的版本、加固级别或证书有效期不支持自动续期，请在证书过期前用 Barque 续期',
+    ],
+  ),
+};

@@ -1,0 +1,36 @@
+import type { Sentence } from '../../model/sentence.ts';
+import { kind, type ProblemKind, type ProblemParams, type ProblemWords } from '../../problems/define.ts';
+
+/** A finding of the health check: its cause as a title, what was observed, the consequence, and the cures. */
+type FindingWords = readonly [cause: string, observed: string, consequence: string, ...cures: Sentence[]];
+
+const wordsOf = ([what, found, expected, ...remedies]: FindingWords): ProblemWords => ({ what, found, expected, remedies });
+
+export const finding = <P extends ProblemParams = Record<string, never>>(
+  en: (params: P) => FindingWords,
+  zh: (params: P) => FindingWords,
+): ProblemKind<P> => kind<P>({ retry: false, isNotice: true, en: (p) => wordsOf(en(p)), zh: (p) => wordsOf(zh(p)) });
+
+export const repair = {
+  en: { cli: 'Run `barque repair`', window: 'Choose “Repair” on the page “Overview”' },
+  zh: { cli: '执行 `barque repair`', window: '在“概览”页面选择“修复”' },
+} as const;
+
+export const discard = {
+  en: {
+    cli: 'To undo the edit, run `barque repair --discard-edits`',
+    window: 'To undo the edit, choose “Repair” on the page “Overview”, and discard the manual edits',
+  },
+  zh: {
+    cli: '如需撤销该修改，执行 `barque repair --discard-edits`',
+    window: '如需撤销该修改，在“概览”页面选择“修复”，并放弃手工修改',
+  },
+} as const;
+
+export const replace = {
+  en: {
+    cli: 'If the host is lost for good, run `barque node replace`',
+    window: 'If the host is lost for good, replace it on the page “Nodes”',
+  },
+  zh: { cli: '如果主机已永久失效，执行 `barque node replace`', window: '如果主机已永久失效，在“节点”页面替换它' },
+} as const;

@@ -1,0 +1,235 @@
+import { kind, list } from '../../problems/define.ts';
+import { discard, finding, repair } from './define.ts';
+
+const how = {
+  en: { missing: 'missing', empty: 'empty', invalid: 'not a certificate' },
+  zh: { missing: '缺失', empty: '为空', invalid: '不是有效的证书' },
+} as const;
+
+/** Differences between a node and what Barque and kubeadm put there, and why a repair stops. */
+export const driftProblems = {
+  'drift.file-lost': finding<{ path: string; how: keyof typeof how.en; user: string }>(
+    (p) => [
+      `A file is ${how.en[p.how]}`,
+      p.path,
+      p.user === ''
+        ? 'Nothing stops now, but later operations or the next boot may need it.'
+        : `${p.user} cannot start without it.`,
+      repair.en,
+    ],
+    (p) => [
+      `文件${how.zh[p.how]}`,
+      p.path,
+      p.user === '' ? '目前没有组件因此停止，但后续操作或下次开机可能需要该文件。' : `缺少该文件，${p.user} 无法启动。`,
+      repair.zh,
+    ],
+  ),
+  'drift.file-edited': finding<{ path: string }>(
+    (p) => [
+      'A file was edited by hand',
+      p.path,
+      'The edit stays. An operation that would overwrite it stops before its first change.',
+      'To keep it through upgrades, move the setting into the spec',
+      discard.en,
+    ],
+    (p) => [
+      '文件被手工修改',
+      p.path,
+      '修改会保留。将覆盖该文件的操作会在首次更改前停止。',
+      '如需在升级后保留，请将该设置写入集群配置',
+      discard.zh,
+    ],
+  ),
+  'drift.manifest-copy': finding<{ path: string; pod: string }>(
+    (p) => [
+      `A second manifest defines the static pod ${p.pod}`,
+      p.path,
+      'The kubelet reads every file there whose name does not begin with a dot. It may run the copy, also after an upgrade.',
+      'Move the file out of /etc/kubernetes/manifests',
+      discard.en,
+    ],
+    (p) => [
+      `静态 Pod ${p.pod} 有另一份清单`,
+      p.path,
+      'kubelet 会读取该目录中所有不以点开头的文件，可能运行这份副本，升级之后也是如此。',
+      '将该文件移出 /etc/kubernetes/manifests',
+      discard.zh,
+    ],
+  ),
+  'drift.manifest-foreign': finding<{ path: string }>(
+    (p) => [
+      'The static pod directory has a file that Barque did not write',
+      p.path,
+      'Barque neither checks nor repairs it.',
+      'If it is not needed, move it out of /etc/kubernetes/manifests',
+    ],
+    (p) => [
+      '静态 Pod 目录中有非 Barque 写入的文件',
+      p.path,
+      'Barque 不会检查或修复该文件。',
+      '如不需要，请将其移出 /etc/kubernetes/manifests',
+    ],
+  ),
+  'drift.unit-stopped': finding<{ unit: string; state: string }>(
+    (p) => [`${p.unit} is not running`, `Its state is ${p.state}.`, unitConsequence(p.unit, 'en'), repair.en],
+    (p) => [`${p.unit} 未运行`, `状态为 ${p.state}。`, unitConsequence(p.unit, 'zh'), repair.zh],
+  ),
+  'drift.unit-disabled': finding<{ unit: string; state: string }>(
+    (p) => [`${p.unit} is not enabled`, `Its unit file state is ${p.state}.`, 'It will not start after a reboot.', repair.en],
+    (p) => [`${p.unit} 未设为开机启动`, `单元文件状态为 ${p.state}。`, '主机重启后该服务不会启动。', repair.zh],
+  ),
+  'drift.no-baseline': finding<{ hosts: readonly string[] }>(
+    (p) => [
+      'Nodes have no baseline of their files',
+      list(p.hosts),
+      'Missing and empty files are found there, but manual edits are not.',
+      {
+        cli: 'Run `barque repair` once: it records the present files',
+        window: 'Choose “Repair” once: it records the present files',
+      },
+    ],
+    (p) => [
+      '节点上没有文件基线',
+      list(p.hosts, '、'),
+      '可以发现缺失或为空的文件，但无法发现手工修改。',
+      { cli: '执行一次 `barque repair`，以记录当前文件', window: '选择一次“修复”，以记录当前文件' },
+    ],
+  ),
+  'drift.edit-overwritten': kind<{ path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A manual edit would be lost',
+      found: `${p.path} was edited by hand, and this operation writes it again`,
+      expected: 'the file as Barque left it',
+      remedies: [
+        'Move the setting into the spec (`merge`), so that the new file has it',
+        {
+          cli: 'Then discard the edit: add `--discard-edits`, or run `barque repair --discard-edits` first',
+          window: 'Then discard the edit: choose “Repair” on the page “Overview”, and discard the manual edits',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '手工修改将会丢失',
+      found: `${p.path} 被手工修改过，而此操作会重写该文件`,
+      expected: '文件与 Barque 写入时一致',
+      remedies: [
+        '将该设置写入集群配置（`merge`），使新文件包含它',
+        {
+          cli: '然后放弃该修改：加上 `--discard-edits`，或先执行 `barque repair --discard-edits`',
+          window: '然后放弃该修改：在“概览”页面选择“修复”，并放弃手工修改',
+        },
+      ],
+    }),
+  }),
+  'repair.first': finding(
+    () => [
+      'The cluster needs a repair first',
+      'Files are missing, or services are stopped.',
+      'The changes in the spec cannot be applied until the cluster works.',
+      repair.en,
+    ],
+    () => ['需要先修复集群', '有文件缺失，或有服务已停止。', '集群恢复正常之前，无法应用配置中的更改。', repair.zh],
+  ),
+  'repair.skips-host': finding<{ reasons: readonly string[] }>(
+    (p) => [
+      'This host is not repaired yet',
+      `It has the findings ${list(p.reasons)}.`,
+      'A kubelet that is restarted in this state does not come back.',
+      'Resolve these findings, then repair again',
+    ],
+    (p) => [
+      '暂不修复此主机',
+      `该主机存在以下问题：${list(p.reasons, '、')}。`,
+      '在此状态下重启的 kubelet 无法恢复运行。',
+      '先解决这些问题，再重新修复',
+    ],
+  ),
+  'repair.risks-quorum': finding<{ what: readonly string[] }>(
+    (p) => [
+      'A repair is postponed, because another master is unavailable',
+      list(p.what),
+      'It would interrupt an etcd member or an API server that the cluster cannot spare.',
+      'Bring the other masters back, then repair again',
+    ],
+    (p) => [
+      '其他 master 不可用，部分修复已推迟',
+      list(p.what, '、'),
+      '该修复会中断集群当前不可缺少的 etcd 成员或 API server。',
+      '先恢复其他 master，再重新修复',
+    ],
+  ),
+  'repair.needs-bundle': finding<{ what: readonly string[]; version: string }>(
+    (p) => [
+      'A part of the repair needs the bundle',
+      list(p.what),
+      'Without the bundle this stays as it is.',
+      {
+        cli: `Repair again with the bundle of Kubernetes ${p.version}: \`barque repair -b BUNDLE\``,
+        window: `Choose the bundle of Kubernetes ${p.version} in the settings, then repair again`,
+      },
+    ],
+    (p) => [
+      '部分修复需要离线包',
+      list(p.what, '、'),
+      '没有离线包，这些内容保持现状。',
+      {
+        cli: `使用 Kubernetes ${p.version} 的离线包重新修复：\`barque repair -b 离线包\``,
+        window: `在设置中选择 Kubernetes ${p.version} 的离线包，再重新修复`,
+      },
+    ],
+  ),
+  'repair.restore-unfinished': finding(
+    () => [
+      'A restore is not finished',
+      'It has stopped the control plane of this master.',
+      'A repair would start members with different data.',
+      { cli: 'Continue the restore: `barque resume`', window: 'Resume the restore' },
+    ],
+    () => [
+      '恢复尚未完成',
+      '该恢复已停止此 master 的控制平面。',
+      '修复会启动数据不一致的成员。',
+      { cli: '继续恢复：`barque resume`', window: '请继续该恢复' },
+    ],
+  ),
+  'repair.keeps-etcd-data': finding<{ path: string }>(
+    (p) => [
+      'This etcd member is rebuilt from the others',
+      `What is left of its data is moved to ${p.path}.`,
+      'It leaves the cluster, and joins again as a learner. The other members keep the quorum.',
+      'Delete the old data when the cluster is healthy',
+    ],
+    (p) => [
+      '此 etcd 成员将从其他成员重建',
+      `其残留数据会移动到 ${p.path}。`,
+      '该成员先退出集群，再以 learner 身份加入；其他成员保持多数。',
+      '集群恢复健康后可删除旧数据',
+    ],
+  ),
+  'health.not-healthy': kind<{ count: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The cluster is not healthy',
+      found: p.count === 1 ? '1 finding' : `${p.count} findings`,
+      expected: 'a cluster that works, survives the loss of a master, and whose hosts come back from a reboot',
+      remedies: ['Each finding names its cure'],
+    }),
+    zh: (p) => ({
+      what: '集群不健康',
+      found: `${p.count} 个问题`,
+      expected: '集群工作正常、可承受一台 master 故障、各主机重启后可恢复',
+      remedies: ['请按各问题给出的方法处理'],
+    }),
+  }),
+};
+
+function unitConsequence(unit: string, language: 'en' | 'zh'): string {
+  if (unit.endsWith('.timer')) return { en: 'Its scheduled work is not done.', zh: '其定时任务不会执行。' }[language];
+  if (/kubelet|containerd/.test(unit))
+    return {
+      en: 'The node is NotReady: no pod starts or restarts there, and its pods are evicted after five minutes.',
+      zh: '节点处于 NotReady：Pod 无法在其上启动或重启，五分钟后会被驱逐。',
+    }[language];
+  return { en: 'The cluster does without this service on this host.', zh: '集群在此主机上缺少该服务。' }[language];
+}

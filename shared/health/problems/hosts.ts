@@ -1,0 +1,408 @@
+import { sizeText } from '../../model/text/size.ts';
+import { list } from '../../problems/define.ts';
+import { discard, finding, repair, replace } from './define.ts';
+
+/** Findings of the health check about one host. */
+export const hostHealthProblems = {
+  'health.host-unreachable': finding<{ node: 'ready' | 'other' }>(
+    (p) =>
+      p.node === 'ready'
+        ? [
+            'The host is unreachable over SSH',
+            'Kubernetes still shows its node as Ready.',
+            'Its state is unknown. A node that has just failed stays Ready for up to a minute.',
+            'Check again in a minute. If it is still Ready, check sshd and the network between this computer and the host',
+          ]
+        : [
+            'The host is unreachable',
+            'It does not answer over SSH, and its node is not seen to be Ready.',
+            'The cluster runs without it.',
+            'Check its power and network',
+            replace.en,
+          ],
+    (p) =>
+      p.node === 'ready'
+        ? [
+            '无法通过 SSH 连接主机',
+            'Kubernetes 仍显示该节点为 Ready。',
+            '其状态未知。刚发生故障的节点在一分钟内仍会显示为 Ready。',
+            '一分钟后再次检查；如果仍为 Ready，请检查 sshd 以及本机到该主机的网络',
+          ]
+        : ['主机不可达', 'SSH 无应答，也未见该节点为 Ready。', '集群在缺少该主机的情况下运行。', '检查其电源和网络', replace.zh],
+  ),
+  'health.login-refused': finding<{ reason: 'login' | 'host-key' }>(
+    (p) => [
+      p.reason === 'login' ? 'Barque cannot log in to the host as root' : 'The SSH host key is not the trusted one',
+      'The host answers, so it may be working well.',
+      'Barque can neither check nor operate it.',
+      p.reason === 'login'
+        ? 'Correct the login: the password, the key or sudo'
+        : 'Compare the fingerprint on the host’s console, and trust the new key only if it is right',
+    ],
+    (p) => [
+      p.reason === 'login' ? 'Barque 无法以 root 权限登录主机' : 'SSH 主机密钥与已信任的不一致',
+      '主机有应答，可能运行正常。',
+      'Barque 无法检查或操作该主机。',
+      p.reason === 'login' ? '更正登录信息：密码、密钥或 sudo' : '在主机控制台上核对指纹，确认无误后再信任新密钥',
+    ],
+  ),
+  'health.not-observed': finding<{ what: string }>(
+    (p) => [
+      'A part of the health check got no usable answer',
+      p.what,
+      'Its state is unknown.',
+      'Check again. If it persists, look at the load and the disks of the host',
+    ],
+    (p) => ['部分健康检查未得到可用的应答', p.what, '其状态未知。', '请再次检查；如果持续出现，请查看主机的负载和磁盘'],
+  ),
+  'health.host-emptied': finding(
+    () => [
+      'The host has no trace of the cluster',
+      'Its disk was replaced, or its system was reinstalled.',
+      'It is no longer a working node.',
+      'If a disk is only not mounted, mount it',
+      { cli: 'Otherwise run `barque node replace`', window: 'Otherwise replace it on the page “Nodes”' },
+    ],
+    () => [
+      '主机上没有集群的任何痕迹',
+      '其磁盘被更换，或系统被重装。',
+      '它已不再是可用的节点。',
+      '如果只是磁盘未挂载，请挂载',
+      { cli: '否则执行 `barque node replace`', window: '否则在“节点”页面替换它' },
+    ],
+  ),
+  'health.not-joined': finding(
+    () => [
+      'The host has not joined the cluster',
+      'It is in the spec, and no run has finished its join.',
+      'The cluster has fewer nodes than the spec says.',
+      'Apply the spec again',
+    ],
+    () => ['主机尚未加入集群', '它在集群配置中，但加入过程尚未完成。', '集群的节点数少于配置。', '请重新应用配置'],
+  ),
+  'health.host-renamed': finding<{ found: string; expected: string; where: 'now' | 'boot' }>(
+    (p) => [
+      p.where === 'now' ? 'The host was renamed' : 'The host will have another name after a reboot',
+      `${p.where === 'now' ? 'Its name is' : '/etc/hostname says'} ${p.found}; its node is ${p.expected}.`,
+      'When the kubelet next starts, it has no credentials for that name, and the node becomes NotReady.',
+      `Give it its name back: \`hostnamectl set-hostname ${p.expected}\``,
+      discard.en,
+    ],
+    (p) => [
+      p.where === 'now' ? '主机名已被更改' : '主机重启后将使用其他名称',
+      `${p.where === 'now' ? '当前主机名为' : '/etc/hostname 中为'} ${p.found}，而节点名为 ${p.expected}。`,
+      'kubelet 下次启动时没有该名称的凭据，节点将变为 NotReady。',
+      `恢复原主机名：\`hostnamectl set-hostname ${p.expected}\``,
+      discard.zh,
+    ],
+  ),
+  'health.address-gone': finding<{ expected: string; found: readonly string[] }>(
+    (p) => [
+      'The host no longer has its node address',
+      `No NIC has ${p.expected}; the host has ${list(p.found)}.`,
+      'Other nodes cannot reach its kubelet, its pods or its etcd member.',
+      `Configure ${p.expected} on the host again`,
+    ],
+    (p) => [
+      '主机已没有其节点 IP',
+      `没有网卡配置 ${p.expected}；主机现有 ${list(p.found, '、')}。`,
+      '其他节点无法访问其 kubelet、Pod 和 etcd 成员。',
+      `在主机上重新配置 ${p.expected}`,
+    ],
+  ),
+  'health.address-dynamic': finding<{ address: string }>(
+    (p) => [
+      'The node address is a DHCP lease',
+      p.address,
+      'With another address after a reboot, the node does not come back.',
+      'Make the address static, or reserve it on the DHCP server',
+    ],
+    (p) => ['节点 IP 来自 DHCP', p.address, '如果重启后 IP 改变，节点将无法恢复。', '改为静态 IP，或在 DHCP 服务器上保留该地址'],
+  ),
+  'health.hosts-entry': finding<{ name: string }>(
+    (p) => [
+      '/etc/hosts lacks the name of the API endpoint',
+      p.name,
+      'The kubelet and the system pods of this node cannot open new connections to the API.',
+      repair.en,
+    ],
+    (p) => ['/etc/hosts 中缺少 API 地址的域名', p.name, '此节点的 kubelet 和系统 Pod 无法与 API 建立新连接。', repair.zh],
+  ),
+  'health.disk-low': finding<{ path: string; free: number; size: number }>(
+    (p) => [
+      'A disk is nearly full',
+      `${p.path} has ${sizeText(p.free)} of ${sizeText(p.size)} free (${Math.floor((100 * p.free) / p.size)} %).`,
+      'By default the kubelet evicts pods below 10 % free, or 15 % on the disk of the images. etcd stops on a full disk.',
+      `Free space or grow the disk. \`du -xh --max-depth=2 ${p.path}\` shows what uses it`,
+    ],
+    (p) => [
+      '磁盘空间不足',
+      `${p.path} 可用 ${sizeText(p.free)}，共 ${sizeText(p.size)}（${Math.floor((100 * p.free) / p.size)}%）。`,
+      '默认情况下，可用空间低于 10%（镜像所在磁盘为 15%）时 kubelet 会驱逐 Pod；磁盘写满时 etcd 会停止。',
+      `请释放空间或扩容。\`du -xh --max-depth=2 ${p.path}\` 可查看占用情况`,
+    ],
+  ),
+  'health.disk-read-only': finding<{ path: string }>(
+    (p) => [
+      'A file system with the cluster’s data is read-only',
+      p.path,
+      'No container starts, and etcd cannot write.',
+      'Look for disk errors with `dmesg`, check the file system, and mount it read-write',
+    ],
+    (p) => [
+      '存放集群数据的文件系统为只读',
+      p.path,
+      '容器无法启动，etcd 无法写入。',
+      '用 `dmesg` 查看磁盘错误，检查文件系统后以读写方式重新挂载',
+    ],
+  ),
+  'health.mount-missing': finding<{ path: string }>(
+    (p) => [
+      'A disk for the cluster’s data is not mounted',
+      `/etc/fstab has ${p.path}.`,
+      'The services that have their data there do not start.',
+      `Mount it: \`mount ${p.path}\``,
+    ],
+    (p) => [
+      '存放集群数据的磁盘未挂载',
+      `/etc/fstab 中有 ${p.path}。`,
+      '数据位于该处的服务无法启动。',
+      `请挂载：\`mount ${p.path}\``,
+    ],
+  ),
+  'health.mount-transient': finding<{ path: string }>(
+    (p) => [
+      'A disk with the cluster’s data is not mounted at boot',
+      `Neither /etc/fstab nor a mount unit has ${p.path}.`,
+      'After a reboot the node starts without its data.',
+      'Add it to /etc/fstab',
+    ],
+    (p) => [
+      '存放集群数据的磁盘不会在开机时挂载',
+      `/etc/fstab 和 mount 单元中都没有 ${p.path}。`,
+      '重启后节点将在缺少数据的情况下启动。',
+      '将其写入 /etc/fstab',
+    ],
+  ),
+  'health.clock': finding<{ seconds: number }>(
+    (p) => [
+      'The clock is wrong',
+      `It is ${Math.abs(p.seconds)} s ${p.seconds > 0 ? 'ahead of' : 'behind'} the other hosts.`,
+      'New certificates and tokens may be refused, and the times in logs mislead.',
+      'Check its time synchronization: `timedatectl`',
+    ],
+    (p) => [
+      '时钟不准',
+      `比其他主机${p.seconds > 0 ? '快' : '慢'} ${Math.abs(p.seconds)} 秒。`,
+      '新的证书和令牌可能被拒绝，日志时间也不可靠。',
+      '检查其时间同步：`timedatectl`',
+    ],
+  ),
+  'health.swap': finding<{ sources: readonly string[] }>(
+    (p) => [
+      'Swap is on, or will be after a reboot',
+      list(p.sources),
+      'The kubelet does not start while swap is on.',
+      'Run `swapoff -a`, and remove the swap line or mask the swap unit',
+      discard.en,
+    ],
+    (p) => [
+      'swap 已开启，或将在重启后开启',
+      list(p.sources, '、'),
+      'swap 开启时 kubelet 无法启动。',
+      '执行 `swapoff -a`，并删除 swap 行或屏蔽 swap 单元',
+      discard.zh,
+    ],
+  ),
+  'health.kernel-off': finding<{ names: readonly string[] }>(
+    (p) => [
+      'Kernel modules or parameters that pods need are off',
+      list(p.names),
+      'Pods on this node cannot reach other nodes or Services.',
+      repair.en,
+    ],
+    (p) => ['Pod 所需的内核模块或参数未开启', list(p.names, '、'), '此节点上的 Pod 无法访问其他节点或 Service。', repair.zh],
+  ),
+  'health.module-unavailable': finding<{ names: readonly string[] }>(
+    (p) => [
+      'Kernel modules cannot be loaded',
+      list(p.names),
+      'Containers or the pod network do not work without them.',
+      'Install the modules of the running kernel, and remove rules against them from /etc/modprobe.d',
+    ],
+    (p) => [
+      '内核模块无法加载',
+      list(p.names, '、'),
+      '缺少这些模块，容器或 Pod 网络无法工作。',
+      '安装当前内核的模块，并删除 /etc/modprobe.d 中禁止加载的规则',
+    ],
+  ),
+  'health.sysctl-overridden': finding<{ path: string; keys: readonly string[] }>(
+    (p) => [
+      'A file overrides kernel parameters that pods need',
+      `${p.path} sets ${list(p.keys)}.`,
+      'After a reboot or `sysctl --system`, pods on this node may lose their network.',
+      'Remove these lines',
+      discard.en,
+    ],
+    (p) => [
+      '有文件覆盖了 Pod 所需的内核参数',
+      `${p.path} 设置了 ${list(p.keys, '、')}。`,
+      '重启或执行 `sysctl --system` 后，此节点上的 Pod 可能断网。',
+      '删除这些行',
+      discard.zh,
+    ],
+  ),
+  'health.kubelet-flags': finding<{ flags: readonly string[] }>(
+    (p) => [
+      'KUBELET_EXTRA_ARGS has flags that this kubelet does not know',
+      list(p.flags),
+      'The kubelet does not start with them.',
+      'Remove them from /etc/default/kubelet or /etc/sysconfig/kubelet',
+    ],
+    (p) => [
+      'KUBELET_EXTRA_ARGS 中有此 kubelet 不支持的参数',
+      list(p.flags, '、'),
+      '带有这些参数时 kubelet 无法启动。',
+      '从 /etc/default/kubelet 或 /etc/sysconfig/kubelet 中删除它们',
+    ],
+  ),
+  'health.unit-failing': finding<{ unit: string }>(
+    (p) => [
+      `${p.unit} keeps failing`,
+      'systemd restarts it, and it exits again.',
+      'The cluster does without this service on this host.',
+      `Read its log: \`journalctl -u ${p.unit}\``,
+    ],
+    (p) => [
+      `${p.unit} 反复失败`,
+      'systemd 不断重启它，而它随即退出。',
+      '集群在此主机上缺少该服务。',
+      `查看其日志：\`journalctl -u ${p.unit}\``,
+    ],
+  ),
+  'health.certificate-expired': finding<{ path: string; until: string }>(
+    (p) => [
+      'A certificate has expired',
+      `${p.path} was valid until ${p.until}.`,
+      'New connections that use it are refused.',
+      repair.en,
+    ],
+    (p) => ['证书已过期', `${p.path} 的有效期至 ${p.until}。`, '使用该证书的新连接会被拒绝。', repair.zh],
+  ),
+  'health.certificate-expiring': finding<{ path: string; until: string; count: number }>(
+    (p) => [
+      p.count === 1 ? 'A certificate expires soon' : `${p.count} certificates expire soon`,
+      `${p.path} is valid until ${p.until}.`,
+      'After that, new connections that use it are refused.',
+      { cli: 'Run `barque certs renew`', window: 'Renew the certificates on the page “Certificates”' },
+    ],
+    (p) => [
+      `${p.count} 张证书即将过期`,
+      `${p.path} 的有效期至 ${p.until}。`,
+      '过期后，使用该证书的新连接会被拒绝。',
+      { cli: '执行 `barque certs renew`', window: '在“证书”页面续期' },
+    ],
+  ),
+  'health.authority-expiring': finding<{ path: string; until: string }>(
+    (p) => [
+      'A CA certificate is at the end of its validity',
+      `${p.path} is valid until ${p.until}.`,
+      'After that, every certificate that it signed is refused.',
+      'Barque cannot extend a CA. Follow “Manual Rotation of CA Certificates” in the Kubernetes documentation',
+    ],
+    (p) => [
+      'CA 证书有效期将尽',
+      `${p.path} 的有效期至 ${p.until}。`,
+      '过期后，由它签发的所有证书都会被拒绝。',
+      'Barque 无法延长 CA。请按 Kubernetes 文档“手动轮换 CA 证书”操作',
+    ],
+  ),
+  'health.node-not-ready': finding<{ node: string; reason: string }>(
+    (p) => [
+      `The node ${p.node} is NotReady`,
+      p.reason === '' ? 'Kubernetes gives no reason.' : p.reason,
+      'It gets no new pods, and its pods are evicted after five minutes.',
+      'Resolve the other findings of this host. If there are none, read `journalctl -u kubelet` there',
+    ],
+    (p) => [
+      `节点 ${p.node} 处于 NotReady`,
+      p.reason === '' ? 'Kubernetes 未给出原因。' : p.reason,
+      '不会再向其调度 Pod，其上的 Pod 五分钟后会被驱逐。',
+      '先解决此主机的其他问题；如果没有，请在主机上查看 `journalctl -u kubelet`',
+    ],
+  ),
+  'health.node-missing': finding<{ node: string }>(
+    (p) => [
+      'Kubernetes has no Node object for this host',
+      `The node ${p.node} was deleted, or its kubelet has not registered it.`,
+      'No pod is scheduled on it.',
+      {
+        cli: 'Remove the node with `barque node remove`, then add it again',
+        window: 'Remove the node on the page “Nodes”, then add it again',
+      },
+    ],
+    (p) => [
+      'Kubernetes 中没有此主机的 Node 对象',
+      `节点 ${p.node} 已被删除，或其 kubelet 尚未注册。`,
+      '不会有 Pod 调度到该主机。',
+      { cli: '用 `barque node remove` 移除该节点，再重新添加', window: '在“节点”页面移除该节点，再重新添加' },
+    ],
+  ),
+  'health.node-address': finding<{ reported: string; expected: string }>(
+    (p) => [
+      'The node reports another address',
+      `Its InternalIP is ${p.reported}; it joined with ${p.expected}.`,
+      'The pod network and `kubectl logs` may use the wrong NIC.',
+      `Set \`--node-ip=${p.expected}\` again: look in /var/lib/kubelet/kubeadm-flags.env and KUBELET_EXTRA_ARGS`,
+    ],
+    (p) => [
+      '节点上报了其他 IP',
+      `其 InternalIP 为 ${p.reported}，而加入集群时为 ${p.expected}。`,
+      'Pod 网络和 `kubectl logs` 可能使用错误的网卡。',
+      `恢复 \`--node-ip=${p.expected}\`：检查 /var/lib/kubelet/kubeadm-flags.env 和 KUBELET_EXTRA_ARGS`,
+    ],
+  ),
+  'health.node-pressure': finding<{ conditions: readonly string[] }>(
+    (p) => [
+      'The node reports a problem',
+      list(p.conditions),
+      'It gets no new pods, and the kubelet may evict running ones.',
+      'Free the resource that the condition names. The condition ends five minutes later',
+    ],
+    (p) => [
+      '节点上报了异常状况',
+      list(p.conditions, '、'),
+      '不会再向其调度 Pod，kubelet 还可能驱逐运行中的 Pod。',
+      '释放该状况所指的资源；五分钟后状况解除',
+    ],
+  ),
+  'health.node-cordoned': finding<{ node: string }>(
+    (p) => [
+      'The node is cordoned',
+      `${p.node} is unschedulable.`,
+      'It gets no new pods.',
+      `When its maintenance is over, uncordon it: \`kubectl uncordon ${p.node}\``,
+    ],
+    (p) => [
+      '节点已停止调度',
+      `${p.node} 不可调度。`,
+      '不会向其调度新的 Pod。',
+      `维护结束后恢复调度：\`kubectl uncordon ${p.node}\``,
+    ],
+  ),
+  'health.renewal-failed': finding(
+    () => [
+      'The automatic renewal of certificates has failed',
+      'The node has the condition CertificateRenewalFailed.',
+      'Its certificates expire unless a later attempt succeeds.',
+      'Read `journalctl -u barque-renewal` on the host',
+    ],
+    () => [
+      '证书自动续期失败',
+      '节点存在 CertificateRenewalFailed 状况。',
+      '如果后续尝试仍不成功，其证书将过期。',
+      '在主机上查看 `journalctl -u barque-renewal`',
+    ],
+  ),
+};

@@ -1,0 +1,213 @@
+import { sizeText } from '../../model/text/size.ts';
+import { kind, list } from '../../problems/define.ts';
+
+/** What prevents a backup of etcd. */
+export const backupProblems = {
+  'backup.no-member': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'No etcd member answers, so no backup is possible',
+      found: 'no master has a running member',
+      expected: 'one member that answers on its own master; quorum is not needed',
+      remedies: [
+        'Start the masters that are off, and barque-etcd on them',
+        {
+          cli: 'Only if the data of etcd is lost, restore from an earlier backup: barque restore',
+          window: 'Only if the data of etcd is lost, restore from an earlier backup',
+        },
+      ],
+    }),
+    zh: () => ({
+      what: '没有 etcd 成员应答，无法备份',
+      found: '已询问所有 master，均没有正在运行的成员',
+      expected: '至少一个成员在其 master 上应答；不需要多数',
+      remedies: [
+        '启动已关机的 master 及其上的 barque-etcd',
+        {
+          cli: '仅当 etcd 数据已丢失时，才从更早的备份恢复：barque restore',
+          window: '仅当 etcd 数据已丢失时，才从更早的备份恢复',
+        },
+      ],
+    }),
+  }),
+  'backup.none-scheduled': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'The masters have made no backup by themselves yet',
+      found: 'no snapshot in /var/lib/barque/backups on any master that was reached',
+      expected: 'one snapshot',
+      remedies: [
+        { cli: 'Make a backup now: barque backup', window: 'Make a backup now' },
+        'Have the masters make backups: set `backup.interval` and apply',
+      ],
+    }),
+    zh: () => ({
+      what: 'master 尚未自动生成过备份',
+      found: '已连接的 master 上，/var/lib/barque/backups 中没有快照',
+      expected: '至少一个快照',
+      remedies: [{ cli: '立即备份：barque backup', window: '立即备份' }, '启用自动备份：设置 `backup.interval` 并重新应用'],
+    }),
+  }),
+  'backup.scheduled-old': kind<{ name: string; hours: number; interval: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The newest scheduled backup is old',
+      found: `${p.name}, made ${p.hours < 48 ? `${p.hours} hours` : `${Math.floor(p.hours / 24)} days`} ago`,
+      expected: `one every ${p.interval} h`,
+      remedies: [
+        { cli: 'Make a backup now: barque backup', window: 'Make a backup now' },
+        'Check `backup.interval`, and `journalctl -u barque-backup` on the masters',
+      ],
+    }),
+    zh: (p) => ({
+      what: '最新的定时备份已过旧',
+      found: `${p.name}，生成于 ${p.hours < 48 ? `${p.hours} 小时` : `${Math.floor(p.hours / 24)} 天`}前`,
+      expected: `每 ${p.interval} 小时一次`,
+      remedies: [
+        { cli: '立即备份：barque backup', window: '立即备份' },
+        '检查 `backup.interval`，并在 master 上查看 `journalctl -u barque-backup`',
+      ],
+    }),
+  }),
+  'backup.scheduled-unknown': kind<{ hosts: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Some masters could not be asked for their scheduled backups, and may have the newest',
+      found: `no answer from ${list(p.hosts)}`,
+      expected: 'an answer from every master: they take turns',
+      remedies: ['Bring these masters back, and try again'],
+    }),
+    zh: (p) => ({
+      what: '未能查询部分 master 上的定时备份，最新的备份可能在其中',
+      found: `${list(p.hosts, '、')} 无应答`,
+      expected: '每台 master 均有应答：备份由各 master 轮流生成',
+      remedies: ['恢复这些 master 后重试'],
+    }),
+  }),
+  'backup.no-room': kind<{ path: string; free: number; needed: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The host has too little space for this',
+      found: `${sizeText(p.free)} free for ${p.path}`,
+      expected: `${sizeText(p.needed)}; nothing was started`,
+      remedies: ['Free space on that file system'],
+    }),
+    zh: (p) => ({
+      what: '主机磁盘空间不足',
+      found: `${p.path} 可用 ${sizeText(p.free)}`,
+      expected: `${sizeText(p.needed)}；尚未开始任何操作`,
+      remedies: ['清理该文件系统的空间'],
+    }),
+  }),
+  'backup.no-room-here': kind<{ path: string; free: number; needed: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'This machine has too little space for the backup',
+      found: `${sizeText(p.free)} free for ${p.path}`,
+      expected: sizeText(p.needed),
+      remedies: ['Free space here', 'Move backups that are not needed any more out of `backups` in the workspace'],
+    }),
+    zh: (p) => ({
+      what: '本机磁盘空间不足，无法保存备份',
+      found: `${p.path} 可用 ${sizeText(p.free)}`,
+      expected: sizeText(p.needed),
+      remedies: ['清理本机空间', '将工作区 `backups` 中不再需要的备份移走'],
+    }),
+  }),
+  'backup.damaged': kind<{ path: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The snapshot is damaged',
+      found: `${p.path} does not match its own hash, or changed during the transfer`,
+      expected: 'a snapshot with the right hash, on the host and here',
+      remedies: ["Back up again; if it happens again, check the host's disk and memory"],
+    }),
+    zh: (p) => ({
+      what: '快照已损坏',
+      found: `${p.path} 与其自带的哈希不符，或传输后内容改变`,
+      expected: '快照在主机和本机上的哈希都正确',
+      remedies: ['重新备份；如果再次出现，请检查该主机的磁盘和内存'],
+    }),
+  }),
+  'backup.required': kind<{ latest: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'This cannot be undone, and no fresh backup can be made first',
+      found: p.latest === '' ? 'the workspace has no backup at all' : `the latest backup in the workspace is ${p.latest}`,
+      expected: 'a backup of etcd as it is now; nothing was changed',
+      remedies: [
+        'Remove what prevents the backup, and try again',
+        {
+          cli: 'Or accept the risk: add --skip-backup to the command',
+          window: 'Or accept the risk, and continue without a backup',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '此操作不可撤销，但目前无法先做备份',
+      found: p.latest === '' ? '工作区中没有任何备份' : `工作区中最新的备份是 ${p.latest}`,
+      expected: 'etcd 当前状态的备份；未做任何更改',
+      remedies: [
+        '排除无法备份的原因后重试',
+        { cli: '或接受风险：在命令后加上 --skip-backup', window: '或接受风险，不备份直接继续' },
+      ],
+    }),
+  }),
+  'backup.skipped': kind<{ latest: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'No backup is made first, as requested',
+      found: p.latest === '' ? 'the workspace has no backup at all' : `the latest backup in the workspace is ${p.latest}`,
+      expected: 'a way back to the present data',
+      remedies: ['Continue only if what was written since is not needed'],
+    }),
+    zh: (p) => ({
+      what: '按要求不先做备份',
+      found: p.latest === '' ? '工作区中没有任何备份' : `工作区中最新的备份是 ${p.latest}`,
+      expected: '可以恢复到当前数据',
+      remedies: ['仅在不需要此后写入的数据时继续'],
+    }),
+  }),
+  'backup.untested': kind<{ name: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The backup was kept, but its test restore has not succeeded',
+      found: `${p.name} has the right hashes; no etcd has served it`,
+      expected: 'a backup that is known to restore',
+      remedies: [
+        'Free disk space and memory on the master, and back up again',
+        {
+          cli: 'To go on with an operation without a tested backup: barque resume --skip-backup',
+          window: 'To go on with an operation without a tested backup, skip the test',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '备份已保留，但试恢复未成功',
+      found: `${p.name} 的哈希正确，但尚未用它启动过 etcd`,
+      expected: '经验证可以恢复的备份',
+      remedies: [
+        '释放 master 的磁盘空间和内存后重新备份',
+        {
+          cli: '如需在没有已验证备份的情况下继续操作：barque resume --skip-backup',
+          window: '如需在没有已验证备份的情况下继续操作，请跳过该验证',
+        },
+      ],
+    }),
+  }),
+  'backup.unreadable': kind<{ path: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The backup could not be read back from the disk of this machine',
+      found: `${p.path} differed from what was written, and was deleted`,
+      expected: 'a file that opens with its key and has the right hash',
+      remedies: ['Check the disk that holds the workspace, and back up again'],
+    }),
+    zh: (p) => ({
+      what: '无法从本机磁盘读回备份',
+      found: `${p.path} 与写入的内容不一致，已删除`,
+      expected: '可用其密钥打开且哈希正确的文件',
+      remedies: ['检查工作区所在的磁盘后重新备份'],
+    }),
+  }),
+};

@@ -1,0 +1,296 @@
+import { probeName } from '../../model/probe-names.ts';
+import { faultName } from '../../plan/resources/fault.ts';
+import { kind, list } from '../../problems/define.ts';
+
+type None = Record<string, never>;
+type OverBudget = { fault: string; probe: string; seconds: number; budget: number };
+
+/** Why a failover drill does not start, or fails. */
+export const drillProblems = {
+  'drill.practice': kind<None>({
+    retry: false,
+    en: () => ({
+      what: 'A practice cluster has no failover drill',
+      found: 'simulated hosts, which have no traffic to measure',
+      expected: 'a cluster on real hosts',
+      remedies: ['To see how Barque handles a lost master, use the exercise of that name'],
+    }),
+    zh: () => ({
+      what: '演练集群无法进行故障切换测试',
+      found: '模拟主机，没有可测量的流量',
+      expected: '真实主机上的集群',
+      remedies: ['如需了解 Barque 如何处理 master 故障，请使用相应的演练场景'],
+    }),
+  }),
+  'drill.no-such-fault': kind<{ faults: readonly string[]; possible: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This cluster cannot have the chosen faults',
+      found: list(p.faults) || 'no fault',
+      expected: `some of ${list(p.possible)}`,
+      remedies: ['Choose among these'],
+    }),
+    zh: (p) => ({
+      what: '所选故障不适用于此集群',
+      found: list(p.faults, '、') || '未选择故障',
+      expected: `${list(p.possible, '、')} 中的一项或多项`,
+      remedies: ['请从中选择'],
+    }),
+  }),
+  'drill.too-few-masters': kind<{ masters: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Not highly available: etcd loses its quorum with any master',
+      found: `${p.masters} master${p.masters === 1 ? '' : 's'}`,
+      expected: 'three or more; no fault was injected',
+      remedies: ['Add masters'],
+    }),
+    zh: (p) => ({
+      what: '不具备高可用：任一 master 故障都会使 etcd 失去多数',
+      found: `${p.masters} 台 master`,
+      expected: '至少三台；未注入任何故障',
+      remedies: ['请添加 master'],
+    }),
+  }),
+  'drill.learner': kind<{ id: string; name: string; voters: number }>({
+    retry: true,
+    en: (p) => ({
+      what: `Not highly available: the etcd member ${p.name || p.id} is only a learner`,
+      found: `${p.voters} members that vote`,
+      expected: 'a voting member on every master; no fault was injected',
+      remedies: [`Resume the run that added it, or promote it once it has caught up: etcdctl member promote ${p.id}`],
+    }),
+    zh: (p) => ({
+      what: `不具备高可用：etcd 成员 ${p.name || p.id} 只是 learner`,
+      found: `${p.voters} 个有投票权的成员`,
+      expected: '每台 master 上都有投票成员；未注入任何故障',
+      remedies: [`请继续添加该成员的运行，或在其追上数据后提升：etcdctl member promote ${p.id}`],
+    }),
+  }),
+  'drill.degraded': kind<None>({
+    retry: true,
+    en: () => ({
+      what: 'The cluster may not stand another fault',
+      found: 'a node, an API server or an etcd member that is unreachable or unhealthy',
+      expected: 'a healthy cluster; no fault was injected',
+      remedies: ["Repair what the cluster's status shows"],
+    }),
+    zh: () => ({
+      what: '集群可能无法再承受故障',
+      found: '有节点、API server 或 etcd 成员无法连接或状态异常',
+      expected: '集群健康；未注入任何故障',
+      remedies: ['请先修复集群状态中显示的问题'],
+    }),
+  }),
+  'drill.dns-on-one-node': kind<{ node: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Not highly available: all DNS pods run on one node',
+      found: `CoreDNS only on ${p.node}`,
+      expected: 'CoreDNS on two nodes or more; no fault was injected',
+      remedies: [
+        'Delete one of the pods, and the scheduler puts the next on another node: kubectl -n kube-system get pods -l k8s-app=kube-dns',
+      ],
+    }),
+    zh: (p) => ({
+      what: '不具备高可用：所有 DNS Pod 都在同一节点上',
+      found: `CoreDNS 只在 ${p.node} 上运行`,
+      expected: 'CoreDNS 分布在至少两个节点上；未注入任何故障',
+      remedies: ['删除其中一个 Pod，调度器会把新 Pod 放到其他节点：kubectl -n kube-system get pods -l k8s-app=kube-dns'],
+    }),
+  }),
+  'drill.pinned-client': kind<{ client: string; master: string }>({
+    retry: true,
+    en: (p) => ({
+      what: `Not highly available: ${p.client} depends on one master`,
+      found: `the address of ${p.master} as the server in its kubeconfig`,
+      expected: "the cluster's endpoint; no fault was injected",
+      remedies: [
+        `Correct the server in ${p.client === 'kubelet' ? '/etc/kubernetes/kubelet.conf' : 'the ConfigMap kube-proxy'}, and restart ${p.client}`,
+      ],
+    }),
+    zh: (p) => ({
+      what: `不具备高可用：${p.client} 依赖单台 master`,
+      found: `其 kubeconfig 中的 server 是 ${p.master} 的地址`,
+      expected: '集群的 API 地址；未注入任何故障',
+      remedies: [
+        `请更正 ${p.client === 'kubelet' ? '/etc/kubernetes/kubelet.conf' : 'ConfigMap kube-proxy'} 中的 server，并重启 ${p.client}`,
+      ],
+    }),
+  }),
+  'drill.fault-active': kind<None>({
+    retry: true,
+    en: () => ({
+      what: 'A fault of an earlier drill has not healed yet',
+      found: '/run/barque/fault',
+      expected: 'one fault at a time',
+      remedies: ['Wait for its timer, or heal it now, as root on the host: sh /run/barque/fault/heal'],
+    }),
+    zh: () => ({
+      what: '上一次测试的故障尚未恢复',
+      found: '/run/barque/fault',
+      expected: '同一时间只有一个故障',
+      remedies: ['请等待定时器，或在该主机上以 root 立即恢复：sh /run/barque/fault/heal'],
+    }),
+  }),
+  'drill.cannot-isolate': kind<None>({
+    retry: false,
+    en: () => ({
+      what: "The host's network cannot be cut safely",
+      found: 'IPsec policies of its own, or no ip xfrm',
+      expected: 'an empty list from: ip xfrm policy list',
+      remedies: ['Choose the other faults, and reboot or unplug a host instead'],
+    }),
+    zh: () => ({
+      what: '无法安全地隔离该主机的网络',
+      found: '主机已有 IPsec 策略，或不支持 ip xfrm',
+      expected: 'ip xfrm policy list 的输出为空',
+      remedies: ['请选择其他故障，并改用重启主机或断电'],
+    }),
+  }),
+  'drill.no-test-image': kind<None>({
+    retry: false,
+    en: () => ({
+      what: 'The test Service and pod-to-pod traffic are not measured',
+      found: 'no busybox image on the host',
+      expected: 'the image that came with the bundle',
+      remedies: ['Import it again from the bundle, or name Services of your own to measure'],
+    }),
+    zh: () => ({
+      what: '不测量测试 Service 和 Pod 间通信',
+      found: '主机上没有 busybox 镜像',
+      expected: '离线包中自带的镜像',
+      remedies: ['请从离线包重新导入，或指定要监测的 Service'],
+    }),
+  }),
+  'drill.probe-failed': kind<{ probe: string }>({
+    retry: true,
+    en: (p) => ({
+      what: `A probe does not work: ${probeName(p.probe, 'en')}`,
+      found: 'requests that fail without any fault, or cannot be sent',
+      expected: 'a working probe, without which a drill shows nothing',
+      remedies: ["The probes go through SSH: set AllowTcpForwarding yes in the node's sshd_config", 'Verify the cluster'],
+    }),
+    zh: (p) => ({
+      what: `探测不可用：${probeName(p.probe, 'zh')}`,
+      found: '没有故障时请求也失败，或无法发出',
+      expected: '探测正常，否则测试没有意义',
+      remedies: ['探测经由 SSH 发出：请在该节点的 sshd_config 中设置 AllowTcpForwarding yes', '请验证集群'],
+    }),
+  }),
+  'drill.not-injected': kind<{ fault: string }>({
+    retry: true,
+    en: (p) => ({
+      what: `The fault was not injected: ${faultName(p.fault, 'en')}`,
+      found: 'no such process, a command that failed, or a host that stayed up',
+      expected: 'a fault that takes effect',
+      remedies: ["Check the cluster's status, and start the drill again"],
+    }),
+    zh: (p) => ({
+      what: `故障未能注入：${faultName(p.fault, 'zh')}`,
+      found: '找不到进程、命令失败，或主机一直在线',
+      expected: '故障生效',
+      remedies: ['请检查集群状态，然后重新测试'],
+    }),
+  }),
+  'drill.split-brain': kind<{ fault: string; holders: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Not highly available: several hosts took the VIP',
+      found: `${faultName(p.fault, 'en')}: the VIP on ${list(p.holders)}`,
+      expected: 'exactly one holder',
+      remedies: [
+        'Allow VRRP (IP protocol 112) between these hosts in both directions. They keep the VIP until they hear each other',
+      ],
+    }),
+    zh: (p) => ({
+      what: '不具备高可用：多台主机同时持有虚拟 IP（脑裂）',
+      found: `${faultName(p.fault, 'zh')}：${list(p.holders, '、')} 都持有虚拟 IP`,
+      expected: '只有一台持有',
+      remedies: ['请在这些主机之间双向放行 VRRP（IP 协议 112）。在互通之前，它们会一直同时持有虚拟 IP'],
+    }),
+  }),
+  'drill.no-vip': kind<{ fault: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Not highly available: no master took over the VIP',
+      found: `${faultName(p.fault, 'en')}: no holder`,
+      expected: 'exactly one holder',
+      remedies: ["Read Keepalived's log on the other masters"],
+    }),
+    zh: (p) => ({
+      what: '不具备高可用：没有 master 接管虚拟 IP',
+      found: `${faultName(p.fault, 'zh')}：无人持有`,
+      expected: '有且只有一台持有',
+      remedies: ['请查看其他 master 上 Keepalived 的日志'],
+    }),
+  }),
+  'drill.no-health-check': kind<{ fault: string; failed: number; sent: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Not highly available: the load balancer keeps using a failed master',
+      found: `${faultName(p.fault, 'en')}: ${p.failed} of ${p.sent} requests failed, until the fault healed`,
+      expected: 'no new connection to a master that is not ready',
+      remedies: ['Give the load balancer a health check: GET /readyz over HTTPS, every second'],
+    }),
+    zh: (p) => ({
+      what: '不具备高可用：负载均衡仍在使用故障的 master',
+      found: `${faultName(p.fault, 'zh')}：${p.sent} 次请求中 ${p.failed} 次失败，持续到故障恢复`,
+      expected: '新连接不再发往未就绪的 master',
+      remedies: ['请为负载均衡配置健康检查：每秒通过 HTTPS 请求 GET /readyz'],
+    }),
+  }),
+  'drill.keeps-failing': kind<{ fault: string; failed: number; sent: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'API requests still failed after the budget was spent',
+      found: `${faultName(p.fault, 'en')}: ${p.failed} of ${p.sent} requests failed or took more than 2 s`,
+      expected: 'masters that carry the load without one of them',
+      remedies: ["Check the remaining masters' CPU load and etcd's disk latency"],
+    }),
+    zh: (p) => ({
+      what: '超过中断上限后，API 请求仍有失败',
+      found: `${faultName(p.fault, 'zh')}：${p.sent} 次请求中 ${p.failed} 次失败或超过 2 秒`,
+      expected: '少一台 master 时仍能承担负载',
+      remedies: ['请检查其余 master 的 CPU 负载和 etcd 的磁盘延迟'],
+    }),
+  }),
+  'drill.stale-connections': kind<OverBudget>({
+    retry: false,
+    en: (p) => ({
+      what: 'Connections to a failed master stay open, and kubelets wait on them',
+      found: `${faultName(p.fault, 'en')}: ${p.seconds} s without an answer on a reused connection`,
+      expected: `${p.budget} s at most`,
+      remedies: [
+        'Have the load balancer close the connections of a backend that is down (HAProxy: on-marked-down shutdown-sessions)',
+      ],
+    }),
+    zh: (p) => ({
+      what: '通往故障 master 的连接未被关闭，kubelet 会一直等待',
+      found: `${faultName(p.fault, 'zh')}：复用连接 ${p.seconds} 秒无应答`,
+      expected: `最多 ${p.budget} 秒`,
+      remedies: ['请让负载均衡在后端失效时关闭其连接（HAProxy：on-marked-down shutdown-sessions）'],
+    }),
+  }),
+  'drill.over-budget': kind<OverBudget>({
+    retry: true,
+    en: (p) => ({
+      what: `An outage exceeded its budget: ${probeName(p.probe, 'en')}`,
+      found: `${faultName(p.fault, 'en')}: ${p.seconds} s without a successful request`,
+      expected: `${p.budget} s at most`,
+      remedies: [
+        'A Service needs replicas on several nodes. For the API, check whether the switches accept gratuitous ARP, and the load of the masters',
+        'If the site accepts this outage, raise the budget under drill in the spec',
+      ],
+    }),
+    zh: (p) => ({
+      what: `中断时间超过上限：${probeName(p.probe, 'zh')}`,
+      found: `${faultName(p.fault, 'zh')}：${p.seconds} 秒内没有成功的请求`,
+      expected: `最多 ${p.budget} 秒`,
+      remedies: [
+        'Service 需要分布在多个节点上的副本。若是 API，请检查交换机是否接受免费 ARP，以及 master 的负载',
+        '如果现场可以接受，请调高配置中 drill 的上限',
+      ],
+    }),
+  }),
+};

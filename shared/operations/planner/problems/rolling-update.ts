@@ -1,0 +1,144 @@
+import { kind, list } from '../../../problems/define.ts';
+import { longerLimits } from '../../../problems/slow-hosts.ts';
+import { unmetWords } from '../../../problems/unmet.ts';
+
+/** Cordons, reboots and rolling updates. */
+export const maintenanceProblems = {
+  'node.cordoned-by-other': kind<{ hostname: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Somebody else has cordoned the node',
+      found: 'an unschedulable node without a label of Barque',
+      expected: 'a node that Barque has cordoned',
+      remedies: [`Find out why it was cordoned. If it may have pods again: kubectl uncordon ${p.hostname}`],
+    }),
+    zh: (p) => ({
+      what: '该节点是由其他人停止调度的',
+      found: '节点不可调度，但没有 Barque 的标签',
+      expected: '由 Barque 停止调度的节点',
+      remedies: [`请先确认停止调度的原因。可以恢复时执行：kubectl uncordon ${p.hostname}`],
+    }),
+  }),
+  'node.stays-cordoned': kind<{ nodes: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Nodes are cordoned already, and stay so after their turn',
+      found: list(p.nodes),
+      expected: 'nodes that take pods: one with a local volume there stays Pending after its eviction, which stops the run',
+      remedies: ['Uncordon them first, unless their pods can run elsewhere'],
+    }),
+    zh: (p) => ({
+      what: '有节点已停止调度，处理完后仍保持该状态',
+      found: list(p.nodes, '、'),
+      expected: '节点可以调度：使用其本地卷的 Pod 被驱逐后会一直 Pending，运行将因此停止',
+      remedies: ['除非其上的 Pod 可以在其他节点运行，否则请先恢复调度'],
+    }),
+  }),
+  'node.workloads-unavailable': kind<{ node: string; amiss: readonly string[]; seconds: number }>({
+    retry: true,
+    en: (p) => ({
+      what: `Workloads that were evicted from ${p.node} are less available than before, so no further node is drained`,
+      found: `after ${p.seconds} s: ${list(p.amiss.map((one) => unmetWords(one, 'en')))}`,
+      expected: 'as many Ready pods as before the drain',
+      remedies: [
+        'Find out why the pods do not start (kubectl describe pod), then resume. They may need a cordoned node, free capacity, or an image that only one node has',
+        'Or skip this step, if these workloads may lose further replicas',
+        longerLimits.en,
+      ],
+    }),
+    zh: (p) => ({
+      what: `从 ${p.node} 驱逐的工作负载尚未恢复到之前的可用程度，因此不再排空其他节点`,
+      found: `${p.seconds} 秒后：${list(
+        p.amiss.map((one) => unmetWords(one, 'zh')),
+        '、',
+      )}`,
+      expected: '就绪的 Pod 数量与排空前相同',
+      remedies: [
+        '用 kubectl describe pod 查看 Pod 无法启动的原因，然后继续。它们可能需要已停止调度的节点、空闲资源，或只存在于某个节点上的镜像',
+        '如果可以接受这些工作负载再失去副本，也可跳过此步骤',
+        longerLimits.zh,
+      ],
+    }),
+  }),
+  'cluster.unready-pods': kind<{ pods: readonly string[]; count: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Pods are not Ready already, and the run will not wait for them',
+      found: `${list(p.pods)}${p.count > p.pods.length ? ` … (${p.count})` : ''}`,
+      expected: 'Ready pods',
+      remedies: ['Repair them first, if their workloads must stay available'],
+    }),
+    zh: (p) => ({
+      what: '有 Pod 目前就未就绪，本次运行不会等待它们',
+      found: `${list(p.pods, '、')}${p.count > p.pods.length ? ` … (${p.count})` : ''}`,
+      expected: 'Pod 均已就绪',
+      remedies: ['如果相应的工作负载必须保持可用，请先修复'],
+    }),
+  }),
+  'node.unavailable': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'A rolling update needs this node',
+      found: 'a node that is unreachable or unhealthy',
+      expected: 'a healthy node that answers over SSH; nothing was changed',
+      remedies: [
+        { cli: 'Start its host, or run `barque repair`', window: 'Start its host, or click Repair' },
+        'If it is lost, remove it from the cluster',
+      ],
+    }),
+    zh: () => ({
+      what: '滚动更新需要此节点',
+      found: '节点无法连接或状态异常',
+      expected: '节点健康且可通过 SSH 连接；未做任何更改',
+      remedies: [
+        { cli: '请为其主机开机，或执行 `barque repair`', window: '请为其主机开机，或点击“修复”' },
+        '若已永久失效，请将其移出集群',
+      ],
+    }),
+  }),
+  'node.not-rebooted': kind<{ seconds: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The host did not reboot',
+      found: `it still answers ${p.seconds} s after systemctl reboot`,
+      expected: 'a host that shuts down',
+      remedies: ['See what delays the shutdown (systemd-inhibit --list, systemctl list-jobs), or reboot it by hand; then resume'],
+    }),
+    zh: (p) => ({
+      what: '主机没有重启',
+      found: `执行 systemctl reboot ${p.seconds} 秒后主机仍有响应`,
+      expected: '主机开始关机',
+      remedies: ['请查看阻止关机的原因（systemd-inhibit --list、systemctl list-jobs），或手动重启，然后继续'],
+    }),
+  }),
+  'cluster.api-outage': kind<{ masters: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The API is unavailable while a master restarts',
+      found: `${p.masters} master${p.masters === 1 ? '' : 's'}`,
+      expected: 'three or more, for a rolling update without an outage',
+      remedies: ['Choose a time at which nobody needs the API. Pods on other nodes keep running'],
+    }),
+    zh: (p) => ({
+      what: 'master 重启期间 API 不可用',
+      found: `${p.masters} 台 master`,
+      expected: '至少三台，滚动更新才不会中断服务',
+      remedies: ['请选择不需要 API 的时间。其他节点上的 Pod 会继续运行'],
+    }),
+  }),
+  'monitor.no-service': kind<{ name: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `The Service ${p.name} cannot be monitored`,
+      found: 'no such Service, or one without a cluster IP or a TCP port',
+      expected: 'namespace/name of a Service that accepts TCP connections',
+      remedies: ['Check the name: kubectl get services --all-namespaces'],
+    }),
+    zh: (p) => ({
+      what: `无法监测 Service ${p.name}`,
+      found: '没有此 Service，或它没有 ClusterIP 或 TCP 端口',
+      expected: '接受 TCP 连接的 Service，写作 命名空间/名称',
+      remedies: ['请核对名称：kubectl get services --all-namespaces'],
+    }),
+  }),
+};

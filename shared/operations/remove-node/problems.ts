@@ -1,0 +1,236 @@
+import { kind, list } from '../../problems/define.ts';
+
+/** What prevents the removal of a node. */
+export const removeNodeProblems = {
+  'leave.unknown': kind<{ node: string; nodes: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This node is not in the cluster',
+      found: p.node,
+      expected: `one of ${list(p.nodes)}`,
+      remedies: ['Use its name in the spec'],
+    }),
+    zh: (p) => ({
+      what: '集群中没有这个节点',
+      found: p.node,
+      expected: `以下之一：${list(p.nodes, '、')}`,
+      remedies: ['请使用配置中的节点名'],
+    }),
+  }),
+  'leave.last-worker': kind<Record<string, never>>({
+    retry: false,
+    isNotice: true,
+    en: () => ({
+      what: 'No worker will be left',
+      found: 'Masters are tainted, so ordinary pods cannot be scheduled on them',
+      expected: 'Evicted pods stay Pending until a worker joins',
+      remedies: ['Add another worker first'],
+    }),
+    zh: () => ({
+      what: '移除后将没有 worker',
+      found: 'master 带有污点，普通 Pod 无法调度到其上',
+      expected: '被驱逐的 Pod 会一直处于 Pending，直到有 worker 加入',
+      remedies: ['请先添加另一台 worker'],
+    }),
+  }),
+  'leave.unreached': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'The host does not answer, so nothing could be cleaned on it',
+      found: 'no connection',
+      expected: 'a reachable host',
+      remedies: [
+        'Start the host again, then remove the node',
+        {
+          cli: 'If it never comes back: barque node remove --gone removes the node without contacting its host',
+          window: 'If it never comes back, remove the node while the page “Nodes” shows it as Unreachable',
+        },
+      ],
+    }),
+    zh: () => ({
+      what: '主机无应答，无法清理',
+      found: '无法连接',
+      expected: '主机可连接',
+      remedies: [
+        '恢复主机后再移除节点',
+        {
+          cli: '如果主机不会再恢复：barque node remove --gone 会在不访问该主机的情况下移除节点',
+          window: '如果主机不会再恢复：在“节点”页面显示其“不可达”时移除该节点',
+        },
+      ],
+    }),
+  }),
+  'leave.answers': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'The host is not gone: it answers, and has its part of the cluster',
+      found: 'a connection, and files of the cluster',
+      expected: 'a host that is lost for good, or a newly installed one',
+      remedies: [
+        {
+          cli: 'To remove the node: barque node remove without --gone. Its pods are moved properly, and its host is cleaned',
+          window: 'To remove the node, check the status again first: its pods are moved properly, and its host is cleaned',
+        },
+        'To replace it: switch the old machine off, or remove the node first',
+      ],
+    }),
+    zh: () => ({
+      what: '主机并未失效：它仍有应答，并保有本集群的文件',
+      found: '可以连接，且有集群文件',
+      expected: '已永久关机的主机，或新安装的主机',
+      remedies: [
+        {
+          cli: '如需移除：去掉 --gone 执行 barque node remove，Pod 会有序迁移，主机也会被清理',
+          window: '如需移除：请先重新查看状态，Pod 会有序迁移，主机也会被清理',
+        },
+        '如需替换：先关闭旧主机，或先移除该节点',
+      ],
+    }),
+  }),
+  'leave.still-ready': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'The node still works for Kubernetes, so its host is not gone',
+      found: 'Ready',
+      expected: 'not Ready, a minute after the host was switched off',
+      remedies: ['Switch the old host off, wait a minute, and try again'],
+    }),
+    zh: () => ({
+      what: 'Kubernetes 中该节点仍在工作，说明主机并未失效',
+      found: '就绪（Ready）',
+      expected: '主机关机一分钟后变为未就绪',
+      remedies: ['关闭旧主机，等待一分钟后重试'],
+    }),
+  }),
+  'leave.comes-back': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'The host will not be cleaned. If it ever starts again, its programs will try to join the cluster',
+      found: 'a host that cannot be reached',
+      expected: 'a host that stays off',
+      remedies: [
+        'Make sure that it is off: if it still runs, two hosts could write to the volumes of its pods',
+        {
+          cli: 'If it comes back, disconnect it from the network and clean it: barque reset --node NAME -f SPEC, with its row in the spec',
+          window:
+            'If it comes back, disconnect it from the network, and reinstall it. Or add its row again: the page “Review changes” then offers to clean it',
+        },
+      ],
+    }),
+    zh: () => ({
+      what: '该主机不会被清理。如果它再次启动，其上的程序会尝试加入集群',
+      found: '无法访问的主机',
+      expected: '主机保持关机',
+      remedies: [
+        '请确认主机已关机：如果它仍在运行，其 Pod 的存储卷可能被同时写入',
+        {
+          cli: '如果主机恢复，请先断开其网络再清理：barque reset --node 节点名 -f 配置（配置中须有该节点）',
+          window: '如果主机恢复，请先断开其网络，重装后再使用；也可重新添加该节点，“审核变更”页面会提供清理按钮',
+        },
+      ],
+    }),
+  }),
+  'leave.successor-unfit': kind<{ nodes: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The new host could not join, so nothing was removed',
+      found: `still in the cluster: ${list(p.nodes)}`,
+      expected: 'a new host that answers and passes the checks, and no unfinished upgrade',
+      remedies: [
+        'Correct what is named above, or choose another host, and replace the node again',
+        {
+          cli: 'Or remove the lost node now (barque node remove --gone), finish any upgrade, and add the host with barque apply',
+          window: 'Or remove the lost node now, finish any upgrade, and add the host then',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '新主机无法加入，因此未移除任何节点',
+      found: `仍在集群中：${list(p.nodes, '、')}`,
+      expected: '新主机可连接且通过预检，并且没有未完成的升级',
+      remedies: [
+        '请解决上述问题或改用其他主机，然后重新替换',
+        {
+          cli: '或先移除失效节点（barque node remove --gone），完成未结束的升级，再用 barque apply 添加主机',
+          window: '或先移除失效节点，完成未结束的升级，再添加主机',
+        },
+      ],
+    }),
+  }),
+  'leave.quorum': kind<{ masters: number; left: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The cluster would lose its control plane',
+      found: `${p.left} of ${p.masters} masters would remain and answer`,
+      expected: 'at least one, and always a quorum of etcd members',
+      remedies: [
+        'Remove one master at a time, while all others answer',
+        'Bring the missing masters back, or add one first',
+        {
+          cli: 'To delete the whole cluster: barque reset --all',
+          window: 'To delete the whole cluster, use “Delete this cluster” on the page “Overview”',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '集群将失去控制平面',
+      found: `${p.masters} 台 master 中只剩 ${p.left} 台可用`,
+      expected: '至少保留一台，且 etcd 始终有多数成员可用',
+      remedies: [
+        '每次只移除一台 master，并确保其他 master 均可用',
+        '先恢复缺失的 master，或先增加一台',
+        { cli: '如需卸载整个集群：barque reset --all', window: '如需卸载整个集群：在“概览”页面点击“卸载集群”' },
+      ],
+    }),
+  }),
+  'leave.balanced': kind<{ balancer: string; address: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Your load balancer may still send requests to this master',
+      found: `${p.balancer} leads to ${p.address}`,
+      expected: 'only remaining masters',
+      remedies: [`Take ${p.address} from the load balancer before you start`],
+    }),
+    zh: (p) => ({
+      what: '您的负载均衡可能仍会把请求转发到这台 master',
+      found: `${p.balancer} 指向 ${p.address}`,
+      expected: '只包含保留的 master',
+      remedies: [`开始之前，请从负载均衡中移除 ${p.address}`],
+    }),
+  }),
+  'leave.not-ready': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'The node is not Ready. Evicted pods stay Terminating until its kubelet confirms their end, and the drain waits for that',
+      found: 'NotReady',
+      expected: 'a kubelet that reports to the API server',
+      remedies: ['Repair the node first. If its host is lost for good, remove it as a lost node'],
+    }),
+    zh: () => ({
+      what: '节点未就绪。在 kubelet 确认之前，被驱逐的 Pod 会一直处于 Terminating 状态，排空也会一直等待',
+      found: 'NotReady',
+      expected: 'kubelet 正常向 API server 上报状态',
+      remedies: ['请先修复节点；若主机已永久失效，请按失效节点移除'],
+    }),
+  }),
+  'leave.query-failed': kind<{ kinds: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'It is not known what a drain of the node would lose',
+      found: `the API server did not list ${list(p.kinds)}`,
+      expected: 'its pods, their disruption budgets and its volumes; nothing was changed',
+      remedies: [
+        {
+          cli: 'Check the API servers with barque status, and try again',
+          window: 'Check the API servers on the page “Overview”, and try again',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '无法确定移除该节点会丢失什么',
+      found: `API server 未能列出 ${list(p.kinds, '、')}`,
+      expected: '该节点的 Pod、PodDisruptionBudget 和存储卷；未做任何更改',
+      remedies: [{ cli: '用 barque status 检查 API server 后重试', window: '在“概览”页面检查 API server 后重试' }],
+    }),
+  }),
+};

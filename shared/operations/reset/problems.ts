@@ -1,0 +1,116 @@
+import { kind, list } from '../../problems/define.ts';
+
+/** What prevents a reset, and what cleaning a host deletes. */
+export const resetProblems = {
+  'reset.member': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'The host is part of a cluster',
+      found: 'a node of the cluster',
+      expected: 'a host that the cluster does not need',
+      remedies: [
+        {
+          cli: 'Remove the node: barque node remove. It moves the pods, and cleans the host',
+          window: 'Remove the node on the page “Nodes”. This moves the pods, and cleans the host',
+        },
+        {
+          cli: 'To delete the whole cluster: barque reset --all',
+          window: 'To delete the whole cluster, use “Delete this cluster” on the page “Overview”',
+        },
+      ],
+    }),
+    zh: () => ({
+      what: '该主机属于集群',
+      found: '集群的节点',
+      expected: '集群不再需要的主机',
+      remedies: [
+        { cli: '移除节点：barque node remove，会迁移 Pod 并清理主机', window: '在“节点”页面移除节点，会迁移 Pod 并清理主机' },
+        { cli: '如需卸载整个集群：barque reset --all', window: '如需卸载整个集群：在“概览”页面点击“卸载集群”' },
+      ],
+    }),
+  }),
+  'reset.not-named': kind<{ typed: string; name: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'All data of the cluster would be deleted, and its name was not confirmed',
+      found: p.typed === '' ? 'no name' : p.typed,
+      expected: p.name,
+      remedies: [
+        {
+          cli: 'Type the cluster’s name exactly, or add --confirm NAME to the command',
+          window: 'Type the cluster’s name exactly',
+        },
+        'Make a backup first: deleted data cannot be recovered',
+      ],
+    }),
+    zh: (p) => ({
+      what: '集群的全部数据将被删除，但未确认集群名称',
+      found: p.typed === '' ? '未输入名称' : p.typed,
+      expected: p.name,
+      remedies: [
+        { cli: '请准确输入集群名称，或在命令后加上 --confirm 名称', window: '请准确输入集群名称' },
+        '请先备份：删除后无法恢复',
+      ],
+    }),
+  }),
+  'reset.unreached': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'The host does not answer and will not be changed',
+      found: 'no connection',
+      expected: 'a reachable host',
+      remedies: ['Start it again, then reset it', 'Or reinstall its system before you use it again'],
+    }),
+    zh: () => ({
+      what: '主机无应答，保持原样',
+      found: '无法连接',
+      expected: '主机可连接',
+      remedies: ['恢复主机后再重置', '或在再次使用前重装系统'],
+    }),
+  }),
+  'reset.not-ours': kind<{ paths: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The host belongs to another cluster, and is not cleaned',
+      found: `no mark of this cluster, and files of another one: ${list(p.paths)}`,
+      expected: 'a host that this workspace has deployed to',
+      remedies: ['Check the address of this node in the spec'],
+    }),
+    zh: (p) => ({
+      what: '该主机属于另一个集群，不会被清理',
+      found: `没有本集群的标记，且有其他集群的文件：${list(p.paths, '、')}`,
+      expected: '由本工作区部署过的主机',
+      remedies: ['请检查配置中该节点的地址'],
+    }),
+  }),
+  'clean.deletes': kind<{ paths: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'These paths will be deleted, with everything below them',
+      found: list(p.paths, ' '),
+      expected: 'only what Barque or Kubernetes made. Its units and CNI plugins go too, and files that it replaced are put back',
+      remedies: ['Move away anything of your own that you have put below these paths'],
+    }),
+    zh: (p) => ({
+      what: '将删除以下路径及其中的全部内容',
+      found: list(p.paths, ' '),
+      expected: '仅限 Barque 或 Kubernetes 创建的内容。其服务单元和 CNI 插件也会删除，被替换的文件会恢复',
+      remedies: ['如果在这些路径下放有您自己的文件，请先移走'],
+    }),
+  }),
+  'clean.keeps-backups': kind<{ path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The scheduled backups stay on the host',
+      found: `they are moved to ${p.path}`,
+      expected: 'snapshots of etcd, which are not encrypted and hold the Secrets of the cluster',
+      remedies: ['Copy them to a safe place or delete them, before the host is used for something else'],
+    }),
+    zh: (p) => ({
+      what: '定时备份会保留在主机上',
+      found: `将移动到 ${p.path}`,
+      expected: '未加密的 etcd 快照，其中包含集群的 Secret',
+      remedies: ['主机另作他用之前，请将其复制到安全位置或删除'],
+    }),
+  }),
+};

@@ -1,0 +1,361 @@
+import { kind, list } from '../../problems/define.ts';
+
+/** What prevents a restore, and its consequences. */
+export const restoreProblems = {
+  'restore.unknown-backup': kind<{ name: string; known: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This backup does not exist in the workspace',
+      found: p.known.length === 0 ? 'no backup at all' : `these: ${list(p.known)}`,
+      expected: `a finished backup named ${p.name}`,
+      remedies: ['Choose an existing backup', 'Put the folder of the backup back into `backups` in the workspace'],
+    }),
+    zh: (p) => ({
+      what: '工作区中没有这个备份',
+      found: p.known.length === 0 ? '没有任何备份' : `现有备份：${list(p.known, '、')}`,
+      expected: `名为 ${p.name} 的完整备份`,
+      remedies: ['指定一个已有的备份', '将该备份的文件夹放回工作区的 `backups` 中'],
+    }),
+  }),
+  'restore.not-named': kind<{ typed: string; name: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Everything written to the cluster since the backup would be lost, and its name was not confirmed',
+      found: p.typed === '' ? 'no name' : p.typed,
+      expected: p.name,
+      remedies: [
+        {
+          cli: 'Type the cluster’s name exactly, or add --confirm NAME to the command',
+          window: 'Type the cluster’s name exactly',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '备份之后进入集群的全部内容将会丢失，但未确认集群名称',
+      found: p.typed === '' ? '未输入名称' : p.typed,
+      expected: p.name,
+      remedies: [{ cli: '请准确输入集群名称，或在命令后加上 --confirm 名称', window: '请准确输入集群名称' }],
+    }),
+  }),
+  'restore.other-cluster': kind<{ found: string; expected: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The backup is of another cluster',
+      found: p.found,
+      expected: p.expected,
+      remedies: ['Take a backup of this cluster', 'Or open the workspace that the backup belongs to'],
+    }),
+    zh: (p) => ({
+      what: '该备份属于另一个集群',
+      found: p.found,
+      expected: p.expected,
+      remedies: ['使用本集群的备份', '或打开该备份所属的工作区'],
+    }),
+  }),
+  'restore.other-settings': kind<{ paths: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The data of this backup does not fit the cluster, which was created anew with other settings',
+      found: `different since the backup: ${list(p.paths)}`,
+      expected: 'the settings that the cluster had at the time of the backup',
+      remedies: ['Reset the hosts, deploy the cluster with the former settings, and restore then', 'Choose a later backup'],
+    }),
+    zh: (p) => ({
+      what: '集群重建时更改了设置，与该备份的数据不匹配',
+      found: `备份之后有变化的设置：${list(p.paths, '、')}`,
+      expected: '与备份时相同的设置',
+      remedies: ['重置主机，按原设置重新部署集群，然后再恢复', '选择更新的备份'],
+    }),
+  }),
+  'restore.newer-version': kind<{ part: string; backup: string; runs: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `The backup has the data of a newer minor version of ${p.part} than the cluster runs`,
+      found: `${p.backup} in the backup`,
+      expected: `the minor version of ${p.runs}`,
+      remedies: ['Choose an earlier backup', 'Or upgrade the cluster first, and restore then'],
+    }),
+    zh: (p) => ({
+      what: `备份中的数据来自比集群更新的 ${p.part} 次版本`,
+      found: `备份是 ${p.backup}`,
+      expected: `与 ${p.runs} 相同的次版本`,
+      remedies: ['请选择更早的备份', '或先升级集群，再恢复'],
+    }),
+  }),
+  'restore.older-version': kind<{ name: string; backup: string; runs: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The backup is from before an upgrade to another minor version, and a restore does not downgrade the cluster',
+      found: `Kubernetes ${p.backup} in the backup`,
+      expected: `the minor version of ${p.runs}`,
+      remedies: [
+        'Choose a backup from after the upgrade',
+        {
+          cli: `To go back, give the bundle of ${p.backup} too: barque restore ${p.name} -b BUNDLE`,
+          window: `To go back to ${p.backup}: delete the cluster, deploy it with the bundle of that version, then restore this backup`,
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '该备份生成于次版本升级之前，而恢复不会降级集群',
+      found: `备份是 Kubernetes ${p.backup}`,
+      expected: `与 ${p.runs} 相同的次版本`,
+      remedies: [
+        '请选择升级之后的备份',
+        {
+          cli: `如需回退，请同时指定 ${p.backup} 的离线包：barque restore ${p.name} -b 离线包`,
+          window: `如需回退到 ${p.backup}：卸载集群，用该版本的离线包重新部署，再恢复此备份`,
+        },
+      ],
+    }),
+  }),
+  'restore.other-bundle': kind<{ backup: string; bundle: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The bundle is of another minor version than the backup',
+      found: `${p.bundle} in the bundle`,
+      expected: `the minor version of ${p.backup}; nothing was changed`,
+      remedies: ['Give the bundle that the cluster had at the time of the backup', 'Or choose the first backup of the upgrade'],
+    }),
+    zh: (p) => ({
+      what: '离线包与备份的次版本不同',
+      found: `离线包是 ${p.bundle}`,
+      expected: `与 ${p.backup} 相同的次版本；未做任何更改`,
+      remedies: ['请指定备份时集群所用的离线包', '或选择该次升级的第一份备份'],
+    }),
+  }),
+  'restore.way-back': kind<{ name: string; version: string }>({
+    retry: false,
+    isNotice: true,
+    en: (p) => ({
+      what: `Going back to ${p.version} takes three runs: a reset of all hosts, a deployment, and the restore of ${p.name}`,
+      found:
+        'All pods are down until the end. What was written to Kubernetes since the backup is lost, and so are images that the bundle does not have',
+      expected: 'The hosts answer, and the bundle and the backup are intact',
+      remedies: [
+        'After an interruption, give the same command again',
+        'Afterwards set kubernetes.version in your own copy of the spec',
+      ],
+    }),
+    zh: (p) => ({
+      what: `回退到 ${p.version} 分三次运行：重置全部主机、重新部署、恢复备份 ${p.name}`,
+      found: '结束之前所有 Pod 都会停止。备份之后写入 Kubernetes 的内容，以及离线包中没有的镜像都会丢失',
+      expected: '各主机均可连接，离线包和备份均完好',
+      remedies: ['中断后再次执行同一命令即可继续', '完成后请修改您自己保存的配置中的 kubernetes.version'],
+    }),
+  }),
+  'restore.keeps-version': kind<{ backup: string; runs: string }>({
+    retry: false,
+    isNotice: true,
+    en: (p) => ({
+      what: 'A restore brings back data, and undoes no upgrade',
+      found: `The backup is of Kubernetes ${p.backup}, and the control plane stays at ${p.runs}`,
+      expected: 'kube-proxy, CoreDNS and the add-ons return to the versions in the backup',
+      remedies: [
+        'Afterwards run the upgrade again with its bundle: it does what is missing',
+        {
+          cli: 'To go back to an earlier minor version instead, add -b with its bundle',
+          window: 'To go back to an earlier minor version instead, see “Upgrade” in the handbook',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '恢复只还原数据，不会撤销升级',
+      found: `备份来自 Kubernetes ${p.backup}，控制平面仍为 ${p.runs}`,
+      expected: 'kube-proxy、CoreDNS 和附加组件将回到备份中的版本',
+      remedies: [
+        '恢复之后，请用升级所用的离线包再次升级，补齐缺少的部分',
+        { cli: '如需回退到之前的次版本，请加 -b 指定该版本的离线包', window: '如需回退到之前的次版本，请参阅手册“升级”一节' },
+      ],
+    }),
+  }),
+  'restore.encrypted': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'The cluster could not read the Secrets in this backup',
+      found: 'they are encrypted, and not every API server is known to use the key now',
+      expected: 'strict hardening, as at the time of the backup',
+      remedies: [
+        'Apply the strict `hardening` first, and restore then',
+        'If the cluster does not work any more: reset the hosts, deploy it with strict hardening, and restore then',
+      ],
+    }),
+    zh: () => ({
+      what: '集群将无法读取该备份中的 Secret',
+      found: '这些 Secret 已加密，而当前无法确认每个 API server 都在使用该密钥',
+      expected: '与备份时相同的严格加固',
+      remedies: ['先应用严格的 `hardening`，然后再恢复', '如果集群已无法工作：重置主机，以严格加固重新部署，然后再恢复'],
+    }),
+  }),
+  'restore.cluster-anew': kind<Record<string, never>>({
+    retry: false,
+    isNotice: true,
+    en: () => ({
+      what: 'The backup is from before the cluster was created anew',
+      found: 'the present cluster has other data',
+      expected: 'the former cluster comes back on the present hosts, and everything in the present one is lost',
+      remedies: ['Continue if the former cluster is lost'],
+    }),
+    zh: () => ({
+      what: '该备份早于集群重建',
+      found: '当前集群中是另一份数据',
+      expected: '原集群将在当前主机上恢复，当前集群中的全部内容会丢失',
+      remedies: ['如果原集群已丢失，请继续'],
+    }),
+  }),
+  'restore.member-missing': kind<{ addresses: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'A master with which this restore began is missing',
+      found: `not reached, or without its certificates: ${list(p.addresses)}`,
+      expected: 'the same masters as at the beginning, because the restored members of etcd expect each other',
+      remedies: ['Start it again, and resume', 'Or begin a new restore with the masters that are there'],
+    }),
+    zh: (p) => ({
+      what: '缺少开始恢复时参与的 master',
+      found: `无法连接，或证书已不存在：${list(p.addresses, '、')}`,
+      expected: '与开始恢复时相同的 master，因为已恢复的 etcd 成员需要彼此连接',
+      remedies: ['恢复该主机后继续', '或用现有的 master 重新开始恢复'],
+    }),
+  }),
+  'restore.no-master': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'There is no master to restore the data to',
+      found: 'every master is missing, or has no trace of the cluster',
+      expected: 'one master with its certificates and its kubelet, with or without the data of etcd',
+      remedies: [
+        'Start one of the masters again',
+        'If a disk is not mounted, mount it',
+        'If all masters are lost: reset the hosts that are left, deploy the cluster again from this workspace, and restore the backup then',
+      ],
+    }),
+    zh: () => ({
+      what: '没有可供恢复数据的 master',
+      found: '所有 master 均无法连接，或已没有集群的任何痕迹',
+      expected: '至少一台 master 保有证书和 kubelet，etcd 数据可以缺失',
+      remedies: [
+        '恢复其中一台 master',
+        '如果是磁盘未挂载，请先挂载',
+        '如果所有 master 均已丢失：先重置剩余主机，再用此工作区重新部署集群，然后恢复备份',
+      ],
+    }),
+  }),
+  'restore.no-etcdutl': kind<{ path: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The master lacks the program that restores etcd',
+      found: `no ${p.path}: the cluster was made by an earlier Barque`,
+      expected: 'etcdutl of the version of etcd that runs; nothing was started',
+      remedies: [`Copy it there: it is in etcd's release archive beside etcdctl, and in the image of etcd`],
+    }),
+    zh: (p) => ({
+      what: 'master 上缺少恢复 etcd 的程序',
+      found: `没有 ${p.path}：集群由较早版本的 Barque 创建`,
+      expected: '与运行中的 etcd 版本一致的 etcdutl；尚未开始任何操作',
+      remedies: ['将其复制到该位置：etcd 发布包中与 etcdctl 在一起，etcd 镜像中也有'],
+    }),
+  }),
+  'restore.no-key': kind<{ name: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The backup cannot be opened',
+      found: `the vault has no key that opens ${p.name}, or the file was changed`,
+      expected: 'the vault that the workspace had when the backup was made, and the file as it was written',
+      remedies: ['Put back `vault.json` from a copy of the workspace', 'Take another backup'],
+    }),
+    zh: (p) => ({
+      what: '无法打开备份',
+      found: `凭据库中没有能打开 ${p.name} 的密钥，或文件已被更改`,
+      expected: '备份时工作区的凭据库，以及未被改动的备份文件',
+      remedies: ['从工作区的副本恢复 `vault.json`', '使用其他备份'],
+    }),
+  }),
+  'restore.goes-back': kind<{
+    made: string;
+    joined: readonly string[];
+    gone: readonly string[];
+    kept: readonly string[];
+  }>({
+    retry: false,
+    isNotice: true,
+    en: (p) => ({
+      what: {
+        cli: `Everything in Kubernetes returns to its state at ${p.made}`,
+        window: 'Everything in Kubernetes returns to its state in the backup',
+      },
+      found:
+        'What was made or changed since is lost, pods that run since are ended, and what was deleted since comes back. What is in volumes stays as it is' +
+        (p.joined.length === 0 ? '' : `; joined since, and registered anew: ${list(p.joined)}`) +
+        (p.gone.length === 0 ? '' : `; removed since, and not brought back: ${list(p.gone)}`),
+      expected: 'The API is away until all members of etcd agree; containers on the nodes run on meanwhile',
+      remedies: [`The data of now is kept on each master, to be removed by hand: ${list(p.kept)}`],
+    }),
+    zh: (p) => ({
+      what: { cli: `Kubernetes 中的全部内容将回到 ${p.made} 的状态`, window: 'Kubernetes 中的全部内容将回到备份时的状态' },
+      found:
+        '此后创建或更改的内容会丢失，此后启动的 Pod 会终止，此后删除的对象会重新出现；存储卷中的数据保持不变' +
+        (p.joined.length === 0 ? '' : `；此后加入并将重新注册的节点：${list(p.joined, '、')}`) +
+        (p.gone.length === 0 ? '' : `；此后移除、不会恢复的节点：${list(p.gone, '、')}`),
+      expected: '在所有 etcd 成员数据一致之前 API 不可用；节点上的容器继续运行',
+      remedies: [`当前数据保留在每台 master 上，确认后请自行删除：${list(p.kept, '、')}`],
+    }),
+  }),
+  'restore.left-out': kind<Record<string, never>>({
+    retry: true,
+    isNotice: true,
+    en: () => ({
+      what: 'This master is skipped',
+      found: 'it was not reached, or has no trace of the cluster any more',
+      expected: 'the others start without it; its old etcd member can never join them',
+      remedies: [
+        'If possible, bring it back first, and start again',
+        'Otherwise keep it off the network until it was replaced or removed: with others that are left out it could go on as the former cluster',
+        'After the restore, replace the skipped masters',
+      ],
+    }),
+    zh: () => ({
+      what: '此 master 不参与恢复',
+      found: '无法连接，或主机上已没有集群的任何痕迹',
+      expected: '其他 master 将在没有它的情况下恢复；它原有的 etcd 成员无法再加入',
+      remedies: [
+        '如果可以恢复该主机，请先恢复再重新开始',
+        '否则在替换或移除它之前请勿将其接入网络：它可能与其他未参与恢复的 master 一起以原集群继续运行',
+        '恢复完成后，替换未参与恢复的 master',
+      ],
+    }),
+  }),
+  'restore.still-running': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'A master that cannot take part in the restore may still be running',
+      found: 'it is Ready, or its etcd member answers or could not be asked',
+      expected: 'masters that take part, or are off: otherwise they go on as a second cluster with other data',
+      remedies: ['Restore SSH access to it, and begin a new restore', 'Or switch it off, wait a minute, and try again'],
+    }),
+    zh: () => ({
+      what: '有一台无法参与恢复的 master 可能仍在运行',
+      found: '其状态为 Ready，或其 etcd 成员有应答，或无法查询',
+      expected: 'master 要么参与恢复，要么已关机；否则它们会以另一份数据作为第二个集群继续运行',
+      remedies: ['恢复其 SSH 连接后重新开始恢复', '或将其关机，等待一分钟后重试'],
+    }),
+  }),
+  'restore.other-key': kind<{ needed: string; found: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The Secrets in this backup are encrypted with another key than the masters have',
+      found: `the fingerprint ${p.found} on the masters`,
+      expected: `the fingerprint ${p.needed}`,
+      remedies: [
+        'Choose a later backup',
+        'Or reset the hosts, deploy with strict hardening from a workspace whose vault is from the time of the backup, and restore then',
+      ],
+    }),
+    zh: (p) => ({
+      what: '该备份中的 Secret 所用的加密密钥与 master 上的不同',
+      found: `master 上的密钥指纹为 ${p.found}`,
+      expected: `指纹 ${p.needed}`,
+      remedies: ['选择更新的备份', '或重置主机，用备份时的凭据库所在的工作区以严格加固重新部署，然后再恢复'],
+    }),
+  }),
+};

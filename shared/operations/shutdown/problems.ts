@@ -1,0 +1,32 @@
+import { kind } from '../../problems/define.ts';
+
+/** Hosts that are unreachable when the cluster is shut down. */
+export const shutdownProblems = {
+  'shut-down.unreached': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'This host was not reached, so nothing is stopped on it',
+      found: 'no connection',
+      expected: 'a host that is off, or reached',
+      remedies: [
+        'If it is off, there is nothing to do',
+        {
+          cli: 'If it is on, connect it and run barque shutdown again, or stop it by hand: see shutdown.en.md in the workspace',
+          window: 'If it is on, connect it and shut down again, or stop it by hand: see shutdown.en.md among the exported files',
+        },
+      ],
+    }),
+    zh: () => ({
+      what: '未能连接此主机，其上的任何内容都不会停止',
+      found: '无法连接',
+      expected: '主机已关机，或可以连接',
+      remedies: [
+        '如果主机已关机，无需处理',
+        {
+          cli: '如果主机仍在运行，请恢复连接后重新执行 barque shutdown，或按工作区中的 shutdown.zh.md 手动停止',
+          window: '如果主机仍在运行，请恢复连接后重新停机，或按导出文件中的 shutdown.zh.md 手动停止',
+        },
+      ],
+    }),
+  }),
+};

@@ -1,0 +1,29 @@
+import { kind } from '../../problems/define.ts';
+
+/** Hosts that are unreachable when the cluster is started. */
+export const startProblems = {
+  'start.unreached': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'This host was not reached, so nothing is started on it',
+      found: 'no connection',
+      expected: 'a host that is on',
+      remedies: [
+        'Switch it on: what it had starts by itself',
+        {
+          cli: 'Then run barque start again, which tests the whole cluster',
+          window: 'Then start the cluster again, which tests all of it',
+        },
+      ],
+    }),
+    zh: () => ({
+      what: '未能连接此主机，不会在其上启动任何内容',
+      found: '无法连接',
+      expected: '主机已开机',
+      remedies: [
+        '为主机开机：其上原有的组件会自动启动',
+        { cli: '然后重新执行 barque start，验证整个集群', window: '然后重新启动集群，验证整个集群' },
+      ],
+    }),
+  }),
+};

@@ -1,0 +1,94 @@
+import type { Words } from '../../model/language.ts';
+import type { WhyNotTried } from '../../model/neighbours.ts';
+import { kind, list } from '../../problems/define.ts';
+
+/** Why a connection was not tried. */
+export const notTriedWords: Readonly<Record<WhyNotTried, Words>> = {
+  firewall: { en: 'the destination’s own firewall is only opened by the deployment', zh: '目的主机自身的防火墙要到部署时才放行' },
+  listens: { en: 'a program listens there, and does not answer test packets', zh: '对方已有程序监听，不会应答测试包' },
+  program: {
+    en: 'the source cannot run bash, ping, or for VRRP and IPIP Perl or Python',
+    zh: '源主机无法运行 bash、ping，或测试 VRRP、IPIP 所需的 Perl 或 Python',
+  },
+  ping: { en: 'not even a small ping is answered', zh: '小包 ping 也没有应答' },
+  time: { en: 'the time ran out', zh: '测试时间已用完' },
+};
+
+/** What does not get from one node to another. */
+export const connections = {
+  'check.connections': kind<{ flow: string; between: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: `${p.flow} does not get from some nodes to others`,
+      found: list(p.between),
+      expected: 'an answer, even if nothing listens there yet',
+      remedies: [
+        {
+          cli: 'Have whoever looks after the network let it through: `barque ports` lists all connections that the cluster needs',
+          window:
+            'Have whoever looks after the network let it through: the page “Cluster settings” lists all connections that the cluster needs',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: `部分节点之间 ${p.flow} 不通`,
+      found: list(p.between, '、'),
+      expected: '有应答，即使对方尚无程序监听',
+      remedies: [
+        {
+          cli: '请网络管理人员放行：`barque ports` 可列出集群所需的全部连接',
+          window: '请网络管理人员放行：“集群配置”页面可列出集群所需的全部连接',
+        },
+      ],
+    }),
+  }),
+  'check.connections-not-tried': kind<{ why: WhyNotTried; flows: readonly string[]; between: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: `Some connections between nodes were not tried: ${notTriedWords[p.why].en}`,
+      found: `${list(p.flows)}: ${list(p.between)}`,
+      expected: 'a network that lets them through; if it does not, that shows only during the deployment',
+      remedies: [
+        'If there is a firewall or a security group between the nodes, have whoever looks after it confirm these connections',
+      ],
+    }),
+    zh: (p) => ({
+      what: `节点之间的部分连接未测试：${notTriedWords[p.why].zh}`,
+      found: `${list(p.flows, '、').replace('name', '主机名')}：${list(p.between, '、')}`,
+      expected: '网络放行这些连接；如未放行，要到部署过程中才会发现',
+      remedies: ['如果节点之间有防火墙或安全组，请其管理人员确认已放行这些连接'],
+    }),
+  }),
+  'check.name-elsewhere': kind<{ between: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'On some nodes the host name of another node resolves to a wrong address',
+      found: list(p.between),
+      expected: 'an address of that node, or none: the deployment adds the names at the end of /etc/hosts',
+      remedies: [
+        'On the node before the arrow, correct the line in /etc/hosts; or the DNS record, if /etc/nsswitch.conf asks DNS first',
+      ],
+    }),
+    zh: (p) => ({
+      what: '部分节点把其他节点的主机名解析到了错误的地址',
+      found: list(p.between, '、'),
+      expected: '解析为该节点的地址，或没有记录：部署时会把主机名追加到 /etc/hosts 末尾',
+      remedies: ['在箭头左侧的节点上更正 /etc/hosts 中的记录；如果 /etc/nsswitch.conf 优先查询 DNS，则更正 DNS 记录'],
+    }),
+  }),
+  'check.large-packets': kind<{ bytes: number; between: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Large packets get lost between some nodes, while small ones arrive',
+      found: `${p.bytes} bytes: ${list(p.between)}`,
+      expected: "packets as large as the NICs' MTU; otherwise connections stall as soon as they carry much",
+      remedies: ['Set an MTU on the nodes that everything between them supports, or correct that of the switches'],
+    }),
+    zh: (p) => ({
+      what: '部分节点之间大包丢失，而小包正常',
+      found: `${p.bytes} 字节：${list(p.between, '、')}`,
+      expected: '可传输与网卡 MTU 相同大小的包；否则连接在数据量大时会停滞',
+      remedies: ['将节点的 MTU 设为中间设备都支持的值，或更正交换机的 MTU'],
+    }),
+  }),
+};

@@ -1,0 +1,102 @@
+import { kind } from '../../problems/define.ts';
+
+export type DirectorNeed = 'ip_vs' | 'tar' | 'nat' | 'systemd';
+
+/** What is wrong with the directors of LVS. */
+export const directors = {
+  'check.director-lacks': kind<{ need: DirectorNeed }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This host cannot be an LVS director',
+      found: {
+        ip_vs: 'its kernel lacks the modules ip_vs and ip_vs_rr',
+        tar: 'it lacks tar or gzip',
+        nat: 'it has neither iptables nor nft',
+        systemd: 'it does not run systemd',
+      }[p.need],
+      expected: 'systemd, IPVS in the kernel, tar, gzip, and iptables or nft',
+      remedies: ["Install what is missing from the system's own media", 'Or choose another host (`directors`)'],
+    }),
+    zh: (p) => ({
+      what: '该主机不能用作 LVS 调度器',
+      found: {
+        ip_vs: '内核缺少 ip_vs 和 ip_vs_rr 模块',
+        tar: '缺少 tar 或 gzip',
+        nat: '既没有 iptables 也没有 nft',
+        systemd: '未运行 systemd',
+      }[p.need],
+      expected: 'systemd、内核支持 IPVS、tar、gzip，以及 iptables 或 nft',
+      remedies: ['从系统安装介质安装缺少的软件', '或改用其他主机（`directors`）'],
+    }),
+  }),
+  'check.director-in-use': kind<{ by: 'kubernetes' | 'ipvs' }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An LVS director needs a host of its own',
+      found: p.by === 'ipvs' ? 'it has virtual services already, which would be deleted' : 'it is a Kubernetes node too',
+      expected: 'a host without Kubernetes and without other IPVS rules',
+      remedies: [
+        'Choose another host (`directors`)',
+        p.by === 'ipvs'
+          ? 'Or add the masters to that LVS yourself, and choose `external` as `endpoint.kind`'
+          : 'A former director can become a node once an apply has removed it',
+      ],
+    }),
+    zh: (p) => ({
+      what: 'LVS 调度器需要独立的主机',
+      found: p.by === 'ipvs' ? '该主机上已有虚拟服务，部署会将其删除' : '该主机同时是 Kubernetes 节点',
+      expected: '没有 Kubernetes、也没有其他 IPVS 规则的主机',
+      remedies: [
+        '改用其他主机（`directors`）',
+        p.by === 'ipvs'
+          ? '或自行将各 master 加入该 LVS，并将 `endpoint.kind` 设为 `external`'
+          : '原调度器需先通过一次应用配置移除，之后才能作为节点加入',
+      ],
+    }),
+  }),
+  'check.director-practice': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'A practice cluster cannot use LVS',
+      found: 'directors, which are not simulated',
+      expected: 'another kind of endpoint',
+      remedies: ['Choose another one (`endpoint.kind`)'],
+    }),
+    zh: () => ({
+      what: '演练集群无法使用 LVS',
+      found: '配置了调度器，而演练不模拟调度器',
+      expected: '其他类型的 API 地址',
+      remedies: ['选择其他类型（`endpoint.kind`）'],
+    }),
+  }),
+  'check.one-director': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'A single LVS director is a single point of failure',
+      found: 'one director',
+      expected: 'two, so that the VIP can move',
+      remedies: ['Add a second host to `directors`, now or later'],
+    }),
+    zh: () => ({
+      what: '单台 LVS 调度器是单点故障',
+      found: '只有一台调度器',
+      expected: '两台，虚拟 IP 才能漂移',
+      remedies: ['现在或之后在 `directors` 中添加第二台主机'],
+    }),
+  }),
+  'check.director-not-cleaned': kind<{ unit: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This director is removed without being cleaned',
+      found: 'it was not reached; if it comes back, it can take the VIP with an outdated list of masters',
+      expected: 'a host that stays off, or no longer runs LVS',
+      remedies: [`When it is back, run there: systemctl disable --now ${p.unit}`],
+    }),
+    zh: (p) => ({
+      what: '该调度器将被移除，但不会被清理',
+      found: '无法连接；它恢复后可能以过时的 master 列表接管虚拟 IP',
+      expected: '该主机保持关机，或不再运行 LVS',
+      remedies: [`恢复后在该主机上执行：systemctl disable --now ${p.unit}`],
+    }),
+  }),
+};

@@ -1,0 +1,111 @@
+import { binarySizeText, sizeText } from '../../model/text/size.ts';
+import { kind } from '../../problems/define.ts';
+
+/** File systems that are too full, or unfit for etcd. */
+export const disks = {
+  'check.space': kind<{ path: string; freeGb: number; expectedGb: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Too little disk space',
+      found: `${p.freeGb} GB free for ${p.path}`,
+      expected: `${p.expectedGb} GB or more: the kubelet ends pods where less than 15 % is free`,
+      remedies: ['Free some space', 'Or store the data on a larger file system (`storage.root`)'],
+    }),
+    zh: (p) => ({
+      what: '磁盘空间不足',
+      found: `${p.path} 可用 ${p.freeGb} GB`,
+      expected: `至少 ${p.expectedGb} GB：可用空间低于 15% 时 kubelet 会驱逐 Pod`,
+      remedies: ['释放磁盘空间', '或将数据放到更大的文件系统（`storage.root`）'],
+    }),
+  }),
+  'check.etcd-quota': kind<{ path: string; free: number; quota: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The disk would be full before etcd reaches its quota',
+      found: `${sizeText(p.free)} free for ${p.path}`,
+      expected: `more than the quota of ${binarySizeText(p.quota)}; a defragmentation needs up to as much again`,
+      remedies: ["Store etcd's data on a larger file system (`storage.etcd`)", 'Or set a smaller `etcd: { quota: … }`'],
+    }),
+    zh: (p) => ({
+      what: 'etcd 达到配额之前，磁盘就会写满',
+      found: `${p.path} 可用 ${sizeText(p.free)}`,
+      expected: `大于配额 ${binarySizeText(p.quota)}；整理碎片时最多还需要同样大小的空间`,
+      remedies: ['将 etcd 数据放到更大的文件系统（`storage.etcd`）', '或设置更小的 `etcd: { quota: … }`'],
+    }),
+  }),
+  'check.etcd-disk': kind<{ path: string; type: string }>({
+    retry: false,
+    en: (p) => ({
+      what: "etcd's data would be on a file system of another machine",
+      found: `${p.path} is on ${p.type}`,
+      expected: 'a disk of the host itself, best an SSD: etcd loses data or its leader if writing is late or not certain',
+      remedies: ["Store etcd's data on a local disk (`storage.etcd`)"],
+    }),
+    zh: (p) => ({
+      what: 'etcd 的数据将位于网络文件系统上',
+      found: `${p.path} 位于 ${p.type}`,
+      expected: '主机的本地磁盘，最好是 SSD：写入延迟或不可靠时，etcd 会丢失数据或频繁换主',
+      remedies: ['将 etcd 数据放到本地磁盘（`storage.etcd`）'],
+    }),
+  }),
+  'check.image-disk': kind<{ path: string; type: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Images would be on a file system of another machine',
+      found: `${p.path} is on ${p.type}`,
+      expected: 'a disk of the host itself: the overlay file system of containers does not work on a network share',
+      remedies: ['Store the data on a local disk (`storage.root`)'],
+    }),
+    zh: (p) => ({
+      what: '镜像将位于网络文件系统上',
+      found: `${p.path} 位于 ${p.type}`,
+      expected: '主机的本地磁盘：容器使用的 overlay 文件系统无法在网络共享上工作',
+      remedies: ['将数据放到本地磁盘（`storage.root`）'],
+    }),
+  }),
+  'check.mount-option': kind<{ path: string; mount: string; option: 'noexec' | 'ro' }>({
+    retry: true,
+    en: (p) => ({
+      what: p.option === 'noexec' ? 'Programs cannot run from this file system' : 'This file system is read-only',
+      found: `${p.path} is on ${p.mount}, which is mounted with ${p.option}`,
+      expected: `a mount without ${p.option}`,
+      remedies: [
+        `Remount ${p.mount} without ${p.option}, and remove the option from /etc/fstab`,
+        `Or mount another file system at ${p.path}`,
+        ...(p.option === 'ro' ? ['If nobody mounted it read-only, look for disk errors in `dmesg`'] : []),
+      ],
+    }),
+    zh: (p) => ({
+      what: p.option === 'noexec' ? '此文件系统不允许运行程序' : '此文件系统为只读',
+      found: `${p.path} 位于 ${p.mount}，挂载选项包含 ${p.option}`,
+      expected: `挂载选项不含 ${p.option}`,
+      remedies: [
+        `去掉 ${p.option} 重新挂载 ${p.mount}，并从 /etc/fstab 中删除该选项`,
+        `或在 ${p.path} 挂载其他文件系统`,
+        ...(p.option === 'ro' ? ['如果并非有意只读挂载，请用 `dmesg` 检查磁盘错误'] : []),
+      ],
+    }),
+  }),
+  'check.file-types': kind<{ path: string; mount: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This file system cannot hold images',
+      found: `${p.path} is on ${p.mount}, an XFS that was made with ftype=0`,
+      expected:
+        'an XFS with ftype=1, or ext4: containers need an overlay file system, which needs the types of files in directories',
+      remedies: [
+        'Store the data on another file system (`storage.root`)',
+        `Or make this one anew, after saving what is on it: \`mkfs.xfs -n ftype=1\` erases all its files`,
+      ],
+    }),
+    zh: (p) => ({
+      what: '此文件系统无法存放镜像',
+      found: `${p.path} 位于 ${p.mount}，该 XFS 创建时使用了 ftype=0`,
+      expected: 'ftype=1 的 XFS 或 ext4：容器使用的 overlay 文件系统要求目录项包含文件类型',
+      remedies: [
+        '将数据放到其他文件系统（`storage.root`）',
+        '或先备份其中的数据，再重新创建该文件系统：`mkfs.xfs -n ftype=1` 会清除全部文件',
+      ],
+    }),
+  }),
+};

@@ -1,0 +1,293 @@
+import { kind, list } from '../../problems/define.ts';
+
+export type MergeType = 'string' | 'boolean' | 'integer' | 'number' | 'duration' | 'arguments' | 'proxy-mode' | 'list' | 'map';
+export type MergeOption = 'flag' | 'gate' | 'locked-gate' | 'admission-plugin';
+
+/** `applied` marks a setting that would be refused if the cluster did not have it already. */
+type Refusable = { path: string; applied?: 'yes' };
+
+const ifApplied = {
+  en: ({ applied }: Refusable) =>
+    applied ? ['This cluster was deployed with it, so it is not refused. Leave it if the setting cannot be changed later'] : [],
+  zh: ({ applied }: Refusable) =>
+    applied ? ['该集群部署时已使用此设置，因此不会被拒绝；如果该设置之后不可更改，请保持不变'] : [],
+};
+
+const quoted = (names: readonly string[]): string[] => names.map((name) => `\`${name}\``);
+
+const options = {
+  en: { flag: 'flag', gate: 'feature gate', 'locked-gate': 'feature gate', 'admission-plugin': 'admission plugin' },
+  zh: { flag: '参数', gate: '特性门控', 'locked-gate': '特性门控', 'admission-plugin': '准入插件' },
+};
+
+const types = {
+  en: {
+    string: 'a string; put a number between quotes',
+    boolean: 'true or false, without quotes',
+    integer: 'a whole number, without quotes',
+    number: 'a number, without quotes',
+    duration: 'a duration with its unit, such as 30s, 5m or 24h',
+    arguments: 'flags without leading dashes, as a map such as { v: "2" } or as a list of name and value',
+    'proxy-mode': 'iptables, ipvs or nftables',
+    list: 'a list',
+    map: 'a map',
+  },
+  zh: {
+    string: '字符串；数字需加引号',
+    boolean: 'true 或 false，不加引号',
+    integer: '整数，不加引号',
+    number: '数字，不加引号',
+    duration: '带单位的时长，例如 30s、5m 或 24h',
+    arguments: '不带前导短横线的参数：映射（如 { v: "2" }），或由 name 和 value 组成的列表',
+    'proxy-mode': 'iptables、ipvs 或 nftables',
+    list: '列表',
+    map: '映射',
+  },
+};
+
+/** What is wrong with the site's own settings. */
+export const merge = {
+  'check.merge-owned': kind<Refusable & { settings: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A site setting overrides what Barque manages',
+      found: p.path,
+      expected: 'Barque’s own value: the bundle, the certificates and later operations depend on it',
+      remedies: [
+        p.settings.length > 0
+          ? `Remove \`${p.path}\`, and use ${list(quoted(p.settings), ' and ')} instead`
+          : `Remove \`${p.path}\`: the value is fixed`,
+        ...ifApplied.en(p),
+      ],
+    }),
+    zh: (p) => ({
+      what: '站点设置覆盖了由 Barque 管理的内容',
+      found: p.path,
+      expected: 'Barque 自己的取值：离线包、证书和之后的操作都依赖于它',
+      remedies: [
+        p.settings.length > 0
+          ? `删除 \`${p.path}\`，改用 ${list(quoted(p.settings), ' 和 ')}`
+          : `删除 \`${p.path}\`：该值是固定的`,
+        ...ifApplied.zh(p),
+      ],
+    }),
+  }),
+  'check.merge-cgroup-driver': kind<Refusable & { other: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The kubelet and containerd are given different cgroup drivers',
+      found: p.path,
+      expected: 'the same driver for both; Barque chooses it for each node’s system',
+      remedies: [`Remove \`${p.path}\``, `Or set \`${p.other}\` to match`, ...ifApplied.en(p)],
+    }),
+    zh: (p) => ({
+      what: 'kubelet 与 containerd 的 cgroup 驱动不一致',
+      found: p.path,
+      expected: '两者使用相同的驱动；Barque 会按各节点的操作系统选择',
+      remedies: [`删除 \`${p.path}\``, `或相应地设置 \`${p.other}\``, ...ifApplied.zh(p)],
+    }),
+  }),
+  'check.merge-removed': kind<Refusable & { kind: MergeOption; name: string; version: string; instead: string }>({
+    retry: false,
+    en: (p) => ({
+      what:
+        p.kind === 'locked-gate'
+          ? `Kubernetes ${p.version} and later lock the feature gate ${p.name} to the other value`
+          : `Kubernetes ${p.version} and later have no ${options.en[p.kind]} ${p.name}`,
+      found: `${p.name} in ${p.path}`,
+      expected: 'only what this version accepts: the component does not start otherwise',
+      remedies: [`Remove ${p.name} from \`${p.path}\`${p.instead && `, and use \`${p.instead}\` instead`}`, ...ifApplied.en(p)],
+    }),
+    zh: (p) => ({
+      what:
+        p.kind === 'locked-gate'
+          ? `Kubernetes ${p.version} 及更高版本已将特性门控 ${p.name} 锁定为另一个值`
+          : `Kubernetes ${p.version} 及更高版本没有${options.zh[p.kind]} ${p.name}`,
+      found: `${p.path} 中的 ${p.name}`,
+      expected: '只使用该版本接受的内容，否则组件无法启动',
+      remedies: [`从 \`${p.path}\` 中删除 ${p.name}${p.instead && `，改用 \`${p.instead}\``}`, ...ifApplied.zh(p)],
+    }),
+  }),
+  'check.merge-foreign-gate': kind<Refusable & { name: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `${p.name} is not a feature gate of kubeadm`,
+      found: `${p.name} in ${p.path}`,
+      expected: 'only kubeadm’s own gates there',
+      remedies: [
+        'Move it to `merge.kubeadm.kubelet.featureGates`, or to `feature-gates` in the `extraArgs` of a component',
+        ...ifApplied.en(p),
+      ],
+    }),
+    zh: (p) => ({
+      what: `${p.name} 不是 kubeadm 的特性门控`,
+      found: `${p.path} 中的 ${p.name}`,
+      expected: '此处只写 kubeadm 自己的特性门控',
+      remedies: ['将其移到 `merge.kubeadm.kubelet.featureGates`，或组件 `extraArgs` 的 `feature-gates` 中', ...ifApplied.zh(p)],
+    }),
+  }),
+  'check.merge-type': kind<Refusable & { type: MergeType }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A site setting has a value of the wrong type',
+      found: p.path,
+      expected: types.en[p.type],
+      remedies: [`Correct \`${p.path}\`: the component cannot read it`, ...ifApplied.en(p)],
+    }),
+    zh: (p) => ({
+      what: '站点设置的取值类型错误',
+      found: p.path,
+      expected: types.zh[p.type],
+      remedies: [`更正 \`${p.path}\`：组件无法读取它`, ...ifApplied.zh(p)],
+    }),
+  }),
+  'check.merge-unknown': kind<{ path: string; kind: MergeOption; name: string; version: string; instead: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `Barque knows no ${options.en[p.kind]} ${p.name} in Kubernetes ${p.version}`,
+      found: `${p.name} in ${p.path}`,
+      expected: 'a name that this component has in this version: it does not start otherwise',
+      remedies: [
+        ...(p.instead ? [`Did you mean \`${p.instead}\`?`] : []),
+        'Look it up in the component’s reference. If this version has it, nothing is to be done',
+      ],
+    }),
+    zh: (p) => ({
+      what: `据 Barque 所知，Kubernetes ${p.version} 没有${options.zh[p.kind]} ${p.name}`,
+      found: `${p.path} 中的 ${p.name}`,
+      expected: '该组件在此版本中存在的名称，否则组件无法启动',
+      remedies: [
+        ...(p.instead ? [`是否应为 \`${p.instead}\`？`] : []),
+        '请查阅该组件的参考文档；如果此版本确有该名称，则无需处理',
+      ],
+    }),
+  }),
+  'check.merge-field': kind<{ path: string; version: string; instead: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `Barque knows no such field in Kubernetes ${p.version}`,
+      found: p.path,
+      expected: 'a field of that configuration: kubeadm ignores any other',
+      remedies: [
+        p.instead
+          ? `Did you mean \`${p.instead}\`?`
+          : 'Check its spelling and indentation in the configuration’s reference for this version',
+      ],
+    }),
+    zh: (p) => ({
+      what: `据 Barque 所知，Kubernetes ${p.version} 没有该字段`,
+      found: p.path,
+      expected: '该配置中存在的字段：kubeadm 会忽略其他字段',
+      remedies: [p.instead ? `是否应为 \`${p.instead}\`？` : '对照此版本的配置参考文档，检查拼写和缩进'],
+    }),
+  }),
+  'check.merge-document': kind<{ path: string; kind: string; instead: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Site settings are below the key of another configuration',
+      found: `a ${p.kind} in ${p.path}`,
+      expected: 'each configuration below its own key: kubeadm ignores the fields of another',
+      remedies: [`Move them to \`${p.instead}\``],
+    }),
+    zh: (p) => ({
+      what: '站点设置写在了另一种配置的键下',
+      found: `${p.path} 中是 ${p.kind}`,
+      expected: '每种配置写在各自的键下：kubeadm 会忽略其他配置的字段',
+      remedies: [`将其移到 \`${p.instead}\``],
+    }),
+  }),
+  'check.merge-containerd': kind<{ path: string; instead: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'containerd does not read this key',
+      found: p.path,
+      expected: 'keys of configuration version 3; guides for containerd 1 have those of version 2',
+      remedies: [
+        p.instead
+          ? `Move it to \`${p.instead}\``
+          : 'Remove it, or look up its place in version 3. Barque sets the sandbox image itself',
+      ],
+    }),
+    zh: (p) => ({
+      what: 'containerd 不会读取该键',
+      found: p.path,
+      expected: '第 3 版配置的键；针对 containerd 1 的教程使用的是第 2 版',
+      remedies: [p.instead ? `将其移到 \`${p.instead}\`` : '删除它，或查阅它在第 3 版中的位置。沙箱镜像由 Barque 自行设置'],
+    }),
+  }),
+  'check.merge-eviction': kind<{ path: string; defaults: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Setting one hard eviction threshold turns the others off',
+      found: `${p.path} lacks ${list(p.defaults)}`,
+      expected: 'all thresholds: without them the kubelet evicts no pod when a disk or the memory fills up',
+      remedies: [
+        `Add the defaults: ${list(quoted(p.defaults))}`,
+        'From Kubernetes 1.33 on, `merge.kubeadm.kubelet.mergeDefaultEvictionSettings: true` keeps them in `evictionHard`',
+      ],
+    }),
+    zh: (p) => ({
+      what: '设置任一硬性驱逐阈值后，其他阈值将被关闭',
+      found: `${p.path} 缺少 ${list(p.defaults, '、')}`,
+      expected: '写明全部阈值：否则磁盘或内存耗尽时 kubelet 不会驱逐 Pod',
+      remedies: [
+        `补上默认值：${list(quoted(p.defaults), '、')}`,
+        '从 Kubernetes 1.33 起，可用 `merge.kubeadm.kubelet.mergeDefaultEvictionSettings: true` 在 `evictionHard` 中保留默认值',
+      ],
+    }),
+  }),
+  'check.merge-serving-certificates': kind<{ path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Somebody must approve the kubelets’ serving certificates, or `kubectl logs` and `exec` fail',
+      found: p.path,
+      expected: 'an approval of each node’s CertificateSigningRequest, at once and before each expiry, usually every year',
+      remedies: [
+        `Remove \`${p.path}\`: Barque issues these certificates`,
+        'Or run an approver, or use `kubectl certificate approve`',
+      ],
+    }),
+    zh: (p) => ({
+      what: 'kubelet 的服务证书需要有人批准，否则 `kubectl logs` 和 `exec` 会失败',
+      found: p.path,
+      expected: '立即批准每个节点的 CertificateSigningRequest，并在每次到期前（通常每年）再次批准',
+      remedies: [`删除 \`${p.path}\`：这些证书由 Barque 签发`, '或部署自动批准程序，或使用 `kubectl certificate approve`'],
+    }),
+  }),
+  'check.merge-max-pods': kind<{ path: string; pods: number; prefix: number; addresses: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A node may be given more pods than it has addresses for',
+      found: `${p.path} is ${p.pods}, and a node’s /${p.prefix} has addresses for ${p.addresses} pods`,
+      expected: 'an address for each pod: the others are scheduled, and never start',
+      remedies: [
+        `Lower it to ${p.addresses} or less`,
+        'Or, before the deployment, give nodes larger networks: `node-cidr-mask-size` in `merge.kubeadm.cluster.controllerManager.extraArgs`',
+      ],
+    }),
+    zh: (p) => ({
+      what: '节点可接收的 Pod 数量超过了它的地址数量',
+      found: `${p.path} 为 ${p.pods}，而节点的 /${p.prefix} 网段只够 ${p.addresses} 个 Pod 使用`,
+      expected: '每个 Pod 都有地址：多出的 Pod 会被调度，但无法启动',
+      remedies: [
+        `将其降到 ${p.addresses} 或以下`,
+        '或在部署前为节点分配更大的网段：`merge.kubeadm.cluster.controllerManager.extraArgs` 中的 `node-cidr-mask-size`',
+      ],
+    }),
+  }),
+  'check.merge-not-mounted': kind<{ path: string; volumes: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A flag names a file that the component’s pod does not mount',
+      found: p.path,
+      expected: 'a volume with the file. The component does not start without a file that it reads, and loses one that it writes',
+      remedies: [`Mount its directory in \`${p.volumes}\`, and put the file on every master`],
+    }),
+    zh: (p) => ({
+      what: '参数指定的文件未挂载到组件的 Pod 中',
+      found: p.path,
+      expected: '包含该文件的卷。缺少要读取的文件时组件无法启动，写入的文件则会丢失',
+      remedies: [`在 \`${p.volumes}\` 中挂载其目录，并将文件放到每台 master 上`],
+    }),
+  }),
+};

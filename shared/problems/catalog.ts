@@ -1,0 +1,80 @@
+import { accessProblems } from './access.ts';
+import { backupProblems } from '../operations/backup/problems.ts';
+import { bundleProblems } from '../bundle/problems/bundle.ts';
+import { certificateProblems } from '../cluster/certificates/problems.ts';
+import { checkProblems } from '../preflight/problems/all.ts';
+import { clusterProblems } from '../cluster/problems/cluster.ts';
+import { membershipProblems } from '../cluster/problems/membership.ts';
+import { doctorProblems } from './doctor.ts';
+import { engineProblems } from './engine.ts';
+import { documentProblems } from './documents.ts';
+import { etcdProblems } from '../cluster/problems/etcd.ts';
+import { clusterHealthProblems } from '../health/problems/cluster.ts';
+import { driftProblems } from '../health/problems/drift.ts';
+import { hostHealthProblems } from '../health/problems/hosts.ts';
+import { importProblems } from '../spec/import/problems.ts';
+import { removeNodeProblems } from '../operations/remove-node/problems.ts';
+import { drillProblems } from '../operations/drill/problems.ts';
+import { maintenanceProblems } from '../operations/planner/problems/rolling-update.ts';
+import { nodeProblems } from './node.ts';
+import { notifyProblems } from './notify.ts';
+import { pkiProblems } from './pki.ts';
+import { shutdownProblems } from '../operations/shutdown/problems.ts';
+import { healthCheckProblems } from '../cluster/problems/health-checks.ts';
+import { recoverProblems } from './recover.ts';
+import { drainProblems } from '../operations/planner/problems/drain.ts';
+import { resetProblems } from '../operations/reset/problems.ts';
+import { restoreProblems } from '../operations/restore/problems.ts';
+import { startProblems } from '../operations/start/problems.ts';
+import { resourceProblems } from './resource.ts';
+import { runProblems } from './run.ts';
+import { rootProblems } from './root.ts';
+import { specProblems } from '../spec/problems/spec.ts';
+import { specValueProblems } from '../spec/problems/values.ts';
+import { sshProblems } from './ssh.ts';
+import { upgradeProblems } from '../operations/upgrade/problems.ts';
+import { vaultProblems } from './vault.ts';
+import { workspaceOwnerProblems } from './workspace-owner.ts';
+import { workspaceProblems } from './workspace.ts';
+
+/** Every kind of problem, by its code. A feature declares its own in its folder, and has a line here. */
+export const catalog = {
+  ...healthCheckProblems,
+  ...clusterHealthProblems,
+  ...hostHealthProblems,
+  ...driftProblems,
+  ...accessProblems,
+  ...backupProblems,
+  ...restoreProblems,
+  ...bundleProblems,
+  ...certificateProblems,
+  ...checkProblems,
+  ...clusterProblems,
+  ...membershipProblems,
+  ...doctorProblems,
+  ...engineProblems,
+  ...documentProblems,
+  ...etcdProblems,
+  ...importProblems,
+  ...removeNodeProblems,
+  ...drainProblems,
+  ...resetProblems,
+  ...maintenanceProblems,
+  ...drillProblems,
+  ...nodeProblems,
+  ...notifyProblems,
+  ...pkiProblems,
+  ...shutdownProblems,
+  ...startProblems,
+  ...recoverProblems,
+  ...resourceProblems,
+  ...runProblems,
+  ...rootProblems,
+  ...specProblems,
+  ...specValueProblems,
+  ...sshProblems,
+  ...upgradeProblems,
+  ...vaultProblems,
+  ...workspaceOwnerProblems,
+  ...workspaceProblems,
+};

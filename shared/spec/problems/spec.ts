@@ -1,0 +1,405 @@
+import type { ArtifactKind } from '../../model/text/pasted.ts';
+import { artifactNames } from '../../problems/artifacts.ts';
+import type { Format } from '../../model/format.ts';
+import { kind } from '../../problems/define.ts';
+import { because } from '../../problems/file-faults.ts';
+import { formatsEn, formatsZh } from '../../problems/formats.ts';
+
+const inPath = (path: string) => (path === '' ? 'the spec' : path);
+const inPathZh = (path: string) => (path === '' ? '配置' : path);
+
+/** Problems with the spec, found before any host is contacted. `path` is such as `nodes[2].address`; `found` is shortened. */
+export const specProblems = {
+  'spec.unreadable': kind<{ path: string; reason: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The spec cannot be read',
+      found: `${p.path}: ${because(p.reason, 'en')}`,
+      expected: 'a file that can be read',
+      remedies: ['Check the path', { cli: 'Create one: barque spec new' }],
+    }),
+    zh: (p) => ({
+      what: '无法读取配置文件',
+      found: `${p.path}：${because(p.reason, 'zh')}`,
+      expected: '可读取的文件',
+      remedies: ['检查路径', { cli: '生成一个：barque spec new' }],
+    }),
+  }),
+  'spec.too-many-nodes': kind<{ path: string; nodes: number; limit: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The spec has too many nodes',
+      found: `${p.path}: ${p.nodes} nodes`,
+      expected: `at most ${p.limit}, the most that Kubernetes supports`,
+      remedies: ['Divide the nodes among several clusters'],
+    }),
+    zh: (p) => ({
+      what: '配置中的节点过多',
+      found: `${p.path}：${p.nodes} 个节点`,
+      expected: `最多 ${p.limit} 个（Kubernetes 支持的上限）`,
+      remedies: ['将节点分到多个集群中'],
+    }),
+  }),
+  'spec.too-large': kind<{ bytes: number; limit: number; what?: 'file' }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The file is too large for a spec',
+      found: `${p.bytes} ${p.what === 'file' ? 'bytes' : 'characters'}`,
+      expected: `at most ${p.limit}`,
+      remedies: ['Check that this is the right file'],
+    }),
+    zh: (p) => ({
+      what: '配置文件过大',
+      found: `${p.bytes} ${p.what === 'file' ? '字节' : '个字符'}`,
+      expected: `最多 ${p.limit} ${p.what === 'file' ? '字节' : '个字符'}`,
+      remedies: ['检查是否选对了文件'],
+    }),
+  }),
+  'spec.syntax': kind<{ line: number; column: number; reason: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The spec is not valid YAML',
+      found: `line ${p.line}, column ${p.column}: ${because(p.reason, 'en')}`,
+      expected: 'one YAML document, without anchors and aliases',
+      remedies: ['Check the indentation, colons and quotes at that line and the one before it'],
+    }),
+    zh: (p) => ({
+      what: '配置文件不是合法的 YAML',
+      found: `第 ${p.line} 行第 ${p.column} 列：${because(p.reason, 'zh')}`,
+      expected: '一个 YAML 文档，不使用锚点和别名',
+      remedies: ['检查该行及上一行的缩进、冒号和引号'],
+    }),
+  }),
+  'spec.character': kind<{ line: number; kind: ArtifactKind; character: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The spec has characters that come from pasting or from an input method',
+      found: `line ${p.line}: ${artifactNames(p.character)[p.kind].en}`,
+      expected: 'YAML only, with ASCII spaces, quotes and punctuation',
+      remedies: [
+        p.kind === 'fence'
+          ? 'Remove the fence and the text around it'
+          : 'Type the line again with the input method off, and save the file as UTF-8',
+      ],
+    }),
+    zh: (p) => ({
+      what: '配置中含有粘贴或输入法带入的字符',
+      found: `第 ${p.line} 行：${artifactNames(p.character)[p.kind].zh}`,
+      expected: '只含 YAML，空格、引号和标点均为半角',
+      remedies: [p.kind === 'fence' ? '删除代码块标记及其外的文字' : '切换到英文输入法重新输入该行，并以 UTF-8 保存'],
+    }),
+  }),
+  'spec.unknown-key': kind<{ path: string; key: string; nearest: string; allowed: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The spec has a key that does not exist',
+      found: `${inPath(p.path)}: ${p.key}`,
+      expected: `one of ${p.allowed.join(', ')}`,
+      remedies: [p.nearest === '' ? 'Remove it, or correct its indentation' : `Did you mean ${p.nearest}?`],
+    }),
+    zh: (p) => ({
+      what: '配置中有不存在的键',
+      found: `${inPathZh(p.path)}：${p.key}`,
+      expected: `以下之一：${p.allowed.join('、')}`,
+      remedies: [p.nearest === '' ? '删除它，或更正其缩进' : `是否应为 ${p.nearest}？`],
+    }),
+  }),
+  'spec.missing': kind<{ path: string; format: Format; allowed: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A required value is missing in the spec',
+      found: `no ${p.path}`,
+      expected: p.allowed.length > 0 ? `one of ${p.allowed.join(', ')}` : formatsEn[p.format],
+      remedies: [{ cli: `Add ${p.path}; \`barque spec example\` prints an example`, window: `Fill in \`${p.path}\`` }],
+    }),
+    zh: (p) => ({
+      what: '配置不完整',
+      found: `缺少 ${p.path}`,
+      expected: p.allowed.length > 0 ? `以下之一：${p.allowed.join('、')}` : formatsZh[p.format],
+      remedies: [{ cli: `补充 ${p.path}；\`barque spec example\` 可打印一份示例配置`, window: `填写 \`${p.path}\`` }],
+    }),
+  }),
+  'spec.value': kind<{ path: string; found: string; format: Format }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A value in the spec is not valid',
+      found: `${inPath(p.path)}: ${p.found}`,
+      expected: formatsEn[p.format],
+      remedies: [`Correct ${inPath(p.path)}`],
+    }),
+    zh: (p) => ({
+      what: '配置中的值不符合要求',
+      found: `${inPathZh(p.path)}：${p.found}`,
+      expected: formatsZh[p.format],
+      remedies: [`更正 ${inPathZh(p.path)}`],
+    }),
+  }),
+  'spec.choice': kind<{ path: string; found: string; allowed: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A value in the spec is not one of the allowed values',
+      found: `${p.path}: ${p.found}`,
+      expected: p.allowed.length === 1 ? p.allowed.join() : `one of ${p.allowed.join(', ')}`,
+      remedies: [`Correct ${p.path}`],
+    }),
+    zh: (p) => ({
+      what: '配置中的值不在可选范围内',
+      found: `${p.path}：${p.found}`,
+      expected: p.allowed.length === 1 ? p.allowed.join() : `以下之一：${p.allowed.join('、')}`,
+      remedies: [`更正 ${p.path}`],
+    }),
+  }),
+  'spec.secret-inline': kind<{ path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The spec seems to contain a secret',
+      found: `${p.path} (its value is not shown)`,
+      expected: 'only names of secrets, because a spec is not protected',
+      remedies: [
+        `Remove ${p.path} from the file, and change the secret if others have seen the file`,
+        {
+          cli: 'Name a secret instead, such as `auth: { kind: password, secret: ssh }`, and give its value when asked or by `--secrets`',
+          window: 'Type the password into its own field: it goes into the vault',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '配置中似乎直接写入了密码或密钥',
+      found: `${p.path}（不显示其值）`,
+      expected: '只写凭据的名称：配置文件可能被任何人读取、复制和保存',
+      remedies: [
+        `从文件中删除 ${p.path}；若他人看过该文件，请更换该凭据`,
+        {
+          cli: '改为引用凭据的名称，例如 `auth: { kind: password, secret: ssh }`，其值在询问时输入，或用 `--secrets` 提供',
+          window: '在密码输入框中输入：会存入凭据库',
+        },
+      ],
+    }),
+  }),
+  'spec.duplicate': kind<{ paths: readonly string[]; value: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Two nodes of the spec have the same value where it must be unique',
+      found: `${p.paths.join(' and ')}: ${p.value}`,
+      expected: 'a different name, host name, SSH address with port, and node IP for every node',
+      remedies: ['Correct one of them, or remove the node that is listed twice'],
+    }),
+    zh: (p) => ({
+      what: '配置中有节点重复',
+      found: `${p.paths.join(' 与 ')}：${p.value}`,
+      expected: '每个节点的名称、主机名、SSH 地址（含端口）和节点 IP 都不相同',
+      remedies: ['更正其中一个，或删除重复的节点'],
+    }),
+  }),
+  'spec.no-master': kind<{ nodes: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The spec has no master',
+      found: `${p.nodes} nodes, none with the role master`,
+      expected: 'at least one node with `roles: [master]`; three for a cluster that survives the loss of one',
+      remedies: ['Add `master` to the roles of three nodes'],
+    }),
+    zh: (p) => ({
+      what: '配置中没有 master',
+      found: `${p.nodes} 个节点，均无 master 角色`,
+      expected: '至少一个节点为 `roles: [master]`；要容忍一台故障需要三个',
+      remedies: ['为三个节点的 roles 加上 `master`'],
+    }),
+  }),
+  'spec.directors': kind<{ path: string; found: number; kind: string; limit: number }>({
+    retry: false,
+    en: (p) => ({
+      what: p.kind === 'lvs' ? 'LVS needs directors' : 'Only LVS has directors',
+      found: `${p.found} in ${p.path}, and the endpoint is ${p.kind}`,
+      expected: p.kind === 'lvs' ? `1 to ${p.limit} hosts that are no nodes; usually two` : 'none',
+      remedies: [
+        p.kind === 'lvs' ? 'List their addresses in `directors`' : 'Remove `directors`, or choose `lvs` as `endpoint.kind`',
+      ],
+    }),
+    zh: (p) => ({
+      what: p.kind === 'lvs' ? 'LVS 需要调度器' : '只有 LVS 使用调度器',
+      found: `${p.path} 中有 ${p.found} 台，API 地址类型为 ${p.kind}`,
+      expected: p.kind === 'lvs' ? `1 到 ${p.limit} 台不属于集群节点的主机，通常 2 台` : '没有调度器',
+      remedies: [p.kind === 'lvs' ? '在 `directors` 中填写它们的地址' : '删除 `directors`，或将 `endpoint.kind` 设为 `lvs`'],
+    }),
+  }),
+  'spec.endpoint-is-node': kind<{ address: string; path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The endpoint has the address of a node',
+      found: `endpoint.address and ${p.path}: ${p.address}`,
+      expected: 'a separate address that survives the loss of any node',
+      remedies: ["Give the endpoint a free address of the masters' network"],
+    }),
+    zh: (p) => ({
+      what: 'API 地址与节点地址相同',
+      found: `endpoint.address 与 ${p.path}：${p.address}`,
+      expected: '独立的地址，任何节点故障后仍然可用',
+      remedies: ['为 API 地址选用 master 所在网段中的一个空闲地址'],
+    }),
+  }),
+  'spec.networks-overlap': kind<{ pods: string; services: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The networks of pods and services overlap',
+      found: `${p.pods} and ${p.services}`,
+      expected: "two networks that overlap neither each other nor your site's networks",
+      remedies: ['Change network.podSubnet or network.serviceSubnet; 10.244.0.0/16 and 10.96.0.0/12 are the defaults'],
+    }),
+    zh: (p) => ({
+      what: 'Pod 网段与 Service 网段重叠',
+      found: `${p.pods} 与 ${p.services}`,
+      expected: '两个互不重叠、也不与现场网络重叠的网段',
+      remedies: ['更改 network.podSubnet 或 network.serviceSubnet；默认值为 10.244.0.0/16 和 10.96.0.0/12'],
+    }),
+  }),
+  'spec.address-in-network': kind<{ path: string; address: string; network: string; cidr: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An address is in a network that the cluster uses internally',
+      found: `${p.path}: ${p.address} in ${p.network} ${p.cidr}`,
+      expected: `an address outside of ${p.cidr}: inside, it could not be reached from the cluster`,
+      remedies: [`Choose another ${p.network}`],
+    }),
+    zh: (p) => ({
+      what: '地址位于集群自用的网段内',
+      found: `${p.path}：${p.address} 位于 ${p.network} ${p.cidr}`,
+      expected: `${p.cidr} 以外的地址；否则集群内部无法访问它`,
+      remedies: [`为 ${p.network} 选用其他网段`],
+    }),
+  }),
+  'spec.pool-taken': kind<{ path: string; range: string; other: string; value: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An address that services would get is in use',
+      found: `${p.path}: ${p.range}; ${p.other}: ${p.value}`,
+      expected: "free addresses in the nodes' network: a service with the address of a node or of the API cuts that off",
+      remedies: [`Choose other addresses in ${p.path}`],
+    }),
+    zh: (p) => ({
+      what: '将分配给服务的地址已被占用',
+      found: `${p.path}：${p.range}；${p.other}：${p.value}`,
+      expected: '节点所在网段中的空闲地址；服务若得到节点或 API 的地址，会使其无法访问',
+      remedies: [`在 ${p.path} 中改用其他地址`],
+    }),
+  }),
+  'spec.network-size': kind<{ path: string; cidr: string; largest: number; smallest: number; why: 'nodes' | 'services' }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A network of the cluster is too small or too large',
+      found: `${p.path}: ${p.cidr}`,
+      expected:
+        p.why === 'nodes'
+          ? `/${p.largest} to /${p.smallest}: every node takes a /24 of it`
+          : `/${p.largest} to /${p.smallest}: the API server takes none larger, and the DNS service has the tenth address`,
+      remedies: [`Correct the prefix length of ${p.path}`],
+    }),
+    zh: (p) => ({
+      what: '集群网段过小或过大',
+      found: `${p.path}：${p.cidr}`,
+      expected:
+        p.why === 'nodes'
+          ? `/${p.largest} 到 /${p.smallest}：每个节点占用一个 /24`
+          : `/${p.largest} 到 /${p.smallest}：API server 不接受更大的网段，DNS 服务使用第十个地址`,
+      remedies: [`更正 ${p.path} 的前缀长度`],
+    }),
+  }),
+  'spec.api-port-in-node-ports': kind<{ port: number; range: string }>({
+    retry: false,
+    en: (p) => ({
+      what: "The API server's port is in the range of NodePorts",
+      found: `port ${p.port}, network.nodePorts ${p.range}`,
+      expected: 'a port outside of this range',
+      remedies: ['Change endpoint.port (6443 is the default) or network.nodePorts'],
+    }),
+    zh: (p) => ({
+      what: 'API server 的端口位于 NodePort 范围内',
+      found: `端口 ${p.port}，network.nodePorts ${p.range}`,
+      expected: '不会分配给任何 Service 的端口',
+      remedies: ['更改 endpoint.port（默认 6443）或 network.nodePorts'],
+    }),
+  }),
+  'spec.label-reserved': kind<{ path: string; label: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A node may not give itself this label',
+      found: `${p.path}: ${p.label}`,
+      expected: 'labels outside of kubernetes.io and k8s.io, or of node.kubernetes.io and kubelet.kubernetes.io',
+      remedies: ['Remove it from the spec and set it afterwards: kubectl label node NODE LABEL=VALUE'],
+    }),
+    zh: (p) => ({
+      what: '节点不能给自己设置该标签',
+      found: `${p.path}：${p.label}`,
+      expected: 'kubernetes.io 与 k8s.io 以外的标签，或 node.kubernetes.io、kubelet.kubernetes.io 下的标签',
+      remedies: ['从配置中删除，部署后再设置：kubectl label node 节点 标签=值'],
+    }),
+  }),
+  'spec.logs-version': kind<{ path: string; version: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This version of Kubernetes cannot store logs in another directory',
+      found: `logs at ${p.path} with ${p.version}`,
+      expected: 'Kubernetes 1.30 or later, or logs at /var/log/pods',
+      remedies: ['Set storage.logs to /var/log/pods'],
+    }),
+    zh: (p) => ({
+      what: '该 Kubernetes 版本不支持更改日志路径',
+      found: `日志路径 ${p.path}，版本 ${p.version}`,
+      expected: 'Kubernetes 1.30 及以上，或日志路径为 /var/log/pods',
+      remedies: ['将 storage.logs 设为 /var/log/pods'],
+    }),
+  }),
+  'spec.algorithm-version': kind<{ algorithm: string; version: string; since: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This version of kubeadm does not support this type of key',
+      found: `certificates.algorithm ${p.algorithm} with Kubernetes ${p.version}`,
+      expected: `Kubernetes ${p.since} or later, so that kubeadm makes the same type of key on the nodes`,
+      remedies: ['Choose rsa-2048, or a later version of Kubernetes'],
+    }),
+    zh: (p) => ({
+      what: '该版本的 kubeadm 不支持此类密钥',
+      found: `certificates.algorithm 为 ${p.algorithm}，Kubernetes 版本为 ${p.version}`,
+      expected: `Kubernetes ${p.since} 及以上，使 kubeadm 在节点上生成的密钥与之相同`,
+      remedies: ['改用 rsa-2048，或使用更高版本的 Kubernetes'],
+    }),
+  }),
+  'spec.auto-renewal': kind<{ path: string; why: 'version' | 'strict' | 'short' }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The masters cannot renew their certificates by themselves',
+      found: {
+        version: 'Kubernetes is older than 1.31',
+        strict: 'strict hardening needs certificates of the kubelets that masters cannot renew',
+        short: 'the certificates are valid for less than 30 days',
+      }[p.why],
+      expected: 'Kubernetes 1.31 or later, no strict hardening, and certificates for 30 days or more',
+      remedies: ['Switch off `certificates.autoRenew`, and renew in time or choose a longer validity'],
+    }),
+    zh: (p) => ({
+      what: 'master 无法自动续期证书',
+      found: {
+        version: 'Kubernetes 版本低于 1.31',
+        strict: '严格加固依赖 kubelet 的证书，而 master 无法为其续期',
+        short: '证书有效期不足 30 天',
+      }[p.why],
+      expected: 'Kubernetes 1.31 及以上，未启用严格加固，且证书有效期不少于 30 天',
+      remedies: ['关闭 `certificates.autoRenew`，改为按时续期或选择更长的有效期'],
+    }),
+  }),
+  'spec.stacked-etcd-path': kind<{ node: string; path: string; others: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'With stacked etcd, all masters must use the same path',
+      found: `${p.node} has ${p.path}, the cluster ${p.others}`,
+      expected: 'the same path on every master, because kubeadm has one setting for the whole cluster',
+      remedies: ['Set storage.etcd for the whole cluster', 'Or use `etcd: { topology: external }`'],
+    }),
+    zh: (p) => ({
+      what: 'etcd 以静态 Pod 运行时，所有 master 的数据目录必须相同',
+      found: `${p.node} 为 ${p.path}，集群为 ${p.others}`,
+      expected: '每台 master 的路径相同，因为 kubeadm 只为整个集群保存一个路径',
+      remedies: ['为整个集群设置 storage.etcd', '或使用 `etcd: { topology: external }`'],
+    }),
+  }),
+};
