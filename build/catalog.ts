@@ -9,7 +9,7 @@ import { checksumIn } from '../electron/engine/bundle/build/program.ts';
 import { digestsData, pinnedDigest } from '../shared/catalog/digests.ts';
 import { components } from '../shared/catalog/downloads.ts';
 import { addOnChoices, networkChoices } from '../shared/components/chosen.ts';
-import { kubeadmImages } from '../shared/catalog/kubeadm-constants.ts';
+import { kubeadmImages } from './kubeadm-constants.ts';
 import { catalogData, type Release } from '../shared/catalog/releases.ts';
 
 const path = join(import.meta.dirname, '../shared/catalog/releases.json');

@@ -1,7 +1,7 @@
 // `npx tsx build/contract-reference.ts` prints the reference of the contract between the interface and the engine.
 import { readdir, readFile } from 'node:fs/promises';
 import { z } from 'zod';
-import { block } from '../electron/cli/command-line/json-reference.ts';
+import { block } from './json-reference.ts';
 import { clusterStatus } from '../shared/cluster/status.ts';
 import { clusterSummary } from '../shared/contract/clusters.ts';
 import { contract } from '../shared/contract/engine-api.ts';

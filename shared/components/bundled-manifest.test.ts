@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { BundleManifest } from '../model/bundle.ts';
 import { practiceManifests } from '../bundle/practice/network-manifests.ts';
 import { ProblemError } from '../problems/problem.ts';
-import { sample } from '../templates/sample.ts';
+import { sample } from '../templates/sample.fixture.ts';
 import { objectsIn } from '../model/text/kubernetes-yaml.ts';
 import { yaml } from '../model/text/yaml.ts';
 import { networkOf, networkSchema } from './chosen.ts';

@@ -6,7 +6,7 @@ import { etcdEnvironment, etcdUnit } from './etcd.ts';
 import { hostLines } from './hosts.ts';
 import { kubeletDropIn, kubeletUnit } from './kubelet.ts';
 import { modulesFile } from './modules.ts';
-import { sample } from './sample.ts';
+import { sample } from './sample.fixture.ts';
 import { sysctlFile } from './sysctl.ts';
 
 const golden = (name: string) => `golden/${name}.golden`;

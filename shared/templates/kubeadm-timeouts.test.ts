@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { withKubeadmTimeouts } from './kubeadm-timeouts.ts';
 import { kubeadmInit, kubeadmJoin } from './kubeadm.ts';
-import { sample } from './sample.ts';
+import { sample } from './sample.fixture.ts';
 import { startupProbePatches } from './startup-probes.ts';
 
 const cluster = sample();

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { clusterSpec } from '../spec/cluster-spec.ts';
 import { clusterDns, ignoredOnRetry, kubeadmInit, kubeadmJoin, kubeletPatch } from './kubeadm.ts';
 import { isObject, type JsonObject } from '../model/merge.ts';
-import { sample } from './sample.ts';
+import { sample } from './sample.fixture.ts';
 
 const golden = (name: string) => `golden/${name}.golden`;
 /** The document of that kind in a stream. */

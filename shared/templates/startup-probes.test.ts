@@ -1,6 +1,6 @@
 import { load } from 'js-yaml';
 import { expect, test } from 'vitest';
-import { sample } from './sample.ts';
+import { sample } from './sample.fixture.ts';
 import { startupProbePatches } from './startup-probes.ts';
 
 test.each([

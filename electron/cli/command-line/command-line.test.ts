@@ -5,7 +5,7 @@ import { given } from '../given.fixture.ts';
 import { completionScript } from './completion.ts';
 import { groups } from './definition.ts';
 import { definitions } from './definitions.ts';
-import { jsonReference } from './json-reference.ts';
+import { jsonReference } from '../../../build/json-reference.ts';
 import { readCommandLine, WrongCall } from './program.ts';
 
 const languages = ['en', 'zh'] as const;

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { hardeningOf } from '../../components/chosen.ts';
 import { shown } from '../../model/content.ts';
 import { etcdEnvironment } from '../../templates/etcd.ts';
-import { sample } from '../../templates/sample.ts';
+import { sample } from '../../templates/sample.fixture.ts';
 import { yaml } from '../../model/text/yaml.ts';
 import { evaluated, type Seen } from './items.ts';
 import { flagsInEnvironment, flagsOf, kubeletConfigurationOf } from './read.ts';

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { holdsSecret, shown } from '../../model/content.ts';
 import { etcdEnvironment } from '../../templates/etcd.ts';
 import { kubeadmInit } from '../../templates/kubeadm.ts';
-import { sample } from '../../templates/sample.ts';
+import { sample } from '../../templates/sample.fixture.ts';
 import { hardeningOf } from '../chosen.ts';
 import * as hardenings from '../hardenings.ts';
 

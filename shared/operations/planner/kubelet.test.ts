@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sample } from '../../templates/sample.ts';
+import { sample } from '../../templates/sample.fixture.ts';
 import { kubeletServing } from './kubelet.ts';
 
 const asked = (kubelet: Record<string, string | number>) => {

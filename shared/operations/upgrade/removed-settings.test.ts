@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonObject } from '../../model/merge.ts';
 import type { Json } from '../../model/scalars.ts';
-import { sample } from '../../templates/sample.ts';
+import { sample } from '../../templates/sample.fixture.ts';
 import { type RemovedSetting, removedSettings } from './removed-settings.ts';
 
 const { spec } = sample();

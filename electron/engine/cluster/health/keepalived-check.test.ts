@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { haproxyFiles } from '../../../../shared/components/endpoint/haproxy.ts';
 import { balancer } from '../../../../shared/components/endpoint/keepalived/haproxy.ts';
 import { type HealthPage, keepalivedCheck } from '../../../../shared/components/endpoint/keepalived/health-check.ts';
-import { sample } from '../../../../shared/templates/sample.ts';
+import { sample } from '../../../../shared/templates/sample.fixture.ts';
 
 type Server = 'api' | 'haproxy';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sample } from '../../../templates/sample.ts';
+import { sample } from '../../../templates/sample.fixture.ts';
 import { haproxyFiles, haproxyPod } from '../haproxy.ts';
 import { balancer, balancerConfiguration } from './haproxy.ts';
 import { keepalivedCheck } from './health-check.ts';

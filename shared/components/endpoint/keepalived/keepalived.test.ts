@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { keepalivedCheck } from './health-check.ts';
 import { keepalivedConfig, keepalivedPod, keepalivedRevision } from './keepalived.ts';
-import { sample } from '../../../templates/sample.ts';
+import { sample } from '../../../templates/sample.fixture.ts';
 
 const golden = (name: string) => `golden/${name}.golden`;
 const image = 'docker.io/barque/keepalived:2.3.4';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { portsOf } from '../../../spec/ports.ts';
 import { outsideUrl } from '../../../spec/resolve.ts';
 import { hostLines } from '../../../templates/hosts.ts';
-import { sample } from '../../../templates/sample.ts';
+import { sample } from '../../../templates/sample.fixture.ts';
 import { haproxyPod } from '../haproxy.ts';
 import { balancer, balancerConfiguration, isReady } from './balancer.ts';
 

@@ -5,7 +5,7 @@ import type { JsonObject } from '../../../model/merge.ts';
 import type { HostFacts } from '../../../model/facts.ts';
 import { planSite } from '../../../operations/planner/plan.ts';
 import { stepId } from '../../../plan/step-draft.ts';
-import { sample } from '../../../templates/sample.ts';
+import { sample } from '../../../templates/sample.fixture.ts';
 import { noTime, ownTime, time } from './definition.ts';
 
 const of = (wanted: JsonObject, name: string) => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { bundleOf } from '../../../../test/fixtures/site.ts';
 import { type Content, holdsSecret, shown } from '../../../model/content.ts';
 import type { JsonObject } from '../../../model/merge.ts';
-import { sample } from '../../../templates/sample.ts';
+import { sample } from '../../../templates/sample.fixture.ts';
 import { registryOf } from '../../chosen.ts';
 import { registryHosts } from './registry-hosts.ts';
 

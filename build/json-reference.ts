@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { problem } from '../../../shared/problems/problem-schema.ts';
-import { runEvent } from '../../../shared/operations/run/event-schema.ts';
-import { jsonLines } from '../json-lines.ts';
-import type { CommandDefinition } from './definition.ts';
+import { problem } from '../shared/problems/problem-schema.ts';
+import { runEvent } from '../shared/operations/run/event-schema.ts';
+import { jsonLines } from '../electron/cli/json-lines.ts';
+import type { CommandDefinition } from '../electron/cli/command-line/definition.ts';
 
 type Shape = z.core.JSONSchema.JSONSchema;
 
