@@ -3,6 +3,7 @@ export const rooms = [
   'shared/model',
   'shared/catalog',
   'shared/plan',
+  'shared/causes',
   'shared/problems',
   'shared/bundle',
   'shared/components',

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Recognised } from '../../shared/problems/causes/recognise.ts';
+import type { Recognised } from '../../shared/causes/recognise.ts';
 import { sentencesFor } from '../../shared/model/sentence.ts';
 import { useLanguage } from '../locales/language.tsx';
 import { Commands } from './copy-button.tsx';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { causesOf } from '../../shared/problems/causes/cause-of.ts';
-import type { Recognised } from '../../shared/problems/causes/recognise.ts';
+import type { causesOf } from '../../shared/problems/cause-of.ts';
+import type { Recognised } from '../../shared/causes/recognise.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 
 let loaded: { readonly causesOf: typeof causesOf } | undefined;
@@ -10,7 +10,7 @@ export function useCauses(problem: Problem): readonly Recognised[] {
   const [explain, setExplain] = useState(loaded);
   useEffect(() => {
     if (explain !== undefined) return;
-    import('../../shared/problems/causes/cause-of.ts').then(
+    import('../../shared/problems/cause-of.ts').then(
       (module) => setExplain((loaded = module)),
       // the server is gone, which has a notice of its own; the problem is shown without a cause
       () => undefined,

@@ -2,7 +2,7 @@ import { controlPlanePods } from '../cluster/control-plane-versions.ts';
 import type { Answer } from '../cluster/health-report.ts';
 import { isServing } from '../cluster/state.ts';
 import { layout } from '../model/layout.ts';
-import { causesIn } from '../problems/causes/recognise.ts';
+import { causesIn } from '../causes/recognise.ts';
 import type { EtcdDamage } from './problems/cluster.ts';
 import { problem } from '../problems/problem.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { adviceDays } from '../cluster/advice.ts';
 import { layout, unitPath } from '../model/layout.ts';
 import { said } from '../model/said.ts';
-import { diagnosticLines } from '../problems/causes/diagnostic-lines.ts';
+import { diagnosticLines } from '../causes/diagnostic-lines.ts';
 import { problem } from '../problems/problem.ts';
 import { type BaselineEntry, settled } from './baseline.ts';
 import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts';

@@ -1,5 +1,5 @@
 import type { CertificateSummary, Project } from '../contract/hand-over.ts';
-import { causesOf } from '../problems/causes/cause-of.ts';
+import { causesOf } from '../problems/cause-of.ts';
 import { explainInWindow, type Problem } from '../problems/problem.ts';
 import { practiceWords } from '../bundle/practice/words.ts';
 import type { Language, Words } from '../model/language.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { knownCauses } from '../../shared/problems/causes/causes.ts';
+import { knownCauses } from '../../shared/causes/causes.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { sentencesFor } from '../../shared/model/sentence.ts';
 import { explain, type ProblemCode, problemCodes } from '../../shared/problems/problem.ts';

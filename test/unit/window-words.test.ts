@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import { describe, expect, test } from 'vitest';
 import { options } from '../../electron/cli/command-line/options.ts';
-import { knownCauses } from '../../shared/problems/causes/causes.ts';
+import { knownCauses } from '../../shared/causes/causes.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { sentencesFor } from '../../shared/model/sentence.ts';
 import { explainInWindow, type Problem, problemCodes } from '../../shared/problems/problem.ts';

@@ -1,5 +1,5 @@
 import { StringDecoder } from 'node:string_decoder';
-import { diagnosticLines } from '../../../shared/problems/causes/diagnostic-lines.ts';
+import { diagnosticLines } from '../../../shared/causes/diagnostic-lines.ts';
 import { printable } from '../../runtime/printable.ts';
 import { cutLine } from '../ssh/evidence.ts';
 

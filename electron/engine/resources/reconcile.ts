@@ -1,4 +1,4 @@
-import { diskFull } from '../../../shared/problems/causes/host/disk-full.ts';
+import { diskFull } from '../../../shared/causes/host.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { nameOf } from '../../../shared/plan/resources/name.ts';

@@ -6,7 +6,7 @@ import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import type { Ask } from '../node/ask.ts';
 import { Deadline } from '../node/deadline.ts';
 import { run, service as startService } from '../node/verbs.ts';
-import { diagnosticLines } from '../../../shared/problems/causes/diagnostic-lines.ts';
+import { diagnosticLines } from '../../../shared/causes/diagnostic-lines.ts';
 import { evidenceOf } from '../ssh/evidence.ts';
 import type { ResourceContext } from './context.ts';
 import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';

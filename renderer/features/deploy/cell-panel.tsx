@@ -1,6 +1,6 @@
 import { Button, CloseButton } from '@mantine/core';
 import { useEffect, useRef, useState } from 'react';
-import { causesOf } from '../../../shared/problems/causes/cause-of.ts';
+import { causesOf } from '../../../shared/problems/cause-of.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { elapsed, stepsOf } from '../../../shared/operations/run/selectors.ts';
 import type { StepState } from '../../../shared/operations/run/state.ts';

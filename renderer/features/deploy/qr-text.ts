@@ -1,4 +1,4 @@
-import { causesOf } from '../../../shared/problems/causes/cause-of.ts';
+import { causesOf } from '../../../shared/problems/cause-of.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { explainInWindow, type Problem } from '../../../shared/problems/problem.ts';
 

@@ -1,4 +1,4 @@
-import { knownCauses } from '../../../shared/problems/causes/causes.ts';
+import { knownCauses } from '../../../shared/causes/causes.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { sentencesFor } from '../../../shared/model/sentence.ts';
 import { explainInWindow, problemCodes } from '../../../shared/problems/problem.ts';

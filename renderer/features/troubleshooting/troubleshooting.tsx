@@ -1,6 +1,6 @@
 import { Textarea } from '@mantine/core';
 import { useDeferredValue, useMemo, useState } from 'react';
-import { causesIn } from '../../../shared/problems/causes/recognise.ts';
+import { causesIn } from '../../../shared/causes/recognise.ts';
 import { Commands } from '../../components/copy-button.tsx';
 import { textIn, wanted } from '../../components/filter.ts';
 import { KnownCause } from '../../components/known-cause.tsx';

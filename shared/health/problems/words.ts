@@ -1,5 +1,5 @@
 import type { Language } from '../../model/language.ts';
-import { causesOf } from '../../problems/causes/cause-of.ts';
+import { causesOf } from '../../problems/cause-of.ts';
 import { explain, type Problem } from '../../problems/problem.ts';
 
 /** The three questions of health, and the words of their answers. */

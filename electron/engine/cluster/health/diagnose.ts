@@ -1,6 +1,6 @@
 import { layout } from '../../../../shared/model/layout.ts';
-import { causesIn } from '../../../../shared/problems/causes/recognise.ts';
-import { diagnosticLines } from '../../../../shared/problems/causes/diagnostic-lines.ts';
+import { causesIn } from '../../../../shared/causes/recognise.ts';
+import { diagnosticLines } from '../../../../shared/causes/diagnostic-lines.ts';
 import {
   currentWarnings,
   nodeReasonsQuery,

@@ -1,0 +1,229 @@
+import type { KnownCause } from './known-cause.ts';
+
+/** The server's certificate does not contain the address that was used. kubernetes/kubernetes#58921, kubernetes/kubeadm#3128. */
+export const certificateForOthers: KnownCause = {
+  id: 'certificate-for-others',
+  of: 'TLS',
+  line: /x509: certificate is valid for .{1,600}, not ([\w.:-]{1,253})/,
+  words: {
+    en: (address = '') => ({
+      what: `The certificate of the server does not name ${address}`,
+      todo: [
+        `If clients are to use ${address}, add it to the names of the certificate (\`extraSans\`) and renew it`,
+        'Otherwise somebody else answers at this address: see who',
+      ],
+    }),
+    zh: (address = '') => ({
+      what: `服务器证书不包含 ${address}`,
+      todo: [`如果客户端需要使用 ${address}，将其加入证书名称（\`extraSans\`）并续期`, '否则是其他服务在此地址应答：请查明'],
+    }),
+  },
+};
+
+/** The certificate is of another authority: files of two clusters have been mixed. kubernetes/kubernetes#48282, labring/sealos#26. */
+export const otherAuthority: KnownCause = {
+  id: 'other-authority',
+  of: 'TLS',
+  line: /x509: certificate signed by unknown authority/,
+  words: {
+    en: () => ({
+      what: 'The certificate is from a CA that the program does not trust',
+      todo: [
+        {
+          cli: 'Compare the certificates on the masters (`barque certs list`): files of an earlier cluster may be left',
+          window: 'Compare the certificates on the masters on the page “Certificates”: files of an earlier cluster may be left',
+        },
+        'If it is that of a registry, name its CA in the settings (`registry.ca`)',
+      ],
+    }),
+    zh: () => ({
+      what: '证书由不受信任的 CA 签发',
+      todo: [
+        {
+          cli: '比较各 master 上的证书（`barque certs list`）：可能残留着先前集群的文件',
+          window: '在“证书”页面比较各 master 上的证书：可能残留着先前集群的文件',
+        },
+        '如果是镜像仓库的证书，在配置中填写其 CA（`registry.ca`）',
+      ],
+    }),
+  },
+};
+
+/** An admission webhook whose own pods do not run blocks every request that it must approve. kubernetes-sigs/kubebuilder#3052. */
+export const webhookUnreachable: KnownCause = {
+  id: 'webhook-unreachable',
+  of: 'Kubernetes',
+  line: /failed calling webhook \\{0,3}"([\w.-]{1,253})\\{0,3}"/,
+  words: {
+    en: (name = '') => ({
+      what: `The admission webhook ${name} does not answer, and nothing is created without it`,
+      todo: ['Start the pods behind it, or remove its webhook configuration until they run'],
+    }),
+    zh: (name = '') => ({
+      what: `准入 webhook ${name} 无应答，导致无法创建对象`,
+      todo: ['启动其背后的 Pod，或在其恢复前删除该 webhook 配置'],
+    }),
+  },
+};
+
+/** No node has as much processor time or memory left as a pod asks for (kube-scheduler). */
+export const noRoomForPod: KnownCause = {
+  id: 'no-room-for-pod',
+  of: 'Kubernetes',
+  line: /nodes are available: .{0,200}?\d{1,5} Insufficient ([\w.\/-]{0,63}\w)/,
+  words: {
+    en: (resource = '') => ({
+      what: `No node has enough ${resource} left for a pod`,
+      todo: ['Add a node or make one larger', 'Or remove pods that are not needed'],
+    }),
+    zh: (resource = '') => ({
+      what: `没有节点有足够的 ${resource} 运行 Pod`,
+      todo: ['增加节点或提高节点配置', '或移除不需要的 Pod'],
+    }),
+  },
+};
+
+export const storageClassMissing: KnownCause = {
+  id: 'storage-class-missing',
+  of: 'Kubernetes',
+  line: /storageclass(?:es)?\.storage\.k8s\.io \\?"([\w.-]{1,253})\\?" not found/,
+  words: {
+    en: (name = '') => ({
+      what: `A PersistentVolumeClaim asks for the StorageClass ${name}, which the cluster does not have`,
+      todo: ['Name a StorageClass of the cluster in the application’s values, or create this one'],
+    }),
+    zh: (name = '') => ({
+      what: `PersistentVolumeClaim 请求的 StorageClass ${name} 在集群中不存在`,
+      todo: ['在应用的 values 中改用集群已有的 StorageClass，或创建该 StorageClass'],
+    }),
+  },
+};
+
+/** A cluster of kubeadm has no StorageClass, and most charts expect a default one. */
+export const claimUnbound: KnownCause = {
+  id: 'claim-unbound',
+  of: 'Kubernetes',
+  line: /pod has unbound (?:immediate )?PersistentVolumeClaims|PersistentVolumeClaim is not bound|no persistent volumes available for this claim|didn't find available persistent volumes to bind/,
+  words: {
+    en: () => ({
+      what: 'A pod waits: its PersistentVolumeClaim has no volume',
+      todo: [
+        'Give the cluster a default StorageClass: add `local-path` or `nfs` to `applications`',
+        'If it has one, the events of the claim say why it gets no volume: `kubectl describe pvc --all-namespaces`',
+      ],
+    }),
+    zh: () => ({
+      what: 'Pod 在等待：其 PersistentVolumeClaim 没有绑定卷',
+      todo: [
+        '为集群提供默认 StorageClass：在 `applications` 中添加 `local-path` 或 `nfs`',
+        '如果已有默认 StorageClass，请在申领的事件中查看原因：`kubectl describe pvc --all-namespaces`',
+      ],
+    }),
+  },
+};
+
+/** A container ends again and again. The reason is in its own log. coredns/coredns#3662. */
+export const containerCrashes: KnownCause = {
+  id: 'container-crashes',
+  of: 'kubelet',
+  line: /restarting failed container=([\w.-]{1,63}) pod=(\w[\w.-]{0,252})_/,
+  words: {
+    en: (container = '', pod = '') => ({
+      what: `The container ${container} ends again and again`,
+      todo: [`Look at what it printed last, in the log of the pod ${pod}`],
+    }),
+    zh: (container = '', pod = '') => ({ what: `容器 ${container} 反复退出`, todo: [`在 Pod ${pod} 的日志中查看其最后的输出`] }),
+  },
+  commands: (...[, pod = '']) => [`tail -n 30 /var/log/pods/*_${pod}_*/*/*.log`],
+};
+
+/** Pods wait for a node that is Ready. Since 1.34 the scheduler no longer names the taints. kubernetes-sigs/kubespray#9989. */
+export const noNodeForPod: KnownCause = {
+  id: 'no-node-for-pod',
+  of: 'Kubernetes',
+  line: /untolerated taint \{node\.kubernetes\.io\/(not-ready|unreachable|disk-pressure|memory-pressure|network-unavailable)|nodes are available: \d{1,5} node\(s\) had untolerated taint\(s\)\./,
+  words: {
+    en: (taint = '') => ({
+      what: `Pods wait: no node takes them${taint && ` (${taint})`}`,
+      todo: [
+        {
+          cli: 'See why the nodes are not Ready: `barque status`',
+          window: 'See on the page “Nodes” why the nodes are not Ready',
+        },
+      ],
+    }),
+    zh: (taint = '') => ({
+      what: `Pod 在等待：没有节点可接收${taint && `（${taint}）`}`,
+      todo: [{ cli: '查看节点未就绪的原因：`barque status`', window: '在“节点”页面查看节点未就绪的原因' }],
+    }),
+  },
+};
+
+/** There is no route to an address: the host is off, or a firewall rejects the packets. etcd-io/etcd#10897. */
+export const noWayToHost: KnownCause = {
+  id: 'no-way-to-host',
+  of: 'TCP',
+  // not a proxy's address
+  line: /^(?!.*(?:proxyconnect|socks connect)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): connect: no route to host)/,
+  words: {
+    en: (address = '', port = '') => ({
+      what: `${address} is not reached on port ${port}: it is off, or a firewall rejects it`,
+      todo: [`See whether ${address} runs`, `Let the hosts reach each other on port ${port}; firewalld answers in just this way`],
+    }),
+    zh: (address = '', port = '') => ({
+      what: `无法访问 ${address} 的端口 ${port}：主机关机，或被防火墙拒绝`,
+      todo: [`检查 ${address} 是否在运行`, `允许主机之间访问端口 ${port}；firewalld 的拒绝正是这种表现`],
+    }),
+  },
+  commands: () => ['systemctl status firewalld', 'firewall-cmd --list-all'],
+};
+
+/** An address does not answer at all, for example because a firewall drops the packets. kubernetes/website#46015. */
+export const hostSilent: KnownCause = {
+  id: 'host-silent',
+  of: 'TCP',
+  // not a proxy's address
+  line: /^(?!.*(?:proxyconnect|socks connect)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): i\/o timeout)/,
+  words: {
+    en: (address = '', port = '') => ({
+      what: `${address} does not answer on port ${port}: a firewall drops it, or it is off`,
+      todo: [`Let the hosts reach each other on port ${port}`],
+    }),
+    zh: (address = '', port = '') => ({
+      what: `${address} 的端口 ${port} 无应答：被防火墙丢弃，或主机关机`,
+      todo: [`允许主机之间访问端口 ${port}`],
+    }),
+  },
+};
+
+/** A host answers, but no program listens on the port. microsoft/pai#5648. */
+export const nothingListens: KnownCause = {
+  id: 'nothing-listens',
+  of: 'TCP',
+  // neither a proxy's address nor kubeadm's own check of a component
+  line: /^(?!.*(?:proxyconnect|socks connect|check failed at)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): connect: connection refused)/,
+  words: {
+    en: (address = '', port = '') => ({
+      what: `Nothing runs at ${address}, port ${port}`,
+      todo: ['See why the program that belongs there does not: 6443 is the API, 2379 etcd, 10248 the kubelet'],
+    }),
+    zh: (address = '', port = '') => ({
+      what: `${address} 的端口 ${port} 上没有程序在运行`,
+      todo: ['查明本应在此运行的程序为何未运行：6443 是 API，2379 是 etcd，10248 是 kubelet'],
+    }),
+  },
+};
+
+/** Something did not answer in time. Another line may say what. etcd-io/etcd#12368. */
+export const noAnswerInTime: KnownCause = {
+  id: 'no-answer-in-time',
+  of: 'TCP',
+  line: /context deadline exceeded|Client\.Timeout exceeded/,
+  words: {
+    en: () => ({
+      what: 'An answer did not come in time',
+      todo: ['Look in the lines before it for what was asked, and whether that runs and is reached'],
+    }),
+    zh: () => ({ what: '未能及时收到应答', todo: ['在其之前的输出中查看请求的对象，以及它是否在运行、能否访问'] }),
+  },
+};

@@ -1,0 +1,217 @@
+import type { KnownCause } from './known-cause.ts';
+
+/**
+ * containerd runs without the CRI plugin, which Kubernetes needs. containerd/containerd#4581 and #8139,
+ * kubernetes/kubernetes#131164.
+ */
+export const criOff: KnownCause = {
+  id: 'cri-off',
+  of: 'containerd',
+  line: /unknown service runtime\.v1(?:alpha2)?\.(?:RuntimeService|ImageService)/,
+  words: {
+    en: () => ({
+      what: 'containerd runs without its Kubernetes plugin (CRI)',
+      todo: [
+        'Look in the log of containerd for why `io.containerd.grpc.v1.cri` was not loaded',
+        'Where another containerd of the host answers: take `cri` out of `disabled_plugins` in `/etc/containerd/config.toml`',
+      ],
+    }),
+    zh: () => ({
+      what: 'containerd 未加载 Kubernetes 插件（CRI）',
+      todo: [
+        '在 containerd 日志中查找 `io.containerd.grpc.v1.cri` 未加载的原因',
+        '如果应答的是主机上的另一个 containerd：从 `/etc/containerd/config.toml` 的 `disabled_plugins` 中去掉 `cri`',
+      ],
+    }),
+  },
+  commands: () => ['journalctl --unit barque-containerd --grep cri --lines 20 --no-pager'],
+};
+
+/** An XFS file system that was created with ftype=0 cannot store images. moby/moby#36039 and #10294. */
+export const diskWithoutTypes: KnownCause = {
+  id: 'disk-without-types',
+  of: 'containerd',
+  line: /does not support d_type|upper fs needs to support d_type/,
+  words: {
+    en: () => ({
+      what: 'The file system below containerd was made without `ftype=1` and cannot hold images',
+      todo: [
+        'Put the data on another file system (`storage.root`)',
+        'Or make this one anew: `mkfs.xfs -n ftype=1`; all that is on it is lost',
+      ],
+    }),
+    zh: () => ({
+      what: 'containerd 所在的文件系统创建时未启用 `ftype=1`，无法存放镜像',
+      todo: ['将数据放到其他文件系统（`storage.root`）', '或重新创建该文件系统：`mkfs.xfs -n ftype=1`，其上的所有数据会丢失'],
+    }),
+  },
+  commands: () => ['findmnt --target /var/lib/barque/containerd', 'xfs_info /var/lib/barque/containerd | grep ftype'],
+};
+
+/** containerd uses systemd's cgroups and the kubelet does not. containerd/containerd#4857, kubernetes-sigs/kubespray#8122. */
+export const cgroupPath: KnownCause = {
+  id: 'cgroup-path',
+  of: 'runc',
+  line: /expected cgroupsPath to be of format/,
+  words: {
+    en: () => ({
+      what: 'containerd and the kubelet use different cgroup drivers',
+      todo: ['Set `cgroupDriver: systemd` in `/var/lib/kubelet/config.yaml`, and find out who changed it'],
+    }),
+    zh: () => ({
+      what: 'containerd 与 kubelet 使用的 cgroup 驱动不同',
+      todo: ['在 `/var/lib/kubelet/config.yaml` 中设置 `cgroupDriver: systemd`，并查明是谁修改了它'],
+    }),
+  },
+  commands: () => ['grep cgroupDriver /var/lib/kubelet/config.yaml'],
+};
+
+/** runc needs a newer libseccomp than the host has. opencontainers/runc#3413, easzlab/kubeasz#1181. */
+export const seccompOld: KnownCause = {
+  id: 'seccomp-old',
+  of: 'runc',
+  line: /undefined symbol: seccomp_\w{1,40}|runc did not terminate successfully: exit status 127|error while loading shared libraries: libseccomp/,
+  words: {
+    en: () => ({
+      what: 'The libseccomp of the host is too old for runc, or missing',
+      todo: ['Install libseccomp 2.5 or newer', 'Or choose a bundle with a statically linked runc'],
+    }),
+    zh: () => ({
+      what: '主机的 libseccomp 版本过低或缺失，runc 无法运行',
+      todo: ['安装 libseccomp 2.5 或更高版本', '或选用包含静态链接 runc 的离线包'],
+    }),
+  },
+};
+
+/** containerd's database is damaged, for example by a power cut. containerd/containerd#9929, #3347 and #7247. */
+export const containerdDataDamaged: KnownCause = {
+  id: 'containerd-data-damaged',
+  of: 'containerd',
+  line: /panic: (?:invalid page type|invalid freelist page|freepages: failed to get all reachable pages|assertion failed: Page expected to be)|failed to recover state: failed to (?:reserve|get metadata|load|add)/,
+  words: {
+    en: () => ({
+      what: 'A database was damaged, most likely by a loss of power',
+      todo: [
+        'If it is that of containerd: stop `barque-containerd`, move `/var/lib/barque/containerd` (or your `storage.containerd`) away, and resume the run, which brings the images again',
+        'If it is that of etcd: remove this master from the cluster and let it join again, while the others are healthy',
+      ],
+    }),
+    zh: () => ({
+      what: '数据库已损坏，很可能是断电所致',
+      todo: [
+        '如果是 containerd 的数据库：停止 `barque-containerd`，移走 `/var/lib/barque/containerd`（或您设置的 `storage.containerd`），然后继续运行，镜像会重新导入',
+        '如果是 etcd 的数据库：在其他成员健康时，将此 master 从集群移除，再重新加入',
+      ],
+    }),
+  },
+};
+
+/** The registry uses HTTP, but containerd is configured for HTTPS. containerd/containerd#4938. */
+export const registryPlainHttp: KnownCause = {
+  id: 'registry-plain-http',
+  of: 'containerd',
+  line: /server gave HTTP response to HTTPS client/,
+  words: {
+    en: () => ({
+      what: 'The registry answers without TLS',
+      todo: ['Say so in the settings (`registry.plainHttp`), or give the registry a certificate'],
+    }),
+    zh: () => ({ what: '镜像仓库未使用 TLS', todo: ['在配置中注明（`registry.plainHttp`），或为镜像仓库配置证书'] }),
+  },
+};
+
+/** The registry has no such image, or this login may not pull it (containerd prints the same message for both). */
+export const registryRefuses: KnownCause = {
+  id: 'registry-refuses',
+  of: 'containerd',
+  line: /pull access denied|insufficient_scope: authorization failed|failed to authorize: .{0,300}401 Unauthorized/,
+  words: {
+    en: () => ({
+      what: 'The registry does not give the image: it has none of that name, or refuses the login',
+      todo: [
+        'See whether the image is in the registry, in the project that the settings name (`registry.project`)',
+        'See whether the login may read there (`registry.login`)',
+      ],
+    }),
+    zh: () => ({
+      what: '镜像仓库拒绝提供镜像：没有该镜像，或登录被拒绝',
+      todo: [
+        '检查镜像是否在仓库中、是否位于配置所写的项目（`registry.project`）',
+        '检查该账号是否有读取权限（`registry.login`）',
+      ],
+    }),
+  },
+};
+
+/**
+ * The pause image is not on the host, and cannot be pulled without internet. kubernetes/website#46015, kubernetes/kubeadm#2801.
+ */
+export const sandboxImageMissing: KnownCause = {
+  id: 'sandbox-image-missing',
+  of: 'containerd',
+  line: /failed to get sandbox image \\{0,3}"([\w.:\/@-]{1,200})/,
+  words: {
+    en: (image = '') => ({
+      what: `The image ${image} is not on the host`,
+      todo: ['Resume the run: it brings missing images again', 'If it happens again, see what removes images from the host'],
+    }),
+    zh: (image = '') => ({
+      what: `主机上没有镜像 ${image}`,
+      todo: ['继续运行：会重新导入缺少的镜像', '如果再次发生，查明是什么删除了主机上的镜像'],
+    }),
+  },
+};
+
+/** An image is not on the node and cannot be pulled. enix/kube-image-keeper#60 shows the lines. */
+export const imageMissing: KnownCause = {
+  id: 'image-missing',
+  of: 'kubelet',
+  line: /(?:Back-off pulling image|[Ff]ailed to pull (?:and unpack )?image|Container image) \\{0,3}"([\w.:\/@-]{1,200})\\{0,3}"(?!.{0,40}already present)/,
+  words: {
+    en: (image = '') => ({
+      what: `The image ${image} is not on the node and cannot be pulled`,
+      todo: [
+        {
+          cli: 'See whether the bundle has it (`barque doctor`), and resume the run, which brings missing images again',
+          window: 'See whether the bundle has it, and resume the run, which brings missing images again',
+        },
+        'If it comes from a registry, see whether the node reaches that',
+      ],
+    }),
+    zh: (image = '') => ({
+      what: `节点上没有镜像 ${image}，也无法拉取`,
+      todo: [
+        {
+          cli: '检查离线包中是否包含它（`barque doctor`），然后继续运行，会重新导入缺少的镜像',
+          window: '检查离线包中是否包含它，然后继续运行，会重新导入缺少的镜像',
+        },
+        '如果来自镜像仓库，检查节点能否访问该仓库',
+      ],
+    }),
+  },
+};
+
+/** containerd does not run, or a program asks at the wrong place. kubernetes/kubeadm#1495. */
+export const runtimeSilent: KnownCause = {
+  id: 'runtime-silent',
+  of: 'containerd',
+  // every kubelet's cAdvisor tries the sockets of all runtimes
+  line: /^(?!.*(?:container factory)).*?(?:dial unix (\/[\w.\/-]{1,200}containerd\.sock): connect: (?:no such file or directory|connection refused))/,
+  words: {
+    en: (socket = '') => ({
+      what: `containerd does not answer at ${socket}`,
+      todo: [
+        'See in its log why it does not run',
+        'If it runs, the program asks at the wrong place: that of Barque is at `/run/barque/containerd/containerd.sock`',
+      ],
+    }),
+    zh: (socket = '') => ({
+      what: `containerd 在 ${socket} 无应答`,
+      todo: [
+        '在其日志中查明未运行的原因',
+        '如果它在运行，则访问了错误的路径：Barque 的位于 `/run/barque/containerd/containerd.sock`',
+      ],
+    }),
+  },
+  commands: () => ['journalctl --unit barque-containerd --lines 50 --no-pager'],
+};

@@ -1,0 +1,69 @@
+import type { KnownCause } from './known-cause.ts';
+
+/** Another group in the same network uses the same virtual router ID. acassen/keepalived#2444 and #1515. */
+export const routerIdTaken: KnownCause = {
+  id: 'router-id-taken',
+  of: 'Keepalived',
+  line: /ip address associated with VRID (\d{1,3}) not present in MASTER advert/,
+  words: {
+    en: (id = '') => ({
+      what: `Others in this network use the virtual router ID ${id} too`,
+      todo: [
+        'Have the others in this network use another ID: the cluster keeps its own from the time when its first master is made',
+        {
+          cli: 'If there is no data in the cluster yet, delete it (`barque reset --all`), choose another `endpoint.virtualRouterId`, one that nobody in this network has, and deploy again',
+          window:
+            'If there is no data in the cluster yet, delete it, choose another `endpoint.virtualRouterId`, one that nobody in this network has, and deploy again',
+        },
+      ],
+    }),
+    zh: (id = '') => ({
+      what: `此网络中还有其他设备使用虚拟路由器 ID ${id}`,
+      todo: [
+        '让此网络中的其他设备改用别的 ID：从创建第一台 master 起，集群的 ID 就不能再更改',
+        {
+          cli: '如果集群中还没有数据，也可以卸载集群（`barque reset --all`），另选一个此网络中无人使用的 `endpoint.virtualRouterId`，然后重新部署',
+          window: '如果集群中还没有数据，也可以卸载集群，另选一个此网络中无人使用的 `endpoint.virtualRouterId`，然后重新部署',
+        },
+      ],
+    }),
+  },
+  commands: () => ['tcpdump -n -c 5 vrrp'],
+};
+
+/**
+ * The NIC for the VIP does not exist, for example after it was renamed. acassen/keepalived#1036 and #963.
+ */
+export const nicMissing: KnownCause = {
+  id: 'card-missing',
+  of: 'Keepalived',
+  line: /interface ([\w.@:-]{1,32}) for vrrp_instance \S{1,64} doesn't exist|Cant find interface ([\w.@:-]{1,32}) for vrrp_instance/,
+  words: {
+    en: (nic = '') => ({
+      what: `The NIC ${nic} does not exist on the host`,
+      todo: ['If the NIC was renamed, check the hosts again and resume the run: the configuration follows'],
+    }),
+    zh: (nic = '') => ({ what: `主机上不存在网卡 ${nic}`, todo: ['如果网卡改了名，请重新检查主机并继续运行：配置会随之更新'] }),
+  },
+  commands: () => ['ip -brief link'],
+};
+
+/** HAProxy cannot listen on its configured address or port. haproxytech/helm-charts#263. */
+export const balancerCannotListen: KnownCause = {
+  id: 'balancer-cannot-listen',
+  of: 'HAProxy',
+  line: /cannot bind socket(?: \([\w ]{1,40}\) for)? \[([\d.:]{3,40})\]/,
+  words: {
+    en: (where = '') => ({
+      what: `HAProxy cannot listen on ${where}`,
+      todo: [
+        'See whether another program has the port, and whether the host may listen on an address that it does not hold (`net.ipv4.ip_nonlocal_bind`)',
+      ],
+    }),
+    zh: (where = '') => ({
+      what: `HAProxy 无法监听 ${where}`,
+      todo: ['检查端口是否被其他程序占用，以及主机能否监听不属于自己的地址（`net.ipv4.ip_nonlocal_bind`）'],
+    }),
+  },
+  commands: () => ['ss --listening --tcp --processes --numeric', 'sysctl net.ipv4.ip_nonlocal_bind'],
+};

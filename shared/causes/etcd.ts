@@ -1,0 +1,245 @@
+import type { KnownCause } from './known-cause.ts';
+
+/**
+ * The database has reached its quota. It accepts no writes until it was compacted and the alarm was disarmed. etcd-io/etcd#11309,
+ * kubernetes/kops#4005.
+ */
+export const etcdFull: KnownCause = {
+  id: 'etcd-full',
+  of: 'etcd',
+  line: /mvcc: database space exceeded|etcdserver: no space\b|alarm:NOSPACE/,
+  words: {
+    en: () => ({
+      what: 'The database of etcd has reached its limit and refuses writes',
+      todo: [
+        { cli: 'Defragment etcd: barque etcd defrag', window: 'Defragment etcd on the page “Overview”' },
+        'Find out what fills it: often events, or objects that an operator makes without end',
+      ],
+    }),
+    zh: () => ({
+      what: 'etcd 数据库已达到上限，拒绝写入',
+      todo: [
+        { cli: '整理 etcd 碎片：barque etcd defrag', window: '在“概览”页面整理 etcd 碎片' },
+        '查明是什么写满了它：常见原因是事件，或某个 operator 不断创建的对象',
+      ],
+    }),
+  },
+  commands: () => ['du -sh /var/lib/etcd'],
+};
+
+/** The write-ahead log or the database is damaged, mostly by a power cut or a full disk. etcd-io/etcd#11220, #11488, #10722. */
+export const etcdDataDamaged: KnownCause = {
+  id: 'etcd-data-damaged',
+  of: 'etcd',
+  line: /wal(?:pb)?: crc mismatch|wal: file not found|recovering backend from snapshot error|failed to (?:read|repair) WAL|read wal error .{0,200}cannot be repaired|wal: max entry size limit exceeded|failed to recover v3 backend from snapshot|(?:tocommit\(|state\.commit )\d{1,20}\)? is out of range|failed to open database.{0,300}(?:invalid database|checksum error|version mismatch|file size too small)|freepages: failed to get all reachable pages|panic: (?:invalid freelist page|invalid page type|assertion failed: Page expected to be)/,
+  words: {
+    en: () => ({
+      what: 'The data of this etcd member is damaged',
+      todo: [
+        {
+          cli: 'While the other members are healthy: run `barque repair`, which rebuilds this one from them',
+          window: 'While the other members are healthy: choose “Repair”, which rebuilds this one from them',
+        },
+        'If quorum is lost for good: restore a snapshot. Do not empty the data of more than one member',
+      ],
+    }),
+    zh: () => ({
+      what: '此 etcd 成员的数据已损坏',
+      todo: [
+        {
+          cli: '如果其他成员健康：执行 `barque repair`，从其他成员重建此成员',
+          window: '如果其他成员健康：选择“修复”，从其他成员重建此成员',
+        },
+        '如果多数成员已丢失：从快照恢复。不要清空一个以上成员的数据',
+      ],
+    }),
+  },
+};
+
+/** A member of the cluster starts without its data. cozystack/etcd-operator#98, etcd-io/etcd#2780. */
+export const etcdDataGone: KnownCause = {
+  id: 'etcd-data-gone',
+  of: 'etcd',
+  line: /member ([0-9a-f]{1,16}) has already been bootstrapped/,
+  words: {
+    en: () => ({
+      what: 'This etcd member has lost its data, and the cluster still knows it',
+      todo: [
+        'If its disk was only not mounted: mount it and resume the run',
+        {
+          cli: 'Otherwise run `barque repair`, which rebuilds the member from the others',
+          window: 'Otherwise choose “Repair”, which rebuilds the member from the others',
+        },
+      ],
+    }),
+    zh: () => ({
+      what: '此 etcd 成员的数据已丢失，而集群仍记得它',
+      todo: [
+        '如果只是磁盘未挂载：挂载后继续运行',
+        { cli: '否则执行 `barque repair`，从其他成员重建此成员', window: '否则选择“修复”，从其他成员重建此成员' },
+      ],
+    }),
+  },
+  commands: () => ['findmnt --target /var/lib/etcd', 'ls -la /var/lib/etcd'],
+};
+
+/** Members of two clusters speak to each other. etcd-io/etcd#13453 and #6998. */
+export const etcdOtherCluster: KnownCause = {
+  id: 'etcd-other-cluster',
+  of: 'etcd',
+  line: /cluster ID mismatch/,
+  words: {
+    en: () => ({
+      what: 'Members of two different etcd clusters speak to each other',
+      todo: [
+        {
+          cli: 'One of the masters has data of another cluster: compare `barque status` of each',
+          window: 'One of the masters has data of another cluster: see the page “Overview”',
+        },
+        'Do not empty anything before it is certain which cluster is in use',
+      ],
+    }),
+    zh: () => ({
+      what: '两个不同 etcd 集群的成员正在互相通信',
+      todo: [
+        {
+          cli: '某台 master 上有其他集群的数据：用 `barque status` 逐台比较',
+          window: '某台 master 上有其他集群的数据：请在“概览”页面查看',
+        },
+        '在确定哪个集群正在使用之前，不要清空任何数据',
+      ],
+    }),
+  },
+};
+
+/** A member was told of other members than the cluster has. etcd-io/etcd#10002, apecloud/kubeblocks#9941. */
+export const etcdMembersDiffer: KnownCause = {
+  id: 'etcd-members-differ',
+  of: 'etcd',
+  line: /error validating peerURLs|member count is unequal/,
+  words: {
+    en: () => ({
+      what: 'This etcd member was told of other members than the cluster has',
+      todo: [
+        {
+          cli: 'See which members the cluster lists (`barque status`); remove those that no longer exist',
+          window: 'See which members the cluster lists on the page “Overview”; remove those that no longer exist',
+        },
+        'Then resume the run: it tells the member anew',
+      ],
+    }),
+    zh: () => ({
+      what: '此 etcd 成员所知的成员列表与集群不符',
+      todo: [
+        {
+          cli: '查看集群列出的成员（`barque status`），移除已不存在的成员',
+          window: '在“概览”页面查看成员，移除已不存在的成员',
+        },
+        '然后继续运行：会重新告知该成员',
+      ],
+    }),
+  },
+};
+
+/** A member that was removed cannot come back with its old data. k3s-io/k3s#13498, etcd-io/etcd#10828. */
+export const etcdMemberRemoved: KnownCause = {
+  id: 'etcd-member-removed',
+  of: 'etcd',
+  line: /the member has been permanently removed from the cluster/,
+  words: {
+    en: () => ({
+      what: 'This master was removed from etcd, and its old data is still there',
+      todo: ['Remove the master from the cluster in full, so that its data goes, and let it join again'],
+    }),
+    zh: () => ({
+      what: '此 master 已从 etcd 移除，但旧数据仍在',
+      todo: ['将该 master 从集群中彻底移除（包括其数据），再重新加入'],
+    }),
+  },
+};
+
+/** An older etcd cannot open the data of a newer one. kubernetes/kubernetes#54027. */
+export const etcdOlder: KnownCause = {
+  id: 'etcd-older',
+  of: 'etcd',
+  line: /cluster cannot be downgraded|invalid downgrade/,
+  words: {
+    en: () => ({
+      what: 'This etcd is older than the one that wrote the data',
+      todo: ['Choose a bundle whose etcd is as new as that of the cluster'],
+    }),
+    zh: () => ({ what: '此 etcd 的版本低于写入数据的版本', todo: ['选用 etcd 版本不低于集群现有版本的离线包'] }),
+  },
+};
+
+/** A peer or client refuses the certificate that this member shows. etcd-io/etcd#11770. */
+export const etcdCertificateRefused: KnownCause = {
+  id: 'etcd-certificate-refused',
+  of: 'etcd',
+  // any web server says it of clients that it does not trust, and of any port scanner
+  line: /^(?!.*http: TLS handshake error).*(?:rejected connection.{1,300}|(?:etcd|:23(?:79|80)|authentication handshake failed).{0,600}remote error: )tls: (?:bad certificate|unknown certificate authority)/,
+  words: {
+    en: () => ({
+      what: 'Members of etcd refuse each other’s certificates',
+      todo: [
+        {
+          cli: 'Compare the certificates of the masters (`barque certs list`): all are to be of one authority and name the present addresses',
+          window:
+            'Compare the certificates of the masters on the page “Certificates”: all are to be of one CA and name the present addresses',
+        },
+        'See whether the clocks of the masters agree',
+      ],
+    }),
+    zh: () => ({
+      what: 'etcd 成员之间互相拒绝证书',
+      todo: [
+        {
+          cli: '比较各 master 的证书（`barque certs list`）：应由同一 CA 签发，并包含当前地址',
+          window: '在“证书”页面比较各 master 的证书：应由同一 CA 签发，并包含当前地址',
+        },
+        '检查各 master 的时钟是否一致',
+      ],
+    }),
+  },
+};
+
+/** The disk is too slow for etcd, so the leader changes again and again. etcd-io/etcd#7312 and #13169. */
+export const etcdSlowDisk: KnownCause = {
+  id: 'etcd-slow-disk',
+  of: 'etcd',
+  line: /leader failed to send out heartbeat on time|failed to send out heartbeat on time|slow fdatasync/,
+  words: {
+    en: () => ({
+      what: 'The disk of etcd is too slow',
+      todo: [
+        'Put etcd on a disk of its own, best an SSD; writes are to take less than 10 ms',
+        'See what else keeps the disk busy',
+      ],
+    }),
+    zh: () => ({
+      what: 'etcd 的磁盘过慢',
+      todo: ['将 etcd 放到独立磁盘上，最好是 SSD；写入应在 10 毫秒内完成', '查看还有什么在占用磁盘'],
+    }),
+  },
+  commands: () => ['iostat -x 1 5'],
+};
+
+/** Too few members are available for a majority. k3s-io/k3s#7428. */
+export const etcdNoQuorum: KnownCause = {
+  id: 'etcd-no-quorum',
+  of: 'etcd',
+  line: /etcdserver: (?:no leader|unhealthy cluster|re-configuration failed due to not enough started members)|raft: no leader/,
+  words: {
+    en: () => ({
+      what: 'etcd has no quorum',
+      todo: [
+        'Start the masters that are away, and see that they reach each other on port 2380',
+        'Do not empty the data of any member',
+      ],
+    }),
+    zh: () => ({
+      what: 'etcd 多数成员不可用',
+      todo: ['启动失联的 master，并确认它们能通过 2380 端口互相访问', '不要清空任何成员的数据'],
+    }),
+  },
+};

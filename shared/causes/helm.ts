@@ -1,0 +1,39 @@
+import type { KnownCause } from './known-cause.ts';
+
+/** Helm was cut off in the middle, for example by a power cut, and lets nobody touch the release. helm/helm#8987. */
+export const releasePending: KnownCause = {
+  id: 'release-pending',
+  of: 'Helm',
+  line: /another operation \(install\/upgrade\/rollback\) is in progress/,
+  words: {
+    en: () => ({
+      what: 'Helm still counts an earlier change of this release as running, perhaps because it was cut off',
+      todo: [
+        'If nobody else is working on it, undo that change with `helm rollback`, or a first installation with `helm uninstall`',
+        'Then continue the run',
+      ],
+    }),
+    zh: () => ({
+      what: 'Helm 认为该 Release 的上一次变更仍在进行，可能是中途被中断',
+      todo: ['确认无人正在操作后，用 `helm rollback` 撤销该变更；若为首次安装，则用 `helm uninstall`', '然后继续运行'],
+    }),
+  },
+  commands: () => ['/opt/barque/bin/helm list --kubeconfig /etc/kubernetes/admin.conf --all-namespaces --pending'],
+};
+
+/** Helm does not take over objects that were created without it. https://helm.sh/docs/helm/helm_install/ (--take-ownership) */
+export const notOfRelease: KnownCause = {
+  id: 'not-of-release',
+  of: 'Helm',
+  line: /([A-Z][A-Za-z]{1,60}) \\{0,3}"([\w.:-]{1,253})\\{0,3}" in namespace \\{0,3}"[\w.-]{0,253}\\{0,3}" exists and cannot be imported/,
+  words: {
+    en: (kind = '', name = '') => ({
+      what: `The chart contains ${kind} ${name}, but the cluster has one already that belongs to no or another release`,
+      todo: ['Use the name of the release that it belongs to, or delete it if nobody needs it'],
+    }),
+    zh: (kind = '', name = '') => ({
+      what: `Chart 中的 ${kind} ${name} 在集群中已存在，且不属于该 Release`,
+      todo: ['改用其所属 Release 的名称；若无人使用，可将其删除'],
+    }),
+  },
+};

@@ -1,0 +1,218 @@
+import type { KnownCause } from './known-cause.ts';
+
+/** Settings with which a component does not start come from `merge` or from files on the host, often from a guide for an older version. */
+const whereToLook = {
+  en: [
+    'Look for it below `merge` in the spec, and remove or correct it',
+    'For the kubelet, look also at `KUBELET_EXTRA_ARGS` in `/etc/default/kubelet` and `/etc/sysconfig/kubelet`',
+  ],
+  zh: [
+    '在配置的 `merge` 中查找，并删除或更正',
+    '对于 kubelet，还需查看 `/etc/default/kubelet` 和 `/etc/sysconfig/kubelet` 中的 `KUBELET_EXTRA_ARGS`',
+  ],
+};
+
+const search = (name = ''): string[] => [
+  `grep -rsn -e '${name}' /etc/default/kubelet /etc/sysconfig/kubelet /etc/systemd/system/kubelet.service.d /var/lib/kubelet/kubeadm-flags.env /var/lib/kubelet/config.yaml /etc/kubernetes/manifests`,
+];
+
+/** The second wording is etcd's. */
+export const unknownFlag: KnownCause = {
+  id: 'unknown-flag',
+  of: 'Kubernetes',
+  line: /(?:unknown flag: --|flag provided but not defined: --?)(\w[\w-]{0,80})/,
+  words: {
+    en: (flag = '') => ({ what: `This version of the component has no flag --${flag}`, todo: whereToLook.en }),
+    zh: (flag = '') => ({ what: `该版本的组件没有 --${flag} 参数`, todo: whereToLook.zh }),
+  },
+  commands: (flag = '') => search(`--${flag}`),
+};
+
+export const unknownGate: KnownCause = {
+  id: 'unknown-gate',
+  of: 'Kubernetes',
+  line: /(?:unrecognized feature(?: gate|-gate key)|feature.gates.{0,20}unrecognized key): \\?"?(\w{1,80})|\b(\w{1,80}) is not a valid feature name/,
+  words: {
+    en: (gate = '') => ({ what: `This version of Kubernetes has no feature gate ${gate}`, todo: whereToLook.en }),
+    zh: (gate = '') => ({ what: `该版本的 Kubernetes 没有特性门控 ${gate}`, todo: whereToLook.zh }),
+  },
+  commands: search,
+};
+
+export const lockedGate: KnownCause = {
+  id: 'locked-gate',
+  of: 'Kubernetes',
+  line: /cannot set feature gate (\w{1,80}) to \w{4,5}, feature is locked to (true|false)/,
+  words: {
+    en: (gate = '', value = '') => ({
+      what: `In this version of Kubernetes the feature gate ${gate} is locked to ${value}`,
+      todo: whereToLook.en,
+    }),
+    zh: (gate = '', value = '') => ({ what: `该版本的 Kubernetes 已将特性门控 ${gate} 锁定为 ${value}`, todo: whereToLook.zh }),
+  },
+  commands: search,
+};
+
+export const unknownAdmissionPlugin: KnownCause = {
+  id: 'unknown-admission-plugin',
+  of: 'Kubernetes',
+  line: /admission-(?:plugins|control) plugin \\?"(\w{1,80})\\?" is unknown|[Uu]nknown admission plugin: (\w{1,80})/,
+  words: {
+    en: (plugin = '') => ({
+      what: `This version of Kubernetes has no admission plugin ${plugin}`,
+      todo: ['Remove it from `merge.kubeadm.cluster.apiServer.extraArgs`'],
+    }),
+    zh: (plugin = '') => ({
+      what: `该版本的 Kubernetes 没有准入插件 ${plugin}`,
+      todo: ['将其从 `merge.kubeadm.cluster.apiServer.extraArgs` 中删除'],
+    }),
+  },
+};
+
+/**
+ * The host has fewer processors or less memory than kubeadm requires for a master (NumCPU and Mem in
+ * cmd/kubeadm/app/preflight/checks.go).
+ */
+export const tooSmall: KnownCause = {
+  id: 'too-small',
+  of: 'kubeadm',
+  line: /\[ERROR (?:NumCPU|Mem)\]: the (?:number of available CPUs|system RAM) .{1,60} is less than the (?:required|minimum) (\d{1,6}(?: MB)?)/,
+  words: {
+    en: (least = '') => ({
+      what: `The host is too small for a master: at least ${least} needed`,
+      todo: ['Give the host more processors or memory, or make another one a master'],
+    }),
+    zh: (least = '') => ({
+      what: `主机配置过低，不能作为 master：至少需要 ${least}`,
+      todo: ['增加主机的 CPU 或内存，或改用其他主机作为 master'],
+    }),
+  },
+};
+
+/** Files of an earlier cluster. kubernetes/kubeadm#3013. */
+export const clusterLeftovers: KnownCause = {
+  id: 'cluster-leftovers',
+  of: 'kubeadm',
+  line: /\[ERROR (?:File|Dir)Available-[^\]]{1,200}\]: (\/[\w.\/-]{1,200}) (?:already exists|is not empty)/,
+  words: {
+    en: (path = '') => ({
+      what: `The host was part of a cluster before: ${path} is still there`,
+      todo: [
+        'Make sure that nobody needs that cluster; its data is on this host',
+        'Then reset the host as its installer says (`kubeadm reset`), and resume the run',
+      ],
+    }),
+    zh: (path = '') => ({
+      what: `主机曾属于其他集群：${path} 仍然存在`,
+      todo: ['确认已无人使用该集群；其数据仍在此主机上', '然后按其安装工具的方法重置主机（`kubeadm reset`），再继续运行'],
+    }),
+  },
+};
+
+/** The cluster already has a Ready node with this name. kubernetes/kubernetes#89512 and #81056. */
+export const nameTaken: KnownCause = {
+  id: 'name-taken',
+  of: 'kubeadm',
+  line: /a Node with name "([\w.-]{1,253})" and status "Ready" already exists in the cluster/,
+  words: {
+    en: (name = '') => ({
+      what: `Another node of the cluster is called ${name}`,
+      todo: ['Give this host another name (`hostname`): names of nodes are unique'],
+    }),
+    zh: (name = '') => ({ what: `集群中已有名为 ${name} 的节点`, todo: ['为此主机另取名称（`hostname`）：节点名称必须唯一'] }),
+  },
+};
+
+/**
+ * The bootstrap token has expired, or the controller manager does not sign for it. kubernetes/kubeadm#668,
+ * kubernetes/kubernetes#109233.
+ */
+export const tokenExpired: KnownCause = {
+  id: 'token-expired',
+  of: 'kubeadm',
+  line: /(?:could not find a JWS signature in the cluster-info ConfigMap|there is no JWS signed token in the cluster-info ConfigMap)/i,
+  words: {
+    en: () => ({
+      what: 'The cluster does not know the token of this join',
+      todo: [
+        'Resume the run: it joins with a new token',
+        'If it happens again, see whether `kube-controller-manager` runs on the masters: it signs the tokens',
+      ],
+    }),
+    zh: () => ({
+      what: '集群不认识此次加入所用的令牌',
+      todo: ['继续运行：会使用新令牌加入', '如果再次发生，检查各 master 上的 `kube-controller-manager` 是否在运行：令牌由它签名'],
+    }),
+  },
+};
+
+/** kubeadm gave up promoting the new member. Every join logs the same words as warnings while it waits. kubernetes/kubeadm#2997. */
+export const etcdLearnerStuck: KnownCause = {
+  id: 'etcd-learner-stuck',
+  of: 'kubeadm',
+  line: /error (?:execution phase|creating local etcd static pod).{1,400}can only promote a learner member|^etcdserver: can only promote a learner member/,
+  words: {
+    en: () => ({
+      what: 'The new etcd member did not start, or does not reach the other members',
+      todo: [
+        'Read the log of etcd on the joining master',
+        'Let the masters reach each other on port 2380 in both directions, then resume the run',
+      ],
+    }),
+    zh: () => ({
+      what: '新的 etcd 成员未能启动，或无法连接其他成员',
+      todo: ['查看正在加入的 master 上 etcd 的日志', '允许各 master 之间双向访问端口 2380，然后继续运行'],
+    }),
+  },
+  commands: () => ['tail -n 30 /var/log/pods/kube-system_etcd-*/etcd/*.log'],
+};
+
+/** No master can join while a listed member of etcd is unreachable. weaveworks/wksctl#284, kubernetes/kubeadm#1432. */
+export const etcdMemberDead: KnownCause = {
+  id: 'etcd-member-dead',
+  of: 'kubeadm',
+  line: /etcd cluster is not healthy(?:: .{0,200}?dial tcp ([\d.]{7,15}):)?/,
+  words: {
+    en: (address = '') => ({
+      what: `A member of etcd is dead${address ? `: ${address}` : ''}`,
+      todo: [
+        'Start the master that is away, or remove its node from the cluster',
+        'Then resume the run: no master joins before all members are healthy',
+      ],
+    }),
+    zh: (address = '') => ({
+      what: `有 etcd 成员已失效${address ? `：${address}` : ''}`,
+      todo: ['启动失联的 master，或将该节点从集群中移除', '然后继续运行：所有成员健康之前，新的 master 无法加入'],
+    }),
+  },
+};
+
+/** The kubelet did not become healthy in time. The reason is in its log. kubernetes/kubeadm#2693. */
+export const kubeletUnhealthy: KnownCause = {
+  id: 'kubelet-unhealthy',
+  of: 'kubeadm',
+  line: /\[kubelet-check\] The kubelet is not healthy after|failed while waiting for the kubelet to start|The HTTP call equal to 'curl -sSL http:\/\/\S{1,60}\/healthz' returned error/,
+  words: {
+    en: () => ({ what: 'The kubelet does not start', todo: ['Look in its log for the reason'] }),
+    zh: () => ({ what: 'kubelet 未能启动', todo: ['在其日志中查找原因'] }),
+  },
+  commands: () => ['journalctl --unit kubelet --lines 100 --no-pager'],
+};
+
+/**
+ * The kubelet runs, but a component of the control plane does not start. The reason is in the log of its container.
+ * kubernetes/kubeadm#2693.
+ */
+export const controlPlaneSilent: KnownCause = {
+  id: 'control-plane-silent',
+  of: 'kubeadm',
+  line: /^\s{0,8}timed out waiting for the condition|error execution phase wait-control-plane.{1,200}timed out waiting for the condition|failed while waiting for the control plane to start(?::.{0,1500}?(kube-apiserver) check failed|: \[?(kube-[a-z-]{1,30}) check failed)?|\[api-check\] The API server is not healthy after|\[control-plane-check\] (kube-[a-z-]{1,30}) is not healthy after/,
+  words: {
+    en: (component = '') => ({
+      what: `${component || 'A component of the control plane'} does not come up`,
+      todo: ['See how its container ended, and what it printed last'],
+    }),
+    zh: (component = '') => ({ what: `${component || '控制平面组件'} 未能启动`, todo: ['查看其容器如何退出，以及最后的输出'] }),
+  },
+  commands: () => ['ls -t /var/log/pods/kube-system_*/*/*.log | head', 'journalctl --unit kubelet --lines 100 --no-pager'],
+};

@@ -1,0 +1,294 @@
+import type { KnownCause } from './known-cause.ts';
+
+/** The bridge still has an address of an earlier pod network. inclavare-containers/inclavare-containers#1364. */
+export const bridgeAddress: KnownCause = {
+  id: 'bridge-address',
+  of: 'CNI',
+  line: /\\{0,3}"(cni0|cbr0|kube-bridge)\\{0,3}" already has an IP address different from ([\d.]{7,15}\/\d{1,2})/,
+  words: {
+    en: (bridge = '', wanted = '') => ({
+      what: `The bridge ${bridge} has the address of an earlier pod network, and not ${wanted}`,
+      todo: ['Remove the bridge: it is made again with the next pod of the node'],
+    }),
+    zh: (bridge = '', wanted = '') => ({
+      what: `网桥 ${bridge} 仍使用先前 Pod 网络的地址，而不是 ${wanted}`,
+      todo: ['删除该网桥：节点上的下一个 Pod 会重新创建它'],
+    }),
+  },
+  commands: (bridge = '') => [`ip link delete ${bridge}`],
+};
+
+/** A CNI plugin is not on the host. k0sproject/k0s#582, rancher/rke2#7981. */
+export const cniProgramMissing: KnownCause = {
+  id: 'cni-program-missing',
+  of: 'CNI',
+  line: /failed to find plugin \\{0,3}"([\w.-]{1,64})\\{0,3}" in path/,
+  words: {
+    en: (name = '') => ({
+      what: `The network program ${name} is missing on the node`,
+      todo: [
+        'Resume the run: it brings what is missing in `/opt/cni/bin`',
+        'If the network is your own, install its program there',
+      ],
+    }),
+    zh: (name = '') => ({
+      what: `节点缺少网络插件程序 ${name}`,
+      todo: ['继续运行：会补齐 `/opt/cni/bin` 中缺少的程序', '如果网络插件自备，请将其程序安装到该目录'],
+    }),
+  },
+  commands: () => ['ls /opt/cni/bin'],
+};
+
+/** The pod network has no free subnet for another node. flannel-io/flannel#1688. */
+export const podNetworksUsedUp: KnownCause = {
+  id: 'pod-networks-used-up',
+  of: 'Kubernetes',
+  line: /no remaining CIDRs left to allocate|CIDRNotAvailable/,
+  words: {
+    en: () => ({
+      what: 'The pod network is too small for so many nodes',
+      todo: [
+        'Each node takes a /24 of it. `network.podSubnet` cannot change in a deployed cluster: use fewer nodes, or make the cluster anew with a larger one',
+      ],
+    }),
+    zh: () => ({
+      what: 'Pod 网络过小，无法容纳这么多节点',
+      todo: ['每个节点占用其中一个 /24。已建成的集群不能修改 `network.podSubnet`：请减少节点，或以更大的网段重建集群'],
+    }),
+  },
+};
+
+/** Flannel's own configuration does not contain the range that Kubernetes gave the node. */
+export const flannelOtherNetwork: KnownCause = {
+  id: 'flannel-other-network',
+  of: 'Flannel',
+  line: /subnet \\{0,3}"([\d.\/]{9,18})\\{0,3}" specified in the flannel net config doesn't contain \\{0,3}"([\d.\/]{9,18})/,
+  words: {
+    en: (network = '', range = '') => ({
+      what: `Flannel’s manifest has the network ${network}, but the node’s pod range is ${range}`,
+      todo: [
+        'In your manifest, set `Network` in net-conf.json to the value of `network.podSubnet`, make the bundle again, and deploy with it',
+      ],
+    }),
+    zh: (network = '', range = '') => ({
+      what: `Flannel 清单中的网段为 ${network}，而节点的 Pod 网段为 ${range}`,
+      todo: ['在自备清单的 net-conf.json 中，将 `Network` 改为 `network.podSubnet` 的值，重新制作离线包并用它部署'],
+    }),
+  },
+};
+
+/** The node has no pod subnet. flannel-io/flannel#1344 and #728. */
+export const nodeWithoutPodNetwork: KnownCause = {
+  id: 'node-without-pod-network',
+  of: 'Flannel',
+  line: /node \\{0,3}"([\w.-]{1,253})\\{0,3}" pod cidr not assigned/,
+  words: {
+    en: (node = '') => ({
+      what: `The node ${node} has got no part of the pod network`,
+      todo: [
+        'See whether `kube-controller-manager` runs on the masters: it gives the parts',
+        'See whether the pod network has room for one more node (`network.podSubnet`)',
+      ],
+    }),
+    zh: (node = '') => ({
+      what: `节点 ${node} 未分配到 Pod 网段`,
+      todo: [
+        '检查各 master 上的 `kube-controller-manager` 是否在运行：网段由它分配',
+        '检查 Pod 网络能否再容纳一个节点（`network.podSubnet`）',
+      ],
+    }),
+  },
+};
+
+/** The kernel has no VXLAN. On some systems the module is in a package of its own. flannel-io/flannel#1406 and #1747. */
+export const vxlanMissing: KnownCause = {
+  id: 'vxlan-missing',
+  of: 'Flannel',
+  line: /Error registering network: operation not supported|VXLAN init: operation not supported/,
+  words: {
+    en: () => ({
+      what: 'The kernel of the node has no VXLAN',
+      todo: [
+        'Install the extra modules of the kernel (`kernel-modules-extra`, `linux-modules-extra`) and load `vxlan`',
+        'Or let Flannel route without tunnels, where all nodes are in one network',
+      ],
+    }),
+    zh: () => ({
+      what: '节点内核不支持 VXLAN',
+      todo: [
+        '安装内核的附加模块（`kernel-modules-extra`、`linux-modules-extra`）并加载 `vxlan`',
+        '如果所有节点在同一网段，也可以让 Flannel 不使用隧道',
+      ],
+    }),
+  },
+  commands: () => ['modprobe vxlan'],
+};
+
+/**
+ * All pod addresses of a node are in use, mostly by pods that no longer exist. canonical/microk8s#1147, rancher/rancher#14504.
+ */
+export const podAddressesUsedUp: KnownCause = {
+  id: 'pod-addresses-used-up',
+  of: 'CNI',
+  line: /no IP addresses available in range set: ([\d.]{7,15}-[\d.]{7,15})/,
+  words: {
+    en: (range = '') => ({
+      what: `The node has no pod address left in ${range}`,
+      todo: [
+        'Addresses of pods that are gone were not given back: drain the node, remove the files in `/var/lib/cni/networks`, and restart it',
+      ],
+    }),
+    zh: (range = '') => ({
+      what: `节点在 ${range} 中已无可用的 Pod 地址`,
+      todo: ['已消失 Pod 的地址未被回收：排空节点，删除 `/var/lib/cni/networks` 中的文件，然后重启节点'],
+    }),
+  },
+  commands: () => ['ls /var/lib/cni/networks/* | wc -l'],
+};
+
+/** CoreDNS forwards to the DNS servers of its node, and does not start without any. coredns/coredns#3027. */
+export const noNameserver: KnownCause = {
+  id: 'no-nameserver',
+  of: 'CoreDNS',
+  line: /plugin\/forward: no nameservers found/,
+  words: {
+    en: () => ({
+      what: 'CoreDNS does not start: its node names no DNS server',
+      todo: [
+        'Name one in `/etc/resolv.conf` of the host or, where there is none, the address of the node itself',
+        'Then delete the pod of CoreDNS: the new one reads the file again',
+      ],
+    }),
+    zh: () => ({
+      what: 'CoreDNS 无法启动：节点未配置 DNS 服务器',
+      todo: [
+        '在主机的 `/etc/resolv.conf` 中填写 DNS 服务器；如果没有，填写节点自身的地址',
+        '然后删除 CoreDNS 的 Pod：新 Pod 会重新读取该文件',
+      ],
+    }),
+  },
+  commands: () => ['cat /etc/resolv.conf'],
+};
+
+/**
+ * The cluster's DNS forwards queries to itself, because the host's resolv.conf names an address of the host. coredns/coredns#2087
+ * and #2795.
+ */
+export const dnsLoop: KnownCause = {
+  id: 'dns-loop',
+  of: 'CoreDNS',
+  line: /plugin\/loop: (?:Loop \(.{1,100}\) detected|Seen .{1,200} more than twice, loop detected)/,
+  words: {
+    en: () => ({
+      what: 'The DNS of the cluster asks itself: the host names itself as its DNS server',
+      todo: [
+        'Name a real DNS server in `/etc/resolv.conf` of the host, or in the file that the kubelet gives to pods (`resolvConf`)',
+        'Without any DNS server, name the address of the node itself there, never 127.0.0.1: CoreDNS does not start with an empty file',
+      ],
+    }),
+    zh: () => ({
+      what: '集群 DNS 在查询自己：主机将自身设为 DNS 服务器',
+      todo: [
+        '在主机的 `/etc/resolv.conf` 或 kubelet 提供给 Pod 的文件（`resolvConf`）中填写真正的 DNS 服务器',
+        '如果没有 DNS 服务器，填写节点自身的地址，不要填 127.0.0.1：文件为空时 CoreDNS 无法启动',
+      ],
+    }),
+  },
+  commands: () => ['cat /etc/resolv.conf', 'grep resolvConf /var/lib/kubelet/config.yaml'],
+};
+
+/**
+ * Pods cannot reach the API at the address of its service, the first of its network, which kube-proxy sets up on each node.
+ * CoreDNS often only says that it waits. coredns/coredns#5072 and #4714.
+ */
+export const servicesUnreachable: KnownCause = {
+  id: 'services-unreachable',
+  of: 'CoreDNS',
+  line: /https:\/\/[\d.]{7,15}:443\/(?:api|version).{1,400}(?<!proxyconnect tcp: )dial tcp ([\d.]{5,13}\.1):443: (?:i\/o timeout|connect: (?:no route to host|connection refused))|plugin\/ready: (?:Still waiting on|Plugins not ready): "kubernetes"|plugin\/kubernetes: (?:waiting for Kubernetes API|starting server with unsynced Kubernetes API)/,
+  words: {
+    en: (address = '') => ({
+      what: `Pods of this node do not reach the API at its service address${address && ` (${address})`}`,
+      todo: [
+        'See whether `kube-proxy` runs on the node and what it logs: it sets up that address. On an overloaded host it may get no processor time',
+        'See whether a firewall of the host drops traffic of the pod network: firewalld, or rules for FORWARD',
+      ],
+    }),
+    zh: (address = '') => ({
+      what: `此节点上的 Pod 无法通过 Service 地址${address && `（${address}）`}访问 API`,
+      todo: [
+        '检查该节点的 `kube-proxy` 是否在运行并查看其日志：该地址由它配置。主机过载时它可能分不到 CPU 时间',
+        '检查主机防火墙是否丢弃了 Pod 网络的流量：firewalld 或 FORWARD 规则',
+      ],
+    }),
+  },
+  commands: () => [
+    'tail -n 20 /var/log/containers/kube-proxy-*.log',
+    'uptime',
+    'systemctl status firewalld',
+    'iptables --list FORWARD --verbose --numeric | head',
+  ],
+};
+
+/** Flannel has not yet written the node's subnet to its file. flannel-io/flannel#2253 and #2232. */
+export const flannelNotRunning: KnownCause = {
+  id: 'flannel-not-running',
+  of: 'Flannel',
+  line: /open \/run\/flannel\/subnet\.env: no such file or directory/,
+  words: {
+    en: () => ({
+      what: 'Flannel does not run on the node',
+      todo: ['Look at its pod there, in the namespace `kube-flannel`: why it does not start is in its log'],
+    }),
+    zh: () => ({
+      what: '节点上的 Flannel 未运行',
+      todo: ['查看命名空间 `kube-flannel` 中该节点的 Pod：无法启动的原因在其日志中'],
+    }),
+  },
+  commands: () => ['tail -n 20 /var/log/pods/kube-flannel_*/kube-flannel/*.log'],
+};
+
+/** No pod network has been set up on the node. kubernetes/kubernetes#71692, flannel-io/flannel#1989. */
+export const podNetworkMissing: KnownCause = {
+  id: 'pod-network-missing',
+  of: 'kubelet',
+  // containerd says it at every start before there is a network
+  line: /^(?!.*failed to load cni during init).*(?:cni plugin not initialized|cni config uninitialized|no network config found in \/etc\/cni\/net\.d)/i,
+  words: {
+    en: () => ({
+      what: 'The pod network is not set up on the node',
+      todo: [
+        'See whether the pods of the pod network run there, and why not',
+        'If the network is your own, install it now: the node is Ready once it is there',
+      ],
+    }),
+    zh: () => ({
+      what: '节点上的 Pod 网络尚未就绪',
+      todo: ['检查 Pod 网络插件的 Pod 是否在该节点运行，以及未运行的原因', '如果网络插件自备，请现在安装：装好后节点即就绪'],
+    }),
+  },
+  commands: () => ['ls /etc/cni/net.d'],
+};
+
+/** CoreDNS forwards names outside the cluster to the nameservers of its node. */
+export const upstreamDns: KnownCause = {
+  id: 'upstream-dns',
+  of: 'CoreDNS',
+  line: /(?:plugin\/errors: |unreachable backend: ).{0,400}?(?:->|dial (?:tcp|udp) )\[?([\da-f.:]{3,45})\]?:53: (?:i\/o timeout|(?:read|write|connect): (?:connection refused|no route to host|network is unreachable))/,
+  words: {
+    en: (address = '') => ({
+      what: `The nameserver ${address} does not answer CoreDNS`,
+      todo: [
+        'Only names outside the cluster need it. Name one that answers in `/etc/resolv.conf` of the nodes, then delete the pods of CoreDNS',
+        'If it answers the host, check that firewalls let pods reach it on port 53, by UDP and TCP',
+      ],
+    }),
+    zh: (address = '') => ({
+      what: `DNS 服务器 ${address} 未响应 CoreDNS`,
+      todo: [
+        '只有集群外的域名需要它。在各节点的 `/etc/resolv.conf` 中填写可用的 DNS 服务器，然后删除 CoreDNS 的 Pod',
+        '如果主机可以访问它，请检查防火墙是否允许 Pod 通过 UDP 和 TCP 访问其 53 端口',
+      ],
+    }),
+  },
+  commands: () => ['cat /etc/resolv.conf'],
+};

@@ -1,0 +1,37 @@
+import type { KnownCause } from './known-cause.ts';
+
+/** Another installation is running, mostly the host's automatic updates. servo/ci-runners#57. */
+export const packagesLocked: KnownCause = {
+  id: 'packages-locked',
+  of: 'APT',
+  line: /Could not get lock \/var\/lib\/(?:dpkg|apt)\/\S{1,40}(?: It is held by process \d{1,10} \(([\w.-]{1,32})\))?/,
+  words: {
+    en: (name = '') => ({
+      what: `Another installation is under way on the host${name ? `: ${name}` : ''}`,
+      todo: [
+        'Wait until it has ended, and resume the run',
+        'Automatic updates (`unattended-upgrades`) are best turned off on the nodes of a cluster',
+      ],
+    }),
+    zh: (name = '') => ({
+      what: `主机上正在进行其他安装${name ? `：${name}` : ''}`,
+      todo: ['等待其结束，然后继续运行', '集群节点上最好关闭自动更新（`unattended-upgrades`）'],
+    }),
+  },
+  commands: () => ['fuser --verbose /var/lib/dpkg/lock-frontend'],
+};
+
+/** An installation was interrupted. Nothing else can be installed before it is completed (dpkg(1)). */
+export const packagesHalfDone: KnownCause = {
+  id: 'packages-half-done',
+  of: 'APT',
+  line: /dpkg was interrupted, you must manually run/,
+  words: {
+    en: () => ({
+      what: 'An earlier installation of packages was cut off on the host',
+      todo: ['Have it finished, and resume the run'],
+    }),
+    zh: () => ({ what: '主机上先前的软件包安装被中断', todo: ['先完成该安装，然后继续运行'] }),
+  },
+  commands: () => ['dpkg --configure -a'],
+};
