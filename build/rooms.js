@@ -47,7 +47,10 @@ export const rooms = [
 ];
 
 /** What a feature declares for a lower layer stays in the feature's folder, and may import only what that layer may. */
-const declarations = [{ path: /^shared\/.*\/problems(\/|(\.test)?\.ts$)/, room: 'shared/problems' }];
+const declarations = [
+  { path: /^shared\/.*\/problems(\/|(\.test)?\.ts$)/, room: 'shared/problems' },
+  { path: /^electron\/engine\/operations\/[^/]+\/simulated\.ts$/, room: 'electron/engine/simulator' },
+];
 
 /** The room that a file (a path from the top of the repository) is in. @param {string} file */
 export const roomOf = (file) =>

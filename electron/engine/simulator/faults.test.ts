@@ -2,8 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { PracticeFault } from '../../../shared/contract/practice.ts';
 import { causesOf } from '../../../shared/problems/cause-of.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import type { Problem } from '../../../shared/problems/problem.ts';
-import { ProblemError } from '../../../shared/problems/problem.ts';
+import { type Problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { type Practice, practise } from './practise.fixture.ts';
 
 let practice: Practice;

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { type Practice, practise } from './practise.fixture.ts';
+import { clusterSpec } from '../../../shared/spec/cluster-spec.ts';
 
 let practice: Practice;
 afterEach(() => practice.close());
@@ -61,4 +62,18 @@ describe('hosts with a firewall', () => {
     await practice.harm('worker-1').start();
     expect([practice.harm('worker-1').opened(), opened.length > 0]).toEqual([opened, true]);
   });
+});
+
+it.each(['flannel', 'calico'])('behind firewalls, a cluster with %s moves to another VXLAN port', async (kind) => {
+  practice = await practise(1, 1, 1000, 'memory');
+  for (const { name } of practice.hosts.all) practice.harm(name).raiseFirewall('firewalld');
+  const specWith = (plugin: object) => clusterSpec.parse({ ...practice.spec, network: { ...practice.spec.network, plugin } });
+  const success = { outcome: 'success', problems: [] };
+
+  expect((await practice.deploy({ spec: specWith({ kind }) })).result).toMatchObject(success);
+  const spec = specWith({ kind, port: 4790 });
+  const moved = await practice.deploy({ spec });
+  expect(moved.result).toMatchObject(success);
+  expect(moved.changes).toBeGreaterThan(0);
+  expect(await practice.deploy({ spec })).toMatchObject({ changes: 0, result: success });
 });

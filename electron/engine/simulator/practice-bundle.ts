@@ -5,10 +5,8 @@ import { gzipSync } from 'node:zlib';
 import { distribution } from '../../../shared/catalog/downloads.ts';
 import { podsOf } from '../../../shared/bundle/pods.ts';
 import { networkIds, networkOf, networkSchema } from '../../../shared/components/chosen.ts';
-import { repository as keepalived } from '../../../shared/components/endpoint/keepalived/repository.ts';
 import { repositories } from '../../../shared/catalog/repositories.ts';
 import { publishedImages } from '../../../shared/needs/published.ts';
-import { keepalivedImage } from '../../../shared/catalog/keepalived-image.ts';
 import {
   etcdProgram,
   etcdToolPrograms,
@@ -25,6 +23,7 @@ import { objectsIn } from '../../../shared/model/text/kubernetes-yaml.ts';
 import { renamed } from '../util/durable-file.ts';
 import { versioned, waypoints } from '../../../shared/catalog/upgrade-path.ts';
 import { waypointImages, waypointPrograms } from '../../../shared/needs/waypoints.ts';
+import { endpoints } from './endpoints/endpoints.ts';
 
 /** The Kubernetes version for practice. */
 export const practiceKubernetes = '1.34.4';
@@ -116,7 +115,7 @@ function contents(kubernetes: string) {
     images: [
       ...published,
       ...waypointImages(between).map(({ name }) => name),
-      `${keepalived}:${keepalivedImage.version}`,
+      ...endpoints.flatMap(({ images = [] }) => images),
       ...podsOf(Object.values(practiceManifests).flatMap(objectsIn)).images,
     ].map(image),
     files: [

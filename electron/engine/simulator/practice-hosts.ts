@@ -9,7 +9,6 @@ import type { Transport } from '../ssh/transport.ts';
 import { type Clock, fastClock } from './machine/clock.ts';
 import { PracticeCluster } from './cluster/cluster.ts';
 import { type FaultInjector, faultInjectorOf } from './fault-injector.ts';
-import { withBackupTimer } from './host/backup-timer.ts';
 import { Machine } from './machine/machine.ts';
 import { memoryTransport } from './connection/memory-transport.ts';
 import { makePracticeBundle, practiceKubernetes } from './practice-bundle.ts';
@@ -90,7 +89,7 @@ export interface PracticeHosts {
   readonly close: () => Promise<void>;
 }
 
-const programs = withBackupTimer(practicePrograms);
+const programs = practicePrograms;
 const user = 'ops';
 const secret = 'ssh.password';
 /** The practice network: 10.90.0.0/16, the VIP first. */

@@ -3,14 +3,30 @@ import { etcdutl } from './etcd/etcdutl.ts';
 import { kubeadm } from './kubeadm/kubeadm.ts';
 import { helm } from './kubernetes/helm.ts';
 import { kubectl } from './kubernetes/kubectl.ts';
-import { etcdVersion } from './machine/versions.ts';
-import { type Program, type Programs, takes } from './program/program.ts';
+import { type Program, type Programs, takes, type SimulatedCommand, type Call } from './program/program.ts';
 import { systemPrograms } from './host/system-programs.ts';
+import { applyCommands } from '../operations/apply/simulated.ts';
+import { backupCommands } from '../operations/backup/simulated.ts';
+import { defragCommands } from '../operations/defrag/simulated.ts';
+import { rebootCommands } from '../operations/reboot/simulated.ts';
+import { repairCommands } from '../operations/repair/simulated.ts';
+import { shutdownCommands } from '../operations/shutdown/simulated.ts';
+import { upgradeCommands } from '../operations/upgrade/simulated.ts';
+
+/** The commands that operations add, each from the `simulated.ts` in its folder. */
+const operationCommands: readonly SimulatedCommand[] = [
+  ...applyCommands,
+  ...backupCommands,
+  ...defragCommands,
+  ...rebootCommands,
+  ...repairCommands,
+  ...shutdownCommands,
+  ...upgradeCommands,
+];
 
 /** As a unit, etcd starts by its settings; by hand, it serves until it is ended. */
 const etcd: Program = async (call) => {
-  if (call.argv.includes('--version')) call.print(`etcd Version: ${etcdVersion(call.machine)}\n`);
-  else await takes(call, 3_600_000);
+  await takes(call, 3_600_000);
   return 0;
 };
 
@@ -23,5 +39,21 @@ const brought: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['helm', helm],
 ]);
 
+/** Puts each command in front of the generic program of its name. A program without a generic one is on every host. */
+function addCommands(generic: Programs, commands: readonly SimulatedCommand[]): Programs {
+  const programs = { system: new Map(generic.system), brought: new Map(generic.brought) };
+  for (const { program, matches = () => true, run } of commands) {
+    const table = programs.brought.has(program) ? programs.brought : programs.system;
+    const fallback = table.get(program) ?? unsupported;
+    table.set(program, (call) => (matches(call.argv) ? run(call) : fallback(call)));
+  }
+  return programs;
+}
+
+function unsupported({ argv, complain }: Call): number {
+  complain(`practice knows no ${argv.join(' ')}\n`);
+  return 1;
+}
+
 /** The programs of a practice host. */
-export const practicePrograms: Programs = { system: systemPrograms, brought };
+export const practicePrograms: Programs = addCommands({ system: systemPrograms, brought }, operationCommands);

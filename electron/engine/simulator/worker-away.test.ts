@@ -45,3 +45,11 @@ it.each<[string, (host: FaultInjector) => void]>([
   const report = await gatherReport(practice.workspace, practice.spec, healthy, new AbortController().signal);
   expect(reportText(report, 'en')).toContain('Left out: worker-1: ');
 });
+
+it('a renewal is refused while a master can be reached but does not serve, and says so', async () => {
+  ({ practice } = await savedCluster(3, 0));
+  practice.harm('master-2').stopUnit(layout.etcdUnit);
+  await expect(practice.renew()).rejects.toMatchObject({ problems: [{ code: 'cluster.master-silent' }] });
+  await practice.harm('master-2').startUnit(layout.etcdUnit);
+  expect(await practice.renew()).toMatchObject({ outcome: 'success' });
+});

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { z } from 'zod';
 
 /** A Kubernetes object in the form in which it was applied. */
 export interface KubeObject {
@@ -13,6 +14,17 @@ export interface KubeObject {
   /** Of a ConfigMap. */
   readonly data?: unknown;
 }
+
+/** A Kubernetes object: the fields that identify it, and any others. */
+export const appliedObject = z.looseObject({
+  apiVersion: z.string(),
+  kind: z.string(),
+  metadata: z.looseObject({
+    name: z.string(),
+    namespace: z.string().optional(),
+    annotations: z.record(z.string(), z.string()).optional(),
+  }),
+});
 
 /** A stored object: its uid, and the practice time of its last change. */
 export interface Kept {

@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { appliedObject } from './applied-object.ts';
-import { KubeStore } from './kube-store.ts';
+import { appliedObject, KubeStore } from './kube-store.ts';
 
 /** Everything that Kubernetes has stored in an etcd, as JSON: in the saved state of practice hosts, and in snapshots. */
 export const savedStore = z.strictObject({

@@ -1,5 +1,5 @@
 import type { FileTree } from '../machine/file-tree.ts';
-import { type MemberData, memberData } from '../machine/etcd-process.ts';
+import { type MemberData, memberData } from '../machine/machine.ts';
 
 /** A single file that represents the content of a data directory. */
 export const dataFile = (dataDir: string): string => `${dataDir}/member/snap/db`;

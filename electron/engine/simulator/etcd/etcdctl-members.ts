@@ -1,9 +1,7 @@
-import type { Etcd, EtcdMember } from '../cluster/etcd.ts';
+import { type Etcd, type EtcdMember, asNumber } from '../cluster/etcd.ts';
 import { durations } from '../machine/durations.ts';
-import { asNumber } from '../cluster/etcd-ids.ts';
 import { type RunningMember, runningMembers, shareOf, upFor } from './running.ts';
-import { headerOf } from './answers.ts';
-import { exactJson } from './exact-json.ts';
+import { headerOf, exactJson } from './answers.ts';
 import type { Call } from '../program/program.ts';
 
 /** `member add NAME --peer-urls=URL [--learner]`, `member remove ID`, `member promote ID`. */

@@ -1,54 +1,79 @@
 import { expiredWords, isPast, validUntil } from '../machine/certificate-times.ts';
-import type { Etcd, EtcdMember } from '../cluster/etcd.ts';
-import { asNumber } from '../cluster/etcd-ids.ts';
+import { type EtcdMember, asNumber } from '../cluster/etcd.ts';
 import { type RunningMember, runningMember, runningMembers, ledEtcd } from './running.ts';
 import type { Machine } from '../machine/machine.ts';
-import { readData } from './data-directory.ts';
-import { alarmsOf, headerOf, statusOf } from './answers.ts';
-import { exactJson } from './exact-json.ts';
+import { alarmsOf, headerOf, statusOf, exactJson } from './answers.ts';
 import { hexDigest } from '../machine/file-tree.ts';
 import { changeMembers } from './etcdctl-members.ts';
 import { snapshotOf } from './snapshot.ts';
-import { compact, defragment, disarm } from './space.ts';
+import { compact, disarm } from './space.ts';
 import { type Call, type Program, takes } from '../program/program.ts';
 
-/**
- * The commands of etcdctl that Barque uses: `endpoint health` and `endpoint status` (also of the whole cluster), `move-leader
- * ID`, `member list`, `add`, `remove` and `promote`, `alarm list` and `disarm`, `compaction`, `defrag`, `endpoint hashkv`,
- * `snapshot save PATH`, and `get PREFIX --prefix --keys-only`. The endpoint is a member of this host or one that is named by its address.
- */
-export const etcdctl: Program = async (call) => {
-  const { argv, machine, cluster, complain } = call;
-  const fail = (why: string) => {
-    complain(`Error: ${why}\n`);
-    return 1;
+/** An etcdctl command after it has connected to a member. */
+export type MemberCommand = (call: Call, own: RunningMember) => number | Promise<number>;
+
+/** Prints an error as etcdctl does; returns the exit status. */
+export function fail({ complain }: Call, reason: string): number {
+  complain(`Error: ${reason}\n`);
+  return 1;
+}
+
+/** Runs a command if the TLS files on its command line exist. */
+export const withTlsFiles =
+  (command: Program): Program =>
+  async (call) => {
+    const missing = ['cacert', 'cert', 'key']
+      .flatMap((name) => optionOf(call.argv, name) ?? [])
+      .find((path) => call.machine.files.read(path) === undefined);
+    if (missing !== undefined) return fail(call, `open ${missing}: no such file or directory`);
+    await takes(call, 60);
+    return command(call);
   };
-  const missing = ['cacert', 'cert', 'key']
-    .flatMap((name) => optionOf(argv, name) ?? [])
-    .find((path) => machine.files.read(path) === undefined);
-  if (missing !== undefined) return fail(`open ${missing}: no such file or directory`);
-  await takes(call, 60);
-  const aside = servedAside(call);
-  if (aside !== undefined) return aside === 'nobody' ? fail(deadline) : getUid(call, aside);
-  const asksAll = argv.includes('--cluster');
-  const unreached = asksAll ? 'failed to fetch endpoints from etcd cluster member list: context deadline exceeded' : deadline;
-  const asked = askedMachine(call);
-  const own = asked && runningMember(cluster, asked);
-  if (!own) return fail(unreached);
-  const refused = refusal(machine, own, optionOf(argv, 'cert'));
-  if (refused !== undefined) {
-    complain(`{"level":"warn","msg":"retrying of unary invoker failed","error":"authentication handshake failed: ${refused}"}\n`);
-    return fail(unreached);
-  }
-  const served = ledEtcd(cluster, own.machine);
-  const words = argv.slice(1).filter((word) => !word.startsWith('-') && word !== 'json');
+
+/** Runs a command if the member at `--endpoints`, or else the local one, accepts the connection. */
+export const withMember = (command: MemberCommand): Program =>
+  withTlsFiles((call) => {
+    const { argv, machine, cluster, complain } = call;
+    const target = askedMachine(call);
+    const own = target && runningMember(cluster, target);
+    if (!own) return timeOut(call);
+    const tlsError = refusal(machine, own, optionOf(argv, 'cert'));
+    if (tlsError === undefined) return command(call, own);
+    complain(
+      `{"level":"warn","msg":"retrying of unary invoker failed","error":"authentication handshake failed: ${tlsError}"}\n`,
+    );
+    return timeOut(call);
+  });
+
+/** Runs a command if the member is a voter and its etcd has quorum. */
+export const withQuorum =
+  (command: MemberCommand): MemberCommand =>
+  (call, own) => {
+    if (own.member.learner) return fail(call, forVoters);
+    return ledEtcd(call.cluster, own.machine) ? command(call, own) : timeOut(call);
+  };
+
+const timeOut = (call: Call): number =>
+  fail(call, call.argv.includes('--cluster') ? `failed to fetch endpoints from etcd cluster member list: ${deadline}` : deadline);
+
+/** The subcommand and its operands. */
+export const parseWords = (argv: readonly string[]): string[] =>
+  argv.slice(1).filter((word) => !word.startsWith('-') && word !== 'json');
+
+/** etcdctl with the commands that several operations use. */
+export const etcdctl: Program = withMember((call, own) => {
+  const command = parseWords(call.argv).slice(0, 2).join(' ');
+  const isLocal = !call.argv.includes('--cluster');
+  // without quorum a member only reports its own state
+  if (command === 'endpoint status' && isLocal) return status(call, own, false);
+  if (command === 'endpoint health' && isLocal) return health(call, own);
+  return runClusterCommand(call, own);
+});
+
+const runClusterCommand = withQuorum((call, own) => {
+  const { argv, cluster } = call;
+  const words = parseWords(argv);
   const command = words.slice(0, 2).join(' ');
-  // without a majority a member only reports its own state
-  if (command === 'endpoint status' && !asksAll) return status(call, own, false);
-  if (command === 'endpoint health' && !asksAll) return health(call, own);
-  if (command === 'snapshot save') return saveSnapshot(call, own, words[2] ?? '');
-  if (own.member.learner) return fail(forVoters);
-  if (!served) return fail(unreached);
   switch (command) {
     case 'endpoint status':
       return status(call, own, true);
@@ -70,11 +95,6 @@ export const etcdctl: Program = async (call) => {
       disarm(own, runningMembers(cluster, own.etcd));
       cluster.tell();
       return 0;
-    case 'defrag':
-      await takes(call, 1500);
-      for (const member of asksAll ? runningMembers(cluster, own.etcd) : [own]) defragment(member);
-      cluster.tell();
-      return 0;
     default:
       if (words[0] === 'compaction') {
         compact(own);
@@ -83,33 +103,15 @@ export const etcdctl: Program = async (call) => {
       }
       if (words[0] === 'move-leader') return moveLeader(call, own, words[1] ?? '');
       if (words[0] === 'get') return getKeys(call, own, words[1] ?? '');
-      return fail(`practice knows no etcdctl ${words.join(' ')}`);
+      return fail(call, `practice knows no etcdctl ${words.join(' ')}`);
   }
-};
+});
 
-const deadline = 'context deadline exceeded';
+export const deadline = 'context deadline exceeded';
 /** The answer of a learner to everything except questions about its own state. */
 const forVoters = 'etcdserver: rpc not supported for learner';
 
-/** The etcd of a member that was started by hand on another port, if the command asks that port. */
-function servedAside({ argv, machine, cluster }: Call): Etcd | 'nobody' | undefined {
-  const endpoint = optionOf(argv, 'endpoints') ?? '';
-  if (endpoint === '' || endpoint.endsWith(':2379')) return undefined;
-  const command = [...machine.commands.values()].find(
-    ({ state, argv: words }) => state === 'running' && words.includes(`--listen-client-urls=${endpoint}`),
-  );
-  const data = command && readData(machine.files, optionOf(command.argv, 'data-dir') ?? '');
-  return (typeof data === 'object' ? cluster.etcds.get(data.etcd) : undefined) ?? 'nobody';
-}
-
-/** `get /registry/namespaces/NAME --print-value-only`: prints only the uid of the stored object. */
-function getUid({ argv, print }: Call, { store }: Etcd): number {
-  const name = /^\/registry\/namespaces\/(.+)$/.exec(argv.find((word) => word.startsWith('/registry/')) ?? '')?.[1] ?? '';
-  print(`${store.object('Namespace', undefined, name)?.uid ?? ''}\n`);
-  return 0;
-}
-
-const optionOf = (argv: readonly string[], name: string): string | undefined =>
+export const optionOf = (argv: readonly string[], name: string): string | undefined =>
   argv.flatMap((word) => (word.startsWith(`--${name}=`) ? [word.slice(name.length + 3)] : []))[0];
 
 /** The machine whose member is asked: the endpoint's, or its own. */
@@ -156,14 +158,6 @@ function status({ argv, cluster, print, complain }: Call, own: RunningMember, as
   if (!asksAll || answered.length === own.etcd.members.length) return 0;
   complain(`Failed to get the status of an endpoint (${deadline})\n`);
   return 1;
-}
-
-/** A member saves what it has, even without a majority. */
-function saveSnapshot({ machine, print }: Call, { etcd }: RunningMember, path: string): number {
-  machine.files.write(path, 0o600, snapshotOf(etcd.store));
-  machine.touch();
-  print(`Snapshot saved at ${path}\nServer version 3.6.0\n`);
-  return 0;
 }
 
 /** In practice, all members of an etcd have the same data. */

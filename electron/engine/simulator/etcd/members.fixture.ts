@@ -4,7 +4,7 @@ import { PracticeCluster } from '../cluster/cluster.ts';
 import { Machine } from '../machine/machine.ts';
 import { perform } from '../program/perform.ts';
 import { practicePrograms } from '../programs.ts';
-import { serviceVerb } from '../helper/service-verb.ts';
+import { serviceVerb } from '../helper/verbs.ts';
 import { startUnit, stopUnit } from '../host/services.ts';
 
 /** A clock that only advances when somebody waits. */

@@ -38,11 +38,6 @@ export function compact({ etcd: { store } }: RunningMember): void {
     store.filling = { ...filling, history: 0, free: filling.free + filling.history, defragmented: [] };
 }
 
-/** A defragmentation gives the free pages of one member back. */
-export function defragment({ etcd: { store }, member }: RunningMember): void {
-  if (store.filling) store.filling = { ...store.filling, defragmented: [...store.filling.defragmented, member.id] };
-}
-
 /** Disarms NOSPACE. Kubernetes writes all the time, so a member whose file is still too large raises it again at once. */
 export function disarm({ etcd: { store } }: RunningMember, members: readonly RunningMember[]): void {
   const full = members.find((running) => sizesOf(running).dbSize >= quotaOf(running.machine));

@@ -1,9 +1,7 @@
 import type { PracticeCluster } from '../cluster/cluster.ts';
-import type { Machine } from '../machine/machine.ts';
+import type { Machine, EtcdProcess, MemberData } from '../machine/machine.ts';
 import { readData, writeData } from './data-directory.ts';
-import { type Etcd, foundEtcd } from '../cluster/etcd.ts';
-import { clusterId, memberId } from '../cluster/etcd-ids.ts';
-import type { EtcdProcess, MemberData } from '../machine/etcd-process.ts';
+import { type Etcd, foundEtcd, clusterId, memberId } from '../cluster/etcd.ts';
 import type { EtcdSettings } from './settings.ts';
 
 // Facts: etcd's server/etcdserver/bootstrap.go, and .../api/membership/cluster.go (ValidateClusterAndAssignIDs).

@@ -1,10 +1,9 @@
 import { addressesOf } from '../host/addresses.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
-import { holderOf, virtualAddressOf } from '../kubernetes/virtual-address.ts';
+import { vips } from '../endpoints/endpoints.ts';
 import { containerOf } from '../machine/containers.ts';
 import { firewalls } from '../../../../shared/components/firewall/opened.ts';
 import { layout } from '../../../../shared/model/layout.ts';
-import { addressIsTaken, strangerMac } from './faults.ts';
 import type { Helper } from './helper.ts';
 import type { Machine } from '../machine/machine.ts';
 import { hasProgram } from '../program/perform.ts';
@@ -71,11 +70,17 @@ const lines = (all: readonly string[]): string => all.map((line) => `${line}\n`)
 /** The hardware address of the machine that answers at an address; undefined if none does. */
 function whoHas(cluster: PracticeCluster, machine: Machine, address: string): string | undefined {
   if (address.startsWith('127.')) return '00:00:00:00:00:00';
-  const holder = holderOf(cluster);
-  const owner = cluster.byAddress(address) ?? (holder && virtualAddressOf(holder)?.address === address ? holder : undefined);
+  const [vipHolder] = vips.flatMap(({ elect, read }) => {
+    const holder = elect(cluster);
+    return holder && read(holder)?.address === address ? [holder] : [];
+  });
+  const owner = cluster.byAddress(address) ?? vipHolder;
   if (owner) return owner.mac;
-  return addressIsTaken(machine) ? strangerMac : undefined;
+  return machine.faults.has('address-taken') ? foreignMac : undefined;
 }
+
+/** The MAC address of the machine that has the VIP in the fault `address-taken`. */
+const foreignMac = '52:54:00:ba:d0:01';
 
 function arp(machine: Machine, answers: ReadonlyMap<string, string | undefined>): string {
   const known = [...answers].filter(([address, mac]) => mac !== undefined && !address.startsWith('127.'));

@@ -1,4 +1,4 @@
-import type { Link } from '../machine/held-lease.ts';
+import type { Link } from '../machine/machine.ts';
 import type { Host } from '../program/program.ts';
 
 /** A host, and the connection through which somebody uses it. */
@@ -10,4 +10,11 @@ export interface Connected extends Host {
 export interface Helper extends Connected {
   readonly state: string;
   readonly run: string;
+}
+
+/** The answer to a request; by default empty and successful. */
+export interface Said {
+  readonly status?: number;
+  readonly output?: string | Buffer;
+  readonly errors?: string;
 }

@@ -1,7 +1,6 @@
 import { autoRenewal, renewalLease } from '../../../../shared/templates/auto-renewal.ts';
-import type { Link } from '../machine/held-lease.ts';
-import type { Machine } from '../machine/machine.ts';
-import type { Said } from './said.ts';
+import type { Link, Machine } from '../machine/machine.ts';
+import type { Said } from './helper.ts';
 
 const refused = 3;
 

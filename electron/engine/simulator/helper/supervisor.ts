@@ -1,10 +1,8 @@
 import { orAborted } from '../../ssh/abort.ts';
-import type { Helper } from './helper.ts';
-import { keyIn, type Machine } from '../machine/machine.ts';
+import type { Helper, Said } from './helper.ts';
+import { keyIn, type Machine, type SupervisedCommand } from '../machine/machine.ts';
 import { perform } from '../program/perform.ts';
-import { runProgram } from './run-program.ts';
-import type { Said } from './said.ts';
-import type { SupervisedCommand } from '../machine/supervised-command.ts';
+import type { Host } from '../program/program.ts';
 
 /** The largest amount of output in one answer, in bytes. */
 const mostOutput = 65_536;
@@ -100,4 +98,29 @@ export async function waitForCommand(
 export function stopCommand(machine: Machine, unit: string): Said {
   for (const command of machine.commands.values()) if (command.unit === unit && command.state === 'running') command.stop();
   return {};
+}
+
+const timedOut = 124;
+
+/** Runs a read-only command with a time limit in real seconds, since whoever asked really waits. */
+export async function runProgram(
+  { machine, cluster, programs, signal }: Host,
+  seconds: number,
+  argv: readonly string[],
+): Promise<Said> {
+  const output: Buffer[] = [];
+  let errors = '';
+  const over = new AbortController();
+  const timer = setTimeout(() => over.abort(), seconds * 1000);
+  const status = await perform({
+    argv,
+    machine,
+    cluster,
+    programs,
+    signal: AbortSignal.any([signal, over.signal]),
+    print: (text) => void output.push(Buffer.from(text)),
+    complain: (text) => void (errors += text),
+  });
+  clearTimeout(timer);
+  return { status: over.signal.aborted ? timedOut : status, output: Buffer.concat(output), errors };
 }

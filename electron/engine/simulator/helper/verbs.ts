@@ -2,19 +2,16 @@ import { layout } from '../../../../shared/model/layout.ts';
 import { gunzipSync } from 'node:zlib';
 import { durations } from '../machine/durations.ts';
 import { factsOf } from './facts.ts';
-import { isRemoved } from './faults.ts';
 import { hexDigest, Refusal } from '../machine/file-tree.ts';
 import { keep, making, own } from './before-images.ts';
 import { clear, inventory, left, note } from './cleaning-verbs.ts';
-import type { Helper } from './helper.ts';
+import type { Helper, Said } from './helper.ts';
 import { importArchive } from './image-archive.ts';
 import { leaseVerb } from './lease-verb.ts';
 import { keyIn, type Machine } from '../machine/machine.ts';
-import { runProgram } from './run-program.ts';
-import type { Said } from './said.ts';
+import { runProgram, isRunning, startCommand, stopCommand, waitForCommand } from './supervisor.ts';
 import { settleEtcd } from '../etcd/running.ts';
-import { serviceVerb } from './service-verb.ts';
-import { isRunning, startCommand, stopCommand, waitForCommand } from './supervisor.ts';
+import { removeUnit, startUnit, stopUnit } from '../host/services.ts';
 
 /** Requests with a payload, and the index of the argument with its size. */
 export const payloadSizes: ReadonlyMap<string, number> = new Map([
@@ -211,7 +208,8 @@ async function writing(
         keep(helper, first);
         own(helper, first, hexOf(second));
       }
-      if (isRemoved(machine, first)) return {};
+      // as if a security tool deleted it right after its installation
+      if (machine.faults.has('helm-removed') && first === `${layout.bin}/helm`) return {};
       files.changeMode(inStore(state, second), parseInt(args[3] ?? '', 8));
       files.copy(inStore(state, second), first);
       return {};
@@ -228,6 +226,31 @@ async function writing(
     case 'service':
       return serviceVerb(helper, args);
   }
+}
+
+/**
+ * The verb `service`: removes a unit, stops it, or enables it. With `start` it also (re)starts the unit and records the stamp.
+ * Failures show in the unit's state and journal.
+ */
+export async function serviceVerb(helper: Helper, [name = '', action = '', stamp = '']: readonly string[]): Promise<Said> {
+  const { machine, run } = helper;
+  if (action === 'stop') {
+    stopUnit(helper, name);
+    return {};
+  }
+  if (action === 'remove') {
+    removeUnit(helper, name);
+    machine.stamps.delete(keyIn(run, name));
+    return {};
+  }
+  if (machine.unitText(name) === undefined)
+    return { status: 1, errors: `Failed to enable unit: Unit file ${name} does not exist.\n` };
+  machine.enable(name);
+  if (action === 'start') {
+    await startUnit(helper, name);
+    machine.stamps.set(keyIn(run, name), stamp);
+  }
+  return {};
 }
 
 /** An archive made from bytes of the payload and files in the store. */

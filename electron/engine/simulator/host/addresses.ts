@@ -1,15 +1,15 @@
-import { hasAddress, virtualAddressOf } from '../kubernetes/virtual-address.ts';
+import { vips } from '../endpoints/endpoints.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import type { Machine } from '../machine/machine.ts';
 
 /** `ip -o -4 addr show`, optionally for one address. */
 export function addressesOf(cluster: PracticeCluster, machine: Machine, only?: string): string {
   const { card, address, prefix } = machine.config;
-  const virtual = hasAddress(cluster, machine) ? virtualAddressOf(machine) : undefined;
+  const assigned = vips.flatMap((vip) => (vip.isAssigned(cluster, machine) ? (vip.read(machine) ?? []) : []));
   const held = [
     { number: 1, name: 'lo', address: '127.0.0.1', prefix: '8', scope: 'host' },
     { number: 2, name: card, address, prefix: String(prefix), scope: 'global' },
-    ...(virtual ? [{ number: 2, name: card, ...virtual, scope: 'global secondary' }] : []),
+    ...assigned.map((vip) => ({ number: 2, name: card, ...vip, scope: 'global secondary' })),
   ];
   return held
     .filter((one) => only === undefined || one.address === only)

@@ -28,3 +28,14 @@ export async function start(host: Host): Promise<void> {
   await Promise.all(enabled.map(([name]) => startUnit(host, name)));
   cluster.tell();
 }
+
+/** Powers a host off after this many ms of real time and boots it again, unless it loses power before. */
+export function schedulePowerCycle({ machine, cluster, programs }: Host, afterMs: number): void {
+  const { cut } = machine;
+  const powerCycle = () => {
+    if (cut.aborted) return;
+    cutPower(cluster, machine);
+    start({ machine, cluster, programs, signal: new AbortController().signal }).catch(() => undefined);
+  };
+  setTimeout(powerCycle, afterMs).unref();
+}

@@ -1,14 +1,10 @@
 import { filePrograms } from './file-programs.ts';
 import { sh } from './shell.ts';
 import { componentsOf, containerOf, endContainer, idOf, runningCommand } from '../machine/containers.ts';
-import { noteConfiguration } from '../kubernetes/virtual-address.ts';
+import { recordRevisions } from '../endpoints/endpoint.ts';
+import { endpoints } from '../endpoints/endpoints.ts';
 import { etcdFailure } from '../etcd/running.ts';
 import { addressesOf } from './addresses.ts';
-import { reboot, systemdRun } from './power-off.ts';
-import { balancer } from '../../../../shared/components/endpoint/keepalived/haproxy.ts';
-import { nginx } from '../../../../shared/components/endpoint/keepalived/nginx.ts';
-import { keepalivedContainer } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
-import { balancer as nodeLocalBalancer } from '../../../../shared/components/endpoint/node-local/balancer.ts';
 import { kubeadmPrograms } from '../../../../shared/catalog/kubeadm-programs.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { practiceKernel } from '../../../../shared/bundle/practice/practice.ts';
@@ -31,9 +27,7 @@ function printf(format: string, args: readonly string[]): Buffer {
   return Buffer.concat(bytes);
 }
 
-const systemctl: Program = (call) => {
-  const { machine, print } = call;
-  const [, verb = '', ...rest] = call.argv;
+const systemctl: Program = ({ argv: [, verb = '', ...rest], machine, print }) => {
   const unit = rest.filter((word) => !word.startsWith('-')).at(-1) ?? '';
   switch (verb) {
     case 'is-active': {
@@ -46,8 +40,6 @@ const systemctl: Program = (call) => {
       print(`ExecStart={ path=${runs.split(' ')[0] ?? ''} ; argv[]=${runs} ; ignore_errors=no }\n`);
       return 0;
     }
-    case 'reboot':
-      return reboot(call);
     case 'is-system-running':
       print('running\n');
       return 0;
@@ -85,8 +77,8 @@ function containersIn(machine: Machine, filter: string): string[] {
 }
 
 /**
- * `ctr ... tasks kill --signal SIGNAL ID`; a process ends by any but SIGHUP, by which Keepalived and load balancers read their configuration again. `ctr ... plugins ls`: its CRI plugin is loaded.
- * `ctr ... containers ls --quiet FILTER`: the ids of containers by namespace and name; `containers info`: nothing special.
+ * `ctr plugins ls`, `containers ls --quiet FILTER`, `containers info` and `tasks kill --signal SIGNAL ID`. SIGHUP makes an endpoint's
+ * container reload its configuration; otherwise a signal ends the container.
  */
 const ctr: Program = ({ argv, machine, print, complain }) => {
   if (argv.includes('plugins')) {
@@ -113,8 +105,9 @@ const ctr: Program = ({ argv, machine, print, complain }) => {
     const container = containerOf(machine, component);
     return container !== undefined && idOf(machine, component, container) === id;
   };
-  if (argv.includes('SIGHUP') && [keepalivedContainer, balancer.name, nginx.name, nodeLocalBalancer.name].some(isOf)) {
-    noteConfiguration(machine);
+  const reloaded = argv.includes('SIGHUP') ? endpoints.find(({ containers }) => containers.some(isOf)) : undefined;
+  if (reloaded) {
+    recordRevisions(machine, reloaded.configs);
     return 0;
   }
   if (argv.includes('kill') && endContainer(machine, id)) return 0;
@@ -182,7 +175,7 @@ const find: Program = (call) => {
 const nodeNameOf = ({ files, hostname }: Machine): string =>
   /"hostname": "(.+)"/.exec(files.text(layout.identity) ?? '')?.[1] ?? hostname;
 
-const ls: Program = ({ argv, machine, print, complain }) => {
+export const ls: Program = ({ argv, machine, print, complain }) => {
   const path = argv.at(-1) ?? '/';
   if (machine.files.at(path, true)?.type !== 'directory') {
     complain(`ls: cannot access '${path}': No such file or directory\n`);
@@ -287,7 +280,6 @@ export const systemPrograms: ReadonlyMap<string, Program> = new Map<string, Prog
   ['ctr', ctr],
   ['find', find],
   ['systemctl', systemctl],
-  ['systemd-run', systemdRun],
   ['journalctl', journalctl],
   ['hostnamectl', hostnamectl],
   ['hostname', ({ machine, print }) => (print(`${machine.hostname}\n`), 0)],

@@ -50,16 +50,17 @@ function clientEnd(machine: Machine, text: string): number | undefined {
 }
 
 const kubeletPort = '10250';
-const kubeletHealthPort = '10248';
+/** The health ports of the kubelet, the controller manager and the scheduler. */
+const healthPorts = ['10248', '10257', '10259'];
 const etcdPeerPort = '2380';
 
 /**
- * Whether a server other than an API server answers: the kubelet's health check, or an etcd member's peer port; undefined for all
+ * Whether a server other than an API server answers: a component's health port, or an etcd member's peer port; undefined for all
  * others.
  */
 export function otherAnswers({ machine, cluster }: Pick<Call, 'machine' | 'cluster'>, line: Line): boolean | undefined {
-  const [, address = '', port] = /^https?:\/\/([^:/]+):(\d+)/.exec(line.option('--server') ?? '') ?? [];
-  if (port === kubeletHealthPort) return machine.isActive(layout.kubeletUnit);
+  const [, address = '', port = ''] = /^https?:\/\/([^:/]+):(\d+)/.exec(line.option('--server') ?? '') ?? [];
+  if (healthPorts.includes(port)) return machine.isActive(layout.kubeletUnit);
   if (port !== etcdPeerPort) return undefined;
   const peer = cluster.byAddress(address);
   const active = peer?.unit(layout.etcdUnit)?.active;

@@ -4,11 +4,10 @@ import { type JsonObject, merge } from '../../../../shared/model/merge.ts';
 import { json } from '../../../../shared/model/scalars.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { etcdMetricsUrl } from '../../../../shared/cluster/health/etcd-space.ts';
-import { appliedObject } from '../cluster/applied-object.ts';
+import { appliedObject, type KubeNode, type KubeObject, type Taint } from '../cluster/kube-store.ts';
 import { metrics } from '../etcd/space.ts';
 import { durations } from '../machine/durations.ts';
 import { receives } from '../machine/firewall.ts';
-import type { KubeNode, KubeObject, Taint } from '../cluster/kube-store.ts';
 import { KubeView } from './kube-view.ts';
 import { cordon, isCordoned, isReady, podsOf, reached } from './pods.ts';
 import { get, kindOf, kinds, nameOf } from './kubectl-get.ts';
@@ -18,16 +17,30 @@ import { type Call, type Program, takes } from '../program/program.ts';
 import { readsSecrets, stored } from './secrets.ts';
 import { patch } from './kubectl-patch.ts';
 
-/** kubectl with the commands that Barque uses. */
+/** A kubectl command after it has reached an API server. */
+type ApiCommand = (call: Call, view: KubeView, line: Line) => number | Promise<number>;
+
+/** kubectl with the commands that several operations use. */
 export const kubectl: Program = async (call) => {
   const line = parseLine(call.argv);
   await takes(call, durations.kubectl);
   const registry = registryAt(line);
   if (registry !== undefined) return askRegistry(call, registry);
   if (line.option('--server') === etcdMetricsUrl) return metrics(call);
-  if (/:1025[79]$/.test(line.option('--server') ?? '')) return answered(call, line, call.machine.isActive(layout.kubeletUnit));
   const other = otherAnswers(call, line);
   if (other !== undefined) return answered(call, line, other);
+  return callApiServer(call, line, runVerb);
+};
+
+/** Runs a command if the API server on its command line answers; otherwise fails as kubectl does. */
+export const withApiServer =
+  (command: ApiCommand): Program =>
+  async (call) => {
+    await takes(call, durations.kubectl);
+    return callApiServer(call, parseLine(call.argv), command);
+  };
+
+function callApiServer(call: Call, line: Line, command: ApiCommand): number | Promise<number> {
   const server = serverOf(call, line);
   if ('silent' in server) {
     call.complain(`${server.silent}\n`);
@@ -38,15 +51,18 @@ export const kubectl: Program = async (call) => {
     call.complain('Error from server: etcdserver: mvcc: database space exceeded\n');
     return 1;
   }
-  const view = new KubeView(call.cluster, server.etcd);
   // Barque only asks a master's own API server about Secrets
   if (words[0] === 'secrets' && !readsSecrets(call.machine, server.etcd)) {
     call.complain('Error from server (InternalError): Internal error occurred: failed to decrypt: no matching prefix found\n');
     return 1;
   }
+  return command(call, new KubeView(call.cluster, server.etcd), line);
+}
+
+function runVerb(call: Call, view: KubeView, line: Line): number | Promise<number> {
+  const [verb, ...words] = line.words;
   switch (verb) {
     case 'get':
-      if (line.option('--raw') === '/metrics') return (call.print(`process_start_time_seconds ${call.machine.seconds()}\n`), 0);
       if (line.option('--raw') !== undefined) return (call.print('ok'), 0);
       return line.option('--filename') === undefined ? get(call, view, line, words) : getFile(call, view, line);
     case 'apply':
@@ -61,20 +77,13 @@ export const kubectl: Program = async (call) => {
       return (call.print('successfully rolled out\n'), 0);
     case 'patch':
       return patch(call, view, line, words);
-    case 'scale':
-      return scale(view, line, words);
     case 'taint':
       return taint(call, view, words);
     case 'label':
       // practice pods need no privileges
       return words[0] === 'namespaces' ? 0 : label(call, view, words);
     case 'annotate':
-      if (words[0]?.includes('/')) return annotate(call, view, line, words);
-      if (words[0] === 'node') return annotateNode(view, words);
-      // only to have the Secrets stored again
-      for (const { object } of server.etcd.store.objectsOf('Secret'))
-        server.etcd.store.put(stored(call.machine, object), call.cluster.clock.now());
-      return 0;
+      return words[0] === 'node' ? annotateNode(view, words) : annotate(call, view, line, words);
     case 'delete':
       if (words[0] !== 'namespace') return remove(call, view, line, words);
       return Math.max(0, ...words.slice(1).map((name) => remove(call, view, line, ['namespace', name])));
@@ -87,15 +96,6 @@ export const kubectl: Program = async (call) => {
       call.complain(`error: practice knows no kubectl ${verb ?? ''}\n`);
       return 1;
   }
-};
-
-/** `scale deployment NAME --replicas=COUNT`. */
-function scale({ cluster, etcd: { store } }: KubeView, line: Line, [, name = '']: readonly string[]): number {
-  const kept = store.object('Deployment', line.option('--namespace'), name);
-  const spec = { ...z.looseObject({}).safeParse(kept?.object.spec).data, replicas: Number(line.option('--replicas')) };
-  if (kept) store.put({ ...kept.object, spec }, cluster.clock.now());
-  cluster.tell();
-  return Number(kept === undefined);
 }
 
 function answered({ print, complain }: Call, line: Line, answers: boolean): number {

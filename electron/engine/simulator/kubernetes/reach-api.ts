@@ -1,11 +1,9 @@
-import { balancer } from '../../../../shared/components/endpoint/node-local/balancer.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import type { Etcd } from '../cluster/etcd.ts';
-import { containerOf } from '../machine/containers.ts';
 import { receives } from '../machine/firewall.ts';
 import type { Machine } from '../machine/machine.ts';
 import { apiAnswers, shownBy } from './api-server.ts';
-import { holderOf, virtualAddressOf } from './virtual-address.ts';
+import { endpoints, vips } from '../endpoints/endpoints.ts';
 
 /** The server that answers at an API address, and the etcd behind it; or the error that kubectl prints if none does. */
 export type Reached = { readonly machine: Machine; readonly etcd: Etcd } | { readonly silent: string };
@@ -20,15 +18,16 @@ export function reachApi(cluster: PracticeCluster, address: string, port: string
     const etcd = shownBy(cluster, machine);
     return etcd ? { machine, etcd } : { silent };
   };
-  if (address === '127.0.0.1' && from && !containerOf(from, balancer.name)) {
+  if (address === '127.0.0.1' && from && !endpoints.some(({ proxiesLoopback }) => proxiesLoopback?.(from))) {
     const etcd = shownBy(cluster, from);
     return etcd ? { machine: from, etcd } : { silent: refused };
   }
   const machine = cluster.byAddress(address);
   if (machine) return at(machine, machine.on ? refused : noRoute);
   const machines = [...cluster.machines.values()];
-  if (machines.some((other) => virtualAddressOf(other)?.address === address)) {
-    const holder = holderOf(cluster);
+  const vip = vips.find(({ read }) => machines.some((other) => read(other)?.address === address));
+  if (vip) {
+    const holder = vip.elect(cluster);
     return holder ? at(holder, refused) : { silent: noRoute };
   }
   // a load balancer: the customer's, or that of a worker

@@ -3,7 +3,6 @@ export const durations = {
   boot: 20_000,
   /** From the start of a static pod to its first answer. */
   apiServer: 9_000,
-  keepalived: 1_000,
   staticPod: 6_000,
   /** For a pod of a DaemonSet, after its node was registered. */
   daemonPod: 5_000,

@@ -1,11 +1,8 @@
 import type { PracticeFault } from '../../../../shared/contract/practice.ts';
-import { installDebian, kernelDefaults, swapSize } from './bare-debian.ts';
+import { installDebian, kernelDefaults, swapSize, macOf } from './bare-debian.ts';
 import type { Clock } from './clock.ts';
-import type { EtcdProcess } from './etcd-process.ts';
 import { FileTree } from './file-tree.ts';
-import { macOf } from './hardware-ids.ts';
-import type { HeldLease } from './held-lease.ts';
-import type { SupervisedCommand } from './supervised-command.ts';
+import { z } from 'zod';
 
 /** The fixed properties of a practice host. */
 export interface MachineConfig {
@@ -40,6 +37,51 @@ export type Container = Pick<Unit, 'since' | 'entered'>;
 export interface Image {
   readonly digest: string;
   readonly pinned: boolean;
+}
+
+/** The identity in a member's data: the etcd (its key) and the member (its id). */
+export const memberData = z.strictObject({ etcd: z.string(), member: z.string() });
+export type MemberData = z.infer<typeof memberData>;
+
+/** The etcd process on a machine, with its settings. */
+export interface EtcdProcess {
+  /** Since when its container runs, in practice time; undefined for a unit. A new container is a new process. */
+  readonly container?: number | undefined;
+  /** When the member started, in practice time. */
+  readonly since?: number | undefined;
+  readonly name: string;
+  readonly dataDir: string;
+  readonly clientUrl: string;
+  /** Its serving certificate. */
+  readonly certificate?: string | undefined;
+  /** The member that it is; or its last output before it failed, after which it is restarted again and again. */
+  readonly is: { readonly member: MemberData } | { readonly failure: string };
+}
+
+/** An operator's connection to a host, which holds the lease and ends it. */
+export interface Link {
+  readonly open: boolean;
+}
+
+/** The holder of a host's lease. */
+export interface HeldLease {
+  readonly owner: string;
+  readonly run: string;
+  readonly who: string;
+  readonly link: Link;
+}
+
+/** A command that continues after the connection that started it has ended. */
+export interface SupervisedCommand {
+  readonly unit: string;
+  readonly argv: readonly string[];
+  readonly cluster: string;
+  state: 'running' | 'finished' | 'lost';
+  status: number | undefined;
+  output: Buffer;
+  /** Ends it together with all processes that it started. */
+  readonly stop: () => void;
+  readonly ended: Promise<void>;
 }
 
 /** A simulated host in memory. */

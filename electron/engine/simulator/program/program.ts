@@ -20,6 +20,14 @@ export interface Call extends Host {
 /** Simulates the real program as far as Barque uses it; resolves to its exit status. */
 export type Program = (call: Call) => number | Promise<number>;
 
+/** A command that only one operation sends. It takes precedence over the generic program of that name, if there is one. */
+export interface SimulatedCommand {
+  readonly program: string;
+  /** Which calls of the program it handles; all by default. */
+  readonly matches?: (argv: readonly string[]) => boolean;
+  readonly run: Program;
+}
+
 /** The simulated programs. */
 export interface Programs {
   /** On every host. */

@@ -1,6 +1,6 @@
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { hostFile, practiceFile } from './paths.ts';
+import { hostFile, practiceFile } from './form.ts';
 
 /** How often to check for changes, in ms. */
 const often = 500;

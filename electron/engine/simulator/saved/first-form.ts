@@ -3,7 +3,7 @@ import { layout } from '../../../../shared/model/layout.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import { writeData } from '../etcd/data-directory.ts';
 import { foundEtcd } from '../cluster/etcd.ts';
-import type { KubeStore } from '../cluster/kube-store.ts';
+import { type KubeStore, appliedObject } from '../cluster/kube-store.ts';
 import { type EtcdSettings, settingsOfPod, settingsOfUnit } from '../etcd/settings.ts';
 import type { Machine } from '../machine/machine.ts';
 import {
@@ -16,7 +16,6 @@ import {
 } from '../kubeadm/config.ts';
 import { etcdManifestOf } from '../kubeadm/stacked-etcd.ts';
 import { savedPractice, savedHost, machineState } from './form.ts';
-import { appliedObject } from '../cluster/applied-object.ts';
 
 // The first saved format: hosts had no etcd data on their disks, and all shared one set of objects.
 

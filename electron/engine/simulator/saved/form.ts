@@ -1,15 +1,21 @@
 import { z } from 'zod';
 import { practiceFault } from '../../../../shared/contract/practice.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
-import { memberData } from '../machine/etcd-process.ts';
-import type { Machine } from '../machine/machine.ts';
-import { restoreEtcd, savedEtcd, savedEtcdsOf } from './etcd.ts';
+import { memberData, type Machine } from '../machine/machine.ts';
+import { join } from 'node:path';
+import { Etcd } from '../cluster/etcd.ts';
+import { savedStore, savedStoreOf, storeOf } from '../cluster/saved-store.ts';
 
 // The saved format of practice hosts, so that they can be restored after the program has ended.
 
 /** The names of the formats of the shared state and of a host. */
 export const practiceSchema = 'barque-practice/v2';
 export const hostSchema = 'barque-practice-host/v2';
+
+/** The file of the shared state. Its name is part of the format. */
+export const practiceFile = (dir: string): string => join(dir, 'harbour.json');
+export const hostsDirectory = (dir: string): string => join(dir, 'hosts');
+export const hostFile = (dir: string, name: string): string => join(hostsDirectory(dir), `${name}.json`);
 
 const base64 = z.base64().transform((text) => Buffer.from(text, 'base64'));
 const moment = { changed: z.number(), since: z.number() };
@@ -66,6 +72,49 @@ export const machineState = z.strictObject({
     })
     .optional(),
 });
+
+const hex = z.string().regex(/^[0-9a-f]{1,16}$/);
+
+/** An etcd with its data. */
+export const savedEtcd = z.strictObject({
+  key: z.string(),
+  id: hex,
+  token: z.string(),
+  born: z.array(hex),
+  served: z.boolean(),
+  leader: hex.optional(),
+  term: z.number(),
+  members: z.array(
+    z.strictObject({
+      id: hex,
+      name: z.string(),
+      peerUrls: z.array(z.string()),
+      clientUrls: z.array(z.string()),
+      learner: z.boolean(),
+    }),
+  ),
+  ...savedStore.shape,
+});
+export type SavedEtcd = z.infer<typeof savedEtcd>;
+
+/** Every etcd of the practice hosts, in the saved format. */
+export const savedEtcdsOf = ({ etcds }: PracticeCluster) =>
+  [...etcds.values()].map((etcd) => ({
+    key: etcd.key,
+    id: etcd.id,
+    token: etcd.token,
+    born: [...etcd.born],
+    served: etcd.served,
+    ...(etcd.leader === undefined ? {} : { leader: etcd.leader }),
+    term: etcd.term,
+    members: etcd.members.map((member) => ({ ...member, peerUrls: [...member.peerUrls], clientUrls: [...member.clientUrls] })),
+    ...savedStoreOf(etcd.store),
+  }));
+
+/** Restores a saved etcd. */
+export function restoreEtcd(cluster: PracticeCluster, saved: SavedEtcd): void {
+  cluster.etcds.set(saved.key, new Etcd(saved, saved.members, storeOf(saved)));
+}
 
 /** A host with its SSH server, which has its own file. */
 export const savedHost = z.strictObject({

@@ -5,8 +5,17 @@ import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { writeDurably } from '../../util/durable-file.ts';
 import { readPlain } from '../../util/own-file.ts';
 import { type FirstPractice, firstHost, firstPractice } from './first-form.ts';
-import { hostSchema, practiceSchema, type SavedHost, savedHost, type SavedPractice, savedPractice } from './form.ts';
-import { hostFile, hostsDirectory, practiceFile } from './paths.ts';
+import {
+  hostSchema,
+  practiceSchema,
+  type SavedHost,
+  savedHost,
+  type SavedPractice,
+  savedPractice,
+  hostFile,
+  hostsDirectory,
+  practiceFile,
+} from './form.ts';
 
 /** The saved state in a directory. `first` is the shared state in the first format, which still has to be converted. */
 export interface Saved {

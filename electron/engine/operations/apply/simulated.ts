@@ -1,0 +1,18 @@
+import { withApiServer } from '../../simulator/kubernetes/kubectl.ts';
+import type { KubeView } from '../../simulator/kubernetes/kube-view.ts';
+import type { Call, SimulatedCommand } from '../../simulator/program/program.ts';
+import { stored } from '../../simulator/kubernetes/secrets.ts';
+
+export const applyCommands: readonly SimulatedCommand[] = [
+  {
+    program: 'kubectl',
+    matches: (argv) => argv.includes('annotate') && argv.includes('secrets'),
+    run: withApiServer(rewriteSecrets),
+  },
+];
+
+/** `kubectl annotate secrets --all`, after encryption at rest was switched: the API server stores every Secret again. */
+function rewriteSecrets({ machine, cluster }: Call, { etcd: { store } }: KubeView): number {
+  for (const { object } of store.objectsOf('Secret')) store.put(stored(machine, object), cluster.clock.now());
+  return 0;
+}

@@ -1,0 +1,9 @@
+import type { SimulatedEndpoint } from './endpoint.ts';
+import { keepalived } from './keepalived.ts';
+import { nodeLocal } from './node-local.ts';
+
+/** The kinds of endpoint that run on the hosts. Any other API address acts as a load balancer in front of the masters. */
+export const endpoints: readonly SimulatedEndpoint[] = [keepalived, nodeLocal];
+
+/** The VIP behaviour of those that have one. */
+export const vips = endpoints.flatMap(({ vip }) => vip ?? []);

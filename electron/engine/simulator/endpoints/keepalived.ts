@@ -1,0 +1,66 @@
+import { keepalivedImage } from '../../../../shared/catalog/keepalived-image.ts';
+import { haproxyFiles } from '../../../../shared/components/endpoint/haproxy.ts';
+import { balancer } from '../../../../shared/components/endpoint/keepalived/haproxy.ts';
+import { keepalivedContainer, keepalivedPaths } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
+import { nginx, nginxFiles } from '../../../../shared/components/endpoint/keepalived/nginx.ts';
+import { repository } from '../../../../shared/components/endpoint/keepalived/repository.ts';
+import type { PracticeCluster } from '../cluster/cluster.ts';
+import { apiAnswers } from '../kubernetes/api-server.ts';
+import { containerAfter, containerOf } from '../machine/containers.ts';
+import { receives } from '../machine/firewall.ts';
+import type { Machine } from '../machine/machine.ts';
+import { recordRevisions, type SimulatedEndpoint, type Vip } from './endpoint.ts';
+
+/** Keepalived on the masters, with or without HAProxy or NGINX in front of the API servers. */
+export const keepalived: SimulatedEndpoint = {
+  containers: [keepalivedContainer, balancer.name, nginx.name],
+  configs: [
+    { config: keepalivedPaths.config, revision: keepalivedPaths.revision, pattern: /check-api (\w+)"/ },
+    { ...haproxyFiles(balancer), pattern: / string "(\w+) up"/ },
+    { config: nginxFiles.masters, revision: nginxFiles.revision, pattern: /^(\w+) / },
+  ],
+  images: [`${repository}:${keepalivedImage.version}`],
+  vip: { read: readVip, elect: electHolder, isAssigned: hasVip },
+};
+
+/** From the start of its container until it takes part in elections. */
+const startupMs = 1_000;
+
+function readVip(machine: Machine): Vip | undefined {
+  const config = machine.files.text(keepalivedPaths.config) ?? '';
+  const [, address, prefix, nic] = /virtual_ipaddress \{\s*([\d.]+)\/(\d+) dev (\S+)/.exec(config) ?? [];
+  return address === undefined || prefix === undefined || nic === undefined ? undefined : { address, prefix, nic };
+}
+
+const isCandidate = (machine: Machine): boolean =>
+  containerAfter(machine, 'keepalived', startupMs) !== undefined && readVip(machine) !== undefined;
+
+/** Keepalived's check fails while the master has released the VIP, or reaches no API server. */
+function passesCheck(cluster: PracticeCluster, machine: Machine): boolean {
+  if (Number(machine.files.text(keepalivedPaths.aside)) > machine.seconds()) return false;
+  const backends = containerOf(machine, balancer.name) ? [...cluster.machines.values()] : [machine];
+  return backends.some((backend) => apiAnswers(cluster, backend));
+}
+
+/** Masters that pass the check come first; among equals the VIP does not move. */
+function electHolder(cluster: PracticeCluster): Machine | undefined {
+  const candidates = [...cluster.machines.values()]
+    .filter(isCandidate)
+    .map((machine) => ({ machine, priority: passesCheck(cluster, machine) ? 150 : 100 }));
+  for (const { machine } of candidates)
+    if (!machine.files.at(keepalivedPaths.revision)) recordRevisions(machine, keepalived.configs);
+  const highest = Math.max(...candidates.map(({ priority }) => priority));
+  const best = candidates.filter(({ priority }) => priority === highest).map(({ machine }) => machine);
+  const holder = best.find((machine) => machine.config.name === cluster.holder) ?? best[0];
+  cluster.holder = holder?.config.name;
+  return holder;
+}
+
+/** The elected master has the VIP, and so has each master that does not receive its VRRP advertisements. */
+function hasVip(cluster: PracticeCluster, machine: Machine): boolean {
+  // checked first, because an election visits every machine
+  if (!isCandidate(machine)) return false;
+  const holder = electHolder(cluster);
+  if (holder === undefined || holder === machine) return holder === machine;
+  return !receives(machine, holder, 'vrrp');
+}
