@@ -12,7 +12,7 @@ import { median, row, seconds, table } from './figures.ts';
 import { pack } from '../lab/offline-files.ts';
 import { chainOf, type Span, spansOf } from './spans.ts';
 
-export const version = defaultVersion;
+const version = defaultVersion;
 export const size = { masters: 3, workers: 1 };
 
 /** The times of one deployment on new nodes, in seconds from the start of the process. */
@@ -56,7 +56,7 @@ export const deploy =
     stage.say(`\n${report(runs, times)}`);
   };
 
-export const clock = (): number => performance.timeOrigin + performance.now();
+const clock = (): number => performance.timeOrigin + performance.now();
 
 export async function byScript(stage: Stage, nodes: readonly LabNode[]): Promise<Run> {
   const { lab, signal } = stage;
@@ -107,7 +107,7 @@ export async function byBarque(stage: Stage, nodes: readonly LabNode[]): Promise
 }
 
 /** When the cluster was ready from outside (ms since the epoch). Measuring starts before the deployment. */
-export async function readyAt({ signal }: Stage, lab: Lab): Promise<number> {
+async function readyAt({ signal }: Stage, lab: Lab): Promise<number> {
   // kubeadm's administrator kubeconfig, read from this machine's disk, so that the node has no additional work
   const kubeconfig = join(files.node(lab, 'm1'), 'upper/etc/kubernetes/admin.conf');
   const script = join(import.meta.dirname, 'ready-watch.ts');

@@ -10,12 +10,8 @@ import { distribute } from './distribute.ts';
 import { face } from './face.ts';
 import { noop } from './noop.ts';
 import { plan } from './plan.ts';
-import { powerCut } from './power-cut.ts';
-import { push } from './push.ts';
 import { status, statusAtScale } from './status.ts';
-import { strict } from './strict.ts';
 import { measureTable } from './table/measure.ts';
-import { verify } from './verify.ts';
 import { upgrade } from './upgrade.ts';
 
 const usage = `npm run bench -- NAME [--runs N] [--keep]
@@ -24,15 +20,11 @@ const usage = `npm run bench -- NAME [--runs N] [--keep]
   upgrade     one minor version and three, by barque upgrade and by a script with kubeadm's procedure (1 run each)
   noop        applying again to a finished cluster, and looking at 60 resources on each of four nodes (5 runs)
   status      barque status of six nodes, in alternation with the last release's (7 runs each)
-  power-cut   how long the API is away when the master that holds its address fails and when it comes back
   distribute  400 MB to eight nodes over a line of 200 Mbit/s, and to one over a fast line, each against scp (3 runs each)
-  push        5 GB of images into a real registry, over a line of 400 Mbit/s that is cut twice
-  strict      a cluster with strict hardening beside a standard one: deployment, requests, processor time, memory
   hostile     the tests with hostile hosts, workspaces and bundles, with N times as many cases; needs no lab (10)
   plan        planning a thousand nodes; needs no lab
   status-scale  the work of a status for each node, with 10, 100 and 1,000 simulated nodes; needs no lab
-  verify      a gigabyte of a bundle hashed, against openssl, sha256sum and dd; needs no lab (5 runs)
-  face        the window: size, first paint, frames and memory with 500 nodes; fails on a missed goal; needs chromium and no lab (5 runs)
+  face        the UI: size, first paint, frames and memory with 500 nodes; fails on a missed goal; needs chromium and no lab (5 runs)
 `;
 
 const benches: Readonly<Record<string, (runs: number | undefined) => Scenario>> = {
@@ -41,9 +33,6 @@ const benches: Readonly<Record<string, (runs: number | undefined) => Scenario>> 
   status: (runs = 7) => ({ name: 'status', shows: 'the health check', minutes: 20, run: status(runs) }),
   distribute: (runs = 3) => ({ name: 'distribute', shows: 'from node to node', minutes: 10 + 5 * runs, run: distribute(runs) }),
   upgrade: () => ({ name: 'upgrade', shows: "barque upgrade against kubeadm's procedure", minutes: 120, run: upgrade }),
-  push: () => ({ name: 'push', shows: 'images into a registry', minutes: 15, run: push }),
-  strict: () => ({ name: 'strict', shows: 'what strict hardening costs', minutes: 15, run: strict }),
-  'power-cut': () => ({ name: 'power-cut', shows: 'the API when its master fails', minutes: 30, run: powerCut }),
 };
 
 async function main(args: readonly string[]): Promise<number> {
@@ -63,10 +52,6 @@ async function main(args: readonly string[]): Promise<number> {
   }
   if (name === 'status-scale') {
     await statusAtScale();
-    return 0;
-  }
-  if (name === 'verify') {
-    await verify(runs === undefined ? undefined : Number(runs));
     return 0;
   }
   if (name === 'face') return (await face(runs === undefined ? undefined : Number(runs))) ? 0 : 1;

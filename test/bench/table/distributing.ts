@@ -1,6 +1,5 @@
 import { type LabNode, shapeOperator } from '../../lab/lab.ts';
 import type { Stage } from '../../lab/scenarios/stage.ts';
-import { ansibleFor } from '../ansible/ansible.ts';
 import { barque, clear, line, type Provisions, provisions, scp } from '../distribute.ts';
 import { type Figures, onNewNodes, type Part, repeated, secondsFor, type Tool } from './part.ts';
 
@@ -16,7 +15,7 @@ function part(tool: Tool, sending: (stage: Stage, files: Provisions) => Send): P
           await clear(stage, nodes);
           return await send(nodes.slice(0, count));
         });
-      const fast = await to(1, tool === 'ansible' ? runs : Math.max(runs, 3));
+      const fast = await to(1, Math.max(runs, 3));
       await shapeOperator(stage.lab, line);
       const one = tool === 'script' ? { 'one-slow': await to(1, runs) } : {};
       return { 'one-fast': fast, ...one, 'eight-slow': await to(8, runs) };
@@ -27,8 +26,4 @@ function part(tool: Tool, sending: (stage: Stage, files: Provisions) => Send): P
 export const distributing: readonly Part[] = [
   part('barque', (stage, files) => (to) => barque(stage, files, to.length === 1 ? 'direct' : 'chain')),
   part('script', (stage, files) => (to) => secondsFor(() => Promise.all(to.map((node) => scp(stage, node, files))))),
-  part('ansible', (stage, { blobs }) => async (to) => {
-    const playbook = await ansibleFor(stage, to);
-    return (await playbook('distribute.yml', { blobs })).seconds;
-  }),
 ];

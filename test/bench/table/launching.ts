@@ -10,7 +10,6 @@ import { provideBrowser } from '../../e2e/needs.ts';
 import { serving } from '../../e2e/web-process.ts';
 import { run } from '../../lab/command.ts';
 import type { Stage } from '../../lab/scenarios/stage.ts';
-import { provideAnsible } from '../ansible/ansible.ts';
 import { type Part, quickRuns, repeated, secondsFor } from './part.ts';
 
 /** Unpacks an archive that `npm run dist` has made, and returns the path of its program. */
@@ -87,11 +86,5 @@ export const launching: readonly Part[] = [
         window: await inWindow(stage, desktop),
       };
     },
-  },
-  {
-    topic: 'launch',
-    tool: 'ansible',
-    needsLab: false,
-    measure: async ({ signal }) => ({ command: await repeated(quickRuns, () => secondsFor(() => provideAnsible(signal))) }),
   },
 ];

@@ -3,7 +3,6 @@ import { labFromEnvironment, list } from '../../lab/lab.ts';
 import { lacking, say, untilEnded } from '../../lab/play.ts';
 import { commitHere } from '../../lab/results.ts';
 import { openStage, Told } from '../../lab/scenarios/stage.ts';
-import { provideAnsible } from '../ansible/ansible.ts';
 import { nameOf } from './part.ts';
 import { partsFor } from './parts.ts';
 import { record } from './results.ts';
@@ -27,10 +26,9 @@ export async function measureTable(words: readonly string[], runs: number): Prom
     const over = new AbortController();
     const stage = openStage(AbortSignal.any([ended, over.signal, AbortSignal.timeout(runs * 15 * 60_000)]), say);
     try {
-      const using = part.tool === 'ansible' ? `; ${await provideAnsible(ended)}` : '';
       const figures = await stage.step(nameOf(part), () => part.measure(stage, runs));
       for (const [name, all] of Object.entries(figures)) say(`        ${name}: ${all.map((one) => one.toFixed(2)).join(', ')} s`);
-      record(nameOf(part), { commit, date: new Date().toISOString().slice(0, 10), machine: machine + using, figures });
+      record(nameOf(part), { commit, date: new Date().toISOString().slice(0, 10), machine, figures });
     } catch (error) {
       if (!(error instanceof Told)) throw error;
       failures++;

@@ -12,8 +12,8 @@ test('a goal is judged by medians, and not without the figure that it is compare
   const origin = { commit: '0123abcd', date: '2026-01-02', machine: '2 cores' };
   const barque = { 'deploy:barque': { ...origin, figures: { deploy: [50, 90, 70], again: [0.9] } } };
   const page = pageOf({ ...barque, 'deploy:script': { ...origin, figures: { deploy: [100] } } });
-  expect(page).toContain('| 70.0 s (3) | 100.0 s (1) |  | 0.45 times the script: **missed**, 0.70 |');
-  expect(page).toContain('| 0.90 s (1) |  |  | 1 s: met |');
+  expect(page).toContain('| 70.0 s (median of 3) | 100.0 s (one run) | 0.45 times the script: **missed**, 0.70 |');
+  expect(page).toContain('| 0.90 s (one run) |  | 1 s: met |');
   expect(pageOf(barque)).toContain('0.45 times the script: not measured');
 });
 

@@ -18,19 +18,21 @@ const rows: readonly (readonly [Figure, what: string, goal?: Goal])[] = [
   ['one-fast', 'Send 400 MB to one node', { most: 1 / 0.9, times: ['one-fast', 'scp'] }],
   ['one-slow', 'The same over a line of 200 Mbit/s'],
   ['eight-slow', 'The same over that line to eight nodes', { most: 1.3, times: ['one-slow', 'scp to one node'] }],
-  ['matrix', 'Try every connection between eight nodes'],
   ['plan-new', 'Plan a cluster of 1,000 nodes', { most: 1 }],
   ['plan-join', 'Check and plan the join of the 1,000th node', { most: 1 }],
   ['command', 'Start the command line'],
   ['browser', 'From `barque web` to the first paint in an open browser', { most: 3 }],
   ['window', 'From starting the desktop application to its first paint', { most: 1 }],
 ];
-const tools: readonly Tool[] = ['barque', 'script', 'ansible'];
+const tools: readonly Tool[] = ['barque', 'script'];
 
 const runsOf = (results: Results, tool: Tool, figure: Figure): readonly number[] =>
   Object.entries(results).flatMap(([name, { figures }]) => (name.endsWith(`:${tool}`) ? (figures[figure] ?? []) : []));
 
-const cell = (runs: readonly number[]): string => (runs.length === 0 ? '' : `${seconds(median(runs))} (${runs.length})`);
+function cell(runs: readonly number[]): string {
+  if (runs.length === 0) return '';
+  return `${seconds(median(runs))} (${runs.length === 1 ? 'one run' : `median of ${runs.length}`})`;
+}
 
 function verdict(results: Results, figure: Figure, { most, times }: Goal): string {
   const goal = times ? `${most.toFixed(2)} times ${times[1]}` : `${most} s`;
@@ -53,30 +55,27 @@ export function pageOf(results: Results): string {
   const lines = (table: readonly (readonly string[])[]) => table.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
   return `# Performance
 
-\`npm run bench -- table\` measures all of this and writes this page, in about 20 minutes. Each figure is a median, with the number of runs in
-brackets. An empty cell was not measured, or the tool has nothing like it.
+\`npm run bench -- table\` measures all of this and writes this page. Each figure says whether it is a median or comes from one run. One run
+does not show how much a time varies, so a goal that is judged by it is uncertain. An empty cell was not measured, or the tool has nothing like it.
 
-| | Barque | script, ssh, scp | Ansible | goal for Barque: at most |
-|---|--:|--:|--:|---|
+| | Barque | script, ssh, scp | goal for Barque: at most |
+|---|--:|--:|---|
 ${lines(figures)}
 
 ## What is compared
 
 - All nodes are containers of [the lab](../test/lab/README.md), and share the processors with each other and with the tool. So work on the
   nodes counts more than on a site, and round trips count less.
-- All three deploy the same programs, images and Flannel manifest, with external etcd, on new nodes. The time ends when the tool has seen the
+- Barque and the script deploy the same programs, images and Flannel manifest, with external etcd, on new nodes. The time ends when the tool has seen the
   system's pods Ready, and an observer outside has too.
 - [The script](../test/bench/straight-line) works in parallel, checks nothing and cannot run twice. Its sixty steps are sixty commands over an
   open connection.
-- [The playbook](../test/bench/ansible/deploy.yml) does the script's steps with Ansible's own modules: with pipelining, shared connections and
-  20 forks, and without gathering facts. Python is put on the nodes before the time starts. It is not Kubespray, which does much more.
 - Barque also verifies the bundle, checks the hosts and their connections, and looks at every change again after making it.
 - A deployment keeps the lab's two processors 88 % busy, mostly with containerd, the API servers and etcd; Barque itself takes 7 % of that. The pause in a
   master's join, at \`mark-control-plane\`, is the start of its own API server: its kubelet registers half a second after that.
 - The lab's nodes have zstd and openssl. Barque decompresses and hashes programs with them; a host without them needs longer.
-- For the sixty steps, the 400 MB and the connections, Barque's time starts when it is connected. The times of scp and Ansible include starting
-  and connecting.
-- The frames of the window with 500 nodes are measured by \`npm run bench -- face\` ([rules for the interface](interface.md)).
+- For the sixty steps and the 400 MB, Barque's time starts when it is connected. The time of scp includes starting and connecting.
+- The frames of the UI with 500 nodes are measured by \`npm run bench -- face\` ([rules for the interface](interface.md)).
 
 ## When it was measured
 

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { down, type LabNode, up } from '../../lab/lab.ts';
 import type { Stage } from '../../lab/scenarios/stage.ts';
 
-export type Tool = 'barque' | 'script' | 'ansible';
+export type Tool = 'barque' | 'script';
 
 export type Figure =
   | 'deploy'
@@ -12,7 +12,6 @@ export type Figure =
   | 'one-slow'
   | 'eight-slow'
   | 'steps'
-  | 'matrix'
   | 'plan-new'
   | 'plan-join'
   | 'command'

@@ -2,7 +2,7 @@ import { creating, joining } from '../plan.ts';
 import { deploying } from './deploying.ts';
 import { distributing } from './distributing.ts';
 import { launching } from './launching.ts';
-import { looking } from './looking.ts';
+import { noopSteps } from './noop-steps.ts';
 import { nameOf, type Part, quickRuns, repeated, secondsFor } from './part.ts';
 
 const thousand = { masters: 3, workers: 997 };
@@ -15,9 +15,9 @@ const planning: Part = {
   measure: async () => ({ 'plan-new': await timesOf(creating(thousand)), 'plan-join': await timesOf(joining(thousand)) }),
 };
 
-export const parts: readonly Part[] = [...deploying, ...distributing, ...looking, planning, ...launching];
+export const parts: readonly Part[] = [...deploying, ...distributing, ...noopSteps, planning, ...launching];
 
-/** The parts for words such as `deploy`, `ansible` or `deploy:ansible`; all for none. @throws {TypeError} for an unknown word */
+/** The parts for words such as `deploy`, `script` or `deploy:script`; all for none. @throws {TypeError} for an unknown word */
 export function partsFor(words: readonly string[]): Part[] {
   const isMeant = (part: Part, word: string) => [part.topic, part.tool, nameOf(part)].includes(word);
   const unknown = words.filter((word) => !parts.some((part) => isMeant(part, word)));

@@ -1,25 +1,27 @@
-// What only looks at nodes: sixty steps that have nothing to do, and the connections between the nodes.
-import assert from 'node:assert/strict';
+// Sixty steps that have nothing to do, on each of four nodes.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { inLab, type LabNode, labSpecYaml, onNode, secretsFile, sshArgv } from '../../lab/lab.ts';
 import type { Stage } from '../../lab/scenarios/stage.ts';
 import { files } from '../../lab/settings.ts';
-import { ansibleFor } from '../ansible/ansible.ts';
 import { batchFiles, directory, services, sysctlKeys } from '../batch.ts';
 import { onNewNodes, type Part, quickRuns, repeated, secondsFor } from './part.ts';
 
-/** Runs a program of test/bench that measures the engine on new nodes. Returns the seconds of its runs. */
-const byEngine = (stage: Stage, workers: number, program: string): Promise<number[]> =>
-  onNewNodes(stage, workers, async (nodes) => {
+/** Runs observe-batch.ts on new nodes. Returns the seconds of its runs. */
+const byEngine = (stage: Stage): Promise<number[]> =>
+  onNewNodes(stage, 1, async (nodes) => {
     const { lab, signal } = stage;
     const spec = join(await stage.directory(), 'cluster.yaml');
     await writeFile(spec, labSpecYaml(nodes, { as: 'root' }));
     const args = [spec, files.knownHosts(lab), await secretsFile(lab), String(quickRuns)];
-    const said = await inLab(lab, [process.execPath, '--import', 'tsx', join(import.meta.dirname, '..', program), ...args], {
-      signal,
-    });
+    const said = await inLab(
+      lab,
+      [process.execPath, '--import', 'tsx', join(import.meta.dirname, '../observe-batch.ts'), ...args],
+      {
+        signal,
+      },
+    );
     return z.array(z.number().transform((ms) => ms / 1000)).parse(JSON.parse(said));
   });
 
@@ -53,33 +55,13 @@ async function byCommands({ lab, signal, ...stage }: Stage, nodes: readonly LabN
   return await repeated(quickRuns, () => secondsFor(() => onAll(commands)));
 }
 
-async function byPlaybook(stage: Stage, nodes: readonly LabNode[], runs: number): Promise<number[]> {
-  const playbook = await ansibleFor(stage, nodes);
-  return await repeated(runs, async () => {
-    const { seconds, changed } = await playbook('steps.yml', { directory, files: batchFiles, keys: sysctlKeys, services });
-    assert.deepEqual(changed, []);
-    return seconds;
-  });
-}
-
 const steps = { topic: 'steps', needsLab: true };
 
-export const looking: readonly Part[] = [
-  { ...steps, tool: 'barque', measure: async (stage) => ({ steps: await byEngine(stage, 1, 'observe-batch.ts') }) },
+export const noopSteps: readonly Part[] = [
+  { ...steps, tool: 'barque', measure: async (stage) => ({ steps: await byEngine(stage) }) },
   {
     ...steps,
     tool: 'script',
     measure: async (stage) => ({ steps: await withFiles(stage, (nodes) => byCommands(stage, nodes)) }),
-  },
-  {
-    ...steps,
-    tool: 'ansible',
-    measure: async (stage, runs) => ({ steps: await withFiles(stage, (nodes) => byPlaybook(stage, nodes, runs)) }),
-  },
-  {
-    topic: 'matrix',
-    tool: 'barque',
-    needsLab: true,
-    measure: async (stage) => ({ matrix: await byEngine(stage, 5, 'try-connections.ts') }),
   },
 ];
