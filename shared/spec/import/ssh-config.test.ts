@@ -70,3 +70,18 @@ test('a jump host of unlisted hosts is no node, and no bastion for the listed on
   const text = 'Host gate\n  HostName 1.2.3.4\nHost *.corp\n  ProxyJump gate\nHost m1\n  HostName 192.0.2.11';
   expect(told(text)).toEqual(['ssh-config', 'm1 worker address=192.0.2.11', 'left host *.corp: pattern']);
 });
+
+test.each([
+  ['spaces around the equals sign', 'Host = w1\n  HostName = 192.0.2.21\n  Port =2222'],
+  ['comments at the end of lines', 'Host w1 # the first "worker"\n  HostName "192.0.2.21" # rack 2\n  Port 2222\t#ssh'],
+  ['quoted names', 'Host "w1" "!gate"\n  HostName 192.0.2.21\n  Port 2222'],
+])('reads %s', (_, text) => {
+  expect(told(text)).toEqual(['ssh-config', 'w1 worker address=192.0.2.21 port=2222']);
+});
+
+test.each([
+  ['"~/keys #2/id"', '~/keys #2/id'],
+  ['~/id#2', '~/id#2'],
+])('a # in quotes or inside a word begins no comment: %s', (typed, path) => {
+  expect(told(`Host w1\n  HostName 192.0.2.21\n  User ops\n  IdentityFile ${typed}`)).toContain(`left setting ${path}: key-file`);
+});

@@ -69,20 +69,25 @@ function namesOf({ patterns, options }: Block, notes: SkippedItem[]): string[] {
   return names.slice(0, 1);
 }
 
+/** As in OpenSSH, a comment begins with a `#` at the start of a word, outside of quotes. */
+const withoutComment = (text: string): string => text.replace(/("[^"]*")|(?:^|\s)#.*/g, '$1');
+
 function blocksOf(text: string, notes: SkippedItem[]): Block[] {
   const blocks: Block[] = [{ at: '1', patterns: ['*'], options: new Map() }];
   let isMatch = false;
   for (const [i, raw] of text.split(/\r\n?|\n/).entries()) {
-    const [, keyword = '', typed = ''] = /^\s*([A-Za-z]+)(?:\s+|\s*=\s*)(.*?)\s*$/.exec(raw) ?? [];
+    const [, keyword = '', typed = ''] = /^\s*([A-Za-z]+)(?:\s*=|\s)(.*)$/.exec(raw) ?? [];
     const name = keyword.toLowerCase();
-    const value = typed.replace(/^"(.*)"$/, '$1');
+    // a command goes to the shell as it is
+    const value = (name === 'proxycommand' ? typed : withoutComment(typed)).trim();
     const block = blocks.at(-1);
     if (raw.trim() === '' || raw.trim().startsWith('#')) continue;
     isMatch = name === 'match' || (isMatch && name !== 'host');
-    if (name === 'host') blocks.push({ at: String(i + 1), patterns: value.split(/[\s,]+/), options: new Map() });
+    if (name === 'host')
+      blocks.push({ at: String(i + 1), patterns: value.replaceAll('"', '').split(/[\s,]+/), options: new Map() });
     else if (keyword === '') notes.push(left('line', String(i + 1), 'not-understood'));
     else if (isMatch || !known.has(name)) notes.push(left('setting', keyword, 'unused'));
-    else if (block && !block.options.has(name)) block.options.set(name, value);
+    else if (block && !block.options.has(name)) block.options.set(name, value.replace(/^"(.*)"$/, '$1'));
   }
   return blocks;
 }
