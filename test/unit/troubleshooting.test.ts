@@ -1,94 +1,9 @@
 import { expect, test } from 'vitest';
+import { troubleshootingPage } from '../../build/troubleshooting.ts';
 import { knownCauses } from '../../shared/causes/causes.ts';
-import type { Language } from '../../shared/model/language.ts';
-import { sentencesFor } from '../../shared/model/sentence.ts';
-import { explain, type ProblemCode, problemCodes } from '../../shared/problems/problem.ts';
-import { problemSamples } from '../../shared/problems/samples.ts';
+import { problemCodes } from '../../shared/problems/problem.ts';
 
-const words = {
-  en: {
-    title: 'Troubleshooting',
-    about:
-      'Every cause of a failure that Barque recognises in the output of other programs, and every problem that it reports, with what to do. Search this page for the code, or for words of the message. It is made from the texts of the program.',
-    causes: 'Failures of other programs',
-    says: 'The output contains',
-    look: 'Commands for the host; read them first, some change it',
-    problems: 'Problems that Barque reports',
-    found: 'Found, for example',
-    expected: 'Expected',
-    todo: 'What to do',
-  },
-  zh: {
-    title: '故障排查',
-    about:
-      'Barque 能从其他程序的输出中识别的全部故障原因，以及它会报告的全部问题，均附处理办法。可按代码或报错文字在本页搜索。本页由程序中的文字生成。',
-    causes: '其他程序的故障',
-    says: '输出中包含',
-    look: '主机上的命令（部分会更改主机，执行前请确认）',
-    problems: 'Barque 报告的问题',
-    found: '发现（示例）',
-    expected: '应为',
-    todo: '处理办法',
-  },
-} as const;
-
-/** A text of the program as Markdown. What is between backticks is the same in both. */
-const plain = (text: string) =>
-  text
-    .replaceAll('\n', ' ')
-    .split('`')
-    .map((part, at) => (at % 2 === 0 ? part.replace(/[*_<]/g, (sign) => `\\${sign}`) : part))
-    .join('`');
-const listed = (title: string, items: readonly string[]) =>
-  items.length === 0 ? [] : [`- ${title}:`, ...items.map((item) => `  - ${item}`)];
-
-function causes(language: Language): string[] {
-  const say = words[language];
-  return knownCauses.flatMap(({ id, of, line, words: told, commands }) => {
-    const { what, todo } = told[language]('…', '…', '…');
-    return [
-      `### ${id}`,
-      `${plain(what)}${language === 'zh' ? '。' : '.'}`,
-      '',
-      `- ${say.says} (${of}): \`${line.source.replaceAll('`', "'")}\``,
-      ...listed(say.todo, sentencesFor('cli', todo).map(plain)),
-      ...listed(
-        say.look,
-        (commands?.('…', '…', '…') ?? []).map((command) => `\`${command}\``),
-      ),
-      '',
-    ];
-  });
-}
-
-function problem(code: ProblemCode, language: Language): string[] {
-  const say = words[language];
-  const [params = {}] = problemSamples[code];
-  const { what, found, expected, remedies } = explain({ code, params }, language);
-  return [
-    `### ${code}`,
-    `${plain(what)}${language === 'zh' ? '。' : '.'}`,
-    '',
-    `- ${say.found}: ${plain(found)}`,
-    `- ${say.expected}: ${plain(expected)}`,
-    ...listed(say.todo, remedies.map(plain)),
-    '',
-  ];
-}
-
-test.each([
-  ['en', 'troubleshooting.md'],
-  ['zh', 'troubleshooting.zh-CN.md'],
-] as const)('every problem and every known cause is in the handbook (%s)', async (language, file) => {
-  const say = words[language];
-  const page = [
-    `# ${say.title}`,
-    say.about,
-    '',
-    `## ${say.causes}`,
-    ...causes(language),
-    `## ${say.problems}`,
-    ...[...problemCodes].sort().flatMap((code) => problem(code, language)),
-  ];
-  await expect(page.join('\n')).toMatchFileSnapshot(`../../docs/${file}`);
+test.each(['en', 'zh'] as const)('the troubleshooting page explains every known cause and every problem (%s)', (language) => {
+  const sections = troubleshootingPage(language).matchAll(/^### (.+)\n.{2,}\n\n- /gm);
+  expect([...sections].map(([, id]) => id)).toEqual([...knownCauses.map(({ id }) => id), ...[...problemCodes].sort()]);
 });
