@@ -14,6 +14,27 @@ jobs:
       - uses: actions/setup-node@v4
         with: { node-version: '22' }
       - run: bash .ci/run
+  # the oldest Node.js that `engines` in package.json accepts; Electron's installer needs a later one, so no desktop application
+  oldest-node:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: '20.19.0' }
+      - run: npm test
+      - run: npm run build
+      - run: node dist/barque.mjs spec example > cluster.yaml
+      - run: node dist/barque.mjs spec check cluster.yaml
+  # with the devDependencies, because the bundled libraries are among them
+  audit:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: '22' }
+      - run: npm audit --include=dev --audit-level=high
   # the operator's laptop: what is pure and what reads files, without hosts
   others:
     strategy:

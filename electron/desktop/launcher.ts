@@ -11,13 +11,13 @@ const words = {
   en: {
     noScreen: 'There is no screen here.',
     root: 'Electron has no sandbox as root. To open the window without one, add --no-sandbox.',
-    noElectron: 'Electron is not installed, or its runtime could not be downloaded.',
+    noElectron: `Electron is not installed, or its runtime could not be downloaded. Installing it (npm install -g electron@45) needs Node.js 22.12 or later; this is ${process.versions.node}.`,
     web: 'Barque is served to a browser on this machine.',
   },
   zh: {
     noScreen: '本机没有图形界面。',
     root: '以 root 运行时 Electron 无法使用沙箱。如仍要打开窗口，请加上 --no-sandbox。',
-    noElectron: '未安装 Electron，或无法下载其运行时。',
+    noElectron: `未安装 Electron，或无法下载其运行时。安装它（npm install -g electron@45）需要 Node.js 22.12 或更高版本，当前为 ${process.versions.node}。`,
     web: '请在本机的浏览器中使用 Barque。',
   },
 }[languageOf(undefined, process.env)];
