@@ -14,6 +14,7 @@ import { tableOf } from './columns.ts';
 import type { Console } from './console.ts';
 import { warnOfEndOfLife } from './end-of-life.ts';
 import { importSummary } from './host-list.ts';
+import { usualAddress } from '../../shared/spec/draft/document.ts';
 
 const words = {
   en: {
@@ -122,7 +123,7 @@ function questionsFor({ endpoint }: Draft, { kubernetes }: Known, say: (typeof w
       put: ({ access, ...draft }, auth) =>
         auth === 'password' || auth === 'key' || auth === 'agent' ? { ...draft, access: { ...access, auth } } : undefined,
     },
-    ...(endpoint.kind === 'node-local'
+    ...(usualAddress(endpoint.kind) !== ''
       ? []
       : [
           {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { bare, memberOf, observedOf, recordFor } from '../../test/fixtures/cluster.ts';
+import { lvsSpec, runningDirector } from '../../test/fixtures/directors.ts';
 import { checkedStatus } from '../../test/fixtures/health.ts';
 import { specOf } from '../../test/fixtures/site.ts';
 import { statusText } from './status-text.ts';
@@ -65,4 +66,15 @@ test('shows the alarm of a full etcd, and its size against the quota', () => {
 test('says how many masters may still fail, and counts one that was not reached as failed', () => {
   expect(textWith({})).toContain('survives the loss of 1 master.');
   expect(textWith({ m2: { ...bare, reached: false } })).toContain('No further master may fail');
+});
+
+test("lists the endpoint's own hosts in the endpoint's words", () => {
+  const withLvs = lvsSpec(3, 4);
+  const status = checkedStatus(withLvs, {
+    ...{ record: recordFor(withLvs), observed: observedOf(withLvs), endpointHosts: [runningDirector(3, [11, 13])] },
+    ...{ vipHolders: ['lvs-10-0-0-3'], problems: [], mounts: new Map(), backups: [], skipped: [] },
+  });
+  expect(statusText(status, 'en').replace(/ {2,}/g, '  ')).toContain(
+    'LVS directors\n  lvs-10-0-0-3  forwards to m1, m3\n  lvs-10-0-0-4  unknown: host unreachable\n',
+  );
 });

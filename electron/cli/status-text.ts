@@ -2,11 +2,12 @@ import {
   alarmsOf,
   backedUpIn,
   type ClusterStatus,
+  endpointHostsIn,
   type HostStatus,
   meaningOf,
+  type MemberStatus,
   supportOf,
   toleratedFailures,
-  type MemberStatus,
 } from '../../shared/cluster/status.ts';
 import { answerLines, findingLines } from './health-text.ts';
 import { stateWords, toleranceWords } from '../../shared/cluster/problems/words.ts';
@@ -15,7 +16,7 @@ import { titleIn } from '../../shared/operations/run/skipping.ts';
 import { skipCost } from '../../shared/operations/step-kinds.ts';
 import { binarySizeText, sizeText } from '../../shared/model/text/size.ts';
 import { padTo } from './columns.ts';
-import { directorWords } from '../../shared/reports/director-words.ts';
+import { declarationOfHost } from '../../shared/spec/endpoint-hosts.ts';
 
 const words = {
   en: {
@@ -55,7 +56,6 @@ const words = {
     },
     vip: 'VIP',
     nobody: 'nobody',
-    directors: 'LVS directors',
     skipped: 'skipped at deployment',
     backup: 'latest backup',
     scheduled: 'scheduled backups',
@@ -103,7 +103,6 @@ const words = {
     apis: { answers: '正常', refuses: '拒绝凭据', silent: '无应答', unknown: '未知：主机不可达' },
     vip: '虚拟 IP',
     nobody: '无',
-    directors: 'LVS 调度器',
     skipped: '部署时跳过的步骤',
     backup: '最近一次备份',
     scheduled: '定时备份',
@@ -123,7 +122,7 @@ const words = {
 
 /** The status of a cluster as text; whatever is wrong is in capitals. */
 export function statusText(found: ClusterStatus, language: Language): string {
-  const { at, state, health, hosts, nodes, etcd, apiServers, vip, directors, skipped, scheduled, etcdDisks, expires } = found;
+  const { at, state, health, hosts, nodes, etcd, apiServers, vip, skipped, scheduled, etcdDisks, expires } = found;
   const backedUp = backedUpIn(found);
   const w = words[language];
   const meaning = meaningOf(found);
@@ -171,7 +170,10 @@ export function statusText(found: ClusterStatus, language: Language): string {
     w.apiServers,
     ...apiServers.map((api) => row(api.host, w.apis[api.state])),
     ...(vip === undefined ? [] : [w.vip, row(vip.address, vip.holders.join(', ') || w.nobody)]),
-    ...(directors === undefined ? [] : [w.directors, ...directors.map((one) => row(one.host, directorWords(one, language)))]),
+    ...endpointHostsIn(found).flatMap((one, index) => {
+      const { plural, status } = declarationOfHost(one.host).words;
+      return [...(index === 0 ? [plural[language]] : []), row(one.host, status(one)[language])];
+    }),
     ...(backedUp === undefined ? [] : [w.backup, row(...made(backedUp))]),
     ...(scheduled === undefined ? [] : [w.scheduled, ...scheduledRows(scheduled)]),
     ...(tolerated === undefined ? [] : [w.quorum, row(toleranceWords(tolerated, language))]),

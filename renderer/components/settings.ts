@@ -1,4 +1,4 @@
-import { endpointChoices, networkChoices, registryChoices } from '../../shared/components/chosen.ts';
+import { declaredHosts, endpointChoices, networkChoices, registryChoices } from '../../shared/components/chosen.ts';
 import { fieldsOf } from '../../shared/components/fields.ts';
 import { placeOf } from '../../shared/spec/draft/place.ts';
 import type { Language } from '../../shared/model/language.ts';
@@ -10,6 +10,7 @@ import { nodesWords } from '../locales/nodes.ts';
 import { registryWords } from '../locales/registry.ts';
 import { shell } from '../locales/shell.ts';
 import type { StepName } from '../router/route.ts';
+import { endpointHostsKey } from '../../shared/spec/endpoint-hosts.ts';
 
 /** Where a setting is entered: the wizard's step, the labels that lead to its field, and the field, if it has one. */
 export interface Setting {
@@ -55,7 +56,7 @@ export function settingsIn(language: Language): Readonly<Record<string, Setting>
     at('endpoint.kind', endpoint),
     at('endpoint.address', endpoint, network.address),
     at('endpoint.name', endpoint, network.name),
-    at('endpoint.directors', endpoint, network.directors),
+    ...declaredHosts.map(({ words }) => at(`endpoint.${endpointHostsKey}`, endpoint, words.field.label[language])),
     at('endpoint.port', endpoint, network.port),
     // the field is shown if there is a choice
     ...(networkChoices.length > 1 ? [at('podNetwork', network.podNetwork)] : []),

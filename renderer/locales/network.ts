@@ -7,9 +7,6 @@ export const networkWords = dictionary({
     topology: 'Topology',
     endpoint: 'Endpoint: the address of the Kubernetes API',
     address: 'Address',
-    directors: 'Directors',
-    directorsHint:
-      'The addresses of two hosts that are no nodes, separated by commas. They have the common login, and are checked before the deployment starts.',
     name: 'Domain name',
     port: 'Port',
     networks: 'Networks of the cluster',
@@ -79,8 +76,6 @@ export const networkWords = dictionary({
     topology: '拓扑',
     endpoint: 'API 地址：Kubernetes API 的访问地址',
     address: '地址',
-    directors: '调度器',
-    directorsHint: '两台不属于集群节点的主机的 IP，以逗号分隔。使用共用的登录方式，在部署开始前检查。',
     name: '域名',
     port: '端口',
     networks: '集群网段',

@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import { type Later, settingsOf } from '../model/setting.ts';
 import { clusterSpec, nodeSpec, type SettingPath } from '../spec/cluster-spec.ts';
 import type { Difference } from './spec-differences.ts';
+import { endpointHostsKey } from '../spec/endpoint-hosts.ts';
 
 /** A setting that an apply can change on an existing cluster, by its path in the spec or in a node. Each has its own steps. */
 export type Followed = SettingPath;
@@ -34,8 +35,8 @@ export const followed: readonly Followed[] = [...clusterRules.keys(), ...nodeRul
 /** Whether the steps of a deployment apply it, so that it can also be changed while the cluster is not finished. */
 export const isDeployed = (setting: Followed): boolean => ruleOf(setting) === 'deploy';
 
-/** Whether the nodes must be online for it. With all directors lost no worker is Ready, until there are new ones. */
-export const needsNodes = (setting: Followed): boolean => ruleOf(setting) !== 'api' && setting !== 'directors';
+/** Whether the nodes must be online for it. With all endpoint hosts lost no worker is Ready, until there are new ones. */
+export const needsNodes = (setting: Followed): boolean => ruleOf(setting) !== 'api' && setting !== endpointHostsKey;
 
 /** The rule with the longest matching path counts. Without one a change is refused. */
 export function changeableOf({ path, node }: Pick<Difference, 'path' | 'node'>): Changeable {

@@ -50,7 +50,7 @@ export const clusterRecord = z.strictObject({
   attempted: z.array(clusterSpec).optional(),
   /** The steps that were skipped by somebody's decision: the next apply tries them again. */
   left: z.array(z.string().max(300)).max(20_000).optional(),
-  /** Addresses of masters and directors that were removed while they were off: they may come back, and must hear then who has the endpoint. */
+  /** Addresses of masters and endpoint hosts that were removed while they were off: they may come back, and must hear then who has the endpoint. */
   gone: z.array(address).max(100).optional(),
   /** The latest restore that was begun, by its request's `ordered`, and the revision that etcd starts with after it. */
   restore: z.strictObject({ ordered: z.string().max(40), revision: lastSeen.shape.revision }).optional(),

@@ -17,10 +17,10 @@ export interface SiteNode extends NamedNode {
   readonly identity: NodeIdentity | undefined;
 }
 
-/** A host that runs LVS for the cluster, or has done so. It is no node, and has no role. */
-export interface Director extends SiteNode {
-  /** The kernel's virtual services with their real servers; undefined if it has no IPVS. */
-  readonly services: ReadonlyMap<string, readonly string[]> | undefined;
+/** One of the endpoint's own hosts, or a former one. It is no node, and has no role. */
+export interface EndpointHost extends SiteNode {
+  /** What the probe that its endpoint declares printed; undefined if the probe failed. */
+  readonly probeOutput: string | undefined;
 }
 
 /** What is known of a site before there is a bundle for it, and before the masters are chosen. */
@@ -33,9 +33,9 @@ export interface SurveyedSite {
   readonly masters: readonly SiteNode[];
   /** Existing nodes whose hosts were not reached; only their recorded identities are known. */
   readonly away: readonly NamedNode[];
-  /** Those of this spec and of earlier ones that were reached; absent unless the operation connects to directors. */
-  readonly directors?: readonly Director[] | undefined;
-  /** Addresses of masters and directors that were removed while they were off. */
+  /** The endpoint hosts of this spec and of earlier ones that were reached; absent unless the operation connects to them. */
+  readonly endpointHosts?: readonly EndpointHost[] | undefined;
+  /** Addresses of masters and endpoint hosts that were removed while they were off. */
   readonly gone?: readonly string[] | undefined;
   /** The spec that the cluster runs with; absent until a deployment has finished. */
   readonly deployed?: ClusterSpec;

@@ -1,7 +1,7 @@
 import { usualRuntime } from '../components/chosen.ts';
 import type { ClusterSpec, NodeSpec } from '../spec/cluster-spec.ts';
 import { resolveNode } from '../spec/resolve.ts';
-import { directorAddresses } from '../spec/directors.ts';
+import { endpointHostAddresses, endpointHostsKey } from '../spec/endpoint-hosts.ts';
 
 /** A setting with different values in two specs: its path, and both values as JSON; undefined where there is none. */
 export interface Difference {
@@ -32,10 +32,10 @@ export function differencesOf(was: ClusterSpec, wanted: ClusterSpec, nodes: read
   ];
 }
 
-/** All settings that are not about one node. `access` and `storage` are compared with the nodes, and directors by their addresses. */
+/** All settings that are not about one node. `access` and `storage` are compared with the nodes, and endpoint hosts by their addresses. */
 const settingsOf = (spec: ClusterSpec): object => ({
   ...without({ runtime: usualRuntime, ...spec }, ['nodes', 'access', 'storage']),
-  directors: spec.directors && directorAddresses(spec).toSorted(),
+  [endpointHostsKey]: spec[endpointHostsKey] && endpointHostAddresses(spec).toSorted(),
 });
 
 /** A node with the cluster's settings applied. Its roles say whether it is a master or a worker. */

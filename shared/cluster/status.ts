@@ -16,9 +16,8 @@ import { releases } from '../catalog/releases.ts';
 import { compareVersions, minorOf, versionIn } from '../catalog/upgrade-path.ts';
 import { clusterCondition } from './condition.ts';
 import { healthReport } from './health-report.ts';
-import { ipvsName } from '../components/endpoint/lvs/ipvs.ts';
-import { directorRows } from '../spec/directors.ts';
-import type { Director } from './site.ts';
+import { declarationOfHost, endpointHostRows } from '../spec/endpoint-hosts.ts';
+import type { EndpointHost } from './site.ts';
 
 // The state of a cluster as `barque status` prints it and the interface shows it. The schema limits text that came from hosts.
 
@@ -72,13 +71,13 @@ export type MemberStatus = z.infer<typeof memberStatus>;
 export const apiStatus = z.strictObject({ host: said(), state: z.enum(['answers', 'refuses', 'silent', 'unknown']) });
 export type ApiStatus = z.infer<typeof apiStatus>;
 
-export const directorStatus = z.strictObject({
+export const endpointHostStatus = z.strictObject({
   host: said(),
   address: said(),
   state: z.enum(['running', 'stopped', 'unknown']).describe('unknown if the host was not reached'),
   pool: z.array(said()).max(limits.nodes).describe('the masters that it forwards to'),
 });
-export type DirectorStatus = z.infer<typeof directorStatus>;
+export type EndpointHostStatus = z.infer<typeof endpointHostStatus>;
 
 export const nodeStatus = z.strictObject({
   name: said(),
@@ -101,9 +100,10 @@ export const clusterStatus = z.strictObject({
   /** One entry for each master. */
   etcd: z.array(memberStatus).max(limits.nodes),
   apiServers: z.array(apiStatus).max(limits.nodes),
-  /** The VIP and the masters or directors that hold it (exactly one if all is well); absent without a VIP. */
+  /** The VIP and the masters or endpoint hosts that hold it (exactly one if all is well); absent without a VIP. */
   vip: z.strictObject({ address: said(), holders: z.array(said()).max(limits.nodes) }).optional(),
-  directors: z.array(directorStatus).max(limits.nodes).optional().describe('with LVS'),
+  /** The endpoint's own hosts, under their released key. Read them with `endpointHostsIn`. */
+  directors: z.array(endpointHostStatus).max(limits.nodes).optional().describe('with LVS'),
   /** Why hosts were not reached. */
   problems: z.array(problem),
   /** The ids of the steps that were skipped in the latest deployment. */
@@ -148,7 +148,7 @@ export interface Seen extends Pick<ClusterStatus, 'problems' | 'skipped' | 'expi
   readonly record: ClusterRecord | undefined;
   readonly observed: Observed;
   readonly vipHolders: readonly string[];
-  readonly directors?: readonly Director[];
+  readonly endpointHosts?: readonly EndpointHost[];
   /** The backups in the workspace, oldest first. */
   readonly backups: readonly { readonly name: string; readonly at: number; readonly kubeSystem?: string | undefined }[];
   readonly scheduled?: SeenSchedule;
@@ -171,9 +171,10 @@ export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterSta
   const places = observed.hosts.flatMap(({ etcd }) => etcd?.members ?? []).filter(({ name }) => name === '');
   const hasPlace = (address: string) => places.some(({ peerAddresses }) => peerAddresses.includes(address));
   const { virtualService, virtualAddress = virtualService?.address } = endpointOf(spec.endpoint);
-  const directors = directorRows(spec).map(({ name: host, address }): DirectorStatus => {
-    const found = seen.directors?.find(({ name }) => name === host);
-    const servers = virtualService && found?.services?.get(ipvsName(virtualService));
+  const endpointHosts = endpointHostRows(spec).map(({ name: host, address }): EndpointHostStatus => {
+    const found = seen.endpointHosts?.find(({ name }) => name === host);
+    const output = found?.probeOutput;
+    const servers = output === undefined ? undefined : declarationOfHost(host).backends(output, spec.endpoint);
     const pool = resolved.filter(({ nodeAddress }) => servers?.includes(nodeAddress)).map(({ name }) => name);
     return { host, address, state: found === undefined ? 'unknown' : servers ? 'running' : 'stopped', pool };
   });
@@ -204,7 +205,7 @@ export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterSta
       return { host, state: view === undefined ? 'unknown' : (view.api?.kind ?? 'silent') };
     }),
     ...(virtualAddress !== undefined && { vip: { address: virtualAddress, holders: vipHolders } }),
-    ...(virtualService && { directors }),
+    ...(endpointHosts.length > 0 && { directors: endpointHosts }),
     problems,
     skipped,
     backups: backups
@@ -224,6 +225,8 @@ export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterSta
     ...(expires && { expires }),
   });
 }
+
+export const endpointHostsIn = ({ directors = [] }: Pick<ClusterStatus, 'directors'>): readonly EndpointHostStatus[] => directors;
 
 /** The time of the latest backup of the present cluster, in milliseconds since the epoch. */
 export const backedUpIn = ({ backups }: Pick<ClusterStatus, 'backups'>): number | undefined =>

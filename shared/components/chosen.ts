@@ -3,6 +3,7 @@ import type { ApplicationPart } from './application/application.ts';
 import * as applications from './applications.ts';
 import type { Component, ComponentImage } from './component.ts';
 import type { EndpointPart } from './endpoint/endpoint.ts';
+import type { ExtraHosts } from './endpoint/extra-hosts.ts';
 import * as endpoints from './endpoints.ts';
 import type { Hardening } from './hardening/hardening.ts';
 import type { NetworkPart } from './network/network.ts';
@@ -81,6 +82,19 @@ export const addOnChoices = applicationChoices.flatMap(({ id, name, images, addO
 /** The component with that name, or the usual one. */
 export const choiceOf = <C extends Component>(choices: readonly [C, ...C[]], id: string | undefined): C =>
   choices.find((one) => one.id === id) ?? choices[0];
+
+/** What an endpoint declares of its own hosts, with its kind. */
+export type DeclaredHosts = ExtraHosts & { readonly kind: EndpointId };
+function hostDeclarations(): readonly [DeclaredHosts, ...DeclaredHosts[]] {
+  const [first, ...more] = endpointChoices.flatMap(({ id, extraHosts }) => (extraHosts ? [{ ...extraHosts, kind: id }] : []));
+  if (!first) throw new Error('the spec has a list of endpoint hosts, so an endpoint declares them');
+  return [first, ...more];
+}
+export const declaredHosts = hostDeclarations();
+/** Undefined for an endpoint without hosts of its own. */
+export const declaredHostsOf = (kind: EndpointId): DeclaredHosts | undefined => declaredHosts.find((one) => one.kind === kind);
+/** The endpoint that puts nothing on any host. It stands in where a spec is needed and its endpoint is not known. */
+export const placeholderEndpoint: EndpointId = endpoints.external.id;
 
 export const endpointIds = endpointChoices.map(({ id }) => id);
 export const networkIds = networkChoices.map(({ id }) => id);

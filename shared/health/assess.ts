@@ -1,7 +1,7 @@
 import { allOf, type Answer, type HealthReport } from '../cluster/health-report.ts';
 import type { ClusterRecord } from '../cluster/record.ts';
 import { stateOf } from '../cluster/state.ts';
-import { type ClusterStatus, etcdWarnings, isWorking, meaningOf } from '../cluster/status.ts';
+import { type ClusterStatus, endpointHostsIn, etcdWarnings, isWorking, meaningOf } from '../cluster/status.ts';
 import { endpointOf } from '../components/chosen.ts';
 import { layout } from '../model/layout.ts';
 import type { HostView, KubeNode, Observed } from '../model/observed.ts';
@@ -15,7 +15,7 @@ import { advice, critical, type Diagnosis, findingOf, unknown, warning, when } f
 import { driftOn } from './drift.ts';
 import { hostFindings } from './host.ts';
 import { type ExaminedNode, isActive } from './inspection.ts';
-import { clockFindings, directorFindings, nodeObjectFindings, onHost, unreachedFinding } from './nodes.ts';
+import { clockFindings, endpointHostFindings, nodeObjectFindings, onHost, unreachedFinding } from './nodes.ts';
 import { type ControlPlane, lossesOf, type MasterParts, partsWithout, toleratedBy } from './redundancy.ts';
 import type { Workloads } from './workloads.ts';
 
@@ -179,7 +179,7 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
     ),
     ...etcdWarnings(status).map((one) => (one.code === 'etcd.nearly-full' ? advice : critical)('works', one)),
     ...addOnFindings(addOns),
-    ...directorFindings(status),
+    ...endpointHostFindings(status),
     ...singlePoints(evidence, plane),
     ...upkeep(evidence, nodes),
   ];
@@ -197,7 +197,7 @@ function partsOf(
     status.state.kind === 'degraded' && status.state.away.some((one) => one.host === host && one.how === 'emptied');
   const works = (component: string): Answer =>
     running ? (running.get(component) ?? 'no') : object?.ready === false || isEmptied ? 'no' : 'unknown';
-  const inPools = (status.directors ?? []).map(({ state, pool }): Answer =>
+  const inPools = endpointHostsIn(status).map(({ state, pool }): Answer =>
     state === 'unknown' ? state : pool.includes(host) ? 'yes' : 'no',
   );
   const inPool = inPools.includes('yes') ? 'yes' : inPools.includes('unknown') ? 'unknown' : 'no';
@@ -246,15 +246,18 @@ function membership(
 }
 
 function apiFindings(
-  { status: { vip, hosts, directors = [] }, record, workloads, endpointAnswers }: Evidence,
+  { status, record, workloads, endpointAnswers }: Evidence,
   plane: ControlPlane,
   answers: boolean,
 ): Diagnosis[] {
+  const { vip, hosts } = status;
   const passing = { mayPass: true } as const;
   const { address, port } = record.spec.endpoint;
   // if the API answers there all the same, another device has the address
   const isVipUnheld =
-    vip?.holders.length === 0 && hosts.every(({ reached }) => reached) && directors.every(({ state }) => state !== 'unknown');
+    vip?.holders.length === 0 &&
+    hosts.every(({ reached }) => reached) &&
+    endpointHostsIn(status).every(({ state }) => state !== 'unknown');
   if (!answers)
     return when(
       plane.masters.some(({ apiServer }) => apiServer === 'no'),

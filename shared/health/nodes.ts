@@ -1,4 +1,4 @@
-import type { ClusterStatus } from '../cluster/status.ts';
+import { type ClusterStatus, endpointHostsIn } from '../cluster/status.ts';
 import type { NodeIdentity } from '../model/identity.ts';
 import type { KubeNode } from '../model/observed.ts';
 import { type Problem, problem } from '../problems/problem.ts';
@@ -6,6 +6,7 @@ import { autoRenewal } from '../templates/auto-renewal.ts';
 import { advice, critical, type Diagnosis, unknown, warning, when } from './diagnosis.ts';
 import type { ExaminedNode } from './inspection.ts';
 import type { Workloads } from './workloads.ts';
+import { declarationOfHost } from '../spec/endpoint-hosts.ts';
 
 const pressures = ['DiskPressure', 'MemoryPressure', 'PIDPressure', 'NetworkUnavailable'];
 
@@ -59,15 +60,16 @@ export function clockFindings(nodes: readonly ExaminedNode[]): Diagnosis[] {
   );
 }
 
-/** Findings about the directors of LVS. */
-export function directorFindings({ directors = [], apiServers, problems }: ClusterStatus): Diagnosis[] {
-  return directors.flatMap(({ host, state, pool }): Diagnosis[] => {
+/** Findings about the endpoint's own hosts. */
+export function endpointHostFindings(status: ClusterStatus): Diagnosis[] {
+  const { apiServers, problems } = status;
+  return endpointHostsIn(status).flatMap(({ host, state, pool }): Diagnosis[] => {
     const why = problems.find((one) => one.host === host);
-    // most operations do not connect to directors
+    // most operations do not connect to them
     if (state === 'unknown') return why ? [onHost(host, { ...unreachedFinding(why, undefined), question: 'redundancy' })] : [];
     const missing = apiServers.map((one) => one.host).filter((master) => !pool.includes(master));
     return when(missing.length > 0, () =>
-      warning('redundancy', problem('health.director', { missing }, { host }), { mayPass: true }),
+      warning('redundancy', declarationOfHost(host).problems.missingBackends(host, missing), { mayPass: true }),
     );
   });
 }

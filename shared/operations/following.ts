@@ -19,7 +19,7 @@ import * as leaving from '../plan/steps/leaving.ts';
 import { type Naming, stepId } from '../plan/step-draft.ts';
 import type { FoundCluster } from './operation.ts';
 import { arch as architecture } from '../model/scalars.ts';
-import { updatedDirectors } from './planner/directors.ts';
+import { updateEndpointHosts } from './planner/endpoint-hosts.ts';
 
 /** The cluster without the nodes that leave; undefined if no reached master remains. */
 export function stayingSite(cluster: FoundCluster, stays: (node: NamedNode) => boolean): Site | undefined {
@@ -85,7 +85,7 @@ export function following(site: Site, mastersLeft: boolean, needs: readonly Step
         : []),
     ],
   }));
-  const all = [...steps, ...(mastersLeft ? updatedDirectors(site, needs) : [])];
+  const all = [...steps, ...(mastersLeft ? updateEndpointHosts(site, needs) : [])];
   return [...all, ...healthChecksAfter(site, all)];
 }
 

@@ -99,8 +99,8 @@ export interface Planner<Request> {
   readonly nodesMayBeGone?: true;
   /** Its hosts may just be starting: those that do not answer yet are waited for. */
   readonly awaitsHosts?: true;
-  /** It connects to the directors of LVS too. */
-  readonly needsDirectors?: true;
+  /** It connects to the endpoint's own hosts too. */
+  readonly needsEndpointHosts?: true;
   /** By default a worker whose answers are unusable counts as unreachable. */
   readonly failsOnFaultyWorker?: true;
   /** It also works on the remaining hosts of a cluster that was deleted. */

@@ -47,7 +47,7 @@ import { swap } from './swap.ts';
 import { system } from './system.ts';
 import { time } from './time.ts';
 import { vxlan } from './vxlan.ts';
-import { directors } from './directors.ts';
+import { lvsCheck } from './lvs/check.ts';
 
 /** The checks that need only facts about hosts. */
 export const hostChecks: readonly HostCheck[] = [
@@ -93,7 +93,7 @@ export const checks: readonly Check[] = [
   podSubnet,
   merge,
   ...hostChecks,
-  directors,
+  lvsCheck,
   connections,
   time,
   quorum,

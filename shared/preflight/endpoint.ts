@@ -19,7 +19,7 @@ export const endpoint: HostCheck = {
   },
 };
 
-/** @param candidates the masters or directors that are to hold the VIP */
+/** @param candidates the masters or endpoint hosts that are to hold the VIP */
 export function vipFindings(
   vip: string,
   cluster: string,

@@ -6,9 +6,9 @@ import { refusal, type Check } from './check.ts';
 export const practice: Check = {
   id: 'practice',
   name: { en: 'Practice and real hosts', zh: '演练与真实主机' },
-  run: ({ bundle, nodes, directors = [] }) => {
+  run: ({ bundle, nodes, endpointHosts = [] }) => {
     const isPractice = isPracticeBundle(bundle);
-    return [...nodes, ...directors]
+    return [...nodes, ...endpointHosts]
       .filter((n) => isPracticeHost(n.facts) !== isPractice)
       .map((n) => refusal(problem('check.practice', { bundle: isPractice ? 'practice' : 'real' }, { host: n.name })));
   },

@@ -13,6 +13,7 @@ import { clusterHealthProblems } from '../health/problems/cluster.ts';
 import { driftProblems } from '../health/problems/drift.ts';
 import { hostHealthProblems } from '../health/problems/hosts.ts';
 import { importProblems } from '../spec/import/problems.ts';
+import { lvsProblems } from '../components/endpoint/lvs/problems.ts';
 import { removeNodeProblems } from '../operations/remove-node/problems.ts';
 import { drillProblems } from '../operations/drill/problems.ts';
 import { maintenanceProblems } from '../operations/planner/problems/rolling-update.ts';
@@ -56,6 +57,7 @@ export const catalog = {
   ...documentProblems,
   ...etcdProblems,
   ...importProblems,
+  ...lvsProblems,
   ...removeNodeProblems,
   ...drainProblems,
   ...resetProblems,

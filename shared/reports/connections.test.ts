@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { lvsSpec } from '../../test/fixtures/directors.ts';
 import { specOf } from '../../test/fixtures/site.ts';
 import { sheet } from '../contract/documents.ts';
 import { clusterSpec } from '../spec/cluster-spec.ts';
@@ -33,4 +34,14 @@ test('a load balancer, bastions, a registry and time servers are among them', ()
     ]),
   );
   expect(rows.join()).not.toContain('VRRP');
+});
+
+test("the endpoint's own hosts need SSH, the API servers and the traffic that it declares", () => {
+  const { rows } = connectionSheet(lvsSpec(3, 4), 'en');
+  const own = rows.filter((row) => row.join().includes('LVS directors'));
+  expect(own.map(([from, , to, , protocol, port]) => [from, to, protocol, port].join(' | '))).toEqual([
+    'the computer that runs Barque | LVS directors | TCP | 22',
+    'all nodes, LVS directors | masters | TCP | 6443',
+    'LVS directors | LVS directors | VRRP (IP protocol 112) | ',
+  ]);
 });

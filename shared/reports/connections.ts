@@ -1,10 +1,10 @@
-import { endpointOf } from '../components/chosen.ts';
+import { declaredHostsOf, endpointOf } from '../components/chosen.ts';
 import type { Sheet } from '../contract/documents.ts';
 import type { Language, Words } from '../model/language.ts';
 import { flowsTo } from '../needs/flows.ts';
 import type { Bastion, ClusterSpec } from '../spec/cluster-spec.ts';
 import { apiPort, resolveNode, type ResolvedNode } from '../spec/resolve.ts';
-import { directorAddresses, directorRows } from '../spec/directors.ts';
+import { endpointHostAddresses, endpointHostRows } from '../spec/endpoint-hosts.ts';
 
 /** Who is at one end of a connection: a group by its name, and its addresses as far as the spec has them. */
 interface End {
@@ -37,7 +37,8 @@ export function connectionsOf(spec: ClusterSpec): Connection[] {
   const { virtualAddress, virtualService, balancer } = endpointOf(endpoint);
   const sources = { masters: [masters], nodes: [nodes], pods: [], anybody: [nodes, users] };
   const virtual = virtualAddress === undefined ? [] : [named('VIP', '虚拟 IP', virtualAddress)];
-  const directors = virtualService ? [named('LVS directors', 'LVS 调度器', ...directorAddresses(spec))] : [];
+  const declared = declaredHostsOf(endpoint.kind);
+  const endpointHosts: End[] = declared ? [{ who: declared.words.plural, addresses: endpointHostAddresses(spec) }] : [];
   const balancers = [balancer ?? virtualService?.address ?? []].flat().map((one) => named('load balancer', '负载均衡', one));
   // SSH has rows of its own, since hosts may have different ports
   const flows = { ...spec, mutualTrust: false };
@@ -47,7 +48,7 @@ export function connectionsOf(spec: ClusterSpec): Connection[] {
     const to = everywhere.some((one) => one.protocol === protocol && one.port === port) ? nodes : masters;
     const from =
       isApi && balancers.length > 0
-        ? [nodes, ...(virtualService ? directors : balancers)]
+        ? [nodes, ...(declared ? endpointHosts : balancers)]
         : who.flatMap((one): readonly End[] => sources[one]);
     return { from, to: isApi ? [to, ...virtual] : [to], protocol, port: port === undefined ? '' : String(port), why };
   });
@@ -56,14 +57,11 @@ export function connectionsOf(spec: ClusterSpec): Connection[] {
     ...logins(spec, rows),
     ...logins(
       { ...spec, mutualTrust: false },
-      directorRows(spec).map((row) => resolveNode(spec, row)),
-      ['LVS directors', 'LVS 调度器'],
+      endpointHostRows(spec).map((row) => resolveNode(spec, row)),
+      declared?.words.plural,
     ),
     ...received,
-    ...directors.map((all) => ({
-      ...{ from: [all], to: [all], protocol: 'vrrp' as const, port: '' },
-      why: { en: 'VRRP: which director has the VIP', zh: 'VRRP：决定虚拟 IP 在哪台调度器上' },
-    })),
+    ...(declared?.peerTraffic ?? []).map((traffic) => ({ from: endpointHosts, to: endpointHosts, ...traffic })),
     ...balancers.map((one) => ({
       ...{ from: [nodes, users], to: [one], protocol: 'tcp' as const, port: String(endpoint.port) },
       why: { en: 'the Kubernetes API, through the load balancer', zh: 'Kubernetes API，经由负载均衡' },
@@ -94,7 +92,7 @@ export function connectionsOf(spec: ClusterSpec): Connection[] {
 function logins(
   { mutualTrust }: ClusterSpec,
   rows: readonly ResolvedNode[],
-  who: readonly [string, string] = ['nodes', '节点'],
+  who: Words = { en: 'nodes', zh: '节点' },
 ): Connection[] {
   const bastions = rows.flatMap(({ access }) => access.bastion ?? []);
   const ssh = { protocol: 'tcp', why: { en: 'SSH: deployment and maintenance', zh: 'SSH：部署与维护' } } as const;
@@ -110,7 +108,7 @@ function logins(
     ...ports.map((port) => {
       const here = rows.filter((row) => row.port === port);
       const direct = here.some(({ access }) => access.bastion === undefined);
-      const nodes = named(...who, ...here.map(({ address }) => address));
+      const nodes = { who, addresses: here.map(({ address }) => address) };
       const hops = [...new Set(here.flatMap(({ access }) => access.bastion?.address ?? []))];
       return {
         ...ssh,

@@ -8,7 +8,8 @@ import { drillParagraphs, type DrillRun, latestDrill } from './drill/record.ts';
 import { timelineOf } from './drill/timeline.ts';
 import { drillWords } from './drill/words.ts';
 import type { Made } from './local-time.ts';
-import { drawnDirector } from './topology/cluster.ts';
+import { drawnEndpointHost } from './topology/cluster.ts';
+import { declarationOfHost } from '../spec/endpoint-hosts.ts';
 
 const style = `
 body { margin: 40px auto; max-width: 960px; padding: 0 24px; color: #17212c; font: 14px/1.5 Inter, "Segoe UI", "PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC", sans-serif; }
@@ -74,12 +75,12 @@ const page = (title: string, language: Language, body: readonly string[]): strin
 /** The drawing of the cluster as SVG. */
 export const reportDrawing = (report: Report, language: Language): string => svgText(drawingIn(report, language));
 
-export const drawingIn = ({ cluster, networks, nodes, directors = [] }: Report, language: Language): Svg =>
+export const drawingIn = ({ cluster, networks, nodes, endpointHosts = [] }: Report, language: Language): Svg =>
   drawingOf(
     {
       endpoint: cluster.endpoint.replace(/^https:\/\//, ''),
       nodes: nodes.map(({ name, address, roles }) => ({ name, address, master: roles.includes('master'), state: 'planned' })),
-      directors: directors.map(({ address }) => drawnDirector(address, 'planned')),
+      endpointHosts: endpointHosts.map(({ name, address }) => drawnEndpointHost(declarationOfHost(name), address, 'planned')),
       pods: networks.pods,
       services: networks.services,
     },

@@ -1,9 +1,12 @@
-import type { Language } from '../model/language.ts';
+import { declaredHosts } from '../components/chosen.ts';
+import type { Method } from '../components/endpoint/extra-hosts.ts';
 
-type Method = Readonly<Record<Language, readonly [steps: string, expected: string]>>;
+const ofEndpoints = (methods: 'checkMethods' | 'testMethods'): Record<string, Method> =>
+  Object.fromEntries(declaredHosts.flatMap(({ words }) => Object.entries(words[methods])));
 
 /** How each check is made, by its id. */
 export const checkMethods: Readonly<Record<string, Method>> = {
+  ...ofEndpoints('checkMethods'),
   bundle: {
     en: ['Compare the bundle with the settings', 'Right version, nothing missing'],
     zh: ['将离线包与配置比对', '版本一致，内容齐全'],
@@ -36,13 +39,6 @@ export const checkMethods: Readonly<Record<string, Method>> = {
   endpoint: {
     en: ['Look for the VIP, if there is one', 'Used by nobody else, in the masters’ network'],
     zh: ['探测虚拟 IP（如有）', '未被他人占用，且在 master 网段内'],
-  },
-  directors: {
-    en: [
-      'Read the kernel modules, programs, NICs and IPVS table of each director',
-      'A host of its own with IPVS, in the VIP’s network',
-    ],
-    zh: ['读取每台调度器的内核模块、程序、网卡和 IPVS 表', '支持 IPVS 的独立主机，且在虚拟 IP 所在网段内'],
   },
   ports: {
     en: ['List the listening ports of new nodes', 'Those of the cluster are free'],
@@ -165,6 +161,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
 
 /** How each test of a deployment is made, by the title of its step. */
 export const testMethods: Readonly<Record<string, Method>> = {
+  ...ofEndpoints('testMethods'),
   'nodes-ready': {
     en: ['List the nodes through the API server', 'Every node is there and Ready'],
     zh: ['通过 API server 列出节点', '所有节点均存在且为 Ready'],
@@ -188,13 +185,6 @@ export const testMethods: Readonly<Record<string, Method>> = {
   'single-vip': {
     en: ['Look for the VIP on the NICs of every master', 'Exactly one master has it'],
     zh: ['在每台 master 的网卡上查找虚拟 IP', '恰好一台 master 持有'],
-  },
-  'directors-serve': {
-    en: [
-      'Read the IPVS table of every director, and look for the VIP on its NICs',
-      'Each lists all masters, and exactly one has the VIP',
-    ],
-    zh: ['读取每台调度器的 IPVS 表，并在其网卡上查找虚拟 IP', '每台均列出所有 master，恰好一台持有虚拟 IP'],
   },
   'balancer-serves': {
     en: [

@@ -47,11 +47,11 @@ export const evidenceFiles = (run: string) => ({ journal: `journals/${run}.jsonl
 
 interface Hosts {
   readonly nodes: readonly ReportedNode[];
-  readonly directors?: readonly ReportedNode[];
+  readonly endpointHosts?: readonly ReportedNode[];
 }
 
-export const hostRows = ({ nodes, directors = [] }: Hosts) =>
-  [...nodes, ...directors].map(({ name, address, roles, hardware }) => ({
+export const hostRows = ({ nodes, endpointHosts = [] }: Hosts) =>
+  [...nodes, ...endpointHosts].map(({ name, address, roles, hardware }) => ({
     name,
     address,
     roles: roles.join(', '),

@@ -17,7 +17,7 @@ describe('the report', () => {
   });
 
   test('lists the directors of LVS among the hosts, and draws them', () => {
-    const withLvs = { ...report, directors: [{ name: 'lvs-10-0-0-3', address: '10.0.0.3', roles: ['lvs'] }] };
+    const withLvs = { ...report, endpointHosts: [{ name: 'lvs-10-0-0-3', address: '10.0.0.3', roles: ['lvs'] }] };
     expect(reportText(withLvs, 'en')).toContain('| lvs-10-0-0-3 | 10.0.0.3 | lvs |');
     expect(reportDrawing(withLvs, 'en')).toContain('<title>LVS · 10.0.0.3</title>');
   });

@@ -57,8 +57,8 @@ export interface Report {
   readonly project?: Project;
   /** With their addresses inside the cluster. */
   readonly nodes: readonly ReportedNode[];
-  /** Those of LVS, which the documents list after the nodes. */
-  readonly directors?: readonly ReportedNode[];
+  /** The endpoint's own hosts, which the documents list after the nodes. */
+  readonly endpointHosts?: readonly ReportedNode[];
   /** Programs and images by name, with their versions. */
   readonly versions: readonly { readonly name: string; readonly version: string }[];
   readonly certificates: readonly CertificateSummary[];

@@ -212,7 +212,7 @@ export type NodeSpec = z.infer<typeof nodeSpec>;
 
 export const endpoint = endpointSchema;
 
-const director = z.strictObject({
+const endpointHost = z.strictObject({
   address: nodeSpec.shape.address,
   port: nodeSpec.shape.port,
   nodeAddress: setting(address.optional(), {
@@ -228,7 +228,7 @@ const director = z.strictObject({
     },
   }),
 });
-export type DirectorSpec = z.infer<typeof director>;
+export type EndpointHostSpec = z.infer<typeof endpointHost>;
 
 const nodePorts = z
   .string(as('portRange'))
@@ -513,7 +513,7 @@ export const clusterSpec = z.strictObject({
       zh: 'API 的高可用方式：虚拟 IP、已有的负载均衡、每台 worker 上的负载均衡，或 LVS',
     },
   }),
-  directors: setting(z.array(director, as('list')).min(1, as('filledList')).optional(), {
+  directors: setting(z.array(endpointHost, as('list')).min(1, as('filledList')).optional(), {
     about: {
       en: 'with `lvs`: the hosts that run it, usually two and at most 8. They are no nodes: [LVS](handbook/operations.md#lvs)',
       zh: '用于 `lvs`：运行 LVS 的主机，通常 2 台，最多 8 台。它们不是集群节点，见 [LVS](handbook/operations.zh-CN.md#lvs)',

@@ -1,4 +1,4 @@
-import { applicationOf, endpointOf, registryOf } from '../components/chosen.ts';
+import { applicationOf, declaredHostsOf, endpointOf, registryOf } from '../components/chosen.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { portsOf } from './ports.ts';
 import { problem, type Problem } from '../problems/problem.ts';
@@ -8,7 +8,7 @@ import { directories } from './directories.ts';
 import { apiPort, defaultStorage, resolveStorage } from './resolve.ts';
 import { written } from './shape.ts';
 import { contradictions } from './site-settings.ts';
-import { directorAddress, directorName, maxDirectors } from './directors.ts';
+import { declarationFor, endpointHostRows, endpointHostsKey, listedEndpointHosts } from './endpoint-hosts.ts';
 
 /** Rules between several settings of a spec that can be checked without any host. */
 export const rules = (spec: ClusterSpec): Problem[] => [...basicRules(spec), ...laterRules(spec)];
@@ -25,7 +25,7 @@ export const basicRules = (spec: ClusterSpec): Problem[] =>
     roles,
     duplicates,
     endpoint,
-    directors,
+    endpointHostCount,
     reserved,
     networks,
     networkSizes,
@@ -53,10 +53,12 @@ type Placed = readonly [path: string, value: string];
 
 const place = (i: number, key: keyof Node): string => `nodes[${i}].${key}`;
 
-/** The hosts by their paths: the nodes, and the directors of LVS. */
-const hosts = ({ nodes, directors = [] }: ClusterSpec) => [
-  ...nodes.map((host, i) => [`nodes[${i}]`, host] as const),
-  ...directors.slice(0, maxDirectors).map((host, i) => [`directors[${i}]`, host] as const),
+/** The hosts by their paths: the nodes, and those of the endpoint. */
+const hosts = (spec: ClusterSpec) => [
+  ...spec.nodes.map((host, i) => [`nodes[${i}]`, host] as const),
+  ...listedEndpointHosts(spec)
+    .slice(0, declarationFor(spec.endpoint).max)
+    .map((host, i) => [`${endpointHostsKey}[${i}]`, host] as const),
 ];
 
 /** The address of each host inside the cluster. */
@@ -66,10 +68,10 @@ const nodeAddresses = (spec: ClusterSpec): readonly Placed[] =>
   );
 
 function duplicates(spec: ClusterSpec): Problem[] {
-  const { nodes, directors = [] } = spec;
-  const ofDirectors = [...new Set(directors.map(directorAddress))].map((one): Placed => ['directors', directorName(one)]);
+  const { nodes } = spec;
+  const ofEndpoint = endpointHostRows(spec).map(({ name }): Placed => [endpointHostsKey, name]);
   const groups = [
-    ...repeated([...nodes.map((node, i): Placed => [place(i, 'name'), node.name]), ...ofDirectors]),
+    ...repeated([...nodes.map((node, i): Placed => [place(i, 'name'), node.name]), ...ofEndpoint]),
     ...repeated(nodes.flatMap((node, i) => (node.hostname === undefined ? [] : [[place(i, 'hostname'), node.hostname]]))),
     ...repeated(hosts(spec).map(([path, { address, port }]) => [`${path}.address`, `${address}:${port}`])),
     ...repeated(nodeAddresses(spec)),
@@ -98,9 +100,12 @@ function endpoint(spec: ClusterSpec): Problem[] {
   );
 }
 
-function directors({ endpoint: { kind }, directors: { length } = [] }: ClusterSpec): Problem[] {
-  const isRight = kind === 'lvs' ? length > 0 && length <= maxDirectors : length === 0;
-  return isRight ? [] : [problem('spec.directors', { path: 'directors', found: length, kind, limit: maxDirectors })];
+function endpointHostCount(spec: ClusterSpec): Problem[] {
+  const { kind } = spec.endpoint;
+  const found = listedEndpointHosts(spec).length;
+  const { max: limit, problems } = declarationFor(spec.endpoint);
+  const isRight = declaredHostsOf(kind) ? found > 0 && found <= limit : found === 0;
+  return isRight ? [] : [problems.count({ path: endpointHostsKey, found, kind, limit })];
 }
 
 /** Addresses with a special meaning: loopback, the host itself, multicast, reserved (RFC 6890). */

@@ -1,15 +1,12 @@
 import type { ClusterSpec } from './cluster-spec.ts';
-import { directorAddress } from './directors.ts';
+import { endpointHostAddress, endpointHostsSetting, listedEndpointHosts } from './endpoint-hosts.ts';
 
 /**
  * A spec that was applied, with how its hosts are reached today, and today's budgets for a drill.
  * @param also names of rows to add that only today's spec has
  */
-export function withAccessOf(
-  applied: ClusterSpec,
-  { access, nodes, drill, directors: today = [] }: ClusterSpec,
-  also: readonly string[] = [],
-): ClusterSpec {
+export function withAccessOf(applied: ClusterSpec, today: ClusterSpec, also: readonly string[] = []): ClusterSpec {
+  const { access, nodes, drill } = today;
   const own = applied.nodes.map((row) => {
     const now = nodes.find(({ name }) => name === row.name);
     const nodeAddress = row.nodeAddress ?? row.address;
@@ -17,8 +14,10 @@ export function withAccessOf(
   });
   const more = nodes.filter(({ name }) => also.includes(name) && !own.some((row) => row.name === name));
   const { drill: _earlier, ...rest } = applied;
-  const directors = applied.directors?.map((row) => today.find((now) => directorAddress(now) === directorAddress(row)) ?? row);
-  return { ...rest, ...(drill && { drill }), ...(directors && { directors }), access, nodes: [...own, ...more] };
+  const hosts = listedEndpointHosts(applied).map(
+    (row) => listedEndpointHosts(today).find((now) => endpointHostAddress(now) === endpointHostAddress(row)) ?? row,
+  );
+  return { ...rest, ...(drill && { drill }), ...endpointHostsSetting(hosts), access, nodes: [...own, ...more] };
 }
 
 /**
@@ -32,7 +31,7 @@ export function withoutLogins(held: ClusterSpec, own: ClusterSpec): ClusterSpec 
     ...held,
     access: own.access,
     ...(registry?.kind === 'external' && registry.login && { registry: { ...registry, login: { ...registry.login, secret } } }),
-    ...(held.directors && { directors: held.directors.map((row) => ({ ...row, access: undefined })) }),
+    ...endpointHostsSetting(listedEndpointHosts(held).map((row) => ({ ...row, access: undefined }))),
     nodes: held.nodes.map((row) => ({ ...row, access: undefined })),
   };
 }

@@ -26,7 +26,7 @@ const casesOf = (group: string, all: readonly Component[], into: (spec: ClusterS
   all.map(({ id }) => ({ title: `${group} ${id}`, change: (spec) => into(spec, { kind: id, ...required(spec)[id] }) }));
 
 /** The simulator has no directors. The lab's `lvs-members` takes a cluster with LVS through the same changes. */
-const simulatedEndpoints = endpointChoices.filter(({ runsOn }) => runsOn !== 'directors');
+const simulatedEndpoints = endpointChoices.filter(({ extraHosts }) => extraHosts === undefined);
 
 const cases: readonly Case[] = [
   ...casesOf('the endpoint', simulatedEndpoints, (_, endpoint) => ({ endpoint })),

@@ -105,7 +105,10 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   reconfigure: shared('operations/planner/reconfigure', 'cluster/changeable.ts'),
   'node-local': shared('components/endpoint/node-local'),
   endpoints: endpoint,
-  lvs: [...shared('components/endpoint/lvs', 'operations/planner/directors.ts'), ...engine('cluster/directors.ts')],
+  lvs: [
+    ...shared('components/endpoint/lvs', 'operations/planner/lvs', 'preflight/lvs'),
+    ...engine('cluster/endpoint-hosts.ts', 'cluster/lvs'),
+  ],
   health: [...shared('health', 'operations/repair'), ...engine('cluster/examine', 'operations/repair', 'operations/health.ts')],
   old: knowing,
   power: units,

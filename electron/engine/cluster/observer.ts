@@ -7,7 +7,7 @@ import { specIn } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { statusOf } from './status.ts';
 import type { ClusterObserver } from './watch.ts';
-import { withDirectors } from '../../../shared/spec/directors.ts';
+import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
 /**
  * Looks at the hosts of the latest deployment, whichever these are at the time. A host is connected to when it is first looked at,
@@ -32,7 +32,7 @@ export async function clusterObserver(
     look: async (signal) => {
       const spec = specIn(await presentSpec(workspace));
       // a node that was removed or replaced must not be judged by its former host
-      const hosts = withDirectors(spec).nodes;
+      const hosts = withEndpointHosts(spec).nodes;
       const now = new Map(hosts.map(({ name, address, port }) => [name, `${address} ${port}`]));
       forget([...addresses].filter(([name, address]) => now.get(name) !== address).map(([name]) => name));
       for (const [name, address] of now) addresses.set(name, address);

@@ -18,8 +18,8 @@ import { readOwn } from '../util/own-file.ts';
 import { isFromEarlier, readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { newMachineIds } from '../../../shared/preflight/clones.ts';
-import { lostDirectors } from '../../../shared/cluster/directors.ts';
-import { directorAddresses } from '../../../shared/spec/directors.ts';
+import { lostEndpointHosts } from '../../../shared/cluster/endpoint-hosts.ts';
+import { endpointHostAddresses } from '../../../shared/spec/endpoint-hosts.ts';
 
 /**
  * The workspace's record of its cluster. Workspaces from earlier versions have none: then it is derived from the last applied
@@ -139,8 +139,9 @@ export const recordAtEnd = (
   // changes that an offline node has missed are still pending
   const owed = (begun.left ?? []).filter((step) => site.away.some(({ name }) => step.endsWith(`/${name}`)));
   // a lost host cannot come back at an address that another one has now
-  const inUse = new Set([...site.masters.map(({ nodeAddress }) => nodeAddress), ...directorAddresses(site.spec)]);
-  const gone = [...new Set([...(begun.gone ?? []), ...lostDirectors(site)])].filter((address) => !inUse.has(address));
+  const inUse = new Set([...site.masters.map(({ nodeAddress }) => nodeAddress), ...endpointHostAddresses(site.spec)]);
+  const lost = lostEndpointHosts(site).map(({ nodeAddress }) => nodeAddress);
+  const gone = [...new Set([...(begun.gone ?? []), ...lost])].filter((address) => !inUse.has(address));
   return {
     ...begun,
     attempted: undefined,

@@ -24,7 +24,7 @@ import { conditionOf, noteStarted } from '../workspace/condition.ts';
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
 import { assess, type Assessment, type Evidence } from '../../../shared/health/assess.ts';
 import { examine } from './examine/examine.ts';
-import { observeDirectors } from './directors.ts';
+import { probeEndpointHosts } from './endpoint-hosts.ts';
 
 /** A status, with what a repair and a preflight need of its health check. */
 export interface Checked {
@@ -103,18 +103,18 @@ async function firstToExpire(workspace: Workspace, spec: ClusterSpec): Promise<C
   return { certificate: name, ...(host !== undefined && { host }), from: notBefore, until: notAfter };
 }
 
-type Sight = Required<Pick<Seen, 'problems' | 'vipHolders' | 'directors' | 'scheduled' | 'quotas' | 'usages'>>;
+type Sight = Required<Pick<Seen, 'problems' | 'vipHolders' | 'endpointHosts' | 'scheduled' | 'quotas' | 'usages'>>;
 
 async function seenBy(spec: ClusterSpec, fleet: Fleet, look: Observation, signal: AbortSignal): Promise<Sight> {
   const { virtualService, virtualAddress = virtualService?.address } = endpointOf(spec.endpoint);
   const masters = spec.nodes.filter((row) => resolveNode(spec, row).master).map(({ name }) => name);
-  const directors = await observeDirectors([spec], fleet.nodes, signal);
-  const candidates = virtualService ? directors.map(({ name }) => name) : masters;
+  const endpointHosts = await probeEndpointHosts([spec], fleet.nodes, signal);
+  const candidates = virtualService ? endpointHosts.map(({ name }) => name) : masters;
   const vipHolders = virtualAddress === undefined ? [] : await holdersOf(fleet.nodes, candidates, virtualAddress, signal);
   const scheduled = await scheduledOn(fleet, masters, look.observed.at, signal);
   const quotas = await quotasOn(fleet, look, signal);
   const usages = await usagesOn(spec, fleet, look, signal);
-  return { vipHolders, directors, scheduled, quotas, usages, problems: [...fleet.unreachable] };
+  return { vipHolders, endpointHosts, scheduled, quotas, usages, problems: [...fleet.unreachable] };
 }
 
 async function usagesOn(

@@ -40,8 +40,8 @@ import { checkCluster } from '../cluster/status.ts';
 import { healthWarnings, repeats } from './health.ts';
 import { deletions } from './deletions.ts';
 import type { PrepareContext, PreparedRun } from './prepared-run.ts';
-import { withDirectors } from '../../../shared/spec/directors.ts';
-import { observeDirectors } from '../cluster/directors.ts';
+import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
+import { probeEndpointHosts } from '../cluster/endpoint-hosts.ts';
 
 /** Plans an operation on an existing cluster and compares the plan with the hosts. @throws {ProblemError} why it is not allowed */
 export async function prepareClusterOperation<Request extends OperationRequest>(
@@ -55,8 +55,8 @@ export async function prepareClusterOperation<Request extends OperationRequest>(
   const planner = await operation.planner();
   const also = planner.alsoOn?.(request) ?? [];
   const spec = await reachableSpec(workspace, context.spec, also);
-  const formerly = planner.needsDirectors && specsIn((await readRecord(workspace.dir)) ?? (await endedRecord(workspace)));
-  const reached = await context.connect(formerly ? withDirectors(spec, formerly) : spec, planner);
+  const formerly = planner.needsEndpointHosts && specsIn((await readRecord(workspace.dir)) ?? (await endedRecord(workspace)));
+  const reached = await context.connect(formerly ? withEndpointHosts(spec, formerly) : spec, planner);
   stage('survey');
   const known = planner.nodesMayBeGone ? await readRecord(workspace.dir) : undefined;
   // a workspace of an earlier Barque has no record yet, and all rows of its spec are nodes
@@ -75,8 +75,8 @@ export async function prepareClusterOperation<Request extends OperationRequest>(
   const findings = needsBundle(request) ? await checkSignature(context, accepted) : [];
   const { state, record } = found;
   const keys = await nodeTrust(workspace, record.spec);
-  const directors = formerly && (await observeDirectors([spec, ...formerly], fleet.nodes, signal));
-  const site = { ...found.site, directors, trust: keys?.publicKeys };
+  const endpointHosts = formerly && (await probeEndpointHosts([spec, ...formerly], fleet.nodes, signal));
+  const site = { ...found.site, endpointHosts, trust: keys?.publicKeys };
   const { health } = ended ? { health: undefined } : await checkCluster(workspace, spec, fleet, signal, found);
   stage('plan');
   const backups = await listBackups(workspace);

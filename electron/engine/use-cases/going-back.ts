@@ -25,6 +25,7 @@ import { listBackups } from '../workspace/backups/backups.ts';
 import { snapshotBlobs } from '../workspace/backups/snapshot-blobs.ts';
 import { latestRequest, requestsOf } from '../workspace/journal/run-request.ts';
 import { readRecord } from '../workspace/record.ts';
+import { endpointHostsSetting, listedEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
 type Options = Omit<PlanOptions, 'request'>;
 
@@ -92,8 +93,15 @@ export async function wayBack(options: Options, restore: RestoreRequest, path: s
 }
 
 /** The backup's settings, on the hosts that the cluster has now. */
-function earlierSpec({ record: { spec } }: Backup, { nodes, access, directors }: ClusterSpec, version: string): ClusterSpec {
-  return { ...spec, kubernetes: { ...spec.kubernetes, version }, nodes, access, ...(directors && { directors }) };
+function earlierSpec({ record: { spec } }: Backup, today: ClusterSpec, version: string): ClusterSpec {
+  const { nodes, access } = today;
+  return {
+    ...spec,
+    kubernetes: { ...spec.kubernetes, version },
+    nodes,
+    access,
+    ...endpointHostsSetting(listedEndpointHosts(today)),
+  };
 }
 
 /** The recorded version, and that of each pod of the control plane: in an unfinished upgrade they differ. */

@@ -3,7 +3,7 @@ import { resolveNode } from '../../../shared/spec/resolve.ts';
 import * as knownHosts from '../ssh/exchange-host-keys.ts';
 import { forgetHostKey } from '../ssh/host-keys.ts';
 import type { Workspace } from './workspaces.ts';
-import { withDirectors } from '../../../shared/spec/directors.ts';
+import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
 interface Endpoint {
   readonly address: string;
@@ -37,6 +37,6 @@ async function endpointsOf(workspace: Workspace): Promise<Endpoint[]> {
   const parsed = parseSpec(await workspace.readSpec().catch(() => ''), 'stored');
   if (!('spec' in parsed)) return [];
   const { spec } = parsed;
-  const nodes = withDirectors(spec).nodes.map((node) => resolveNode(spec, node));
+  const nodes = withEndpointHosts(spec).nodes.map((node) => resolveNode(spec, node));
   return [...nodes, ...nodes.flatMap(({ access: { bastion } }) => [bastion ?? [], bastion?.via ?? []].flat())];
 }

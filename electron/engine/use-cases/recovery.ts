@@ -18,6 +18,7 @@ import { specIn } from '../workspace/spec-text.ts';
 import { currentDraft } from './drafts.ts';
 import type { ClusterAccess } from './session.ts';
 import type { Workspace } from './workspaces.ts';
+import { placeholderEndpoint } from '../../../shared/components/chosen.ts';
 
 type WorkspaceAccess = Reaching & { readonly workspace: Workspace };
 
@@ -69,7 +70,7 @@ async function exclusively<T>(access: WorkspaceAccess, purpose: string, work: ()
 }
 
 /** Any valid endpoint: its address is in no network (RFC 5737). */
-const endpoint = { kind: 'external', address: '192.0.2.1' };
+const endpoint = { kind: placeholderEndpoint, address: '192.0.2.1' };
 
 /**
  * The spec of a draft, for reaching its hosts. Of a draft that is not finished only the nodes and their logins are used; the settings come from

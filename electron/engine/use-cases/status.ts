@@ -10,11 +10,11 @@ import { saveLastCheck } from '../workspace/last-check.ts';
 import type { PresentHealth } from '../../../shared/reports/health.ts';
 import type { Cluster } from './workspaces.ts';
 import type { ClusterAccess } from './session.ts';
-import { withDirectors } from '../../../shared/spec/directors.ts';
+import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
 /** The state of a cluster, from the hosts that answer. Changes nothing on them. @throws {ProblemError} `cluster.identity-unknown` */
 export async function clusterStatus({ workspace, spec, reach }: ClusterAccess, signal: AbortSignal): Promise<ClusterStatus> {
-  const status = await withFleet(withDirectors(spec), reach, signal, (fleet) => statusOf(workspace, spec, fleet, signal));
+  const status = await withFleet(withEndpointHosts(spec), reach, signal, (fleet) => statusOf(workspace, spec, fleet, signal));
   await saveLastCheck(workspace, status);
   return status;
 }
@@ -42,7 +42,7 @@ export function healthForDocument(
   let reaching: Reaching | undefined;
   const status = async (abort: AbortSignal): Promise<ClusterStatus> => {
     reaching = await openReach(workspace, operator, abort);
-    return withFleet(withDirectors(spec), reaching.reach, abort, (fleet) => statusOf(workspace, spec, fleet, abort));
+    return withFleet(withEndpointHosts(spec), reaching.reach, abort, (fleet) => statusOf(workspace, spec, fleet, abort));
   };
   const hide = (text: string): string => reaching?.hide(text) ?? text;
   return presentHealth(workspace, { status, hide, seconds: checkSeconds(spec, access.timeoutFactor) }, signal);

@@ -5,7 +5,7 @@ import { type SupportRequest, type SupportBundle, writeSupportBundle } from '../
 import { specIn } from '../workspace/spec-text.ts';
 import { prepareOperator, type SessionOptions } from './session.ts';
 import { clusterAt, type Workspace, workspaceAt } from './workspaces.ts';
-import { withDirectors } from '../../../shared/spec/directors.ts';
+import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
 /** Help may be needed before the first deployment, when a workspace has no spec yet. */
 export interface SupportTarget {
@@ -33,5 +33,7 @@ export function createSupportBundle(
   signal: AbortSignal,
 ): Promise<SupportBundle> {
   if (spec === undefined) return writeSupportBundle(workspace, undefined, undefined, request, signal);
-  return withFleet(withDirectors(spec), reach, signal, (fleet) => writeSupportBundle(workspace, spec, fleet, request, signal));
+  return withFleet(withEndpointHosts(spec), reach, signal, (fleet) =>
+    writeSupportBundle(workspace, spec, fleet, request, signal),
+  );
 }

@@ -1,4 +1,10 @@
-import { alarmsOf, type ClusterStatus, isNearlyFull, type MemberStatus } from '../../../shared/cluster/status.ts';
+import {
+  alarmsOf,
+  type ClusterStatus,
+  endpointHostsIn,
+  isNearlyFull,
+  type MemberStatus,
+} from '../../../shared/cluster/status.ts';
 import { binarySizeText } from '../../../shared/model/text/size.ts';
 import { mayDo } from '../../../shared/operations/requests.ts';
 import { TablePanel } from '../../components/table-panel.tsx';
@@ -9,14 +15,14 @@ import { statusWords } from '../../locales/status.ts';
 import { FlowButton } from './flow-button.tsx';
 import { Mark } from './mark.tsx';
 import { isExpected } from './tones.ts';
-import { directorWords } from '../../../shared/reports/director-words.ts';
+import { declarationOfHost } from '../../../shared/spec/endpoint-hosts.ts';
 
 /** The API server and the etcd member of each master, by their own answers, and which master has the VIP. */
 export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
   const words = useWords(statusWords);
   const language = useLanguage();
   const offer = offerOf('defrag', language);
-  const { etcd, apiServers, vip, directors, state } = status;
+  const { etcd, apiServers, vip, state } = status;
   const missed = isExpected(status);
   const toneOf = (isGood: boolean, found: string) => (isGood || !missed ? '' : found === 'unknown' ? 'warn' : 'bad');
   return (
@@ -29,11 +35,13 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
         vip !== undefined && (
           <p className="note">
             {words.vip} <span className="mono">{vip.address}</span> <Holder vip={vip} missed={missed} />
-            {directors?.map((one) => (
+            {endpointHostsIn(status).map((one) => (
               <span key={one.host}>
                 <br />
                 <span className="mono">{one.host}</span>{' '}
-                <Mark as={toneOf(one.pool.length === apiServers.length, one.state)}>{directorWords(one, language)}</Mark>
+                <Mark as={toneOf(one.pool.length === apiServers.length, one.state)}>
+                  {declarationOfHost(one.host).words.status(one)[language]}
+                </Mark>
               </span>
             ))}
           </p>

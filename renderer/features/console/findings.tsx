@@ -14,6 +14,7 @@ import { hashOf } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { useLive } from '../../store/use-look.ts';
 import { severityTones } from './tones.ts';
+import { endpointHostsIn } from '../../../shared/cluster/status.ts';
 
 const keyOf = ({ severity, problem: { code, params, evidence } }: HealthFinding) => [severity, code, params, evidence];
 const hostsOf = (alike: readonly HealthFinding[]): string[] => alike.flatMap(({ problem }) => problem.host ?? []);
@@ -82,10 +83,10 @@ function Row({ alike }: { readonly alike: Some<HealthFinding> }) {
 
 function Hosts({ names }: { readonly names: readonly string[] }) {
   const dir = useCluster(({ summary }) => summary.dir);
-  const directors = useLive().seen?.status.directors;
+  const status = useLive().seen?.status;
   const { shown, filter, more } = useLongList(names, { first: 3 });
-  // a director of LVS has no page
-  const hasPage = (host: string): boolean => !directors?.some((one) => one.host === host);
+  // an endpoint host has no page
+  const hasPage = (host: string): boolean => status === undefined || endpointHostsIn(status).every((one) => one.host !== host);
   return (
     <td>
       {filter}

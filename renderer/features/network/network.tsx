@@ -41,6 +41,7 @@ import { useFixed } from './use-fixed.ts';
 import { WizardActions } from '../../components/wizard-actions.tsx';
 import { Hardening } from './hardening.tsx';
 import { CniPlugin } from './cni-plugin.tsx';
+import { endpointHostsKey } from '../../../shared/spec/endpoint-hosts.ts';
 
 const sources = ['host', 'servers', 'first-master'] as const;
 
@@ -102,14 +103,14 @@ export function Network() {
             besides={atHosts}
             change={(address) => put({ address })}
           />
-          {endpoint.kind === 'lvs' && (
+          {chosen.extraHosts && (
             <DraftText
-              label={words.directors}
-              hint={words.directorsHint}
-              value={endpoint['directors'] ?? ''}
+              label={chosen.extraHosts.words.field.label[language]}
+              hint={chosen.extraHosts.words.field.hint[language]}
+              value={endpoint[endpointHostsKey] ?? ''}
               wrong={wrong}
-              at="endpoint.directors"
-              change={(directors) => put({ directors })}
+              at={`endpoint.${endpointHostsKey}`}
+              change={(addresses) => put({ [endpointHostsKey]: addresses })}
             />
           )}
           <ComponentFields

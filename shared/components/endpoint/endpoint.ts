@@ -6,8 +6,9 @@ import type { HealthCheck } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Words } from '../../plan/step-kind.ts';
 import type { Choice, ComponentNode, FieldWords, Peer, Place, Planned, Port } from '../component.ts';
+import type { ExtraHosts } from './extra-hosts.ts';
 
-/** The VIP that LVS directors hold, and its port. */
+/** The VIP that the endpoint's own hosts hold, and its port. */
 export interface VirtualService {
   readonly address: string;
   readonly port: number;
@@ -38,7 +39,7 @@ export interface EndpointPart {
   readonly onNodesOnly?: true;
   /** The address of the customer's load balancer, which has to know every master. */
   readonly balancer?: string;
-  /** Present if the spec's `directors` hold the address. */
+  /** Present if its `extraHosts` hold the address. */
   readonly virtualService?: VirtualService;
   /** The port that every API server listens on. */
   readonly apiPort: number;
@@ -73,7 +74,11 @@ export const endpoint = <const Id extends string, Schema extends z.ZodObject>(
     /** What ends it on a host before the kubelet has run there. */
     readonly leftovers: readonly Resource[];
     /** Who runs its images, if not the masters. */
-    readonly runsOn?: 'workers' | 'directors';
+    readonly runsOn?: 'workers' | 'extra-hosts';
+    /** Its hosts that are no nodes. */
+    readonly extraHosts?: ExtraHosts;
+    /** Its entries in a node's directories `layout.config` and `layout.run`, which a reset deletes. */
+    readonly ownedNames?: { readonly config: readonly string[]; readonly run?: readonly string[] };
     /**
      * The file in which a master records the configuration that is in use, so that `peers` can be updated without a restart.
      * Masters that were deployed by an earlier Barque have no such file; there the endpoint's part is restarted.

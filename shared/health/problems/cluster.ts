@@ -95,20 +95,6 @@ export const clusterHealthProblems = {
       '在这些主机之间放行 VRRP（IP 协议 112）',
     ],
   ),
-  'health.director': finding<{ missing: readonly string[] }>(
-    (p) => [
-      'An LVS director does not forward to every master',
-      `Its pool lacks ${list(p.missing)}.`,
-      'While it holds the VIP, these masters get no requests.',
-      'Resolve the findings of these masters. If they have none, apply the spec again',
-    ],
-    (p) => [
-      'LVS 调度器未转发到全部 master',
-      `其后端缺少 ${list(p.missing, '、')}。`,
-      '它持有虚拟 IP 期间，这些 master 收不到请求。',
-      '先解决这些 master 的问题；如果没有，请重新应用配置',
-    ],
-  ),
   'health.component-down': finding<{ component: string }>(
     (p) => [
       `${p.component} does not work on this host`,

@@ -139,7 +139,7 @@ test('pod to pod is measured between nodes without the fault, and a reused conne
 describe('with LVS', () => {
   const withDirectors = (inSpec: readonly number[], reached = inSpec): FoundCluster => ({
     ...foundWith(lvsSpec(...inSpec)),
-    directors: reached.map((host) => runningDirector(host)),
+    endpointHosts: reached.map((host) => runningDirector(host)),
   });
 
   test('Keepalived is frozen on a director, and healed there after a cancel', () => {

@@ -28,7 +28,7 @@ import { faultDirectory, healScript } from './scripts.ts';
 import type { DrillNode, DrillSetup } from './setup.ts';
 import * as kinds from './steps.ts';
 import { faultsFor } from './faults.ts';
-import { wantedDirectors } from '../../cluster/directors.ts';
+import { wantedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 
 /** A fault outlasts the budget by this time, so that an outage that ends only with it fails. */
 const marginSeconds = 5;
@@ -39,7 +39,7 @@ type Fault = Pick<FaultResource, 'fault' | 'hosts'>;
 /** Injects one fault after the other, each into a cluster that has just passed its health checks. */
 export const drill: Planner<DrillRequest> = {
   failsOnFaultyWorker: true,
-  needsDirectors: true,
+  needsEndpointHosts: true,
   asks: (cluster) => [
     servicesQuery(cluster),
     { host: cluster.first.name, argv: ['ctr', '-a', layout.containerdSocket, '-n', 'k8s.io', 'images', 'ls', '--quiet'] },
@@ -49,7 +49,7 @@ export const drill: Planner<DrillRequest> = {
     const { spec, first, nodes } = cluster;
     const { nodes: withDns } = dnsNodes(answers[0]?.output ?? '');
     const worker = cluster.workers.find(({ hostname }) => withDns.includes(hostname)) ?? cluster.workers[0];
-    const directors = wantedDirectors(cluster);
+    const directors = wantedEndpointHosts(cluster);
     const targets: Partial<Record<FaultName, readonly SiteNode[]>> = {
       'worker-network': [worker ?? []].flat(),
       ...(spec.directors && { keepalived: directors }),
@@ -133,7 +133,7 @@ function impossible({ faults: asked = [] }: DrillRequest, possible: readonly Fau
 }
 
 function setupOf(
-  { spec, nodes, directors }: FoundCluster,
+  { spec, nodes, endpointHosts }: FoundCluster,
   request: DrillRequest,
   senders: readonly SiteNode[],
   probes: DrillSetup['probes'],
@@ -149,7 +149,7 @@ function setupOf(
     endpoint: { address: spec.endpoint.address, port: spec.endpoint.port },
     isBalanced: virtualAddress === undefined || serving !== undefined,
     vip: virtualAddress ?? virtualService?.address,
-    directors: wantedDirectors({ spec, directors }).map(named),
+    directors: wantedEndpointHosts({ spec, endpointHosts }).map(named),
     etcd: { pki: etcdClientPkiOf(spec), isStacked: spec.etcd.topology === 'stacked' },
     // behind port forwarding sshd has another port than the spec says, which is usually 22
     sshPorts: [...new Set([22, ...spec.nodes.map(({ port }) => port)])].slice(0, 20),

@@ -4,7 +4,7 @@ import type { FoundCluster, HostQuery, HostQueryResult } from '../operation.ts';
 import { kubectl } from '../planner/drain.ts';
 import { dnsNodes, dnsNodesQuery } from '../../cluster/health/dns-spread.ts';
 import { faultDirectory } from './scripts.ts';
-import { wantedDirectors } from '../../cluster/directors.ts';
+import { wantedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 
 /** Asked of every node. */
 const ofNode = [
@@ -63,7 +63,7 @@ function quorumObstacles(cluster: FoundCluster): Problem[] {
     return learners.map(({ id, name }) => problem('drill.learner', { id, name, voters: members.length - learners.length }));
   const directors = spec.directors?.length ?? 0;
   if (directors === 1) return [problem('check.one-director', {})];
-  return state.kind === 'standing' && away.length === 0 && wantedDirectors(cluster).length === directors
+  return state.kind === 'standing' && away.length === 0 && wantedEndpointHosts(cluster).length === directors
     ? []
     : [problem('drill.degraded', {})];
 }

@@ -24,7 +24,7 @@ import { kubeletFiles } from './kubelet.ts';
 import { filesOf } from './leaf-files.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
-import { directors } from './directors.ts';
+import { reconcileEndpointHosts } from './endpoint-hosts.ts';
 
 const kubeadm = `${layout.bin}/kubeadm`;
 const kubeletConf = '/etc/kubernetes/kubelet.conf';
@@ -105,7 +105,7 @@ function init(site: Site, leaves: readonly Resource[]): StepDraft {
       ...[core.certificates, core.kubernetes, core.images].map((kind) => stepId(kind, first)),
       ...(spec.etcd.topology === 'external' ? [stepId(core.etcdQuorum, first)] : []),
       ...idsOf(endpoint(site).filter(({ node }) => node === first)),
-      ...idsOf(directors(site)),
+      ...idsOf(reconcileEndpointHosts(site)),
     ],
     risk: 'irreversible',
     resources: [

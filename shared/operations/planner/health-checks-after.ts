@@ -7,11 +7,18 @@ import type { StepKind } from '../../plan/step-kind.ts';
 import { etcdClientPkiOf } from './etcd.ts';
 import type { StepDraft } from './step.ts';
 import { systemPodsReady } from './verify.ts';
-import { directorsHealthy } from './directors.ts';
+import { verifyEndpointHosts } from './endpoint-hosts.ts';
 
 /** Tests after all of these steps that the cluster still works. etcd is not tested while a master is unreachable. */
 export function healthChecksAfter(
-  { spec, nodes, masters, first, away, directors }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'away' | 'directors'>,
+  {
+    spec,
+    nodes,
+    masters,
+    first,
+    away,
+    endpointHosts,
+  }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'away' | 'endpointHosts'>,
   steps: readonly StepDraft[],
 ): StepDraft[] {
   const { virtualAddress } = endpointOf(spec.endpoint);
@@ -39,6 +46,6 @@ export function healthChecksAfter(
             60,
           ),
         ]),
-    ...directorsHealthy({ spec, masters, first, directors }, needs),
+    ...verifyEndpointHosts({ spec, masters, first, endpointHosts }, needs),
   ];
 }

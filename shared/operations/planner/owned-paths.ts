@@ -18,7 +18,7 @@ const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
 const anyOf = (length: number): string => '?'.repeat(length);
 
 /** What an interrupted write of the node helper leaves. */
-const partial = '.barque.*';
+export const partial = '.barque.*';
 /** With what an interrupted renewal by the master leaves. */
 const renewable = (...names: string[]): string[] => names.flatMap((name) => [name, `${name}.renewed`]);
 const pairs = (...stems: string[]): string[] => renewable(...stems.flatMap((stem) => [`${stem}.crt`, `${stem}.key`]));
@@ -27,6 +27,8 @@ const controlPlane = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube
 const endpointPods = endpointChoices.flatMap(({ leftovers }) =>
   leftovers.flatMap((one) => (one.kind === 'absent' && parentOf(one.path) === layout.staticPods ? [baseName(one.path)] : [])),
 );
+const endpointNames = (directory: 'config' | 'run'): string[] =>
+  endpointChoices.flatMap(({ ownedNames }) => ownedNames?.[directory] ?? []);
 
 function kubelet(directory: string): Owned[] {
   const states = ['cpu_manager', 'memory_manager', 'dra_manager', 'pod_status_manager', 'allocated_pods', 'actuated_pods'];
@@ -111,16 +113,13 @@ export const programPaths = (spec: ClusterSpec): Owned[] => [
   [
     layout.config,
     partial,
-    ...['backup-etcd', 'balancer', 'containerd.toml', 'control-plane.yaml', 'crictl.yaml', 'etcd.yaml', 'firewall', 'join.conf'],
-    ...['keepalived', 'kubeadm.yaml', 'kubelet.yaml', 'manifests', 'patches', 'registry', 'renewal', 'resolv.conf', 'time.conf'],
+    ...[
+      ...['backup-etcd', 'containerd.toml', 'control-plane.yaml', 'crictl.yaml', 'etcd.yaml', 'firewall', 'join.conf'],
+      ...['kubeadm.yaml', 'kubelet.yaml', 'manifests', 'patches', 'registry', 'renewal', 'resolv.conf', 'time.conf'],
+      ...endpointNames('config'),
+    ].toSorted(),
   ],
   [layout.bin, partial, ...new Set([...wantedOf(spec).binaries, etcdProgram, registryProgram, 'crictl', 'helm']), 'kubeadm-1.*'],
-];
-
-/** Barque's configuration and programs on an LVS director. */
-export const directorOwned: readonly Owned[] = [
-  [layout.config, partial, 'firewall', 'lvs'],
-  [parentOf(layout.bin), partial, 'lvs', 'lvs.part', 'lvs.tar.gz'],
 ];
 
 /** Barque's state. The notes of what was there before, and the mark, go last. */
@@ -128,7 +127,7 @@ export const statePaths: readonly Owned[] = [
   // containerd makes it, empty, beside the programs
   [`${parentOf(layout.bin)}/lib`, partial],
   [parentOf(layout.bin), baseName(layout.programStore)],
-  [layout.run, 'containerd', 'nri', 'keepalived', 'stamps', 'digests', '.kube', 'reboot-pending'],
+  [layout.run, 'containerd', 'nri', ...endpointNames('run'), 'stamps', 'digests', '.kube', 'reboot-pending'],
   [
     layout.state,
     partial,

@@ -18,7 +18,7 @@ import type { StepDraft } from './step.ts';
 import { topological } from './topological.ts';
 import { trust } from './trust.ts';
 import { verify } from './verify.ts';
-import { directors } from './directors.ts';
+import { reconcileEndpointHosts } from './endpoint-hosts.ts';
 
 /** The phases in order, as in an installation manual. */
 const chapters: readonly ((site: Site) => StepDraft[])[] = [
@@ -29,7 +29,7 @@ const chapters: readonly ((site: Site) => StepDraft[])[] = [
   certificates,
   etcd,
   endpoint,
-  directors,
+  reconcileEndpointHosts,
   controlPlane,
   network,
   workers,

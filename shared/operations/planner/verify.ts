@@ -14,7 +14,7 @@ import { archOf, imageOf } from '../../bundle/resources.ts';
 import { placeOf } from './place.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
-import { directors, directorsHealthy } from './directors.ts';
+import { reconcileEndpointHosts, verifyEndpointHosts } from './endpoint-hosts.ts';
 
 /**
  * The workloads that Barque has put into kube-system. The site's own may be broken for reasons that no run mends.
@@ -44,7 +44,7 @@ const certificatePlaces = (site: Site): CertificatePlace[] =>
   });
 
 /**
- * LVS or the customer's load balancer must pass TLS on, lead to API servers that are ready, and also lead a master to itself, which many cannot
+ * The endpoint's own hosts or the customer's load balancer must pass TLS on, lead to API servers that are ready, and also lead a master to itself, which many cannot
  * (hairpin). Each master asks it so often that all are met. One that knows no health checks fails while a master is unreachable, so nobody asks then.
  * Nor does an apply that brings no new master.
  */
@@ -85,7 +85,7 @@ export function verify(site: Site): StepDraft[] {
     prove(healthChecks.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, [
       ...joined,
       ...idsOf(endpoint(site).filter(({ node }) => node !== first)),
-      ...idsOf(directors(site)),
+      ...idsOf(reconcileEndpointHosts(site)),
       ...idsOf(network(site)),
     ]),
     prove(healthChecks.systemPodsReady, systemPodsReady(site), ready),
@@ -100,7 +100,7 @@ export function verify(site: Site): StepDraft[] {
             60,
           ),
         ]),
-    ...directorsHealthy(site, ready),
+    ...verifyEndpointHosts(site, ready),
     ...balancerTests(site, ready),
     // an earlier Barque made clusters on which some certificates are valid for a year, whatever the spec says: `certs list` shows them
     ...(site.scope.kind === 'create'

@@ -26,7 +26,7 @@ export const leave: Planner<LeaveRequest> = {
   // those whose join was cut off may have a place in etcd, and a kubelet that runs
   alsoOn: ({ nodes }) => nodes,
   nodesMayBeGone: true,
-  needsDirectors: true,
+  needsEndpointHosts: true,
   asks: (cluster, request) => [
     ...drainQueries(cluster.first.name, leavingOf(cluster, request)),
     unreadyPodsQuery(cluster.first.name),

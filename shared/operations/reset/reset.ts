@@ -9,9 +9,8 @@ import { nodeRemoved } from '../node-removed.ts';
 import { kubeNodesOf } from '../planner/drain.ts';
 import type { StepDraft } from '../planner/step.ts';
 import type { ResetRequest } from './request.ts';
-import { unreachedDirectors } from '../../cluster/directors.ts';
-import { directorName } from '../../spec/directors.ts';
-import { cleanedDirectors } from '../planner/directors.ts';
+import { unreachedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
+import { resetEndpointHosts } from '../planner/endpoint-hosts.ts';
 
 /** Undoes everything that Barque changed, on all hosts at the same time. No pods are moved to other nodes first. */
 export const reset: Planner<ResetRequest> = {
@@ -19,7 +18,7 @@ export const reset: Planner<ResetRequest> = {
   // hosts that were unreachable when their cluster was deleted can be reset when they are back
   worksOnDeleted: true,
   failsOnFaultyWorker: true,
-  needsDirectors: true,
+  needsEndpointHosts: true,
   // after an interruption the cluster goes on falling apart
   mayBecome: (state, { nodes }) => nodes === undefined && (state === 'degraded' || state === 'silent'),
   plan: (cluster, request) => {
@@ -28,14 +27,15 @@ export const reset: Planner<ResetRequest> = {
     // one that came back after it was removed is now as good as any other host
     const notCleaned = (gone: readonly string[]) =>
       gone.filter((address) => !nodes.some((node) => isMeant(node) && node.nodeAddress === address));
-    const directors = unreachedDirectors(cluster).map((address) => ({ name: directorName(address) }));
-    const unreached = [...away, ...directors].filter(isMeant).map(({ name }) => problem('reset.unreached', {}, { host: name }));
+    const unreached = [...away, ...unreachedEndpointHosts(cluster)]
+      .filter(isMeant)
+      .map(({ name }) => problem('reset.unreached', {}, { host: name }));
     return {
       refused: request.nodes === undefined ? notNamed(cluster, request) : unfit(cluster, request.nodes),
       warnings: unreached,
       steps: [
         ...nodes.filter(isMeant).flatMap((node) => cleaning(cluster, node)),
-        ...(request.nodes ? nodes.filter(isMeant).flatMap((node) => unregistered(cluster, node)) : cleanedDirectors(cluster)),
+        ...(request.nodes ? nodes.filter(isMeant).flatMap((node) => unregistered(cluster, node)) : resetEndpointHosts(cluster)),
       ],
       after: (record) =>
         request.nodes === undefined ? undefined : { ...record, ...(record.gone && { gone: notCleaned(record.gone) }) },

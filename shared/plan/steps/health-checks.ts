@@ -34,19 +34,6 @@ export const singleVip: StepKind = {
   without: notVerified('exactly one master holds the VIP', '虚拟 IP 只在一台 master 上'),
 };
 
-export const directorsServe: StepKind = {
-  title: 'directors-serve',
-  words: {
-    en: 'test: each director forwards to all masters, and one holds the VIP',
-    zh: '验证：各调度器转发到所有 master，虚拟 IP 只在一台上',
-  },
-  usualMs: 500,
-  without: notVerified(
-    'each director forwards to all masters, and one holds the VIP',
-    '各调度器转发到所有 master，虚拟 IP 只在一台上',
-  ),
-};
-
 export const balancerServes: StepKind = {
   title: 'balancer-serves',
   words: { en: 'test: this master reaches the API through the load balancer', zh: '验证：此 master 能通过负载均衡访问 API' },

@@ -40,7 +40,6 @@ import { settings } from './settings.ts';
 import { system } from './system.ts';
 import { time } from './time.ts';
 import { vxlan } from './vxlan.ts';
-import { directors } from './directors.ts';
 
 /** The problems that checks report. Each file has the name of its check in shared/preflight. */
 export const checkProblems = {
@@ -67,7 +66,6 @@ export const checkProblems = {
   ...mtu,
   ...networks,
   ...newMasters,
-  ...directors,
   ...pageSize,
   ...passwords,
   ...podNetwork,

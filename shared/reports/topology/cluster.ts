@@ -1,5 +1,7 @@
 import { faultsByHost } from '../../cluster/advice.ts';
-import { type ClusterStatus, type MemberStatus } from '../../cluster/status.ts';
+import { type ClusterStatus, endpointHostsIn, type MemberStatus } from '../../cluster/status.ts';
+import { declarationOfHost } from '../../spec/endpoint-hosts.ts';
+import type { ExtraHosts } from '../../components/endpoint/extra-hosts.ts';
 
 /** `planned`: nothing is known or wrong yet. `busy`: something is being done on it. */
 export type DrawnState = 'good' | 'busy' | 'bad' | 'unknown' | 'planned';
@@ -18,14 +20,19 @@ export interface DrawnCluster {
   /** Where the API is reached; empty if that is not decided. */
   readonly endpoint: string;
   readonly nodes: readonly DrawnNode[];
-  /** Those of LVS. */
-  readonly directors?: readonly DrawnNode[];
+  /** The endpoint's own hosts. */
+  readonly endpointHosts?: readonly DrawnNode[];
   /** In CIDR form. */
   readonly pods?: string;
   readonly services?: string;
 }
 
-export const drawnDirector = (address: string, state: DrawnState): DrawnNode => ({ name: 'LVS', address, master: false, state });
+export const drawnEndpointHost = ({ words }: ExtraHosts, address: string, state: DrawnState): DrawnNode => ({
+  name: words.label,
+  address,
+  master: false,
+  state,
+});
 
 /**
  * A cluster as its hosts last showed it. A host is only good if everything on it is. Before the cluster is finished, no host is good
@@ -33,7 +40,7 @@ export const drawnDirector = (address: string, state: DrawnState): DrawnNode => 
  * @param endpoint where the API is reached
  */
 export function drawnStatus(status: ClusterStatus, endpoint: string): DrawnCluster {
-  const { state, hosts, nodes, etcd, apiServers, vip, directors = [] } = status;
+  const { state, hosts, nodes, etcd, apiServers, vip } = status;
   const members = new Map(etcd.map((member) => [member.host, member]));
   const apis = new Map(apiServers.map(({ host, state }) => [host, state]));
   const ready = new Map(nodes?.map((node) => [node.name, node.ready]));
@@ -44,8 +51,12 @@ export function drawnStatus(status: ClusterStatus, endpoint: string): DrawnClust
   const holding = (host: string): 'holds'[] => (vip?.holders.includes(host) ? ['holds'] : []);
   return {
     endpoint,
-    directors: directors.map(({ host, address, state: lvs, pool }) => ({
-      ...drawnDirector(address, stateOf(lvs !== 'unknown', pool.length === apiServers.length)),
+    endpointHosts: endpointHostsIn(status).map(({ host, address, state: forwarding, pool }) => ({
+      ...drawnEndpointHost(
+        declarationOfHost(host),
+        address,
+        stateOf(forwarding !== 'unknown', pool.length === apiServers.length),
+      ),
       also: holding(host),
     })),
     nodes: hosts.map(({ name, address, nodeAddress = address, reached, belongs }): DrawnNode => {

@@ -1,8 +1,9 @@
-import { endpointAddress } from '../../spec/draft/document.ts';
+import { endpointAddress, typedEndpointHosts } from '../../spec/draft/document.ts';
 import type { Draft } from '../../spec/draft/draft.ts';
-import { entries, plain, plainNetwork } from '../../spec/draft/lists.ts';
+import { plain, plainNetwork } from '../../spec/draft/lists.ts';
 import { defaultNetworks } from '../../spec/cluster-spec.ts';
-import { type DrawnCluster, drawnDirector, type DrawnState } from './cluster.ts';
+import { type DrawnCluster, drawnEndpointHost, type DrawnState } from './cluster.ts';
+import { declarationFor } from '../../spec/endpoint-hosts.ts';
 
 /** A cluster as it is planned. @param stateOf the state of a node, by its name */
 export function drawnDraft(draft: Draft, stateOf: (name: string) => DrawnState): DrawnCluster {
@@ -16,7 +17,7 @@ export function drawnDraft(draft: Draft, stateOf: (name: string) => DrawnState):
       master: node.roles !== 'worker',
       state: stateOf(node.name),
     })),
-    directors: (endpoint.kind === 'lvs' ? entries(endpoint.directors ?? '') : []).map((one) => drawnDirector(one, 'planned')),
+    endpointHosts: typedEndpointHosts(endpoint).map((one) => drawnEndpointHost(declarationFor(endpoint), one, 'planned')),
     pods: plainNetwork(network.podSubnet) || defaultNetworks.podSubnet,
     services: plainNetwork(network.serviceSubnet) || defaultNetworks.serviceSubnet,
   };

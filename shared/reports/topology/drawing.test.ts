@@ -26,7 +26,13 @@ test('with LVS, the API is reached through the director that has the VIP, and ea
   const spec = lvsSpec(3, 4);
   const status = statusIn(spec, clusterUid, {
     ...{ record: recordFor(spec), observed: observedOf(spec), vipHolders: ['lvs-10-0-0-3'] },
-    ...{ directors: [runningDirector(3), runningDirector(4, [11])], problems: [], skipped: [], backups: [], mounts: new Map() },
+    ...{
+      endpointHosts: [runningDirector(3), runningDirector(4, [11])],
+      problems: [],
+      skipped: [],
+      backups: [],
+      mounts: new Map(),
+    },
   });
   const text = svgText(drawingOf(drawnStatus(status, '10.0.0.5:6443'), 'en'));
   expect(text).toContain('<title>LVS · 10.0.0.3 · healthy · VIP</title>');

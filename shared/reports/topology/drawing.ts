@@ -25,12 +25,12 @@ const fills: Readonly<Record<DrawnState, readonly [fill: string, stroke: string]
 };
 export const fonts = "Inter, 'Segoe UI', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
-/** A drawing of a cluster with its state: who asks, the address, the directors, the masters, the workers, and the networks. */
+/** A drawing of a cluster with its state: who asks, the address, the endpoint's hosts, the masters, the workers, and the networks. */
 export function drawingOf(cluster: DrawnCluster, language: Language): Svg {
   const words = topologyWords[language];
-  const { endpoint, pods, services, directors = [] } = cluster;
+  const { endpoint, pods, services, endpointHosts = [] } = cluster;
   const [masters, workers] = [cluster.nodes.filter(({ master }) => master), cluster.nodes.filter(({ master }) => !master)];
-  const mastersTop = hostsTop + (directors.length === 0 ? 0 : heightOf(directors.length) + 26);
+  const mastersTop = hostsTop + (endpointHosts.length === 0 ? 0 : heightOf(endpointHosts.length) + 26);
   const workersTop = mastersTop + heightOf(masters.length) + 22;
   const bottom = workersTop + heightOf(workers.length);
   const networks = [
@@ -38,11 +38,11 @@ export function drawingOf(cluster: DrawnCluster, language: Language): Svg {
     ...(services === undefined ? [] : [`${words.services} ${services}`]),
   ].join('   ·   ');
   const [drawnMasters, drawnWorkers] = [placed(masters, mastersTop), placed(workers, workersTop)];
-  const drawnDirectors = placed(directors, hostsTop);
+  const drawnEndpointHosts = placed(endpointHosts, hostsTop);
   const firstRow = (places: readonly Place[]): Place[] => places.filter(({ y }) => y === places[0]?.y);
-  const fromDirectors = drawnDirectors.flatMap((director) =>
+  const toMasters = drawnEndpointHosts.flatMap((host) =>
     firstRow(drawnMasters).map(({ x, y }) =>
-      wire(director.x + box.width / 2, director.y + box.height, x + box.width / 2, y, holds(director)),
+      wire(host.x + box.width / 2, host.y + box.height, x + box.width / 2, y, holds(host)),
     ),
   );
   return svg(
@@ -70,10 +70,10 @@ export function drawingOf(cluster: DrawnCluster, language: Language): Svg {
     ...(networks === '' ? [] : [label(margin, bottom + 24, networks)]),
     label(middle, 16, words.clients, 'middle'),
     wire(middle, 22, middle, address.top),
-    ...firstRow([...drawnDirectors, ...drawnMasters]).map((place) =>
+    ...firstRow([...drawnEndpointHosts, ...drawnMasters]).map((place) =>
       wire(middle, address.top + address.height, place.x + box.width / 2, place.y, holds(place)),
     ),
-    ...fromDirectors,
+    ...toMasters,
     svg(
       'g',
       { class: endpoint === '' ? 'vip missing' : 'vip' },
@@ -92,7 +92,7 @@ export function drawingOf(cluster: DrawnCluster, language: Language): Svg {
         endpoint === '' ? words.noAddress : endpoint,
       ),
     ),
-    ...[...drawnDirectors, ...drawnMasters, ...drawnWorkers].map((place) => drawnNode(place, language)),
+    ...[...drawnEndpointHosts, ...drawnMasters, ...drawnWorkers].map((place) => drawnNode(place, language)),
   );
 }
 

@@ -1,4 +1,4 @@
-import { choiceOf, endpointChoices, networkChoices, registryChoices } from '../../components/chosen.ts';
+import { choiceOf, declaredHostsOf, endpointChoices, networkChoices, registryChoices } from '../../components/chosen.ts';
 import { fieldsOf, settingsTyped, typedApart } from '../../components/fields.ts';
 import { load, YAMLException } from 'js-yaml';
 import { json, type Json } from '../../model/scalars.ts';
@@ -12,6 +12,7 @@ import { formSettings } from './form-values.ts';
 import { entries, plain, plainPath, readLabels, readTaints, wholeNumber } from './lists.ts';
 import type { Merged } from './place.ts';
 import { authOf, becomeOf, parentSecrets, registrySecrets, scopes } from './secret-names.ts';
+import { endpointHostsKey } from '../endpoint-hosts.ts';
 
 /** A draft in the form of a spec, valid or not. */
 export interface DraftDocument {
@@ -33,7 +34,7 @@ export function documentOf(draft: Draft): DraftDocument {
     ...text('name', draft.name),
     ...nested('kubernetes', text('version', draft.kubernetes)),
     endpoint: endpointOf(draft.endpoint),
-    ...directorsOf(draft.endpoint),
+    ...endpointHostsOf(draft.endpoint),
     ...nested('network', pluginOf(draft)),
     access: { ...accessOf(draft.access, scopes.common), ...(bastion && { bastion }) },
     nodes: rows.map((row) => nodeOf(row, bastion)),
@@ -155,9 +156,13 @@ export const usualAddress = (kind: Draft['endpoint']['kind']): string =>
 const endpointOf = (endpoint: Draft['endpoint']): JsonObject =>
   settingsTyped(choiceOf(endpointChoices, endpoint.kind), endpoint, { text, number });
 
-function directorsOf({ kind, directors = '' }: Draft['endpoint']): JsonObject {
-  const addresses = kind === 'lvs' ? entries(directors) : [];
-  return addresses.length === 0 ? {} : { directors: addresses.map((address) => ({ address })) };
+/** The addresses that were typed for the endpoint's own hosts; none while an endpoint without hosts is chosen. */
+export const typedEndpointHosts = (endpoint: Draft['endpoint']): string[] =>
+  declaredHostsOf(endpoint.kind) ? entries(endpoint[endpointHostsKey] ?? '') : [];
+
+function endpointHostsOf(endpoint: Draft['endpoint']): JsonObject {
+  const addresses = typedEndpointHosts(endpoint);
+  return addresses.length === 0 ? {} : { [endpointHostsKey]: addresses.map((address) => ({ address })) };
 }
 
 function pluginOf({ network, podNetwork }: Draft): JsonObject {

@@ -26,6 +26,7 @@ import {
   type RegistryDraft,
 } from './draft.ts';
 import { withFormValues } from './form-values.ts';
+import { endpointHostsKey, listedEndpointHosts } from '../endpoint-hosts.ts';
 
 /** The draft of an existing spec: `specOf` turns it into the same spec again. Settings without a field go into `more`. */
 export function draftOf(spec: ClusterSpec): Draft {
@@ -86,7 +87,7 @@ function editedFields(spec: ClusterSpec): Draft {
       ...asTyped(choiceOf(endpointChoices, endpoint.kind), endpoint),
       kind: endpoint.kind,
       address: endpoint.address,
-      ...(spec.directors && { directors: spec.directors.map(({ address }) => address).join(', ') }),
+      ...endpointHostsDraft(spec),
     },
     network: { ...empty.network, ...asTyped(choiceOf(networkChoices, network.plugin.kind), network.plugin) },
     ...(network.plugin.kind === networkIds[0] ? {} : { podNetwork: network.plugin.kind }),
@@ -185,3 +186,8 @@ const loginDraft = (auth: Authentication): Pick<AccessDraft, 'auth' | 'passphras
   auth: auth.kind,
   ...(auth.kind === 'key' && auth.passphrase !== undefined ? { passphrase: true } : {}),
 });
+
+function endpointHostsDraft(spec: ClusterSpec): Record<string, string> {
+  const addresses = listedEndpointHosts(spec).map(({ address }) => address);
+  return addresses.length === 0 ? {} : { [endpointHostsKey]: addresses.join(', ') };
+}

@@ -3,6 +3,7 @@ import { fieldsOf } from '../../components/fields.ts';
 import type { Json } from '../../model/scalars.ts';
 import { isObject } from '../../model/merge.ts';
 import { formFields } from '../form-fields.ts';
+import { endpointHostsKey } from '../endpoint-hosts.ts';
 
 /** A field of a draft: its path (`network.podSubnet`), or, with `node`, a column of the row with that key. */
 export interface Place {
@@ -19,7 +20,7 @@ const fields: Table = [
   ...same('nodes', 'name', 'kubernetes', 'access.user', 'access.become', 'time.servers'),
   ...endpointChoices.flatMap((choice) => same(...fieldsOf(choice).map(({ key }) => `endpoint.${key}`))),
   ...networkChoices.flatMap((choice) => fieldsOf(choice).map(({ key }) => [`network.plugin.${key}`, `network.${key}`] as const)),
-  ['directors', 'endpoint.directors'],
+  [endpointHostsKey, `endpoint.${endpointHostsKey}`],
   ['network.plugin', 'podNetwork'],
   ['access.bastion.via.address', 'bastion.via.address'],
   ['access.bastion.via.port', 'bastion.via.port'],

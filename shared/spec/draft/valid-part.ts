@@ -2,6 +2,8 @@ import { clusterSpec, type ClusterSpec } from '../cluster-spec.ts';
 import type { Json } from '../../model/scalars.ts';
 import { isObject, type JsonObject } from '../../model/merge.ts';
 import { written } from '../shape.ts';
+import { endpointHostsKey } from '../endpoint-hosts.ts';
+import { declaredHosts, placeholderEndpoint } from '../../components/chosen.ts';
 
 /** A partly valid document: a spec in which placeholders replace the invalid parts. */
 export interface ValidPart {
@@ -36,7 +38,7 @@ export function validSpec(document: JsonObject): ClusterSpec | undefined {
 
 /** Removes the whole field, not a part of it. */
 const cut = (path: Path): Path =>
-  path.slice(0, path[0] === 'nodes' ? 3 : ['access', 'time', 'registry', 'directors'].includes(String(path[0])) ? 1 : 2);
+  path.slice(0, path[0] === 'nodes' ? 3 : ['access', 'time', 'registry', endpointHostsKey].includes(String(path[0])) ? 1 : 2);
 
 function without(value: Json, [key, ...rest]: Path): Json {
   if (key === undefined) return value;
@@ -63,9 +65,9 @@ const filled = (rest: JsonObject, nodes: readonly Json[]): JsonObject => {
       'address' in endpoint && 'kind' in endpoint
         ? endpoint
         : {
-            ...('directors' in rest
-              ? { kind: 'lvs', address: '240.255.255.1' }
-              : { kind: 'external', address: 'unknown.invalid' }),
+            ...(endpointHostsKey in rest
+              ? { kind: declaredHosts[0].kind, address: '240.255.255.1' }
+              : { kind: placeholderEndpoint, address: 'unknown.invalid' }),
             ...('port' in endpoint ? { port: endpoint['port'] ?? null } : {}),
           },
     nodes: nodes.map((node, i) => ({

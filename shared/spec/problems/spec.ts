@@ -206,23 +206,6 @@ export const specProblems = {
       remedies: ['为三个节点的 roles 加上 `master`'],
     }),
   }),
-  'spec.directors': kind<{ path: string; found: number; kind: string; limit: number }>({
-    retry: false,
-    en: (p) => ({
-      what: p.kind === 'lvs' ? 'LVS needs directors' : 'Only LVS has directors',
-      found: `${p.found} in ${p.path}, and the endpoint is ${p.kind}`,
-      expected: p.kind === 'lvs' ? `1 to ${p.limit} hosts that are no nodes; usually two` : 'none',
-      remedies: [
-        p.kind === 'lvs' ? 'List their addresses in `directors`' : 'Remove `directors`, or choose `lvs` as `endpoint.kind`',
-      ],
-    }),
-    zh: (p) => ({
-      what: p.kind === 'lvs' ? 'LVS 需要调度器' : '只有 LVS 使用调度器',
-      found: `${p.path} 中有 ${p.found} 台，API 地址类型为 ${p.kind}`,
-      expected: p.kind === 'lvs' ? `1 到 ${p.limit} 台不属于集群节点的主机，通常 2 台` : '没有调度器',
-      remedies: [p.kind === 'lvs' ? '在 `directors` 中填写它们的地址' : '删除 `directors`，或将 `endpoint.kind` 设为 `lvs`'],
-    }),
-  }),
   'spec.endpoint-is-node': kind<{ address: string; path: string }>({
     retry: false,
     en: (p) => ({

@@ -18,7 +18,7 @@ import { snapshotServes } from './snapshot-serves.ts';
 import { singleVip } from './single-vip.ts';
 import { type Diagnose, diagnoseNodes, diagnosePods } from './diagnose.ts';
 import { workloadsAvailable } from './workloads.ts';
-import { lvsPool } from '../directors.ts';
+import { lvsPool } from '../lvs/pool.ts';
 
 const pauseMs = 500;
 

@@ -13,9 +13,10 @@ import { writeReport } from '../hand-over.ts';
 import type { Prepare } from '../prepared-run.ts';
 import { type ApplyOptions, prepareDeployment } from './plan.ts';
 import { specsIn } from '../../../../shared/cluster/record.ts';
-import { withDirectors } from '../../../../shared/spec/directors.ts';
+import { withEndpointHosts } from '../../../../shared/spec/endpoint-hosts.ts';
 import { readRecord } from '../../workspace/record.ts';
-import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { ProblemError } from '../../../../shared/problems/problem.ts';
+import { declaredHostsOf } from '../../../../shared/components/chosen.ts';
 
 type ApplyRequest = RequestOf<'deploy'> | RequestOf<'verify'>;
 
@@ -30,9 +31,10 @@ const editsIn = (request: ApplyRequest): ApplyOptions['edits'] =>
 /** Reconciles the cluster with its spec. If there is nothing to change, only the tests run. */
 export const prepareApply: Prepare<ApplyRequest> = async (request, context, signal) => {
   const { workspace, spec, yaml, bundle, accepted, reach, conceal, blocked, hide, stage } = context;
-  // their addresses would be real ones
-  if (workspace.cluster.practice && spec.directors) throw new ProblemError(problem('check.director-practice', {}));
-  const fleet = await context.connect(withDirectors(spec, specsIn(await readRecord(workspace.dir))));
+  const declared = declaredHostsOf(spec.endpoint.kind);
+  // endpoint hosts are not simulated: their addresses would be real ones
+  if (workspace.cluster.practice && declared) throw new ProblemError(declared.problems.practice());
+  const fleet = await context.connect(withEndpointHosts(spec, specsIn(await readRecord(workspace.dir))));
   const deployment = await prepareDeployment(
     {
       workspace,

@@ -63,9 +63,10 @@ import { checkCluster, type Checked } from '../../cluster/status.ts';
 import { asWarnings, editsShown, healthWarnings, withHealthGate } from '../health.ts';
 import { mayRepairInApply, type Repair, repairDeployment, repairOf, withLeavesFor } from '../repair/repair.ts';
 import { refuseOtherVersion } from './other-version.ts';
-import { directorRows } from '../../../../shared/spec/directors.ts';
-import { observeDirectors } from '../../cluster/directors.ts';
+import { endpointHostRows } from '../../../../shared/spec/endpoint-hosts.ts';
+import { probeEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import { listBackups } from '../../workspace/backups/backups.ts';
+import { declaredHostsOf } from '../../../../shared/components/chosen.ts';
 
 export interface ApplyOptions extends DeploymentOptions {
   /** What becomes of manual edits that the plan would overwrite; by default they stop it. `discard` also undoes all others. */
@@ -131,15 +132,16 @@ export async function prepareDeployment(
   const known = { record, scope, first: firstAsked(found.observed, before) };
   const seen = siteOf(spec, uid, found.facts, bundle.manifest, known);
   const timeoutFactor = fleet.nodes.get(seen.first.name)?.pace.chosen;
-  const directors =
-    spec.directors && (await observeDirectors([spec, ...specsIn(before)], fleet.nodes, signal, [spec.endpoint.address]));
+  const endpointHosts =
+    declaredHostsOf(spec.endpoint.kind) &&
+    (await probeEndpointHosts([spec, ...specsIn(before)], fleet.nodes, signal, [spec.endpoint.address]));
   // a damaged backup must not prevent a deployment; a restore reports it
   const backups = scope.kind === 'create' ? await listBackups(workspace).catch(() => []) : [];
   const backedUp = backups.map((backup) => backup.record.spec);
   const site = {
     ...seen,
     backedUp,
-    directors,
+    endpointHosts,
     timeoutFactor,
     trust: trust?.publicKeys,
     ...(await askWorkloads(seen, fleet, signal)),
@@ -292,9 +294,9 @@ const unreachableFrom = ({ unreachable }: Fleet, scope: Scope): readonly Problem
     ? unreachable.filter(({ host }) => host !== undefined && scope.joining.has(host))
     : unreachable;
 
-/** A director that is no longer in the spec need not be reached; preflight warns of it. */
+/** An endpoint host that is no longer in the spec need not be reached; preflight warns of it. */
 function withoutLost(fleet: Fleet, spec: ClusterSpec): Fleet {
-  const hosts = new Set([...spec.nodes, ...directorRows(spec)].map(({ name }) => name));
+  const hosts = new Set([...spec.nodes, ...endpointHostRows(spec)].map(({ name }) => name));
   return { ...fleet, unreachable: fleet.unreachable.filter(({ host }) => host === undefined || hosts.has(host)) };
 }
 

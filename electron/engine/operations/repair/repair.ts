@@ -3,7 +3,6 @@ import { adviceDays } from '../../../../shared/cluster/advice.ts';
 import { type Site, siteOf } from '../../../../shared/cluster/site.ts';
 import { meaningOf } from '../../../../shared/cluster/status.ts';
 import { nameAt } from '../../../../shared/operations/backup/backup.ts';
-import { updatedDirectors } from '../../../../shared/operations/planner/directors.ts';
 import { planOf } from '../../../../shared/operations/planner/plan.ts';
 import { repairOperation, type RepairRequest } from '../../../../shared/operations/repair/definition.ts';
 import { healthGate, planRepair, type RepairPlan } from '../../../../shared/operations/repair/repair.ts';
@@ -11,9 +10,9 @@ import { changeList } from '../../../../shared/operations/summary.ts';
 import { unknownNodes } from '../../../../shared/operations/unknown-nodes.ts';
 import { acceptedFor } from '../../../../shared/preflight/accept.ts';
 import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
-import { withDirectors } from '../../../../shared/spec/directors.ts';
+import { withEndpointHosts } from '../../../../shared/spec/endpoint-hosts.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
-import { observeDirectors } from '../../cluster/directors.ts';
+import { probeEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import { saveMaterial, savedMaterial } from '../../cluster/material/cluster-material.ts';
 import { checkCluster, type Checked } from '../../cluster/status.ts';
 import { withoutFaulty, workersOf } from '../../hosts/faulty-hosts.ts';
@@ -27,6 +26,7 @@ import { asWarnings, editsShown, withHealthGate } from '../health.ts';
 import type { Prepare } from '../prepared-run.ts';
 import { withNewLeaves } from '../renew/new-leaves.ts';
 import { refuseWrongClock } from '../renew/renew.ts';
+import { isEndpointHostFault, updateEndpointHosts } from '../../../../shared/operations/planner/endpoint-hosts.ts';
 
 type Health = NonNullable<Checked['health']>;
 
@@ -37,7 +37,7 @@ const settleSeconds = 180;
 export const prepareRepair: Prepare<RepairRequest> = async (request, context, signal) => {
   const { workspace, stage } = context;
   const spec = await reachableSpec(workspace, context.spec);
-  const reached = await context.connect(withDirectors(spec));
+  const reached = await context.connect(withEndpointHosts(spec));
   stage('survey');
   const [found, fleet] = await withoutFaulty(reached, workersOf(spec), (hosts) => findCluster(workspace, spec, hosts, signal));
   const { health } = 'record' in found ? await checkCluster(workspace, spec, fleet, signal, found) : { health: undefined };
@@ -113,9 +113,12 @@ export async function repairDeployment(options: DeploymentOptions, repair: Repai
   throwAll(repair.refused);
   const accepted = acceptedFor(options.bundle.digest, options.accepted);
   const findings = options.bundle === noBundle ? [] : await checkSignature(options, accepted);
-  const hasDirectorFault = health.diagnoses.some((one) => one.problem.code === 'health.director');
-  const site = { ...repair.site, directors: hasDirectorFault ? await observeDirectors([spec], fleet.nodes, signal) : undefined };
-  const work = [...repair.steps, ...updatedDirectors(site, [])];
+  const hasEndpointFault = health.diagnoses.some((one) => isEndpointHostFault(one.problem));
+  const site = {
+    ...repair.site,
+    endpointHosts: hasEndpointFault ? await probeEndpointHosts([spec], fleet.nodes, signal) : undefined,
+  };
+  const work = [...repair.steps, ...updateEndpointHosts(site, [])];
   const plan = planOf(site, [...work, healthGate(site, work, excused, work.length > 0 ? settleSeconds : 0)]);
   // after the keys were handed over and erased, everything else can still be repaired
   const needsKeys = work.some(({ resources }) => resources.some((one) => one.kind === 'file' && typeof one.content !== 'string'));

@@ -27,7 +27,7 @@ import { choiceOf, networkChoices } from '../../../../shared/components/chosen.t
 import { unusedImages } from '../../../../shared/needs/unused-images.ts';
 import { type RunName, runNameOf } from '../../../../shared/operations/requests.ts';
 import { readProject } from '../../workspace/project.ts';
-import { directorAddress, directorRows } from '../../../../shared/spec/directors.ts';
+import { endpointHostAddress, endpointHostRows } from '../../../../shared/spec/endpoint-hosts.ts';
 
 /** The content of a cluster's report, from a health check that was just made and from its workspace. The vault stays locked. */
 export async function gatherReport(
@@ -79,7 +79,11 @@ export async function gatherReport(
       roles,
       hardware: hardware.get(name),
     })),
-    directors: directorRows(spec).map((row) => ({ name: row.name, address: directorAddress(row), roles: ['lvs'] })),
+    endpointHosts: endpointHostRows(spec).map((row) => ({
+      name: row.name,
+      address: endpointHostAddress(row),
+      roles: [spec.endpoint.kind],
+    })),
     versions: await versionsOf(request?.bundle, spec, signal),
     certificates: summariesOf(spec, await savedCertificates(workspace)),
     runs,

@@ -1,4 +1,4 @@
-import { networkOf } from '../../../../shared/components/chosen.ts';
+import { declaredHosts, networkOf } from '../../../../shared/components/chosen.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
@@ -12,9 +12,14 @@ import { kubectl } from '../../cluster/health/kubernetes.ts';
 import { probeQueryOf } from '../../cluster/survey/survey.ts';
 import { printable } from '../../../runtime/printable.ts';
 import type { Part } from './fit.ts';
-import { directorUnit } from '../../../../shared/components/endpoint/lvs/director.ts';
 
-const units = [layout.kubeletUnit, layout.containerdUnit, layout.etcdUnit, layout.registryUnit, directorUnit];
+const units = [
+  layout.kubeletUnit,
+  layout.containerdUnit,
+  layout.etcdUnit,
+  layout.registryUnit,
+  ...declaredHosts.flatMap((hosts) => hosts.units),
+];
 /** The lines of each log, fewer if there are many hosts. */
 const lines = { all: 40_000, most: 2000, least: 50 };
 /** How many hosts are asked at the same time. */

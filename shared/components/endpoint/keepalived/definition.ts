@@ -101,6 +101,7 @@ export const keepalived = endpoint({
     kind: 'absent',
     path,
   })),
+  ownedNames: { config: ['keepalived'], run: ['keepalived'] },
   noted: keepalivedPaths.revision,
   pod: keepalivedContainer,
   images: [{ repository }],

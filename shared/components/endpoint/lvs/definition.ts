@@ -1,18 +1,31 @@
 import { z } from 'zod';
 import { address } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
-import type { StepKind } from '../../../plan/step-kind.ts';
+import { notVerified, type StepKind } from '../../../plan/step-kind.ts';
 import { endpoint, portSetting, routerIdField, routerIdSetting } from '../endpoint.ts';
 import { repository } from '../keepalived/repository.ts';
+import { directors } from './hosts.ts';
 
 export const directorSteps = {
   prepare: { title: 'prepare-director', words: { en: 'prepare the LVS director', zh: '准备 LVS 调度器' }, usualMs: 200 },
   configure: { title: 'director', words: { en: 'LVS director', zh: 'LVS 调度器' }, usualMs: 3_000 },
   remove: { title: 'remove-director', words: { en: 'remove the LVS director', zh: '移除 LVS 调度器' }, usualMs: 2_000 },
   updatePeers: { title: 'director-peers', words: { en: 'update the VRRP peers', zh: '更新 VRRP 对端' }, usualMs: 1_500 },
+  verify: {
+    title: 'directors-serve',
+    words: {
+      en: 'test: each director forwards to all masters, and one holds the VIP',
+      zh: '验证：各调度器转发到所有 master，虚拟 IP 只在一台上',
+    },
+    usualMs: 500,
+    without: notVerified(
+      'each director forwards to all masters, and one holds the VIP',
+      '各调度器转发到所有 master，虚拟 IP 只在一台上',
+    ),
+  },
 } as const satisfies Record<string, StepKind>;
 
-/** A VIP on directors, which are hosts outside the cluster (docs/decisions/lvs.md). Their steps are in operations/planner/directors.ts. */
+/** A VIP on directors, which are hosts outside the cluster (docs/decisions/lvs.md). Their steps are in operations/planner/lvs. */
 export const lvs = endpoint({
   id: 'lvs',
   schema: z.strictObject({
@@ -34,7 +47,8 @@ export const lvs = endpoint({
   fields: { virtualRouterId: routerIdField },
   leftovers: [],
   images: [{ repository }],
-  runsOn: 'directors',
+  runsOn: 'extra-hosts',
+  extraHosts: directors,
   steps: Object.values(directorSteps),
   with: (settings) => ({ virtualService: settings, apiPort: settings.port, steps: () => [] }),
 });

@@ -1,27 +1,15 @@
-import { layout } from '../../../model/layout.ts';
 import type { Configuration } from '../balancer-pod.ts';
 import { revisionOf } from '../../../model/text/revision.ts';
 import type { ComponentNode } from '../../component.ts';
 import type { VirtualService } from '../endpoint.ts';
-import { announcements, keepalivedPaths, keepalivedRun, unicastTo } from '../keepalived/keepalived.ts';
+import { announcements, keepalivedRun, unicastTo } from '../keepalived/keepalived.ts';
 import { standsAside } from '../keepalived/health-check.ts';
 import { ipvsName, ipvsTable } from './ipvs.ts';
+import { directorPaths } from './hosts.ts';
 
 // Facts: keepalived.conf(5), ld.so(8), https://docs.kernel.org/networking/ipvs-sysctl.html
 
-export const directorUnit = 'barque-lvs.service';
-
-const root = '/opt/barque/lvs';
-export const directorPaths = {
-  /** The layer of Keepalived's image, and where it is unpacked. */
-  archive: `${root}.tar.gz`,
-  root,
-  program: `${root}/usr/sbin/keepalived`,
-  config: `${layout.config}/lvs/keepalived.conf`,
-  script: `${layout.config}/lvs/director`,
-  /** The revision of the configuration that Keepalived is using. */
-  revision: keepalivedPaths.revision,
-} as const;
+const { root } = directorPaths;
 
 /** The kernel settings that a director turns on. */
 export const directorSysctls = [

@@ -51,6 +51,7 @@ export const nodeLocal = endpoint({
   },
   fields: {},
   leftovers: [{ kind: 'absent', path: podFile }],
+  ownedNames: { config: ['balancer'] },
   images: [{ repository }],
   runsOn: 'workers',
   steps: [localBalancer],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { z } from 'zod';
-import { directorName } from '../../../../shared/spec/directors.ts';
+import { endpointHostName } from '../../../../shared/spec/endpoint-hosts.ts';
 import { run } from '../../command.ts';
 import { inLab, type LabNode, labSpec, list, off, on, onNode, virtualAddress } from '../../lab.ts';
 import { files } from '../../settings.ts';
@@ -32,7 +32,7 @@ interface Site {
   readonly writeSpec: (directors: readonly LabNode[]) => Promise<void>;
 }
 
-const nameOf = ({ addresses }: LabNode): string => directorName(addresses[0] ?? '');
+const nameOf = ({ addresses }: LabNode): string => endpointHostName('lvs', addresses[0] ?? '');
 
 export async function prepareSite(stage: Stage): Promise<Site> {
   const { lab } = stage;

@@ -1,44 +1,48 @@
-import { archOf, imageOf } from '../../bundle/resources.ts';
-import { isUpdatable, leavingDirectors, lostDirectors, markedDirectors, wantedDirectors } from '../../cluster/directors.ts';
-import type { Director, Site } from '../../cluster/site.ts';
-import { endpointOf, hardeningOf } from '../../components/chosen.ts';
-import type { VirtualService } from '../../components/endpoint/endpoint.ts';
-import { repository } from '../../components/endpoint/keepalived/repository.ts';
-import { directorSteps } from '../../components/endpoint/lvs/definition.ts';
+import { archOf, imageOf } from '../../../bundle/resources.ts';
+import {
+  isUpdatable,
+  leavingEndpointHosts,
+  lostEndpointHosts,
+  markedEndpointHosts,
+  wantedEndpointHosts,
+} from '../../../cluster/endpoint-hosts.ts';
+import type { EndpointHost, Site } from '../../../cluster/site.ts';
+import { hardeningOf } from '../../../components/chosen.ts';
+import type { VirtualService } from '../../../components/endpoint/endpoint.ts';
+import { repository } from '../../../components/endpoint/keepalived/repository.ts';
+import { directorSteps } from '../../../components/endpoint/lvs/definition.ts';
 import {
   directorConfiguration,
-  directorPaths,
   directorScript,
   directorSysctls,
-  directorUnit,
   directorUnitText,
   type Members,
-} from '../../components/endpoint/lvs/director.ts';
-import type { Rule } from '../../components/firewall/firewall.ts';
-import { firewallPaths, firewallUnit, opened } from '../../components/firewall/opened.ts';
-import { networksOf } from '../../model/cidr.ts';
-import { layout, unitPath } from '../../model/layout.ts';
-import type { StepId } from '../../plan/plan.ts';
-import type { HealthCheck } from '../../plan/resources/health-check.ts';
-import type { Resource } from '../../plan/resources/resource.ts';
-import { stepId } from '../../plan/step-draft.ts';
-import type { StepKind } from '../../plan/step-kind.ts';
-import { directorsServe } from '../../plan/steps/health-checks.ts';
-import { directorAddresses } from '../../spec/directors.ts';
-import { directorOwned, statePaths } from './owned-paths.ts';
-import type { StepDraft } from './step.ts';
+} from '../../../components/endpoint/lvs/director.ts';
+import type { Rule } from '../../../components/firewall/firewall.ts';
+import { firewallPaths, firewallUnit, opened } from '../../../components/firewall/opened.ts';
+import { networksOf } from '../../../model/cidr.ts';
+import { layout, unitPath } from '../../../model/layout.ts';
+import type { StepId } from '../../../plan/plan.ts';
+import type { HealthCheck } from '../../../plan/resources/health-check.ts';
+import type { Resource } from '../../../plan/resources/resource.ts';
+import { stepId } from '../../../plan/step-draft.ts';
+import type { StepKind } from '../../../plan/step-kind.ts';
+import { endpointHostAddresses } from '../../../spec/endpoint-hosts.ts';
+import { type Owned, partial, statePaths } from '../owned-paths.ts';
+import type { EndpointHostPlanner, StepDraft } from '../step.ts';
+import { directorPaths, directorUnit } from '../../../components/endpoint/lvs/hosts.ts';
 
 /**
  * Reconciles the directors of LVS, one at a time. A director that hears no other takes the VIP. So the running ones get to know a new
  * one before it starts, and forget a leaving one only after it has stopped. Every apply has these steps: that repairs a director
  * that was off or reinstalled.
  */
-export function directors(site: Site): StepDraft[] {
+function reconcile(site: Site): StepDraft[] {
   const { cluster } = site;
-  const [wanted, leaving] = [wantedDirectors(site), leavingDirectors(site)];
+  const [wanted, leaving] = [wantedEndpointHosts(site), leavingEndpointHosts(site)];
   const running = [...leaving, ...wanted].filter((one) => isUpdatable(one, cluster));
   const joining = wanted.filter((one) => !running.includes(one));
-  const step = (kind: StepKind, node: Director, resources: readonly Resource[]): StepDraft => ({
+  const step = (kind: StepKind, node: EndpointHost, resources: readonly Resource[]): StepDraft => ({
     ...{ phase: 'endpoint', kind, node, resources },
     names: { whom: 'always', resources },
   });
@@ -51,36 +55,38 @@ export function directors(site: Site): StepDraft[] {
   ]);
 }
 
-/** Gives the running directors the site's masters, without a bundle. */
-export const updatedDirectors = (site: Site, needs: readonly StepId[]): StepDraft[] =>
-  (site.directors ?? [])
+const update = (site: Site, needs: readonly StepId[]): StepDraft[] =>
+  (site.endpointHosts ?? [])
     .filter((node) => isUpdatable(node, site.cluster))
     .map((node) => ({
       ...{ phase: 'leave', kind: directorSteps.configure, node, needs },
-      resources: configured(site, node, leavingDirectors(site)),
+      resources: configured(site, node, leavingEndpointHosts(site)),
     }));
 
-/** Cleans every director that has this cluster's mark. */
-export const cleanedDirectors = (site: Pick<Site, 'spec' | 'cluster' | 'directors'>): StepDraft[] =>
-  markedDirectors(site).map((node) => ({ phase: 'leave', kind: directorSteps.remove, node, resources: removed }));
+const reset: EndpointHostPlanner['reset'] = (site) =>
+  markedEndpointHosts(site).map((node) => ({ phase: 'leave', kind: directorSteps.remove, node, resources: removed }));
 
-/** The health check of the directors that were reached; none without any. */
-export function directorsHealthy(
-  site: Pick<Site, 'spec' | 'masters' | 'first' | 'directors'>,
-  needs: readonly StepId[],
-): StepDraft[] {
+function verify(site: Pick<Site, 'spec' | 'masters' | 'first' | 'endpointHosts'>, needs: readonly StepId[]): StepDraft[] {
   const { spec, masters, first } = site;
-  const hosts = wantedDirectors(site).map(({ name }) => name);
+  const hosts = wantedEndpointHosts(site).map(({ name }) => name);
   if (hosts.length === 0) return [];
   const { address, port } = spec.endpoint;
   const checks: HealthCheck[] = [
     { name: 'lvs-pool', service: { address, port }, hosts, masters: masters.map(({ nodeAddress }) => nodeAddress) },
     // one that was not reached may hold it
-    ...(hosts.length === spec.directors?.length ? [{ name: 'single-vip', address, hosts } as const] : []),
+    ...(hosts.length === endpointHostAddresses(spec).length ? [{ name: 'single-vip', address, hosts } as const] : []),
   ];
   const resources = checks.map((proof): Resource => ({ kind: 'proof', proof, timeoutSeconds: 60 }));
-  return [{ phase: 'verify', kind: directorsServe, node: first, needs, risk: 'read-only', resources }];
+  return [{ phase: 'verify', kind: directorSteps.verify, node: first, needs, risk: 'read-only', resources }];
 }
+
+export const lvsPlanner: EndpointHostPlanner = { kind: 'lvs', reconcile, update, repairs: ['health.director'], verify, reset };
+
+/** Barque's configuration and programs on a director. */
+const directorOwned: readonly Owned[] = [
+  [layout.config, partial, 'firewall', 'lvs'],
+  ['/opt/barque', partial, 'lvs', 'lvs.part', 'lvs.tar.gz'],
+];
 
 const inOrder = (drafts: readonly StepDraft[]): StepDraft[] =>
   drafts.map((draft, at) => ({
@@ -95,7 +101,7 @@ const marked = (cluster: string): Resource[] => [
   { kind: 'noted', settings: directorSysctls },
 ];
 
-function installed({ bundle }: Site, node: Director): Resource[] {
+function installed({ bundle }: Site, node: EndpointHost): Resource[] {
   const { archive, root, program } = directorPaths;
   // the image has one layer, and a small configuration
   const layer = imageOf(bundle, archOf(node), repository).blobs.reduce((a, b) => (b.size > a.size ? b : a));
@@ -110,14 +116,16 @@ function installed({ bundle }: Site, node: Director): Resource[] {
 }
 
 /** A changed configuration is reloaded, which keeps the VIP and the connections. */
-function configured(site: Site, node: Director, leaving: readonly Director[]): Resource[] {
+function configured(site: Site, node: EndpointHost, leaving: readonly EndpointHost[]): Resource[] {
   const { spec, masters, away, gone = [] } = site;
-  const { virtualService } = endpointOf(spec.endpoint);
-  if (virtualService === undefined) return [];
+  const { endpoint: virtualService } = spec;
+  if (virtualService.kind !== 'lvs') return [];
   const addresses = (hosts: readonly { readonly nodeAddress: string }[]): string[] => hosts.map(({ nodeAddress }) => nodeAddress);
   const members: Members = {
     masters: addresses([...masters, ...away.filter(({ master }) => master)]),
-    directors: [...new Set([...directorAddresses(spec), ...addresses(leaving), ...lostDirectors(site), ...gone])],
+    directors: [
+      ...new Set([...endpointHostAddresses(spec), ...addresses(leaving), ...addresses(lostEndpointHosts(site)), ...gone]),
+    ],
     peersOnly: hardeningOf(spec.hardening)?.peersOnly === true,
   };
   const { config, script, revision: noted } = directorPaths;
@@ -138,7 +146,7 @@ function configured(site: Site, node: Director, leaving: readonly Director[]): R
   ];
 }
 
-function rulesOf({ port }: VirtualService, { masters, directors: all }: Members, { nodeAddress, facts }: Director): Rule[] {
+function rulesOf({ port }: VirtualService, { masters, directors: all }: Members, { nodeAddress, facts }: EndpointHost): Rule[] {
   const peers = networksOf(all.filter((address) => address !== nodeAddress));
   // The masters' replies are forwarded. firewalld does that by itself, and would trust these sources with everything.
   const replying = facts.firewalls.includes('firewalld') ? [] : networksOf(masters);

@@ -1,9 +1,41 @@
-import { kind } from '../../problems/define.ts';
+import { kind, list } from '../../../problems/define.ts';
+import { finding } from '../../../health/problems/define.ts';
 
 export type DirectorNeed = 'ip_vs' | 'tar' | 'nat' | 'systemd';
 
 /** What is wrong with the directors of LVS. */
-export const directors = {
+export const lvsProblems = {
+  'spec.directors': kind<{ path: string; found: number; kind: string; limit: number }>({
+    retry: false,
+    en: (p) => ({
+      what: p.kind === 'lvs' ? 'LVS needs directors' : 'Only LVS has directors',
+      found: `${p.found} in ${p.path}, and the endpoint is ${p.kind}`,
+      expected: p.kind === 'lvs' ? `1 to ${p.limit} hosts that are no nodes; usually two` : 'none',
+      remedies: [
+        p.kind === 'lvs' ? 'List their addresses in `directors`' : 'Remove `directors`, or choose `lvs` as `endpoint.kind`',
+      ],
+    }),
+    zh: (p) => ({
+      what: p.kind === 'lvs' ? 'LVS 需要调度器' : '只有 LVS 使用调度器',
+      found: `${p.path} 中有 ${p.found} 台，API 地址类型为 ${p.kind}`,
+      expected: p.kind === 'lvs' ? `1 到 ${p.limit} 台不属于集群节点的主机，通常 2 台` : '没有调度器',
+      remedies: [p.kind === 'lvs' ? '在 `directors` 中填写它们的地址' : '删除 `directors`，或将 `endpoint.kind` 设为 `lvs`'],
+    }),
+  }),
+  'health.director': finding<{ missing: readonly string[] }>(
+    (p) => [
+      'An LVS director does not forward to every master',
+      `Its pool lacks ${list(p.missing)}.`,
+      'While it holds the VIP, these masters get no requests.',
+      'Resolve the findings of these masters. If they have none, apply the spec again',
+    ],
+    (p) => [
+      'LVS 调度器未转发到全部 master',
+      `其后端缺少 ${list(p.missing, '、')}。`,
+      '它持有虚拟 IP 期间，这些 master 收不到请求。',
+      '先解决这些 master 的问题；如果没有，请重新应用配置',
+    ],
+  ),
   'check.director-lacks': kind<{ need: DirectorNeed }>({
     retry: false,
     en: (p) => ({

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { recordFor } from '../../test/fixtures/cluster.ts';
-import { lvsSpec, newDirector, runningDirector } from '../../test/fixtures/directors.ts';
-import { card, siteWith } from '../../test/fixtures/findings.ts';
-import type { Director } from '../cluster/site.ts';
-import type { ClusterSpec } from '../spec/cluster-spec.ts';
-import { directors } from './directors.ts';
-import { clusterUid } from '../../test/fixtures/site.ts';
+import { recordFor } from '../../../test/fixtures/cluster.ts';
+import { lvsSpec, newDirector, runningDirector } from '../../../test/fixtures/directors.ts';
+import { card, siteWith } from '../../../test/fixtures/findings.ts';
+import type { EndpointHost } from '../../cluster/site.ts';
+import type { ClusterSpec } from '../../spec/cluster-spec.ts';
+import { lvsCheck } from './check.ts';
+import { clusterUid } from '../../../test/fixtures/site.ts';
 
-const found = (reached: readonly Director[], spec = lvsSpec(3, 4), deployed?: ClusterSpec) =>
-  directors
-    .run({ ...siteWith({ spec, known: { record: deployed && recordFor(deployed) } }), directors: reached })
+const found = (reached: readonly EndpointHost[], spec = lvsSpec(3, 4), deployed?: ClusterSpec) =>
+  lvsCheck
+    .run({ ...siteWith({ spec, known: { record: deployed && recordFor(deployed) } }), endpointHosts: reached })
     .map(({ severity, problem: { host = '-', code, params } }) =>
       [severity, host, code, params['need'] ?? params['by'] ?? []].flat().join(' '),
     );
@@ -19,12 +19,12 @@ test('two suitable hosts, new or running: no finding', () => {
   expect(found([newDirector(3), runningDirector(4)])).toEqual([]);
 });
 
-test.each<[string, Director]>([
-  ['check.director-lacks ip_vs', { ...newDirector(4), services: undefined }],
+test.each<[string, EndpointHost]>([
+  ['check.director-lacks ip_vs', { ...newDirector(4), probeOutput: undefined }],
   ['check.director-lacks tar', newDirector(4, { programs: ['gzip', 'iptables'] })],
   ['check.director-lacks nat', newDirector(4, { programs: ['gzip', 'tar'] })],
   ['check.director-lacks systemd', newDirector(4, { systemd: false })],
-  ['check.director-in-use ipvs', { ...newDirector(4), services: runningDirector(4).services }],
+  ['check.director-in-use ipvs', { ...newDirector(4), probeOutput: runningDirector(4).probeOutput }],
   ['check.director-in-use kubernetes', newDirector(4, { present: ['/etc/kubernetes/kubelet.conf'] })],
   ['check.director-in-use kubernetes', newDirector(4, { cards: [card('eth0', '10.0.0.4'), card('eth1', '10.1.0.2')] })],
   ['check.other-cluster', newDirector(4, { cluster: 'another' })],

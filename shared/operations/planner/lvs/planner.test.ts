@@ -1,25 +1,26 @@
 import { describe, expect, test } from 'vitest';
-import { memberOf, observedOf, recordFor } from '../../../test/fixtures/cluster.ts';
-import { lvsSpec, newDirector, runningDirector } from '../../../test/fixtures/directors.ts';
-import { siteWith } from '../../../test/fixtures/findings.ts';
-import { foundWith } from '../../../test/fixtures/found-cluster.ts';
-import { followOf } from '../../../test/fixtures/scope.ts';
-import { problem } from '../../problems/problem.ts';
-import { checkedStatus } from '../../../test/fixtures/health.ts';
-import { changesBetween } from '../../cluster/changes.ts';
-import type { Director } from '../../cluster/site.ts';
-import { isHealthy } from '../../cluster/status.ts';
-import type { Step } from '../../plan/plan.ts';
-import type { ClusterSpec } from '../../spec/cluster-spec.ts';
-import { leave } from '../remove-node/leave.ts';
-import { reset } from '../reset/reset.ts';
-import { planOf, planSite } from './plan.ts';
-import type { ClusterState } from '../../cluster/state.ts';
+import { memberOf, observedOf, recordFor } from '../../../../test/fixtures/cluster.ts';
+import { lvsSpec, newDirector, runningDirector } from '../../../../test/fixtures/directors.ts';
+import { siteWith } from '../../../../test/fixtures/findings.ts';
+import { foundWith } from '../../../../test/fixtures/found-cluster.ts';
+import { followOf } from '../../../../test/fixtures/scope.ts';
+import { specOf } from '../../../../test/fixtures/site.ts';
+import { problem } from '../../../problems/problem.ts';
+import { checkedStatus } from '../../../../test/fixtures/health.ts';
+import { changesBetween } from '../../../cluster/changes.ts';
+import type { EndpointHost } from '../../../cluster/site.ts';
+import { isHealthy } from '../../../cluster/status.ts';
+import type { Step } from '../../../plan/plan.ts';
+import type { ClusterSpec } from '../../../spec/cluster-spec.ts';
+import { leave } from '../../remove-node/leave.ts';
+import { reset } from '../../reset/reset.ts';
+import { planOf, planSite } from '../plan.ts';
+import type { ClusterState } from '../../../cluster/state.ts';
 
 const both = [runningDirector(3), runningDirector(4)];
 
-const applied = (spec: ClusterSpec, deployed: ClusterSpec, directors: readonly Director[]) =>
-  planSite({ ...siteWith({ spec, known: { record: recordFor(deployed), scope: followOf() } }), directors }).steps;
+const applied = (spec: ClusterSpec, deployed: ClusterSpec, directors: readonly EndpointHost[]) =>
+  planSite({ ...siteWith({ spec, known: { record: recordFor(deployed), scope: followOf() } }), endpointHosts: directors }).steps;
 
 function configOf({ resources }: Step): string {
   const file = resources.find((one) => one.kind === 'file' && one.path.endsWith('keepalived.conf'));
@@ -33,7 +34,7 @@ const peersIn = (steps: readonly Step[]) =>
 describe('a new cluster', () => {
   const { steps } = planSite({
     ...siteWith({ spec: lvsSpec(3, 4) }),
-    directors: [newDirector(3, { firewalls: ['nftables'] }), newDirector(4)],
+    endpointHosts: [newDirector(3, { firewalls: ['nftables'] }), newDirector(4)],
   });
 
   test('has its directors before kubeadm init, and no node gets Keepalived', () => {
@@ -117,7 +118,10 @@ describe('an existing cluster', () => {
   test('a master that leaves is taken out of every pool', () => {
     // without a list of members, the record says who votes
     const voting = (name: string) => ({ etcd: { ...memberOf(name, ['m1', 'm2', 'm3']), members: undefined } });
-    const cluster = { ...foundWith(lvsSpec(3, 4), { m1: voting('m1'), m2: voting('m2'), m3: voting('m3') }), directors: both };
+    const cluster = {
+      ...foundWith(lvsSpec(3, 4), { m1: voting('m1'), m2: voting('m2'), m3: voting('m3') }),
+      endpointHosts: both,
+    };
     const noPods = { status: 0, output: '{"items":[]}' };
     const intent = leave.plan(cluster, { operation: 'leave', nodes: ['m3'] }, [noPods, noPods, noPods]);
     const { steps } = planOf(cluster, intent.steps);
@@ -129,13 +133,19 @@ describe('an existing cluster', () => {
   });
 
   test('a reset cleans the directors, and names one that it does not reach', () => {
-    const cluster = { ...foundWith(lvsSpec(3, 4)), directors: [runningDirector(3)] };
+    const cluster = { ...foundWith(lvsSpec(3, 4)), endpointHosts: [runningDirector(3)] };
     const { steps, warnings } = reset.plan(cluster, { operation: 'reset', cluster: 'demo' }, []);
     expect(peersIn(planOf(cluster, steps).steps)).toEqual(['remove-director/lvs-10-0-0-3']);
     expect(warnings).toMatchObject([{ code: 'reset.unreached', host: 'lvs-10-0-0-4' }]);
   });
 
-  test.each<[string, readonly Director[], boolean]>([
+  test('a reset cleans the directors of an earlier spec, although the endpoint is another one now', () => {
+    const cluster = { ...foundWith(specOf()), formerly: [lvsSpec(3)], endpointHosts: [runningDirector(3)] };
+    const { steps } = reset.plan(cluster, { operation: 'reset', cluster: 'demo' }, []);
+    expect(peersIn(planOf(cluster, steps).steps)).toEqual(['remove-director/lvs-10-0-0-3']);
+  });
+
+  test.each<[string, readonly EndpointHost[], boolean]>([
     ['running m1,m2,m3', both, true],
     ['running m1,m3', [runningDirector(3), runningDirector(4, [11, 13])], false],
     ['stopped ', [runningDirector(3), newDirector(4)], false],
@@ -144,7 +154,7 @@ describe('an existing cluster', () => {
     const spec = lvsSpec(3, 4);
     const unreached = problem('ssh.connection-lost', { address: '10.0.0.4', reason: 'closed' }, { host: 'lvs-10-0-0-4' });
     const status = checkedStatus(spec, {
-      ...{ record: recordFor(spec), observed: observedOf(spec), directors, vipHolders: ['lvs-10-0-0-3'] },
+      ...{ record: recordFor(spec), observed: observedOf(spec), endpointHosts: directors, vipHolders: ['lvs-10-0-0-3'] },
       ...{ problems: directors.length === 2 ? [] : [unreached], skipped: [], backups: [], mounts: new Map() },
     });
     expect(status.directors?.map(({ state, pool }) => `${state} ${pool.join()}`)).toEqual(['running m1,m2,m3', told]);

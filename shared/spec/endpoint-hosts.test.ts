@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { lvsSpec } from '../../test/fixtures/directors.ts';
 import { specOf } from '../../test/fixtures/site.ts';
 import { type ClusterSpec, clusterSpec } from './cluster-spec.ts';
-import { withDirectors } from './directors.ts';
+import { withEndpointHosts } from './endpoint-hosts.ts';
 import { documentOf } from './draft/document.ts';
 import { draftOf } from './draft/draft-of.ts';
 import { rules } from './rules.ts';
@@ -38,7 +38,7 @@ test.each<[string, ClusterSpec, string[]]>([
 });
 
 test("a former director is connected to as well, and today's login counts", () => {
-  expect(withDirectors(ownLogin, [lvsSpec(3, 4)]).nodes.slice(4)).toMatchObject([
+  expect(withEndpointHosts(ownLogin, [lvsSpec(3, 4)]).nodes.slice(4)).toMatchObject([
     { name: 'lvs-10-0-0-3', address: '192.168.0.3', port: 2222 },
     { name: 'lvs-10-0-0-4', address: '10.0.0.4', port: 22 },
   ]);

@@ -9,7 +9,7 @@ import { recordAtEnd } from './record.ts';
 /** The record after an apply of these directors, of which some were reached. */
 function applied(record: ClusterRecord, wanted: readonly number[], reached: readonly number[]): ClusterRecord {
   const site = siteWith({ spec: lvsSpec(...wanted), known: { record, scope: followOf() } });
-  return recordAtEnd({ ...site, directors: reached.map((host) => runningDirector(host)) }, record, {});
+  return recordAtEnd({ ...site, endpointHosts: reached.map((host) => runningDirector(host)) }, record, {});
 }
 
 test('a director that is removed while it is off is remembered until its address is a director again', () => {

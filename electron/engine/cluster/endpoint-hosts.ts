@@ -1,0 +1,33 @@
+import { type EndpointHost, siteNode } from '../../../shared/cluster/site.ts';
+import { leftoverPaths } from '../../../shared/preflight/leftovers.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { declarationOfHost, endpointHostRows } from '../../../shared/spec/endpoint-hosts.ts';
+import { probeWith } from '../node/facts.ts';
+import { run } from '../node/verbs.ts';
+import { concurrently } from '../util/concurrently.ts';
+import type { Nodes } from './health/probe.ts';
+
+/**
+ * Probes the connected endpoint hosts of a spec and of earlier ones. Changes nothing.
+ * @param addresses those that should be unused; a host waits a second for each
+ * @throws {ProblemError} as `Node.ask`
+ */
+export async function probeEndpointHosts(
+  [spec, ...formerly]: readonly [ClusterSpec, ...ClusterSpec[]],
+  nodes: Nodes,
+  signal: AbortSignal,
+  addresses: readonly string[] = [],
+): Promise<EndpointHost[]> {
+  const rows = endpointHostRows(spec, ...formerly);
+  const found = await concurrently(rows, Math.max(1, rows.length), async (row): Promise<EndpointHost[]> => {
+    const node = nodes.get(row.name);
+    if (node === undefined) return [];
+    const { program, probe } = declarationOfHost(row.name);
+    // the leftovers show whether it is a Kubernetes node
+    const query = { programs: probe.programs, paths: [program, ...leftoverPaths], addresses };
+    const { facts, answers } = await probeWith(node, query, [run(10, probe.command)], signal);
+    const [{ status, output }] = answers;
+    return [{ ...siteNode(spec, row, facts), probeOutput: status === 0 ? output : undefined }];
+  });
+  return found.flat();
+}

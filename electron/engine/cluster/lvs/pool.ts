@@ -1,0 +1,19 @@
+import { directors } from '../../../../shared/components/endpoint/lvs/hosts.ts';
+import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
+import { unmet } from '../../../../shared/problems/unmet.ts';
+import { run } from '../../node/verbs.ts';
+import { concurrently } from '../../util/concurrently.ts';
+import type { HealthProbe, Nodes } from '../health/probe.ts';
+
+/** Each director forwards to every master. */
+export const lvsPool =
+  (nodes: Nodes, { service, hosts, masters }: Extract<HealthCheck, { name: 'lvs-pool' }>): HealthProbe =>
+  async (signal, saw) => {
+    const missing = await concurrently(hosts, hosts.length, async (host) => {
+      const [answer] = (await nodes.get(host)?.ask([run(10, directors.probe.command)], signal)) ?? [];
+      const pool = directors.backends(answer?.output ?? '', service) ?? [];
+      saw?.(`${host}: ${masters.filter((master) => pool.includes(master)).join(', ')}`);
+      return masters.filter((master) => !pool.includes(master)).map((master) => unmet('not-in-pool', `${master}@${host}`));
+    });
+    return missing.flat();
+  };

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { clusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
+import { probeEndpointHosts } from '../cluster/endpoint-hosts.ts';
+import { practise } from '../simulator/practise.fixture.ts';
+
+const { signal } = new AbortController();
+
+test('an endpoint host is connected to and probed, also if only an earlier spec lists it', async () => {
+  const practice = await practise(1, 1);
+  try {
+    const [master, { address, port, nodeAddress } = {}] = practice.spec.nodes;
+    const today = clusterSpec.parse({ ...practice.spec, nodes: [master] });
+    const endpoint = { kind: 'lvs', address: today.endpoint.address };
+    const earlier = clusterSpec.parse({ ...today, endpoint, directors: [{ address, port, nodeAddress }] });
+    const fleet = await practice.reach(withEndpointHosts(today, [earlier]));
+    try {
+      expect(fleet.unreachable).toEqual([]);
+      expect(await probeEndpointHosts([today], fleet.nodes, signal)).toEqual([]);
+      expect(await probeEndpointHosts([earlier], new Map(), signal)).toEqual([]);
+      const [host, ...others] = await probeEndpointHosts([today, earlier], fleet.nodes, signal);
+      expect(others).toEqual([]);
+      // a simulated kernel has no IPVS
+      expect(host).toMatchObject({ name: `lvs-${nodeAddress?.replaceAll('.', '-')}`, master: false, probeOutput: undefined });
+      expect(host?.card).toBeDefined();
+    } finally {
+      await fleet.close();
+    }
+  } finally {
+    await practice.close();
+  }
+});

@@ -1,0 +1,68 @@
+import {
+  isInstalled,
+  leavingEndpointHosts,
+  lostEndpointHosts,
+  unreachedEndpointHosts,
+  wantedEndpointHosts,
+} from '../../cluster/endpoint-hosts.ts';
+import type { EndpointHost, Site } from '../../cluster/site.ts';
+import type { DirectorNeed } from '../../components/endpoint/lvs/problems.ts';
+import { problem, type Problem } from '../../problems/problem.ts';
+import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
+import { type Check, refusal, warning } from '../check.ts';
+import { vipFindings } from '../endpoint.ts';
+import { firewall } from '../firewall.ts';
+import { leftoverPaths } from '../leftovers.ts';
+import { nics } from '../nics.ts';
+import { directors, directorUnit } from '../../components/endpoint/lvs/hosts.ts';
+import { ipvsServices } from '../../components/endpoint/lvs/ipvs.ts';
+
+/** Each director is a host of its own that can run LVS, in the network of a VIP that nobody else has. */
+export const lvsCheck: Check = {
+  id: 'directors',
+  name: directors.words.plural,
+  appliesTo: ({ spec, endpointHosts = [] }) => spec.endpoint.kind === 'lvs' && endpointHosts.length > 0,
+  run: (site) => {
+    const { spec, cluster, nodes, endpointHosts: reached } = site;
+    if (spec.endpoint.kind !== 'lvs' || reached === undefined) return [];
+    const wanted = wantedEndpointHosts(site);
+    const ofVip = vipFindings(spec.endpoint.address, cluster, [...nodes, ...reached], wanted);
+    // one that does not answer SSH may hold the VIP all the same
+    const mayBeOurs = ({ code }: Problem): boolean =>
+      code === 'check.vip-taken' && unreachedEndpointHosts(site).length > 0 && site.deployed !== undefined;
+    return [
+      ...[...wanted, ...leavingEndpointHosts(site)].flatMap((one) => inUse(site, one)).map(refusal),
+      ...wanted.flatMap(lacking).map(refusal),
+      ...nics.run({ ...site, nodes: wanted }),
+      ...(spec.firewall === 'leave' ? firewall.run({ ...site, nodes: wanted }) : []),
+      ...ofVip.filter((finding) => !mayBeOurs(finding.problem)),
+      ...(listedEndpointHosts(spec).length === 1 ? [warning(directors.problems.single())] : []),
+      ...lostEndpointHosts(site).map(({ name }) =>
+        warning(problem('check.director-not-cleaned', { unit: directorUnit }, { host: name })),
+      ),
+    ];
+  },
+};
+
+function inUse({ cluster, nodes, away }: Site, director: EndpointHost): Problem[] {
+  const { facts, probeOutput: table = '', name: host } = director;
+  if (facts.cluster !== undefined && facts.cluster !== cluster)
+    return [problem('check.other-cluster', { found: facts.cluster, expected: cluster }, { host })];
+  const own = new Set(facts.cards.flatMap(({ addresses }) => addresses.map(({ address }) => address)));
+  const isNode =
+    [...nodes, ...away].some(({ nodeAddress }) => own.has(nodeAddress)) ||
+    leftoverPaths.some((path) => facts.present.includes(path));
+  if (isNode) return [problem('check.director-in-use', { by: 'kubernetes' }, { host })];
+  const hasOthers = !isInstalled(director, cluster) && ipvsServices(table).size > 0;
+  return hasOthers ? [problem('check.director-in-use', { by: 'ipvs' }, { host })] : [];
+}
+
+function lacking({ facts: { programs, systemd }, probeOutput, name: host }: EndpointHost): Problem[] {
+  const has: readonly (readonly [DirectorNeed, boolean])[] = [
+    ['systemd', systemd],
+    ['ip_vs', probeOutput !== undefined],
+    ['tar', programs.includes('tar') && programs.includes('gzip')],
+    ['nat', programs.includes('iptables') || programs.includes('nft')],
+  ];
+  return has.filter(([, is]) => !is).map(([need]) => problem('check.director-lacks', { need }, { host }));
+}

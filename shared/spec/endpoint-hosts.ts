@@ -1,0 +1,50 @@
+import { type DeclaredHosts, declaredHosts, declaredHostsOf, type EndpointId } from '../components/chosen.ts';
+import type { ClusterSpec, EndpointHostSpec, NodeSpec } from './cluster-spec.ts';
+
+/** The released key under which a spec, and the endpoint of a draft, list the hosts of any endpoint. */
+export const endpointHostsKey = 'directors';
+
+type HostsSetting = Pick<ClusterSpec, typeof endpointHostsKey>;
+type WithHosts = HostsSetting & Pick<ClusterSpec, 'endpoint'>;
+
+export const listedEndpointHosts = (spec: HostsSetting): readonly EndpointHostSpec[] => spec[endpointHostsKey] ?? [];
+
+/** The part of a spec that lists these hosts. */
+export const endpointHostsSetting = (hosts: readonly EndpointHostSpec[]): HostsSetting =>
+  hosts.length === 0 ? {} : { [endpointHostsKey]: [...hosts] };
+
+/** The declaration that the hosts in a spec are held to. If its endpoint has none, that of the first endpoint with hosts. */
+export const declarationFor = ({ kind }: { readonly kind: EndpointId }): DeclaredHosts =>
+  declaredHostsOf(kind) ?? declaredHosts[0];
+
+/** A host's address in the VIP's network, which is its identity. */
+export const endpointHostAddress = ({
+  address,
+  nodeAddress = address,
+}: Pick<EndpointHostSpec, 'address' | 'nodeAddress'>): string => nodeAddress;
+
+export const endpointHostAddresses = (spec: HostsSetting): string[] => listedEndpointHosts(spec).map(endpointHostAddress);
+
+/** A host's name in steps, problems and the status. */
+export const endpointHostName = (kind: EndpointId, address: string): string => `${kind}-${address.replaceAll('.', '-')}`;
+
+/** The declaration of a host, by its name: a status has no spec, and a former host may belong to another endpoint than today's. */
+export const declarationOfHost = (name: string): DeclaredHosts =>
+  declaredHosts.find(({ kind }) => name.startsWith(`${kind}-`)) ?? declaredHosts[0];
+
+/** The endpoint hosts of these specs as hosts without a role. The first spec that has one says how it is reached. */
+export const endpointHostRows = (...specs: readonly WithHosts[]): NodeSpec[] =>
+  specs
+    .flatMap((spec) =>
+      listedEndpointHosts(spec).map((host): NodeSpec => {
+        const name = endpointHostName(declarationFor(spec.endpoint).kind, endpointHostAddress(host));
+        return { ...host, name, roles: [], labels: {}, taints: [] };
+      }),
+    )
+    .filter(({ name }, at, all) => all.findIndex((one) => one.name === name) === at);
+
+/** A spec to connect with: its endpoint hosts, and those of earlier specs, are among its nodes. */
+export const withEndpointHosts = (spec: ClusterSpec, formerly: readonly WithHosts[] = []): ClusterSpec => ({
+  ...spec,
+  nodes: [...spec.nodes, ...endpointHostRows(spec, ...formerly)],
+});
