@@ -11,7 +11,7 @@ import { jsonLines } from './json-lines.ts';
 import { main } from './main.ts';
 import { webhookSecret } from '../../shared/spec/draft/secret-names.ts';
 import { service } from '../engine/reports/notify/service.fixture.ts';
-import { saveRenewal } from '../engine/operations/renew/renewal-record.ts';
+import { saveRenewal } from '../engine/workspace/renewal-record.ts';
 import { practise } from '../engine/simulator/practise.fixture.ts';
 
 const anyJsonLine = z.union(Object.values(jsonLines));

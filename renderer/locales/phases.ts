@@ -1,4 +1,4 @@
-import type { Phase } from '../../shared/plan/plan.ts';
+import type { Phase } from '../../shared/plan/phases.ts';
 import { dictionary } from './dictionary.ts';
 
 /** The heading of a phase's column: for narrow and for wide columns. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { acceptance } from '../spec/draft/draft.ts';
-import { phases } from '../plan/plan.ts';
+import { phases } from '../plan/phases.ts';
 import { stream } from './define.ts';
 import { question } from './hosts.ts';
 import { problem } from '../problems/problem-schema.ts';

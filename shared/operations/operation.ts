@@ -10,9 +10,11 @@ import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Site } from '../cluster/site.ts';
 import type { StepId } from '../plan/plan.ts';
 import type { StepKind } from '../plan/step-kind.ts';
-import type { Backup } from './backup/backup.ts';
+import type { Backup } from '../cluster/backups/backup.ts';
 import type { Monitoring } from './run/availability.ts';
-import type { DrillSetup } from './drill/setup.ts';
+import type { AnswerTo, HostQuery } from './queries.ts';
+import type { ClusterCondition } from '../cluster/condition.ts';
+import type { RunEvent } from './run/event.ts';
 
 /**
  * Whether an operation begins with a backup. `required`: it is refused without one. `if-etcd-answers`: the same, unless there is nothing to
@@ -35,20 +37,6 @@ export interface FoundCluster extends Omit<Site, 'bundle' | 'scope'> {
   readonly secretsKey?: string | undefined;
   /** Whether it was ended before: what is left of it are hosts that were unreachable then. */
   readonly isEnded?: boolean;
-}
-
-/** A read-only command on a host that runs before the operation is planned. */
-export interface HostQuery {
-  /** The node's name in the spec. If the host was not reached, the question is not asked. */
-  readonly host: string;
-  readonly argv: readonly string[];
-}
-
-/** The answer to a question; `status` is also 127 if the host was not reached. */
-export interface HostQueryResult {
-  readonly status: number;
-  readonly output: string;
-  readonly errors?: string;
 }
 
 /**
@@ -77,8 +65,6 @@ export interface Intent {
   readonly cleanup?: readonly CleanupStep[];
   /** What is measured during the run. */
   readonly monitoring?: Monitoring;
-  /** What the faults among its resources need. */
-  readonly drill?: DrillSetup;
   /** What the command line prints above the steps. */
   readonly notes?: (now: number) => readonly Words[];
   /** By default a backup is required if an irreversible step is still to be done. */
@@ -92,7 +78,7 @@ export interface Intent {
 }
 
 /** Plans an operation on an existing cluster. It is pure: after an interruption it plans again, and the plan is compared with the hosts. */
-export interface Planner<Request> {
+export interface Planner<Request, Planned extends Intent = Intent> {
   /** Nodes that the operation is about, also if they are in the spec but not in the cluster. They must be reachable. */
   readonly alsoOn?: (request: Request) => readonly string[];
   /** Those of them that are in the cluster need not be reachable. */
@@ -109,10 +95,9 @@ export interface Planner<Request> {
   readonly workspaceBytes?: (cluster: FoundCluster) => number;
   /** Whether the plan still holds if the cluster has come into this allowed state since it was made. By default it does not. */
   readonly mayBecome?: (state: StateKind, request: Request) => boolean;
-  /** What it has to know beyond what is seen of every cluster; all asked in one round trip a host. */
-  readonly asks?: (cluster: FoundCluster, request: Request) => readonly HostQuery[];
-  /** @param answers to the questions, in the same order */
-  readonly plan: (cluster: FoundCluster, request: Request, answers: readonly HostQueryResult[]) => Intent;
+  /** What it needs beyond the observed state. Each host runs its queries in one round trip. */
+  readonly queries?: (cluster: FoundCluster, request: Request) => readonly HostQuery[];
+  readonly plan: (cluster: FoundCluster, request: Request, answerTo: AnswerTo) => Planned;
 }
 
 /** What a run is called, and its titles while it runs and at its end. */
@@ -132,6 +117,13 @@ export interface Success {
   /** The workspace's directory with the kubeconfig. */
   readonly exports: string;
   readonly hasSkips: boolean;
+}
+
+/** What the workspace shows of an earlier run. */
+export interface RunTraces {
+  readonly hasChangedHosts: boolean;
+  /** The nodes that are in the spec and have not joined yet. */
+  readonly joining: readonly string[];
 }
 
 /** A kind of run. */
@@ -167,11 +159,25 @@ export interface Operation<Request> {
     readonly prompt: (name: string) => Words;
     readonly mismatch: (typed: string, name: string) => Problem;
   };
+  /** After its success the cluster runs what the request's bundle has. */
+  readonly installsBundle?: true;
+  /** After its success the cluster is down on purpose. */
+  readonly shutsDown?: true;
+  /** The UI gives it the draft's `merge` settings, which may hold corrections that cannot be applied first. */
+  readonly usesDraftMerge?: true;
+  /** The condition in which its run has left the cluster, unless a bundle was installed since. */
+  readonly leaves?: (request: Request, run: RunTraces) => ClusterCondition | undefined;
+  /** The backup that a request makes. */
+  readonly backupName?: (request: Request) => string | undefined;
+  /** Its runs have a report of their own (reports/run-reports.ts). */
+  readonly hasReport?: true;
+  /** A line that the command line prints for an event of its run. */
+  readonly describeEvent?: (event: RunEvent, language: Language) => string | undefined;
   /** The command line's last line after a success; by default "Done." */
   readonly done?: (request: Request, success: Success) => Words | undefined;
 }
 
-/** An operation whose plan follows from the observed cluster alone, so that it needs no code in the engine. */
+/** An operation whose plan follows from the observed cluster alone. It needs code in the engine only to extend a run (preparers.ts). */
 export interface ClusterOperation<Request> extends Operation<Request> {
   readonly allowedIn: readonly StateKind[];
   /** Loaded on demand: the window needs every definition at its start, and no planner. */

@@ -58,12 +58,13 @@ export interface RunName {
 
 export function runNameOf(request: AnyRequest): RunName {
   const variant = variantOf(request);
+  const backup = operationOf(request).backupName?.(request);
   const nodes = ('nodes' in request && request.nodes) || [];
   return {
     operation: request.operation,
     ...(variant !== undefined && { variant }),
     ...(nodes.length > 0 && { nodes }),
-    ...(request.operation === 'back-up' && !request.fetch && { backup: request.name }),
+    ...(backup !== undefined && { backup }),
   };
 }
 

@@ -1,4 +1,4 @@
-import type { Phase } from '../plan/plan.ts';
+import type { Phase } from '../plan/phases.ts';
 import { elapsed } from './run/selectors.ts';
 import type { RunState, StepState } from './run/state.ts';
 import { usualMsOf } from './step-kinds.ts';

@@ -1,28 +1,5 @@
 import type { Resource } from './resources/resource.ts';
-
-/** The phases of a deployment, in the order of a manual installation. */
-export const phases = [
-  'trust',
-  'check',
-  'prepare',
-  'distribute',
-  'packages',
-  'images',
-  'certificates',
-  'etcd',
-  'endpoint',
-  'control-plane',
-  'network',
-  'workers',
-  'add-ons',
-  'verify',
-  'hand-over',
-  'leave',
-  'power',
-  'maintenance',
-  'drill',
-] as const;
-export type Phase = (typeof phases)[number];
+import type { Phase } from './phases.ts';
 
 /** The risk of a step: it changes nothing, can be undone, or cannot be undone. */
 export type Risk = 'read-only' | 'reversible' | 'irreversible';

@@ -1,4 +1,5 @@
-import type { Phase, Risk, Step, StepId } from './plan.ts';
+import type { Risk, Step, StepId } from './plan.ts';
+import type { Phase } from './phases.ts';
 import type { Resource } from './resources/resource.ts';
 import type { StepKind } from './step-kind.ts';
 

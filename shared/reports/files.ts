@@ -1,25 +1,18 @@
-import { drillPage, reportDrawing, reportPage } from './html.ts';
+import { reportDrawing, reportPage } from './html.ts';
 import { type Report, reportText } from './report.ts';
-import { drillJson, type DrillRun, latestDrill } from './drill/record.ts';
-import type { Made } from './local-time.ts';
+import { latestRunReports } from './run-reports.ts';
+import type { ReportFile } from './run-report.ts';
 
-type File = readonly [name: string, text: string];
 const languages = ['en', 'zh'] as const;
 
-/** The report in both languages by file name: as a page to read and print, as Markdown, and its drawing alone; and that of the latest drill. */
-export function reportFiles(report: Report): File[] {
-  const drill = latestDrill(report.runs);
+/** The report in both languages by file name: as a page to read and print, as Markdown, and its drawing alone; and the reports of runs. */
+export function reportFiles(report: Report): ReportFile[] {
   return [
-    ...languages.flatMap((language): File[] => [
+    ...languages.flatMap((language): ReportFile[] => [
       [`report.${language}.html`, reportPage(report, language)],
       [`report.${language}.md`, reportText(report, language)],
       [`topology.${language}.svg`, reportDrawing(report, language)],
     ]),
-    ...(drill ? drillFiles(drill, report.made) : []),
+    ...latestRunReports(report.runs).flatMap(({ report: { files }, run }) => files(run, report.made)),
   ];
 }
-
-export const drillFiles = (run: DrillRun, made: Made): File[] => [
-  ...languages.map((language): File => [`drill.${language}.html`, drillPage(run, made, language)]),
-  ['drill.json', drillJson(run)],
-];

@@ -3,19 +3,17 @@ import { causesOf } from '../problems/cause-of.ts';
 import { explainInWindow, type Problem } from '../problems/problem.ts';
 import { practiceWords } from '../bundle/practice/words.ts';
 import type { Language, Words } from '../model/language.ts';
-import { phaseWords } from '../operations/run/phases.ts';
-import { wordsOf } from '../operations/step-kinds.ts';
+import { phaseWords } from '../plan/phases.ts';
+import { wordsOf, skipCost } from '../operations/step-kinds.ts';
 import { elapsed, skippedSteps } from '../operations/run/selectors.ts';
-import { skipCost } from '../operations/step-kinds.ts';
 import { benchmark, differing, reasons, type Scan, wantedWords } from '../cluster/scan/scan.ts';
 import type { RunState, StepState } from '../operations/run/state.ts';
 import type { Reader } from '../model/sentence.ts';
 import { reportWords } from './words.ts';
-import { podNetwork } from '../plan/steps/health-checks.ts';
+import { podNetwork, clusterHealthy } from '../plan/steps/health-checks.ts';
 import type { SavedConnectivityCheck } from '../preflight/connectivity/check.ts';
 import { connectivitySection } from './connectivity.ts';
 import { markdownCell, markdownTable as table } from '../model/text/markdown.ts';
-import { clusterHealthy } from '../operations/repair/steps.ts';
 import { findingRows, healthDetails, healthResult, type PresentHealth } from './health.ts';
 import { day, type Made, minute, zoneOf } from './local-time.ts';
 import { recordWords } from './record-words.ts';
@@ -34,8 +32,7 @@ import {
 } from './records.ts';
 import { availabilityLines } from '../operations/run/availability.ts';
 import { type RunName, runTitles } from '../operations/requests.ts';
-import { drillParagraphs, latestDrill } from './drill/record.ts';
-import { drillWords } from './drill/words.ts';
+import { latestRunReports } from './run-reports.ts';
 
 /** The record that keys and passwords on this machine were erased after the hand-over. */
 export interface Erasure {
@@ -86,7 +83,6 @@ export function reportText(report: Report, language: Language, reader: Reader = 
   const r = recordWords[language];
   const { made, health, owner = '' } = report;
   const { cluster, practice, networks, versions, certificates, runs, unreadable = [], accepted, erasure, scan } = report;
-  const drill = latestDrill(runs);
   const findings = findingRows(health, language, reader);
   const openPoints = [
     ...(findings.length === 0 ? [] : [tableOf(r.findingColumns, findings)]),
@@ -118,7 +114,9 @@ export function reportText(report: Report, language: Language, reader: Reader = 
     section(r.openPoints, ...(openPoints.length === 0 ? [w.noneAccepted] : openPoints)),
     section(r.renewals, tableOf(r.renewalColumns, renewalRows(certificates, owner, made, language))),
     ...recordSections(report, language),
-    ...(drill ? [section(drillWords[language].title, ...drillParagraphs(drill, made, language))] : []),
+    ...latestRunReports(runs).map(({ report: { words, content }, run }) =>
+      section(words[language].title, ...content(run, made, language).paragraphs),
+    ),
     section(
       w.versions,
       table(

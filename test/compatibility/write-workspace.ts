@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import { openEngine } from '../../electron/engine/api/engine.ts';
 import type { EngineApi } from '../../shared/contract/engine-api.ts';
 import { specOf } from '../../shared/spec/draft/spec.ts';
-import { nameAt } from '../../shared/operations/backup/backup.ts';
+import { nameAt } from '../../shared/cluster/backups/backup.ts';
 
 /** What the workspace of every release has. */
 export const stored = {

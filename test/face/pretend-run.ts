@@ -1,6 +1,6 @@
 import type { Followed } from '../../shared/contract/runs.ts';
 import type { ClusterSpec } from '../../shared/spec/cluster-spec.ts';
-import { phases } from '../../shared/plan/plan.ts';
+import { phases } from '../../shared/plan/phases.ts';
 import { problem } from '../../shared/problems/problem.ts';
 import type { RunEventBody, RunEvent, RunOutcome, StepSummary } from '../../shared/operations/run/event.ts';
 import { planFor } from '../fixtures/site.ts';

@@ -1,7 +1,7 @@
 import type { HealthFinding } from '../../shared/cluster/health-report.ts';
 import type { ClusterStatus } from '../../shared/cluster/status.ts';
 import type { NodeDraft } from '../../shared/spec/draft/draft.ts';
-import { timeOf } from '../../shared/operations/backup/backup.ts';
+import { timeOf } from '../../shared/cluster/backups/backup.ts';
 import { problem } from '../../shared/problems/problem.ts';
 import type { NodeDetails } from '../../shared/cluster/node-details.ts';
 import type { OperationPreview } from '../../shared/contract/operations.ts';

@@ -94,21 +94,6 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   maintenance('uncordon', { en: 'schedule pods again on nodes that Barque has cordoned', zh: '恢复由 Barque 停止调度的节点' }),
   define(
     {
-      words: 'reboot',
-      about: { en: 'drain and reboot nodes, one at a time; by default all', zh: '逐个排空并重启节点；默认全部节点' },
-      oneOf: ['file', 'workspace'],
-      options: [...hosts, 'node', 'run', 'service', 'skip-drain', 'lose-pods', 'until', 'dry-run', 'markdown'],
-      json: ['run', 'plan'],
-      examples: ['reboot -w prod.barque', 'reboot -w prod.barque --node w1 --run /root/patch.sh'],
-    },
-    operation((given, now) => {
-      if (given.run === '' || (given.run?.length ?? 0) > 4096)
-        throw wrongValue('--run', { en: 'a command of 1 to 4096 characters', zh: '1 到 4096 个字符的命令' });
-      return { operation: 'reboot', ordered: now, nodes: given.node, command: given.run, ...rollingOptions(given) };
-    }),
-  ),
-  define(
-    {
       words: 'upgrade',
       about: {
         en: 'upgrade the cluster to the versions of a bundle, as a rolling update',
@@ -130,6 +115,21 @@ export const operationDefinitions: readonly CommandDefinition[] = [
         throw wrongValue(`--batch ${batch}`, `1 … ${limits.nodes}`);
       const size = batch === undefined ? undefined : Number(batch);
       return { operation: 'upgrade', bundle, accepted: [], batch: size, discardEdits, allowUnmanaged, ...rollingOptions(given) };
+    }),
+  ),
+  define(
+    {
+      words: 'reboot',
+      about: { en: 'drain and reboot nodes, one at a time; by default all', zh: '逐个排空并重启节点；默认全部节点' },
+      oneOf: ['file', 'workspace'],
+      options: [...hosts, 'node', 'run', 'service', 'skip-drain', 'lose-pods', 'until', 'dry-run', 'markdown'],
+      json: ['run', 'plan'],
+      examples: ['reboot -w prod.barque', 'reboot -w prod.barque --node w1 --run /root/patch.sh'],
+    },
+    operation((given, now) => {
+      if (given.run === '' || (given.run?.length ?? 0) > 4096)
+        throw wrongValue('--run', { en: 'a command of 1 to 4096 characters', zh: '1 到 4096 个字符的命令' });
+      return { operation: 'reboot', ordered: now, nodes: given.node, command: given.run, ...rollingOptions(given) };
     }),
   ),
   define(

@@ -1,4 +1,5 @@
 import type { Words } from '../../../shared/model/language.ts';
+import { operationDefinitions } from './operation-definitions.ts';
 
 /** The headings of `barque --help`, each with the first words of its commands, in the order in which they are needed. */
 export const tasks: readonly { readonly heading: Words; readonly commands: readonly string[] }[] = [
@@ -9,20 +10,7 @@ export const tasks: readonly { readonly heading: Words; readonly commands: reado
   { heading: { en: 'Deploy and change:', zh: '部署与变更：' }, commands: ['plan', 'apply', 'resume', 'verify', 'export'] },
   {
     heading: { en: 'Operate:', zh: '日常运维：' },
-    commands: [
-      'status',
-      'repair',
-      'node',
-      'upgrade',
-      'reboot',
-      'drill',
-      'backup',
-      'restore',
-      'etcd',
-      'shutdown',
-      'start',
-      'reset',
-    ],
+    commands: ['status', ...new Set(operationDefinitions.map(({ words }) => words.replace(/ .*/, '')))],
   },
   {
     heading: { en: 'Security and access:', zh: '安全与访问：' },

@@ -1,8 +1,9 @@
 import { basename } from 'node:path';
-import { nameAt } from '../../../shared/operations/backup/backup.ts';
+import { nameAt } from '../../../shared/cluster/backups/backup.ts';
 import { type AnyRequest, operationOf } from '../../../shared/operations/requests.ts';
-import { repairRequest, replacementRuns } from '../../engine/use-cases/run-requests.ts';
-import { wayBack } from '../../engine/use-cases/going-back.ts';
+import { repairRequest } from '../../engine/use-cases/run-requests.ts';
+import { replacementRuns } from '../../engine/use-cases/remove-node.ts';
+import { wayBack } from '../../engine/use-cases/restore.ts';
 import { type Arguments, missing } from '../arguments.ts';
 import { exit } from '../exit.ts';
 import { openSession, type Session } from '../session.ts';
@@ -54,9 +55,9 @@ export const nodeReplace: Command = async (invocation) => {
   if (bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
   const session = await openSession(given, console, false, signal);
   const options = { ...session, allowUnsigned: given['allow-unsigned'] };
-  for await (const { request, reach } of replacementRuns(options, operand.split(','), bundle, signal)) {
+  for await (const { request, reach, isLast } of replacementRuns(options, operand.split(','), bundle, signal)) {
     const end = await runInTerminal(invocation, { ...session, reach }, request, {
-      isOneOfSeveral: request.operation === 'leave',
+      isOneOfSeveral: !isLast,
     });
     if (end !== exit.success) return end;
   }
@@ -74,11 +75,11 @@ export const restore: Command = async (invocation) => {
   const named = { ...asked, cluster: await confirmedName(invocation, session, asked) };
   const { runs, notices } = await wayBack({ ...session, allowUnsigned: given['allow-unsigned'] }, named, bundle, signal);
   console.problems(notices);
-  for (const { request, ...spec } of runs) {
+  for (const [at, { request, ...spec }] of runs.entries()) {
     // the later runs can be planned only after the first
     if (given['dry-run']) return dryRun(invocation, { ...session, ...spec }, request);
     const end = await runInTerminal(invocation, { ...session, ...spec }, request, {
-      isOneOfSeveral: request.operation !== 'restore',
+      isOneOfSeveral: at < runs.length - 1,
     });
     if (end !== exit.success) return end;
   }

@@ -9,7 +9,6 @@ import { openProgress } from '../progress/open.ts';
 import type { Session } from '../session.ts';
 import type { Invocation } from './command.ts';
 import { type Availability, availabilityLines } from '../../../shared/operations/run/availability.ts';
-import { faultLine } from '../../../shared/operations/drill/verdict.ts';
 
 const texts = {
   en: {
@@ -64,6 +63,7 @@ export async function runInTerminal(
   const { language } = console;
   const say = texts[language];
   const request = given['skip-backup'] ? withoutBackup(asked) : asked;
+  const { describeEvent, hasReport } = operationOf(request);
   const progress = openProgress(given, console, session.hide);
   let measured: readonly Availability[] = [];
   const listener: RunListener = {
@@ -82,7 +82,8 @@ export async function runInTerminal(
     event: (event) => {
       if (event.type === 'run-finished') measured = event.availability ?? [];
       progress.event(event);
-      if (event.type === 'fault-measured') progress.note(faultLine(event.result, language));
+      const line = describeEvent?.(event, language);
+      if (line !== undefined) progress.note(line);
     },
   };
   try {
@@ -105,8 +106,10 @@ export async function runInTerminal(
     for (const line of availabilityLines(measured, language)) progress.note(line);
     console.problems(end.problems);
     console.problems(await announced);
-    if (request.operation === 'drill') {
-      const path = await (await import('../../engine/use-cases/drill.ts')).saveDrillReport(session.workspace, run);
+    if (hasReport) {
+      const path = await (
+        await import('../../engine/use-cases/run-report.ts')
+      ).saveRunReport(session.workspace, request.operation, run);
       if (path !== undefined) progress.note(say.report(path));
     }
     const last =

@@ -5,7 +5,7 @@ import { makeSentinel, shownOn } from '../simulator/cluster-view.fixture.ts';
 import { makePracticeBundle } from '../simulator/practice-bundle.ts';
 import { type Practice, practise } from '../simulator/practise.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
-import { wayBack } from '../use-cases/going-back.ts';
+import { wayBack } from '../use-cases/restore.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { readRecord } from '../workspace/record.ts';
 

@@ -4,8 +4,8 @@ import { specOf } from '../../../shared/spec/draft/spec.ts';
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
 import type { OperationPreview, operations } from '../../../shared/contract/operations.ts';
 import { clusterOperationOf, type OperationRequest } from '../../../shared/operations/requests.ts';
-import { nameAt } from '../../../shared/operations/backup/backup.ts';
-import { type WayBack, wayBack } from '../use-cases/going-back.ts';
+import { nameAt } from '../../../shared/cluster/backups/backup.ts';
+import { type WayBack, wayBack } from '../use-cases/restore.ts';
 import { planRun } from '../use-cases/plans.ts';
 import { presentSpec } from '../workspace/present-spec.ts';
 import { specIn } from '../workspace/spec-text.ts';
@@ -14,14 +14,14 @@ import { beginRun } from './begin-run.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
 import { accessTo, reachBy } from './operator.ts';
-import { withNewHost } from '../use-cases/replacement.ts';
+import { withNewHost } from '../use-cases/remove-node.ts';
 import { kubernetesIn, verifyRequest } from '../use-cases/run-requests.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 
 /** The text of the applied spec, with the rows of the draft that a request is about. An upgrade takes corrections from the draft's `merge`. */
 async function specFor(workspace: Workspace, request: OperationRequest): Promise<string> {
   const text = await presentSpec(workspace, (await clusterOperationOf(request).planner()).alsoOn?.(request));
-  const draft = request.operation === 'upgrade' ? await workspace.readDraft() : undefined;
+  const draft = clusterOperationOf(request).usesDraftMerge ? await workspace.readDraft() : undefined;
   const typed = draft && specOf(draft);
   if (typed === undefined || 'problems' in typed) return text;
   const [present, { merge }] = [specIn(text), typed.spec];

@@ -5,7 +5,7 @@ import { leftoverPaths } from '../../../shared/preflight/leftovers.ts';
 import type { FactsQuery } from '../../../shared/cluster/facts/query.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import { etcdutl } from '../../../shared/operations/restore/new-member.ts';
+import { etcdutl } from '../../../shared/cluster/backups/backup.ts';
 import type { HostView, Observed } from '../../../shared/model/observed.ts';
 import type { ClusterSpec, NodeSpec } from '../../../shared/spec/cluster-spec.ts';
 import { etcdClientPkiOf } from '../../../shared/operations/planner/etcd.ts';

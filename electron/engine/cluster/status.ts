@@ -1,8 +1,8 @@
 import { endpointOf } from '../../../shared/components/chosen.ts';
 import { type ClusterStatus, isWorking, type Seen, type SeenSchedule, statusIn } from '../../../shared/cluster/status.ts';
 import { unitPath } from '../../../shared/model/layout.ts';
-import { timeOf } from '../../../shared/operations/backup/backup.ts';
-import { scheduledIn, scheduledQuery } from '../../../shared/operations/backup/scheduled.ts';
+import { timeOf } from '../../../shared/cluster/backups/backup.ts';
+import { scheduledIn, scheduledQuery } from '../../../shared/cluster/backups/scheduled.ts';
 import { etcdQuotaIn, etcdQuotaQuery } from '../../../shared/cluster/health/etcd-space.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';

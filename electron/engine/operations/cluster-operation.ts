@@ -2,14 +2,14 @@ import { resolve } from 'node:path';
 import { excusingNodes } from '../../../shared/operations/health-preflight.ts';
 import { identityOf, specsIn } from '../../../shared/cluster/record.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
-import type { HostQueryResult, ClusterOperation, FoundCluster, HostQuery } from '../../../shared/operations/operation.ts';
+import type { ClusterOperation, FoundCluster, Intent, Planner } from '../../../shared/operations/operation.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import { changeList } from '../../../shared/operations/summary.ts';
-import { snapshotCleanup } from '../../../shared/operations/backup/back-up.ts';
-import { backupFirst } from '../../../shared/operations/backup/backup-first.ts';
-import type { OperationRequest } from '../../../shared/operations/requests.ts';
+import { snapshotCleanup } from '../../../shared/operations/planner/snapshot/steps.ts';
+import { backupFirst } from '../../../shared/operations/planner/snapshot/backup-first.ts';
+import { type OperationRequest, clusterOperationOf } from '../../../shared/operations/requests.ts';
 import { planOf } from '../../../shared/operations/planner/plan.ts';
 import type { StepDraft } from '../../../shared/operations/planner/step.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
@@ -42,17 +42,18 @@ import { deletions } from './deletions.ts';
 import type { PrepareContext, PreparedRun } from './prepared-run.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 import { probeEndpointHosts } from '../cluster/endpoint-hosts.ts';
+import { type HostQuery, type AnswerTo, indexAnswers } from '../../../shared/operations/queries.ts';
 
 /** Plans an operation on an existing cluster and compares the plan with the hosts. @throws {ProblemError} why it is not allowed */
-export async function prepareClusterOperation<Request extends OperationRequest>(
+export async function prepareClusterOperation<Request extends OperationRequest, Planned extends Intent>(
   operation: ClusterOperation<Request>,
+  planner: Planner<Request, Planned>,
   request: Request,
   context: PrepareContext,
   signal: AbortSignal,
-): Promise<PreparedRun> {
+): Promise<PreparedRun & { readonly intent: Planned }> {
   const { workspace, reach, stage } = context;
   const { allowedIn, titles } = operation;
-  const planner = await operation.planner();
   const also = planner.alsoOn?.(request) ?? [];
   const spec = await reachableSpec(workspace, context.spec, also);
   const formerly = planner.needsEndpointHosts && specsIn((await readRecord(workspace.dir)) ?? (await endedRecord(workspace)));
@@ -96,7 +97,7 @@ export async function prepareClusterOperation<Request extends OperationRequest>(
     isEnded: ended !== undefined,
   };
   if (planner.workspaceBytes) await requireDiskSpace(workspace, planner.workspaceBytes(cluster));
-  const planned = planner.plan(cluster, request, await answersTo(planner.asks?.(cluster, request) ?? [], fleet, signal));
+  const planned = planner.plan(cluster, request, await runQueries(planner.queries?.(cluster, request) ?? [], fleet, signal));
   throwAll(planned.refused);
   const intent = { ...planned, steps: excusingNodes(health?.diagnoses ?? [], site.nodes, planned.steps) };
   const material = await savedMaterial(workspace);
@@ -145,7 +146,6 @@ export async function prepareClusterOperation<Request extends OperationRequest>(
     cleanup: [...snapshotCleanup(backup.steps), ...(intent.cleanup ?? [])],
     // practice hosts have no network
     monitoring: workspace.cluster.practice ? undefined : intent.monitoring,
-    drill: intent.drill,
     salvage: (result, abort) => keepUntested(plan.steps, result, fleet.nodes, keeper, abort),
     finish: async () => {
       const stay = new Set((intent.after(record) ?? record).nodes.map(({ name }) => name));
@@ -176,6 +176,7 @@ export async function prepareClusterOperation<Request extends OperationRequest>(
   };
   const notes = intent.notes?.(Date.now()) ?? [];
   return {
+    intent: planned,
     deployment,
     start: 'if-confirmed',
     notes,
@@ -201,19 +202,28 @@ const after = (before: readonly StepDraft[], steps: readonly StepDraft[]): StepD
   ...steps.map((step) => ({ ...step, needs: [...before.map(({ kind, node }) => stepId(kind, node)), ...(step.needs ?? [])] })),
 ];
 
-/** In seconds. A host that takes longer counts as one that does not answer. */
-const PATIENCE = 15;
+/** A host that takes longer counts as unreachable. */
+const querySeconds = 15;
 
-async function answersTo(questions: readonly HostQuery[], { nodes }: Fleet, signal: AbortSignal): Promise<HostQueryResult[]> {
-  const answers = new Map<HostQuery, HostQueryResult>();
-  const hosts = [...new Set(questions.map(({ host }) => host))];
-  await concurrently(hosts, Math.max(1, hosts.length), async (host) => {
-    const own = questions.filter((question) => question.host === host);
-    const ran = await nodes.get(host)?.ask(
-      own.map(({ argv }) => run(PATIENCE, argv)),
+async function runQueries(queries: readonly HostQuery[], { nodes }: Fleet, signal: AbortSignal): Promise<AnswerTo> {
+  const hosts = [...new Set(queries.map(({ host }) => host))];
+  const answers = await concurrently(hosts, Math.max(1, hosts.length), async (host) => {
+    const own = queries.filter((query) => query.host === host);
+    const results = await nodes.get(host)?.ask(
+      own.map(({ argv }) => run(querySeconds, argv)),
       signal,
     );
-    ran?.forEach((answer, at) => own[at] && answers.set(own[at], answer));
+    return own.map((query, at) => [query, results?.[at]] as const);
   });
-  return questions.map((question) => answers.get(question) ?? { status: 127, output: '' });
+  return indexAnswers(answers.flat());
+}
+
+/** Prepares an operation with the planner of its definition. */
+export async function prepareWithPlanner(
+  request: OperationRequest,
+  context: PrepareContext,
+  signal: AbortSignal,
+): Promise<PreparedRun> {
+  const operation = clusterOperationOf(request);
+  return prepareClusterOperation(operation, await operation.planner(), request, context, signal);
 }

@@ -14,14 +14,13 @@ import type { Fleet } from '../hosts/fleet.ts';
 import { type Material, materialOf } from '../cluster/material/deferred-values.ts';
 import type { Observation } from '../cluster/observe.ts';
 import { runHealthCheck } from '../cluster/health/health-check.ts';
-import type { ResourceDiff, ResourceContext, ResourceEvent } from '../resources/context.ts';
+import type { ResourceDiff, ResourceContext, ResourceEvent, ResourceHandlers } from '../resources/context.ts';
 import { observeAll } from '../resources/observe.ts';
 import type { SecretKeeper } from '../cluster/registry/login.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { Recording } from './current-record.ts';
 import type { RunResult } from '../util/scheduler/steps.ts';
 import type { Monitoring } from '../../../shared/operations/run/availability.ts';
-import type { DrillSetup } from '../../../shared/operations/drill/setup.ts';
 
 /** What a deployment needs. */
 export interface DeploymentOptions extends SecretKeeper {
@@ -37,6 +36,15 @@ export interface DeploymentOptions extends SecretKeeper {
 
 /** The stages of preparing a deployment. */
 export type PreparationStage = 'survey' | 'check' | 'plan' | 'compare';
+
+/** What an operation adds to the runner for one run. */
+export interface RunExtension {
+  readonly handlers: ResourceHandlers;
+  /** Decides the run's result after its last step, before the clean-up. */
+  readonly verdict: (result: RunResult) => RunResult;
+  /** Called at the end, however the run has ended. */
+  readonly stop: () => void;
+}
 
 /** A deployment that was planned and compared with the hosts, but not started. */
 export interface Deployment extends Omit<DeploymentOptions, 'conceal'> {
@@ -61,7 +69,7 @@ export interface Deployment extends Omit<DeploymentOptions, 'conceal'> {
   /** Whether nodes without a baseline get one even if the run has nothing to change. */
   readonly adoptsFiles?: boolean;
   readonly monitoring?: Monitoring | undefined;
-  readonly drill?: DrillSetup | undefined;
+  readonly extension?: RunExtension;
   /** Saves what it can after a failure or a cancel, before the clean-up steps; returns what the operator should know. */
   readonly salvage?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
   /** What remains to be done on this machine at the end, while the run still holds the leases. @throws {ProblemError} */

@@ -31,7 +31,6 @@ import { RecordStore } from '../cluster/replicas.ts';
 import { changesRecord, refuseReplaced, refuseStale, refuseUnsafe } from './current-record.ts';
 import { adminCredentials, type Monitor, startMonitor } from '../cluster/availability/monitor.ts';
 import { Baselines } from '../cluster/examine/baselines.ts';
-import { Drill } from './drill/drill.ts';
 import type { ResourceContext } from '../resources/context.ts';
 
 /** How to carry out a deployment. */
@@ -70,7 +69,7 @@ const limits = { perHost: 3, overall: 64, sending: 4 };
  * of the result
  */
 export async function executePlan(deployment: Deployment, options: ExecutionOptions, signal: AbortSignal): Promise<RunResult> {
-  const { workspace, fleet, site, plan, bundle, recording } = deployment;
+  const { workspace, fleet, site, plan, bundle, recording, extension } = deployment;
   const changes = changesOf(deployment);
   const blobs = neededBlobs(deployment);
   if (blobs.length > 0) await verifyNeeded(bundle, blobs, { signal });
@@ -116,7 +115,6 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
   const baselines = new Baselines(site, fleet);
   let supply: Supply | undefined;
   let monitor: Monitor | undefined;
-  const drill = deployment.drill && new Drill(deployment.drill, fleet.nodes);
   try {
     const { run, speed } = options;
     emit({
@@ -135,7 +133,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     supply = lease ? await supplyOf(deployment, all) : undefined;
     monitor = lease ? await monitorOf(deployment, all) : undefined;
     const lanes = supply ? { ...limits, sending: limits.overall } : limits;
-    const perform = performer(deployment, options, emit, reconnecting, { supply, inject: drill?.inject }, store);
+    const perform = performer(deployment, options, emit, reconnecting, { supply, handlers: extension?.handlers }, store);
     const late: StepId[] = [];
     const inTime: typeof perform = (step, abort) => {
       monitor?.stepStarts(step);
@@ -146,7 +144,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     };
     let result = await runSteps(plan.steps, inTime, lanes, emit, all, options.pausing);
     if (late.length > 0) result = { ...result, problems: [...result.problems, problem('run.window-over', { steps: late })] };
-    if (drill) result = drill.judged(result);
+    if (extension) result = extension.verdict(result);
     if (result.outcome === 'success') {
       const ended = await reconnecting
         .lasting(
@@ -199,7 +197,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     return result;
   } finally {
     monitor?.stop();
-    drill?.stop();
+    extension?.stop();
     await supply?.close();
     if (lease) await drop();
     await journal.close();
@@ -235,7 +233,7 @@ function performer(
   options: ExecutionOptions,
   emit: (happening: RunEventBody) => void,
   reconnecting: Reconnecting,
-  means: Pick<ResourceContext, 'supply' | 'inject'>,
+  means: Pick<ResourceContext, 'supply' | 'handlers'>,
   store: RecordStore,
 ) {
   const { diffs, contextOf } = deployment;

@@ -1,5 +1,4 @@
 import {
-  clusterOperationOf,
   isClusterRequest,
   type AnyRequest,
   type OperationId,
@@ -7,29 +6,34 @@ import {
   type RunOperation,
 } from '../../../shared/operations/requests.ts';
 import { prepareApply } from './apply/apply.ts';
-import { prepareClusterOperation } from './cluster-operation.ts';
 import type { Prepare } from './prepared-run.ts';
 import { prepareRenewal } from './renew/renew.ts';
 import { prepareRepair } from './repair/repair.ts';
-import { checkSuccessor } from './successor.ts';
 import { prepareVerify } from './verify/verify.ts';
+import { prepareDrill } from './drill/prepare.ts';
+import { prepareRemoval } from './remove-node/successor.ts';
+import { prepareWithPlanner } from './cluster-operation.ts';
 
-type EngineOperationId = Exclude<RunOperation, OperationId>;
+type Preparers<K extends RunOperation> = { readonly [P in K]: Prepare<RequestOf<P>> };
 
-/** The operations that create keys on this machine while they plan. All others are pure, and need no line here. */
-const preparers: { readonly [K in EngineOperationId]: Prepare<RequestOf<K>> } = {
+/** The operations that have code in the engine. Those without a planner need a line; the others have one if they extend their run. */
+const preparers: Preparers<Exclude<RunOperation, OperationId>> & Partial<Preparers<OperationId>> = {
   deploy: prepareApply,
+  drill: prepareDrill,
+  leave: prepareRemoval,
   renew: prepareRenewal,
   repair: prepareRepair,
   verify: prepareVerify,
 };
 
-const preparerOf = <K extends EngineOperationId>(request: RequestOf<K>): Prepare<RequestOf<K>> => preparers[request.operation];
+const byName: Partial<Preparers<RunOperation>> = preparers;
+const findPreparer = <K extends RunOperation>(request: RequestOf<K>): Prepare<RequestOf<K>> | undefined =>
+  byName[request.operation];
 
 /** Plans any request. */
-export const prepareRequest: Prepare<AnyRequest> = async (request, context, signal) => {
-  if (request.operation === 'leave') await checkSuccessor(request, context, signal);
-  return isClusterRequest(request)
-    ? prepareClusterOperation(clusterOperationOf(request), request, context, signal)
-    : preparerOf(request)(request, context, signal);
+export const prepareRequest: Prepare<AnyRequest> = (request, context, signal) => {
+  const prepare = findPreparer(request);
+  if (prepare) return prepare(request, context, signal);
+  if (!isClusterRequest(request)) throw new Error(`${request.operation} has neither a planner nor a preparer`);
+  return prepareWithPlanner(request, context, signal);
 };

@@ -12,7 +12,7 @@ import type { OperateOptions, Practice } from '../simulator/practise.fixture.ts'
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 import { prepareClusterOperation } from './cluster-operation.ts';
 import type { Prepare } from './prepared-run.ts';
-import { readRenewal } from './renew/renewal-record.ts';
+import { readRenewal } from '../workspace/renewal-record.ts';
 
 const { signal } = new AbortController();
 let practice: Practice;
@@ -25,7 +25,7 @@ afterEach(() => practice.close());
 const preparing =
   (planner: Planner<OperationRequest>, request: OperationRequest = { operation: 'start' }): Prepare<AnyRequest> =>
   (_, context, abort) =>
-    prepareClusterOperation({ ...clusterOperationOf(request), planner: () => Promise.resolve(planner) }, request, context, abort);
+    prepareClusterOperation(clusterOperationOf(request), planner, request, context, abort);
 
 const latestState = async () => runState(practice.workspace, (await practice.workspace.runs()).at(-1) ?? '', signal);
 

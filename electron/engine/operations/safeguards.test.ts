@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
-import { nameAt } from '../../../shared/operations/backup/backup.ts';
+import { nameAt } from '../../../shared/cluster/backups/backup.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { latestRequest } from '../workspace/journal/run-request.ts';

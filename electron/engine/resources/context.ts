@@ -1,10 +1,9 @@
 import type { DeferredValue } from '../../../shared/model/content.ts';
 import type { BackupResource } from '../../../shared/plan/resources/backup.ts';
 import type { HealthCheckResource } from '../../../shared/plan/resources/health-check.ts';
-import type { Resource } from '../../../shared/plan/resources/resource.ts';
+import type { Resource, KindName, ResourceOf } from '../../../shared/plan/resources/resource.ts';
 import type { RunEventBody } from '../../../shared/operations/run/event.ts';
 import type { Node } from '../node/node.ts';
-import type { FaultResource } from '../../../shared/plan/resources/fault.ts';
 
 /** The blobs of the bundle, by digest (`sha256:...`). */
 export interface Blobs {
@@ -38,6 +37,10 @@ export type ResourceEvent = WithoutStep<
   Extract<RunEventBody, { type: `resource-${string}` | `fault-${string}` | 'step-progress' | 'step-output' | 'step-waiting' }>
 >;
 
+export type ResourceHandlers = {
+  readonly [K in KindName]?: (resource: ResourceOf<K>, context: ResourceContext) => Promise<void>;
+};
+
 /** Everything that is needed to observe and apply resources. */
 export interface ResourceContext {
   readonly node: Node;
@@ -50,8 +53,8 @@ export interface ResourceContext {
   readonly cluster: string;
   readonly emit: (event: ResourceEvent) => void;
   readonly prove: (resource: HealthCheckResource, context: ResourceContext) => Promise<void>;
-  /** Absent unless the run is a drill. */
-  readonly inject?: ((resource: FaultResource, context: ResourceContext) => Promise<void>) | undefined;
+  /** What the run's operation does for the kinds of resources that it brings. */
+  readonly handlers?: ResourceHandlers | undefined;
   /**
    * Copies a snapshot into the workspace; absent if the run may not store any. `progress` gets the bytes that have arrived, and
    * the total.

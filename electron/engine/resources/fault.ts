@@ -5,5 +5,6 @@ export const fault: HealthCheckKind<FaultResource> = {
   wants: () => ({}),
   differences: () => [{ aspect: 'fault', found: 'not injected in this run', wanted: 'measured' }],
   disturbs: true,
-  prove: (resource, context) => context.inject?.(resource, context) ?? Promise.reject(new Error('a fault outside of a drill')),
+  prove: (resource, context) =>
+    context.handlers?.fault?.(resource, context) ?? Promise.reject(new Error('the operation has no handler for faults')),
 };

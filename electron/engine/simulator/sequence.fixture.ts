@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
-import { nameAt } from '../../../shared/operations/backup/backup.ts';
+import { nameAt } from '../../../shared/cluster/backups/backup.ts';
 import type { OperationRequest } from '../../../shared/operations/requests.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
@@ -15,7 +15,7 @@ import { kubectl, shownOn } from './cluster-view.fixture.ts';
 import type { Practice } from './practise.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 import { blockSsh, copyOf, sitePaths } from './two-operators.fixture.ts';
-import { readRenewal } from '../operations/renew/renewal-record.ts';
+import { readRenewal } from '../workspace/renewal-record.ts';
 
 const weights = {
   ...{ hardening: 3, nodePorts: 2, join: 3, leave: 3, 'reset-node': 1, 'reset-all': 1, 'back-up': 3, restore: 3 },

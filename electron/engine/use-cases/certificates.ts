@@ -3,7 +3,7 @@ import { type Problem, problem, ProblemError } from '../../../shared/problems/pr
 import { inventoryOf } from '../cluster/certificates/inventory.ts';
 import { withFleet } from '../hosts/fleet.ts';
 import { savedCertificates } from '../cluster/material/cluster-material.ts';
-import { readRenewal } from '../operations/renew/renewal-record.ts';
+import { readRenewal } from '../workspace/renewal-record.ts';
 import type { ClusterAccess } from './session.ts';
 import type { Workspace } from './workspaces.ts';
 

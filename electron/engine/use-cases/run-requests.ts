@@ -1,18 +1,14 @@
 import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
 import type { Words } from '../../../shared/model/language.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
-import { stillToLeave } from '../../../shared/operations/remove-node/still-to-leave.ts';
-import { type AnyRequest, operationOf, type RequestOf, withoutBackup } from '../../../shared/operations/requests.ts';
+import { operationOf, type RequestOf, withoutBackup } from '../../../shared/operations/requests.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { Skip } from '../../../shared/operations/run/skipping.ts';
 import { openBundle } from '../bundle/bundle.ts';
-import { type Reaching, currentUser } from '../hosts/reach.ts';
-import { latestDeployRequest, latestRequest, removedBefore } from '../workspace/journal/run-request.ts';
+import { currentUser } from '../hosts/reach.ts';
+import { latestDeployRequest, latestRequest } from '../workspace/journal/run-request.ts';
 import { decideSkips, withSkips } from '../workspace/journal/skips.ts';
 import type { RunOptions } from '../operations/runner.ts';
-import { openHostKeys } from '../ssh/host-keys.ts';
-import { readRecord } from '../workspace/record.ts';
 import { specIn } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
@@ -88,26 +84,4 @@ export async function resumeRequest(
   }
   if (bundle !== undefined && needsBundle(request)) request = { ...request, bundle };
   return { request: skipBackup ? withoutBackup(request) : request, spec, yaml: request.spec, skipped };
-}
-
-/**
- * The runs that replace lost nodes: those that are still in the cluster leave, then an apply joins the hosts that their rows name
- * now. Take the next one only after a success.
- */
-export async function* replacementRuns(
-  { workspace, spec, reach, allowUnsigned }: Pick<RunOptions, 'workspace' | 'spec' | 'reach' | 'allowUnsigned'>,
-  names: readonly string[],
-  bundle: string,
-  signal: AbortSignal,
-): AsyncGenerator<{ readonly request: AnyRequest; readonly reach: Reaching['reach'] }, undefined> {
-  const nodes = stillToLeave(names, spec, await readRecord(workspace.dir), await removedBefore(workspace));
-  const apply = await applyRequest(workspace, bundle);
-  if (nodes.length > 0) {
-    // a bundle that cannot be read is reported while the lost node can still come back
-    await kubernetesIn(bundle, signal);
-    const successor = { bundle: resolve(bundle), accepted: apply.accepted, allowUnsigned };
-    yield { request: { operation: 'leave', nodes, gone: 'replaced', successor }, reach };
-  }
-  // the lost host's key is forgotten
-  yield { request: apply, reach: { ...reach, hostKeys: await openHostKeys(workspace.knownHosts) } };
 }

@@ -12,15 +12,13 @@ export async function conditionOf(workspace: Workspace): Promise<ClusterConditio
   const shutdown = await latestShutdown(workspace);
   if (shutdown) return { kind: 'shut-down', at: shutdown.at };
   for await (const { run, order, outcome } of requestsOf(workspace)) {
-    if (outcome === 'success' && (order.operation === 'deploy' || order.operation === 'upgrade')) return undefined;
-    // one that was refused has changed nothing
-    if (order.operation === 'upgrade' && (await hasChangedHosts(workspace, run)))
-      return { kind: 'upgrade-paused', bundle: order.bundle, services: order.services ?? [] };
-    if (order.operation !== 'leave' || order.gone !== 'replaced') continue;
+    const { installsBundle, leaves } = operationOf(order);
+    if (outcome === 'success' && installsBundle) return undefined;
+    if (leaves === undefined) continue;
     const record = await readRecord(workspace.dir);
-    const missing = record ? joiningIn(specIn(await workspace.readSpec()), record) : [];
-    const nodes = order.nodes.filter((name) => missing.includes(name));
-    if (nodes.length > 0) return { kind: 'replacement-unfinished', nodes };
+    const joining = record ? joiningIn(specIn(await workspace.readSpec()), record) : [];
+    const condition = leaves(order, { hasChangedHosts: await hasChangedHosts(workspace, run), joining });
+    if (condition) return condition;
   }
   return undefined;
 }
@@ -29,7 +27,7 @@ export async function conditionOf(workspace: Workspace): Promise<ClusterConditio
 async function latestShutdown(workspace: Workspace): Promise<{ readonly run: string; readonly at: number } | undefined> {
   for await (const { run, order, outcome, at } of requestsOf(workspace)) {
     if (outcome !== 'success' || operationOf(order).readOnly) continue;
-    return order.operation === 'shut-down' && !(await isStartedAgain(workspace, run)) ? { run, at } : undefined;
+    return operationOf(order).shutsDown && !(await isStartedAgain(workspace, run)) ? { run, at } : undefined;
   }
   return undefined;
 }

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import type { ReactNode } from 'react';
-import { nameAt } from '../../../shared/operations/backup/backup.ts';
+import { nameAt } from '../../../shared/cluster/backups/backup.ts';
 import type { Flow } from '../../store/cluster.ts';
 import { useBegin } from '../../store/use-cluster.tsx';
 

@@ -1,5 +1,5 @@
 import { elapsed, stepsOf } from '../../../shared/operations/run/selectors.ts';
-import { phaseWords } from '../../../shared/operations/run/phases.ts';
+import { phaseWords } from '../../../shared/plan/phases.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { span } from '../../locales/format.ts';

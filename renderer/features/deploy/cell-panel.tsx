@@ -4,7 +4,7 @@ import { causesOf } from '../../../shared/problems/cause-of.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { elapsed, stepsOf } from '../../../shared/operations/run/selectors.ts';
 import type { StepState } from '../../../shared/operations/run/state.ts';
-import { phaseWords } from '../../../shared/operations/run/phases.ts';
+import { phaseWords } from '../../../shared/plan/phases.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { span } from '../../locales/format.ts';

@@ -1,8 +1,7 @@
 import { memo } from 'react';
-import type { Phase } from '../../../shared/plan/plan.ts';
+import { type Phase, phaseWords } from '../../../shared/plan/phases.ts';
 import { statusOf } from '../../../shared/operations/run/selectors.ts';
 import type { Cell, StepStatus } from '../../../shared/operations/run/state.ts';
-import { phaseWords } from '../../../shared/operations/run/phases.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { span } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';

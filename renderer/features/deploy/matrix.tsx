@@ -2,7 +2,7 @@ import { memo, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent, t
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { cellAt } from '../../../shared/operations/run/selectors.ts';
-import { phaseWords } from '../../../shared/operations/run/phases.ts';
+import { phaseWords } from '../../../shared/plan/phases.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { phaseHeads } from '../../locales/phases.ts';

@@ -1,6 +1,6 @@
 import { elapsed, statusOf } from '../../../shared/operations/run/selectors.ts';
 import { noCounts, type StepState, type StepStatus } from '../../../shared/operations/run/state.ts';
-import type { Phase } from '../../../shared/plan/plan.ts';
+import type { Phase } from '../../../shared/plan/phases.ts';
 
 /** A phase on all hosts together: from the start of its first step to the end of its last. */
 export interface PhaseTime {

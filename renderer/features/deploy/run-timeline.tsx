@@ -1,4 +1,4 @@
-import { phaseWords } from '../../../shared/operations/run/phases.ts';
+import { phaseWords } from '../../../shared/plan/phases.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { span } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';

@@ -1,4 +1,4 @@
-import type { Phase } from '../../../shared/plan/plan.ts';
+import type { Phase } from '../../../shared/plan/phases.ts';
 
 /** The selected cell of the matrix: a host and a phase. */
 export interface Selected {

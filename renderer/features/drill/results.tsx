@@ -3,7 +3,7 @@ import { hasPassed } from '../../../shared/operations/drill/verdict.ts';
 import { drillJson, drillSummary, faultRow, findingLines } from '../../../shared/reports/drill/record.ts';
 import { timelineOf } from '../../../shared/reports/drill/timeline.ts';
 import { drillWords } from '../../../shared/reports/drill/words.ts';
-import { drillPage } from '../../../shared/reports/html.ts';
+import { drillPage } from '../../../shared/reports/drill/report.ts';
 import type { Made } from '../../../shared/reports/local-time.ts';
 import { saveText } from '../../components/save-file.ts';
 import { TablePanel } from '../../components/table-panel.tsx';

@@ -22,6 +22,7 @@ const request = z.object({
 export const applyOperation = engineOperation(request, {
   resumable: 'always',
   stopsAtWindowEnd: true,
+  installsBundle: true,
   titles: {
     en: { name: 'Deployment', running: 'Deploying', success: 'Cluster deployed', failed: 'The deployment stopped' },
     zh: { name: '部署', running: '正在部署', success: '集群部署完成', failed: '部署已停止' },

@@ -1,22 +1,15 @@
-import { seenIn } from '../../cluster/state.ts';
 import type { Words } from '../../model/language.ts';
-import type { EtcdView } from '../../model/observed.ts';
 import { layout } from '../../model/layout.ts';
-import { mountOf } from '../../cluster/facts/mount-of.ts';
-import { etcdClientPkiOf } from '../planner/etcd.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import { etcdctlAccess } from '../../cluster/health/etcd.ts';
-import type { Resource } from '../../plan/resources/resource.ts';
-import type { SiteNode } from '../../cluster/site.ts';
 import * as steps from '../../plan/steps/backup.ts';
-import { stepId } from '../../plan/step-draft.ts';
-import { testRestore } from './test-restore.ts';
-import type { HostQueryResult, CleanupStep, FoundCluster, Planner } from '../operation.ts';
+import type { FoundCluster, Planner } from '../operation.ts';
 import type { BackUpRequest } from './request.ts';
-import { etcdutl } from '../restore/new-member.ts';
-import { secondsFor, timeOf } from './backup.ts';
-import { fetchWarnings, pathOfScheduled, scheduledOf, scheduledQuery } from './scheduled.ts';
+import { timeOf } from '../../cluster/backups/backup.ts';
+import { pathOfScheduled, scheduledQuery, type Scheduled, scheduledIn } from '../../cluster/backups/scheduled.ts';
+import type { AnswerTo, HostQueryResult } from '../queries.ts';
+import { hoursBetween, isOverdue } from '../../spec/backup-interval.ts';
+import { backupsIn, snapshotCleanup, writing, largest, backupOf, verifiedAndSaved, whoToAsk } from '../planner/snapshot/steps.ts';
 
 /**
  * A snapshot of etcd is taken on a master, brought into the workspace, and removed from the master; or the newest that the masters have
@@ -24,10 +17,10 @@ import { fetchWarnings, pathOfScheduled, scheduledOf, scheduledQuery } from './s
  */
 export const backUp: Planner<BackUpRequest> = {
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
-  asks: ({ masters }, { fetch }) => (fetch ? masters.map(({ name }) => ({ host: name, argv: scheduledQuery })) : []),
-  plan: (cluster, { name, fetch }, answers) => {
+  queries: ({ masters }, { fetch }) => (fetch ? masters.map(({ name }) => ({ host: name, argv: scheduledQuery })) : []),
+  plan: (cluster, { name, fetch }, answerTo) => {
     const kept = fetch ? undefined : cluster.backups.find((one) => one.name === name);
-    const planned = fetch ? fetched(cluster, answers) : kept ? cleared(cluster, kept.host) : backupOf(cluster, name);
+    const planned = fetch ? fetched(cluster, answerTo) : kept ? cleared(cluster, kept.host) : backupOf(cluster, name);
     const drafts = 'refused' in planned ? [] : planned;
     return {
       refused: 'refused' in planned ? [planned.refused] : [],
@@ -35,16 +28,13 @@ export const backUp: Planner<BackUpRequest> = {
       cleanup: snapshotCleanup(drafts),
       notes: (now) => (fetch ? drafts.flatMap(backupsIn).map((one) => ageOf(one, now)) : []),
       warnings: [
-        ...(fetch ? fetchWarnings(cluster, scheduledOf(cluster, answers)) : []),
+        ...(fetch ? fetchWarnings(cluster, scheduledOf(cluster, answerTo)) : []),
         ...(kept?.tested === false ? [problem('backup.untested', { name })] : []),
       ],
       after: (record) => record,
     };
   },
 };
-
-/** The names of the backups that a step brings into the workspace. */
-const backupsIn = ({ resources }: StepDraft): string[] => resources.flatMap((one) => (one.kind === 'backup' ? [one.name] : []));
 
 function ageOf(name: string, now: number): Words {
   const hours = (Math.max(0, now - timeOf(name)) / 3_600_000).toFixed(1);
@@ -54,42 +44,16 @@ function ageOf(name: string, now: number): Words {
   };
 }
 
-/** A backup that does not finish leaves no unencrypted snapshot on its master. If the master is lost, its next backup removes it. */
-export const snapshotCleanup = (drafts: readonly StepDraft[]): CleanupStep[] =>
-  drafts.flatMap((draft) =>
-    backupsIn(draft).map((name) => ({
-      phase: 'etcd',
-      kind: steps.clearSnapshot,
-      node: draft.node,
-      after: stepId(steps.takeSnapshot, draft.node),
-      unless: stepId(steps.keepBackup, draft.node),
-      timeoutSeconds: 30,
-      resources: [
-        ...[`snapshot-${name}`, 'restore-aside', 'etcd-aside'].map((unit): Resource => ({ kind: 'no-command', unit })),
-        { kind: 'absent', path: layout.snapshots },
-      ],
-    })),
-  );
-
 /** All that can be left to do for a backup that the workspace has. */
 const cleared = ({ masters }: FoundCluster, host: string): StepDraft[] =>
   masters
     .filter(({ name }) => name === host)
     .map((node) => ({ phase: 'etcd', kind: steps.clearSnapshot, node, resources: [{ kind: 'absent', path: layout.snapshots }] }));
 
-/** Runs a command that writes the file `path`, in a directory without what earlier attempts have left. */
-const writing = (path: string, argv: readonly string[]): string[] => [
-  'sh',
-  '-c',
-  'rm -rf "${0%/*}" && mkdir -m700 "${0%/*}" && "$@"',
-  path,
-  ...argv,
-];
-
 /** Brings the newest snapshot that the masters have made by themselves, unless the workspace has it. */
-function fetched(cluster: FoundCluster, answers: readonly HostQueryResult[]): StepDraft[] | { readonly refused: Problem } {
+function fetched(cluster: FoundCluster, answerTo: AnswerTo): StepDraft[] | { readonly refused: Problem } {
   const { masters, backups } = cluster;
-  const { newest, unknown } = scheduledOf(cluster, answers);
+  const { newest, unknown } = scheduledOf(cluster, answerTo);
   if (newest === undefined && unknown.length > 0) return { refused: problem('backup.scheduled-unknown', { hosts: unknown }) };
   const node = masters.find(({ name }) => name === newest?.host);
   if (newest === undefined || node === undefined) return { refused: problem('backup.none-scheduled', {}) };
@@ -116,93 +80,25 @@ function fetched(cluster: FoundCluster, answers: readonly HostQueryResult[]): St
   ];
 }
 
-/** What time limits assume if no member tells its size: the most that etcd recommends, in bytes. */
-const largest = 8 * 1024 ** 3;
+/** Finds the newest scheduled snapshot on the masters. */
+const scheduledOf = ({ masters, away, observed }: FoundCluster, answerTo: AnswerTo): Scheduled =>
+  scheduledIn(
+    new Map<string, HostQueryResult | undefined>([
+      ...masters.map(({ name }) => [name, answerTo({ host: name, argv: scheduledQuery })] as const),
+      ...away.filter(({ master }) => master).map(({ name }) => [name, undefined] as const),
+    ]),
+    observed.at,
+  );
 
-/** Free besides the snapshot and what is restored of it, in bytes. */
-const spare = 256 * 1024 * 1024;
-
-/** The steps of a backup; the last one copies it into the workspace. Or why no backup is possible now. */
-export function backupOf(cluster: FoundCluster, name: string): StepDraft[] | { readonly refused: Problem } {
-  const from = whoToAsk(cluster);
-  if (from === undefined) return { refused: problem('backup.no-member', {}) };
-  const { node, size } = from;
-  const free = mountOf(layout.snapshots, node.facts.mounts)?.freeBytes;
-  if (free !== undefined && free < 2 * size + spare)
-    return {
-      refused: problem('backup.no-room', { path: layout.snapshots, free, needed: 2 * size + spare }, { host: node.name }),
-    };
-  const path = `${layout.snapshots}/${name}.db`;
-  return [
-    {
-      phase: 'etcd',
-      kind: steps.takeSnapshot,
-      node,
-      resources: [
-        {
-          kind: 'command',
-          unit: `snapshot-${name}`,
-          argv: writing(path, [
-            `${layout.bin}/etcdctl`,
-            ...etcdctlAccess(etcdClientPkiOf(cluster.spec)),
-            'snapshot',
-            'save',
-            path,
-          ]),
-          // the file has another name until it is complete
-          done: ['test', '-f', path],
-          timeoutSeconds: secondsFor(size, 1800),
-          undo: 'none-needed',
-        },
-      ],
-    },
-    ...verifiedAndSaved(cluster, node, name, path, size),
-  ];
+/** What somebody who fetches the newest snapshot should know: that it is old, or that there may be a newer one. */
+function fetchWarnings({ spec, observed }: FoundCluster, { newest, unknown }: Scheduled): Problem[] {
+  const warnings = unknown.length === 0 ? [] : [problem('backup.scheduled-unknown', { hosts: unknown })];
+  if (newest === undefined) return warnings;
+  const { name, host } = newest;
+  // snapshots stay when the schedule is switched off
+  const backup = spec.backup ?? { interval: '24h', retention: 1 };
+  const age = observed.at - timeOf(name);
+  if (!isOverdue(backup, age)) return warnings;
+  const old = { name, hours: Math.floor(age / 3_600_000), interval: hoursBetween(backup) };
+  return [problem('backup.scheduled-old', old, { host }), ...warnings];
 }
-
-/** The steps after a snapshot was taken: it is restored beside the cluster, and copied into the workspace. */
-function verifiedAndSaved(cluster: FoundCluster, node: SiteNode, name: string, path: string, size: number): StepDraft[] {
-  const proven: StepDraft = {
-    phase: 'etcd',
-    kind: steps.verifySnapshot,
-    node,
-    needs: [stepId(steps.takeSnapshot, node)],
-    resources: testRestore(cluster.spec, node, path, kubeSystemOf(cluster), size),
-  };
-  // clusters made by an earlier Barque have none
-  const isProvable = node.facts.present.includes(etcdutl);
-  return [
-    ...(isProvable ? [proven] : []),
-    {
-      phase: 'etcd',
-      kind: steps.keepBackup,
-      node,
-      needs: [stepId(isProvable ? steps.verifySnapshot : steps.takeSnapshot, node)],
-      resources: [
-        { kind: 'backup', name, path },
-        // also what interrupted backups have left
-        { kind: 'absent', path: layout.snapshots },
-      ],
-    },
-  ];
-}
-
-/** The uid of the namespace kube-system; undefined if no API server has ever answered. */
-export const kubeSystemOf = ({ observed, record }: Pick<FoundCluster, 'observed' | 'record'>): string | undefined =>
-  seenIn(observed)?.uid ?? record.seen?.uid;
-
-/**
- * The master whose member is asked: one that serves and does not lead, since it has the least to do. Without a majority, the one that has
- * the most.
- */
-function whoToAsk({ masters, observed }: FoundCluster): { node: SiteNode; size: number } | undefined {
-  const [best] = observed.hosts
-    .flatMap(({ host, etcd }) => {
-      const node = masters.find(({ name }) => name === host);
-      return node === undefined || etcd === undefined || etcd.learner ? [] : [{ node, etcd }];
-    })
-    .sort((a, b) => rankOf(b.etcd) - rankOf(a.etcd) || Number(BigInt(b.etcd.revision) - BigInt(a.etcd.revision)));
-  return best && { node: best.node, size: best.etcd.dbSize };
-}
-
-const rankOf = ({ hasLeader, leads }: EtcdView): number => (hasLeader ? 2 : 0) + (leads ? 0 : 1);

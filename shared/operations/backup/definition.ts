@@ -6,6 +6,7 @@ export const backUpOperation = clusterOperation(backUpRequest, {
   allowedIn: ['standing', 'degraded', 'locked-out', 'silent'],
   readOnly: true,
   resumable: 'until-done',
+  backupName: ({ fetch, name }) => (fetch ? undefined : name),
   titles: {
     en: { name: 'Backup', running: 'Backing up', success: 'Backup made', failed: 'The backup stopped' },
     zh: { name: '备份', running: '正在备份', success: '备份完成', failed: '备份已停止' },

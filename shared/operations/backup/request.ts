@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { backupName } from './backup.ts';
+import { backupName } from '../../cluster/backups/backup.ts';
 
 /** etcd is saved into the workspace, with all that a restore needs. */
 export const backUpRequest = z.object({

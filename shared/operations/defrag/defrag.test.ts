@@ -7,6 +7,8 @@ import { planOf } from '../planner/plan.ts';
 import { nameOf } from '../../plan/resources/name.ts';
 import type { FoundCluster, Intent } from '../operation.ts';
 import { defrag } from './defrag.ts';
+import { planWith } from '../queries.fixture.ts';
+import { etcdQuotaQuery } from '../../cluster/health/etcd-space.ts';
 
 const spec = specOf();
 const member = (host: string, change: Partial<EtcdView>) => ({
@@ -14,13 +16,10 @@ const member = (host: string, change: Partial<EtcdView>) => ({
 });
 
 const intentOf = (cluster: FoundCluster, done: readonly string[] = []): Intent =>
-  defrag.plan(
-    cluster,
-    { operation: 'defrag', ordered: '20260131-093005' },
-    cluster.masters.flatMap(({ name }) => [
-      { status: done.includes(name) ? 0 : 1, output: '' },
-      { status: 0, output: 'etcd_server_quota_backend_bytes 2.147483648e+09\n' },
-    ]),
+  planWith(defrag, cluster, { operation: 'defrag', ordered: '20260131-093005' }, ({ host, argv }) =>
+    argv === etcdQuotaQuery
+      ? { status: 0, output: 'etcd_server_quota_backend_bytes 2.147483648e+09\n' }
+      : { status: done.includes(host) ? 0 : 1, output: '' },
   );
 const stepsOf = (cluster: FoundCluster, done?: readonly string[]) => planOf(cluster, intentOf(cluster, done).steps).steps;
 const resourcesOf = (id: string, cluster: FoundCluster, done?: readonly string[]) =>

@@ -5,7 +5,7 @@ import type { EtcdView } from '../../model/observed.ts';
 import { idsOf } from '../planner/components.ts';
 import { etcdClientPkiOf } from '../planner/etcd.ts';
 import { disarmStep, etcdRollingUpdate, etcdctlWithLongTimeout, rewritingSeconds } from '../planner/etcd-maintenance.ts';
-import { healthCheck } from '../renew/parts.ts';
+import { healthCheck } from '../planner/restart.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
@@ -40,13 +40,13 @@ const spare = 256 * 2 ** 20;
 export const defrag: Planner<DefragRequest> = {
   // under NOSPACE, API servers and nodes come and go
   mayBecome: () => true,
-  asks: ({ masters }, { ordered }) =>
+  queries: ({ masters }, { ordered }) =>
     masters.flatMap(({ name: host }) => [isDoneQuery(ordered), etcdQuotaQuery].map((argv) => ({ host, argv }))),
-  plan: (cluster, { ordered }, answers) => {
-    const members = cluster.masters.map((node, i): Member => {
+  plan: (cluster, { ordered }, answerTo) => {
+    const members = cluster.masters.map((node): Member => {
       const etcd = cluster.observed.hosts.find(({ host }) => host === node.name)?.etcd;
-      const quota = etcd?.quota ?? etcdQuotaIn(answers[2 * i + 1]?.output ?? '');
-      return { node, etcd, quota, isDone: answers[2 * i]?.status === 0 };
+      const quota = etcd?.quota ?? etcdQuotaIn(answerTo({ host: node.name, argv: etcdQuotaQuery }).output);
+      return { node, etcd, quota, isDone: answerTo({ host: node.name, argv: isDoneQuery(ordered) }).status === 0 };
     });
     const refused = obstacles(cluster, members);
     return {

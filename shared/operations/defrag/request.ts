@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { backupName } from '../backup/backup.ts';
+import { backupName } from '../../cluster/backups/backup.ts';
 
 /** Compacts etcd, defragments its members, and disarms the alarm NOSPACE. */
 export const defragRequest = z.object({

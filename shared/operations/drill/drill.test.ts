@@ -4,13 +4,15 @@ import { foundWith } from '../../../test/fixtures/found-cluster.ts';
 import { specOf } from '../../../test/fixtures/site.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { withAccessOf } from '../../spec/with-access.ts';
-import type { FoundCluster, HostQueryResult } from '../operation.ts';
+import type { FoundCluster } from '../operation.ts';
 import { planOf } from '../planner/plan.ts';
 import { drill } from './drill.ts';
 import { faultsFor } from './faults.ts';
 import { probesOf } from './probes.ts';
 import type { DrillRequest } from './request.ts';
 import { lvsSpec, runningDirector } from '../../../test/fixtures/directors.ts';
+import type { HostQueryResult } from '../queries.ts';
+import { planWith } from '../queries.fixture.ts';
 
 const spec = specOf({ masters: 3, workers: 2 });
 const addressOf = (name: string) => spec.nodes.find((node) => node.name === name)?.address ?? '';
@@ -27,11 +29,10 @@ const healthy: Answers = {
 function intentOf(answers: Answers = {}, more: Partial<DrillRequest> = {}, cluster: FoundCluster = foundWith(spec)) {
   const request = { operation: 'drill', ordered: '20260131-093005', ...more } as const;
   const all = { ...healthy, ...answers };
-  const given = (drill.asks?.(cluster, request) ?? []).map(({ host, argv }) => {
+  return planWith(drill, cluster, request, ({ host, argv }) => {
     const [found = ''] = [...argv.map((word) => `${host} ${word}`), ...argv].flatMap((key) => all[key] ?? []);
     return typeof found === 'string' ? { status: 0, output: found } : found;
   });
-  return drill.plan(cluster, request, given);
 }
 const refusals = (...given: Parameters<typeof intentOf>) =>
   intentOf(...given).refused.map(({ code, host = '' }) => `${code} ${host}`.trim());
@@ -70,7 +71,7 @@ describe('the plan', () => {
 
   test("takes its budget from today's spec, and a fault outlasts that", () => {
     const today = withAccessOf(spec, { ...spec, drill: { apiSeconds: 2.5, workloadSeconds: 25 } });
-    expect(intentOf({}, {}, { ...foundWith(spec), spec: today }).drill).toMatchObject({
+    expect(intentOf({}, {}, { ...foundWith(spec), spec: today }).setup).toMatchObject({
       seconds: 30,
       budget: { apiSeconds: 2.5 },
     });
@@ -125,7 +126,7 @@ describe('it is refused', () => {
 });
 
 test('pod to pod is measured between nodes without the fault, and a reused connection aims at a balanced victim', () => {
-  const setup = intentOf().drill ?? expect.unreachable();
+  const { setup } = intentOf();
   const node = (name: string) => setup.nodes.find((one) => one.name === name) ?? expect.unreachable();
   const addresses = 'Service 10.96.0.9 \nPod 10.244.0.5 m1\nPod 10.244.1.5 w1\nPod $(x) w2\nPod 10.244.2.5 w2\n';
   const probes = probesOf({ ...setup, isBalanced: true }, node('w1'), node('m1'), addresses);

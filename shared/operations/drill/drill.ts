@@ -13,15 +13,15 @@ import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { drillBudget } from '../../spec/cluster-spec.ts';
-import type { CleanupStep, FoundCluster, Planner } from '../operation.ts';
+import type { CleanupStep, FoundCluster, Intent, Planner } from '../operation.ts';
 import { kubectl } from '../planner/drain.ts';
 import { etcdClientPkiOf } from '../planner/etcd.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { monitoringOf, servicesQuery } from '../planner/monitoring.ts';
-import { api, healthCheck } from '../renew/parts.ts';
+import { api, healthCheck } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { unknownNodes } from '../unknown-nodes.ts';
-import { obstacles, preflightQueries } from './preflight.ts';
+import { dnsQuery, obstacles, preflightQueries } from './preflight.ts';
 import { drillLabel, drillManifest } from './probes.ts';
 import type { DrillRequest } from './request.ts';
 import { faultDirectory, healScript } from './scripts.ts';
@@ -29,6 +29,7 @@ import type { DrillNode, DrillSetup } from './setup.ts';
 import * as kinds from './steps.ts';
 import { faultsFor } from './faults.ts';
 import { wantedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
+import type { HostQuery } from '../queries.ts';
 
 /** A fault outlasts the budget by this time, so that an outage that ends only with it fails. */
 const marginSeconds = 5;
@@ -36,18 +37,19 @@ const manifestPath = `${layout.run}/drill.yaml`;
 
 type Fault = Pick<FaultResource, 'fault' | 'hosts'>;
 
+const imagesQuery = ({ first }: FoundCluster): HostQuery => ({
+  host: first.name,
+  argv: ['ctr', '-a', layout.containerdSocket, '-n', 'k8s.io', 'images', 'ls', '--quiet'],
+});
+
 /** Injects one fault after the other, each into a cluster that has just passed its health checks. */
-export const drill: Planner<DrillRequest> = {
+export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup }> = {
   failsOnFaultyWorker: true,
   needsEndpointHosts: true,
-  asks: (cluster) => [
-    servicesQuery(cluster),
-    { host: cluster.first.name, argv: ['ctr', '-a', layout.containerdSocket, '-n', 'k8s.io', 'images', 'ls', '--quiet'] },
-    ...preflightQueries(cluster),
-  ],
-  plan: (cluster, request, [services, images, ...answers]) => {
+  queries: (cluster) => [servicesQuery(cluster), imagesQuery(cluster), ...preflightQueries(cluster)],
+  plan: (cluster, request, answerTo) => {
     const { spec, first, nodes } = cluster;
-    const { nodes: withDns } = dnsNodes(answers[0]?.output ?? '');
+    const { nodes: withDns } = dnsNodes(answerTo(dnsQuery(cluster)).output);
     const worker = cluster.workers.find(({ hostname }) => withDns.includes(hostname)) ?? cluster.workers[0];
     const directors = wantedEndpointHosts(cluster);
     const targets: Partial<Record<FaultName, readonly SiteNode[]>> = {
@@ -65,7 +67,7 @@ export const drill: Planner<DrillRequest> = {
         return node === undefined ? [] : [{ fault, hosts: [node] }];
       }),
     ];
-    const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, services);
+    const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, answerTo);
     const senders = [...new Set([...cluster.workers, ...cluster.masters])].slice(0, 3);
     const setup = setupOf(
       cluster,
@@ -73,8 +75,8 @@ export const drill: Planner<DrillRequest> = {
       senders,
       monitoring.probes.filter(({ kind }) => kind !== 'api'),
     );
-    const image = images?.output
-      .split('\n')
+    const image = answerTo(imagesQuery(cluster))
+      .output.split('\n')
       .find((name) => name.startsWith(`${repositories.busybox}:`) && /^[\w./:-]+$/.test(name));
 
     const step = (kind: StepKind, resources: readonly Resource[]): StepDraft => ({
@@ -108,7 +110,7 @@ export const drill: Planner<DrillRequest> = {
             ...unknownNodes(cluster, [request.reboot ?? [], request.unplug ?? []].flat()),
             ...impossible(request, possible, faults),
             ...unknownServices,
-            ...obstacles(cluster, hit(faults.filter(({ fault }) => fault.endsWith('-network'))), answers),
+            ...obstacles(cluster, hit(faults.filter(({ fault }) => fault.endsWith('-network'))), answerTo),
           ],
       warnings: image === undefined ? [problem('drill.no-test-image', {}, { host: first.name })] : [],
       steps,
@@ -118,7 +120,7 @@ export const drill: Planner<DrillRequest> = {
           .map((node): CleanupStep => ({ ...step(kinds.healFault, [healed]), node, ...cleanup })),
         { ...end, of: { name: `${first.name}@cleanup` }, ...cleanup },
       ],
-      drill: setup,
+      setup,
       notes: () => notesOf(setup, faults, worker),
       backup: losesHost ? 'if-possible' : 'none',
       after: (record) => record,

@@ -1,53 +1,55 @@
 import type { SiteNode } from '../../cluster/site.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { FoundCluster, HostQuery, HostQueryResult } from '../operation.ts';
+import type { FoundCluster } from '../operation.ts';
 import { kubectl } from '../planner/drain.ts';
 import { dnsNodes, dnsNodesQuery } from '../../cluster/health/dns-spread.ts';
 import { faultDirectory } from './scripts.ts';
 import { wantedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
+import type { AnswerTo, HostQuery } from '../queries.ts';
 
-/** Asked of every node. */
-const ofNode = [
-  ['sed', '-n', 's/^ *server: //p', '/etc/kubernetes/kubelet.conf'],
-  ['test', '-e', faultDirectory],
-  ['ip', 'xfrm', 'policy', 'list'],
-] as const;
+export const dnsQuery = ({ first }: FoundCluster): HostQuery => ({ host: first.name, argv: [...kubectl, ...dnsNodesQuery] });
+const kubeProxyQuery = ({ first }: FoundCluster): HostQuery => ({
+  host: first.name,
+  argv: [...kubectl, '-n', 'kube-system', 'get', 'configmap', 'kube-proxy', '-o', 'yaml'],
+});
+const nodeQueries = ({ name: host }: SiteNode): Record<'kubeletServer' | 'activeFault' | 'xfrmPolicies', HostQuery> => ({
+  kubeletServer: { host, argv: ['sed', '-n', 's/^ *server: //p', '/etc/kubernetes/kubelet.conf'] },
+  activeFault: { host, argv: ['test', '-e', faultDirectory] },
+  xfrmPolicies: { host, argv: ['ip', 'xfrm', 'policy', 'list'] },
+});
 
-export const preflightQueries = ({ first, nodes }: FoundCluster): HostQuery[] => [
-  { host: first.name, argv: [...kubectl, ...dnsNodesQuery] },
-  { host: first.name, argv: [...kubectl, '-n', 'kube-system', 'get', 'configmap', 'kube-proxy', '-o', 'yaml'] },
-  ...nodes.flatMap(({ name: host }) => ofNode.map((argv) => ({ host, argv }))),
+export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
+  dnsQuery(cluster),
+  kubeProxyQuery(cluster),
+  ...cluster.nodes.flatMap((node) => Object.values(nodeQueries(node))),
 ];
 
 /**
  * What shows without any fault that the cluster cannot stand the loss of a master, and what would keep a fault from healing.
  * @param isolated the hosts whose network may be cut
  */
-export function obstacles(
-  cluster: FoundCluster,
-  isolated: ReadonlySet<string>,
-  [dns, proxy, ...answers]: readonly HostQueryResult[],
-): Problem[] {
+export function obstacles(cluster: FoundCluster, isolated: ReadonlySet<string>, answerTo: AnswerTo): Problem[] {
   const { masters, nodes } = cluster;
   const pinned = (client: string, kubeconfig: string, own?: SiteNode): Problem[] => {
     const [, server] = /https:\/\/([\w.-]+)/.exec(kubeconfig) ?? [];
     const master = masters.find((one) => one !== own && (one.nodeAddress === server || one.hostname === server));
     return master ? [problem('drill.pinned-client', { client, master: master.name }, own && { host: own.name })] : [];
   };
-  const [only, ...more] = dnsNodes(dns?.output ?? '').nodes;
+  const [only, ...more] = dnsNodes(answerTo(dnsQuery(cluster)).output).nodes;
   const quorum = quorumObstacles(cluster);
   return [
     ...quorum,
     ...(only !== undefined && more.length === 0 && masters.length >= 3 ? [problem('drill.dns-on-one-node', { node: only })] : []),
-    ...pinned('kube-proxy', /^ *server: \S+/m.exec(proxy?.output ?? '')?.[0] ?? ''),
-    ...nodes.flatMap((node, at) => {
-      const [kubeconfig, fault, policies] = answers.slice(at * ofNode.length);
+    ...pinned('kube-proxy', /^ *server: \S+/m.exec(answerTo(kubeProxyQuery(cluster)).output)?.[0] ?? ''),
+    ...nodes.flatMap((node) => {
+      const { kubeletServer, activeFault, xfrmPolicies } = nodeQueries(node);
+      const [hasFault, policies] = [answerTo(activeFault).status === 0, answerTo(xfrmPolicies)];
       const host = { host: node.name };
-      const isUsable = policies?.status === 0 && !/^\s*dir /m.test(policies.output);
+      const isUsable = policies.status === 0 && !/^\s*dir /m.test(policies.output);
       return [
-        ...pinned('kubelet', kubeconfig?.output ?? '', node),
-        ...(fault?.status === 0 ? [problem('drill.fault-active', {}, host)] : []),
-        ...(fault?.status !== 0 && isolated.has(node.name) && !isUsable ? [problem('drill.cannot-isolate', {}, host)] : []),
+        ...pinned('kubelet', answerTo(kubeletServer).output, node),
+        ...(hasFault ? [problem('drill.fault-active', {}, host)] : []),
+        ...(!hasFault && isolated.has(node.name) && !isUsable ? [problem('drill.cannot-isolate', {}, host)] : []),
       ];
     }),
   ];

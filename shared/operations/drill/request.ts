@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { timedFaults } from '../../plan/resources/fault.ts';
-import { backupName } from '../backup/backup.ts';
+import { backupName } from '../../cluster/backups/backup.ts';
 import { monitorFields } from '../monitor-fields.ts';
 
 /** Faults are injected one at a time, and the outages that they cause are measured. */

@@ -2,7 +2,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import * as kinds from '../../plan/steps/leaving.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
-import type { FoundCluster, HostQueryResult, Planner } from '../operation.ts';
+import type { FoundCluster, Planner } from '../operation.ts';
 import {
   cordoned,
   cordonLabels,
@@ -17,6 +17,7 @@ import {
 import type { StepDraft } from '../planner/step.ts';
 import { unknownNodes } from '../unknown-nodes.ts';
 import type { MaintenanceRequest } from './request.ts';
+import type { AnswerTo } from '../queries.ts';
 
 const labels = Object.values(cordonLabels);
 
@@ -32,17 +33,17 @@ const chosen = ({ nodes, away }: FoundCluster, request: MaintenanceRequest): Nam
 /** Cordons, drains or uncordons nodes. Only the API is used, so their hosts may be unreachable. */
 export const maintenance: Planner<MaintenanceRequest> = {
   mayBecome: () => true,
-  asks: (cluster, request) => {
+  queries: (cluster, request) => {
     const [host, nodes] = [cluster.first.name, chosen(cluster, request)];
     if (request.action === 'uncordon') return nodes.map((node) => ({ host, argv: cordonQuery(node) }));
     return request.action === 'drain' ? drainQueries(host, nodes) : [];
   },
-  plan: (cluster, request, answers) => {
+  plan: (cluster, request, answerTo) => {
     const nodes = chosen(cluster, request);
     const { refused, warnings } =
       request.action === 'drain'
-        ? drainCosts(nodes, answers, { ...request, now: cluster.observed.at })
-        : { refused: request.action === 'uncordon' ? cordonedByOthers(nodes, answers) : [], warnings: [] };
+        ? drainCosts(cluster.first.name, nodes, answerTo, { ...request, now: cluster.observed.at })
+        : { refused: request.action === 'uncordon' ? cordonedByOthers(cluster, nodes, answerTo) : [], warnings: [] };
     return {
       refused: [...unknownNodes(cluster, request.nodes), ...refused],
       warnings: [...(request.action === 'drain' ? notReadyNodes(cluster, nodes) : []), ...warnings],
@@ -52,10 +53,10 @@ export const maintenance: Planner<MaintenanceRequest> = {
   },
 };
 
-const cordonedByOthers = (nodes: readonly NamedNode[], answers: readonly HostQueryResult[]): Problem[] =>
-  nodes.flatMap(({ name: host, hostname }, at) =>
-    answers[at]?.output.trim() === 'true/' ? [problem('node.cordoned-by-other', { hostname }, { host })] : [],
-  );
+const cordonedByOthers = ({ first }: FoundCluster, nodes: readonly NamedNode[], answerTo: AnswerTo): Problem[] =>
+  nodes
+    .filter((node) => answerTo({ host: first.name, argv: cordonQuery(node) }).output.trim() === 'true/')
+    .map(({ name: host, hostname }) => problem('node.cordoned-by-other', { hostname }, { host }));
 
 function stepsOf(
   { first }: FoundCluster,

@@ -23,7 +23,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import { yaml } from '../../model/text/yaml.ts';
 import { placeOf } from './place.ts';
 import { kubeletSeconds } from './reconfigure/written-by-kubeadm.ts';
-import { staticPods } from '../renew/parts.ts';
+import { staticPods } from './restart.ts';
 import type { StepDraft } from './step.ts';
 
 /** Looks for the file that shows whether a master can learn about others without a restart. */

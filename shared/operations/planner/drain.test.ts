@@ -3,15 +3,34 @@ import { foundWith } from '../../../test/fixtures/found-cluster.ts';
 import { specOf } from '../../../test/fixtures/site.ts';
 import { podsNotReady } from '../../cluster/health/pods-ready.ts';
 import { maintenance } from '../node-maintenance/maintenance.ts';
-import type { HostQuery, HostQueryResult, Planner } from '../operation.ts';
+import type { Planner } from '../operation.ts';
 import { reboot } from '../reboot/reboot.ts';
 import { leave } from '../remove-node/leave.ts';
 import { cordonsQuery, drainCosts } from './drain.ts';
 import { planOf } from './plan.ts';
 import { unreadyPods, unreadyPodsQuery } from './unready-pods.ts';
+import { type HostQuery, type HostQueryResult, indexAnswers } from '../queries.ts';
+import { planWith } from '../queries.fixture.ts';
+import { budgetsQuery, podsQuery, volumesQuery } from '../../cluster/eviction.ts';
+import { nodeImagesQuery } from '../../cluster/node-images.ts';
 
 const listed = (...items: object[]): HostQueryResult => ({ status: 0, output: JSON.stringify({ items }) });
 const now = Date.parse('2026-03-01T12:00:00Z');
+
+function costsWith({ volumes = listed(), budgets = listed(), pods = listed(), images = { status: 0, output: '' } }) {
+  const results = [
+    [volumesQuery, volumes],
+    [budgetsQuery, budgets],
+    [podsQuery('w1'), pods],
+    [nodeImagesQuery, images],
+  ] as const;
+  return drainCosts(
+    'm1',
+    [{ name: 'w1', hostname: 'w1' }],
+    indexAnswers(results.map(([argv, result]) => [{ host: 'm1', argv }, result])),
+    { now },
+  );
+}
 
 describe('the forecast of a drain', () => {
   const pod = (metadata: object = {}, spec: object = {}, status: object = {}) => ({
@@ -66,9 +85,7 @@ describe('the forecast of a drain', () => {
     ],
     ['a pod within its grace period', pod({ deletionTimestamp: '2026-03-01T12:00:20Z', finalizers: ['a.io/b'] }), [], []],
   ])('with %s', (_, one, budgets, expected) => {
-    const { refused, warnings } = drainCosts([{ name: 'w1', hostname: 'w1' }], [listed(), listed(...budgets), listed(one)], {
-      now,
-    });
+    const { refused, warnings } = costsWith({ budgets: listed(...budgets), pods: listed(one) });
     expect([...refused, ...warnings].map(({ code, params }) => `${code} ${String(params['pods'] ?? params['budgets'])}`)).toEqual(
       expected,
     );
@@ -97,8 +114,8 @@ describe('the forecast of a drain', () => {
     ],
   ])('with an image that %s', (_, one, nodes, expected) => {
     const volume = { spec: { claimRef: { namespace: 'mail', name: 'data' }, nodeAffinity: ['w1'] } };
-    const answers = [listed(volume), listed(), listed(one), { status: 0, output: [node('w1', [app]), ...nodes].join('') }];
-    const { warnings } = drainCosts([{ name: 'w1', hostname: 'w1' }], answers, { now });
+    const images = { status: 0, output: [node('w1', [app]), ...nodes].join('') };
+    const { warnings } = costsWith({ volumes: listed(volume), pods: listed(one), images });
     expect(warnings.flatMap(({ code, params }) => (code === 'leave.local-images' ? params['images'] : []))).toEqual(expected);
   });
 });
@@ -108,11 +125,10 @@ const [w1 = '', w2 = ''] = cluster.workers.map(({ hostname }) => hostname);
 
 /** Plans with empty lists as answers, but for these. */
 function planned<R>(planner: Planner<R>, request: R, ...given: (readonly [HostQuery, string])[]) {
-  const answers = (planner.asks?.(cluster, request) ?? []).map(({ argv }) => {
+  const intent = planWith(planner, cluster, request, ({ argv }) => {
     const [, output] = given.find(([query]) => query.argv.join() === argv.join()) ?? [];
     return output === undefined ? { ...listed(), status: argv[0] === 'test' ? 1 : 0 } : { status: 0, output };
   });
-  const intent = planner.plan(cluster, request, answers);
   const { steps } = planOf(cluster, intent.steps);
   return { ...intent, steps, needsOf: (id: string) => steps.find((step) => step.id === id)?.needs };
 }
@@ -159,8 +175,8 @@ describe('a pod that is not Ready before the run', () => {
       status: 0,
       output: line(`kube-scheduler-${w1}`, 'Node', w1) + line('kube-proxy-aaaaa', 'DaemonSet', 'kube-proxy'),
     };
-    expect(unreadyPods(cluster, own, false).warnings).toMatchObject([{ params: { count: 2 } }]);
-    expect(unreadyPods(cluster, own, true).warnings).toEqual([]);
+    expect(unreadyPods(cluster, () => own, false).warnings).toMatchObject([{ params: { count: 2 } }]);
+    expect(unreadyPods(cluster, () => own, true).warnings).toEqual([]);
   });
 });
 

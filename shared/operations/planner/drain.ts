@@ -21,8 +21,9 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
 import type { DrainFields } from '../drain-fields.ts';
-import type { FoundCluster, HostQuery, HostQueryResult, Intent } from '../operation.ts';
+import type { FoundCluster, Intent } from '../operation.ts';
 import type { StepDraft } from './step.ts';
+import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
 
 type DrainedNode = Pick<NamedNode, 'name' | 'hostname'>;
 
@@ -58,19 +59,22 @@ export interface DrainOptions {
 
 /** What draining these nodes would lose or wait for. A query that failed is no proof that it loses nothing. */
 export function drainCosts(
+  master: string,
   nodes: readonly DrainedNode[],
-  [volumes, budgets, ...answers]: readonly HostQueryResult[],
+  answerTo: AnswerTo,
   { losePods = false, isOff = false, seconds = drainSeconds, now = Infinity }: DrainOptions,
 ): Pick<Intent, 'refused' | 'warnings'> {
-  const pods = answers.slice(0, nodes.length);
-  const nodeImages = nodeImagesIn(answers[nodes.length]?.output ?? '');
-  const costs = nodes.flatMap(({ name: host, hostname }, at): Problem[] => {
-    const claims = claimsBoundTo(hostname, volumes?.output ?? '');
-    const eviction = isOff ? undefined : evictionOf(pods[at]?.output ?? '', budgets?.output ?? '');
+  const answer = (argv: readonly string[]): HostQueryResult => answerTo({ host: master, argv });
+  const [volumes, budgets] = [answer(volumesQuery), answer(budgetsQuery)];
+  const nodeImages = nodeImagesIn(answer(nodeImagesQuery).output);
+  const costs = nodes.flatMap(({ name: host, hostname }): Problem[] => {
+    const pods = answer(podsQuery(hostname)).output;
+    const claims = claimsBoundTo(hostname, volumes.output);
+    const eviction = isOff ? undefined : evictionOf(pods, budgets.output);
     const { bare = [], scratch = [], budgets: holding = [], overlapping = [] } = eviction ?? {};
     const [stuck, slow] = eviction ? [stuckPods(eviction, now), slowPods(eviction, seconds)] : [[], []];
     const evicted = eviction?.leaving.map(({ name }) => name) ?? [];
-    const images = imagesOnlyOn(hostname, nodeImages, pods[at]?.output ?? '', { evicted, localClaims: claims });
+    const images = imagesOnlyOn(hostname, nodeImages, pods, { evicted, localClaims: claims });
     return [
       ...(bare.length > 0 && !losePods ? [problem('leave.bare-pods', { pods: bare }, { host })] : []),
       ...(holding.length > 0 ? [problem('leave.budget', { budgets: holding }, { host })] : []),
@@ -82,7 +86,10 @@ export function drainCosts(
       ...(images.length > 0 ? [problem('leave.local-images', { images }, { host })] : []),
     ];
   });
-  const ofPods = [['poddisruptionbudgets', budgets] as const, ...pods.map((answer) => ['pods', answer] as const)];
+  const ofPods = [
+    ['poddisruptionbudgets', budgets] as const,
+    ...nodes.map(({ hostname }) => ['pods', answer(podsQuery(hostname))] as const),
+  ];
   return {
     refused: [
       ...unanswered([['persistentvolumes', volumes], ...(isOff ? [] : ofPods)]),
@@ -112,8 +119,8 @@ export const cordonsQuery = (host: string): HostQuery => ({
 });
 
 /** The nodes that a rolling update finds cordoned and leaves so. @param answer to `cordonsQuery` */
-export function cordonedNodes(answer: HostQueryResult | undefined): Problem[] {
-  const nodes = [...(answer?.output ?? '').matchAll(/^([a-z0-9.-]{1,253}) true\/$/gm)].map(([, name = '']) => name);
+export function cordonedNodes(answer: HostQueryResult): Problem[] {
+  const nodes = [...answer.output.matchAll(/^([a-z0-9.-]{1,253}) true\/$/gm)].map(([, name = '']) => name);
   return nodes.length === 0 ? [] : [problem('node.stays-cordoned', { nodes })];
 }
 
@@ -121,12 +128,8 @@ export function cordonedNodes(answer: HostQueryResult | undefined): Problem[] {
  * A node that an interrupted turn has left cordoned comes first: its workloads lack a replica until it is back.
  * @param answer to `cordonsQuery`
  */
-export function unfinishedFirst<T>(
-  turns: readonly T[],
-  nodeOf: (turn: T) => DrainedNode,
-  answer: HostQueryResult | undefined,
-): T[] {
-  const unfinished = new Set((answer?.output ?? '').split('\n').flatMap((line) => /^(\S+) true\/true$/.exec(line)?.[1] ?? []));
+export function unfinishedFirst<T>(turns: readonly T[], nodeOf: (turn: T) => DrainedNode, answer: HostQueryResult): T[] {
+  const unfinished = new Set(answer.output.split('\n').flatMap((line) => /^(\S+) true\/true$/.exec(line)?.[1] ?? []));
   const isUnfinished = (turn: T): number => Number(unfinished.has(nodeOf(turn).hostname));
   return turns.toSorted((a, b) => isUnfinished(b) - isUnfinished(a));
 }
@@ -175,14 +178,14 @@ export function drainsInTurn(
   });
 }
 
-type Answered = readonly [kind: Parameters<typeof isListOf>[0], answer: HostQueryResult | undefined];
+type Answered = readonly [kind: Parameters<typeof isListOf>[0], answer: HostQueryResult];
 
 function unanswered(asked: readonly Answered[]): Problem[] {
-  const failed = asked.filter(([kind, answer]) => answer?.status !== 0 || !isListOf(kind, answer.output));
+  const failed = asked.filter(([kind, answer]) => answer.status !== 0 || !isListOf(kind, answer.output));
   if (failed.length === 0) return [];
   const evidence = failed.flatMap(
     ([, answer]) =>
-      answer?.errors
+      answer.errors
         ?.trim()
         .split('\n')
         .at(-1)

@@ -6,7 +6,7 @@ import type { SiteNode } from '../../cluster/site.ts';
 import { disarm } from '../../plan/steps/etcd.ts';
 import type { StepId } from '../../plan/plan.ts';
 import { etcdClientPkiOf } from './etcd.ts';
-import { api, healthCheck, type RenewalSite } from '../renew/parts.ts';
+import { api, healthCheck, type RenewalSite } from './restart.ts';
 import { type RollingUpdate, rollingUpdate } from './rolling-update.ts';
 import type { StepDraft } from './step.ts';
 

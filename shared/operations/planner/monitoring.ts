@@ -1,9 +1,10 @@
 import type { Problem } from '../../problems/problem.ts';
 import { problem } from '../../problems/problem.ts';
 import type { MonitorFields } from '../monitor-fields.ts';
-import type { FoundCluster, HostQuery, HostQueryResult } from '../operation.ts';
+import type { FoundCluster } from '../operation.ts';
 import type { Monitoring, Probe } from '../run/availability.ts';
 import { kubectl } from './drain.ts';
+import type { AnswerTo, HostQuery } from '../queries.ts';
 
 const dns = 'kube-system/kube-dns';
 
@@ -18,10 +19,11 @@ export const servicesQuery = ({ first }: Pick<FoundCluster, 'first'>): HostQuery
 
 /** Probes the API through its endpoint, the cluster's DNS, and the Services that the request names. */
 export function monitoringOf(
-  { spec, workers, masters }: FoundCluster,
+  { spec, workers, masters, first }: FoundCluster,
   { services = [] }: MonitorFields,
-  { status, output }: HostQueryResult = { status: 127, output: '' },
+  answerTo: AnswerTo,
 ): { readonly monitoring: Monitoring; readonly refused: readonly Problem[] } {
+  const { status, output } = answerTo(servicesQuery({ first }));
   const listed = output.matchAll(/^(\S+) (\d{1,3}(?:\.\d{1,3}){3}) (\d{1,5})\b/gm);
   const found = new Map([...listed].map(([, name, address = '', port]) => [name, { address, port: Number(port) }]));
   const resolver = found.get(dns);

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { specOf, type FixtureOptions, planFor } from '../../../test/fixtures/site.ts';
 import { layout } from '../../model/layout.ts';
-import { phases, type Plan, type Step } from '../../plan/plan.ts';
+import type { Plan, Step } from '../../plan/plan.ts';
+import { phases } from '../../plan/phases.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { clusterSpec } from '../../spec/cluster-spec.ts';
 

@@ -3,14 +3,15 @@ import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import * as leaving from '../../plan/steps/leaving.ts';
-import type { Phase, Risk, StepId } from '../../plan/plan.ts';
+import type { Risk, StepId } from '../../plan/plan.ts';
+import type { Phase } from '../../plan/phases.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { CleanupStep, FoundCluster } from '../operation.ts';
 import { cordoned, cordonLabels, type Drain, uncordoned, workloadsAvailable, workloadsForgotten } from './drain.ts';
 import { etcdClientPkiOf } from './etcd.ts';
-import { api, healthCheck, type RenewalSite } from '../renew/parts.ts';
+import { api, healthCheck, type RenewalSite } from './restart.ts';
 import type { StepDraft } from './step.ts';
 import { systemPodsReady } from './verify.ts';
 

@@ -4,9 +4,10 @@ import { networkOf } from '../../components/chosen.ts';
 import type { UnreadyPod } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { FoundCluster, HostQuery, HostQueryResult } from '../operation.ts';
+import type { FoundCluster } from '../operation.ts';
 import { kubectl } from './drain.ts';
 import type { StepDraft } from './step.ts';
+import type { AnswerTo, HostQuery } from '../queries.ts';
 
 // What was broken before a run does not stop it, and is named.
 
@@ -20,21 +21,21 @@ export interface UnreadyPods {
 
 /**
  * The pods that are not Ready before a run.
- * @param answer to `unreadyPodsQuery`
  * @param isResumed those of the control plane, kube-proxy and the pod network are waited for then: the run itself may have broken them
  */
 export function unreadyPods(
-  { spec }: Pick<FoundCluster, 'spec'>,
-  answer: HostQueryResult | undefined,
+  { spec, first }: Pick<FoundCluster, 'spec' | 'first'>,
+  answerTo: AnswerTo,
   isResumed: boolean,
 ): UnreadyPods {
+  const answer = answerTo(unreadyPodsQuery(first.name));
   const { namespaces, watching = [] } = networkOf(spec.network.plugin);
   const isNetwork = ({ namespace, owner }: WorkloadPod): boolean =>
     namespaces.includes(namespace) ||
     (namespace === 'kube-system' && ['kube-proxy', 'canal', ...watching].includes(owner?.name ?? ''));
   const isControlPlane = ({ name, node }: WorkloadPod): boolean =>
     [...controlPlanePods, 'etcd'].some((pod) => name === `${pod}-${node}`);
-  const pods = workloadPodsIn(answer?.output ?? '').filter(
+  const pods = workloadPodsIn(answer.output).filter(
     (pod) => !pod.isReady && !(isResumed && (isControlPlane(pod) || isNetwork(pod))),
   );
   const hasUnreadyDns = pods.some(({ namespace, owner }) => namespace === 'kube-system' && owner?.name === 'coredns');
@@ -46,7 +47,7 @@ export function unreadyPods(
     if (proof.name !== 'rolled-out' && (proof.name !== 'system-pods-ready' || proof.of)) return resource;
     const own = pods.filter(({ namespace }) => proof.namespaces.includes(namespace));
     if (proof.name === 'system-pods-ready')
-      return answer?.status === 0 ? { ...resource, proof: { ...proof, except: own.map(patternOf), only: undefined } } : resource;
+      return answer.status === 0 ? { ...resource, proof: { ...proof, except: own.map(patternOf), only: undefined } } : resource;
     if (own.length === 0) return resource;
     const except = own.flatMap((pod) => (pod.owner?.kind === 'DaemonSet' && !isNetwork(pod) ? [pod.owner.name] : []));
     return { ...resource, proof: { ...proof, except } };

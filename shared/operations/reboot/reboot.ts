@@ -9,7 +9,7 @@ import type { FoundCluster, Planner } from '../operation.ts';
 import { idsOf } from '../planner/components.ts';
 import { cordonedNodes, cordonsQuery, drainCosts, drainOf, drainQueries, unfinishedFirst } from '../planner/drain.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
-import { etcdQuorum, healthCheck } from '../renew/parts.ts';
+import { etcdQuorum, healthCheck } from '../planner/restart.ts';
 import {
   apiOutage,
   leaderLast,
@@ -24,6 +24,7 @@ import { unknownNodes } from '../unknown-nodes.ts';
 import type { RebootRequest } from './request.ts';
 import * as kinds from './steps.ts';
 import { monitoringOf, servicesQuery } from '../planner/monitoring.ts';
+import type { HostQuery } from '../queries.ts';
 
 /** What was done to a host for a request: it survives the reboot. */
 const progress = `${layout.state}/reboot`;
@@ -36,26 +37,31 @@ const isChosen = ({ nodes = [] }: RebootRequest, name: string): boolean => nodes
 const chosen = ({ nodes }: FoundCluster, request: RebootRequest): SiteNode[] =>
   nodes.filter(({ name }) => isChosen(request, name));
 
+const requestedQuery = ({ name }: SiteNode, { ordered }: RebootRequest): HostQuery => ({
+  host: name,
+  argv: ['test', '-f', `${progress}/${ordered}`],
+});
+const pendingQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: ['test', '-f', pending] });
+
 /** Reboots nodes one after the other: workers first, so that a bad kernel shows before it reaches a master, and etcd's leader last. */
 export const reboot: Planner<RebootRequest> = {
   awaitsHosts: true,
   mayBecome: () => true,
-  asks: (cluster, request) => [
+  queries: (cluster, request) => [
     servicesQuery(cluster),
     cordonsQuery(cluster.first.name),
     unreadyPodsQuery(cluster.first.name),
-    ...chosen(cluster, request).flatMap(({ name: host }) =>
-      [`${progress}/${request.ordered}`, pending].map((path) => ({ host, argv: ['test', '-f', path] })),
-    ),
+    ...chosen(cluster, request).flatMap((node) => [requestedQuery(node, request), pendingQuery(node)]),
     ...drainQueries(cluster.first.name, chosen(cluster, request)),
   ],
-  plan: (cluster, request, [services, cordons, pods, ...answers]) => {
+  plan: (cluster, request, answerTo) => {
+    const cordons = answerTo(cordonsQuery(cluster.first.name));
     const nodes = chosen(cluster, request);
-    const requested = nodes.filter((_, at) => answers[2 * at]?.status === 0);
-    const done = requested.filter((node) => answers[2 * nodes.indexOf(node) + 1]?.status === 1);
+    const requested = nodes.filter((node) => answerTo(requestedQuery(node, request)).status === 0);
+    const done = requested.filter((node) => answerTo(pendingQuery(node)).status === 1);
     const drain = drainOf(cluster, request);
     const costs = drain
-      ? drainCosts(nodes, answers.slice(2 * nodes.length), { ...request, now: cluster.observed.at })
+      ? drainCosts(cluster.first.name, nodes, answerTo, { ...request, now: cluster.observed.at })
       : { refused: [], warnings: [] };
     const open = [...nodes.filter(({ master }) => !master), ...leaderLast(cluster, nodes)].filter((node) => !done.includes(node));
     const inTurn = [...done, ...unfinishedFirst(open, (node) => node, cordons)];
@@ -72,9 +78,9 @@ export const reboot: Planner<RebootRequest> = {
       ...{ phase: 'maintenance', kind: kinds.clearProgress, node, needs: idsOf(turns.slice(-1)) },
       resources: [{ kind: 'absent', path: progress }],
     }));
-    const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, services);
+    const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, answerTo);
     const isResumed = requested.length > 0;
-    const unready = unreadyPods(cluster, pods, isResumed);
+    const unready = unreadyPods(cluster, answerTo, isResumed);
     return {
       refused: [
         ...unknownNodes(cluster, request.nodes ?? []),

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { limits } from '../../model/limits.ts';
-import { backupName } from '../backup/backup.ts';
+import { backupName } from '../../cluster/backups/backup.ts';
 import { drainFields } from '../drain-fields.ts';
 import { monitorFields } from '../monitor-fields.ts';
 

@@ -13,6 +13,10 @@ export const leaveOperation = clusterOperation(leaveRequest, {
           zh: '失效的节点已移出集群。新主机将在下一次 apply 时加入。',
         }
       : undefined,
+  leaves: (request, { joining }) => {
+    const nodes = request.gone === 'replaced' ? request.nodes.filter((name) => joining.includes(name)) : [];
+    return nodes.length > 0 ? { kind: 'replacement-unfinished', nodes } : undefined;
+  },
   titles: {
     en: { name: 'Removal of nodes', running: 'Removing nodes', success: 'Nodes removed', failed: 'The removal stopped' },
     zh: { name: '移除节点', running: '正在移除节点', success: '节点已移除', failed: '移除已停止' },

@@ -1,28 +1,36 @@
 import { expect, test } from 'vitest';
 import { foundWith } from '../../../test/fixtures/found-cluster.ts';
 import { specOf } from '../../../test/fixtures/site.ts';
-import type { HostQueryResult } from '../operation.ts';
 import { leave } from './leave.ts';
+import type { HostQueryResult } from '../queries.ts';
+import { planWith } from '../queries.fixture.ts';
 
 const empty: HostQueryResult = { status: 0, output: '{"items":[]}' };
-const planWith = (...answers: HostQueryResult[]) =>
-  leave.plan(foundWith(specOf()), { operation: 'leave', nodes: ['w1'] }, answers);
+const plan = (results: Record<string, HostQueryResult> = {}, spec = specOf()) =>
+  planWith(
+    leave,
+    foundWith(spec),
+    { operation: 'leave', nodes: ['w1'] },
+    ({ argv }) => argv.flatMap((word) => results[word] ?? [])[0] ?? empty,
+  );
 
 test('a removal is planned if the cluster says that nothing is lost', () => {
-  expect(planWith(empty, empty, empty).refused).toEqual([]);
+  expect(plan().refused).toEqual([]);
 });
 
 test.each([
-  ['persistentvolumes', [{ status: 1, output: '', errors: 'etcdserver: request timed out' }, empty, empty]],
-  ['poddisruptionbudgets', [empty, { status: 0, output: '{"items":[' }, empty]],
-  ['pods', [empty, empty, { status: 1, output: '' }]],
-])('a removal is refused if the query for %s fails', (kind, answers) => {
-  expect(planWith(...answers)).toMatchObject({ refused: [{ code: 'leave.query-failed', params: { kinds: [kind] } }], steps: [] });
+  ['persistentvolumes', { status: 1, output: '', errors: 'etcdserver: request timed out' }],
+  ['poddisruptionbudgets', { status: 0, output: '{"items":[' }],
+  ['pods', { status: 1, output: '' }],
+])('a removal is refused if the query for %s fails', (kind, result) => {
+  expect(plan({ [kind]: result })).toMatchObject({
+    refused: [{ code: 'leave.query-failed', params: { kinds: [kind] } }],
+    steps: [],
+  });
 });
 
 test('removing the last worker gives a warning', () => {
-  const warned = (workers: number) =>
-    leave.plan(foundWith(specOf({ workers })), { operation: 'leave', nodes: ['w1'] }, [empty, empty, empty]).warnings;
+  const warned = (workers: number) => plan({}, specOf({ workers })).warnings;
   expect(warned(1)).toMatchObject([{ code: 'leave.last-worker' }]);
   expect(warned(2)).toEqual([]);
 });

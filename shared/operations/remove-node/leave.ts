@@ -27,11 +27,11 @@ export const leave: Planner<LeaveRequest> = {
   alsoOn: ({ nodes }) => nodes,
   nodesMayBeGone: true,
   needsEndpointHosts: true,
-  asks: (cluster, request) => [
+  queries: (cluster, request) => [
     ...drainQueries(cluster.first.name, leavingOf(cluster, request)),
     unreadyPodsQuery(cluster.first.name),
   ],
-  plan: (cluster, request, answers) => {
+  plan: (cluster, request, answerTo) => {
     const nodes = leavingOf(cluster, request);
     const masters = nodes.filter(({ master }) => master);
     const staying = stayingSite(withoutEmptied(cluster), ({ name }) => !request.nodes.includes(name));
@@ -40,8 +40,8 @@ export const leave: Planner<LeaveRequest> = {
       : cluster.gone;
     const site = staying && { ...staying, gone };
     const options = { losePods: request.losePods, isOff: isGone(request), seconds: drainSeconds, now: cluster.observed.at };
-    const costs = drainCosts(nodes, answers, options);
-    const unready = unreadyPods(cluster, answers.at(-1), false);
+    const costs = drainCosts(cluster.first.name, nodes, answerTo, options);
+    const unready = unreadyPods(cluster, answerTo, false);
     const refused = [
       ...unfit(cluster, request),
       ...(masters.length > 0 ? lostQuorum(cluster, request) : []),

@@ -3,7 +3,7 @@ import { endpointOf } from '../../components/chosen.ts';
 import { chronyd } from '../../components/preparation/time/definition.ts';
 import type { StepId } from '../../plan/plan.ts';
 import { etcdClientPkiOf } from '../planner/etcd.ts';
-import { api, healthCheck } from '../renew/parts.ts';
+import { api, healthCheck } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';

@@ -4,18 +4,8 @@ import type { SiteNode } from '../../cluster/site.ts';
 import { endpointOf } from '../../components/chosen.ts';
 import { etcdService } from '../planner/etcd.ts';
 import type { StepDraft } from '../planner/step.ts';
-import {
-  apiServerReady,
-  controlPlanePods,
-  etcdPod,
-  etcdQuorum,
-  etcdServesNew,
-  kubeletResources,
-  of,
-  registryResources,
-  type RenewalSite,
-  staticPods,
-} from './parts.ts';
+import { controlPlanePods, kubeletResources, registryResources } from './resources.ts';
+import { apiServerReady, etcdPod, etcdQuorum, etcdServesNew, of, type RenewalSite, staticPods } from '../planner/restart.ts';
 import { filesOf } from '../planner/leaf-files.ts';
 
 /** The longest time in seconds that the kubelet waits before it starts a container again that has failed (its MaxContainerBackOff). */

@@ -6,17 +6,10 @@ import { step, stepId } from '../../plan/step-draft.ts';
 import { filesOf } from '../planner/leaf-files.ts';
 import { rollingUpdate } from '../planner/rolling-update.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
-import {
-  apiServerResources,
-  controlPlaneLeaves,
-  isServing,
-  kubeletStep,
-  of,
-  registryResources,
-  type RenewalSite,
-  withEtcdRestart,
-} from './parts.ts';
+import { apiServerResources, controlPlaneLeaves, kubeletStep, registryResources } from './resources.ts';
+import { isServing, of, type RenewalSite, withEtcdRestart } from '../planner/restart.ts';
 import { allAtOnceStep } from './all-at-once.ts';
+import { renewalStrategies } from '../../cluster/certificates/leaf-groups.ts';
 
 /** What to renew. The certificates are made before the renewal starts. */
 export interface Renewal {
@@ -25,11 +18,6 @@ export interface Renewal {
   readonly nodes: readonly string[];
 }
 
-/**
- * One master after the other, so that the endpoint stays available; or all masters at once, if the cluster accepts no credentials
- * anyway.
- */
-export const renewalStrategies = ['in-turns', 'together'] as const;
 export type RenewalStrategy = (typeof renewalStrategies)[number];
 
 /**

@@ -9,7 +9,7 @@ import { fieldManager } from '../../plan/resources/manifest.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { kubeadmInit } from '../../templates/kubeadm.ts';
 import { network } from '../planner/components.ts';
-import { api, healthCheck } from '../renew/parts.ts';
+import { api, healthCheck } from '../planner/restart.ts';
 import { workDirectory } from './sources.ts';
 
 /** At the first master's own API server: the endpoint may be among the things that are repaired. */

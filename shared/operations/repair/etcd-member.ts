@@ -10,7 +10,7 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import type { EtcdDamage } from '../../health/problems/cluster.ts';
 import { memberName } from '../../templates/etcd.ts';
 import { etcdClientPkiOf, etcdLearnerServes, etcdService } from '../planner/etcd.ts';
-import { healthCheck, staticPods } from '../renew/parts.ts';
+import { healthCheck, staticPods } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { keptData } from '../restore/new-member.ts';
 import { apiServerEnded, type Patient, reconnected, type Repairing, restarted } from './node.ts';

@@ -12,7 +12,7 @@ import { hostLines } from '../../templates/hosts.ts';
 import { etcdService } from '../planner/etcd.ts';
 import { kubeletServing } from '../planner/kubelet.ts';
 import { kubeletSeconds } from '../planner/reconfigure/written-by-kubeadm.ts';
-import { staticPods } from '../renew/parts.ts';
+import { staticPods } from '../planner/restart.ts';
 import { type Source, workDirectory } from './sources.ts';
 
 /** What the parts of a repair share. */

@@ -7,7 +7,7 @@ import { etcdSettingsPath, etcdUser } from '../../health/tracked.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { idsOf } from '../planner/components.ts';
 import { images } from '../planner/images.ts';
-import { healthCheck } from '../renew/parts.ts';
+import { healthCheck } from '../planner/restart.ts';
 import { apiOutage, leaderLast, rollingUpdate } from '../planner/rolling-update.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { keptData } from '../restore/new-member.ts';
@@ -17,6 +17,7 @@ import { memberHeldBack, rebuiltMember } from './etcd-member.ts';
 import { costOf, fixedOn, memberStarted, type Patient, reconnected, type Repairing } from './node.ts';
 import { sourceFor, workDirectory } from './sources.ts';
 import * as kinds from './steps.ts';
+import { clusterHealthy } from '../../plan/steps/health-checks.ts';
 
 export interface RepairOptions extends Pick<RepairRequest, 'nodes' | 'discardEdits'>, Pick<Repairing, 'ordered'> {
   /** Whether the site's bundle has the running version of Kubernetes. */
@@ -248,7 +249,7 @@ export const healthGate = (
   seconds: number,
 ): StepDraft => ({
   phase: 'verify',
-  kind: kinds.clusterHealthy,
+  kind: clusterHealthy,
   node: first,
   needs: idsOf(after),
   risk: 'read-only',

@@ -49,8 +49,3 @@ export const clearRepair: StepKind = {
   title: 'repair-clear',
   words: { en: "remove the repair's work files", zh: '清理修复的工作文件' },
 };
-
-export const clusterHealthy: StepKind = {
-  title: 'cluster-healthy',
-  words: { en: 'test: the cluster is healthy', zh: '验证：集群健康' },
-};

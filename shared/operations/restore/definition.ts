@@ -1,5 +1,5 @@
 import { problem } from '../../problems/problem.ts';
-import { timeOf } from '../backup/backup.ts';
+import { timeOf } from '../../cluster/backups/backup.ts';
 import { clusterOperation } from '../operation.ts';
 import { restoreRequest } from './request.ts';
 

@@ -9,9 +9,10 @@ import { encryptionOf, encrypts } from '../planner/hardening.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { etcdctl } from '../../cluster/health/etcd.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
-import { type Backup, isScheduled, kubernetesOf } from '../backup/backup.ts';
-import type { HostQueryResult, FoundCluster, Intent } from '../operation.ts';
+import { type Backup, isScheduled, kubernetesOf } from '../../cluster/backups/backup.ts';
+import type { FoundCluster, Intent } from '../operation.ts';
 import { stoppedManifestOf } from './steps.ts';
+import type { AnswerTo, HostQueryResult } from '../queries.ts';
 
 // What a restore must not do: split the cluster, or bring back data that its API servers or its etcd cannot read.
 
@@ -75,17 +76,15 @@ export function unreadableSecrets({ record, secretsKey }: FoundCluster, from: Ba
 /** Prints the images of a master's control plane, also while an unfinished restore has it stopped. */
 export const versionsQuery: readonly string[] = [...controlPlaneQuery, ...controlPlanePods.map(stoppedManifestOf)];
 
-/**
- * Compares the versions of a backup with those that run: a restore replaces data, and no program.
- * @param answers to `versionsQuery`
- */
+/** Compares the versions of a backup with those that run: a restore replaces data, and no program. */
 export function otherVersions(
-  { record, backups, observed }: FoundCluster,
+  { record, backups, observed, masters }: FoundCluster,
   from: Backup,
-  answers: readonly HostQueryResult[],
+  answerTo: AnswerTo,
 ): Pick<Intent, 'refused' | 'warnings'> {
   const recorded = record.spec.kubernetes.version;
-  const runs = controlPlaneVersionsIn(answers.map(({ output }) => output).join('\n')).at(-1) ?? recorded;
+  const images = masters.map(({ name: host }) => answerTo({ host, argv: versionsQuery }).output);
+  const runs = controlPlaneVersionsIn(images.join('\n')).at(-1) ?? recorded;
   const backup = kubernetesOf(from, backups);
   const isInUpgrade = runs !== recorded;
   if (minorOf(backup) > minorOf(runs))

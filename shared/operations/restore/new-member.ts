@@ -1,8 +1,7 @@
-import { layout } from '../../model/layout.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { type Backup, secondsFor, timeOf } from '../backup/backup.ts';
+import { type Backup, secondsFor, timeOf, etcdutl } from '../../cluster/backups/backup.ts';
 
 // Facts: https://etcd.io/docs/v3.6/op-guide/recovery/
 
@@ -24,9 +23,6 @@ export interface Restored {
   /** The revision that all restored members start with. */
   readonly revision: bigint;
 }
-
-/** The program that creates a member's data from a snapshot. */
-export const etcdutl = `${layout.bin}/etcdutl`;
 
 const restoreOf = (ordered: string): string => `barque-restore-${ordered}`;
 

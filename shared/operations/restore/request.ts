@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { backupName } from '../backup/backup.ts';
+import { backupName } from '../../cluster/backups/backup.ts';
 
 /** Replaces the data of the cluster with that of a backup. */
 export const restoreRequest = z.object({

@@ -7,9 +7,11 @@ import { problem } from '../../problems/problem.ts';
 import { planOf } from '../planner/plan.ts';
 import { nameOf } from '../../plan/resources/name.ts';
 import { siteOf } from '../../cluster/site.ts';
-import { type Backup, timeOf } from '../backup/backup.ts';
-import type { HostQueryResult, FoundCluster, Intent } from '../operation.ts';
+import { type Backup, timeOf } from '../../cluster/backups/backup.ts';
+import type { FoundCluster, Intent } from '../operation.ts';
 import { restore } from './restore.ts';
+import { planWith, type Respond } from '../queries.fixture.ts';
+import { versionsQuery } from './guards.ts';
 
 const name = '20260131-093005';
 const request = { operation: 'restore', backup: name, ordered: '20260131-103005', cluster: 'demo' } as const;
@@ -35,13 +37,18 @@ function clusterOf(options: FixtureOptions = {}, { hosts = {}, facts = {}, backu
 
 const addresses = ['10.0.0.11', '10.0.0.12', '10.0.0.13'];
 /** The answers of the masters: with which members they were restored, and that they have etcdutl. */
-const answered = (...members: readonly (readonly string[] | undefined)[]): HostQueryResult[] =>
-  members.flatMap((all) => [
-    { status: 0, output: ['snap', 'wal', ...(all ? [`barque-restore-20260131-103005@${all.join(',')}`] : []), ''].join('\n') },
-    { status: 0, output: '' },
-  ]);
-const answers = (...restored: readonly boolean[]): HostQueryResult[] =>
-  answered(...restored.map((is) => (is ? addresses : undefined)));
+const answered =
+  (...members: readonly (readonly string[] | undefined)[]): Respond =>
+  ({ host, argv }) => {
+    if (argv[0] === 'test') return { status: 0, output: '' };
+    if (argv[0] !== 'ls') return undefined;
+    const all = members[Number(host.slice(1)) - 1];
+    return {
+      status: 0,
+      output: ['snap', 'wal', ...(all ? [`barque-restore-20260131-103005@${all.join(',')}`] : []), ''].join('\n'),
+    };
+  };
+const answers = (...restored: readonly boolean[]): Respond => answered(...restored.map((is) => (is ? addresses : undefined)));
 const none = answers(false, false, false);
 const codes = ({ refused }: Intent): string[] => refused.map(({ code, host = '' }) => `${host} ${code}`.trim());
 const idsOf = (cluster: FoundCluster, { steps }: Intent): string[] => planOf(cluster, steps).steps.map(({ id }) => id);
@@ -49,7 +56,7 @@ const idsOf = (cluster: FoundCluster, { steps }: Intent): string[] => planOf(clu
 describe('the plan of a restore', () => {
   test.each(['external', 'stacked'] as const)('has these steps (%s etcd)', async (topology) => {
     const cluster = clusterOf({ topology });
-    const { steps } = planOf(cluster, restore.plan(cluster, request, none).steps);
+    const { steps } = planOf(cluster, planWith(restore, cluster, request, none).steps);
     const text = steps
       .map(({ id, needs, resources }) =>
         [`${id} after ${needs.join(', ') || 'nothing'}`, ...resources.map((resource) => `  ${nameOf(resource)}`)].join('\n'),
@@ -63,15 +70,14 @@ describe('the plan of a restore', () => {
     const { endpoint } = cluster.spec;
     if (endpoint.kind !== 'keepalived') throw new Error('the sample has a VIP');
     const balanced = { ...cluster, spec: { ...cluster.spec, endpoint: { ...endpoint, balancer: 'haproxy' as const } } };
-    const { steps } = planOf(balanced, restore.plan(balanced, request, none).steps);
+    const { steps } = planOf(balanced, planWith(restore, balanced, request, none).steps);
     const starting = steps.find(({ id }) => id === 'start-control-plane/m1')?.resources.map(nameOf) ?? [];
     expect(starting[0]).toBe('file /etc/barque/keepalived/haproxy.cfg');
   });
 
   test('gives all members the same data in a new etcd cluster', () => {
     const cluster = clusterOf();
-    const commands = restore
-      .plan(cluster, request, none)
+    const commands = planWith(restore, cluster, request, none)
       .steps.filter(({ kind }) => kind.title === 'restore-etcd')
       .flatMap(({ resources }) => resources.flatMap((resource) => (resource.kind === 'command' ? [resource.argv] : [])));
     const shared = /^--(initial-cluster|initial-cluster-token|bump-revision)=/;
@@ -89,26 +95,26 @@ describe('the plan of a restore', () => {
 
   test('continues with the masters that are not restored, and stops nothing if all are', () => {
     const cluster = clusterOf();
-    const some = idsOf(cluster, restore.plan(cluster, request, answers(true, false, true)));
+    const some = idsOf(cluster, planWith(restore, cluster, request, answers(true, false, true)));
     expect(some.filter((id) => id.startsWith('restore-etcd/'))).toEqual(['restore-etcd/m2']);
     expect(some.filter((id) => id.startsWith('stop-control-plane/'))).toHaveLength(3);
-    const all = idsOf(cluster, restore.plan(cluster, request, answers(true, true, true)));
+    const all = idsOf(cluster, planWith(restore, cluster, request, answers(true, true, true)));
     expect(all.filter((id) => /^(bring|stop|restore)-/.test(id))).toEqual([]);
     expect(all).toEqual(expect.arrayContaining(['start-etcd/m1', 'start-control-plane/m3', 'restart-kubelet/w1']));
   });
 
   test('continues without a master that has no files of the cluster, and reports it', () => {
     const ready = clusterOf({}, { hosts: { m3: bare } });
-    expect(codes(restore.plan(ready, request, answers(false, false)))).toEqual(['m3 restore.still-running']);
+    expect(codes(planWith(restore, ready, request, answers(false, false)))).toEqual(['m3 restore.still-running']);
     const cluster = clusterOf({}, { hosts: { m1: { api: undefined }, m2: { api: undefined }, m3: bare } });
-    const intent = restore.plan(cluster, request, answers(false, false));
+    const intent = planWith(restore, cluster, request, answers(false, false));
     expect(idsOf(cluster, intent).filter((id) => id.startsWith('restore-etcd/'))).toEqual(['restore-etcd/m1', 'restore-etcd/m2']);
     expect(intent.warnings.map(({ code, host }) => [code, host])).toContainEqual(['restore.left-out', 'm3']);
   });
 
   test('of a backup from before the cluster was created anew makes the nodes forget the addresses of their pods', () => {
     const cluster = clusterOf({}, { backup: { kubeSystem: 'uid-2' } });
-    const intent = restore.plan(cluster, request, none);
+    const intent = planWith(restore, cluster, request, none);
     expect(intent.warnings.map(({ code }) => code)).toEqual(['restore.cluster-anew', 'restore.goes-back']);
     const { steps } = planOf(cluster, intent.steps);
     expect(steps.filter(({ id }) => id.startsWith('forget-pod-range/')).map(({ host }) => host)).toEqual([
@@ -118,7 +124,9 @@ describe('the plan of a restore', () => {
       'w1',
     ]);
     expect(steps.find(({ id }) => id === 'restore-etcd/m1')?.needs).toContain('forget-pod-range/w1');
-    expect(idsOf(cluster, restore.plan(cluster, request, answers(true, true, true))).join()).not.toContain('forget-pod-range');
+    expect(idsOf(cluster, planWith(restore, cluster, request, answers(true, true, true))).join()).not.toContain(
+      'forget-pod-range',
+    );
   });
 
   test('registers nodes again that joined since, and removes those that the cluster no longer has', () => {
@@ -131,7 +139,7 @@ describe('the plan of a restore', () => {
       nodes: record.nodes.map((node) => (node.name === 'w1' ? { ...node, hostname: 'old-w1' } : node)),
     };
     const changed = { ...cluster, record: now, backups: cluster.backups.map((kept) => ({ ...kept, record: former })) };
-    const intent = restore.plan(changed, request, none);
+    const intent = planWith(restore, changed, request, none);
     const { steps } = planOf(changed, intent.steps);
     const ids = steps.map(({ id }) => id);
     expect(ids.filter((id) => /^(forget-pod-range|register-again)\//.test(id)).sort()).toEqual([
@@ -158,12 +166,14 @@ describe('the plan of a restore', () => {
     const cluster = clusterOf({}, { hosts: { m3: { etcd: undefined } } });
     const [m1, m2] = addresses;
     const two = [m1 ?? '', m2 ?? ''];
-    expect(codes(restore.plan(clusterOf(), request, answered(two, undefined, undefined)))).toEqual(['m3 restore.still-running']);
-    const later = restore.plan(cluster, request, answered(two, undefined, undefined));
+    expect(codes(planWith(restore, clusterOf(), request, answered(two, undefined, undefined)))).toEqual([
+      'm3 restore.still-running',
+    ]);
+    const later = planWith(restore, cluster, request, answered(two, undefined, undefined));
     expect(idsOf(cluster, later).filter((id) => id.startsWith('restore-etcd/'))).toEqual(['restore-etcd/m2']);
     expect(later.warnings.map(({ code, host }) => [code, host])).toContainEqual(['restore.left-out', 'm3']);
     const without = clusterOf({}, { hosts: { m3: bare } });
-    expect(restore.plan(without, request, answered(addresses, undefined)).refused).toEqual([
+    expect(planWith(restore, without, request, answered(addresses, undefined)).refused).toEqual([
       problem('restore.member-missing', { addresses: ['10.0.0.13'] }),
     ]);
   });
@@ -172,7 +182,7 @@ describe('the plan of a restore', () => {
     const { spec } = clusterOf();
     const strict = { ...spec, hardening: 'strict' } as const;
     for (const record of [recordFor(strict), { ...recordFor(spec), attempted: [strict] }])
-      expect(restore.plan(clusterOf({}, { backup: { record } }), request, none).refused).toEqual([
+      expect(planWith(restore, clusterOf({}, { backup: { record } }), request, none).refused).toEqual([
         problem('restore.encrypted', {}),
       ]);
   });
@@ -181,20 +191,20 @@ describe('the plan of a restore', () => {
     const { spec } = clusterOf();
     const withNetwork = (network: Partial<typeof spec.network>) =>
       clusterOf({}, { backup: { record: recordFor({ ...spec, network: { ...spec.network, ...network } }) } });
-    const other = restore.plan(withNetwork({ podSubnet: '10.200.0.0/16' }), request, none);
+    const other = planWith(restore, withNetwork({ podSubnet: '10.200.0.0/16' }), request, none);
     expect(other.refused).toEqual([problem('restore.other-settings', { paths: ['network.podSubnet'] })]);
     const changed = withNetwork({ nodePorts: '20000-22767' });
-    const { refused, begun } = restore.plan(changed, request, none);
+    const { refused, begun } = planWith(restore, changed, request, none);
     expect(refused).toEqual([]);
     const noted = begun?.(changed.record);
     expect(noted?.attempted).toHaveLength(1);
     expect(noted && begun?.(noted).attempted).toHaveLength(1);
-    expect(restore.plan(clusterOf(), request, none).begun?.(changed.record).attempted).toBeUndefined();
+    expect(planWith(restore, clusterOf(), request, none).begun?.(changed.record).attempted).toBeUndefined();
   });
 
   test("is refused for a backup of another cluster, without the cluster's name, and without a backup, free space or a master", () => {
     const refusedWith = (change: Change, of: Partial<Record<keyof typeof request, string>> = {}, given = none) =>
-      codes(restore.plan(clusterOf({}, change), { ...request, ...of, operation: 'restore' }, given));
+      codes(planWith(restore, clusterOf({}, change), { ...request, ...of, operation: 'restore' }, given));
     expect(refusedWith({})).toEqual([]);
     expect(refusedWith({ backup: { cluster: '0'.repeat(32) } })).toEqual(['restore.other-cluster']);
     expect(refusedWith({}, { cluster: 'dmeo' })).toEqual(['restore.not-named']);
@@ -202,7 +212,8 @@ describe('the plan of a restore', () => {
     const full = { mounts: [{ path: '/', type: 'ext4', sizeBytes: 1e11, freeBytes: 1e8 }] };
     expect(refusedWith({ facts: { m2: full } })).toEqual(['m2 backup.no-room']);
     expect(refusedWith({ hosts: { m1: bare, m2: bare, m3: bare } })).toEqual(['restore.no-master']);
-    const without = [...none.slice(0, 5), { status: 1, output: '' }];
+    const without: Respond = (query) =>
+      query.host === 'm3' && query.argv[0] === 'test' ? { status: 1, output: '' } : none(query);
     expect(refusedWith({}, {}, without)).toEqual(['m3 restore.no-etcdutl']);
   });
 });
@@ -213,7 +224,9 @@ describe('the versions of a backup', () => {
   const of = (...kubernetes: string[]): Partial<Backup> => ({ schema: 'barque-backup/v3', kubernetes });
   const found = (cluster: FoundCluster, runs: string): string[] => {
     const images = { status: 0, output: `    image: registry.k8s.io/kube-apiserver:v${runs}\n` };
-    const { refused, warnings } = restore.plan(cluster, request, [...none, images, images, images]);
+    const { refused, warnings } = planWith(restore, cluster, request, (query) =>
+      query.argv === versionsQuery ? images : none(query),
+    );
     return [...refused, ...warnings].map(({ code }) => code).filter((code) => code !== 'restore.goes-back');
   };
 
@@ -232,7 +245,7 @@ describe('the versions of a backup', () => {
     const spec = specOf();
     const record = recordFor({ ...spec, kubernetes: { ...spec.kubernetes, version: minor(0) } });
     const cluster = clusterOf({}, { backup: { record } });
-    const { refused, begun } = restore.plan(cluster, request, none);
+    const { refused, begun } = planWith(restore, cluster, request, none);
     expect([refused, begun?.(cluster.record).attempted]).toEqual([[], undefined]);
   });
 

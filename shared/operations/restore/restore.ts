@@ -6,32 +6,35 @@ import { mountOf } from '../../cluster/facts/mount-of.ts';
 import { layout } from '../../model/layout.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { type Backup, timeOf } from '../backup/backup.ts';
+import { type Backup, timeOf, etcdutl } from '../../cluster/backups/backup.ts';
 import { withoutEmptied } from '../emptied.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import { unreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
 import type { RestoreRequest } from './request.ts';
-import { dataQuery, etcdutl, keptData, restoredWith, revisionAfter } from './new-member.ts';
+import { dataQuery, keptData, restoredWith, revisionAfter } from './new-member.ts';
 import { type Restoring, restoreSteps } from './steps.ts';
 import { memberQuery, otherVersions, stillRunning, unreadableSecrets, versionsQuery } from './guards.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
+
+const etcdutlQuery = ['test', '-f', etcdutl];
 
 /**
  * All members of etcd begin anew with the data of one snapshot, as a cluster of their own that no old member can join. The old data is
  * kept beside the new. Pure, and made of what the masters have: a restore that was cut off anywhere goes on with those that are not restored.
  */
 export const restore: Planner<RestoreRequest> = {
-  asks: (found) => {
+  queries: (found) => {
     const cluster = withoutEmptied(found);
     return [
-      ...cluster.masters.flatMap((node) => [dataQuery(node), ['test', '-f', etcdutl]].map((argv) => ({ host: node.name, argv }))),
+      ...cluster.masters.flatMap((node) =>
+        [dataQuery(node), etcdutlQuery, versionsQuery].map((argv) => ({ host: node.name, argv })),
+      ),
       ...absentMasters(cluster).map((node) => ({ host: cluster.first.name, argv: memberQuery(cluster.spec, node) })),
-      ...cluster.masters.map(({ name: host }) => ({ host, argv: versionsQuery })),
       unreadyPodsQuery(cluster.first.name),
     ];
   },
-  plan: (found, { backup, ordered, cluster: typed }, answers) => {
+  plan: (found, { backup, ordered, cluster: typed }, answerTo) => {
     const cluster = withoutEmptied(found);
     const { backups, spec, nodes, record } = cluster;
     const from = backups.find(({ name }) => name === backup);
@@ -42,10 +45,10 @@ export const restore: Planner<RestoreRequest> = {
         refused: [problem('restore.unknown-backup', { name: backup, known: backups.map(({ name }) => name) })],
       };
     if (typed !== spec.name) return { ...nothing, refused: [problem('restore.not-named', { typed, name: spec.name })] };
-    const reached = cluster.masters.map((node, at) => ({
+    const reached = cluster.masters.map((node) => ({
       node,
-      members: restoredWith(answers[2 * at]?.output ?? '', ordered),
-      hasProgram: answers[2 * at + 1]?.status === 0,
+      members: restoredWith(answerTo({ host: node.name, argv: dataQuery(node) }).output, ordered),
+      hasProgram: answerTo({ host: node.name, argv: etcdutlQuery }).status === 0,
     }));
     const begunWith = reached.find(({ members }) => members !== undefined)?.members;
     const taking = reached.filter(({ node }) => begunWith?.includes(node.nodeAddress) !== false);
@@ -56,16 +59,10 @@ export const restore: Planner<RestoreRequest> = {
       .filter(({ name, master }) => master && !masters.some((node) => node.name === name))
       .map(({ name }) => name);
     const members = new Map(
-      absentMasters(cluster).flatMap(({ name }, at) =>
-        answers
-          .slice(2 * reached.length + at)
-          .slice(0, 1)
-          .map((answer) => [name, answer] as const),
-      ),
+      absentMasters(cluster).map((node) => [node.name, answerTo({ host: cluster.first.name, argv: memberQuery(spec, node) })]),
     );
-    const later = answers.slice(2 * reached.length + absentMasters(cluster).length);
-    const versions = otherVersions(cluster, from, later.slice(0, reached.length));
-    const unready = unreadyPods(cluster, later[reached.length], true);
+    const versions = otherVersions(cluster, from, answerTo);
+    const unready = unreadyPods(cluster, answerTo, true);
     const refused = [
       // one that has begun must come to its end
       ...(record.restore?.ordered === ordered ? [] : versions.refused),

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { phases } from '../../plan/plan.ts';
+import { phases } from '../../plan/phases.ts';
 import { problem } from '../../problems/problem-schema.ts';
 import type { RunEvent } from './event.ts';
 import type { Skip } from './skipping.ts';

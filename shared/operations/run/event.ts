@@ -1,5 +1,6 @@
 import type { Problem } from '../../problems/problem.ts';
-import type { Phase, StepId } from '../../plan/plan.ts';
+import type { StepId } from '../../plan/plan.ts';
+import type { Phase } from '../../plan/phases.ts';
 import type { Availability } from './availability.ts';
 import type { FaultName } from '../../plan/resources/fault.ts';
 import type { FaultResult } from './fault-result.ts';
@@ -31,7 +32,7 @@ export type RunEventBody =
   | { readonly type: 'step-output'; readonly step: StepId; readonly line: string }
   /** What a running step waits for, in the words of a health check (`nodes-ready: w1`). */
   | { readonly type: 'step-waiting'; readonly step: StepId; readonly what: string }
-  /** A drill has injected a fault, which heals by itself. */
+  /** A fault was injected; it heals by itself. */
   | { readonly type: 'fault-injected'; readonly step: StepId; readonly fault: FaultName; readonly host: string }
   | { readonly type: 'fault-measured'; readonly step: StepId; readonly result: FaultResult }
   /** The step is left out: who decided that, and when (ms since the epoch). */

@@ -16,7 +16,7 @@ export interface ProbeResult extends Availability {
   readonly errors: readonly Outage[];
 }
 
-/** What was measured during one fault of a drill. Times are in ms since the epoch. */
+/** What was measured during one injected fault. Times are in ms since the epoch. */
 export interface FaultResult {
   readonly fault: FaultName;
   readonly host: string;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import type { z } from 'zod';
-import { phases } from '../../plan/plan.ts';
+import { phases } from '../../plan/phases.ts';
 import { problem } from '../../problems/problem.ts';
 import type { Outcome, RunEvent, StepSummary } from './event.ts';
 import { runEvent } from './event-schema.ts';

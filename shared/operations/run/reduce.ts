@@ -1,4 +1,5 @@
-import { phases, type StepId } from '../../plan/plan.ts';
+import type { StepId } from '../../plan/plan.ts';
+import { phases } from '../../plan/phases.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { RunEvent, StepSummary } from './event.ts';
 import { type Cell, type Counts, initialRunState, noCounts, type RunState, type StepState, type StepStatus } from './state.ts';

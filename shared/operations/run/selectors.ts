@@ -1,4 +1,4 @@
-import type { Phase } from '../../plan/plan.ts';
+import type { Phase } from '../../plan/phases.ts';
 import type { Problem } from '../../problems/problem.ts';
 import { type Cell, type Counts, type RunState, type StepState, type StepStatus } from './state.ts';
 

@@ -1,4 +1,5 @@
-import type { Phase, StepId } from '../../plan/plan.ts';
+import type { StepId } from '../../plan/plan.ts';
+import type { Phase } from '../../plan/phases.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { Outcome, RunOutcome, StepSummary } from './event.ts';
 import { Vector } from './vector.ts';
@@ -78,7 +79,7 @@ export interface RunState {
   /** First the problems of steps, in the order in which they occurred, then those of the run itself. */
   readonly problems: readonly Problem[];
   readonly availability?: readonly Availability[];
-  /** Of a drill: what was measured so far. */
+  /** The injected faults that were measured so far. */
   readonly faults?: readonly FaultResult[];
 }
 

@@ -8,6 +8,7 @@ export const shutDownOperation = clusterOperation(shutDownRequest, {
   allowedIn: ['standing', 'degraded', 'locked-out', 'silent'],
   button: { request: { operation: 'shut-down' }, shownIn: ['standing', 'degraded', 'locked-out'] },
   steps: Object.values(steps),
+  shutsDown: true,
   titles: {
     en: { name: 'Shutdown', running: 'Shutting down', success: 'Cluster shut down', failed: 'The shutdown stopped' },
     zh: { name: '停机', running: '正在停机', success: '集群已停机', failed: '停机未完成' },

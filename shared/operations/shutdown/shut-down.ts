@@ -2,7 +2,7 @@ import { networkOf } from '../../components/chosen.ts';
 import { isServing } from '../../cluster/state.ts';
 import { layout } from '../../model/layout.ts';
 import { etcdClientPkiOf } from '../planner/etcd.ts';
-import { healthCheck } from '../renew/parts.ts';
+import { healthCheck } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { problem } from '../../problems/problem.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';

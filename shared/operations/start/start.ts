@@ -1,7 +1,7 @@
 import { layout } from '../../model/layout.ts';
 import { etcdService } from '../planner/etcd.ts';
 import { kubeletServing } from '../planner/kubelet.ts';
-import { api, healthCheck } from '../renew/parts.ts';
+import { api, healthCheck } from '../planner/restart.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { problem } from '../../problems/problem.ts';

@@ -11,16 +11,15 @@ import { stepId } from '../../plan/step-draft.ts';
 import { rolledOut } from '../../plan/steps/health-checks.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { kubeProxyResources } from '../../templates/kube-proxy-patch.ts';
-import type { HostQuery } from '../operation.ts';
 import { addOnSteps, changedEndpoint, network } from '../planner/components.ts';
 import { addOnsOf } from '../../templates/add-ons.ts';
 import { kubectl } from '../planner/drain.ts';
 import { rollOutSeconds } from '../planner/reconfigure/reconfigure.ts';
-import { healthCheck } from '../renew/parts.ts';
+import { healthCheck } from '../planner/restart.ts';
 import type { Stage } from '../planner/sequence.ts';
 import { systemWorkloads } from '../planner/verify.ts';
-import type { AnswerTo } from './installed.ts';
 import * as kinds from './steps.ts';
+import type { AnswerTo, HostQuery } from '../queries.ts';
 
 /** The two add-ons of kubeadm. Each has a container of its name. */
 const systemPods = {
@@ -61,7 +60,7 @@ interface ImageChange {
 /** One that the site has deleted, or has given a newer image or one of its own, is left alone. */
 function imageChange({ spec, bundle, first }: Site, name: SystemPod, answerTo: AnswerTo): ImageChange {
   const { object, repository } = systemPods[name];
-  const { status, output } = answerTo(first.name, objectQuery(name));
+  const { status, output } = answerTo({ host: first.name, argv: objectQuery(name) });
   if (!addOnsOf(spec).includes(object) || (status === 0 && output.trim() === '')) return {};
   const { name: image } = imageOf(bundle, archOf(first), repository);
   const containers = workload.safeParse(jsonIn(output)).data?.spec.template.spec.containers ?? [];

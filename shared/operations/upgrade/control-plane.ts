@@ -15,7 +15,7 @@ import { controlPlaneDocuments } from '../../templates/kubeadm.ts';
 import type { CleanupStep } from '../operation.ts';
 import { hardeningFiles } from '../planner/hardening.ts';
 import { documents, kubeletSeconds, patches, unitOf } from '../planner/reconfigure/written-by-kubeadm.ts';
-import { api, healthCheck, staticPods } from '../renew/parts.ts';
+import { api, healthCheck, staticPods } from '../planner/restart.ts';
 import { nodePodsReady, rollingUpdate } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
 import { type Installed, previousOf } from './installed.ts';

@@ -11,6 +11,11 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
   supersedesEarlierRuns: true,
   stopsAtWindowEnd: true,
   restarts: 'kubelets',
+  installsBundle: true,
+  usesDraftMerge: true,
+  // one that was refused has changed nothing
+  leaves: ({ bundle, services = [] }, { hasChangedHosts }) =>
+    hasChangedHosts ? { kind: 'upgrade-paused', bundle, services } : undefined,
   titles: {
     en: { name: 'Upgrade', running: 'Upgrading the cluster', success: 'Cluster upgraded', failed: 'The upgrade stopped' },
     zh: { name: '升级', running: '正在升级集群', success: '集群已升级', failed: '升级已停止' },

@@ -12,7 +12,7 @@ import { withClusterSettings } from '../../templates/kubeadm.ts';
 import { etcdService, etcdSettings } from '../planner/etcd.ts';
 import { stackedEtcdDocuments } from '../planner/reconfigure/etcd.ts';
 import { kubeletSeconds, unitOf, writtenByKubeadm } from '../planner/reconfigure/written-by-kubeadm.ts';
-import { etcdQuorum, healthCheck, staticPods } from '../renew/parts.ts';
+import { etcdQuorum, healthCheck, staticPods } from '../planner/restart.ts';
 import { rollingUpdate } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
 import { kubeadmPath, manifestReplaced, manifestRestored, withVersion } from './control-plane.ts';

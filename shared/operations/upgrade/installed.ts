@@ -4,8 +4,9 @@ import type { SiteNode } from '../../cluster/site.ts';
 import { baselineIn } from '../../health/baseline.ts';
 import { manifestPath } from '../../health/tracked.ts';
 import { layout } from '../../model/layout.ts';
-import type { FoundCluster, HostQuery, HostQueryResult } from '../operation.ts';
+import type { FoundCluster } from '../operation.ts';
 import { unitOf } from '../planner/reconfigure/written-by-kubeadm.ts';
+import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
 
 /** On every node while an upgrade is under way. A master has its previous manifests in it during its turn. */
 export const workDirectory = `${layout.state}/upgrade`;
@@ -61,15 +62,13 @@ export const installedQueries = (cluster: FoundCluster): HostQuery[] =>
     ].map((argv) => ({ host, argv })),
   );
 
-export type AnswerTo = (host: string, argv: readonly string[]) => HostQueryResult;
-
 export function installedOn(node: SiteNode, cluster: FoundCluster, answerTo: AnswerTo): Installed {
   const {
     observed: { hosts },
     record,
   } = cluster;
   const reported = reportedEtcd(cluster, node.name);
-  const answer = (argv: readonly string[]): HostQueryResult => answerTo(node.name, argv);
+  const answer = (argv: readonly string[]): HostQueryResult => answerTo({ host: node.name, argv });
   const kubeNode = hosts
     .flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []))
     .find(({ name }) => name === node.hostname);

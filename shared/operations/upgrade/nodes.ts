@@ -16,7 +16,7 @@ import type { Drain } from '../planner/drain.ts';
 import { kubeletFiles, kubeletServing } from '../planner/kubelet.ts';
 import { kubernetes, runtime } from '../planner/packages.ts';
 import { kubeletConfigWritten } from '../planner/reconfigure/kubelets.ts';
-import { healthCheck } from '../renew/parts.ts';
+import { healthCheck } from '../planner/restart.ts';
 import { nodePodsReady, type NodeTurn, rollingUpdate, uncordonAfterFailedDrain } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
 import { type Installed, runningPrograms, workDirectory } from './installed.ts';

@@ -10,14 +10,15 @@ import { imagesOf, podImages } from '../../needs/images.ts';
 import { componentsOf, unmetByHost, unmetByVersion } from '../../needs/requirements.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { refusesCgroup } from '../../spec/system-verification.ts';
-import type { FoundCluster, HostQuery, Intent } from '../operation.ts';
+import type { FoundCluster, Intent } from '../operation.ts';
 import { kubectl, kubeNodesOf } from '../planner/drain.ts';
-import { api } from '../renew/parts.ts';
+import { api } from '../planner/restart.ts';
 import { withVersion } from './control-plane.ts';
-import type { AnswerTo, Installed } from './installed.ts';
+import type { Installed } from './installed.ts';
 import type { Path } from './path.ts';
 import { removedApisIn } from './removed-apis.ts';
 import { removedSettings } from './removed-settings.ts';
+import type { AnswerTo, HostQuery } from '../queries.ts';
 
 type Findings = Pick<Intent, 'refused' | 'warnings'>;
 
@@ -142,7 +143,7 @@ export const editedManifests = (installed: readonly Installed[]): Problem[] =>
 /** The APIs that clients have used and that the target does not serve. */
 export function removedApis(cluster: FoundCluster, version: string, answerTo: AnswerTo): Problem[] {
   return cluster.masters.flatMap((master) => {
-    const { status, output } = answerTo(master.name, metricsQuery(api(cluster, master)));
+    const { status, output } = answerTo({ host: master.name, argv: metricsQuery(api(cluster, master)) });
     const started = Number(new RegExp(`^${startMetric} (\\S+)$`, 'm').exec(output)?.[1]);
     if (status !== 0 || !Number.isFinite(started)) return [problem('upgrade.apis-unknown', {}, { host: master.name })];
     const apis = removedApisIn(output, minorOf(version)).map(({ api: name, minor }) => `${name} (1.${minor})`);
@@ -153,8 +154,8 @@ export function removedApis(cluster: FoundCluster, version: string, answerTo: An
 
 /** The workloads that are down while their only pod moves. */
 export function singleReplicas({ first }: FoundCluster, answerTo: AnswerTo): Problem[] {
-  const workloads = [...answerTo(first.name, replicasQuery).output.matchAll(/^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253}) 1$/gm)].map(
-    ([, name = '']) => name,
-  );
+  const workloads = [
+    ...answerTo({ host: first.name, argv: replicasQuery }).output.matchAll(/^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253}) 1$/gm),
+  ].map(([, name = '']) => name);
   return workloads.length === 0 ? [] : [problem('upgrade.single-replicas', { workloads })];
 }

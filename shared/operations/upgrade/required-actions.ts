@@ -2,10 +2,11 @@ import { z } from 'zod';
 import { minorOf } from '../../catalog/upgrade-path.ts';
 import { jsonIn } from '../../model/text/json.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { FoundCluster, HostQuery, Intent } from '../operation.ts';
+import type { FoundCluster, Intent } from '../operation.ts';
 import { kubectl } from '../planner/drain.ts';
-import type { AnswerTo, Installed } from './installed.ts';
+import type { Installed } from './installed.ts';
 import { type Entry, removedKubeletFlags } from './removed-settings.ts';
+import type { AnswerTo, HostQuery } from '../queries.ts';
 
 // What the site has to do by hand before an upgrade: the urgent upgrade notes of Kubernetes, and the kubelet flags that are the site's own.
 
@@ -49,7 +50,8 @@ export function requiredActions(
   const stored = alphaApis.flatMap(({ api, resources, minor, storedUntil }) => {
     // an API that is not served answers with an error
     const found = resources.filter(
-      (resource) => someObjects.safeParse(jsonIn(answerTo(cluster.first.name, objectsQuery(api, resource)).output)).success,
+      (resource) =>
+        someObjects.safeParse(jsonIn(answerTo({ host: cluster.first.name, argv: objectsQuery(api, resource) }).output)).success,
     );
     const isCertain = minorOf(cluster.spec.kubernetes.version) <= storedUntil;
     return found.length === 0
@@ -76,7 +78,10 @@ function removedExtraArgs(
   { node, kubelet = spec.kubernetes.version }: Installed,
   answerTo: AnswerTo,
 ): Problem[] {
-  const assigned = environmentFiles.map((path) => ({ path, flags: extraArgsIn(answerTo(node.name, ['cat', path]).output) }));
+  const assigned = environmentFiles.map((path) => ({
+    path,
+    flags: extraArgsIn(answerTo({ host: node.name, argv: ['cat', path] }).output),
+  }));
   const { path = '', flags = [] } = assigned.findLast((file) => file.flags !== undefined) ?? {};
   return removedKubeletFlags(flags, minorOf(kubelet), minorOf(bundle?.kubernetes ?? '')).map(({ kind, name, minor }) =>
     problem('upgrade.kubelet-extra-args', { kind, name, path, version: `1.${minor}` }, { host: node.name }),

@@ -21,6 +21,7 @@ import { pathOf } from './path.ts';
 import { removedApis, requirementsOf } from './preflight.ts';
 import type { UpgradeRequest } from './request.ts';
 import { upgrade } from './upgrade.ts';
+import { planWith } from '../queries.fixture.ts';
 
 /** The cluster with a bundle of 1.37.3 and etcd 3.7.0, which was built for an upgrade from `from`. */
 function target(
@@ -107,10 +108,10 @@ describe('the forecast names', () => {
     expect(found(target('1.34', { facts: facts as Partial<HostFacts> }))).toEqual([`${code} w1`]);
   });
 
-  test('an API that the target removes, and an API server that did not say', () => {
+  test('warns of an API that the target removes, and when API server metrics are unavailable', () => {
     const metrics = `process_start_time_seconds 1\napiserver_requested_deprecated_apis{group="storage.k8s.io",removed_release="1.37",resource="volumeattributesclasses",subresource="",version="v1beta1"} 1\n`;
     const answers = { m1: metrics, m2: 'process_start_time_seconds 1\n' } as Record<string, string>;
-    const problems = removedApis(foundWith(specOf()), '1.37.3', (host) => ({
+    const problems = removedApis(foundWith(specOf()), '1.37.3', ({ host }) => ({
       status: host in answers ? 0 : 1,
       output: answers[host] ?? '',
     }));
@@ -141,7 +142,7 @@ test('only Services with a cluster IP and a TCP port are monitored', () => {
   const output =
     'kube-system/kube-dns 10.96.0.10 53 9153\ndefault/shop 10.96.1.2 8080 443\ndefault/db None 5432\ndefault/udp 10.96.1.3 \n';
   const services = ['default/shop', 'default/db', 'default/udp'];
-  const { monitoring, refused } = monitoringOf(foundWith(specOf()), { services }, { status: 0, output });
+  const { monitoring, refused } = monitoringOf(foundWith(specOf()), { services }, () => ({ status: 0, output }));
   expect(monitoring.probes.slice(1).map(({ id, address, port }) => `${id} ${address}:${port}`)).toEqual([
     'dns 10.96.0.10:53',
     'Service default/shop 10.96.1.2:8080',
@@ -178,11 +179,10 @@ describe('on a cluster in use', () => {
       '-o json': '{"items":[]}',
     };
     const outputs = [...Object.entries(answers), ...Object.entries(usual)];
-    const results = (upgrade.asks?.(cluster, whole) ?? []).map(({ host, argv }) => {
+    return planWith(upgrade, cluster, whole, ({ host, argv }) => {
       const [, output] = (argv[0] !== 'find' && outputs.find(([text]) => `${host} ${argv.join(' ')}`.includes(text))) || [];
       return output === undefined ? { status: 1, output: '' } : { status: 0, output };
     });
-    return upgrade.plan(cluster, whole, results);
   }
   const codes = (problems: Intent['refused']): string[] => problems.map(({ code }) => code);
 

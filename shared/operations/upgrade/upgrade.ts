@@ -12,9 +12,9 @@ import { bundle as bundleCheck } from '../../preflight/bundle.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { kubeadmSettings, kubeletSettings } from '../../templates/cluster-settings.ts';
-import { snapshotCleanup } from '../backup/back-up.ts';
-import { type BackupFirst, backupFirst } from '../backup/backup-first.ts';
-import type { FoundCluster, HostQuery, HostQueryResult, Intent, Planner } from '../operation.ts';
+import { snapshotCleanup } from '../planner/snapshot/steps.ts';
+import { type BackupFirst, backupFirst } from '../planner/snapshot/backup-first.ts';
+import type { FoundCluster, Intent, Planner } from '../operation.ts';
 import {
   cordonedNodes,
   kubeNodesOf,
@@ -34,7 +34,7 @@ import { addOnQueries, addOnStages, keptImages } from './add-ons.ts';
 import { controlPlaneStage, kubeadmOf, kubeadmPath, withVersion } from './control-plane.ts';
 import { apiServerStarted, etcdImageOf, etcdStage, kubeadmForEtcd } from './etcd.ts';
 import { forecast } from './forecast.ts';
-import { type AnswerTo, type Installed, installedOn, installedQueries, workDirectory } from './installed.ts';
+import { type Installed, installedOn, installedQueries, workDirectory } from './installed.ts';
 import { needsDrain, nodesStage } from './nodes.ts';
 import { isBehind, kubeadmVersions, type Path, pathOf } from './path.ts';
 import {
@@ -55,8 +55,9 @@ import { type UpgradeSettings, upgradeSettings } from './settings.ts';
 import * as kinds from './steps.ts';
 import { monitoringOf, servicesQuery } from '../planner/monitoring.ts';
 import { repositories } from '../../catalog/repositories.ts';
+import type { HostQuery } from '../queries.ts';
 
-const queriesOf = (cluster: FoundCluster): HostQuery[] => [
+const queries = (cluster: FoundCluster): HostQuery[] => [
   servicesQuery(cluster),
   cordonsQuery(cluster.first.name),
   unreadyPodsQuery(cluster.first.name),
@@ -67,22 +68,16 @@ const queriesOf = (cluster: FoundCluster): HostQuery[] => [
   ...drainQueries(cluster.first.name, cluster.nodes),
 ];
 
-function answersOf(queries: readonly HostQuery[], answers: readonly HostQueryResult[]): AnswerTo {
-  const byQuery = new Map(queries.map(({ host, argv }, at) => [JSON.stringify([host, argv]), answers[at]]));
-  return (host, argv) => byQuery.get(JSON.stringify([host, argv])) ?? { status: 127, output: '' };
-}
-
 const refusing = (refused: readonly Problem[]): Intent => ({ refused, warnings: [], steps: [], after: (record) => record });
 
 /** Brings a cluster to the versions of a bundle: the control plane through each minor version, then etcd, the nodes, and the add-ons. */
 export const upgrade: Planner<UpgradeRequest> = {
-  asks: queriesOf,
+  queries,
   // a master may be starting after an interruption; each turn checks the others itself
   mayBecome: (state) => state !== 'silent',
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
-  plan: (cluster, request, answers) => {
-    const answerTo = answersOf(queriesOf(cluster), answers);
-    const [services, cordons, pods] = answers;
+  plan: (cluster, request, answerTo) => {
+    const cordons = answerTo(cordonsQuery(cluster.first.name));
     const inTurn = [...leaderLast(cluster, cluster.masters), ...cluster.workers];
     const installed = inTurn.map((node) => installedOn(node, cluster, answerTo));
     const { site, settings } = targetOf(cluster, installed);
@@ -100,10 +95,9 @@ export const upgrade: Planner<UpgradeRequest> = {
 
     const drain = drainOf(cluster, request);
     const drained = drain ? installed.filter((one) => needsDrain(site, one)).map(({ node }) => node) : [];
-    const evictions = drainQueries(cluster.first.name, drained).map(({ host, argv }) => answerTo(host, argv));
     const costs =
       drained.length > 0
-        ? drainCosts(drained, evictions, { ...request, now: cluster.observed.at })
+        ? drainCosts(cluster.first.name, drained, answerTo, { ...request, now: cluster.observed.at })
         : { refused: [], warnings: [] };
     const requirements = [
       unfinishedApply(cluster, installed),
@@ -138,8 +132,8 @@ export const upgrade: Planner<UpgradeRequest> = {
       finishing(site),
     ]);
     const backup = backups.get(path.kubernetes[0] ?? path.etcd.at(-1) ?? '');
-    const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, services);
-    const unready = unreadyPods(cluster, pods, isUnderWay);
+    const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, answerTo);
+    const unready = unreadyPods(cluster, answerTo, isUnderWay);
     // it was accepted when the upgrade began
     const allowsUnmanaged = request.allowUnmanaged === true || isUnderWay;
     // whatever has its version already keeps the former settings, until the next apply

@@ -3,7 +3,7 @@ import { quoted } from '../../model/text/shell-words.ts';
 import type { HealthCheckResource } from './health-check.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** The faults that heal by a timer, in the order of a drill. */
+/** The faults that heal by a timer, in the order of their injection. */
 export const timedFaults = [
   'api-server',
   'etcd-member',
@@ -36,7 +36,7 @@ export function faultName(name: string, language: Language): string {
   return known === undefined ? name : faultWords[known][language];
 }
 
-/** One fault of a failover drill: it is injected, measured until it has healed, and leaves nothing. */
+/** A fault that is injected, measured until it has healed, and leaves nothing. */
 export interface FaultResource {
   readonly kind: 'fault';
   readonly fault: FaultName;
@@ -52,5 +52,5 @@ export const fault: ResourceKind<FaultResource> = {
   does: { en: 'injects a fault', zh: '注入故障' },
   isTest: true,
   chinese: { fault: '故障', 'not injected in this run': '本次运行尚未注入', measured: '已测量' },
-  shell: (resource) => `say ${quoted(`barque drill: ${resource.fault}`)}`,
+  shell: (resource) => `say ${quoted(`fault: ${resource.fault}`)}`,
 };

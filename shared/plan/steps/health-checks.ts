@@ -52,3 +52,8 @@ export const podNetwork: StepKind = {
   usualMs: 7_000,
   without: notVerified('pods on all nodes reach each other, DNS and services', '所有节点上的 Pod 互通、DNS 与 Service 可用'),
 };
+
+export const clusterHealthy: StepKind = {
+  title: 'cluster-healthy',
+  words: { en: 'test: the cluster is healthy', zh: '验证：集群健康' },
+};

@@ -3,7 +3,8 @@ import { failedDrill } from '../../../test/fixtures/drill.ts';
 import { runEvent } from '../../operations/run/event-schema.ts';
 import { reduce } from '../../operations/run/reduce.ts';
 import { initialRunState } from '../../operations/run/state.ts';
-import { drillFiles, reportFiles } from '../files.ts';
+import { reportFiles } from '../files.ts';
+import { drillFiles } from './report.ts';
 import { report } from '../report.fixture.ts';
 
 const run = failedDrill.map((event) => runEvent.parse(JSON.parse(JSON.stringify(event)))).reduce(reduce, initialRunState);

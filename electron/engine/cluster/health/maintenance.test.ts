@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
-import { apiServerServes, kubeletServes } from '../../../../shared/operations/renew/serving.ts';
+import { apiServerServes, kubeletServes } from '../../../../shared/operations/planner/serving.ts';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
 import { healthProbeOf } from './health-check.ts';
 

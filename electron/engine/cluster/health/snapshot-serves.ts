@@ -1,5 +1,5 @@
 import { layout } from '../../../../shared/model/layout.ts';
-import { quietly } from '../../../../shared/operations/backup/test-restore.ts';
+import { quietly } from '../../../../shared/operations/planner/snapshot/test-restore.ts';
 import { unmet } from '../../../../shared/problems/unmet.ts';
 import { etcdctl } from '../../../../shared/cluster/health/etcd.ts';
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';

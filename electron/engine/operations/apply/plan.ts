@@ -19,7 +19,7 @@ import { connectivityCheckOf } from '../../../../shared/preflight/connectivity/c
 import { signatureFindings } from '../../bundle/signature/trust.ts';
 import { firstAsked } from '../first-asked.ts';
 import { handOver } from '../hand-over.ts';
-import { dropRenewal, refuseUnfinishedRenewal } from '../renew/renewal-record.ts';
+import { dropRenewal, refuseUnfinishedRenewal } from '../../workspace/renewal-record.ts';
 import {
   clusterMaterial,
   saveMaterial,

@@ -1,5 +1,5 @@
 import { layout, unitPath } from '../../../../shared/model/layout.ts';
-import { nameAt } from '../../../../shared/operations/backup/backup.ts';
+import { nameAt } from '../../../../shared/cluster/backups/backup.ts';
 import { scheduledBackups } from '../../../../shared/templates/scheduled-backup.ts';
 import { readData } from '../../simulator/etcd/data-directory.ts';
 import { deadline, fail, optionOf, parseWords, withMember, withTlsFiles } from '../../simulator/etcd/etcdctl.ts';

@@ -77,7 +77,7 @@ function drilled({ outageMs = 1000, healsAfterMs = 15_000, holders = successor, 
         },
       },
     );
-  const verdict = () => drill.judged({ outcome: 'success', problems: [], skipped: [], steps: new Map(), notStarted: [] });
+  const verdict = () => drill.verdict({ outcome: 'success', problems: [], skipped: [], steps: new Map(), notStarted: [] });
   return { inject, verdict, happened, results };
 }
 const refusedWith = (code: string) => ({ problems: [{ code }] });

@@ -14,11 +14,12 @@ import type { Nodes } from '../../cluster/health/probe.ts';
 import { holdersOf } from '../../cluster/health/single-vip.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
-import type { ResourceContext } from '../../resources/context.ts';
+import type { ResourceContext, ResourceHandlers } from '../../resources/context.ts';
 import { evidenceOf } from '../../ssh/evidence.ts';
 import { breakagesOf, victimOf } from './victim.ts';
 import type { RunResult } from '../../util/scheduler/steps.ts';
 import { splitBrainAmong } from './vip-rotation.ts';
+import type { RunExtension } from '../deployment.ts';
 
 const timeoutMs = 2000;
 const pollMs = 250;
@@ -46,7 +47,8 @@ interface Trial {
 const isOfHost = (fault: FaultName): boolean => fault === 'reboot' || fault === 'unplug';
 
 /** Injects the faults of one run, and measures them. The runner repeats a step that loses a host; its fault is injected only once. */
-export class Drill {
+export class Drill implements RunExtension {
+  readonly handlers: ResourceHandlers = { fault: (resource, context) => this.inject(resource, context) };
   readonly #findings: Problem[] = [];
   #trial: Trial | undefined;
   #monitor: Monitor | undefined;
@@ -100,7 +102,7 @@ export class Drill {
   };
 
   /** An outage over its budget does not stop the drill, but fails it in the end. */
-  judged(result: RunResult): RunResult {
+  verdict(result: RunResult): RunResult {
     this.stop();
     if (this.#findings.length === 0) return result;
     const outcome = result.outcome === 'success' ? 'failed' : result.outcome;

@@ -28,7 +28,7 @@ import { saveFormerRecord, saveRecord, markSynced } from '../../workspace/record
 import type { Workspace } from '../../workspace/workspace.ts';
 import { reachableSpec } from '../existing-cluster.ts';
 import { handOverKubeconfig } from '../hand-over.ts';
-import { saveRenewal, readRenewal } from '../renew/renewal-record.ts';
+import { saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 import { readMaterial } from './read-material.ts';
 import { textOf } from './recover.ts';
 

@@ -18,7 +18,7 @@ import type { HostFacts } from '../../../../shared/model/facts.ts';
 import { checkCluster } from '../../cluster/status.ts';
 import { healthWarnings } from '../health.ts';
 import { withNewLeaves } from './new-leaves.ts';
-import { dropRenewal, saveRenewal, readRenewal } from './renewal-record.ts';
+import { dropRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 
 /**
  * Renews certificates: creates them here, signed by the cluster's existing CAs, and installs them on one master after the other,

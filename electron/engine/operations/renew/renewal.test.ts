@@ -10,7 +10,7 @@ import { specOf } from '../../../../test/fixtures/site.ts';
 import { type ClusterPki, ensurePki, type WantedPki } from '../../secrets/pki/cluster-pki.ts';
 import { describe as inspect } from '../../secrets/pki/inspect.ts';
 import { withNewLeaves } from './new-leaves.ts';
-import { dropRenewal, saveRenewal, readRenewal, refuseUnfinishedRenewal } from './renewal-record.ts';
+import { dropRenewal, saveRenewal, readRenewal, refuseUnfinishedRenewal } from '../../workspace/renewal-record.ts';
 import { wantedLeaves } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
 import { unsurveyed } from '../../../../shared/cluster/certificates/unsurveyed.ts';
 

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { type Practice, practise } from '../../simulator/practise.fixture.ts';
-import { saveRenewal, readRenewal } from './renewal-record.ts';
+import { saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 
 let practice: Practice;
 afterEach(() => practice.close());

@@ -2,7 +2,7 @@ import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
 import { adviceDays } from '../../../../shared/cluster/advice.ts';
 import { type Site, siteOf } from '../../../../shared/cluster/site.ts';
 import { meaningOf } from '../../../../shared/cluster/status.ts';
-import { nameAt } from '../../../../shared/operations/backup/backup.ts';
+import { nameAt } from '../../../../shared/cluster/backups/backup.ts';
 import { planOf } from '../../../../shared/operations/planner/plan.ts';
 import { repairOperation, type RepairRequest } from '../../../../shared/operations/repair/definition.ts';
 import { healthGate, planRepair, type RepairPlan } from '../../../../shared/operations/repair/repair.ts';

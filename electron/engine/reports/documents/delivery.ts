@@ -5,8 +5,7 @@ import { findingRows, healthResult } from '../../../../shared/reports/health.ts'
 import { finishingRun, operationIn, type Report, statementLines } from '../../../../shared/reports/report.ts';
 import { reportWords } from '../../../../shared/reports/words.ts';
 import { skippedSteps } from '../../../../shared/operations/run/selectors.ts';
-import { skipCost } from '../../../../shared/operations/step-kinds.ts';
-import { wordsOf } from '../../../../shared/operations/step-kinds.ts';
+import { skipCost, wordsOf } from '../../../../shared/operations/step-kinds.ts';
 import { changesByHost } from '../../../../shared/reports/runbook/markdown.ts';
 import { runbookWords } from '../../../../shared/reports/runbook/markdown-words.ts';
 import { fillWord, type WordData } from './fill-word.ts';
@@ -14,11 +13,11 @@ import { isUserCertificate } from '../../../../shared/model/pki-names.ts';
 import { healthStatement, wordTemplate } from './word-templates.ts';
 import { wordDrawing } from './word-drawing.ts';
 import { drawingIn } from '../../../../shared/reports/html.ts';
-import { day, minute, zoneOf } from '../../../../shared/reports/local-time.ts';
+import { day, minute, zoneOf, type Made } from '../../../../shared/reports/local-time.ts';
 import { recordWords } from '../../../../shared/reports/record-words.ts';
 import { checkRows, checksLead, hostRows, pointRows, renewalRows, testRows } from '../../../../shared/reports/records.ts';
-import { drillSummary, faultRow, findingLines, latestDrill } from '../../../../shared/reports/drill/record.ts';
-import { timelineOf } from '../../../../shared/reports/drill/timeline.ts';
+import { runReports } from '../../../../shared/reports/run-reports.ts';
+import type { RunState } from '../../../../shared/operations/run/state.ts';
 
 /** A custom template; `name` is used in error messages. */
 export interface OwnTemplate {
@@ -88,14 +87,7 @@ export function deliveryDocument(report: Report, language: Language, own?: OwnTe
     nodes: hostRows(report),
     versions: versions.map(({ name, version }) => ({ name, version })),
     proofs: testRows(tested, health, made, language).map(({ purpose, ...rest }) => ({ proof: purpose, ...rest })),
-    drill: [latestDrill(runs) ?? []].flat().map((run) => ({
-      summary: drillSummary(run, made, language),
-      findings: findingLines(run, language).map((finding) => ({ finding })),
-      faults: (run.faults ?? []).map((result, at) => ({
-        ...faultRow(result, language),
-        timeline: wordDrawing(timelineOf(result, language), 100_000 * (at + 1)),
-      })),
-    })),
+    ...runReportData(runs, made, language),
     checks: checked === undefined ? [] : checkRows(checked, language),
     checksEvidence: checksLead(checked, language),
     renewals: renewalRows(certificates, owner, made, language),
@@ -146,3 +138,19 @@ export function changeSheet(
     own?.name ?? '',
   );
 }
+
+/** For each operation that has a report: a list with that of its latest run, or an empty one. */
+const runReportData = (runs: readonly RunState[], made: Made, language: Language): Record<string, object[]> =>
+  Object.fromEntries(
+    Object.entries(runReports).map(([operation, { covers, content, table }], index) => {
+      const run = runs.findLast(covers);
+      if (run === undefined) return [operation, []];
+      const { summary, findings, rows } = content(run, made, language);
+      // each drawing needs ids of its own
+      const drawn = rows.map(({ cells, timeline }, at) => ({
+        ...cells,
+        timeline: wordDrawing(timeline, 100_000 * (100 * index + at + 1)),
+      }));
+      return [operation, [{ summary, findings: findings.map((finding) => ({ finding })), [table.tag]: drawn }]];
+    }),
+  );

@@ -2,7 +2,7 @@ import type { Language } from '../../../../shared/model/language.ts';
 import { framed, pageBreak, paragraph, repeated, table, wordPackage } from './word-package.ts';
 import { recordWords } from '../../../../shared/reports/record-words.ts';
 import { reportWords } from '../../../../shared/reports/words.ts';
-import { drillWords } from '../../../../shared/reports/drill/words.ts';
+import { runReports } from '../../../../shared/reports/run-reports.ts';
 
 /** Barque's own documents. Each can be replaced by a template with the same tags. */
 export type WordTemplate = 'delivery' | 'change-sheet';
@@ -164,15 +164,25 @@ export function wordTemplate(which: WordTemplate, language: Language): Buffer {
       ),
       paragraph('{/proofs}'),
     ),
-    paragraph('{#drill}'),
-    ...section(
-      drillWords[language].title,
-      paragraph('{summary}', 'Lead'),
-      paragraph(drillWords[language].method),
-      list('faults', drillWords[language].columns, [6, 3, 4, 4, 3.5, 2.5]),
-      ...['{#findings}', '{finding}', '{/findings}', '{#faults}', '{@timeline}', '{/faults}'].map((tag) => paragraph(tag)),
+    ...Object.entries(runReports).flatMap(
+      ([
+        operation,
+        {
+          words,
+          table: { tag, widths },
+        },
+      ]) => [
+        paragraph(`{#${operation}}`),
+        ...section(
+          words[language].title,
+          paragraph('{summary}', 'Lead'),
+          paragraph(words[language].method),
+          list(tag, words[language].columns, widths),
+          ...['{#findings}', '{finding}', '{/findings}', `{#${tag}}`, '{@timeline}', `{/${tag}}`].map((text) => paragraph(text)),
+        ),
+        paragraph(`{/${operation}}`),
+      ],
     ),
-    paragraph('{/drill}'),
     ...section(r.checks, paragraph('{checksEvidence}', 'Lead'), list('checks', c, [4, 6, 5, 5, 3.2])),
     ...signatures(w.parties),
     ...section(w.appendix, table(w.certificates, [repeated('certificates', ['name', 'host', 'until'])], [3, 1, 1])),

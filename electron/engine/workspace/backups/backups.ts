@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Backup, backup, backupName, kubernetesOf, timeOf } from '../../../../shared/operations/backup/backup.ts';
+import { type Backup, backup, backupName, kubernetesOf, timeOf } from '../../../../shared/cluster/backups/backup.ts';
 import { codeOf, unusable, writeDurably } from '../../util/durable-file.ts';
 import { readOwnJson } from '../../util/own-file.ts';
 import type { Workspace } from '../workspace.ts';

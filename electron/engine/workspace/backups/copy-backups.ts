@@ -1,5 +1,5 @@
 import { rm } from 'node:fs/promises';
-import type { Backup } from '../../../../shared/operations/backup/backup.ts';
+import type { Backup } from '../../../../shared/cluster/backups/backup.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { makeOwnDirectory } from '../../util/own-file.ts';
 import type { Workspace } from '../workspace.ts';

@@ -1,9 +1,9 @@
 import { rm, statfs } from 'node:fs/promises';
 import { z } from 'zod';
 import type { BackupResource } from '../../../../shared/plan/resources/backup.ts';
-import { kubeSystemOf } from '../../../../shared/operations/backup/back-up.ts';
+import { kubeSystemOf } from '../../../../shared/operations/planner/snapshot/steps.ts';
 import type { FoundCluster } from '../../../../shared/operations/operation.ts';
-import { type Backup, nameAt, secondsFor, timeOf } from '../../../../shared/operations/backup/backup.ts';
+import { type Backup, nameAt, secondsFor, timeOf, etcdutl } from '../../../../shared/cluster/backups/backup.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { jsonIn } from '../../../../shared/model/text/json.ts';
 import { unusable } from '../../util/durable-file.ts';
@@ -20,8 +20,7 @@ import { contentOf, Damaged, pieceSize, type SealedFile, SealedWriter } from './
 import { SnapshotSums } from './snapshot-sums.ts';
 import { sourceOf } from './snapshot-source.ts';
 import { SecretsScan } from './secrets-scan.ts';
-import { testRestoreDirectory } from '../../../../shared/operations/backup/test-restore.ts';
-import { etcdutl } from '../../../../shared/operations/restore/new-member.ts';
+import { testRestoreDirectory } from '../../../../shared/operations/planner/snapshot/test-restore.ts';
 
 type Keep = NonNullable<ResourceContext['keep']>;
 

@@ -1,4 +1,4 @@
-import type { Backup } from '../../../../shared/operations/backup/backup.ts';
+import type { Backup } from '../../../../shared/cluster/backups/backup.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Bundle } from '../../bundle/bundle.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';

@@ -7,7 +7,7 @@ import { etcdViewOf } from '../../../../shared/cluster/etcd-answers.ts';
 import { etcdOwnStatusQuery } from '../../../../shared/cluster/health/etcd-leader.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import type { EtcdView } from '../../../../shared/model/observed.ts';
-import { isScheduled } from '../../../../shared/operations/backup/backup.ts';
+import { isScheduled } from '../../../../shared/cluster/backups/backup.ts';
 import { etcdClientPkiOf } from '../../../../shared/operations/planner/etcd.ts';
 import type { BackupResource } from '../../../../shared/plan/resources/backup.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';

@@ -10,7 +10,7 @@ import { type DeployRequest, type RunRequest, runRequestFile } from './request-s
 import { type OperationRequest, operationOf } from '../../../../shared/operations/requests.ts';
 import type { RunOutcome } from '../../../../shared/operations/run/event.ts';
 import { timeOfRun } from '../run-id.ts';
-import type { BundleFields } from '../../../../shared/operations/bundle-fields.ts';
+import { type BundleFields, needsBundle } from '../../../../shared/operations/bundle-fields.ts';
 
 const anyRequest = z.looseObject({ schema: z.enum(['barque-run/v1', 'barque-run/v2', 'barque-run/v3', 'barque-run/v4']) });
 
@@ -81,19 +81,12 @@ export async function firstAttemptAt(workspace: Workspace, request: OperationReq
   return first;
 }
 
-/** The nodes that earlier runs were to remove or replace. */
-export async function removedBefore(workspace: Workspace): Promise<string[]> {
-  const names: string[] = [];
-  for await (const { order } of requestsOf(workspace)) if (order.operation === 'leave') names.push(...order.nodes);
-  return names;
-}
-
 /** The request of the latest deployment, with the bundle of a later upgrade. @throws {ProblemError} `workspace.broken`, `workspace.unusable` */
 export async function latestDeployRequest(workspace: Workspace): Promise<DeployRequest | undefined> {
   let upgraded: BundleFields | undefined;
   for await (const { order, outcome } of requestsOf(workspace)) {
     if (order.operation === 'deploy') return { ...order, ...upgraded };
-    if (order.operation === 'upgrade' && outcome === 'success')
+    if (operationOf(order).installsBundle && needsBundle(order) && outcome === 'success')
       upgraded ??= { bundle: order.bundle, manifest: order.manifest, accepted: order.accepted };
   }
   return undefined;

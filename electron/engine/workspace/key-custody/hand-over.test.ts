@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { recordFor } from '../../../../test/fixtures/cluster.ts';
 import { clusterUid, specOf } from '../../../../test/fixtures/site.ts';
-import type { Backup } from '../../../../shared/operations/backup/backup.ts';
+import type { Backup } from '../../../../shared/cluster/backups/backup.ts';
 import { ensureKey, folderOf, saveBackupMetadata, listBackups, snapshotFile } from '../backups/backups.ts';
 import { pieceSize, SealedWriter } from '../backups/sealed-file.ts';
 import { snapshotBlobs } from '../backups/snapshot-blobs.ts';

@@ -16,6 +16,7 @@ import { leave } from '../../remove-node/leave.ts';
 import { reset } from '../../reset/reset.ts';
 import { planOf, planSite } from '../plan.ts';
 import type { ClusterState } from '../../../cluster/state.ts';
+import { planWith } from '../../queries.fixture.ts';
 
 const both = [runningDirector(3), runningDirector(4)];
 
@@ -123,7 +124,7 @@ describe('an existing cluster', () => {
       endpointHosts: both,
     };
     const noPods = { status: 0, output: '{"items":[]}' };
-    const intent = leave.plan(cluster, { operation: 'leave', nodes: ['m3'] }, [noPods, noPods, noPods]);
+    const intent = leave.plan(cluster, { operation: 'leave', nodes: ['m3'] }, () => noPods);
     const { steps } = planOf(cluster, intent.steps);
     expect(intent.refused).toEqual([]);
     expect(onDirectors(steps).map((step) => configOf(step).match(/(?<=real_server )\S+/g))).toEqual([
@@ -134,7 +135,7 @@ describe('an existing cluster', () => {
 
   test('a reset cleans the directors, and names one that it does not reach', () => {
     const cluster = { ...foundWith(lvsSpec(3, 4)), endpointHosts: [runningDirector(3)] };
-    const { steps, warnings } = reset.plan(cluster, { operation: 'reset', cluster: 'demo' }, []);
+    const { steps, warnings } = planWith(reset, cluster, { operation: 'reset', cluster: 'demo' });
     expect(peersIn(planOf(cluster, steps).steps)).toEqual(['remove-director/lvs-10-0-0-3']);
     expect(warnings).toMatchObject([{ code: 'reset.unreached', host: 'lvs-10-0-0-4' }]);
   });

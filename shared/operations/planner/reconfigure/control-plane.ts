@@ -10,7 +10,7 @@ import * as kinds from '../../../plan/steps/settings.ts';
 import { controlPlaneDocuments, flagsOf } from '../../../templates/kubeadm.ts';
 import { changesHardening, hardeningFiles, wasUnhardened } from '../hardening.ts';
 import { filesOf } from '../leaf-files.ts';
-import { apiServerReady, of, healthCheck, staticPods, withEtcdRestart } from '../../renew/parts.ts';
+import { apiServerReady, of, healthCheck, staticPods, withEtcdRestart } from '../restart.ts';
 import { rollingUpdate } from '../rolling-update.ts';
 import type { StepDraft } from '../step.ts';
 import { systemPodsReady } from '../verify.ts';

@@ -12,7 +12,7 @@ import { controlPlaneDocuments, withClusterSettings } from '../../../templates/k
 import { idsOf } from '../components.ts';
 import { etcdService, etcdSettings } from '../etcd.ts';
 import { disarmStep, etcdRollingUpdate } from '../etcd-maintenance.ts';
-import { staticPods } from '../../renew/parts.ts';
+import { staticPods } from '../restart.ts';
 import type { StepDraft } from '../step.ts';
 import { kubeletSeconds, patches, writtenByKubeadm } from './written-by-kubeadm.ts';
 

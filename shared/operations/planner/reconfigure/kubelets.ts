@@ -10,7 +10,7 @@ import { changesHardening } from '../hardening.ts';
 import { kubeletFiles, kubeletServing } from '../kubelet.ts';
 import { filesOf } from '../leaf-files.ts';
 import { kernelSettings } from '../prepare.ts';
-import { api, of, healthCheck } from '../../renew/parts.ts';
+import { api, of, healthCheck } from '../restart.ts';
 import type { StepDraft } from '../step.ts';
 import { renamedLeaves } from './renamed-leaves.ts';
 import { systemWorkloads } from '../verify.ts';

@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { kubeadmTags, releaseOf } from '../../../../shared/catalog/releases.ts';
-import { backup } from '../../../../shared/operations/backup/backup.ts';
+import { backup } from '../../../../shared/cluster/backups/backup.ts';
 import { onNode } from '../../lab.ts';
 import { succeeded } from '../deploy.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from '../kubectl.ts';

@@ -1,9 +1,9 @@
-import { layout } from '../../model/layout.ts';
-import { etcdClientPkiOf, etcdServerFilesOf } from '../planner/etcd.ts';
-import type { ClusterSpec } from '../../spec/cluster-spec.ts';
-import type { Resource } from '../../plan/resources/resource.ts';
-import type { SiteNode } from '../../cluster/site.ts';
-import { secondsFor } from './backup.ts';
+import { layout } from '../../../model/layout.ts';
+import { etcdClientPkiOf, etcdServerFilesOf } from '../etcd.ts';
+import type { ClusterSpec } from '../../../spec/cluster-spec.ts';
+import type { Resource } from '../../../plan/resources/resource.ts';
+import type { SiteNode } from '../../../cluster/site.ts';
+import { secondsFor } from '../../../cluster/backups/backup.ts';
 
 /** The temporary directory for the test restore of a snapshot. */
 export const testRestoreDirectory = (snapshot: string): string => snapshot.replace(/(\.db)?$/, '.aside');

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { foundWith } from '../../../test/fixtures/found-cluster.ts';
 import { specOf } from '../../../test/fixtures/site.ts';
-import type { HostQueryResult } from '../operation.ts';
 import { backUp } from './back-up.ts';
-import { nameAt } from './backup.ts';
+import { nameAt } from '../../cluster/backups/backup.ts';
+import type { HostQueryResult } from '../queries.ts';
+import { planWith } from '../queries.fixture.ts';
 
 const cluster = foundWith({ ...specOf(), backup: { interval: '6h', retention: 14 } });
 const madeAgo = (hours: number): string => nameAt(new Date(cluster.observed.at - hours * 3_600_000)).slice(0, 15);
@@ -15,7 +16,12 @@ const noDirectory: HostQueryResult = { status: 2, output: '' };
 const timedOut: HostQueryResult = { status: 124, output: '' };
 
 function fetch(...answers: readonly HostQueryResult[]) {
-  const { refused, warnings, steps } = backUp.plan(cluster, { operation: 'back-up', name: madeAgo(0), fetch: true }, answers);
+  const { refused, warnings, steps } = planWith(
+    backUp,
+    cluster,
+    { operation: 'back-up', name: madeAgo(0), fetch: true },
+    ({ host }) => answers[cluster.masters.findIndex(({ name }) => name === host)],
+  );
   const kept = steps.flatMap(({ resources }) => resources.flatMap((one) => (one.kind === 'backup' ? [one.name] : [])));
   return { refused: refused.map(({ code }) => code), warnings, kept };
 }

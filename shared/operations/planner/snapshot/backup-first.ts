@@ -1,8 +1,8 @@
-import type { StepDraft } from '../planner/step.ts';
-import { type Problem, problem } from '../../problems/problem.ts';
-import type { BackupPolicy, FoundCluster } from '../operation.ts';
-import { backupOf, kubeSystemOf } from './back-up.ts';
-import { nameAt, timeOf } from './backup.ts';
+import type { StepDraft } from '../step.ts';
+import { type Problem, problem } from '../../../problems/problem.ts';
+import type { BackupPolicy, FoundCluster } from '../../operation.ts';
+import { backupOf, kubeSystemOf } from './steps.ts';
+import { nameAt, timeOf } from '../../../cluster/backups/backup.ts';
 
 export interface BackupFirstOptions {
   readonly policy: BackupPolicy;

@@ -1,7 +1,4 @@
 import { layout } from '../../model/layout.ts';
-import { type Problem, problem } from '../../problems/problem.ts';
-import { hoursBetween, isOverdue } from '../../spec/backup-interval.ts';
-import type { HostQueryResult, FoundCluster } from '../operation.ts';
 import { timeOf } from './backup.ts';
 
 /** Lists the snapshots that a master has made by itself. */
@@ -24,6 +21,8 @@ export interface Scheduled {
   readonly unknown: readonly string[];
 }
 
+type Listing = Readonly<{ status: number; output: string }>;
+
 /** How far a master's clock may be ahead of this computer's, in ms. */
 const skew = 15 * 60_000;
 /** The exit status of ls for a directory that does not exist. */
@@ -34,7 +33,7 @@ const missing = 2;
  * @param listed the answer of each master to `scheduledQuery`; undefined if it was not reached
  * @param now in ms since the epoch
  */
-export function scheduledIn(listed: ReadonlyMap<string, HostQueryResult | undefined>, now: number): Scheduled {
+export function scheduledIn(listed: ReadonlyMap<string, Listing | undefined>, now: number): Scheduled {
   const [newest] = [...listed]
     .flatMap(([host, answer]) =>
       [...(answer?.output ?? '').matchAll(/^(\d{8}-\d{6})\.db$/gm)].map(([, name = '']) => ({ host, name })),
@@ -43,27 +42,4 @@ export function scheduledIn(listed: ReadonlyMap<string, HostQueryResult | undefi
     .sort((a, b) => timeOf(b.name) - timeOf(a.name));
   const unknown = [...listed].filter(([, answer]) => answer?.status !== 0 && answer?.status !== missing).map(([host]) => host);
   return { newest, unknown };
-}
-
-/** The same from the answers of the masters that were reached, in their order. */
-export const scheduledOf = ({ masters, away, observed }: FoundCluster, answers: readonly HostQueryResult[]): Scheduled =>
-  scheduledIn(
-    new Map<string, HostQueryResult | undefined>([
-      ...masters.map(({ name }, i) => [name, answers[i]] as const),
-      ...away.filter(({ master }) => master).map(({ name }) => [name, undefined] as const),
-    ]),
-    observed.at,
-  );
-
-/** What somebody who fetches the newest snapshot should know: that it is old, or that there may be a newer one. */
-export function fetchWarnings({ spec, observed }: FoundCluster, { newest, unknown }: Scheduled): Problem[] {
-  const warnings = unknown.length === 0 ? [] : [problem('backup.scheduled-unknown', { hosts: unknown })];
-  if (newest === undefined) return warnings;
-  const { name, host } = newest;
-  // snapshots stay when the schedule is switched off
-  const backup = spec.backup ?? { interval: '24h', retention: 1 };
-  const age = observed.at - timeOf(name);
-  if (!isOverdue(backup, age)) return warnings;
-  const old = { name, hours: Math.floor(age / 3_600_000), interval: hoursBetween(backup) };
-  return [problem('backup.scheduled-old', old, { host }), ...warnings];
 }

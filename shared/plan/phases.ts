@@ -1,8 +1,7 @@
-import type { Phase } from '../../plan/plan.ts';
-import type { Words } from '../../model/language.ts';
+import type { Words } from '../model/language.ts';
 
-/** The names of the phases. */
-export const phaseWords: Readonly<Record<Phase, Words>> = {
+/** The phases of all runs: first those of a deployment, in the order of a manual installation. */
+export const phaseWords = {
   trust: { en: 'trust', zh: '信任' },
   check: { en: 'checks', zh: '检查' },
   prepare: { en: 'prepare', zh: '准备' },
@@ -22,4 +21,7 @@ export const phaseWords: Readonly<Record<Phase, Words>> = {
   power: { en: 'shutdown and start', zh: '停机与启动' },
   maintenance: { en: 'node maintenance', zh: '节点维护' },
   drill: { en: 'failover drill', zh: '故障切换测试' },
-};
+} as const satisfies Readonly<Record<string, Words>>;
+
+export type Phase = keyof typeof phaseWords;
+export const phases = Object.keys(phaseWords) as readonly Phase[];

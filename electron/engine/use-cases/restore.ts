@@ -3,7 +3,7 @@ import { controlPlaneVersionsIn } from '../../../shared/cluster/control-plane-ve
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
 import { siteOf } from '../../../shared/cluster/site.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
-import { type Backup, kubernetesOf } from '../../../shared/operations/backup/backup.ts';
+import { type Backup, kubernetesOf } from '../../../shared/cluster/backups/backup.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import { versionsQuery } from '../../../shared/operations/restore/guards.ts';
 import type { RestoreRequest } from '../../../shared/operations/restore/request.ts';

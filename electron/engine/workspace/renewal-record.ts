@@ -1,11 +1,10 @@
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
-import { leafGroups } from '../../../../shared/cluster/certificates/leaf-groups.ts';
-import { renewalStrategies } from '../../../../shared/operations/renew/renew.ts';
-import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { syncDirectory, unusable, writeDurably } from '../../util/durable-file.ts';
-import { readOwnJson } from '../../util/own-file.ts';
+import { leafGroups, renewalStrategies } from '../../../shared/cluster/certificates/leaf-groups.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { syncDirectory, unusable, writeDurably } from '../util/durable-file.ts';
+import { readOwnJson } from '../util/own-file.ts';
 
 const record = z.strictObject({
   schema: z.literal('barque-renewal/v1'),

@@ -1,25 +1,26 @@
-import { changesBetween } from '../../../shared/cluster/changes.ts';
-import { withFrozenDefaults } from '../../../shared/cluster/frozen-defaults.ts';
-import { type ClusterRecord, joiningIn } from '../../../shared/cluster/record.ts';
-import { siteOf } from '../../../shared/cluster/site.ts';
-import { without } from '../../../shared/operations/remove-node/leave.ts';
-import type { LeaveRequest } from '../../../shared/operations/remove-node/request.ts';
-import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
-import { runChecks } from '../../../shared/preflight/run.ts';
-import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
-import type { ClusterSpec, NodeSpec } from '../../../shared/spec/cluster-spec.ts';
-import { resolveNode } from '../../../shared/spec/resolve.ts';
-import { type Bundle, openBundle } from '../bundle/bundle.ts';
-import { signatureFindings, unsignedAllowed } from '../bundle/signature/trust.ts';
-import { observeForPreflight } from '../cluster/observe.ts';
-import { withoutFaulty, workersOf } from '../hosts/faulty-hosts.ts';
-import { type Fleet, withFleet } from '../hosts/fleet.ts';
-import { fingerprint, forgetHostKey, type HostKeys } from '../ssh/host-keys.ts';
-import { readRecord } from '../workspace/record.ts';
-import { specIn } from '../workspace/spec-text.ts';
-import { refuseOtherVersion } from './apply/other-version.ts';
-import { firstAsked } from './first-asked.ts';
-import type { PrepareContext } from './prepared-run.ts';
+import { changesBetween } from '../../../../shared/cluster/changes.ts';
+import { withFrozenDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
+import { type ClusterRecord, joiningIn } from '../../../../shared/cluster/record.ts';
+import { siteOf } from '../../../../shared/cluster/site.ts';
+import { without } from '../../../../shared/operations/remove-node/leave.ts';
+import type { LeaveRequest } from '../../../../shared/operations/remove-node/request.ts';
+import { acceptedFor, unacceptedBlockers } from '../../../../shared/preflight/accept.ts';
+import { runChecks } from '../../../../shared/preflight/run.ts';
+import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
+import type { ClusterSpec, NodeSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { resolveNode } from '../../../../shared/spec/resolve.ts';
+import { type Bundle, openBundle } from '../../bundle/bundle.ts';
+import { signatureFindings, unsignedAllowed } from '../../bundle/signature/trust.ts';
+import { observeForPreflight } from '../../cluster/observe.ts';
+import { withoutFaulty, workersOf } from '../../hosts/faulty-hosts.ts';
+import { type Fleet, withFleet } from '../../hosts/fleet.ts';
+import { fingerprint, forgetHostKey, type HostKeys } from '../../ssh/host-keys.ts';
+import { readRecord } from '../../workspace/record.ts';
+import { specIn } from '../../workspace/spec-text.ts';
+import { refuseOtherVersion } from '../apply/other-version.ts';
+import { firstAsked } from '../first-asked.ts';
+import type { PrepareContext, Prepare } from '../prepared-run.ts';
+import { prepareWithPlanner } from '../cluster-operation.ts';
 
 type Successor = NonNullable<LeaveRequest['successor']>;
 
@@ -32,15 +33,16 @@ interface Joining extends Successor {
   readonly inPlace: readonly NodeSpec[];
 }
 
+export const prepareRemoval: Prepare<LeaveRequest> = async (request, context, signal) => {
+  await checkSuccessor(request, context, signal);
+  return prepareWithPlanner(request, context, signal);
+};
+
 /**
  * Connects to the hosts that replace lost ones and checks them, while the lost ones can still come back.
  * @throws {ProblemError} what would refuse their join, and `leave.successor-unfit`
  */
-export async function checkSuccessor(
-  { nodes, successor }: LeaveRequest,
-  context: PrepareContext,
-  signal: AbortSignal,
-): Promise<void> {
+async function checkSuccessor({ nodes, successor }: LeaveRequest, context: PrepareContext, signal: AbortSignal): Promise<void> {
   const { workspace, reach } = context;
   const before = await readRecord(workspace.dir);
   const lost = before?.spec.nodes.filter(({ name }) => nodes.includes(name)) ?? [];

@@ -1,0 +1,11 @@
+import { drillOperation } from '../../../../shared/operations/drill/definition.ts';
+import { drill } from '../../../../shared/operations/drill/drill.ts';
+import type { DrillRequest } from '../../../../shared/operations/drill/request.ts';
+import { prepareClusterOperation } from '../cluster-operation.ts';
+import type { Prepare } from '../prepared-run.ts';
+import { Drill } from './drill.ts';
+
+export const prepareDrill: Prepare<DrillRequest> = async (request, context, signal) => {
+  const { intent, deployment, ...prepared } = await prepareClusterOperation(drillOperation, drill, request, context, signal);
+  return { ...prepared, deployment: { ...deployment, extension: new Drill(intent.setup, deployment.fleet.nodes) } };
+};

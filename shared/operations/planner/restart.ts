@@ -1,0 +1,76 @@
+import type { Leaf, LeafGroup } from '../../cluster/certificates/leaves.ts';
+import { layout } from '../../model/layout.ts';
+import type { HealthCheckResource } from '../../plan/resources/health-check.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import type { StaticPodsResource } from '../../plan/resources/static-pods.ts';
+import type { Site, SiteNode } from '../../cluster/site.ts';
+import { etcdFiles } from '../../spec/etcd-files.ts';
+import { apiPort } from '../../spec/resolve.ts';
+import { etcdClientPkiOf, etcdService } from './etcd.ts';
+import { apiServerServes, etcdServes } from './serving.ts';
+
+/** What a restart is planned from. It installs nothing, so it needs no bundle. */
+export type RenewalSite = Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'away'>;
+
+export const of = (leaves: readonly Leaf[], node: SiteNode, ...groups: LeafGroup[]): Leaf[] =>
+  leaves.filter((leaf) => leaf.on?.host === node.name && groups.includes(leaf.group));
+export const healthCheck = (what: HealthCheckResource['proof'], timeoutSeconds: number): HealthCheckResource => ({
+  kind: 'proof',
+  proof: what,
+  timeoutSeconds,
+});
+export const api = ({ spec }: RenewalSite, { nodeAddress }: SiteNode): string => `https://${nodeAddress}:${apiPort(spec)}`;
+
+/** A component of the control plane, with the files that its pod reads at the start. */
+export type Pod = StaticPodsResource['pods'][number];
+
+const stackedDirectory = `${layout.kubernetesPki}/etcd`;
+/** The files that an etcd member in a static pod reads. */
+export const etcdPod: Pod = {
+  component: 'etcd',
+  watch: ['server', 'peer'].flatMap((name) => [`${stackedDirectory}/${name}.crt`, `${stackedDirectory}/${name}.key`]),
+};
+export const etcdServesNew = ({ spec }: RenewalSite): HealthCheckResource =>
+  healthCheck(
+    etcdServes(
+      etcdClientPkiOf(spec),
+      spec.etcd.topology === 'external' ? etcdFiles(spec).server.certificate : `${stackedDirectory}/server.crt`,
+    ),
+    60,
+  );
+export const etcdQuorum = ({ spec, masters }: RenewalSite, seconds: number): HealthCheckResource =>
+  healthCheck({ name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec) }, seconds);
+
+/** The turn of a master whose etcd member restarts with new certificates or flags, if there are any, before the other changes. */
+export function withEtcdRestart(
+  site: RenewalSite,
+  node: SiteNode,
+  settings: readonly Resource[],
+  changes: readonly Resource[],
+): { readonly etcdChanges: readonly Resource[]; readonly changes: readonly Resource[] } {
+  if (settings.length === 0) return { etcdChanges: [], changes };
+  const restart = site.spec.etcd.topology === 'external' ? etcdService(site, node) : staticPods(node, [etcdPod]);
+  return { etcdChanges: [...settings, restart], changes: [etcdServesNew(site), ...changes] };
+}
+
+/** Whether the API server of a node uses any of these certificates. */
+export const isServing = (leaves: readonly Leaf[], node: SiteNode): boolean =>
+  of(leaves, node, 'etcd', 'apiserver', 'front-proxy').length > 0;
+
+export const apiServerReady = (
+  site: RenewalSite,
+  node: SiteNode,
+  leaves: readonly Leaf[],
+  seconds = 120,
+): HealthCheckResource[] => [
+  healthCheck({ name: 'api-servers-ready', servers: [api(site, node)] }, seconds),
+  ...(isServing(leaves, node) ? [healthCheck(apiServerServes(api(site, node)), 60)] : []),
+];
+
+export const staticPods = ({ hostname }: SiteNode, pods: StaticPodsResource['pods']): StaticPodsResource => ({
+  kind: 'static-pods',
+  node: hostname,
+  pods,
+  graceSeconds: 10,
+  timeoutSeconds: 240,
+});

@@ -1,0 +1,17 @@
+import type { FoundCluster, Intent, Planner } from './operation.ts';
+import { type HostQuery, type HostQueryResult, indexAnswers } from './queries.ts';
+
+export type Respond = (query: HostQuery) => HostQueryResult | undefined;
+
+/** Plans as the engine does: only the queries that the planner declares get a result. */
+export const planWith = <Request, Planned extends Intent>(
+  planner: Planner<Request, Planned>,
+  cluster: FoundCluster,
+  request: Request,
+  respond: Respond = () => undefined,
+): Planned =>
+  planner.plan(
+    cluster,
+    request,
+    indexAnswers((planner.queries?.(cluster, request) ?? []).map((query) => [query, respond(query)])),
+  );

@@ -1,0 +1,22 @@
+/** A read-only command on a host that runs before an operation is planned. */
+export interface HostQuery {
+  /** The node's name in the spec. */
+  readonly host: string;
+  readonly argv: readonly string[];
+}
+
+export interface HostQueryResult {
+  readonly status: number;
+  readonly output: string;
+  readonly errors?: string;
+}
+
+/** Returns the result of a query. Its status is 127 if the query did not run: the host is unreachable, or it was not declared. */
+export type AnswerTo = (query: HostQuery) => HostQueryResult;
+
+/** Makes results available by their queries, so that no planner depends on their order. */
+export function indexAnswers(answers: readonly (readonly [HostQuery, HostQueryResult | undefined])[]): AnswerTo {
+  const key = ({ host, argv }: HostQuery): string => JSON.stringify([host, argv]);
+  const results = new Map(answers.map(([query, result]) => [key(query), result]));
+  return (query) => results.get(key(query)) ?? { status: 127, output: '' };
+}
