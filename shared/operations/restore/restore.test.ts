@@ -41,6 +41,7 @@ const answered =
   (...members: readonly (readonly string[] | undefined)[]): Respond =>
   ({ host, argv }) => {
     if (argv[0] === 'test') return { status: 0, output: '' };
+    if (argv.includes('endpoint')) return { status: 1, output: '', errors: 'connection refused' };
     if (argv[0] !== 'ls') return undefined;
     const all = members[Number(host.slice(1)) - 1];
     return {

@@ -142,7 +142,7 @@ describe('an existing cluster', () => {
 
   test('a reset cleans the directors of an earlier spec, although the endpoint is another one now', () => {
     const cluster = { ...foundWith(specOf()), formerly: [lvsSpec(3)], endpointHosts: [runningDirector(3)] };
-    const { steps } = reset.plan(cluster, { operation: 'reset', cluster: 'demo' }, []);
+    const { steps } = planWith(reset, cluster, { operation: 'reset', cluster: 'demo' });
     expect(peersIn(planOf(cluster, steps).steps)).toEqual(['remove-director/lvs-10-0-0-3']);
   });
 
