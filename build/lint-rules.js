@@ -1,5 +1,6 @@
 // The project's own lint rules, as an oxlint plugin. `.oxlintrc.json` says where each applies.
 import { dirname, relative, resolve, sep } from 'node:path';
+import { importsFeature, namesFeature } from './features.js';
 import { misplaced } from './rooms.js';
 
 /** A rule that reports whatever matches an ESLint selector. */
@@ -7,18 +8,39 @@ const forbid = (selector, message) => ({
   create: (context) => ({ [selector]: (node) => context.report({ node, message }) }),
 });
 
+const fromTop = (context, path) => relative(context.cwd, path).replaceAll(sep, '/');
+
 /** A rule over relative imports, types included. `faultOf` gets both paths from the top of the repository. */
 const importRule = (faultOf) => ({
   create(context) {
-    const fromTop = (path) => relative(context.cwd, path).replaceAll(sep, '/');
     const check = ({ source }) => {
       if (typeof source?.value !== 'string' || !source.value.startsWith('.')) return;
-      const message = faultOf(fromTop(context.filename), fromTop(resolve(dirname(context.filename), source.value)));
+      const message = faultOf(
+        fromTop(context, context.filename),
+        fromTop(context, resolve(dirname(context.filename), source.value)),
+      );
       if (message) context.report({ node: source, message });
     };
     return { ImportDeclaration: check, ExportNamedDeclaration: check, ExportAllDeclaration: check, ImportExpression: check };
   },
 });
+
+/** Reports `x === 'name'`, `case 'name'` and `['name'].includes(x)` where `x` holds the name of a feature. */
+const noFeatureName = {
+  create(context) {
+    const check = (expression, literal) => {
+      if (!expression || literal?.type !== 'Literal' || typeof literal.value !== 'string') return;
+      const message = namesFeature(fromTop(context, context.filename), context.sourceCode.getText(expression), literal.value);
+      if (message) context.report({ node: literal, message });
+    };
+    return {
+      BinaryExpression: ({ operator, left, right }) => /^[!=]==$/.test(operator) && check(left, right),
+      SwitchStatement: ({ discriminant, cases }) => cases.forEach(({ test }) => check(discriminant, test)),
+      "CallExpression[callee.property.name='includes'][callee.object.type='ArrayExpression']": (call) =>
+        call.callee.object.elements.forEach((element) => check(call.arguments[0], element)),
+    };
+  },
+};
 
 const pastUseCases = (_, imported) =>
   /^electron\/engine\/(?!use-cases\/)/.test(imported)
@@ -29,6 +51,8 @@ export default {
   meta: { name: 'barque' },
   rules: {
     'import-order': importRule(misplaced),
+    'no-feature-import': importRule(importsFeature),
+    'no-feature-name': noFeatureName,
     'use-cases-only': importRule(pastUseCases),
     'no-current-date': forbid("NewExpression[callee.name='Date'][arguments.length=0]", 'shared/ has no clock.'),
     'no-unwaited-page-query': forbid(

@@ -1,5 +1,5 @@
 import { accessProblems } from './access.ts';
-import { backupProblems } from '../operations/backup/problems.ts';
+import { backupProblems, backupSamples } from '../operations/backup/problems.ts';
 import { bundleProblems } from '../bundle/problems/bundle.ts';
 import { certificateProblems } from '../cluster/certificates/problems.ts';
 import { checkProblems } from '../preflight/problems/all.ts';
@@ -13,27 +13,27 @@ import { clusterHealthProblems } from '../health/problems/cluster.ts';
 import { driftProblems } from '../health/problems/drift.ts';
 import { hostHealthProblems } from '../health/problems/hosts.ts';
 import { importProblems } from '../spec/import/problems.ts';
-import { lvsProblems } from '../components/endpoint/lvs/problems.ts';
-import { removeNodeProblems } from '../operations/remove-node/problems.ts';
-import { drillProblems } from '../operations/drill/problems.ts';
-import { maintenanceProblems } from '../operations/planner/problems/rolling-update.ts';
+import { lvsProblems, lvsSamples } from '../components/endpoint/lvs/problems.ts';
+import { removeNodeProblems, removeNodeSamples } from '../operations/remove-node/problems.ts';
+import { drillProblems, drillSamples } from '../operations/drill/problems.ts';
+import { maintenanceProblems, maintenanceSamples } from '../operations/planner/problems/rolling-update.ts';
 import { nodeProblems } from './node.ts';
 import { notifyProblems } from './notify.ts';
 import { pkiProblems } from './pki.ts';
-import { shutdownProblems } from '../operations/shutdown/problems.ts';
+import { shutdownProblems, shutdownSamples } from '../operations/shutdown/problems.ts';
 import { healthCheckProblems } from '../cluster/problems/health-checks.ts';
 import { recoverProblems } from './recover.ts';
-import { drainProblems } from '../operations/planner/problems/drain.ts';
-import { resetProblems } from '../operations/reset/problems.ts';
-import { restoreProblems } from '../operations/restore/problems.ts';
-import { startProblems } from '../operations/start/problems.ts';
+import { drainProblems, drainSamples } from '../operations/planner/problems/drain.ts';
+import { resetProblems, resetSamples } from '../operations/reset/problems.ts';
+import { restoreProblems, restoreSamples } from '../operations/restore/problems.ts';
+import { startProblems, startSamples } from '../operations/start/problems.ts';
 import { resourceProblems } from './resource.ts';
 import { runProblems } from './run.ts';
 import { rootProblems } from './root.ts';
 import { specProblems } from '../spec/problems/spec.ts';
 import { specValueProblems } from '../spec/problems/values.ts';
 import { sshProblems } from './ssh.ts';
-import { upgradeProblems } from '../operations/upgrade/problems.ts';
+import { upgradeProblems, upgradeSamples } from '../operations/upgrade/problems.ts';
 import { vaultProblems } from './vault.ts';
 import { workspaceOwnerProblems } from './workspace-owner.ts';
 import { workspaceProblems } from './workspace.ts';
@@ -79,4 +79,19 @@ export const catalog = {
   ...vaultProblems,
   ...workspaceOwnerProblems,
   ...workspaceProblems,
+};
+
+/** The samples that features keep beside their problems. */
+export const featureSamples = {
+  ...backupSamples,
+  ...drillSamples,
+  ...removeNodeSamples,
+  ...resetSamples,
+  ...restoreSamples,
+  ...shutdownSamples,
+  ...startSamples,
+  ...upgradeSamples,
+  ...lvsSamples,
+  ...drainSamples,
+  ...maintenanceSamples,
 };

@@ -31,5 +31,8 @@ export interface ProblemKind<P extends ProblemParams> {
 /** Declares a kind of problem; the type of its parameters is the same for both languages. */
 export const kind = <P extends ProblemParams>(texts: ProblemKind<P>): ProblemKind<P> => texts;
 
+/** Realistic parameters for each of these kinds, for the handbook and for tests; several if the text depends on them. */
+export type SamplesOf<Kinds> = { readonly [C in keyof Kinds]: Kinds[C] extends ProblemKind<infer P> ? readonly P[] : never };
+
 /** Joins a list as text, with `、` in Chinese. */
 export const list = (items: readonly string[], separator = ', '): string => items.join(separator);

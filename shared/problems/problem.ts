@@ -1,7 +1,7 @@
 import type { Language } from '../model/language.ts';
 import { type Reader, saidTo, sentencesFor } from '../model/sentence.ts';
 import { catalog } from './catalog.ts';
-import type { ProblemKind, ProblemParams, ProblemText } from './define.ts';
+import type { ProblemKind, ProblemParams, ProblemText, SamplesOf } from './define.ts';
 
 export type ProblemCode = keyof typeof catalog;
 /** Whether this version of Barque knows a problem code; a journal may be from another version. */
@@ -9,7 +9,7 @@ export const isProblemCode = (code: string): code is ProblemCode => Object.hasOw
 /** Every problem code of this version. */
 export const problemCodes: readonly ProblemCode[] = Object.keys(catalog).filter(isProblemCode);
 type ParamsOf<C extends ProblemCode> = (typeof catalog)[C] extends ProblemKind<infer P> ? P : never;
-export type ProblemSamples = { readonly [C in ProblemCode]: readonly ParamsOf<C>[] };
+export type ProblemSamples = SamplesOf<typeof catalog>;
 
 /** An error as data: it can be stored, sent, and explained in either language (`explain`). */
 export interface Problem {

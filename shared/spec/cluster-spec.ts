@@ -676,3 +676,7 @@ type Paths<T> = T extends readonly unknown[] | string | number | boolean | undef
     : { [Key in keyof T & string]-?: Key | `${Key}.${Paths<T[Key]>}` }[keyof T & string];
 /** The path of a setting in the spec or in a node: `network.nodePorts`, `labels`. */
 export type SettingPath = Paths<ClusterSpec> | Paths<NodeSpec>;
+
+/** The settings that no host has, and that take effect without an apply. */
+export const localSettings = ({ drill }: ClusterSpec): Pick<ClusterSpec, 'drill'> => ({ ...(drill && { drill }) });
+export const withoutLocalSettings = ({ drill: _local, ...applied }: ClusterSpec): ClusterSpec => applied;

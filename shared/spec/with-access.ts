@@ -1,23 +1,28 @@
-import type { ClusterSpec } from './cluster-spec.ts';
+import { type ClusterSpec, localSettings, withoutLocalSettings } from './cluster-spec.ts';
 import { endpointHostAddress, endpointHostsSetting, listedEndpointHosts } from './endpoint-hosts.ts';
 
 /**
- * A spec that was applied, with how its hosts are reached today, and today's budgets for a drill.
+ * A spec that was applied, with how its hosts are reached today, and today's `localSettings`.
  * @param also names of rows to add that only today's spec has
  */
 export function withAccessOf(applied: ClusterSpec, today: ClusterSpec, also: readonly string[] = []): ClusterSpec {
-  const { access, nodes, drill } = today;
+  const { access, nodes } = today;
   const own = applied.nodes.map((row) => {
     const now = nodes.find(({ name }) => name === row.name);
     const nodeAddress = row.nodeAddress ?? row.address;
     return now ? { ...row, nodeAddress, address: now.address, port: now.port, access: now.access } : row;
   });
   const more = nodes.filter(({ name }) => also.includes(name) && !own.some((row) => row.name === name));
-  const { drill: _earlier, ...rest } = applied;
   const hosts = listedEndpointHosts(applied).map(
     (row) => listedEndpointHosts(today).find((now) => endpointHostAddress(now) === endpointHostAddress(row)) ?? row,
   );
-  return { ...rest, ...(drill && { drill }), ...endpointHostsSetting(hosts), access, nodes: [...own, ...more] };
+  return {
+    ...withoutLocalSettings(applied),
+    ...localSettings(today),
+    ...endpointHostsSetting(hosts),
+    access,
+    nodes: [...own, ...more],
+  };
 }
 
 /**

@@ -61,7 +61,6 @@ export const healthSamples = {
   'health.api-down': [{}],
   'health.endpoint-down': [{ address: '10.0.0.5:6443' }],
   'health.vip-split': [{ address: '10.0.0.5', holders: ['m1', 'm2'] }],
-  'health.director': [{ missing: ['m2'] }],
   'health.component-down': [{ component: 'kube-scheduler' }],
   'health.etcd-member-down': [{}],
   'health.etcd-member-damaged': [

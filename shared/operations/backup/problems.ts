@@ -1,5 +1,5 @@
 import { sizeText } from '../../model/text/size.ts';
-import { kind, list } from '../../problems/define.ts';
+import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
 /** What prevents a backup of etcd. */
 export const backupProblems = {
@@ -210,4 +210,18 @@ export const backupProblems = {
       remedies: ['检查工作区所在的磁盘后重新备份'],
     }),
   }),
+};
+
+export const backupSamples: SamplesOf<typeof backupProblems> = {
+  'backup.no-member': [{}],
+  'backup.none-scheduled': [{}],
+  'backup.scheduled-old': [{ name: '20260131-060005', hours: 2160, interval: 6 }],
+  'backup.scheduled-unknown': [{ hosts: ['m2'] }],
+  'backup.no-room': [{ path: '/var/lib/barque', free: 12e6, needed: 250e6 }],
+  'backup.no-room-here': [{ path: '/home/ops/demo.barque', free: 12e6, needed: 250e6 }],
+  'backup.damaged': [{ path: '/var/lib/barque/snapshots/20260131-093005.db' }],
+  'backup.required': [{ latest: '20260131-093005' }, { latest: '' }],
+  'backup.skipped': [{ latest: '20260131-093005' }, { latest: '' }],
+  'backup.untested': [{ name: '20260131-093005' }],
+  'backup.unreadable': [{ path: 'prod.barque/backups/20260131-093005/snapshot.sealed' }],
 };

@@ -30,6 +30,7 @@ import * as kinds from './steps.ts';
 import { faultsFor } from './faults.ts';
 import { wantedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import type { HostQuery } from '../queries.ts';
+import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 
 /** A fault outlasts the budget by this time, so that an outage that ends only with it fails. */
 const marginSeconds = 5;
@@ -51,10 +52,10 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
     const { spec, first, nodes } = cluster;
     const { nodes: withDns } = dnsNodes(answerTo(dnsQuery(cluster)).output);
     const worker = cluster.workers.find(({ hostname }) => withDns.includes(hostname)) ?? cluster.workers[0];
-    const directors = wantedEndpointHosts(cluster);
+    const endpointHosts = wantedEndpointHosts(cluster);
     const targets: Partial<Record<FaultName, readonly SiteNode[]>> = {
       'worker-network': [worker ?? []].flat(),
-      ...(spec.directors && { keepalived: directors }),
+      ...(listedEndpointHosts(spec).length > 0 && { keepalived: endpointHosts }),
     };
     const possible = faultsFor(spec).map((fault): Fault => ({
       fault,
@@ -115,7 +116,7 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
       warnings: image === undefined ? [problem('drill.no-test-image', {}, { host: first.name })] : [],
       steps,
       cleanup: [
-        ...[...nodes, ...directors]
+        ...[...nodes, ...endpointHosts]
           .filter(({ name }) => hit(faults).has(name))
           .map((node): CleanupStep => ({ ...step(kinds.healFault, [healed]), node, ...cleanup })),
         { ...end, of: { name: `${first.name}@cleanup` }, ...cleanup },
@@ -151,7 +152,7 @@ function setupOf(
     endpoint: { address: spec.endpoint.address, port: spec.endpoint.port },
     isBalanced: virtualAddress === undefined || serving !== undefined,
     vip: virtualAddress ?? virtualService?.address,
-    directors: wantedEndpointHosts({ spec, endpointHosts }).map(named),
+    endpointHosts: wantedEndpointHosts({ spec, endpointHosts }).map(named),
     etcd: { pki: etcdClientPkiOf(spec), isStacked: spec.etcd.topology === 'stacked' },
     // behind port forwarding sshd has another port than the spec says, which is usually 22
     sshPorts: [...new Set([22, ...spec.nodes.map(({ port }) => port)])].slice(0, 20),

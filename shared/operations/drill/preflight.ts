@@ -6,6 +6,8 @@ import { dnsNodes, dnsNodesQuery } from '../../cluster/health/dns-spread.ts';
 import { faultDirectory } from './scripts.ts';
 import { wantedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
+import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
+import { declaredHostsOf } from '../../components/chosen.ts';
 
 export const dnsQuery = ({ first }: FoundCluster): HostQuery => ({ host: first.name, argv: [...kubectl, ...dnsNodesQuery] });
 const kubeProxyQuery = ({ first }: FoundCluster): HostQuery => ({
@@ -63,9 +65,10 @@ function quorumObstacles(cluster: FoundCluster): Problem[] {
   const learners = members.filter(({ learner }) => learner);
   if (learners.length > 0)
     return learners.map(({ id, name }) => problem('drill.learner', { id, name, voters: members.length - learners.length }));
-  const directors = spec.directors?.length ?? 0;
-  if (directors === 1) return [problem('check.one-director', {})];
-  return state.kind === 'standing' && away.length === 0 && wantedEndpointHosts(cluster).length === directors
+  const listed = listedEndpointHosts(spec).length;
+  const declared = declaredHostsOf(spec.endpoint.kind);
+  if (declared && listed === 1) return [declared.problems.single()];
+  return state.kind === 'standing' && away.length === 0 && wantedEndpointHosts(cluster).length === listed
     ? []
     : [problem('drill.degraded', {})];
 }

@@ -1,6 +1,6 @@
 import { probeName } from '../../model/probe-names.ts';
 import { faultName } from '../../plan/resources/fault.ts';
-import { kind, list } from '../../problems/define.ts';
+import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
 type None = Record<string, never>;
 type OverBudget = { fault: string; probe: string; seconds: number; budget: number };
@@ -293,4 +293,25 @@ export const drillProblems = {
       ],
     }),
   }),
+};
+
+export const drillSamples: SamplesOf<typeof drillProblems> = {
+  'drill.practice': [{}],
+  'drill.no-such-fault': [{ faults: ['keepalived'], possible: ['api-server', 'etcd-leader'] }],
+  'drill.too-few-masters': [{ masters: 1 }],
+  'drill.learner': [{ id: '8e9e05c52164694d', name: 'm3', voters: 2 }],
+  'drill.degraded': [{}],
+  'drill.dns-on-one-node': [{ node: 'm1' }],
+  'drill.pinned-client': [{ client: 'kubelet', master: 'm1' }],
+  'drill.fault-active': [{}],
+  'drill.cannot-isolate': [{}],
+  'drill.no-test-image': [{}],
+  'drill.probe-failed': [{ probe: 'dns' }],
+  'drill.not-injected': [{ fault: 'unplug' }],
+  'drill.split-brain': [{ fault: 'keepalived', holders: ['m2', 'm3'] }],
+  'drill.no-vip': [{ fault: 'keepalived' }],
+  'drill.no-health-check': [{ fault: 'etcd-member', failed: 50, sent: 220 }],
+  'drill.keeps-failing': [{ fault: 'master-network', failed: 92, sent: 303 }],
+  'drill.stale-connections': [{ fault: 'master-network', probe: 'api-read-reused', seconds: 15.2, budget: 10 }],
+  'drill.over-budget': [{ fault: 'worker-network', probe: 'Service default/shop', seconds: 15.1, budget: 5 }],
 };

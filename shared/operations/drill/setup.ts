@@ -21,8 +21,8 @@ export interface DrillSetup {
   /** Whether a connection to the endpoint may lead to any master. */
   readonly isBalanced: boolean;
   readonly vip: string | undefined;
-  /** The directors of LVS. If there are any, they hold the VIP instead of the masters. */
-  readonly directors: readonly DrillNode[];
+  /** The endpoint's own hosts. If there are any, they hold the VIP instead of the masters. */
+  readonly endpointHosts: readonly DrillNode[];
   readonly etcd: { readonly pki: EtcdClientPki; readonly isStacked: boolean };
   /** An isolated host still lets through these TCP ports, so that a cancel heals it at once. */
   readonly sshPorts: readonly number[];

@@ -1,4 +1,4 @@
-import { kind, list } from '../../problems/define.ts';
+import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
 /** What prevents the removal of a node. */
 export const removeNodeProblems = {
@@ -233,4 +233,18 @@ export const removeNodeProblems = {
       remedies: [{ cli: '用 barque status 检查 API server 后重试', window: '在“概览”页面检查 API server 后重试' }],
     }),
   }),
+};
+
+export const removeNodeSamples: SamplesOf<typeof removeNodeProblems> = {
+  'leave.unknown': [{ node: 'w9', nodes: ['m1', 'w1'] }],
+  'leave.last-worker': [{}],
+  'leave.unreached': [{}],
+  'leave.answers': [{}],
+  'leave.still-ready': [{}],
+  'leave.comes-back': [{}],
+  'leave.successor-unfit': [{ nodes: ['m2'] }],
+  'leave.quorum': [{ masters: 3, left: 1 }],
+  'leave.balanced': [{ balancer: '10.0.0.5', address: '10.0.0.13' }],
+  'leave.not-ready': [{}],
+  'leave.query-failed': [{ kinds: ['persistentvolumes'] }],
 };

@@ -1,4 +1,4 @@
-import { kind, list } from '../../problems/define.ts';
+import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
 /** What prevents a reset, and what cleaning a host deletes. */
 export const resetProblems = {
@@ -113,4 +113,16 @@ export const resetProblems = {
       remedies: ['主机另作他用之前，请将其复制到安全位置或删除'],
     }),
   }),
+};
+
+export const resetSamples: SamplesOf<typeof resetProblems> = {
+  'reset.member': [{}],
+  'reset.not-named': [
+    { typed: '', name: 'prod' },
+    { typed: 'prdo', name: 'prod' },
+  ],
+  'reset.unreached': [{}],
+  'reset.not-ours': [{ paths: ['/etc/kubernetes/pki/ca.key'] }],
+  'clean.deletes': [{ paths: ['/etc/kubernetes/kubelet.conf', '/var/lib/kubelet/{config.yaml,pki}'] }],
+  'clean.keeps-backups': [{ path: '/var/lib/barque-backups-3f2a9c1e' }],
 };

@@ -1,4 +1,4 @@
-import { kind, list } from '../../problems/define.ts';
+import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
 /** What prevents a restore, and its consequences. */
 export const restoreProblems = {
@@ -358,4 +358,28 @@ export const restoreProblems = {
       remedies: ['选择更新的备份', '或重置主机，用备份时的凭据库所在的工作区以严格加固重新部署，然后再恢复'],
     }),
   }),
+};
+
+export const restoreSamples: SamplesOf<typeof restoreProblems> = {
+  'restore.unknown-backup': [[], ['20260131-093005']].map((known) => ({ name: '20260101-000000', known })),
+  'restore.not-named': ['', 'dmeo'].map((typed) => ({ typed, name: 'demo' })),
+  'restore.other-cluster': [{ found: 'c0ffee00c0ffee00c0ffee00c0ffee00', expected: 'decafe00decafe00decafe00decafe00' }],
+  'restore.other-settings': [{ paths: ['network.podSubnet'] }],
+  'restore.newer-version': [{ part: 'Kubernetes', backup: '1.37.3', runs: '1.36.8' }],
+  'restore.older-version': [{ name: '20260131-093005', backup: '1.36.8', runs: '1.37.3' }],
+  'restore.other-bundle': [{ backup: '1.35.12', bundle: '1.36.8' }],
+  'restore.way-back': [{ name: '20260131-093005', version: '1.36.8' }],
+  'restore.keeps-version': [{ backup: '1.36.4', runs: '1.36.8' }],
+  'restore.encrypted': [{}],
+  'restore.cluster-anew': [{}],
+  'restore.member-missing': [{ addresses: ['10.0.0.13'] }],
+  'restore.no-master': [{}],
+  'restore.no-etcdutl': [{ path: '/opt/barque/bin/etcdutl' }],
+  'restore.no-key': [{ name: '20260131-093005' }],
+  'restore.goes-back': [[], ['w3']].map((nodes) => ({
+    ...{ made: '2026-01-31T09:30:05.000Z', joined: nodes, gone: nodes, kept: ['/var/lib/etcd/barque-before-20260201-101500'] },
+  })),
+  'restore.left-out': [{}],
+  'restore.still-running': [{}],
+  'restore.other-key': [{ needed: '9f86d081884c7d65', found: '2c26b46b68ffc68f' }],
 };

@@ -1,4 +1,4 @@
-import { kind } from '../../problems/define.ts';
+import { kind, type SamplesOf } from '../../problems/define.ts';
 
 /** Hosts that are unreachable when the cluster is shut down. */
 export const shutdownProblems = {
@@ -29,4 +29,8 @@ export const shutdownProblems = {
       ],
     }),
   }),
+};
+
+export const shutdownSamples: SamplesOf<typeof shutdownProblems> = {
+  'shut-down.unreached': [{}],
 };

@@ -1,4 +1,4 @@
-import { kind } from '../../problems/define.ts';
+import { kind, type SamplesOf } from '../../problems/define.ts';
 
 /** Hosts that are unreachable when the cluster is started. */
 export const startProblems = {
@@ -26,4 +26,8 @@ export const startProblems = {
       ],
     }),
   }),
+};
+
+export const startSamples: SamplesOf<typeof startProblems> = {
+  'start.unreached': [{}],
 };

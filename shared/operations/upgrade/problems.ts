@@ -1,4 +1,4 @@
-import { kind, list } from '../../problems/define.ts';
+import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
 const some = (names: readonly string[], separator = ', '): string =>
   names.length > 20 ? `${list(names.slice(0, 20), separator)} … (${names.length})` : list(names, separator);
@@ -487,4 +487,43 @@ export const upgradeProblems = {
       remedies: ['请选择那个离线包，或带来完整的新离线包'],
     }),
   }),
+};
+
+const bundle = '/media/site.barque';
+const part = 'registry.k8s.io/pause:3.10.1';
+
+export const upgradeSamples: SamplesOf<typeof upgradeProblems> = {
+  'upgrade.downgrade': [{ part: 'Kubernetes', runs: '1.36.8', bundle: '1.35.12' }],
+  'upgrade.too-far': [{ from: '1.32.13', to: '1.37.3', most: '1.35' }],
+  'upgrade.etcd-too-far': [{ from: '3.5.24', to: '3.7.0' }],
+  'upgrade.bundle-lacks': [{ parts: ['Kubernetes 1.36'], from: '1.35', to: '1.37.3' }],
+  'build.no-upgrade-path': [{ from: '1.32', to: '1.37.3' }],
+  'upgrade.unfinished': [{ runs: '1.36.8', recorded: '1.35.12' }],
+  'upgrade.removed-setting': [
+    { kind: 'gate', name: 'BtreeWatchCache', path: 'merge.kubeadm.cluster.apiServer.extraArgs', version: '1.37' },
+  ],
+  'upgrade.dropped-setting': [{ name: 'EtcdLearnerMode', path: 'merge.kubeadm.cluster.featureGates', version: '1.33' }],
+  'upgrade.changed-settings': [{ paths: ['merge.kubeadm.cluster.apiServer.extraArgs.runtime-config'] }],
+  'upgrade.unapplied-settings': [{ paths: ['merge.kubeadm.kubeProxy.mode'] }],
+  'upgrade.apply-afterwards': [{}],
+  'upgrade.apply-unfinished': [{ paths: ['hardening'] }],
+  'upgrade.kubelet-extra-args': [
+    { kind: 'flag', name: 'pod-infra-container-image', path: '/etc/default/kubelet', version: '1.35' },
+  ],
+  'upgrade.unmanaged-nodes': [{ nodes: ['gpu-1 (v1.36.8)'], images: ['registry.k8s.io/kube-proxy:v1.37.3'] }],
+  'upgrade.own-image': [
+    { name: 'coredns', images: ['example.com/coredns:1.14-ldap'], bundled: 'registry.k8s.io/coredns/coredns:v1.14.6' },
+  ],
+  'upgrade.alpha-objects': [{ api: 'scheduling.k8s.io/v1alpha2', resources: ['podgroups'], version: '1.37' }],
+  'upgrade.selinux-mount': [{ nodes: ['w1', 'w2'] }],
+  'upgrade.cgroup-v1': [{ version: '1.35.12' }],
+  'upgrade.kernel': [{ found: '3.10.0', needs: '4.19', version: '1.32.13' }],
+  'upgrade.no-room': [{ path: '/var/lib/barque/containerd', free: 2 ** 30, needed: 2 ** 31 }],
+  'upgrade.edited-manifests': [{ paths: ['/etc/kubernetes/manifests/kube-apiserver.yaml'] }],
+  'upgrade.removed-apis': [{ apis: ['flowcontrol.apiserver.k8s.io/v1beta3 flowschemas (1.32)'], hours: 72 }],
+  'upgrade.apis-unknown': [{}],
+  'upgrade.single-replicas': [{ workloads: ['shop/database'] }],
+  'bundle.delta': [{ path: bundle }],
+  'bundle.no-delta': [{ path: bundle }],
+  'bundle.other-base': [{ path: bundle, parts: [part] }],
 };

@@ -58,6 +58,14 @@ const faults: readonly (readonly [file: string, text: string, partOfMessage: str
   ['electron/cli/x.test.ts', "vi.mock('node:fs');", 'isolated'],
   ['test/e2e/x.test.ts', 'expect(await rows.count()).toBe(1);', 'does not wait'],
   ['test/e2e/x.ts', 'expect(await row.isVisible()).toBe(true);', 'does not wait'],
+  ['test/e2e/x.ts', "expect(await row.innerText()).toBe('');", 'does not wait'],
+  ['electron/engine/operations/x.ts', using('./drill/drill.ts'), 'no single operation'],
+  ['shared/operations/planner/x.ts', using('../renew/resources.ts'), 'no single operation'],
+  ['renderer/shell/x.ts', value("request.operation === 'upgrade'"), 'no single operation'],
+  ['renderer/shell/x.ts', value("['reset', 'leave'].includes(operation)"), 'no single operation'],
+  ['electron/cli/x.ts', "switch (run.operation) { case 'drill': }", 'no single operation'],
+  ['shared/cluster/x.ts', using('../components/endpoint/lvs/definition.ts'), 'no single endpoint'],
+  ['shared/operations/drill/x.ts', value("spec.endpoint.kind !== 'external'"), 'no single endpoint'],
   ['test/lab/x.ts', 'export const it: any = 1;', 'any'],
 ];
 
@@ -65,6 +73,9 @@ const allowed: readonly (readonly [file: string, text: string])[] = [
   ['shared/operations/planner/x.ts', using('../../plan/plan.ts')],
   ['shared/operations/planner/x.ts', using('zod')],
   ['shared/operations/planner/x.test.ts', using('../../../test/fixtures/site.ts')],
+  ['shared/operations/repair/x.ts', using('../renew/resources.ts')],
+  ['renderer/features/upgrade/x.ts', value("request.operation === 'upgrade'")],
+  ['shared/cluster/x.ts', value("spec.etcd.topology === 'external'")],
   ['electron/engine/api/x.ts', using('node:fs')],
   ['electron/engine/api/x.ts', using('../../../shared/plan/plan.ts')],
   ['electron/cli/x.ts', using('../engine/use-cases/status.ts')],
@@ -98,7 +109,7 @@ let linted: z.infer<typeof report>;
 // one run of the linter, in a project that has our configuration and a file for each case
 beforeAll(() => {
   project = realpathSync(mkdtempSync(join(tmpdir(), 'barque-lint-')));
-  for (const file of ['package.json', '.oxlintrc.json', 'build/lint-rules.js', 'build/rooms.js'])
+  for (const file of ['package.json', '.oxlintrc.json', 'build/lint-rules.js', 'build/rooms.js', 'build/features.js'])
     cpSync(join(top, file), join(project, file));
   for (const [file, text] of cases) {
     const path = join(project, pathOf(file, text));

@@ -158,7 +158,7 @@ export class Drill implements RunExtension {
   /** Waits for the host's own timer, or its boot. Returns the time. */
   async #untilHealed(trial: Trial, { signal }: ResourceContext): Promise<number> {
     const { fault, victim } = trial;
-    const { vip, seconds, nodes, directors } = this.setup;
+    const { vip, seconds, nodes, endpointHosts } = this.setup;
     const at = { host: victim.name };
     for (;;) {
       const [mark] = await this.#node(victim)
@@ -179,7 +179,7 @@ export class Drill implements RunExtension {
       // the clean-up heals it
       if (!isOfHost(fault) && elapsed > seconds + 8) throw new ProblemError(problem('drill.fault-active', {}, at));
       if (vip !== undefined && !isOfHost(fault) && elapsed > seconds - 3) {
-        const hosts = (directors.length > 0 ? directors : nodes.filter(({ master }) => master)).map(({ name }) => name);
+        const hosts = (endpointHosts.length > 0 ? endpointHosts : nodes.filter(({ master }) => master)).map(({ name }) => name);
         trial.holders ??= await settledHolders(() => holdersOf(this.nodes, hosts, vip, signal), signal);
       }
       await sleep(pollMs, undefined, { signal });

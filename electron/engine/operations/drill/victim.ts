@@ -19,7 +19,7 @@ import { run } from '../../node/verbs.ts';
 import { ctr, idsQuery, runningOf, startsQuery } from '../../resources/running-containers.ts';
 import { keepalivedRun } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
 
-const directorPids = run(15, ['sh', '-c', `cat ${keepalivedRun}/*.pid`]);
+const endpointHostPids = run(15, ['sh', '-c', `cat ${keepalivedRun}/*.pid`]);
 
 /** The host on which a fault hurts most now: that with the VIP, or else etcd's leader. @throws {ProblemError} `drill.not-injected` */
 export async function victimOf(
@@ -40,7 +40,7 @@ export async function victimOf(
     'backend-network': ranked.filter((host) => host !== holder),
   };
   const [name] = special[fault] ?? ranked;
-  const victim = [...setup.nodes, ...setup.directors].find((node) => node.name === name);
+  const victim = [...setup.nodes, ...setup.endpointHosts].find((node) => node.name === name);
   if (victim === undefined) throw new ProblemError(problem('drill.not-injected', { fault }));
   return victim;
 }
@@ -65,11 +65,11 @@ export async function breakagesOf(
     return found(running ? (await node.ask([run(15, ctr('tasks', 'ps', running.id))], signal))[0].output : '');
   };
   const withoutVip = async (): Promise<Breakage[]> => {
-    const { vip, directors } = setup;
-    if (vip === undefined || !(directors.length === 0 ? victim.master : directors.includes(victim))) return [];
+    const { vip, endpointHosts } = setup;
+    if (vip === undefined || !(endpointHosts.length === 0 ? victim.master : endpointHosts.includes(victim))) return [];
     const pids = victim.master
       ? await inStaticPod(keepalivedContainer)
-      : found((await node.ask([directorPids], signal))[0].output);
+      : found((await node.ask([endpointHostPids], signal))[0].output);
     return [frozen(pids), withoutAddress(vip)];
   };
   switch (fault) {

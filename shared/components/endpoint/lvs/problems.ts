@@ -1,4 +1,4 @@
-import { kind, list } from '../../../problems/define.ts';
+import { kind, list, type SamplesOf } from '../../../problems/define.ts';
 import { finding } from '../../../health/problems/define.ts';
 
 export type DirectorNeed = 'ip_vs' | 'tar' | 'nat' | 'systemd';
@@ -131,4 +131,17 @@ export const lvsProblems = {
       remedies: [`恢复后在该主机上执行：systemctl disable --now ${p.unit}`],
     }),
   }),
+};
+
+export const lvsSamples: SamplesOf<typeof lvsProblems> = {
+  'spec.directors': [
+    { path: 'directors', found: 0, kind: 'lvs', limit: 8 },
+    { path: 'directors', found: 2, kind: 'keepalived', limit: 8 },
+  ],
+  'health.director': [{ missing: ['m2'] }],
+  'check.director-lacks': (['ip_vs', 'tar', 'nat', 'systemd'] as const).map((need) => ({ need })),
+  'check.director-in-use': [{ by: 'kubernetes' }, { by: 'ipvs' }],
+  'check.director-practice': [{}],
+  'check.one-director': [{}],
+  'check.director-not-cleaned': [{ unit: 'barque-lvs.service' }],
 };

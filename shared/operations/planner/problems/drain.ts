@@ -1,5 +1,5 @@
 import { layout } from '../../../model/layout.ts';
-import { kind, list } from '../../../problems/define.ts';
+import { kind, list, type SamplesOf } from '../../../problems/define.ts';
 
 const ctr = `${layout.bin}/ctr -a ${layout.containerdSocket} -n k8s.io images`;
 
@@ -161,4 +161,26 @@ export const drainProblems = {
       ],
     }),
   }),
+};
+
+export const drainSamples: SamplesOf<typeof drainProblems> = {
+  'leave.bare-pods': [{ pods: ['default/one-off'] }],
+  'leave.scratch': [{ pods: ['default/cache-1', 'default/cache-2'] }],
+  'leave.local-volumes': [{ claims: ['default/data-db-0'] }],
+  'leave.local-images': [{ images: ['site.example/billing:4.2'] }],
+  'leave.budget': [{ budgets: ['default/web'] }],
+  'leave.several-budgets': [{ pods: ['default/web-1 (web, frontend)'] }],
+  'leave.stuck-pods': [{ pods: ['default/web-1 (example.com/cleanup)'] }],
+  'leave.long-grace': [{ pods: ['default/queue-0 (900 s)'], seconds: 600 }],
+  'leave.held-up': [
+    {
+      pods: ['default/web-1'],
+      budgets: [],
+      seconds: 600,
+      overlapping: ['default/web-1 (web, frontend)'],
+      finalizers: ['example.com/cleanup'],
+    },
+    { pods: ['default/web-1'], budgets: ['default/web'], seconds: 300 },
+    { pods: Array.from({ length: 12 }, (_, i) => `default/web-${i}`), budgets: [], seconds: 300 },
+  ],
 };

@@ -1,4 +1,4 @@
-import { kind, list } from '../../../problems/define.ts';
+import { kind, list, type SamplesOf } from '../../../problems/define.ts';
 import { longerLimits } from '../../../problems/slow-hosts.ts';
 import { unmetWords } from '../../../problems/unmet.ts';
 
@@ -141,4 +141,15 @@ export const maintenanceProblems = {
       remedies: ['请核对名称：kubectl get services --all-namespaces'],
     }),
   }),
+};
+
+export const maintenanceSamples: SamplesOf<typeof maintenanceProblems> = {
+  'node.cordoned-by-other': [{ hostname: 'w1' }],
+  'node.stays-cordoned': [{ nodes: ['w2'] }],
+  'node.workloads-unavailable': [{ node: 'w1', amiss: ['fewer-ready: StatefulSet shop/db 1/2'], seconds: 600 }],
+  'cluster.unready-pods': [1, 30].map((count) => ({ pods: ['kube-system/agent-x7k2p (CrashLoopBackOff)'], count })),
+  'node.unavailable': [{}],
+  'node.not-rebooted': [{ seconds: 300 }],
+  'cluster.api-outage': [{ masters: 1 }],
+  'monitor.no-service': [{ name: 'default/shop' }],
 };
