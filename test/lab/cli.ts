@@ -67,17 +67,20 @@ const verbsOf = (lab: Lab): Record<string, (args: string[]) => Promise<number>> 
     return still.length ? 1 : 0;
   },
   outdated: async () => {
-    const [{ whyOutdated }, { readResults }, { scenarios }] = await Promise.all([
+    const [{ whyOutdated }, { readResults }, { estimateSeconds, lastRun }, { forRelease, rotating }] = await Promise.all([
       import('./covered.ts'),
       import('./results.ts'),
+      import('./round.ts'),
       import('./scenarios/all.ts'),
     ]);
     const results = readResults();
-    const found = scenarios.flatMap(({ name }) => {
-      const why = whyOutdated(name, results[name]);
-      return why === undefined ? [] : [{ name, why, minutes: Math.ceil((results[name]?.seconds ?? 0) / 60) }];
+    const scenarios = [...rotating, ...forRelease];
+    const found = scenarios.flatMap((scenario) => {
+      const { name } = scenario;
+      const why = whyOutdated(name, lastRun(name, results));
+      return why === undefined ? [] : [{ name, why, minutes: Math.ceil(estimateSeconds(scenario, results) / 60) }];
     });
-    for (const { name, why, minutes } of found) say(`${name.padEnd(22)} ${String(minutes).padStart(3)} min  ${why}`);
+    for (const { name, why, minutes } of found) say(`${name.padEnd(34)} ${String(minutes).padStart(3)} min  ${why}`);
     say(
       `${found.length} of ${scenarios.length} are outdated, ${found.reduce((sum, { minutes }) => sum + minutes, 0)} min in all`,
     );

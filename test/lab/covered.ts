@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import type { Result } from './results.ts';
+import type { Result } from './result.ts';
+import { wholeName } from './round.ts';
 
 const engine = (...paths: string[]) => paths.map((path) => `electron/engine/${path}`);
 const shared = (...paths: string[]) => paths.map((path) => `shared/${path}`);
@@ -8,7 +9,7 @@ const deployment = [
   ...shared('operations/planner', 'templates'),
   ...engine('node', 'resources', 'util/scheduler', 'operations/*.ts'),
 ];
-const knowing = [...shared('cluster', 'operations/planner/scope.ts'), ...engine('cluster', 'operations/deployment.ts')];
+const clusterState = [...shared('cluster', 'operations/planner/scope.ts'), ...engine('cluster', 'operations/deployment.ts')];
 const commands = engine('resources/command.ts', 'node/helper/commands.sh', 'node/lease.ts', 'operations/execute-plan.ts');
 const endpoint = shared('components/endpoint');
 const firewall = shared('components/firewall', 'operations/planner/firewall.ts', 'needs/flows.ts');
@@ -48,7 +49,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   'company-ca': engine('secrets/pki', 'cluster/bootstrap-tokens.ts', 'cluster/user-kubeconfig.ts'),
   secrets: engine('secrets', 'workspace/journal', 'cluster/material', 'operations/hand-over.ts'),
   killed: commands,
-  'cut-off': [...commands, ...shared('operations/planner/control-plane.ts')],
+  'join-interrupted': [...commands, ...shared('operations/planner/control-plane.ts')],
   distribute: [
     ...shared('bundle/distribution'),
     ...engine('hosts/distribution', 'node/helper/relay.sh', 'resources/delivery.ts'),
@@ -64,11 +65,11 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   ),
   refusals: shared('preflight'),
   'planted-faults': [...shared('preflight', 'cluster/facts'), ...engine('node/helper/facts.sh')],
-  xray: [...shared('preflight/connectivity'), ...engine('cluster/survey')],
-  widen: [...shared('operations/planner/scope.ts', 'cluster/changes.ts'), ...engine('node/lease.ts')],
+  'preflight-network': [...shared('preflight/connectivity'), ...engine('cluster/survey')],
+  'add-workers': [...shared('operations/planner/scope.ts', 'cluster/changes.ts'), ...engine('node/lease.ts')],
   firewall,
   neighbours: [...cleaning, ...shared('components/runtime', 'operations/planner/prepare.ts')],
-  leave: [...cleaning, ...shared('operations/remove-node'), ...engine('resources/drained.ts')],
+  'remove-worker': [...cleaning, ...shared('operations/remove-node'), ...engine('resources/drained.ts')],
   reset: [...cleaning, ...shared('operations/reset')],
   upgrade: [...rolling, ...shared('operations/upgrade', 'catalog/upgrade-path.ts')],
   life: shared('operations', 'health'),
@@ -81,7 +82,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   'ten-years': shared('cluster/certificates'),
   restore: [...backup, ...engine('resources/restarted.ts')],
   'large-backup': backup,
-  'lose-nothing': [
+  'data-guards': [
     ...cleaning,
     ...shared('cluster/generation.ts', 'operations/restore/guards.ts'),
     ...engine('cluster/replicas.ts', 'operations/recover'),
@@ -95,7 +96,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
     ),
     ...engine('cluster/health/etcd-space.ts'),
   ],
-  'all-lost': backup,
+  'all-hosts-lost': backup,
   'scheduled-backup': [...backup, ...shared('templates/scheduled-backup.ts', 'operations/planner/scheduled-backup.ts')],
   recover: engine('operations/recover'),
   members: [
@@ -110,11 +111,11 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
     ...engine('cluster/endpoint-hosts.ts', 'cluster/lvs'),
   ],
   health: [...shared('health', 'operations/repair'), ...engine('cluster/examine', 'operations/repair', 'operations/health.ts')],
-  old: knowing,
+  'old-release': clusterState,
   power: units,
   shutdown: [...shared('operations/shutdown', 'operations/start'), ...engine('resources/no-containers.ts')],
-  states: knowing,
-  standing: knowing,
+  'cluster-states': clusterState,
+  'apply-guards': clusterState,
   matrix: [...endpoint, ...firewall, ...shared('components/network')],
   classic: shared('reports/classic'),
   registry: [...shared('components/registry'), ...engine('cluster/registry')],
@@ -123,7 +124,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
 
 /** The paths that a scenario covers; undefined if nobody has named them. */
 export const coveredBy = (name: string): readonly string[] | undefined =>
-  covered[name] ?? Object.entries(covered).find(([whole]) => name.startsWith(`${whole}-`))?.[1];
+  covered[wholeName(name)] ?? Object.entries(covered).find(([whole]) => name.startsWith(`${whole}-`))?.[1];
 
 /** Paths for git that leave out tests, and what only tests use. */
 export const pathspecsOf = (paths: readonly string[]): string[] => [
@@ -136,9 +137,14 @@ export function whyOutdated(name: string, last: Result | undefined, repository =
   if (last === undefined) return 'not recorded';
   if (!last.passed) return 'failed';
   if (last.commit.endsWith('+')) return 'recorded with changes that were not committed';
-  const args = ['diff', '--name-only', last.commit, '--', ...pathspecsOf(coveredBy(name) ?? ['*'])];
+  return changedSince(name, last.commit, repository);
+}
+
+/** Which of the files that a scenario covers differ from a commit; undefined if none does. Without that commit, all count as changed. */
+export function changedSince(name: string, commit: string, repository = import.meta.dirname): string | undefined {
+  const args = ['diff', '--name-only', commit, '--', ...pathspecsOf(coveredBy(name) ?? ['*'])];
   const { status, stdout } = spawnSync('git', args, { cwd: repository, encoding: 'utf8' });
-  if (status !== 0) return `this clone does not have ${last.commit}`;
+  if (status !== 0) return `this clone does not have ${commit}`;
   const [first, ...more] = stdout.split('\n').filter((line) => line !== '');
   return first === undefined ? undefined : `changed: ${first}${more.length > 0 ? ` and ${more.length} more` : ''}`;
 }

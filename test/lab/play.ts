@@ -1,49 +1,84 @@
 import { setMaxListeners } from 'node:events';
-import { down, missing, provide } from './lab.ts';
+import { down, labFromEnvironment, missing, provide } from './lab.ts';
 import { openStage, type Scenario, Told } from './scenarios/stage.ts';
 
 /** How a scenario ended. */
 export interface Played {
   /** Whether all checks passed. */
   readonly passed: boolean;
+  /** It was stopped from outside before any check had failed. */
+  readonly interrupted: boolean;
   readonly seconds: number;
+  /** The time budgets that it exceeded. */
+  readonly missed: readonly string[];
   /** The lines with which it reported what it measured. */
   readonly measured: readonly string[];
 }
 
-/** Runs a scenario and removes its lab afterwards; with `keep`, a lab with a failure stays. */
-export async function play(
-  scenario: Scenario,
-  options: { readonly keep: boolean; readonly signal: AbortSignal },
-): Promise<Played> {
-  const { name, shows, minutes, run } = scenario;
-  const { keep } = options;
+export interface PlayOptions {
+  /** After a failure its directories stay. */
+  readonly keep: boolean;
+  readonly signal: AbortSignal;
+  readonly print?: (line: string) => void;
+  /** Called while its nodes and directories still exist. */
+  readonly onFailure?: () => Promise<void>;
+}
+
+/** How long a scenario may take to end after its signal was aborted. Then it is abandoned. */
+const graceMs = 30_000;
+
+/** Runs a scenario, and leaves its nodes as they are. */
+export async function runScenario({ name, shows, minutes, run }: Scenario, options: PlayOptions): Promise<Played> {
+  const { keep, print = say, onFailure } = options;
   const from = performance.now();
-  say(`${name}: ${shows}`);
+  print(`${name}: ${shows}`);
   const limit = AbortSignal.timeout(minutes * 60_000);
-  const signal = AbortSignal.any([options.signal, limit]);
+  const failure = new AbortController();
+  const signal = AbortSignal.any([options.signal, limit, failure.signal]);
   setMaxListeners(0, signal);
   const measured: string[] = [];
-  const stage = openStage(signal, say, (line) => {
+  const stage = openStage(signal, print, (line) => {
     measured.push(line.trim());
-    say(line);
+    print(line);
   });
   let passed = false;
+  const stop = { isClean: false };
+  const noteInterruption = () => void (stop.isClean = stage.failures() === 0);
+  options.signal.addEventListener('abort', noteInterruption, { once: true });
+  let abandon = (): void => undefined;
+  let grace: NodeJS.Timeout | undefined;
+  const abandoned = new Promise<never>((_, reject) => {
+    abandon = () => void (grace = setTimeout(() => reject(new Error('it did not end when it was aborted')), graceMs));
+  });
+  signal.addEventListener('abort', abandon, { once: true });
   try {
-    await run(stage);
+    await Promise.race([run(stage), abandoned]);
     passed = stage.failures() === 0;
   } catch (error) {
-    if (!(error instanceof Told)) say(`  FAIL  ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
-    if (limit.aborted) say(`  FAIL  not done within ${minutes} min`);
-  } finally {
-    if (passed || !keep) {
-      await stage.close();
-      await down(stage.lab);
-    }
+    if (!(error instanceof Told)) print(`  FAIL  ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+    if (limit.aborted) print(`  FAIL  not done within ${minutes} min`);
   }
+  const interrupted = !passed && stop.isClean;
+  options.signal.removeEventListener('abort', noteInterruption);
+  signal.removeEventListener('abort', abandon);
+  clearTimeout(grace);
   const seconds = Math.round((performance.now() - from) / 1000);
-  say(`${passed ? 'passed' : 'FAILED'} ${name} (${seconds} s)\n`);
-  return { passed, seconds, measured };
+  if (!passed && !options.signal.aborted) await onFailure?.();
+  if (passed || !keep) {
+    // ends the processes that a failed scenario has left running
+    if (!passed) failure.abort(new Error(`${name} has failed`));
+    await stage.close().catch((error: unknown) => print(`  its directories were not removed: ${String(error)}`));
+  }
+  const outcome = passed ? 'passed' : interrupted ? 'interrupted' : 'FAILED';
+  print(`${outcome} ${name} (${seconds} s)\n`);
+  return { passed, interrupted, seconds, missed: stage.missed(), measured };
+}
+
+/** Runs a scenario and removes its lab afterwards; with `keep`, a lab with a failure stays. */
+export async function play(scenario: Scenario, options: PlayOptions): Promise<Played> {
+  const played = await runScenario(scenario, options);
+  if (played.passed || !options.keep) await down(labFromEnvironment());
+  return played;
 }
 
 /** What is missing on this machine and cannot be installed, one line each. Installs Debian packages if possible. */

@@ -1,22 +1,25 @@
-type Results = Readonly<
-  Record<string, { readonly commit: string; readonly passed: boolean; readonly measured: readonly string[] }>
->;
+import type { Results } from './result.ts';
+import { finishedAt, wholeName } from './round.ts';
 
 const faults: readonly (readonly [happens: string, mustHold: string, scenario: string])[] = [
   ['Barque is killed during images, etcd, init or a join', '`resume` finishes the same cluster', 'killed'],
-  ['kubeadm is killed, or a worker loses power, during a join', '`resume` finishes the join', 'cut-off'],
-  ['The network is away for 20 s or 60 s during a deployment', 'the run continues by itself', 'reconnect'],
+  ['kubeadm is killed, or a worker loses power, during a join', '`resume` finishes the join', 'join-interrupted'],
+  ['The network is down for 20 s or 60 s during a deployment', 'the run continues by itself', 'reconnect'],
   ['A node is cut off while it passes files on', 'the others still get them', 'distribute'],
   ['A kubelet cannot start', 'the cause is named; after the repair `resume` finishes', 'kubelet-fails'],
   ['A host is unfit, in one of forty-five ways', 'it is reported before anything is changed', 'planted-faults'],
-  ['A rule between two nodes drops packets', 'the pair is named before anything is changed', 'xray'],
-  ['The spec, the bundle or a host of a cluster in use was changed', 'an apply refuses, or changes nothing', 'standing'],
-  ['A cluster is half made, degraded, silent or split', 'it is reported as such, and no apply harms it', 'states'],
+  ['A rule between two nodes drops packets', 'the pair is named before anything is changed', 'preflight-network'],
+  ['The spec, the bundle or a host of a cluster in use was changed', 'an apply refuses, or changes nothing', 'apply-guards'],
+  [
+    'A cluster is half deployed, degraded, without quorum or split',
+    'it is reported as such, and no apply harms it',
+    'cluster-states',
+  ],
   ['Files, services, certificates, add-ons or an etcd member are lost', 'each is named; `repair` restores it', 'health-faults'],
   ['A master loses power after redundancy was lost', '`status` has predicted the outcome', 'health-predictions'],
   [
     'A cluster in use is operated for a year, with kills, power cuts and faults',
-    'data and edits stay; the advice leads out',
+    'data and edits stay; following Barque’s advice completes each operation',
     'life-stacked',
   ],
   ['The same with one master and external etcd', 'the same', 'life-single-external'],
@@ -25,27 +28,52 @@ const faults: readonly (readonly [happens: string, mustHold: string, scenario: s
     '`resume` finishes it; no acknowledged write is lost',
     'upgrade',
   ],
-  ['A newer Barque meets a cluster of an older one', 'an apply changes nothing', 'old'],
+  [
+    'An upgrade brings an API server that cannot start; a master loses power in the next',
+    'it is rolled back; `resume` finishes; no acknowledged write is lost',
+    'upgrade-stacked',
+  ],
+  ['A newer Barque meets a cluster of an older one', 'an apply changes nothing', 'old-release'],
   ['All machines lose power', 'the cluster becomes Ready by itself, in any order of starting', 'power'],
-  ['Masters join, leave or are lost, and Barque is killed meanwhile', 'it goes on; no acknowledged write is lost', 'members'],
+  [
+    'Masters join, leave or are lost, and Barque is killed meanwhile',
+    'the change is resumed; no acknowledged write is lost',
+    'members',
+  ],
   ['The same with stacked etcd', 'the same', 'members-stacked'],
   ['Barque is killed during a renewal of certificates', '`resume` finishes it; no acknowledged write is lost', 'renew'],
-  ['Certificates are about to expire, and nobody comes', 'the masters renew them, if the spec says so', 'auto-renewal'],
+  [
+    'Certificates are about to expire, and no operator renews them',
+    'the masters renew them, if the spec says so',
+    'auto-renewal',
+  ],
   ['Two of three masters lose their disks', 'a backup brings the data back, and both are replaced', 'scheduled-backup'],
   ['Barque is killed while it hardens a cluster', '`resume` finishes it; no acknowledged write is lost', 'hardening'],
   ["The data of all of etcd's members are destroyed", 'a backup brings every object back', 'restore'],
-  ['All machines are lost', 'a backup brings data and workloads to new ones', 'all-lost'],
+  ['All machines are lost', 'a backup brings data and workloads to new ones', 'all-hosts-lost'],
   ['The workspace is lost', 'a new one is made from a master', 'recover'],
   ['An attacker is root on a worker', 'the worker gets no secret, and is named', 'hostile'],
 ];
 
+/** The newer results of a scenario's parts, or else its own; the newest first. */
+function currentRuns(name: string, results: Results) {
+  const runs = Object.entries(results)
+    .filter(([one, run]) => wholeName(one) === name && finishedAt(run) >= finishedAt(results[name]))
+    .sort(([, a], [, b]) => finishedAt(b).localeCompare(finishedAt(a), 'en'));
+  const parts = runs.filter(([one]) => one !== name);
+  return parts.length > 0 ? parts : runs;
+}
+
 /** docs/reliability.md */
 export function reliabilityOf(results: Results): string {
   const rows = faults.map(([happens, mustHold, name]) => {
-    const last = results[name];
-    const ended = last === undefined ? 'not recorded' : `${last.passed ? 'passed' : '**failed**'} at ${last.commit}`;
-    const silences = [...(last?.measured ?? []).join('\n').matchAll(/away (\d+) ms at most/g)].map(([, ms]) => Number(ms));
-    const longest = silences.length === 0 ? '' : `${(Math.max(...silences) / 1000).toFixed(1)} s`;
+    const runs = currentRuns(name, results);
+    const [shown, last] = runs.find(([, { passed }]) => !passed) ?? runs[0] ?? [];
+    const part = shown === undefined || shown === name ? '' : ` (part ${shown.slice(name.length + 1)})`;
+    const ended = last === undefined ? 'not recorded' : `${last.passed ? 'passed' : '**failed**'} at ${last.commit}${part}`;
+    const measured = runs.flatMap(([, run]) => run.measured).join('\n');
+    const downtimes = [...measured.matchAll(/away (\d+) ms at most/g)].map(([, ms]) => Number(ms));
+    const longest = downtimes.length === 0 ? '' : `${(Math.max(...downtimes) / 1000).toFixed(1)} s`;
     return `| ${happens} | ${mustHold} | \`${name}\` | ${ended} | ${longest} |`;
   });
   return `# Reliability
@@ -57,12 +85,13 @@ result here, and all that it measured into [results.json](../test/lab/results.js
 |---|---|---|---|--:|
 ${rows.join('\n')}
 
-The silence is the longest time without a successful write, for a client that writes ten times a second; it is the worst of all cases of the
-scenario. [Operations](handbook/operations.md) tells the cases apart. In \`restore\` the client writes during the backup: during a restore the API is off.
+The API downtime is the longest time without a successful write, for a client that writes ten times a second; it is the worst of all cases of the
+last run. Where [parts](lab-results.md) of a scenario have run since, the row shows those, a failed one first.
+[Operations](handbook/operations.md) tells the cases apart. In \`restore\` the client writes during the backup: during a restore the API is off.
 
 | also | command |
 |---|---|
-| how long the API is silent when the master that holds its address loses power | \`npm run bench -- power-cut\` |
+| the API downtime when the master with the VIP loses power | \`npm run bench -- power-cut\` |
 | hosts, workspaces and bundles that answer with random or hostile content | \`npm run bench -- hostile\` |
 | whether the tests find faults that are put into the code | \`npm run mutants\` |
 `;

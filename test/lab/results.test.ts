@@ -1,19 +1,21 @@
 import { expect, test } from 'vitest';
 import { defaultVersion } from '../../shared/catalog/releases.ts';
 import { reliabilityOf } from './reliability.ts';
-import { pageOf, readResults } from './results.ts';
+import { pageOf, readResults, readRound } from './results.ts';
 import { scenarios } from './scenarios/all.ts';
+
+const passed = { commit: '0123abcd', date: '2026-01-02', seconds: 600, passed: true, measured: [] };
 
 test('the page shows the recorded results of scenarios that exist', async () => {
   const results = readResults();
   const names = scenarios.map(({ name }) => name);
   expect(Object.keys(results).filter((name) => !names.includes(name))).toEqual([]);
-  await expect(pageOf(results)).toMatchFileSnapshot('../../docs/lab-results.md');
+  await expect(pageOf(results, readRound())).toMatchFileSnapshot('../../docs/lab-results.md');
 });
 
 test('the default version is one that the lab has deployed', () => {
-  const { passed, measured = [] } = readResults()['smoke'] ?? {};
-  expect(passed).toBe(true);
+  const { passed: hasPassed, measured = [] } = readResults()['smoke'] ?? {};
+  expect(hasPassed).toBe(true);
   expect(measured.join('\n')).toContain(`deployed ${defaultVersion} `);
 });
 
@@ -24,9 +26,9 @@ test('the table of reliability names scenarios that exist, with their results', 
   await expect(page).toMatchFileSnapshot('../../docs/reliability.md');
 });
 
-test('the table of reliability shows the longest silence that a scenario measured', () => {
+test('the table of reliability shows the longest downtime that a scenario measured', () => {
   const measured = ['away 344 ms at most; 0 of 463 writes failed', 'away 22056 ms at most; 2 of 30 writes failed'];
-  const page = reliabilityOf({ members: { commit: '0123abcd', passed: false, measured } });
+  const page = reliabilityOf({ members: { ...passed, passed: false, measured } });
   expect(page).toContain('| `members` | **failed** at 0123abcd | 22.1 s |');
   expect(page).toContain('| `power` | not recorded |  |');
 });
@@ -38,4 +40,25 @@ test('a scenario has a row with its last result, and what it measured is left to
   expect(page).toMatch(/^\| stacked \| .* \| {2}\| {2}\| {2}\|$/m);
   expect(page).toContain('(../test/lab/results.json)');
   expect(page).not.toContain('547');
+});
+
+test('the table of reliability shows the parts that ran after their scenario, a failed one first', () => {
+  const later = { ...passed, commit: '4567cdef', date: '2026-01-03' };
+  const results = { members: passed, 'members/resize': later, 'members/replace': { ...later, passed: false } };
+  expect(reliabilityOf(results)).toContain('| `members` | **failed** at 4567cdef (part replace) |');
+  expect(reliabilityOf({ ...results, members: { ...passed, date: '2026-01-04' } })).toContain(
+    '| `members` | passed at 0123abcd |',
+  );
+});
+
+test('the page shows the last round, and missed time budgets apart from failures', () => {
+  const results = {
+    renew: { ...passed, missed: ['downtime: 4000 ms, budget 3000 ms'] },
+    smoke: passed,
+    reset: { ...passed, commit: 'other' },
+  };
+  const page = pageOf(results, { commit: passed.commit, scenarios: ['smoke', 'renew', 'reset'] });
+  expect(page).toContain('2 of 3 scenarios have a result at 0123abcd, in 20 min: 2 passed, 0 failed, 1 missed a time budget.');
+  expect(page).toContain('| passed, 10 min, **missed a time budget** |');
+  expect(page).toContain('- renew: downtime: 4000 ms, budget 3000 ms');
 });

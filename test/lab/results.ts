@@ -1,34 +1,26 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { reliabilityOf } from './reliability.ts';
+import { duration, type Result, result, type Results, type Round, round } from './result.ts';
 import { scenarios } from './scenarios/all.ts';
 
-/** The last recorded run of a scenario. */
-const result = z.object({
-  /** The commit that was tested; with a plus sign if files had changed since. */
-  commit: z.string(),
-  /** YYYY-MM-DD */
-  date: z.string(),
-  seconds: z.number().int(),
-  passed: z.boolean(),
-  /** The lines with which the scenario reported what it measured. */
-  measured: z.array(z.string()),
-});
-export type Result = z.infer<typeof result>;
-export type Results = Readonly<Record<string, Result>>;
+const resultsFile = join(import.meta.dirname, 'results.json');
+const roundFile = join(import.meta.dirname, 'last-round.json');
+const docs = join(import.meta.dirname, '../../docs');
 
-const file = join(import.meta.dirname, 'results.json');
-const page = join(import.meta.dirname, '../../docs/lab-results.md');
+export const readResults = (): Results => z.record(z.string(), result).parse(JSON.parse(readFileSync(resultsFile, 'utf8')));
 
-export const readResults = (): Results => z.record(z.string(), result).parse(JSON.parse(readFileSync(file, 'utf8')));
+export const readRound = (): Round | undefined =>
+  existsSync(roundFile) ? round.parse(JSON.parse(readFileSync(roundFile, 'utf8'))) : undefined;
 
 /** The commit of this checkout, for `Result.commit`, with a plus sign if files were changed since; other results do not count. */
 export function commitHere(): string {
   const git = (...args: string[]) => execFileSync('git', args, { cwd: import.meta.dirname, encoding: 'utf8' }).trim();
   const recorded = [
     'test/lab/results.json',
+    'test/lab/last-round.json',
     'docs/lab-results.md',
     'docs/reliability.md',
     'test/bench/table/results.json',
@@ -39,31 +31,65 @@ export function commitHere(): string {
   return `${git('rev-parse', '--short=8', 'HEAD')}${changed === '' ? '' : '+'}`;
 }
 
-/** Replaces the last result of a scenario in results.json and in the pages of the documentation. */
-export function record(name: string, latest: Result): void {
-  const results = { ...readResults(), [name]: latest };
-  writeFileSync(file, `${JSON.stringify(results, null, 2)}\n`);
-  writeFileSync(page, pageOf(results));
-  writeFileSync(join(page, '../reliability.md'), reliabilityOf(results));
+/** A kill leaves the old file or the new one. */
+function writeJson(path: string, value: object): void {
+  writeFileSync(`${path}.new`, `${JSON.stringify(value, null, 2)}\n`);
+  renameSync(`${path}.new`, path);
 }
 
-/** The page of the documentation. */
-export function pageOf(results: Results): string {
+function writePages(): void {
+  const results = readResults();
+  writeFileSync(join(docs, 'lab-results.md'), pageOf(results, readRound()));
+  writeFileSync(join(docs, 'reliability.md'), reliabilityOf(results));
+}
+
+/** Replaces the last result of a scenario in results.json and in the pages of the documentation. */
+export function record(name: string, latest: Result): void {
+  writeJson(resultsFile, { ...readResults(), [name]: latest });
+  writePages();
+}
+
+export function recordRound(chosen: Round): void {
+  writeJson(roundFile, chosen);
+  writePages();
+}
+
+/** One sentence about a round, from the results that are still those of its commit. */
+export function describeRound({ commit, scenarios: names }: Round, results: Results): string {
+  const played = names.flatMap((name) => (results[name]?.commit === commit ? [results[name]] : []));
+  const failed = played.filter(({ passed }) => !passed).length;
+  const missed = played.filter((one) => one.missed !== undefined).length;
+  const seconds = played.reduce((total, one) => total + one.seconds, 0);
+  return (
+    `${played.length} of ${names.length} scenarios have a result at ${commit}, in ${duration(seconds)}: ` +
+    `${played.length - failed} passed, ${failed} failed, ${missed} missed a time budget.`
+  );
+}
+
+/** docs/lab-results.md */
+export function pageOf(results: Results, lastRound?: Round): string {
   const rows = scenarios.map(({ name, shows }) => {
     const last = results[name];
-    const ended = last === undefined ? '' : `${last.passed ? 'passed' : '**failed**'}, ${duration(last.seconds)}`;
+    const missed = last?.missed === undefined ? '' : ', **missed a time budget**';
+    const ended = last === undefined ? '' : `${last.passed ? 'passed' : '**failed**'}, ${duration(last.seconds)}${missed}`;
     return `| ${name} | ${shows} | ${ended} | ${last?.commit ?? ''} | ${last?.date ?? ''} |`;
   });
+  const misses = scenarios.flatMap(({ name }) => (results[name]?.missed ?? []).map((line) => `- ${name}: ${line}`));
   return `# Lab results
 
-The last recorded run of each scenario on real nodes (\`npm run test:lab -- --record SCENARIO\`). What each run measured is under its name in
+The last recorded run of each scenario on real nodes. \`npm run test:lab\` plays and records a [round](../test/lab/README.md#a-round);
+\`npm run test:lab -- --record SCENARIO\` records one scenario. What each run measured is under its name in
 [results.json](../test/lab/results.json). All nodes share one machine with two cores, so times are longer than on a site. An empty row has no
-recorded run. A plus sign after a commit means that files had changed since.
-
+recorded run. A name with a slash is a part of a scenario; rounds play the parts. A plus sign after a commit means that files had changed since.
+${lastRound === undefined ? '' : `\nThe last round: ${describeRound(lastRound, results)}\n`}
 | scenario | shows | result | commit | date |
 |---|---|---|---|---|
 ${rows.join('\n')}
+
+## Missed time budgets
+
+Lost data fails a scenario. A downtime above its budget does not, and is listed here.
+
+${misses.length === 0 ? 'None is recorded.' : misses.join('\n')}
 `;
 }
-
-const duration = (seconds: number): string => (seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`);

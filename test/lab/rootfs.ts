@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { madeOnce, recipeKey } from './cache.ts';
@@ -39,4 +40,14 @@ export async function layerTar(lab: Lab, name: LayerName, signal?: AbortSignal):
     signal,
   );
   return join(path, 'layer.tar');
+}
+
+/** Whether the file systems of containers and of the images' base layer are made. */
+export async function hasFileSystems(lab: Lab): Promise<boolean> {
+  const paths = [
+    made(lab, 'node', recipe('node')),
+    made(lab, 'node-bare', recipe('node')),
+    made(lab, 'netbase', recipe('layer')),
+  ];
+  return (await Promise.all(paths)).every((path) => existsSync(path));
 }

@@ -1,75 +1,196 @@
-// npm run test:lab [-- [--skip-unable] [--keep] [--record] [SCENARIO...]]: tests on real nodes.
+// npm run test:lab: tests on real nodes. README.md describes rounds.
 import { parseArgs } from 'node:util';
-import { labFromEnvironment, list } from './lab.ts';
-import { lacking, play, say, untilEnded } from './play.ts';
-import { commitHere, record } from './results.ts';
-import { scenarios } from './scenarios/all.ts';
+import { defaultVersion } from '../../shared/catalog/releases.ts';
+import { claimLab } from './claim.ts';
+import { changedSince, whyOutdated } from './covered.ts';
+import { labDriver, logFile } from './driver.ts';
+import { hasKits } from './kit/kit.ts';
+import { down, labFromEnvironment, list } from './lab.ts';
+import { lacking, type Played, say, untilEnded } from './play.ts';
+import { duration, type Result } from './result.ts';
+import { commitHere, describeRound, readResults, readRound, record, recordRound } from './results.ts';
+import { hasFileSystems } from './rootfs.ts';
+import {
+  candidatesWithin,
+  chooseRound,
+  estimateSeconds,
+  inPlayingOrder,
+  lastRun,
+  neededSeconds,
+  remainingAt,
+  roundLimitSeconds,
+  totalSeconds,
+} from './round.ts';
+import { areas, forRelease, rotating, scenarios, scenariosNamed } from './scenarios/all.ts';
+import type { SharingScenario } from './scenarios/shared-cluster.ts';
 import type { Scenario } from './scenarios/stage.ts';
+import { playSequence } from './sequence.ts';
 
-const usage = `npm run test:lab -- [--skip-unable] [--keep] [--record] [SCENARIO...]     all scenarios, unless some are named
-  --skip-unable   where this machine cannot run nodes, skip them instead of failing
-  --keep          leave the nodes of a scenario that failed running, and end there
-  --record        write the results into docs/lab-results.md
-${scenarios.map(({ name, shows }) => `  ${name.padEnd(10)} ${shows}`).join('\n')}
+const usage = `npm run test:lab -- [OPTION...] [SCENARIO...]     a round, unless scenarios are named; it is recorded, and can be resumed
+
+  --release         a round, and the scenarios that no round has: virtual machines, conformance, classic
+  --all             every scenario and variant; recorded and resumed like a round
+  --within SECONDS  smoke, and the scenarios whose code has changed since they passed, as far as they fit into this time
+  --base COMMIT     with --within: changed since this commit
+  --list            print what would be played, and start nothing
+  --record          also record the results of named scenarios, or of --within
+  --keep            leave the nodes of a scenario that failed running, and end there
+  --skip-unable     where this machine cannot run a scenario, skip it instead of failing
+
+${scenarios.map(({ name, shows }) => `  ${name.padEnd(34)} ${shows}`).join('\n')}
 `;
 
-/** The scenario of this name, or else those that are its parts: `matrix` for `matrix-nginx` and the others. */
-function named(name: string): Scenario[] {
-  const exact = scenarios.filter((one) => one.name === name);
-  return exact.length > 0 ? exact : scenarios.filter((one) => one.name.startsWith(`${name}-`));
+const [flag, text] = [{ type: 'boolean', default: false }, { type: 'string' }] as const;
+const options = { release: flag, all: flag, within: text, base: text, list: flag, record: flag, keep: flag, 'skip-unable': flag };
+
+const lab = labFromEnvironment();
+
+/** The round of this commit: the one that was begun, or a new one of the scenarios that this machine can run. */
+async function roundAt(commit: string): Promise<SharingScenario[]> {
+  const begun = readRound();
+  if (begun?.commit === commit) return begun.scenarios.flatMap((name) => scenarios.filter((one) => one.name === name));
+  const unable = new Set<Scenario>();
+  for (const scenario of rotating) {
+    const what = await scenario.lacks?.();
+    if (what === undefined) continue;
+    say(`left out ${scenario.name}: this machine has no ${what}`);
+    unable.add(scenario);
+  }
+  const able = Object.entries(areas).map(
+    ([area, behaviours]) => [area, behaviours.map((variants) => variants.filter((one) => !unable.has(one)))] as const,
+  );
+  return chooseRound(Object.fromEntries(able), readResults());
 }
 
-function chosen(names: readonly string[]): Scenario[] {
-  const unknown = names.filter((name) => named(name).length === 0);
-  if (unknown.length > 0) throw new TypeError(`no scenario '${unknown.join(', ')}'`);
-  const wanted = names.flatMap(named);
-  return scenarios.filter((one) => names.length === 0 || wanted.includes(one));
+/** The candidates of a run with a time limit, without those that would first have to build programs. */
+async function changedAndCached(base: string | undefined): Promise<{ wanted: SharingScenario[]; cold: number }> {
+  const results = readResults();
+  const hasChanged = (name: string) =>
+    (base === undefined ? whyOutdated(name, lastRun(name, results)) : changedSince(name, base)) !== undefined;
+  const candidates = candidatesWithin(rotating, results, hasChanged);
+  const unproven = rotating.filter(({ name }) => lastRun(name, results)?.passed !== true).map(({ name }) => name);
+  if (unproven.length > 0) say(`not tried, because no pass is recorded: ${unproven.join(' ')}`);
+  const isWarm = (await hasFileSystems(lab)) && (await hasKits(defaultVersion)(lab));
+  const wanted: SharingScenario[] = [];
+  for (const scenario of candidates) if (isWarm && ((await scenario.isCached?.(lab)) ?? true)) wanted.push(scenario);
+  const cold = candidates.filter((one) => !wanted.includes(one)).map(({ name }) => name);
+  if (cold.length > 0) say(`did not fit, because programs would have to be built first: ${cold.join(' ')}`);
+  return { wanted, cold: cold.length };
+}
+
+type Outcome = Pick<Result, 'passed' | 'seconds'> & { readonly missed?: readonly string[] | undefined };
+
+function printTable(wanted: readonly Scenario[], outcomes: ReadonlyMap<string, Outcome>, others: string): void {
+  for (const { name } of wanted) {
+    const outcome = outcomes.get(name);
+    if (outcome === undefined) continue;
+    const { passed, seconds, missed = [] } = outcome;
+    say(`${name.padEnd(34)} ${duration(seconds).padStart(7)}  ${passed ? 'passed' : `FAILED  ${logFile(name)}`}`);
+    for (const line of missed) say(`  missed: ${line}`);
+  }
+  const notPlayed = wanted.filter(({ name }) => !outcomes.has(name)).map(({ name }) => name);
+  if (notPlayed.length > 0) say(`${others}: ${notPlayed.join(' ')}`);
+  say(`${duration([...outcomes.values()].reduce((total, { seconds }) => total + seconds, 0))} in all`);
+}
+
+function resultOf(commit: string, { passed, seconds, missed, measured }: Played, reusedCluster: boolean): Result {
+  const finished = new Date().toISOString();
+  return {
+    ...{ commit, date: finished.slice(0, 10), finished, passed, seconds },
+    ...(reusedCluster && { reusedCluster }),
+    ...(missed.length > 0 && { missed: [...missed] }),
+    measured: [...measured],
+  };
 }
 
 async function main(args: readonly string[]): Promise<number> {
-  const options = { 'skip-unable': { type: 'boolean' }, keep: { type: 'boolean' }, record: { type: 'boolean' } } as const;
-  const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
-  const { 'skip-unable': skip = false, keep = false, record: isRecorded = false } = values;
-  const commit = isRecorded ? commitHere() : undefined;
-  const wanted = chosen(positionals);
-  const signal = untilEnded();
-  const why = await lacking(signal);
-  for (const what of why) say(`${skip ? 'skipped' : 'cannot run'}: this machine has no ${what}`);
-  if (why.length > 0) {
-    say(`0 passed, 0 failed, ${wanted.length} skipped`);
-    return skip ? 0 : 1;
+  const { values, positionals: names } = parseArgs({ args: [...args], options, allowPositionals: true });
+  const { within, keep, 'skip-unable': skipUnable } = values;
+  if ([names.length > 0, values.release, values.all, within !== undefined].filter(Boolean).length > 1)
+    throw new TypeError('give only one of --release, --all, --within and names');
+  if (within !== undefined && !/^\d{1,6}$/.test(within)) throw new TypeError(`--within: '${within}' is no number of seconds`);
+  if (values.base !== undefined && within === undefined) throw new TypeError('--base needs --within');
+  const isResumable = names.length === 0 && within === undefined;
+  const isFiltered = process.env['BARQUE_LAB_CASES'] !== undefined;
+  if (isFiltered && names.length === 0) throw new TypeError('BARQUE_LAB_CASES needs the name of a scenario');
+  const commit = isResumable || (values.record && !isFiltered) ? commitHere() : undefined;
+  const before = readResults();
+  // the time counts from the start of this process
+  const secondsLeft = () => Number(within ?? Infinity) - process.uptime();
+
+  const round = isResumable && !values.all && commit !== undefined ? await roundAt(commit) : undefined;
+  const { wanted, cold } =
+    within === undefined
+      ? {
+          cold: 0,
+          wanted: isResumable
+            ? [...(round ?? inPlayingOrder(rotating)), ...(values.release || values.all ? forRelease : [])]
+            : inPlayingOrder(scenariosNamed(names)),
+        }
+      : await changedAndCached(values.base);
+  const remaining = isResumable && commit !== undefined ? remainingAt(commit, wanted, before) : wanted;
+  if (values.list || isResumable) {
+    for (const one of remaining) say(`${one.name.padEnd(34)} ${duration(estimateSeconds(one, before)).padStart(7)}`);
+    say(`${remaining.length} of ${wanted.length} to play, in about ${duration(totalSeconds(remaining, before))}\n`);
   }
-  const lab = labFromEnvironment();
-  if ((await list(lab).catch(() => [])).length > 0) throw new TypeError(`a lab is up in ${lab.root}: npm run lab -- down`);
-  let passed = 0;
-  let failed = 0;
-  let unable = 0;
-  const isEnded = () => signal.aborted;
-  for (const scenario of wanted) {
-    if (isEnded()) break;
-    const what = await scenario.lacks?.();
-    if (what !== undefined) {
-      say(`${skip ? 'skipped' : 'cannot run'} ${scenario.name}: this machine has no ${what}`);
-      unable++;
-    } else {
-      const { measured, ...played } = await play(scenario, { keep, signal });
-      if (played.passed) passed++;
-      else failed++;
-      const isWhole = process.env['BARQUE_LAB_CASES'] === undefined;
-      if (commit !== undefined && isWhole && !isEnded())
-        record(scenario.name, { commit, date: new Date().toISOString().slice(0, 10), ...played, measured: [...measured] });
+  if (values.list) return 0;
+
+  const outcomes = new Map<string, Outcome>();
+  for (const { name } of wanted.filter((one) => !remaining.includes(one))) if (before[name]) outcomes.set(name, before[name]);
+  const ended = untilEnded();
+  const deadline = new AbortController();
+  if (within !== undefined) setTimeout(() => deadline.abort(new Error('the time is over')), Math.max(0, secondsLeft() * 1000));
+  const signal = AbortSignal.any([ended, deadline.signal]);
+  const fits = (scenario: Scenario) => neededSeconds(scenario, before) <= secondsLeft();
+  const missing = remaining.some(fits) ? await lacking(signal) : [];
+  for (const what of missing) say(`${skipUnable ? 'skipped' : 'cannot run'}: this machine has no ${what}`);
+  let isUnable = missing.length > 0;
+
+  if (!isUnable && remaining.some(fits)) {
+    const release = await claimLab(lab, () => down(lab));
+    if ((await list(lab).catch(() => [])).length > 0) {
+      await release();
+      throw new TypeError(`a lab is up in ${lab.root}: npm run lab -- down`);
     }
-    // its nodes are kept for inspection
-    if (keep && failed > 0) break;
+    if (round !== undefined && commit !== undefined) recordRound({ commit, scenarios: round.map(({ name }) => name) });
+    // an error in a scenario's background work must not end the other scenarios
+    process.on('uncaughtException', (error) => say(`  error in the background: ${error.stack ?? String(error)}`));
+    // nor must a closed terminal: the log files have the output
+    process.stdout.on('error', () => undefined);
+    await playSequence(remaining, labDriver(lab, { keep, signal }), {
+      ...{ keep, signal },
+      skips: async (scenario) => {
+        if (!fits(scenario)) return true;
+        const what = await scenario.lacks?.();
+        if (what !== undefined) say(`${skipUnable ? 'skipped' : 'cannot run'} ${scenario.name}: this machine has no ${what}`);
+        isUnable ||= what !== undefined;
+        return what !== undefined;
+      },
+      onPlayed: (scenario, played, reusedCluster) => {
+        // one that the time limit ends has no result, unless it has taken so long that it must be hanging
+        const hangs = !ended.aborted && played.seconds > 2 * neededSeconds(scenario, before);
+        if (played.interrupted && !hangs) return;
+        outcomes.set(scenario.name, played);
+        if (commit !== undefined && !signal.aborted) record(scenario.name, resultOf(commit, played, reusedCluster));
+      },
+    });
+    await release();
   }
-  say(`${passed} passed, ${failed} failed, ${wanted.length - passed - failed} skipped`);
-  return passed + (skip ? unable : 0) === wanted.length ? 0 : 1;
+
+  printTable(wanted, outcomes, within === undefined ? 'not played' : 'did not fit, or could not run');
+  if (round !== undefined && commit !== undefined) {
+    const summary = describeRound({ commit, scenarios: round.map(({ name }) => name) }, readResults());
+    say(`The round: ${summary} Its limit is ${duration(roundLimitSeconds)}.`);
+  }
+  const failed = [...outcomes.values()].filter(({ passed }) => !passed).length;
+  say(`${outcomes.size - failed} passed, ${failed} failed, ${wanted.length + cold - outcomes.size} skipped`);
+  return failed > 0 || ended.aborted || (isUnable && !skipUnable) ? 1 : 0;
 }
 
-try {
-  process.exitCode = await main(process.argv.slice(2));
-} catch (error) {
-  if (!(error instanceof TypeError)) throw error;
-  process.stderr.write(`${error.message}\n${usage}`);
-  process.exitCode = 2;
-}
+const status = await main(process.argv.slice(2)).catch((error: unknown) => {
+  const isMisuse = error instanceof TypeError;
+  process.stderr.write(isMisuse ? `${error.message}\n${usage}` : `${error instanceof Error ? error.stack : String(error)}\n`);
+  return isMisuse ? 2 : 1;
+});
+// a failed scenario may have left a server or a client open
+process.stdout.write('', () => process.stderr.write('', () => process.exit(status)));

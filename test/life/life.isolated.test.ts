@@ -65,7 +65,7 @@ async function lived(seed: number, lane: number, log: string[]): Promise<Life> {
         upgrades: seed % 10 === 5,
         goesBack: seed % 50 === 5,
         without: 'drill',
-        mishapEvery: 2,
+        disruptionEvery: 2,
       }),
     );
     return life;

@@ -5,15 +5,15 @@ import { faultsIn } from '../../shared/cluster/health-report.ts';
 import { lastWords } from '../lab/scenarios/barque.ts';
 import { described } from '../lab/scenarios/health/status.ts';
 import { type Fault, faultOf } from './faults.ts';
-import { cordonedBySite, editsAreThere, enforcePolicy, furnish, volumePath } from './furniture.ts';
-import { Client, type Expected, isInOrder } from './observer.ts';
+import { cordonedBySite, checkEditsKept, enforcePolicy, deployWorkloads, volumePath } from './workloads.ts';
+import { Client, type Expected, checkNodesAndPods } from './observer.ts';
 import { Operator } from './operator.ts';
 import type { Site } from './site.ts';
-import type { Mishap } from './story.ts';
+import type { Disruption } from './story.ts';
 
 export interface Operation {
   readonly words: readonly string[];
-  readonly mishap: Mishap | undefined;
+  readonly disruption: Disruption | undefined;
   /** Hosts that no power cut or fault hits. */
   readonly spares?: readonly string[];
   /** Whether it stops the workloads by design. */
@@ -53,11 +53,11 @@ export class Life {
   }
 
   settled(): Promise<void> {
-    return this.site.eventually('every node and pod is in order', 240, () => isInOrder(this.site, this.#expected));
+    return this.site.eventually('every node and pod is in order', 240, () => checkNodesAndPods(this.site, this.#expected));
   }
 
   async begin(): Promise<void> {
-    await furnish(this.site);
+    await deployWorkloads(this.site);
     await this.settled();
     await enforcePolicy(this.site);
     await this.client.write();
@@ -79,17 +79,17 @@ export class Life {
   }
 
   /** Runs one operation to its success, and judges the cluster. */
-  async operate({ words, mishap, spares = [], stopsWorkloads, done }: Operation): Promise<void> {
+  async operate({ words, disruption, spares = [], stopsWorkloads, done }: Operation): Promise<void> {
     const { site, operator, client } = this;
     const from = performance.now();
     site.say(`${++this.operations}. barque ${words.map((word) => word.replace(/^\/.*\//, '')).join(' ')}`);
     this.#rows += `row ${this.operations}\n`;
     await Promise.all(site.workers.map((worker) => site.writeFile(worker, `${volumePath}/rows`, this.#rows)));
-    if (mishap?.kind === 'fault' && !this.isShutDown) await this.plant(mishap.pick, spares);
+    if (disruption?.kind === 'fault' && !this.isShutDown) await this.plant(disruption.pick, spares);
     const before = [...client.acknowledged];
     const hosts = [...this.masters, ...site.workers].filter((host) => !spares.includes(host));
     let cut: readonly string[] = [];
-    const down = await client.during(async () => void (cut = await operator.run(words, mishap, hosts)));
+    const down = await client.during(async () => void (cut = await operator.run(words, disruption, hosts)));
     if (!stopsWorkloads && !site.workers.some((worker) => cut.includes(worker)))
       assert.deepEqual(down, [], 'workloads had no Ready replica');
     await this.#noteBackups(before);
@@ -129,6 +129,6 @@ export class Life {
       for (const worker of site.workers) assert.equal(await site.readFile(worker, `${volumePath}/rows`), this.#rows);
     };
     // a standby scheduler or Keepalived may need a moment that kubectl does not show
-    await Promise.all([site.eventually('healthy', 30, isHealthy), isAccepted(), hasData(), editsAreThere(site)]);
+    await Promise.all([site.eventually('healthy', 30, isHealthy), isAccepted(), hasData(), checkEditsKept(site)]);
   }
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { z } from 'zod';
-import { replicas } from './furniture.ts';
+import { replicas } from './workloads.ts';
 import type { Site } from './site.ts';
 
 // What somebody with kubectl sees, without Barque.
@@ -41,7 +41,7 @@ export interface Expected {
 }
 
 /** @throws unless every node and every pod is as it should be */
-export async function isInOrder(site: Site, { nodes, cordoned, isDrained }: Expected): Promise<void> {
+export async function checkNodesAndPods(site: Site, { nodes, cordoned, isDrained }: Expected): Promise<void> {
   const items = await list(site, 'nodes,pods', '--all-namespaces');
   const found = items.filter(({ kind }) => kind === 'Node');
   const pods = items.filter(({ kind, status }) => kind === 'Pod' && !['Succeeded', 'Failed'].includes(status.phase ?? ''));

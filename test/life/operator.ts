@@ -7,9 +7,9 @@ import { yaml } from '../../shared/model/text/yaml.ts';
 import { explain, type Problem } from '../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../shared/spec/cluster-spec.ts';
 import { type Ended, lastWords } from '../lab/scenarios/barque.ts';
-import { kubeletEdit } from './furniture.ts';
+import { kubeletEdit } from './workloads.ts';
 import type { Site } from './site.ts';
-import type { Mishap } from './story.ts';
+import type { Disruption } from './story.ts';
 
 type Words = readonly string[];
 const names = z.array(z.string());
@@ -27,7 +27,7 @@ const commandsIn = (problems: readonly Problem[]): string[] =>
 /** Gives a command until it has succeeded, and does nothing else than what Barque advises. */
 export class Operator {
   bundle: string;
-  /** How often each mishap has happened, and each advice was followed. */
+  /** How often each disruption has happened, and each advice was followed. */
   readonly tally = new Map<string, number>();
   #outage: Promise<void> | undefined;
 
@@ -79,14 +79,14 @@ export class Operator {
    * @param hosts those that a power cut may hit
    * @returns the hosts that lost power
    */
-  async run(words: Words, mishap?: Mishap, hosts: readonly string[] = []): Promise<string[]> {
-    const cut = mishap?.kind === 'power cut' ? hosts[mishap.pick % hosts.length] : undefined;
-    let ended = await this.#first(words, mishap, cut);
+  async run(words: Words, disruption?: Disruption, hosts: readonly string[] = []): Promise<string[]> {
+    const cut = disruption?.kind === 'power cut' ? hosts[disruption.pick % hosts.length] : undefined;
+    let ended = await this.#first(words, disruption, cut);
     const lost = this.#outage && cut !== undefined ? [cut] : [];
     let given = words;
     for (let attempt = 0; ended.status !== 0; attempt++) {
       assert.ok(attempt < 6, `the advice does not lead out: ${lastWords(ended)}`);
-      given = ended.status === null ? await this.#afterKill(words, mishap) : await this.#advised(ended, given, words);
+      given = ended.status === null ? await this.#afterKill(words, disruption) : await this.#advised(ended, given, words);
       ended = await this.site.barque(given).ended;
     }
     await this.#outage;
@@ -98,7 +98,7 @@ export class Operator {
     return lost;
   }
 
-  async #first(words: Words, mishap: Mishap | undefined, cut: string | undefined): Promise<Ended> {
+  async #first(words: Words, disruption: Disruption | undefined, cut: string | undefined): Promise<Ended> {
     const { site } = this;
     const cutPower = (host: string, seconds: number, moment: string): Promise<void> => {
       this.note('power cut', `${host}, ${moment}`);
@@ -108,7 +108,7 @@ export class Operator {
       this.#outage.catch(() => undefined);
       return off;
     };
-    const at = mishap && 'at' in mishap ? mishap.at : undefined;
+    const at = disruption && 'at' in disruption ? disruption.at : undefined;
     if (cut !== undefined && at === 0) await cutPower(cut, 20, 'before the command');
     let events = 0;
     const barque = site.barque(words, {
@@ -116,7 +116,7 @@ export class Operator {
         if ((event.type !== 'resource-changing' && event.type !== 'step-started') || ++events !== at) return;
         const moment = `at ${event.step}${'what' in event ? `, ${event.what}` : ''}`;
         if (cut !== undefined) void cutPower(cut, 5, moment).catch(() => undefined);
-        if (mishap?.kind !== 'kill') return;
+        if (disruption?.kind !== 'kill') return;
         this.note('kill', moment);
         barque.kill();
       },
@@ -125,8 +125,8 @@ export class Operator {
   }
 
   /** `resume` continues the latest run. After another command, or for one of several runs, the handbook says to give it again. */
-  async #afterKill(words: Words, mishap: Mishap | undefined): Promise<Words> {
-    const meanwhile = mishap?.kind === 'kill' ? mishap.meanwhile : 'nothing';
+  async #afterKill(words: Words, disruption: Disruption | undefined): Promise<Words> {
+    const meanwhile = disruption?.kind === 'kill' ? disruption.meanwhile : 'nothing';
     if (meanwhile === 'nothing') {
       const isOneRun = words[1] !== 'replace' && !(words[0] === 'restore' && words.includes('-b'));
       return isOneRun && !['verify', 'repair'].includes(words[0] ?? '') ? ['resume'] : words;

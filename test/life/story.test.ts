@@ -1,17 +1,27 @@
 import { expect, it } from 'vitest';
 import { labLives, labStory } from '../lab/scenarios/life/life.ts';
-import { episodeKinds, storyOf } from './story.ts';
+import { eachKindOnce, episodeKinds, storyOf } from './story.ts';
 
 it('a story has as many operations as asked for, and the same ones for the same seed', () => {
-  const story = (seed: number) => storyOf(seed, { operations: 25, masters: 3, upgrades: true, mishapEvery: 4 });
-  for (let seed = 1; seed <= 20; seed++) expect(story(seed).flatMap(({ mishaps }) => mishaps)).toHaveLength(25);
+  const story = (seed: number) => storyOf(seed, { operations: 25, masters: 3, upgrades: true, disruptionEvery: 4 });
+  for (let seed = 1; seed <= 20; seed++) expect(story(seed).flatMap(({ disruptions }) => disruptions)).toHaveLength(25);
   expect(story(1)).toEqual(story(1));
   expect(story(1)).not.toEqual(story(2));
 });
 
-it('the lab’s seeds draw every episode but going back, and every kind of mishap', () => {
+it('the lab’s seeds draw every episode but going back, and every kind of disruption', () => {
   const drawn = labLives.flatMap(({ seed, masters }) => labStory(seed, masters));
   expect(episodeKinds.filter((kind) => !drawn.some((one) => one.kind === kind))).toEqual(['go back']);
-  const mishaps = new Set(drawn.flatMap((one) => one.mishaps).flatMap((one) => one?.kind ?? []));
-  expect([...mishaps].sort()).toEqual(['fault', 'kill', 'power cut']);
+  const disruptions = new Set(drawn.flatMap((one) => one.disruptions).flatMap((one) => one?.kind ?? []));
+  expect([...disruptions].sort()).toEqual(['fault', 'kill', 'power cut']);
 });
+
+it.each(labLives)(
+  'the short story of life-$name has every possible operation once, an upgrade and a disruption',
+  ({ seed, masters }) => {
+    const story = eachKindOnce(labStory(seed, masters), masters);
+    const impossible = ['go back', ...(masters === 1 ? ['drill', 'remove and add', 'replace'] : [])];
+    expect(story.map(({ kind }) => kind).sort()).toEqual(episodeKinds.filter((kind) => !impossible.includes(kind)).sort());
+    expect(story.some(({ disruptions }) => disruptions.some(Boolean))).toBe(true);
+  },
+);

@@ -24,7 +24,7 @@ export type EpisodeKind = keyof typeof deck;
 export const episodeKinds = Object.keys(deck).filter((name): name is EpisodeKind => name in deck);
 
 /** What happens to an operation. `at` counts its steps and changes; a power cut at 0 comes before the command. */
-export type Mishap =
+export type Disruption =
   | { readonly kind: 'kill'; readonly at: number; readonly meanwhile: 'nothing' | 'backup' | 'apply' | 'repair' }
   | { readonly kind: 'power cut'; readonly at: number; readonly pick: number }
   | { readonly kind: 'fault'; readonly pick: number };
@@ -34,7 +34,7 @@ export interface Episode {
   /** Chooses the node, the backup or the fault. */
   readonly pick: number;
   /** One for each operation. */
-  readonly mishaps: readonly (Mishap | undefined)[];
+  readonly disruptions: readonly (Disruption | undefined)[];
 }
 
 export interface StoryOptions {
@@ -45,13 +45,13 @@ export interface StoryOptions {
   readonly goesBack?: boolean;
   /** The simulator has no drill. */
   readonly without?: EpisodeKind;
-  /** One of so many operations has a mishap. */
-  readonly mishapEvery: number;
+  /** One of so many operations has a disruption. */
+  readonly disruptionEvery: number;
 }
 
 const pick = fc.nat(839);
 
-function mishapOf(kind: EpisodeKind, every: number): fc.Arbitrary<Mishap | undefined> {
+function disruptionOf(kind: EpisodeKind, every: number): fc.Arbitrary<Disruption | undefined> {
   // the drill injects its own faults
   if (kind === 'drill') return fc.constant(undefined);
   const at = (min: number) => fc.integer({ min, max: deck[kind].events });
@@ -68,16 +68,30 @@ function mishapOf(kind: EpisodeKind, every: number): fc.Arbitrary<Mishap | undef
     : fc.oneof({ weight: 1, arbitrary: happens }, { weight: every - 1, arbitrary: fc.constant(undefined) });
 }
 
+const isPossible = (kind: EpisodeKind, masters: number): boolean => masters >= 3 || !('needsQuorum' in deck[kind]);
+
+/** A story without repetitions: the first episode of each kind, followed by the kinds that were not drawn. */
+export function eachKindOnce(story: readonly Episode[], masters: number): Episode[] {
+  const firsts = story.filter(({ kind }, at) => story.findIndex((one) => one.kind === kind) === at);
+  const absent = episodeKinds.filter(
+    (kind) => deck[kind].copies > 0 && isPossible(kind, masters) && !story.some((one) => one.kind === kind),
+  );
+  return [
+    ...firsts,
+    ...absent.map((kind) => ({ kind, pick: 0, disruptions: Array<undefined>(deck[kind].operations).fill(undefined) })),
+  ];
+}
+
 /** The same seed gives the same story. */
 export function storyOf(
   seed: number,
-  { operations, masters, upgrades, goesBack = false, without, mishapEvery }: StoryOptions,
+  { operations, masters, upgrades, goesBack = false, without, disruptionEvery }: StoryOptions,
 ): Episode[] {
   let draws = 0;
   const draw = <T>(arbitrary: fc.Arbitrary<T>): T[] =>
     fc.sample(fc.noBias(arbitrary), { seed: seed * 1000 + draws++, numRuns: 1, randomType: 'xoroshiro128plus' });
   const cards = episodeKinds
-    .filter((kind) => kind !== without && (masters >= 3 || !('needsQuorum' in deck[kind])))
+    .filter((kind) => kind !== without && isPossible(kind, masters))
     .flatMap((kind) => Array<EpisodeKind>(deck[kind].copies).fill(kind));
   const kinds: EpisodeKind[] = [];
   let left = operations - Number(upgrades) - Number(goesBack);
@@ -91,7 +105,7 @@ export function storyOf(
   if (goesBack) kinds.push('go back');
   return kinds.flatMap((kind) => {
     const count = deck[kind].operations;
-    const mishaps = fc.array(mishapOf(kind, mishapEvery), { minLength: count, maxLength: count });
-    return draw(fc.record({ kind: fc.constant(kind), pick, mishaps }));
+    const disruptions = fc.array(disruptionOf(kind, disruptionEvery), { minLength: count, maxLength: count });
+    return draw(fc.record({ kind: fc.constant(kind), pick, disruptions }));
   });
 }

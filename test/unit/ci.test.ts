@@ -13,6 +13,11 @@ test('.ci/run runs every test project once, except that of the packages', () => 
   expect([...run, 'packages'].sort()).toEqual(projects.map(({ test: { name } }) => name).sort());
 });
 
+test('.ci/run gives the lab the rest of 40 minutes, last, and records nothing', () => {
+  const last = read('.ci/run').trimEnd().split('\n').at(-1);
+  expect(last).toBe('stage npm run -s test:lab -- --skip-unable --within "$((SECONDS < 2400 ? 2400 - SECONDS : 0))"');
+});
+
 test('the lock file has no download addresses, so that it works with any registry mirror', () => {
   expect(read('package-lock.json')).not.toContain('"resolved":');
 });

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -74,6 +75,32 @@ export async function programsOf(
   return programs;
 }
 
+const condaPath = (lab: Lab, packages: readonly string[]): string => join(lab.cache, 'kit', `conda-${recipeKey(...packages)}`);
+
+/** The packages of conda-forge with a version of Kubernetes and Helm; undefined for a version that is built here. */
+const condaKubernetes = (version: string): string[] | undefined =>
+  [condaForge.kubernetes, ...condaForgePath].some((one) => one === version)
+    ? [...['server', 'node', 'client'].map((name) => `kubernetes-${name}=${version}`), `kubernetes-helm=${condaForge.helm}`]
+    : undefined;
+
+/** Whether the programs of these recipes are built. */
+export const hasPrograms = async (lab: Lab, recipes: readonly Recipe[]): Promise<boolean> =>
+  (await Promise.all(recipes.map((recipe) => componentPath(lab, recipe)))).every((path) => existsSync(path));
+
+/** Whether `kit` has nothing to build or to download for these versions. */
+export const hasKits =
+  (...versions: readonly string[]) =>
+  async (lab: Lab): Promise<boolean> => {
+    for (const version of versions) {
+      const packages = condaKubernetes(version);
+      if (packages !== undefined && !existsSync(condaPath(lab, packages))) return false;
+      const recipes = recipesFor(version);
+      const built = packages === undefined ? [kubernetes(version), ...recipes] : recipes.filter(({ name }) => name !== 'helm');
+      if (!(await hasPrograms(lab, built))) return false;
+    }
+    return true;
+  };
+
 /** Installs packages of conda-forge, given as `name=version`, without their dependencies. Returns the directory with their programs. */
 export async function condaPrograms(lab: Lab, packages: readonly string[], signal?: AbortSignal): Promise<string> {
   const install = async (work: string): Promise<void> => {
@@ -81,7 +108,7 @@ export async function condaPrograms(lab: Lab, packages: readonly string[], signa
       signal,
     });
   };
-  return join(await madeOnce(join(lab.cache, 'kit', `conda-${recipeKey(...packages)}`), install, signal), 'conda/bin');
+  return join(await madeOnce(condaPath(lab, packages), install, signal), 'conda/bin');
 }
 
 /** What the kit lacks on this machine for programs from conda-forge. */
@@ -96,10 +123,9 @@ export async function kit(lab: Lab, version: string, say?: Say, signal?: AbortSi
 
 /** Kubernetes' own programs; those of conda-forge come with its Helm. */
 export async function kubernetesKit(lab: Lab, version: string, say?: Say, signal?: AbortSignal): Promise<Kit> {
-  if (![condaForge.kubernetes, ...condaForgePath].some((one) => one === version))
-    return await programsOf(lab, [kubernetes(version)], say, signal);
-  const packages = ['server', 'node', 'client'].map((name) => `kubernetes-${name}=${version}`);
-  const directory = await condaPrograms(lab, [...packages, `kubernetes-helm=${condaForge.helm}`], signal);
+  const packages = condaKubernetes(version);
+  if (packages === undefined) return await programsOf(lab, [kubernetes(version)], say, signal);
+  const directory = await condaPrograms(lab, packages, signal);
   return new Map([...Object.values(kubernetesPrograms).flat(), 'helm'].map((name) => [name, join(directory, name)]));
 }
 

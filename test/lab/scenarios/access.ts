@@ -24,7 +24,7 @@ export const access: Scenario = {
       await onAll('deluser -q ops sudo 2>/dev/null || gpasswd -d ops sudo >/dev/null');
       await plans(stage, cluster, { become: { kind: 'su', secret: 'root' } });
     });
-    await check("su - with a wrong password: refused, and it is root's that is told of", async () => {
+    await check('su - with a wrong password: refused, and the problem names su', async () => {
       const ended = await plan(stage, cluster, { become: { kind: 'su', secret: 'ssh-wrong' } });
       assert.equal(ended.status, 2, lastWords(ended));
       assert.ok(
@@ -42,7 +42,7 @@ export const access: Scenario = {
       await plans(stage, cluster, {});
       await plans(stage, cluster, { become: { kind: 'su', secret: 'root' } });
     });
-    await check('an expired password is called that', async () => {
+    await check('an expired password is reported as such', async () => {
       await onNode(lab, 'm2', 'chage -d 0 ops');
       const ended = await plan(stage, cluster, {});
       await onNode(lab, 'm2', 'chage -d -1 ops');
@@ -67,7 +67,7 @@ export const access: Scenario = {
         await straight('delete');
       }
     });
-    await check('a bastion that bars forwarding is called that', async () => {
+    await check('a bastion that bars forwarding is reported as such', async () => {
       await onNode(lab, 'm1', "echo 'AllowTcpForwarding no' >/etc/ssh/sshd_config.d/0bar.conf && systemctl restart ssh");
       const ended = await plan(stage, cluster, { bastion });
       assert.ok(

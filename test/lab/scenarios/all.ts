@@ -1,136 +1,129 @@
+import type { Areas, Variants } from '../round.ts';
 import { access } from './access.ts';
 import { addOns } from './add-ons/add-ons.ts';
-import { allLost } from './all-lost.ts';
+import { addWorkers } from './add-workers.ts';
+import { allHostsLost } from './all-hosts-lost.ts';
 import { applications } from './applications.ts';
 import { autoRenewal, autoRenewalStacked } from './auto-renewal.ts';
 import { bastion, bastionLogins } from './bastion.ts';
 import { bundle } from './bundle/bundle.ts';
 import { classic } from './classic/classic.ts';
+import { clusterStates } from './cluster-states.ts';
 import { companyCa } from './company-ca.ts';
-import { conformance, conformanceUpgraded } from './conformance/conformance.ts';
-import { cutOff } from './cut-off.ts';
+import { conformanceUpgraded } from './conformance/conformance.ts';
+import { dataGuards } from './data-guards.ts';
 import { distribute } from './distribute.ts';
+import { drillDefects, drillKilled, drills } from './drill/drill.ts';
 import { endpoints } from './endpoints/endpoints.ts';
+import { withLvs } from './endpoints/lvs.ts';
 import { etcdFull } from './etcd-full.ts';
-import { hardening } from './hardening/hardening.ts';
-import { health } from './health/health.ts';
-import { hostile } from './hostile.ts';
 import { firewall, firewallStacked } from './firewall.ts';
+import { hardening } from './hardening/hardening.ts';
+import { healthApply, healthFaults, healthLvs, healthPredictions, healthReleased } from './health/health.ts';
+import { hostile } from './hostile.ts';
+import { applyGuards } from './in-use/apply-guards.ts';
+import { joinInterrupted } from './join-interrupted.ts';
 import { killed } from './killed.ts';
-import { leave } from './leave.ts';
+import { kubeletFails } from './kubelet-fails.ts';
+import { largeBackup } from './large-backup.ts';
 import { lives } from './life/life.ts';
 import { manifests } from './manifests/manifests.ts';
 import { matrix } from './matrix/matrix.ts';
 import { members, membersStacked } from './members/members.ts';
-import { onSite } from './on-site.ts';
 import { neighbours } from './neighbours.ts';
 import { nodeLocal } from './node-local.ts';
-import { old } from './old.ts';
+import { oldRelease } from './old-release.ts';
+import { onSite } from './on-site.ts';
 import { ownNetwork } from './own-network.ts';
 import { plantedFaults } from './planted-faults.ts';
 import { power } from './power.ts';
+import { preflightNetwork } from './preflight-network.ts';
 import { reconfigure } from './reconfigure/reconfigure.ts';
 import { reconnect } from './reconnect.ts';
-import { kubeletFails } from './kubelet-fails.ts';
 import { recover } from './recover.ts';
 import { refusals } from './refusals.ts';
-import { reset } from './reset.ts';
-import { secrets } from './secrets.ts';
 import { registry } from './registry.ts';
+import { removeWorker } from './remove-worker.ts';
 import { renew, renewStacked } from './renew.ts';
+import { reset } from './reset.ts';
 import { restore, restoreStacked } from './restore.ts';
 import { scheduledBackup } from './scheduled-backup.ts';
+import { secrets } from './secrets.ts';
+import type { SharingScenario } from './shared-cluster.ts';
 import { shutdown } from './shutdown.ts';
 import { smoke } from './smoke.ts';
-import type { Scenario } from './stage.ts';
-import { states } from './states.ts';
-import { tenYears } from './ten-years.ts';
-import { standing } from './standing.ts';
 import { stacked } from './stacked.ts';
+import { tenYears } from './ten-years.ts';
+import { rebootVm, upgrade, upgradeEqualsNew, upgradeFirstRelease, upgradeOldEtcd, upgradeStacked } from './upgrade/upgrade.ts';
 import { versions } from './versions.ts';
 import { readme, selinux } from './vm/vm.ts';
-import { widen } from './widen.ts';
 import { wizard } from './wizard/wizard.ts';
-import { xray } from './xray.ts';
-import { largeBackup } from './large-backup.ts';
-import { loseNothing } from './lose-nothing.ts';
-import { upgradeInUse } from './upgrade/in-use.ts';
-import { rebootVm, upgrade, upgradeEqualsNew, upgradeFirstRelease, upgradeOldEtcd, upgradeStacked } from './upgrade/upgrade.ts';
-import { drills } from './drill/drill.ts';
-import { withLvs } from './endpoints/lvs.ts';
 
-/** Every scenario, the shortest complete deployment first. */
-export const scenarios: readonly Scenario[] = [
-  smoke,
-  stacked,
-  ...versions,
+const each = (...distinct: SharingScenario[]): Variants<SharingScenario>[] => distinct.map((one) => [one]);
+
+/** The areas of behaviour. An inner list has variants of one behaviour. */
+const listed: Areas<SharingScenario> = {
+  deployment: each(smoke),
+  'versions and combinations': [[stacked, ...versions], ...each(...matrix, ownNetwork, manifests)],
+  'preflight and access': each(refusals, plantedFaults, preflightNetwork, access, bastion, bastionLogins, onSite),
+  'bundles and applications': each(bundle, registry, applications, addOns),
+  'interrupted deployments': each(killed, joinInterrupted, distribute, reconnect, kubeletFails),
+  UI: each(wizard),
+  certificates: [[renew, renewStacked], [autoRenewal, autoRenewalStacked], ...each(companyCa, tenYears)],
+  'backup and restore': [
+    [restore, restoreStacked],
+    ...each(scheduledBackup, allHostsLost, etcdFull, largeBackup, dataGuards, recover),
+  ],
+  failover: [drills, endpoints, ...each(drillDefects, drillKilled, nodeLocal)],
+  'health and repair': [healthFaults, ...each(healthPredictions, healthApply, healthReleased)],
+  security: [[firewall, firewallStacked], ...each(secrets, hostile, hardening)],
+  'adding and removing nodes': [[members, membersStacked], ...each(addWorkers, removeWorker, reset, neighbours)],
+  'changing a cluster': each(reconfigure, applyGuards, clusterStates),
+  'power and shutdown': each(power, shutdown),
+  upgrade: each(upgrade, upgradeStacked, upgradeFirstRelease, upgradeOldEtcd, upgradeEqualsNew, oldRelease),
+  'a year of operation': [lives],
+};
+
+/** What rounds choose from: the parts of a scenario take its place, as variants. */
+export const areas: Areas<SharingScenario> = Object.fromEntries(
+  Object.entries(listed).map(([area, behaviours]) => [
+    area,
+    behaviours.map((variants) => variants.flatMap((one) => one.parts ?? [one])),
+  ]),
+);
+
+/** Every scenario that comes up in rounds, `smoke` first. */
+export const rotating: readonly SharingScenario[] = Object.values(areas).flat(2);
+
+/** In no round: those with virtual machines, conformance, and the frozen classic procedure. */
+export const forRelease: readonly SharingScenario[] = [
   readme,
   selinux,
-  conformance,
-  conformanceUpgraded,
-  manifests,
-  wizard,
-  ownNetwork,
-  applications,
-  addOns,
-  companyCa,
-  secrets,
-  killed,
-  cutOff,
-  distribute,
-  reconnect,
-  kubeletFails,
-  hostile,
-  hardening,
-  refusals,
-  plantedFaults,
-  xray,
-  widen,
-  firewall,
-  firewallStacked,
-  neighbours,
-  leave,
-  reset,
-  access,
-  bastion,
-  bastionLogins,
-  onSite,
-  renew,
-  renewStacked,
-  autoRenewal,
-  autoRenewalStacked,
-  tenYears,
-  restore,
-  restoreStacked,
-  etcdFull,
-  largeBackup,
-  loseNothing,
-  allLost,
-  scheduledBackup,
-  recover,
-  members,
-  membersStacked,
-  reconfigure,
-  upgrade,
-  upgradeStacked,
-  upgradeFirstRelease,
-  upgradeOldEtcd,
-  upgradeEqualsNew,
-  upgradeInUse,
-  ...lives,
   rebootVm,
-  nodeLocal,
-  ...endpoints,
-  ...drills,
   ...withLvs,
-  ...health,
-  old,
-  power,
-  shutdown,
-  states,
-  standing,
-  ...matrix,
+  healthLvs,
+  conformanceUpgraded,
   classic,
-  registry,
-  bundle,
 ];
+
+/** Everything that has a name. */
+export const scenarios: readonly SharingScenario[] = [...Object.values(listed).flat(2), ...forRelease].flatMap((one) => [
+  one,
+  ...(one.parts ?? []),
+]);
+
+/**
+ * The scenarios of these names. Without an exact match a name stands for the whole scenarios that begin with it: `matrix` for
+ * `matrix-nginx` and the others.
+ * @throws TypeError for a name that matches none
+ */
+export function scenariosNamed(names: readonly string[]): SharingScenario[] {
+  const wanted = names.flatMap((name) => {
+    const exact = scenarios.filter((one) => one.name === name);
+    const found =
+      exact.length > 0 ? exact : scenarios.filter((one) => one.name.startsWith(`${name}-`) && !one.name.includes('/'));
+    if (found.length === 0) throw new TypeError(`no scenario '${name}'`);
+    return found;
+  });
+  return scenarios.filter((one) => wanted.includes(one));
+}

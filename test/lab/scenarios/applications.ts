@@ -44,7 +44,7 @@ const page = (name: string, image: string, says: string) => [
   },
 ];
 
-/** A manifest and a Helm chart from the bundle serve once the cluster stands, and follow the spec. */
+/** A manifest and a Helm chart from the bundle serve after the deployment, and follow the spec. */
 export const applications: Scenario = {
   name: 'applications',
   shows: 'a manifest and a Helm chart with values come from the bundle: their pages open, and a changed value arrives',

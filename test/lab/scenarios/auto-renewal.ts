@@ -8,7 +8,7 @@ import { type Kubectl, kubectlOutside } from './kubectl.ts';
 import { type Cluster, proveFromOutside } from './proofs.ts';
 import { certificatesOf } from './renew.ts';
 import type { Scenario, Stage } from './stage.ts';
-import { backdateLeaves } from './standing/expire.ts';
+import { backdateLeaves } from './in-use/expire.ts';
 import { until } from './until.ts';
 import { whileWriting } from './while-writing.ts';
 
@@ -20,15 +20,15 @@ const lastMs = 240_000;
 export const autoRenewal: Scenario = {
   name: 'auto-renewal',
   shows:
-    'certificates that were made a year ago are renewed by the masters’ timers, in turns, and the cluster outlives them; a timer that cannot renew says why',
+    'timers on the masters renew certificates that are about to expire, one master at a time; a failed renewal is reported as a Node condition',
   minutes: 25,
   run: (stage) => play(stage, 'external'),
 };
 
-/** The same if kubeadm runs etcd. */
+/** The same with stacked etcd. */
 export const autoRenewalStacked: Scenario = {
   name: 'auto-renewal-stacked',
-  shows: 'the same where kubeadm runs etcd',
+  shows: 'the same with stacked etcd',
   minutes: 25,
   run: (stage) => play(stage, 'stacked'),
 };
@@ -77,7 +77,7 @@ async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
     await until('all masters have renewed', lastMs / 1000, areDone, signal, 3000);
     return { seconds: (performance.now() - from) / 1000, events: [] };
   });
-  await check('no Node tells of a failure', async () => {
+  await check('no Node condition reports a failure', async () => {
     const areWell = async () => (await conditions(kubectl, 'status')).join() === 'False,False,False' || undefined;
     await until('all conditions are False', 20, areWell, signal);
   });

@@ -60,6 +60,17 @@ export interface BarqueOptions {
 /** The environment of an operator who trusts the key that signs the bundles of this machine's labs. */
 export const trusting = (lab: Lab) => ({ BARQUE_TRUSTED_KEYS: trustedKeysOf(lab) });
 
+/** A barque process, and the end of its output. */
+interface Invocation {
+  readonly args: readonly string[];
+  output: string;
+}
+
+const latest: Invocation[] = [];
+
+/** The last three processes that were started since the previous call, as evidence for a failure. */
+export const takeLatest = (): Invocation[] => latest.splice(0);
+
 /** Starts `barque ARGS --json` in the lab's network. */
 export function startBarque(lab: Lab, args: readonly string[], options: BarqueOptions = {}): Barque {
   const { onEvent, onText, preload, program: file = program, signal } = options;
@@ -78,6 +89,10 @@ export function startBarque(lab: Lab, args: readonly string[], options: BarqueOp
     env: { ...process.env, ...trusting(lab) },
     ...(signal && { signal }),
   });
+  const invocation = { args, output: '' };
+  if (latest.push(invocation) > 3) latest.shift();
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (text: string) => (invocation.output = (invocation.output + text).slice(-16_000)));
   const { told, strange, read } = jsonOutput(onEvent);
   let stderr = '';
   child.stderr.setEncoding('utf8').on('data', (text: string) => {

@@ -22,7 +22,7 @@ const dayAndHour = 25 * 3_600_000;
 export const companyCa: Scenario = {
   name: 'company-ca',
   shows:
-    "a company's authority as parent, ECDSA, external etcd; tokens, users' kubeconfigs, workers that join by hand and 25 hours later",
+    "a company's CA as the parent, ECDSA, external etcd; bootstrap tokens, users' kubeconfigs, a manual kubeadm join, and a join 25 hours later",
   minutes: 30,
   run: async (stage) => {
     const { step, check } = stage;
@@ -48,13 +48,11 @@ export const companyCa: Scenario = {
       expirations(stage, masters),
     );
     await check("every key is elliptic, and the three authorities are the company's", () => keys(stage, masters));
-    await check("no node has the company's own certificate or key", () => companyStaysAway(stage, nodes, company));
+    await check("no node has the company's own certificate or key", () => checkRootStaysOffNodes(stage, nodes, company));
     await check('openssl and curl: the chain, and both anchors', () => anchors(stage, cluster, company));
-    await check('a certificate of the company with O=system:masters is nobody to the cluster', () =>
-      impostor(stage, masters, company),
-    );
+    await check('a certificate of the company with O=system:masters is not accepted', () => impostor(stage, masters, company));
     await check('pods trust the cluster, and nobody else', () => podsAnchor(kubectl));
-    await check('a kubeconfig for alice: she is alice, and may nothing yet', () => alice(stage, cluster));
+    await check('a kubeconfig for alice: it authenticates her, without permissions', () => alice(stage, cluster));
     await check('join-command: a token that works, is listed, is deleted, and works no more', () =>
       tokens(stage, cluster, kubectl),
     );
@@ -136,7 +134,7 @@ async function keys(stage: Stage, masters: readonly LabNode[]): Promise<void> {
   }
 }
 
-async function companyStaysAway({ lab }: Stage, nodes: readonly LabNode[], { rootPem, key }: Company): Promise<void> {
+async function checkRootStaysOffNodes({ lab }: Stage, nodes: readonly LabNode[], { rootPem, key }: Company): Promise<void> {
   // a line of the file, as it is and in base64, as it would appear in a kubeconfig
   const marksOf = (pem: string) => [pem.split('\n')[5] ?? '', Buffer.from(pem).toString('base64').slice(400, 460)];
   const patternOf = (marks: readonly string[]) => marks.map((mark) => `-e '${mark}'`).join(' ');

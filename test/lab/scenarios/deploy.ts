@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
-import { type LabNode, labSpec, type SpecOptions, up, type UpOptions } from '../lab.ts';
+import { down, type LabNode, labSpec, type SpecOptions, up, type UpOptions } from '../lab.ts';
 import { type Ended, lastWords } from './barque.ts';
 import { newOperator, type Operator } from './operator.ts';
 import type { Cluster } from './proofs.ts';
-import type { Stage } from './stage.ts';
+import type { Scenario, Stage } from './stage.ts';
 
 export interface DeployOptions extends Omit<UpOptions, 'signal'>, Omit<SpecOptions, 'kubernetes'> {
   readonly version?: string;
@@ -40,6 +40,17 @@ export async function deploy(stage: Stage, options: DeployOptions = {}): Promise
   const ended = await stage.step(what, () => succeeded(cluster.operator.run('apply')));
   return { ...cluster, ended };
 }
+
+/** A scenario that consists of its parts, each on new nodes. */
+export const oneAfterAnother = (parts: readonly Scenario[]): Pick<Scenario, 'parts' | 'run'> => ({
+  parts,
+  run: async (stage) => {
+    for (const part of parts) {
+      await down(stage.lab);
+      await part.run(stage);
+    }
+  },
+});
 
 /** The output of a barque process that must have succeeded. */
 export async function succeeded(running: Promise<Ended>): Promise<Ended> {

@@ -10,14 +10,15 @@ const line = { rate: '40mbit' };
 const [victim, behind] = ['m2', 'w1'];
 
 /** Prints files that the distribution may have left on a node. */
-const relics =
+const leftovers =
   'ls -d /run/barque-relay.* /run/barque/relay.* 2>/dev/null; grep -h barque-relay /root/.ssh/authorized_keys /home/*/.ssh/authorized_keys 2>/dev/null';
 const store = 'ls -d /var/lib/barque/blobs /opt/barque/blobs 2>/dev/null';
 
 /** Distributes from node to node, while the program is killed and a node loses power. */
 export const distribute: Scenario = {
   name: 'distribute',
-  shows: 'blobs from node to node: the program killed and a node cut off in the middle; a cluster, and nothing left of the trust',
+  shows:
+    'files are relayed from node to node while Barque is killed and a node loses power: the cluster is deployed, and no relay key is left',
   minutes: 20,
   run: async (stage) => {
     const { step, check, say, lab } = stage;
@@ -28,12 +29,12 @@ export const distribute: Scenario = {
     await step('apply is killed while blobs arrive', async () => {
       const barque = operator.start('apply');
       await arrives(stage, 10_000_000);
-      assert.notEqual(await printed(stage, cluster, relics), '', 'the nodes should trust each other now');
+      assert.notEqual(await printed(stage, cluster, leftovers), '', 'the nodes should trust each other now');
       barque.kill();
       await barque.ended;
     });
-    await check('whoever dies, the trust is gone', () => nothing(stage, cluster, relics));
-    await step(`resume: ${victim} loses its power while blobs arrive, is stepped around, and comes back`, async () => {
+    await check('the relay keys are removed after the kill', () => nothing(stage, cluster, leftovers));
+    await step(`resume: ${victim} loses its power while blobs arrive, is bypassed, and comes back`, async () => {
       const before = await sentBytes(stage);
       const barque = operator.startInWorkspace('resume');
       await arrives(stage, 10_000_000);
@@ -45,7 +46,9 @@ export const distribute: Scenario = {
       await shapeOperator(lab, undefined);
       if (ended.status !== 0) await succeeded(operator.startInWorkspace('resume').ended);
     });
-    await check('nothing is left on the nodes: no key, no line, no store', () => nothing(stage, cluster, `${relics}; ${store}`));
+    await check('nothing is left on the nodes: no relay key, no authorized_keys entry, no blob store', () =>
+      nothing(stage, cluster, `${leftovers}; ${store}`),
+    );
     await proveFromOutside(stage, cluster);
   },
 };

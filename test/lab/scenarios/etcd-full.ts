@@ -27,7 +27,8 @@ const filling = `for i in $(seq 300); do head -c 1000000 /dev/zero | tr '\\0' x 
 /** etcd is filled to its quota, backed up, defragmented and restored. */
 export const etcdFull: Scenario = {
   name: 'etcd-full',
-  shows: 'a full etcd is named, backed up, and cured by a defragmentation; the backup with the alarm is restored; a larger quota',
+  shows:
+    'etcd reaches its quota: status reports NOSPACE, a backup works, and defragmentation clears the alarm; that backup is restored; the quota is raised',
   minutes: 25,
   run: async (stage) => {
     const { lab, step, check, say, signal } = stage;
@@ -72,7 +73,7 @@ export const etcdFull: Scenario = {
 
     const leader = (await etcdSays(lab, 'm1', 'external')).members.find(({ leads }) => leads)?.name;
     const again = await whileWriting(stage, cluster, 'barque etcd defrag of a healthy cluster', defrag);
-    await check('every member had its turn, the leader last', () => {
+    await check('every member was defragmented, the leader last', () => {
       const turns = changedSteps(again).filter((id) => id.startsWith('defragment/'));
       assert.deepEqual([turns.length, turns.at(-1)], [3, `defragment/${leader ?? ''}`]);
       return Promise.resolve();

@@ -67,11 +67,11 @@ export async function etcdSays(lab: Lab, master: string, topology: Topology): Pr
 }
 
 /** What controllers make and delete by themselves. */
-const fleeting =
+const transientKeys =
   /^\/registry\/(events|leases|masterleases|pods|endpointslices|certificatesigningrequests|secrets\/kube-system\/bootstrap-token-)/;
 
 /** The keys of Kubernetes in etcd, sorted, without those that come and go by themselves. */
-export async function lastingKeys(lab: Lab, master: string, topology: Topology): Promise<string[]> {
+export async function persistentKeys(lab: Lab, master: string, topology: Topology): Promise<string[]> {
   const keys = await onNode(lab, master, etcdctl(topology, 'get', '--prefix', '/registry/', '--keys-only'));
-  return keys.split('\n').filter((key) => key !== '' && !fleeting.test(key));
+  return keys.split('\n').filter((key) => key !== '' && !transientKeys.test(key));
 }

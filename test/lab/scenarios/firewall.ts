@@ -24,7 +24,7 @@ const behindFirewalls = (etcd: 'external' | 'stacked'): Scenario => ({
     await check('without a firewall, datagrams arrive', async () => {
       for (const node of all) assert.ok(await takesStrayDatagrams(stage, node));
     });
-    await step('each node raises a firewall', async () => {
+    await step('each node enables a firewall', async () => {
       for (const node of all) await raise(stage, node);
     });
     const before = new Map(await Promise.all(all.map(async ({ name }) => [name, await listedOn(stage, name)] as const)));
@@ -71,7 +71,7 @@ export const firewall = behindFirewalls('external');
 export const firewallStacked = {
   ...behindFirewalls('stacked'),
   name: 'firewall-stacked',
-  shows: 'the same where kubeadm runs etcd',
+  shows: 'the same with stacked etcd',
 };
 
 const [ssh, api, etcd, etcdPeers, kubelet] = [22, 6443, 2379, 2380, 10250];

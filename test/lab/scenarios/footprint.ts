@@ -18,7 +18,7 @@ const volatile = [
 /**
  * Paths that a running cluster changes all the time: data of etcd and containerd, and the kubelet's state of pods and devices.
  */
-export const livingPaths = [
+export const runtimePaths = [
   '/var/lib/etcd',
   '/var/lib/barque/containerd',
   '/var/lib/cni',

@@ -25,7 +25,8 @@ const replace = (name: string, script: string) =>
 /** A worker that was taken over, while a cluster is deployed, grown and renewed. */
 export const hostile: Scenario = {
   name: 'hostile',
-  shows: 'root on a worker renames it, plants links, floods answers and serves as somebody else: it gets nothing, and is named',
+  shows:
+    'a compromised worker changes its host name, plants symlinks, floods its output and imitates the API server: it gets no secret, and is reported',
   minutes: 30,
   run: async (stage) => {
     const { step, check, lab, signal } = stage;

@@ -9,34 +9,35 @@ import { type Cluster, proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
 
 /** A moment at which the program is killed. */
-interface Blow {
+interface KillPoint {
   readonly when: string;
-  readonly strikes: (event: RunEvent) => boolean;
+  readonly triggers: (event: RunEvent) => boolean;
   /** Whether there may be data from then on. */
   readonly founded: boolean;
 }
 
 const during = (title: string, event: RunEvent): boolean => 'step' in event && event.step.startsWith(`${title}/`);
 
-export const blows: readonly Blow[] = [
+export const killPoints: readonly KillPoint[] = [
   {
     when: 'while images are sent',
     founded: false,
-    strikes: (event) => event.type === 'step-progress' && during('images', event),
+    triggers: (event) => event.type === 'step-progress' && during('images', event),
   },
   {
     when: 'while a member of etcd is started',
     founded: false,
-    strikes: (event) => event.type === 'resource-changing' && during('etcd', event) && event.what.startsWith('service '),
+    triggers: (event) => event.type === 'resource-changing' && during('etcd', event) && event.what.startsWith('service '),
   },
-  { when: 'while kubeadm init runs', founded: true, strikes: (event) => event.type === 'step-output' && during('init', event) },
-  { when: 'while kubeadm join runs', founded: true, strikes: (event) => event.type === 'step-output' && during('join', event) },
+  { when: 'while kubeadm init runs', founded: true, triggers: (event) => event.type === 'step-output' && during('init', event) },
+  { when: 'while kubeadm join runs', founded: true, triggers: (event) => event.type === 'step-output' && during('join', event) },
 ];
 
 /** One deployment that is killed four times and continued each time. */
 export const killed: Scenario = {
   name: 'killed',
-  shows: 'apply and resume killed in the middle of images, of etcd, of init and of a join: one cluster, the same one',
+  shows:
+    'apply and resume are killed during the image transfer, the start of etcd, kubeadm init and a join: the result is one cluster, with the same CA and uids',
   minutes: 30,
   run: async (stage) => {
     const { step, say, lab } = stage;
@@ -45,12 +46,12 @@ export const killed: Scenario = {
     const identities: Identity[] = [];
     try {
       // Their order depends on the machine: each time the next remaining one counts.
-      for (let left = blows; left.length > 0;) {
-        const command = left === blows ? 'apply' : 'resume';
-        const struck = await step(`${command} is killed`, () => killedBy(cluster, command, left));
-        left = left.filter((blow) => blow !== struck);
+      for (let left = killPoints; left.length > 0;) {
+        const command = left === killPoints ? 'apply' : 'resume';
+        const triggered = await step(`${command} is killed`, () => killedBy(cluster, command, left));
+        left = left.filter((point) => point !== triggered);
         identities.push(await identityOf(stage, cluster));
-        say(`        ${struck.when}; ${described(identities.at(-1))}`);
+        say(`        ${triggered.when}; ${described(identities.at(-1))}`);
       }
       await step('resume: success', () => succeeded(cluster.operator.startInWorkspace('resume').ended));
     } finally {
@@ -76,18 +77,22 @@ export const killed: Scenario = {
 };
 
 /** Runs barque until one of the moments arrives, and returns it. @throws if the run ends before */
-export async function killedBy({ operator }: Cluster, command: 'apply' | 'resume', left: readonly Blow[]): Promise<Blow> {
-  let struck: Blow | undefined;
+export async function killedBy(
+  { operator }: Cluster,
+  command: 'apply' | 'resume',
+  left: readonly KillPoint[],
+): Promise<KillPoint> {
+  let triggered: KillPoint | undefined;
   const onEvent = (event: RunEvent) => {
-    struck ??= left.find((blow) => blow.strikes(event));
-    if (struck) barque.kill();
+    triggered ??= left.find((point) => point.triggers(event));
+    if (triggered) barque.kill();
   };
   const barque: Barque =
     command === 'apply' ? operator.start('apply', { onEvent }) : operator.startInWorkspace('resume', { onEvent });
   const ended = await barque.ended;
-  assert.ok(struck, `it ended before ${left.map((blow) => blow.when).join(' and ')}\n${lastWords(ended)}`);
+  assert.ok(triggered, `it ended before ${left.map((point) => point.when).join(' and ')}\n${lastWords(ended)}`);
   assert.equal(ended.status, null, 'it was to be killed');
-  return struck;
+  return triggered;
 }
 
 /** What identifies a cluster, as far as it exists: each value by its name. */

@@ -16,13 +16,13 @@ printf '[Service]\\nExecStart=\\nExecStart=/opt/barque/bin/kubelet ${flag}\\n' >
  */
 export const kubeletFails: Scenario = {
   name: 'kubelet-fails',
-  shows: 'a kubelet that cannot start in a join: the problem has its own words, and the run is resumed to its end',
+  shows: "a kubelet cannot start during a join: the problem quotes the kubelet's log, and resume succeeds after the repair",
   minutes: 15,
   run: async (stage) => {
     const { lab, step, say } = stage;
     const cluster = await prepare(stage);
     const { operator } = cluster;
-    await step('m3 has what no kubelet starts with', () => onNode(lab, 'm3', leave));
+    await step('a drop-in on m3 gives the kubelet an unknown flag', () => onNode(lab, 'm3', leave));
     await step('apply: a problem of m3 that says why', async () => {
       const { status, problems, seconds } = await operator.run('apply');
       assert.notEqual(status, 0);

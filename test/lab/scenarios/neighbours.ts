@@ -20,14 +20,14 @@ export type Asked = z.infer<typeof asked>;
 /** What runs on the hosts already goes on through all that Barque does there. */
 export const neighbours: Scenario = {
   name: 'neighbours',
-  shows: "Docker with a container, a web server and a registry on a cluster's hosts serve without a gap, from apply to reset",
+  shows: "Docker with a container, a web server and a registry on the cluster's hosts have no downtime from apply to reset",
   minutes: 30,
   run: async (stage) => {
     const { step, lab } = stage;
     const cluster = await prepare(stage, { workers: 2 });
     const { operator, nodes } = cluster;
     const shared = nodes.filter(({ name }) => name === 'm2' || name === 'w2');
-    await step('two hosts serve something already', () => Promise.all(shared.map((node) => moveIn(stage, node))));
+    await step('two hosts serve something already', () => Promise.all(shared.map((node) => installServices(stage, node))));
     const before = await startedOn(stage, shared);
     const serve = <T>(what: string, work: () => Promise<T>) => step(what, () => withoutGap(stage, shared, work));
 
@@ -63,7 +63,7 @@ export const neighbours: Scenario = {
 const ports = { container: 8081, web: 80, registry: 5000 } as const;
 
 /** Debian's Docker with a web server in a container, a web server of the host, and a registry. */
-async function moveIn(stage: Stage, node: LabNode): Promise<void> {
+async function installServices(stage: Stage, node: LabNode): Promise<void> {
   await installPackages(stage, node, ['docker.io', 'nginx-light', 'docker-registry', 'busybox-static']);
   const script = `set -e
     systemctl is-active docker nginx docker-registry

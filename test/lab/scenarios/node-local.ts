@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { cut, mend, onNode } from '../lab.ts';
 import { applyAgain, deploy } from './deploy.ts';
+import { checkHealthy } from './health/status.ts';
 import { getObjects, isReady } from './kubectl.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario } from './stage.ts';
@@ -13,11 +14,13 @@ const cutFor = 70;
 /** Masters without a common address: each worker has a load balancer of its own. */
 export const nodeLocal: Scenario = {
   name: 'node-local',
-  shows: 'no VIP but a load balancer on each worker: while the first master is cut off, the worker reports as before',
+  shows:
+    'a load balancer on each worker and no VIP: while the first master is unreachable, the worker renews its lease and stays Ready',
   minutes: 20,
   run: async (stage) => {
     const { lab, step, say, signal } = stage;
-    const cluster = await deploy(stage, { endpoint: { kind: 'node-local' } });
+    const cluster = await deploy(stage, { endpoint: { kind: 'node-local' }, etcd: 'classic' });
+    await checkHealthy(stage, cluster, 'node-local, classic etcd');
     const kubectl = await proveFromOutside(stage, cluster);
     const [first, second] = cluster.nodes.filter(({ role }) => role === 'master');
     const worker = cluster.nodes.find(({ role }) => role === 'worker');

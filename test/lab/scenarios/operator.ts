@@ -1,4 +1,4 @@
-import { writeFile } from 'node:fs/promises';
+import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
 import { bundle, type labSpec, secretsFile } from '../lab.ts';
@@ -42,15 +42,16 @@ export async function newOperator(stage: Stage, version: string, spec: Spec): Pr
   return operator;
 }
 
-type Belongings = Pick<Operator, 'directory' | 'workspace' | 'bundle' | 'secrets'>;
+type OperatorFiles = Pick<Operator, 'directory' | 'workspace' | 'bundle' | 'secrets'>;
 
-function operatorOf(stage: Pick<Stage, 'lab' | 'signal'>, belongings: Belongings): Operator {
+/** An operator with these files, whose commands end with this stage. */
+export function operatorOf(stage: Pick<Stage, 'lab' | 'signal'>, files: OperatorFiles): Operator {
   const { lab, signal } = stage;
-  const { directory, workspace, bundle: path, secrets } = belongings;
+  const { directory, workspace, bundle: path, secrets } = files;
   const specFile = join(directory, 'cluster.yaml');
   const access = ['-w', workspace, '--secrets', secrets, '--yes'];
   const operator: Operator = {
-    ...belongings,
+    ...files,
     specFile,
     adminConf: join(workspace, 'exports', 'admin.conf'),
     writeSpec: (spec) => writeFile(specFile, dump(spec, { lineWidth: 130, noRefs: true })),
@@ -58,7 +59,11 @@ function operatorOf(stage: Pick<Stage, 'lab' | 'signal'>, belongings: Belongings
     run: (command, options) => operator.start(command, options).ended,
     operate: (words, options) => startBarque(lab, [...words, ...access], { signal, ...options }),
     startInWorkspace: (command, options) => operator.operate([command], options),
-    with: (other) => operatorOf(stage, { ...belongings, ...other }),
+    with: (other) => operatorOf(stage, { ...files, ...other }),
   };
   return operator;
 }
+
+/** The name of the newest backup in an operator's workspace. */
+export const newestBackup = async ({ workspace }: Operator): Promise<string> =>
+  (await readdir(join(workspace, 'backups'))).sort().at(-1) ?? '';

@@ -16,7 +16,8 @@ const file = 'own-network.yaml';
 /** The pod network comes from a manifest in the bundle. It is Flannel's, because its programs can be built for the lab. */
 export const ownNetwork: Scenario = {
   name: 'own-network',
-  shows: "a pod network by the operator's own manifest: its images are found, its pods awaited, a misspelt field refused",
+  shows:
+    "a CNI plugin from the operator's own manifest: its images are found, its pods are awaited, and a misspelt field is refused",
   minutes: 20,
   run: async (stage) => {
     const cluster = await prepare(stage);

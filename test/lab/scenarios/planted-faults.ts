@@ -2,23 +2,23 @@ import assert from 'node:assert/strict';
 import { labSpec } from '../lab.ts';
 import { type Ended, lastWords } from './barque.ts';
 import { prepare } from './deploy.ts';
-import { faults, type Ground } from './planted/faults.ts';
+import { faults, type Target } from './planted/faults.ts';
 import type { Scenario } from './stage.ts';
 
 /** The findings of a plan: problems that refuse it, and warnings. */
-const toldBy = ({ problems, warnings }: Ended) => [...problems, ...warnings.map(({ problem }) => problem)];
+const findingsOf = ({ problems, warnings }: Ended) => [...problems, ...warnings.map(({ problem }) => problem)];
 
 /** Faults of hosts that the checks find before anything is changed, each planted on a node that has none. */
 export const plantedFaults: Scenario = {
   name: 'planted-faults',
-  shows: 'each planted fault on a host is reported before anything is changed; ten hosts without a fault have no blocker',
+  shows: 'preflight reports faults that are planted on hosts; ten healthy hosts have no blocker',
   minutes: 20,
   run: async (stage) => {
     const { step, say } = stage;
     // the cluster is on the second card, so that faults of the network do not cut off the operator
     const cluster = await prepare(stage, { workers: 7, card: 2 });
     const { operator, nodes } = cluster;
-    const ground: Ground = { ...cluster, lab: stage.lab };
+    const target: Target = { ...cluster, lab: stage.lab };
     await step(`${nodes.length} hosts without a fault: no blocker`, async () => {
       const ended = await operator.run('plan');
       assert.equal(ended.status, 0, lastWords(ended));
@@ -30,20 +30,20 @@ export const plantedFaults: Scenario = {
     await operator.writeSpec(labSpec(nodes.slice(0, 4), { card: 2 }));
     const told: string[] = [];
     for (const { fault, code, host, plant, mend } of faults) {
-      await plant(ground);
-      const ended = await operator.run('plan').finally(() => mend(ground));
-      const found = toldBy(ended);
-      const isTold = found.some((one) => one.code === code && (host === undefined || one.host === host));
+      await plant(target);
+      const ended = await operator.run('plan').finally(() => mend(target));
+      const found = findingsOf(ended);
+      const isReported = found.some((one) => one.code === code && (host === undefined || one.host === host));
       say(
-        `        ${isTold ? 'told    ' : 'NOT TOLD'}  ${fault}: ${code}${isTold ? '' : `; found ${found.map((one) => one.code).join(', ') || 'nothing'}`}`,
+        `        ${isReported ? 'told    ' : 'NOT TOLD'}  ${fault}: ${code}${isReported ? '' : `; found ${found.map((one) => one.code).join(', ') || 'nothing'}`}`,
       );
-      if (isTold) told.push(fault);
+      if (isReported) told.push(fault);
     }
-    await step(`${told.length} of ${faults.length} faults were told of`, async () => {
+    await step(`${told.length} of ${faults.length} faults were reported`, async () => {
       assert.ok(faults.length >= 40 && told.length >= faults.length * 0.95);
       await Promise.resolve();
     });
-    await step('all are mended: nothing is refused', async () => {
+    await step('all faults are removed: nothing is refused', async () => {
       const ended = await operator.run('plan');
       assert.equal(ended.status, 0, lastWords(ended));
     });

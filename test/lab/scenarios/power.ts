@@ -5,14 +5,15 @@ import { list, off, on } from '../lab.ts';
 import { succeeded } from './deploy.ts';
 import type { Kubectl } from './kubectl.ts';
 import { proveFromOutside } from './proofs.ts';
-import type { Scenario } from './stage.ts';
-import { type Ground, standingCluster } from './standing/ground.ts';
-import { everyProcess, type Life, lifeChanges, lifeOf } from './standing/life.ts';
-import { lostWrites } from './standing/lost-writes.ts';
+
+import { type ClusterInUse, startUsing } from './in-use/cluster-in-use.ts';
+import { everyProcess, type ClusterState, stateChanges, readClusterState } from './in-use/cluster-state.ts';
+import { lostWrites } from './in-use/lost-writes.ts';
+import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import { until } from './until.ts';
 
 /** The orders in which the machines of a site get power again, with the delay before each in seconds. */
-interface Order {
+export interface Order {
   readonly title: string;
   readonly starts: readonly (readonly [node: string, seconds: number])[];
 }
@@ -45,32 +46,45 @@ export const orders: readonly Order[] = [
 ];
 
 /** The time limit until all nodes are Ready, in seconds after the last start. */
-const patience = 300;
+const timeoutSeconds = 300;
+
+const inOrders = (some: readonly Order[]) =>
+  onStandardCluster('external', 'changed', async (stage, cluster) => {
+    const inUse = await startUsing(stage, cluster);
+    try {
+      for (const order of some) await stage.check(order.title, () => comesBack(inUse, order));
+    } finally {
+      await inUse.close();
+    }
+    await proveFromOutside(stage, cluster);
+  });
+
+const part = (name: string, some: readonly Order[]): SharingScenario => ({
+  name: `power/${name}`,
+  shows: some.map(({ title }) => title).join('; '),
+  minutes: 30,
+  expectedSeconds: 420,
+  ...inOrders(some),
+});
 
 /** A site recovers by itself after a power cut, whatever the order in which its machines start. */
-export const power: Scenario = {
+export const power: SharingScenario = {
   name: 'power',
-  shows: 'all machines lose their power and get it back in five orders: all Ready by themselves, proven, and nothing is lost',
+  shows:
+    'all machines lose power and start in five orders: the nodes become Ready without help, verify passes, and no write is lost',
   minutes: 60,
-  run: async (stage) => {
-    const ground = await standingCluster(stage, 'external');
-    try {
-      for (const order of orders) await stage.check(order.title, () => comesBack(ground, order));
-    } finally {
-      await ground.close();
-    }
-    await proveFromOutside(stage, ground.cluster);
-  },
+  ...inOrders(orders),
+  parts: [part('1-3', orders.slice(0, 3)), part('4-5', orders.slice(3))],
 };
 
 /**
  * Cuts the power of what runs, switches all on in this order, and waits until the site works without help.
- * @param life what it was before, if its hosts are off already
+ * @param baseline what it was before, if its hosts are off already
  */
-export async function comesBack(ground: Ground, { starts }: Order, life?: Life): Promise<void> {
-  const { stage, cluster, masters, kubectl } = ground;
+export async function comesBack(inUse: ClusterInUse, { starts }: Order, baseline?: ClusterState): Promise<void> {
+  const { stage, cluster, masters, kubectl } = inUse;
   const { lab, signal, say } = stage;
-  const before = life ?? (await lifeOf(lab, masters));
+  const before = baseline ?? (await readClusterState(lab, masters));
   const running = (await list(lab)).filter((node) => node.running);
   await Promise.all(running.map(({ name }) => off(lab, name)));
   const started = new Map<string, number>();
@@ -81,17 +95,17 @@ export async function comesBack(ground: Ground, { starts }: Order, life?: Life):
     await on(lab, node, { wait: false, signal });
   }
   const last = performance.now();
-  await until('all nodes are Ready again', patience, () => allReadySince(kubectl, started), signal);
+  await until('all nodes are Ready again', timeoutSeconds, () => allReadySince(kubectl, started), signal);
   const ready = (performance.now() - last) / 1000;
-  const verified = await succeeded(verifiedWithin(ground, patience));
-  assert.deepEqual(lifeChanges(before, await lifeOf(lab, masters), everyProcess), []);
-  assert.deepEqual(await lostWrites(ground, masters), []);
+  const verified = await succeeded(verifiedWithin(inUse, timeoutSeconds));
+  assert.deepEqual(stateChanges(before, await readClusterState(lab, masters), everyProcess), []);
+  assert.deepEqual(await lostWrites(inUse, masters), []);
   assert.equal(started.size, cluster.nodes.length);
   say(`        Ready ${ready.toFixed(0)} s after the last start, proven ${verified.seconds.toFixed(0)} s later`);
 }
 
 /** `barque verify`, killed after a time limit. */
-async function verifiedWithin({ cluster }: Ground, seconds: number) {
+async function verifiedWithin({ cluster }: ClusterInUse, seconds: number) {
   const barque = cluster.operator.startInWorkspace('verify');
   const limit = setTimeout(barque.kill, seconds * 1000);
   return await barque.ended.finally(() => clearTimeout(limit));

@@ -8,15 +8,15 @@ import { proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
 
 /** The operator's sshd processes; killing them ends all sessions without notice. */
-const throwOut = `for one in /proc/[0-9]*; do case $(tr '\\0' ' ' <$one/cmdline 2>/dev/null) in
+const killSessions = `for one in /proc/[0-9]*; do case $(tr '\\0' ' ' <$one/cmdline 2>/dev/null) in
   "sshd: ops"*) kill -KILL "\${one##*/}" ;; esac; done`;
 
 /** Something that happens to a node at a certain moment. */
-interface Mishap {
+interface Disruption {
   readonly node: string;
   readonly what: string;
-  readonly strikes: (event: RunEvent) => boolean;
-  readonly befalls: (stage: Stage) => Promise<unknown>;
+  readonly triggers: (event: RunEvent) => boolean;
+  readonly inject: (stage: Stage) => Promise<unknown>;
   /** Whether this breaks its connection. */
   readonly breaks: boolean;
 }
@@ -28,26 +28,26 @@ const unplugged = (node: string, seconds: number) => async (stage: Stage) => {
 };
 const during = (step: string, event: RunEvent): boolean => event.type === 'step-output' && event.step === step;
 
-const mishaps: readonly Mishap[] = [
+const disruptions: readonly Disruption[] = [
   {
     node: 'w1',
-    what: 'a worker without its cable for 60 s when its images begin: longer than silence is borne',
-    strikes: (event) => event.type === 'step-started' && event.step === 'images/w1',
-    befalls: unplugged('w1', 60),
+    what: 'a worker without its cable for 60 s when its images begin: longer than the SSH keepalive timeout',
+    triggers: (event) => event.type === 'step-started' && event.step === 'images/w1',
+    inject: unplugged('w1', 60),
     breaks: true,
   },
   {
     node: 'm2',
     what: 'a master without its cable for 20 s when its images begin',
-    strikes: (event) => event.type === 'step-started' && event.step === 'images/m2',
-    befalls: unplugged('m2', 20),
+    triggers: (event) => event.type === 'step-started' && event.step === 'images/m2',
+    inject: unplugged('m2', 20),
     breaks: false,
   },
   {
     node: 'm3',
     what: 'the logins of a master ended in its join',
-    strikes: (event) => during('join/m3', event),
-    befalls: ({ lab }) => onNode(lab, 'm3', throwOut),
+    triggers: (event) => during('join/m3', event),
+    inject: ({ lab }) => onNode(lab, 'm3', killSessions),
     breaks: true,
   },
 ];
@@ -55,36 +55,36 @@ const mishaps: readonly Mishap[] = [
 /** Connections break during a run, which reconnects and continues by itself. */
 export const reconnect: Scenario = {
   name: 'reconnect',
-  shows: 'cables pulled for 20 s and 60 s and logins ended in the middle of an apply, which goes on by itself to its end',
+  shows: 'nodes are unreachable for 20 s and 60 s, and SSH sessions are killed, during an apply: it reconnects and succeeds',
   minutes: 15,
   run: async (stage) => {
     const { step, say } = stage;
     const cluster = await prepare(stage, { bare: true });
-    const befallen: Promise<unknown>[] = [];
+    const injected: Promise<unknown>[] = [];
     const waited = new Set<string>();
-    const left = new Set(mishaps);
+    const left = new Set(disruptions);
     const ended = await step('apply: success, though connections break', () =>
       succeeded(
         cluster.operator.start('apply', {
           onEvent: (event) => {
             if (event.type === 'step-waiting') waited.add(event.what);
-            for (const mishap of left)
-              if (mishap.strikes(event)) {
-                left.delete(mishap);
-                say(`        ${mishap.what}`);
-                befallen.push(mishap.befalls(stage));
+            for (const disruption of left)
+              if (disruption.triggers(event)) {
+                left.delete(disruption);
+                say(`        ${disruption.what}`);
+                injected.push(disruption.inject(stage));
               }
           },
         }).ended,
       ),
     );
-    await Promise.all(befallen);
+    await Promise.all(injected);
     say(
       `        ${ended.seconds.toFixed(0)} s in all; waited for ${[...waited].filter((what) => what.startsWith('connection')).join(', ')}`,
     );
-    await step('each mishap befell its node, and whose connection broke was waited for', async () => {
+    await step('every disruption happened, and Barque waited for each broken connection', async () => {
       assert.deepEqual([...left], []);
-      for (const { node, breaks } of mishaps)
+      for (const { node, breaks } of disruptions)
         if (breaks) assert.ok(waited.has(unmet('connection', node)), `${node} was not waited for`);
       await Promise.resolve();
     });

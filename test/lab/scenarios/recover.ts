@@ -14,7 +14,7 @@ import type { Scenario } from './stage.ts';
 export const recover: Scenario = {
   name: 'recover',
   shows:
-    'the workspace is lost, and made anew from one master: an apply changes nothing, a worker joins; with a copy of the vault certificates are renewed',
+    'a lost workspace is rebuilt from one master: an apply changes nothing, and a worker joins; with a copy of the vault, certificates are renewed',
   minutes: 25,
   run: async (stage) => {
     const { lab, step, check, signal } = stage;
@@ -33,7 +33,7 @@ export const recover: Scenario = {
     const anew = await step('barque workspace recover, with a spec that has one master', () =>
       recovered(join(operator.directory, 'new.barque')),
     );
-    await check('no certificate is another than it should be', async () => {
+    await check('every certificate matches the workspace', async () => {
       const found = await certificatesOf(stage, { operator: anew });
       assert.deepEqual(
         [...found].filter(([, { match }]) => !['same', 'not-kept', 'rotated'].includes(match)),

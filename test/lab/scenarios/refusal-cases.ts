@@ -18,15 +18,15 @@ export interface Refusal {
   /** The host in the problem; undefined for errors in the bundle, the spec or the operator's clock. */
   readonly host?: RegExp;
   /** Causes the error; returns the operator who then applies. */
-  readonly arrange: (on: Ground) => Promise<Operator>;
+  readonly arrange: (on: Target) => Promise<Operator>;
   /** Removes the error. */
-  readonly mend?: (on: Ground) => Promise<unknown>;
+  readonly mend?: (on: Target) => Promise<unknown>;
   /** A module that Node loads before barque. */
   readonly preload?: string;
 }
 
 /** Nodes without a cluster, and an operator without a workspace. */
-export interface Ground {
+export interface Target {
   readonly stage: Stage;
   readonly cluster: Cluster;
   readonly operator: Operator;
@@ -86,13 +86,13 @@ export const refusals: readonly Refusal[] = [
     mend: ({ stage }) => onNode(stage.lab, 'm2', 'hostname m2'),
   },
   {
-    fault: 'a VIP that a stranger has',
+    fault: 'a VIP that another host has',
     code: 'check.vip-taken',
     host: /^[mw]\d$/,
     arrange: ({ stage, operator }) => inLab(stage.lab, ['ip', 'address', 'add', vip, 'dev', 'br0']).then(() => operator),
-    mend: async (ground) => {
-      await inLab(ground.stage.lab, ['ip', 'address', 'delete', vip, 'dev', 'br0']);
-      await forgetAddress(ground);
+    mend: async (target) => {
+      await inLab(target.stage.lab, ['ip', 'address', 'delete', vip, 'dev', 'br0']);
+      await forgetAddress(target);
     },
   },
   {
@@ -100,9 +100,9 @@ export const refusals: readonly Refusal[] = [
     code: 'check.vip-on-node',
     host: /^w1$/,
     arrange: onHost('w1', `ip address add ${vip} dev eth0`),
-    mend: async (ground) => {
-      await onNode(ground.stage.lab, 'w1', `ip address delete ${vip} dev eth0`);
-      await forgetAddress(ground);
+    mend: async (target) => {
+      await onNode(target.stage.lab, 'w1', `ip address delete ${vip} dev eth0`);
+      await forgetAddress(target);
     },
   },
   {
@@ -136,7 +136,7 @@ export const refusals: readonly Refusal[] = [
 ];
 
 /** For half a minute a node assumes that a neighbour still exists. */
-async function forgetAddress({ stage, cluster }: Ground): Promise<void> {
+async function forgetAddress({ stage, cluster }: Target): Promise<void> {
   const flush = `ip neighbour flush to ${virtualAddress(1)}`;
   await Promise.all(cluster.nodes.map((node) => onNode(stage.lab, node.name, flush)));
 }

@@ -5,13 +5,13 @@ import { type Ended, lastWords } from './barque.ts';
 import { prepare } from './deploy.ts';
 import { assertExplained } from './explained.ts';
 import { changesBetween, footprints } from './footprint.ts';
-import { type Ground, type Refusal, refusals as cases } from './refusal-cases.ts';
+import { type Target, type Refusal, refusals as cases } from './refusal-cases.ts';
 import type { Scenario } from './stage.ts';
 
 /** Checks that every refusal happens before anything was changed on any node. */
 export const refusals: Scenario = {
   name: 'refusals',
-  shows: 'a fault is refused before anything is changed, with a problem that says where, what, and what to do',
+  shows: 'a bad login, host, spec or bundle is refused before anything is changed, with the host, the cause and a remedy',
   minutes: 15,
   run: async (stage) => {
     const cluster = await prepare(stage, { bare: true, cards: 2 });
@@ -43,18 +43,18 @@ export const refusals: Scenario = {
   },
 };
 
-async function refused(refusal: Refusal, ground: Ground): Promise<void> {
-  const { stage, cluster } = ground;
+async function refused(refusal: Refusal, target: Target): Promise<void> {
+  const { stage, cluster } = target;
   const names = cluster.nodes.map((node) => node.name);
   const { preload } = refusal;
   // Recorded while everything works: a disconnected node cannot be read, and the error itself is no change by Barque.
   const before = await footprints(stage, names);
   const ended = await (async () => {
     try {
-      const operator = await refusal.arrange(ground);
+      const operator = await refusal.arrange(target);
       return await operator.run('apply', preload === undefined ? {} : { preload });
     } finally {
-      await refusal.mend?.(ground);
+      await refusal.mend?.(target);
     }
   })();
   assertRefused(refusal, ended);

@@ -28,7 +28,7 @@ const team = 'registry.example.com/team/app:1.0';
 export const registry: Scenario = {
   name: 'registry',
   shows:
-    "the customer's registry, checked and pulled from; then one on the masters: pulled from with a master off, renewed, and removed",
+    'nodes pull from an external registry, then from one on the masters, also with a master off; its certificates are renewed, and it is removed',
   minutes: 25,
   run: async (stage) => {
     const { lab, step, signal } = stage;
@@ -39,7 +39,7 @@ export const registry: Scenario = {
     });
     const operator = prepared.operator.with({ bundle });
     const cluster = { ...prepared, operator };
-    const kubectl = await theCustomers(stage, cluster);
+    const kubectl = await checkExternalRegistry(stage, cluster);
     await operator.writeSpec(Object.assign(labSpec(cluster.nodes), { registry: { kind: 'cluster' } }));
     await step('the spec wants one on the masters instead: applied', () => succeeded(operator.run('apply')));
     const masters = cluster.nodes.filter(({ role }) => role === 'master');
@@ -129,7 +129,7 @@ async function servedSerial({ lab }: Stage, { addresses }: LabNode): Promise<str
 }
 
 /** The customer's registry: a wrong login is reported before anything is changed; with the right one the nodes can pull. */
-async function theCustomers(stage: Stage, cluster: Cluster): Promise<Kubectl> {
+async function checkExternalRegistry(stage: Stage, cluster: Cluster): Promise<Kubectl> {
   const { lab, step, signal } = stage;
   const { operator, nodes } = cluster;
   const directory = await stage.directory();

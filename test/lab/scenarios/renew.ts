@@ -3,39 +3,41 @@ import { z } from 'zod';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { inLab, onNode } from '../lab.ts';
 import { type Ended, lastWords, program, startBarque } from './barque.ts';
-import { applyAgain, deploy, succeeded } from './deploy.ts';
+import { applyAgain, succeeded } from './deploy.ts';
 import { kubectlOutside } from './kubectl.ts';
 import { type Cluster, proveFromOutside } from './proofs.ts';
-import type { Scenario, Stage } from './stage.ts';
+import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
+import type { Stage } from './stage.ts';
 import { until } from './until.ts';
-import { silenceOf, startWriter } from './writer.ts';
+import { describeDowntime, startWriter } from './writer.ts';
 
 const namespace = 'renew';
-/** The longest time without a successful write, in ms. */
-const longest = 3000;
+/** The budget for the longest time without a successful write. */
+const budgetMs = 3000;
 
 /** Renews every leaf certificate, with an interruption, while a client writes all the time. */
-export const renew: Scenario = {
+export const renew: SharingScenario = {
   name: 'renew',
-  shows: 'every leaf renewed while a client writes every 100 ms; killed in the middle and gone on with; no write lost',
+  shows:
+    'all leaf certificates are renewed while a client writes; Barque is killed midway and the renewal is resumed; no write is lost',
   minutes: 20,
-  run: (stage) => renewOn(stage, 'external'),
+  ...onStandardCluster('external', 'healthy', renewOn),
 };
 
 /** The same with stacked etcd. */
-export const renewStacked: Scenario = {
+export const renewStacked: SharingScenario = {
   name: 'renew-stacked',
-  shows: 'the same where kubeadm runs etcd',
+  shows: 'the same with stacked etcd',
   minutes: 20,
-  run: (stage) => renewOn(stage, 'stacked'),
+  ...onStandardCluster('stacked', 'healthy', renewOn),
 };
 
-async function renewOn(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
+async function renewOn(stage: Stage, cluster: Cluster): Promise<void> {
   const { step, check, say, lab, signal } = stage;
-  const cluster = await deploy(stage, { etcd });
+
   const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
   const before = await step('barque certs list', () => certificatesOf(stage, cluster));
-  await check('no certificate is another than it should be', async () => {
+  await check('every certificate matches the workspace', async () => {
     await Promise.resolve();
     const mismatched = [...before].filter(([, one]) => !['same', 'not-kept', 'rotated'].includes(one.match));
     assert.deepEqual(mismatched, []);
@@ -46,14 +48,14 @@ async function renewOn(stage: Stage, etcd: 'external' | 'stacked'): Promise<void
   const hear = (event: RunEvent) => void events.push(event);
   try {
     await until('the client writes', 30, () => Promise.resolve(writer.writes.find((one) => one.ok)), signal);
-    await step('a renewal is killed in the turn of the second master', async () => {
-      const struck = await killedAt(stage, cluster, (event) => {
+    await step('a renewal is killed at the second master', async () => {
+      const triggered = await killedAt(stage, cluster, (event) => {
         hear(event);
         return event.type === 'resource-changed' && event.step === 'renew/m2';
       });
-      say(`        ${struck}`);
+      say(`        ${triggered}`);
     });
-    await step('an apply beside it is refused', async () => {
+    await step('an apply is refused while the renewal is unfinished', async () => {
       const ended = await cluster.operator.run('apply');
       assert.equal(ended.status, 2, lastWords(ended));
       assert.deepEqual(
@@ -61,18 +63,14 @@ async function renewOn(stage: Stage, etcd: 'external' | 'stacked'): Promise<void
         ['certificates.renewal-unfinished'],
       );
     });
-    const ended = await step('the renewal is gone on with', () => succeeded(startRenewal(stage, cluster, hear).ended));
+    const ended = await step('the renewal is resumed', () => succeeded(startRenewal(stage, cluster, hear).ended));
     say(`        ${ended.seconds.toFixed(1)} s; ${durations(ended)}`);
   } finally {
     await writer.stop();
     // also after a failed renewal, to show how long the API was unavailable
-    say(`        ${silenceOf(writer, events)}`);
+    say(`        ${describeDowntime(writer, events)}`);
   }
-  await check(`no write failed for longer than ${longest} ms`, async () => {
-    await Promise.resolve();
-    const { awayMs } = writer.away();
-    assert.ok(awayMs <= longest, `away for ${awayMs.toFixed(0)} ms`);
-  });
+  stage.budget('renewal: API downtime', writer.away().awayMs, budgetMs);
   await check('no write that was acknowledged is lost', async () => {
     const names = await kubectl(['get', 'configmaps', '-n', namespace, '-o', 'jsonpath={.items[*].metadata.name}']);
     const there = new Set(names.split(' '));
@@ -83,7 +81,7 @@ async function renewOn(stage: Stage, etcd: 'external' | 'stacked'): Promise<void
     );
     say(`        ${acknowledged.length} writes acknowledged, all there`);
   });
-  await step('every leaf has another serial number and is the one that is kept; the authorities are the same', async () => {
+  await step('every leaf has a new serial number and matches the workspace; the CAs are unchanged', async () => {
     const after = await certificatesOf(stage, cluster);
     assert.deepEqual([...after.keys()].sort(), [...before.keys()].sort());
     for (const [place, { group, match, certificate }] of after) {
@@ -115,17 +113,17 @@ export const startRenewal = ({ lab, signal }: Stage, cluster: Cluster, onEvent?:
   startBarque(lab, ['certs', 'renew', ...access(cluster)], { signal, ...(onEvent && { onEvent }) });
 
 /** Runs a renewal until an event occurs, and returns what was changed before. */
-async function killedAt(stage: Stage, cluster: Cluster, strikes: (event: RunEvent) => boolean): Promise<string> {
-  let struck: RunEvent | undefined;
+async function killedAt(stage: Stage, cluster: Cluster, triggers: (event: RunEvent) => boolean): Promise<string> {
+  let triggered: RunEvent | undefined;
   const barque = startRenewal(stage, cluster, (event) => {
-    if (struck || !strikes(event)) return;
-    struck = event;
+    if (triggered || !triggers(event)) return;
+    triggered = event;
     barque.kill();
   });
   const ended = await barque.ended;
-  assert.ok(struck, `it ended before\n${lastWords(ended)}`);
+  assert.ok(triggered, `it ended before\n${lastWords(ended)}`);
   assert.equal(ended.status, null, 'it was to be killed');
-  return `${'step' in struck ? struck.step : ''} ${'what' in struck ? struck.what : ''}`;
+  return `${'step' in triggered ? triggered.step : ''} ${'what' in triggered ? triggered.what : ''}`;
 }
 
 const durations = ({ events }: Ended): string => {

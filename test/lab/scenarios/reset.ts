@@ -12,7 +12,7 @@ import type { Scenario } from './stage.ts';
 export const reset: Scenario = {
   name: 'reset',
   shows:
-    'a cluster is ended once its name was typed, every host is what it was before, and another is made of the same hosts; killed once with each kind of etcd',
+    'reset needs the cluster’s name and returns every host to its earlier state, and the hosts are deployed again; Barque is killed once with each etcd topology',
   minutes: 40,
   run: async (stage) => {
     const { step, check, say } = stage;

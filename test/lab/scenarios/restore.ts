@@ -1,35 +1,35 @@
 import assert from 'node:assert/strict';
-import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
 import { onNode } from '../lab.ts';
 import { type BarqueOptions, type Ended, lastWords } from './barque.ts';
-import { applyAgain, changedSteps, deploy, succeeded } from './deploy.ts';
+import { applyAgain, changedSteps, succeeded } from './deploy.ts';
 import { getObjects, type Kubectl, kubectlOutside } from './kubectl.ts';
-import { proveFromOutside } from './proofs.ts';
-import type { Scenario, Stage } from './stage.ts';
+import { newestBackup } from './operator.ts';
+import { type Cluster, proveFromOutside } from './proofs.ts';
+import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
+import type { Stage } from './stage.ts';
 import { whileWriting } from './while-writing.ts';
 
 const namespace = 'restore';
 
 /** A backup while a client writes; then all data of etcd is destroyed and restored. */
-export const restore: Scenario = {
+export const restore: SharingScenario = {
   name: 'restore',
-  shows: 'a backup while a client writes; the data of all members destroyed; restored, killed in the middle and gone on with',
+  shows: "a backup while a client writes; etcd's data is destroyed on all members; the restore is killed midway and resumed",
   minutes: 25,
-  run: (stage) => restoreOn(stage, 'external'),
+  ...onStandardCluster('external', 'healthy', restoreOn),
 };
 
-/** The same if kubeadm runs etcd. */
-export const restoreStacked: Scenario = {
+/** The same with stacked etcd. */
+export const restoreStacked: SharingScenario = {
   name: 'restore-stacked',
-  shows: 'the same where kubeadm runs etcd',
+  shows: 'the same with stacked etcd',
   minutes: 25,
-  run: (stage) => restoreOn(stage, 'stacked'),
+  ...onStandardCluster('stacked', 'healthy', restoreOn),
 };
 
-async function restoreOn(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
+async function restoreOn(stage: Stage, cluster: Cluster): Promise<void> {
   const { lab, step, check, say, signal } = stage;
-  const cluster = await deploy(stage, { etcd });
+  const etcd = cluster.topology === 'stacked' ? 'stacked' : 'external';
   const { operator } = cluster;
   const masters = cluster.nodes.filter(({ role }) => role === 'master').map(({ name }) => name);
   const kubectl = await kubectlOutside(stage, operator, cluster.version);
@@ -43,11 +43,11 @@ async function restoreOn(stage: Stage, etcd: 'external' | 'stacked'): Promise<vo
 
   const saved = await whileWriting(stage, cluster, 'barque backup', () => succeeded(operator.operate(['backup']).ended));
   say(`        ${durations(saved)}`);
-  await check('it was restored and served beside the cluster', () => {
+  await check('the backup was verified by a test restore', () => {
     assert.ok(changedSteps(saved).some((id) => id.startsWith('prove-snapshot/')));
     return Promise.resolve();
   });
-  const [name = ''] = await readdir(join(operator.workspace, 'backups'));
+  const name = await newestBackup(operator);
   const restoring = (options?: BarqueOptions) => operator.operate(['restore', name, '--confirm', 'lab'], options);
   await check('no snapshot is left on any master', async () => {
     for (const master of masters) assert.equal(await onNode(lab, master, 'ls -A /var/lib/barque/snapshots 2>/dev/null || :'), '');
@@ -66,7 +66,7 @@ async function restoreOn(stage: Stage, etcd: 'external' | 'stacked'): Promise<vo
     const killed = await barque.ended;
     assert.equal(killed.status, null, `it was to be killed: ${lastWords(killed)}`);
   });
-  const ended = await step('it is gone on with: barque resume', () => succeeded(operator.startInWorkspace('resume').ended));
+  const ended = await step('barque resume', () => succeeded(operator.startInWorkspace('resume').ended));
   say(`        ${ended.seconds.toFixed(1)} s; ${durations(ended)}`);
   await step('what was there is back with its uid, and what was made since is not', async () => {
     const after = await configMaps();
@@ -77,7 +77,7 @@ async function restoreOn(stage: Stage, etcd: 'external' | 'stacked'): Promise<vo
 
   await kubectl(['-n', namespace, 'delete', 'configmap', 'sentinel']);
   const earlier = await watchingContainers(kubectl);
-  const again = await step('a cluster that stands goes back too', () => succeeded(restoring().ended));
+  const again = await step('a running cluster is restored too', () => succeeded(restoring().ended));
   say(`        ${again.seconds.toFixed(1)} s; ${durations(again)}`);
   await check('DNS, kube-proxy and the pod network run in new containers', async () => {
     const now = await watchingContainers(kubectl);

@@ -1,26 +1,26 @@
 import assert from 'node:assert/strict';
-import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
 import { labSpec, onNode } from '../lab.ts';
-import { applyAgain, changedSteps, deploy, succeeded } from './deploy.ts';
-import { lastingKeys } from './etcd.ts';
+import { applyAgain, changedSteps, succeeded } from './deploy.ts';
+import { persistentKeys } from './etcd.ts';
 import { getObjects, isReady, kubectlOutside } from './kubectl.ts';
+import { newestBackup } from './operator.ts';
 import { proveFromOutside } from './proofs.ts';
-import type { Scenario } from './stage.ts';
-import { reinstall } from './standing/harms.ts';
+
+import { reinstall } from './in-use/damage.ts';
+import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import { until } from './until.ts';
 
 const backups = '/var/lib/barque/backups';
 
 /** The masters of an existing cluster are told to make backups by themselves; the newest saves it when two of them are lost. */
-export const scheduledBackup: Scenario = {
+export const scheduledBackup: SharingScenario = {
   name: 'scheduled-backup',
   shows:
     'an existing cluster makes a backup every minute, on one master at a time; two disks are emptied: the newest is restored, and both masters are replaced',
   minutes: 30,
-  run: async (stage) => {
+  ...onStandardCluster('external', 'changed', async (stage, cluster) => {
     const { lab, step, check, say, signal } = stage;
-    const cluster = await deploy(stage);
+
     const { operator, nodes } = cluster;
     const masters = nodes.filter(({ role }) => role === 'master').map(({ name }) => name);
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
@@ -60,7 +60,7 @@ export const scheduledBackup: Scenario = {
       const minutes = (await snapshots()).map((name) => name.slice(0, 'YYYYMMDD-hhmm'.length));
       assert.deepEqual([minutes.length, new Set(minutes).size], [2, 2]);
     });
-    const keys = await lastingKeys(lab, 'm2', 'external');
+    const keys = await persistentKeys(lab, 'm2', 'external');
     await check('only root can read it', async () => {
       const modes = await Promise.all(masters.map((name) => onNode(lab, name, `find ${backups} -perm /077`)));
       assert.equal(modes.join(''), '');
@@ -74,12 +74,12 @@ export const scheduledBackup: Scenario = {
 
     await kubectl(['delete', 'configmap', 'sentinel']);
     await step('barque backup --fetch', () => barque('backup', '--fetch'));
-    const [name = ''] = await readdir(join(operator.workspace, 'backups'));
+    const name = await newestBackup(operator);
     await step('the disks of m1 and m3 are emptied', () => Promise.all(['m1', 'm3'].map((node) => reinstall(stage, node))));
     const restored = await step('barque restore', () => barque('restore', name, '--confirm', 'lab'));
     await check(`the same ${keys.length} keys are back, with what was deleted since`, async () => {
       assert.ok(keys.includes('/registry/configmaps/default/sentinel'));
-      assert.deepEqual(await lastingKeys(lab, 'm2', 'external'), keys);
+      assert.deepEqual(await persistentKeys(lab, 'm2', 'external'), keys);
     });
     const areMissed = async () => (await getObjects(kubectl, 'nodes')).filter(isReady).length === 2 || undefined;
     await step('Kubernetes notices that they are lost', () => until('two nodes are Ready', 120, areMissed, signal, 2000));
@@ -87,5 +87,5 @@ export const scheduledBackup: Scenario = {
     say(`        restored in ${restored.seconds.toFixed(0)} s, both masters replaced in ${replaced.seconds.toFixed(0)} s`);
     await proveFromOutside(stage, cluster);
     await applyAgain(stage, operator);
-  },
+  }),
 };

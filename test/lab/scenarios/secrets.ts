@@ -19,7 +19,7 @@ import type { Scenario, Stage } from './stage.ts';
 export const secrets: Scenario = {
   name: 'secrets',
   shows:
-    'marked passwords, passphrases and every private key are found nowhere but in declared places: disks, processes, output, journal',
+    'no password, passphrase or private key is on a disk, in a process, in the output or in the journal, except in the declared places',
   minutes: 20,
   run: async (stage) => {
     const { lab, step, check, say } = stage;

@@ -1,71 +1,89 @@
 import assert from 'node:assert/strict';
 import { dump } from 'js-yaml';
 import { down, list, on, onNode } from '../lab.ts';
-import { changedSteps, succeeded } from './deploy.ts';
+import { changedSteps, deploy, succeeded } from './deploy.ts';
 import { getObjects, isReady } from './kubectl.ts';
-import { comesBack, orders } from './power.ts';
+import { comesBack, type Order, orders } from './power.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
-import { type Ground, standingCluster } from './standing/ground.ts';
-import { everyProcess, lifeChanges, lifeOf } from './standing/life.ts';
-import { lostWrites } from './standing/lost-writes.ts';
+import { type ClusterInUse, startUsing } from './in-use/cluster-in-use.ts';
+import { everyProcess, stateChanges, readClusterState } from './in-use/cluster-state.ts';
+import { lostWrites } from './in-use/lost-writes.ts';
 import { until } from './until.ts';
 
-/** A site in use is shut down and started: in order, and as it comes. */
+const part = (name: string, etcd: 'external' | 'stacked', hasStart: boolean, some: readonly Order[]): Scenario => ({
+  name: `shutdown/${name}`,
+  shows: `${etcd} etcd: ${[...(hasStart ? ['barque start'] : []), ...some.map(({ title }) => title)].join('; ')}`,
+  minutes: 35,
+  expectedSeconds: 130 + (hasStart ? 230 : 0) + 230 * some.length,
+  run: (stage) => play(stage, etcd, hasStart, some),
+});
+
+/** A cluster in use is shut down, and started by Barque or by switching its machines on. */
 export const shutdown: Scenario = {
   name: 'shutdown',
   shows:
-    'a site in use is shut down and started, in order and in five others, with either kind of etcd: pods end in their time and keep their data, and nothing is lost',
+    'a cluster is shut down, and started by `barque start` or by power-on in five orders, with either etcd topology: pods terminate gracefully and keep their data, and no write is lost',
   minutes: 90,
+  parts: [
+    part('external', 'external', true, orders.slice(0, 1)),
+    part('power-on', 'external', false, orders.slice(1, 3)),
+    part('stacked', 'stacked', true, orders.slice(3)),
+  ],
   run: async (stage) => {
-    for (const etcd of ['external', 'stacked'] as const) {
-      await down(stage.lab);
-      await play(stage, etcd);
-    }
+    await play(stage, 'external', true, orders.slice(0, 3));
+    await down(stage.lab);
+    await play(stage, 'stacked', true, orders.slice(3));
   },
 };
 
-async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
-  const { lab, step, check, signal } = stage;
-  const ground = await standingCluster(stage, etcd, { as: 'root' });
-  const { cluster, masters, kubectl } = ground;
+/** @param some the orders in which the machines are then started without Barque */
+async function play(stage: Stage, etcd: 'external' | 'stacked', hasStart: boolean, some: readonly Order[]): Promise<void> {
+  const { lab, step, check } = stage;
+  const inUse = await startUsing(stage, await deploy(stage, { etcd, as: 'root' }));
+  const { cluster, masters } = inUse;
   try {
-    const pod = await step('a pod that notes how it ends', () => startNoting(ground));
-    await kubectl(['cordon', 'm3']);
-
-    const before = await lifeOf(lab, masters);
-    await step('barque shutdown --power-off: all machines are off', () => shutDown(ground, '--power-off'));
-    await step('barque start, while they boot', async () => {
-      for (const { name } of cluster.nodes) await on(lab, name, { wait: false, signal });
-      await started(ground);
-    });
-    await check('the pod ended in its time, and is the same with its data', () => pod.isBack());
-    await check('the cluster is the same, and no write is lost', async () => {
-      assert.deepEqual(lifeChanges(before, await lifeOf(lab, masters), everyProcess), []);
-      assert.deepEqual(await lostWrites(ground, masters), []);
-    });
-    await check('only the node that was cordoned by hand is cordoned', async () => {
-      const cordoned = 'jsonpath={.items[?(@.spec.unschedulable==true)].metadata.name}';
-      assert.equal(await kubectl(['get', 'nodes', '-o', cordoned]), 'm3');
-    });
-    await kubectl(['uncordon', 'm3']);
-
-    await step('barque shutdown, without switching off', () => shutDown(ground));
-    await step('barque start', () => started(ground));
-    await check('the pod is the same again', () => pod.isBack());
-
-    for (const order of etcd === 'external' ? orders.slice(0, 3) : orders.slice(3)) {
-      const life = await lifeOf(lab, masters);
-      await step('barque shutdown --power-off', () => shutDown(ground, '--power-off'));
-      await check(`without barque start, ${order.title}`, () => comesBack(ground, order, life));
+    if (hasStart) await shutDownAndStart(inUse);
+    for (const order of some) {
+      const baseline = await readClusterState(lab, masters);
+      await step('barque shutdown --power-off', () => shutDown(inUse, '--power-off'));
+      await check(`without barque start, ${order.title}`, () => comesBack(inUse, order, baseline));
     }
   } finally {
-    await ground.close();
+    await inUse.close();
   }
   await proveFromOutside(stage, cluster);
 }
 
-async function shutDown({ stage, cluster }: Ground, ...options: readonly string[]): Promise<void> {
+async function shutDownAndStart(inUse: ClusterInUse): Promise<void> {
+  const { stage, cluster, masters, kubectl } = inUse;
+  const { lab, step, check, signal } = stage;
+  const pod = await step('a pod that records its termination', () => startRecordingPod(inUse));
+  await kubectl(['cordon', 'm3']);
+
+  const before = await readClusterState(lab, masters);
+  await step('barque shutdown --power-off: all machines are off', () => shutDown(inUse, '--power-off'));
+  await step('barque start, while they boot', async () => {
+    for (const { name } of cluster.nodes) await on(lab, name, { wait: false, signal });
+    await started(inUse);
+  });
+  await check('the pod terminated gracefully, and is back with its uid and data', () => pod.isBack());
+  await check('the cluster is the same, and no write is lost', async () => {
+    assert.deepEqual(stateChanges(before, await readClusterState(lab, masters), everyProcess), []);
+    assert.deepEqual(await lostWrites(inUse, masters), []);
+  });
+  await check('only the node that was cordoned by hand is cordoned', async () => {
+    const cordoned = 'jsonpath={.items[?(@.spec.unschedulable==true)].metadata.name}';
+    assert.equal(await kubectl(['get', 'nodes', '-o', cordoned]), 'm3');
+  });
+  await kubectl(['uncordon', 'm3']);
+
+  await step('barque shutdown, without switching off', () => shutDown(inUse));
+  await step('barque start', () => started(inUse));
+  await check('the pod is the same again', () => pod.isBack());
+}
+
+async function shutDown({ stage, cluster }: ClusterInUse, ...options: readonly string[]): Promise<void> {
   const { lab, say, signal } = stage;
   const ended = await succeeded(cluster.operator.operate(['shutdown', ...options]).ended);
   say(`        took ${ended.seconds.toFixed(1)} s; changed ${changedSteps(ended).join(', ')}`);
@@ -74,7 +92,7 @@ async function shutDown({ stage, cluster }: Ground, ...options: readonly string[
   await until('all machines are off', 180, areOff, signal);
 }
 
-async function started({ stage, cluster }: Ground): Promise<void> {
+async function started({ stage, cluster }: ClusterInUse): Promise<void> {
   const ended = await succeeded(cluster.operator.operate(['start']).ended);
   stage.say(`        took ${ended.seconds.toFixed(1)} s; changed ${changedSteps(ended).join(', ')}`);
 }
@@ -110,7 +128,7 @@ const noting = (image: string) => ({
   },
 });
 
-async function startNoting({ stage, kubectl }: Ground): Promise<{ isBack: () => Promise<void> }> {
+async function startRecordingPod({ stage, kubectl }: ClusterInUse): Promise<{ isBack: () => Promise<void> }> {
   const { lab, signal } = stage;
   const images = await onNode(
     lab,

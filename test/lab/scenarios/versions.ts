@@ -1,5 +1,5 @@
 import { defaultVersion, newestOf, releases } from '../../../shared/catalog/releases.ts';
-import { lacksConda } from '../kit/kit.ts';
+import { hasKits, lacksConda } from '../kit/kit.ts';
 import { condaForge } from '../kit/recipes.ts';
 import { applyAgain, deploy } from './deploy.ts';
 import { proveFromOutside } from './proofs.ts';
@@ -19,6 +19,7 @@ export const versions: readonly Scenario[] = [condaForge.kubernetes, ...supporte
     name: `version-${version.slice(0, version.lastIndexOf('.'))}`,
     shows: `three masters and a worker, ${etcd} etcd, ${version}${isConda ? " in conda-forge's build" : ''}`,
     minutes: 45,
+    isCached: hasKits(version),
     ...(isConda && { lacks: lacksConda }),
     run: async (stage) => {
       const cluster = await deploy(stage, { version, etcd });

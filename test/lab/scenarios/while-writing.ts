@@ -8,7 +8,7 @@ import { kubectlOutside } from './kubectl.ts';
 import type { Cluster } from './proofs.ts';
 import type { Stage } from './stage.ts';
 import { until } from './until.ts';
-import { silenceOf, startWriters, type Writer } from './writer.ts';
+import { describeDowntime, startWriters, type Writer } from './writer.ts';
 
 /** So many writes of each kind show the cluster before the operation. */
 const idleWrites = 15;
@@ -18,14 +18,14 @@ type Done = Pick<Ended, 'seconds' | 'events'>;
 
 /**
  * A step during which a client writes through the endpoint, on new connections and on one that it keeps. Fails if an acknowledged write is
- * lost, or after a silence of more than `longest` ms. Returns the longest silence too.
+ * lost. Also returns the longest downtime, which has a budget.
  */
 export const whileWriting = <T extends Done>(
   stage: Stage,
   { operator, version }: Cluster,
   title: string,
   run: () => Promise<T>,
-  longest = 3000,
+  budgetMs = 3000,
 ): Promise<T & { readonly awayMs: number }> =>
   stage.step(title, async () => {
     const kubectl = await kubectlOutside(stage, operator, version);
@@ -44,7 +44,9 @@ export const whileWriting = <T extends Done>(
       .finally(() => Promise.all([stopMoving(), ...all.map((writer) => writer.stop())]));
     stage.say(`        ${title}: ${ended.seconds.toFixed(0)} s`);
     for (const [kind, writer] of writers)
-      stage.say(`        ${kind} connections: idle ${idleMs(writer, begun).toFixed(0)} ms; ${silenceOf(writer, ended.events)}`);
+      stage.say(
+        `        ${kind} connections: idle ${idleMs(writer, begun).toFixed(0)} ms; ${describeDowntime(writer, ended.events)}`,
+      );
     const there = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
     assert.deepEqual(
       all.flatMap(acknowledged).filter((name) => !there.has(`configmap/${name}`)),
@@ -52,10 +54,7 @@ export const whileWriting = <T extends Done>(
       'acknowledged writes were lost',
     );
     const awayMs = Math.max(...all.map((writer) => writer.away().awayMs));
-    await stage.check(`writes were away for ${longest / 1000} s at most`, () => {
-      assert.ok(awayMs <= longest, `it was ${awayMs.toFixed(0)} ms`);
-      return Promise.resolve();
-    });
+    stage.budget(`${title}: API downtime`, awayMs, budgetMs);
     return { ...ended, awayMs };
   });
 

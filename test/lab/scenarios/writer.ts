@@ -90,7 +90,7 @@ function writing(
 }
 
 /** The longest time without a successful write, the last event of the run before it, and the errors. */
-export function silenceOf(writer: Writer, events: readonly RunEvent[]): string {
+export function describeDowntime(writer: Writer, events: readonly RunEvent[]): string {
   const { awayMs, since, failed, sent } = writer.away();
   const why = failed === 0 ? '' : `: ${writer.reasons().join(', ')}`;
   const before = events.findLast(({ at, type }) => at <= since && type !== 'step-progress' && type !== 'step-output');

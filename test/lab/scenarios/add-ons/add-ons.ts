@@ -9,6 +9,8 @@ import { applicationOf } from '../../../../shared/components/chosen.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { yaml } from '../../../../shared/model/text/yaml.ts';
 import { run, succeeds } from '../../command.ts';
+import { hasPrograms } from '../../kit/kit.ts';
+import { addOnRecipes } from '../../kit/recipes.ts';
 import { inLab, kit, labSpec, networks, onNode } from '../../lab.ts';
 import { packChart } from '../applications.ts';
 import { program, trusting } from '../barque.ts';
@@ -29,11 +31,12 @@ export const addOns: Scenario = {
   shows:
     'from one file and behind firewalls, a chart gets a local volume and a LoadBalancer address; then a gateway, metrics, monitoring and a RuntimeClass are added',
   minutes: 45,
+  isCached: (lab) => hasPrograms(lab, Object.values(addOnRecipes)),
   lacks: async () => ((await succeeds('micromamba', ['--version'])) ? undefined : 'micromamba (for Traefik)'),
   run: async (stage) => {
     const { step, check, lab, signal } = stage;
     const cluster = await prepare(stage, { masters: 1 });
-    const bundle = await step('one signed file with the add-ons and a chart', () => stick(stage, cluster));
+    const bundle = await step('one signed file with the add-ons and a chart', () => packBundle(stage, cluster));
     const operator = cluster.operator.with({ bundle });
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
     const apply = async (pool: string, says: string, more: Pick<Spec, 'applications' | 'runtime'> = {}) => {
@@ -64,7 +67,7 @@ export const addOns: Scenario = {
       return until(`the page at ${host}`, 60, opens, signal);
     };
 
-    await step('each node raises a firewall', () => Promise.all(cluster.nodes.map((node) => raise(stage, node, 'nftables'))));
+    await step('each node enables a firewall', () => Promise.all(cluster.nodes.map((node) => raise(stage, node, 'nftables'))));
     await step('apply with volumes, addresses and the chart', () => apply(`${networks[0]}.200/32`, 'one'));
     await step('the page opens from outside, at the address of the pool', () => shows('page', 'one\n', /\.200$/));
     await step('it is in the directory of the spec', async () => {
@@ -116,7 +119,7 @@ export const addOns: Scenario = {
 };
 
 /** The bundle as it is carried to a site. The chart's images are found by the kit's Helm. */
-async function stick(stage: Stage, { operator, version }: Cluster): Promise<string> {
+async function packBundle(stage: Stage, { operator, version }: Cluster): Promise<string> {
   const { lab, say, signal } = stage;
   const directory = await stage.directory();
   const bundle = await changedBundle(stage, operator.bundle, async (parts, blobs) => {

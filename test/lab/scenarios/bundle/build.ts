@@ -32,7 +32,7 @@ export async function builtBundle(stage: Stage, directory: string, internet: Int
     stage.say(`        both sha256:${digest}`);
     await rm(again);
   });
-  await step('built again from its cache: nothing comes over the line twice', async () => {
+  await step('built again from its cache: nothing is downloaded twice', async () => {
     const again = join(directory, 'again.barque');
     const { fetched } = await build(stage, order('cache', again));
     assert.equal(fetched, 0);

@@ -18,7 +18,7 @@ import { provideTools } from './tools.ts';
 export const bundle: Scenario = {
   name: 'bundle',
   shows:
-    'a bundle built from a registry, a web server, an apt and an rpm repository on loopback, and from DVDs; killed; ten holes found; deployed to bare nodes',
+    'a bundle is built from a registry, a web server, apt and rpm repositories and DVDs; a killed build resumes; doctor finds ten missing parts; it is deployed offline',
   minutes: 25,
   run: async (stage) => {
     const { step, signal } = stage;

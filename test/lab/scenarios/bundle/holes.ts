@@ -95,7 +95,7 @@ export async function findsHoles(
   });
   let remedy = '';
   for (const [at, hole] of holes.entries())
-    await check(`the doctor finds hole ${at + 1}: ${hole.of}`, async () => {
+    await check(`the doctor finds gap ${at + 1}: ${hole.of}`, async () => {
       const bundle = join(directory, `hole-${at + 1}`);
       await withHole(lab, { unpacked, bundle, whole, hole });
       const { status, problems, remedy: named } = await ask(bundle);
@@ -106,10 +106,8 @@ export async function findsHoles(
       );
       assert.ok(JSON.stringify(problems).includes(hole.names), JSON.stringify(problems));
       assert.equal(status, 2);
-      assert.match(
-        named,
-        /^barque bundle build --kubernetes 1\.34\.4 --network flannel --arch amd64 --os debian12 --package app/,
-      );
+      const command = `barque bundle build --kubernetes ${defaultVersion} --network flannel --arch amd64 --os debian12 --package app`;
+      assert.equal(named.slice(0, command.length), command);
       remedy = named;
     });
   await check('the command that it names makes a bundle in which it finds nothing', async () => {

@@ -21,24 +21,18 @@ const processes = 12;
 /** The tests that need upstream's own image: they expect Alpine, and a message of busybox's shell. */
 const leftOut = ['ImageVolume should succeed with pod and pull policy of Always', 'should not write to root filesystem'];
 
-/** Kubernetes' own conformance tests. Their images are stand-ins, so this is evidence and no certification. */
-export const conformance: Scenario = {
-  name: 'conformance',
-  shows: `Kubernetes' conformance tests, Serial and Slow ones included, with stand-in images; ${defaultVersion}, one master and two workers, stacked etcd`,
-  minutes: 120,
-  run: (stage) => conforms(stage, defaultVersion),
-};
-
 // one minor: the upgrade scenarios compare longer paths with a new cluster, and each version is a build of a quarter of an hour
 const earlier = '1.36.8';
+
+/** Kubernetes' own conformance tests. Their images are stand-ins, so this is evidence and no certification. */
 export const conformanceUpgraded: Scenario = {
   name: 'conformance-upgraded',
-  shows: `the same on a cluster that was upgraded from ${earlier} to ${defaultVersion}`,
+  shows: `Kubernetes' conformance tests, Serial and Slow ones included, with stand-in images; one master and two workers, stacked etcd, upgraded from ${earlier} to ${defaultVersion}`,
   minutes: 120,
-  run: (stage) => conforms(stage, earlier),
+  run: conforms,
 };
 
-async function conforms(stage: Stage, deployed: string): Promise<void> {
+async function conforms(stage: Stage): Promise<void> {
   const { lab, step, say, signal } = stage;
   const version = defaultVersion;
   const programs = new Map([
@@ -47,18 +41,18 @@ async function conforms(stage: Stage, deployed: string): Promise<void> {
   ]);
   const sources = await sourcesOf(`k8s.io/kubernetes@v${version}`, signal);
   const images = await step('stand-ins for the test images', () => testImages(stage, programs, sources));
-  const { operator, nodes } = await prepare(stage, { version: deployed, masters: 1, workers: 2, etcd: 'stacked' });
+  const { operator, nodes } = await prepare(stage, { version: earlier, masters: 1, workers: 2, etcd: 'stacked' });
   const plain = labSpec(nodes, { kubernetes: version, etcd: 'stacked' });
   await operator.writeSpec({
     ...plain,
-    kubernetes: { version: deployed },
+    kubernetes: { version: earlier },
     merge: { ...plain.merge, containerd: merge(containerdInContainer, readsMirror) },
   });
-  await step(`apply: three nodes, stacked etcd, ${deployed}`, () => succeeded(operator.run('apply')));
-  if (deployed !== version)
-    await step('barque upgrade', async () =>
-      succeeded(operator.operate(['upgrade', '-b', await upgradeBundle(stage, deployed, version)]).ended),
-    );
+  await step(`apply: three nodes, stacked etcd, ${earlier}`, () => succeeded(operator.run('apply')));
+
+  await step('barque upgrade', async () =>
+    succeeded(operator.operate(['upgrade', '-b', await upgradeBundle(stage, earlier, version)]).ended),
+  );
   const focus = process.env['BARQUE_LAB_CASES'];
   const tests = await withImages(stage, nodes, images, () =>
     step(`the suite ran; its log is in ${reports}`, () => ran(stage, programs, operator.adminConf, focus)),

@@ -2,8 +2,11 @@ import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { labSpec } from '../../lab.ts';
 import { deploy, prepare, succeeded } from '../deploy.ts';
-import { settingsOf, withBalancer, withHaproxy } from '../endpoints/kinds.ts';
-import type { Scenario } from '../stage.ts';
+import { type Endpoint, settingsOf, withBalancer, withHaproxy } from '../endpoints/kinds.ts';
+import { checkHealthy } from '../health/status.ts';
+import type { Cluster } from '../proofs.ts';
+import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
+import type { Scenario, Stage } from '../stage.ts';
 import { healsAlone, losesHosts } from './interrupted.ts';
 import { passesBesideClient } from './measured.ts';
 import { failsWith, findsDefects } from './not-available.ts';
@@ -11,34 +14,61 @@ import { failsWith, findsDefects } from './not-available.ts';
 /** Where the reports of the drills stay. */
 const reports = join(import.meta.dirname, '../../../../coverage/lab-drill');
 
+async function passes(stage: Stage, cluster: Cluster, endpoint: Endpoint): Promise<void> {
+  await checkHealthy(stage, cluster, endpoint);
+  await passesBesideClient(stage, cluster, endpoint);
+  const exported = join(cluster.operator.workspace, 'exports');
+  await cp(exported, reports, { recursive: true, filter: (path) => /exports$|drill/.test(path) });
+}
+
+const withKeepalived: SharingScenario = {
+  name: 'drill/keepalived',
+  shows: 'with Keepalived alone',
+  minutes: 20,
+  expectedSeconds: 230,
+  ...onStandardCluster('external', 'healthy', (stage, cluster) => passes(stage, cluster, 'keepalived')),
+};
+
+const balancers = ['haproxy', 'nginx'] as const;
+
 const vip: Scenario = {
   name: 'drill',
-  shows: 'the failover drill beside an independent client, with Keepalived alone, HAProxy and NGINX',
+  shows:
+    'the failover drill passes, and an independent client sees the same downtimes: Keepalived alone, with HAProxy and with NGINX',
   minutes: 60,
+  parts: [
+    withKeepalived,
+    ...balancers.map((endpoint) => ({
+      name: `drill/${endpoint}`,
+      shows: `with Keepalived and ${endpoint}`,
+      minutes: 20,
+      expectedSeconds: 270,
+      run: async (stage: Stage) => passes(stage, await deploy(stage, { endpoint: settingsOf(endpoint) }), endpoint),
+    })),
+  ],
   run: async (stage) => {
     const cluster = await deploy(stage);
     const { operator, nodes } = cluster;
-    await passesBesideClient(stage, cluster, 'keepalived');
-    for (const endpoint of ['haproxy', 'nginx'] as const) {
+    await passes(stage, cluster, 'keepalived');
+    for (const endpoint of balancers) {
       await operator.writeSpec(labSpec(nodes, { endpoint: settingsOf(endpoint) }));
       await stage.step(`the endpoint becomes ${endpoint}`, () => succeeded(operator.run('apply')));
-      await passesBesideClient(stage, cluster, endpoint);
+      await passes(stage, cluster, endpoint);
     }
-    await cp(join(operator.workspace, 'exports'), reports, { recursive: true, filter: (path) => /exports$|drill/.test(path) });
   },
 };
 
-const defects: Scenario = {
+export const drillDefects: SharingScenario = {
   name: 'drill-defects',
   shows: 'four clusters that look healthy and are not highly available: the drill names each cause',
   minutes: 20,
-  run: async (stage) => findsDefects(stage, await deploy(stage)),
+  ...onStandardCluster('external', 'changed', findsDefects),
 };
 
-const killed: Scenario = {
+export const drillKilled: Scenario = {
   name: 'drill-killed',
   shows:
-    'stacked etcd and HAProxy: Barque is killed during each fault, and the cluster heals alone; a cancel; a reboot and a power cut',
+    'stacked etcd and HAProxy: Barque is killed during each fault, and the cluster recovers by itself; a cancel; a reboot and a power cut',
   minutes: 40,
   run: async (stage) => {
     const cluster = await deploy(stage, { etcd: 'stacked', endpoint: settingsOf('haproxy') });
@@ -66,8 +96,13 @@ const external: Scenario = {
         failsWith(stage, cluster, ['--fault', 'etcd-member'], 'drill.no-health-check'),
       );
     });
-    await withHaproxy(stage, cluster, () => passesBesideClient(stage, cluster, 'external'));
+    await withHaproxy(stage, cluster, async () => {
+      // the nodes first have to connect to the new load balancer
+      await checkHealthy(stage, cluster, 'external', 120);
+      await passesBesideClient(stage, cluster, 'external');
+    });
   },
 };
 
-export const drills: readonly Scenario[] = [vip, defects, killed, nodeLocal, external];
+/** The whole drill, with each kind of endpoint. */
+export const drills: readonly Scenario[] = [vip, nodeLocal, external];

@@ -39,7 +39,7 @@ async function allHealthy(stage: Stage, cluster: Cluster): Promise<void> {
 export async function healsAlone(stage: Stage, cluster: Cluster): Promise<void> {
   const { lab, signal, say } = stage;
   for (const fault of timedFaults)
-    await stage.check(`killed during ${fault}: the cluster heals alone`, async () => {
+    await stage.check(`killed during ${fault}: the cluster recovers by itself`, async () => {
       const { host, at, ended } = await signalled(cluster, fault, 'SIGKILL');
       assert.equal(ended.status, null);
       assert.notEqual(await onNode(lab, host, traces), '');

@@ -69,16 +69,14 @@ export async function passesBesideClient(
       [],
     );
   });
-  await stage.check(`${endpoint}: its figures are within ${toleranceMs} ms of the independent client's`, () => {
-    assert.ok(differences.length > 0 && Math.max(...differences) <= toleranceMs, differences.map(Math.round).join(', '));
+  const failovers = resultsOf(ended)
+    .filter(({ fault }) => fault === 'master-network' || fault === 'backend-network')
+    .flatMap(({ probes }) => probes.filter(({ probe }) => probe.startsWith('api-')).map((one) => longestOutage(one)));
+  const hasFailover = endpoint !== 'external';
+  await stage.check(`${endpoint}: downtimes were measured`, () => {
+    assert.ok(differences.length > 0 && (failovers.length > 0 || !hasFailover));
     return Promise.resolve();
   });
-  if (endpoint === 'external') return;
-  await stage.check(`${endpoint}: an isolated master interrupts no connection for more than ${failoverMs} ms`, () => {
-    const outages = resultsOf(ended)
-      .filter(({ fault }) => fault === 'master-network' || fault === 'backend-network')
-      .flatMap(({ probes }) => probes.filter(({ probe }) => probe.startsWith('api-')).map((one) => longestOutage(one)));
-    assert.ok(outages.length > 0 && Math.max(...outages) <= failoverMs, outages.join(', '));
-    return Promise.resolve();
-  });
+  stage.budget(`${endpoint}: difference between the drill and an independent client`, Math.max(0, ...differences), toleranceMs);
+  if (hasFailover) stage.budget(`${endpoint}: API downtime when a master is isolated`, Math.max(0, ...failovers), failoverMs);
 }

@@ -82,7 +82,7 @@ export async function findsDefects(stage: Stage, cluster: Cluster): Promise<void
     await until('CoreDNS on two nodes', 60, nodesAre(2), signal);
   });
 
-  await stage.check('an etcd member only learns', async () => {
+  await stage.check('an etcd member is a learner', async () => {
     const { id = '' } = (await etcdSays(lab, 'm1', 'external')).members.find(({ name }) => name === 'm3') ?? {};
     await onNode(lab, 'm1', etcdctl('external', 'member', 'remove', BigInt(id).toString(16)));
     await onNode(lab, 'm3', 'systemctl stop barque-etcd && rm -rf /var/lib/etcd/member');

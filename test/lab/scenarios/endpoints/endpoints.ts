@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { labSpec, networks, onNode } from '../../lab.ts';
-import { deploy, prepare, succeeded } from '../deploy.ts';
+import { prepare, succeeded } from '../deploy.ts';
 import type { Cluster } from '../proofs.ts';
+import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { whileWriting } from '../while-writing.ts';
@@ -11,12 +12,12 @@ import { settingsOf, withBalancer } from './kinds.ts';
 import { holderOf } from './masters.ts';
 import { cutPower } from './power-cut.ts';
 
-const virtualAddress: Scenario = {
+const virtualAddress: SharingScenario = {
   name: 'endpoints',
-  shows: 'Keepalived alone, with HAProxy and with NGINX, changed under a client that writes; what a power cut costs with each',
+  shows:
+    'the endpoint changes from Keepalived alone to HAProxy and NGINX while a client writes; the downtime after a power cut with each',
   minutes: 45,
-  run: async (stage) => {
-    const cluster = await deploy(stage);
+  ...onStandardCluster('external', 'changed', async (stage, cluster) => {
     const { operator, nodes } = cluster;
     const kubeconfig = await readFile(operator.adminConf, 'utf8');
     await stage.check('a neighbour with the same VRID and a higher priority changes nothing', () =>
@@ -26,7 +27,7 @@ const virtualAddress: Scenario = {
     for (const endpoint of ['haproxy', 'nginx', 'keepalived'] as const) {
       await operator.writeSpec(labSpec(nodes, { endpoint: settingsOf(endpoint) }));
       await whileWriting(stage, cluster, `the endpoint becomes ${endpoint}`, () => succeeded(operator.run('apply')));
-      await stage.step('it alone listens on the address, and the kubeconfig is the same', async () => {
+      await stage.step('only this load balancer listens on the VIP, and the kubeconfig is the same', async () => {
         const listeners = `ss --listening --tcp --numeric --processes src ${settingsOf(endpoint).address ?? ''}`;
         const listens = async () => {
           const found = (await onNode(stage.lab, await holderOf(stage, cluster), listeners)).match(/(?<=")[a-z]+(?=")/g);
@@ -38,7 +39,7 @@ const virtualAddress: Scenario = {
       if (endpoint !== 'keepalived')
         for (const victim of ['behind', 'holder'] as const) await cutPower(stage, cluster, endpoint, victim);
     }
-  },
+  }),
 };
 
 /** As most routers and guides have it: by multicast. */
@@ -77,7 +78,7 @@ async function besideNeighbour(stage: Stage, cluster: Cluster): Promise<void> {
 
 const behind = (endpoint: 'node-local' | 'external', what: string): Scenario => ({
   name: `endpoints-${endpoint}`,
-  shows: `what a power cut costs with ${what}`,
+  shows: `the downtime after a power cut with ${what}`,
   minutes: 20,
   run: async (stage) => {
     const cluster = await prepare(stage, { endpoint: settingsOf(endpoint) });

@@ -16,8 +16,8 @@ import type { Endpoint } from './kinds.ts';
 import { holderOf, isHealthy, lead } from './masters.ts';
 import { kit, programIn } from '../../kit/kit.ts';
 
-/** The longest time without a successful write, in ms. */
-const longest = 3000;
+/** The budget for the longest time without a successful write. */
+const budgetMs = 3000;
 /** How long the writers are watched after the cut at least, in ms: longer than a load balancer takes to notice it. */
 const watched = 15_000;
 
@@ -26,69 +26,61 @@ export type Victim = 'holder' | 'behind';
 
 /** Cuts the power of a master that does not lead etcd, and starts it again. Reports what three clients of the endpoint notice. */
 export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, victim: Victim): Promise<void> =>
-  stage.step(
-    `${endpoint}: power cut of ${victim === 'holder' ? 'the host with the address' : 'a master behind it'}`,
-    async () => {
-      const { lab, signal, say } = stage;
-      const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
-      const namespace = `written-${randomUUID()}`;
-      await kubectl(['create', 'namespace', namespace]);
-      const { from, kubeconfig } = await placeOfClients(stage, cluster, endpoint);
-      const { kept, name } = await connected(
-        stage,
-        cluster,
-        [...from, programIn(await kit(lab, cluster.version, say, signal), 'kubectl'), '--kubeconfig', kubeconfig],
-        victim,
-      );
-      await lead(stage, cluster, (other) => other !== name);
-      const stopMoving = await serveFirst(lab);
-      const writers = Object.entries(startWriters(lab, kubeconfig, namespace, from));
-      const away: number[] = [];
-      const report = (what: string, since: number, more: readonly string[] = []) => {
-        const figures = writers.map(([kind, { writes }]) => {
-          const { awayMs, failed, sent } = outage(writes, 'write', since, now() - 1100);
-          away.push(awayMs);
-          return `${kind} connections ${(awayMs / 1000).toFixed(1)} s (${failed} of ${sent} writes failed)`;
-        });
-        say(`        ${endpoint}, ${victim}, ${what}: ${[...figures, ...more].join('; ')}`);
-      };
-      try {
-        const writes = () =>
-          Promise.resolve(writers.every(([, one]) => one.writes.filter(({ ok }) => ok).length >= 10) || undefined);
-        await until('the clients write', 60, writes, signal);
-        const cutAt = now();
-        await cut(lab, name);
-        const gone = off(lab, name);
-        const answered = await until(
-          "Kubernetes' client has another server",
-          90,
-          () => answeredByAnother(cluster, kept.server, name),
-          signal,
-          100,
-        );
-        await gone;
-        await sleep(Math.max(0, cutAt + watched - now()), undefined, { signal });
-        report('power cut', cutAt, [`Kubernetes' client ${((answered - cutAt) / 1000).toFixed(1)} s`]);
-        const onAt = now();
-        await on(lab, name, { signal });
-        await isHealthy(stage, cluster, kubectl, name.startsWith('m') ? name : 'm1');
-        await sleep(5000, undefined, { signal });
-        report('back again', onAt);
-      } finally {
-        kept.close();
-        await Promise.all([stopMoving(), ...writers.map(([, writer]) => writer.stop())]);
-      }
-      const there = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
-      const lost = writers.flatMap(([, { writes }]) =>
-        writes.filter((write) => write.ok && !there.has(`configmap/${write.name}`)),
-      );
-      assert.deepEqual(lost, [], 'acknowledged writes were lost');
-      await stage.check(`writes were away for ${longest / 1000} s at most`, () => {
-        assert.ok(Math.max(...away) <= longest, away.join(', '));
-        return Promise.resolve();
+  stage.step(`${endpoint}: power cut of ${victim === 'holder' ? 'the host with the VIP' : 'a master behind it'}`, async () => {
+    const { lab, signal, say } = stage;
+    const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
+    const namespace = `written-${randomUUID()}`;
+    await kubectl(['create', 'namespace', namespace]);
+    const { from, kubeconfig } = await placeOfClients(stage, cluster, endpoint);
+    const { kept, name } = await connected(
+      stage,
+      cluster,
+      [...from, programIn(await kit(lab, cluster.version, say, signal), 'kubectl'), '--kubeconfig', kubeconfig],
+      victim,
+    );
+    await lead(stage, cluster, (other) => other !== name);
+    const stopMoving = await serveFirst(lab);
+    const writers = Object.entries(startWriters(lab, kubeconfig, namespace, from));
+    const downtimes: number[] = [];
+    const report = (what: string, since: number, more: readonly string[] = []) => {
+      const figures = writers.map(([kind, { writes }]) => {
+        const { awayMs, failed, sent } = outage(writes, 'write', since, now() - 1100);
+        downtimes.push(awayMs);
+        return `${kind} connections ${(awayMs / 1000).toFixed(1)} s (${failed} of ${sent} writes failed)`;
       });
-    },
-  );
+      say(`        ${endpoint}, ${victim}, ${what}: ${[...figures, ...more].join('; ')}`);
+    };
+    try {
+      const writes = () =>
+        Promise.resolve(writers.every(([, one]) => one.writes.filter(({ ok }) => ok).length >= 10) || undefined);
+      await until('the clients write', 60, writes, signal);
+      const cutAt = now();
+      await cut(lab, name);
+      const gone = off(lab, name);
+      const answered = await until(
+        "Kubernetes' client has another server",
+        90,
+        () => answeredByAnother(cluster, kept.server, name),
+        signal,
+        100,
+      );
+      await gone;
+      await sleep(Math.max(0, cutAt + watched - now()), undefined, { signal });
+      report('power cut', cutAt, [`Kubernetes' client ${((answered - cutAt) / 1000).toFixed(1)} s`]);
+      const onAt = now();
+      await on(lab, name, { signal });
+      await isHealthy(stage, cluster, kubectl, name.startsWith('m') ? name : 'm1');
+      await sleep(5000, undefined, { signal });
+      report('back again', onAt);
+    } finally {
+      kept.close();
+      await Promise.all([stopMoving(), ...writers.map(([, writer]) => writer.stop())]);
+    }
+    const there = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
+    const lost = writers.flatMap(([, { writes }]) => writes.filter((write) => write.ok && !there.has(`configmap/${write.name}`)));
+    assert.deepEqual(lost, [], 'acknowledged writes were lost');
+    stage.budget(`${endpoint}, ${victim}: API downtime`, Math.max(...downtimes), budgetMs);
+  });
 
 /** A load balancer on a worker serves that worker only, so its clients run there. */
 export async function placeOfClients({ lab, directory }: Stage, { operator }: Cluster, endpoint: Endpoint) {

@@ -1,21 +1,23 @@
 import assert from 'node:assert/strict';
 import { labSpec } from '../../lab.ts';
 import { lastWords } from '../barque.ts';
-import { applyAgain, deploy, succeeded } from '../deploy.ts';
+import { applyAgain, succeeded } from '../deploy.ts';
 import { kubectlOutside } from '../kubectl.ts';
 import { proveFromOutside } from '../proofs.ts';
-import type { Scenario } from '../stage.ts';
+
+import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import { whileWriting } from '../while-writing.ts';
 import { proveStrict, secretsInEtcd, yieldsToWorker } from './proofs.ts';
 
 /** A cluster in use gets strict hardening, and goes back to the standard. */
-export const hardening: Scenario = {
+export const hardening: SharingScenario = {
   name: 'hardening',
-  shows: 'a cluster in use becomes strict, killed in the middle, and standard again: Secrets follow, no write is lost',
+  shows:
+    'a running cluster gets strict hardening, with Barque killed midway, and standard hardening again: Secrets are encrypted and decrypted, no write is lost',
   minutes: 45,
-  run: async (stage) => {
+  ...onStandardCluster('external', 'changed', async (stage, cluster) => {
     const { step, check } = stage;
-    const cluster = await deploy(stage);
+
     const { operator, nodes } = cluster;
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
     await kubectl(['create', 'secret', 'generic', 'earlier', '--from-literal=word=kept']);
@@ -61,5 +63,5 @@ export const hardening: Scenario = {
       await isKept();
     });
     await proveFromOutside(stage, cluster);
-  },
+  }),
 };

@@ -31,7 +31,7 @@ export async function proveStrict(stage: Stage, cluster: Cluster): Promise<void>
     assert.match(log, /"verb":"create".*"resource":"secrets"/);
     assert.ok(!log.includes(btoa('not-for-logs')));
   });
-  await check('nothing but the health is told without a login, and no privileged pod is taken', async () => {
+  await check('anonymous requests reach only the health endpoints, and a privileged pod is rejected', async () => {
     const anonymous = (path: string) =>
       inLab(lab, ['curl', '-sk', '-o', '/dev/null', '-w', '%{http_code}', `https://${virtualAddress(1)}:6443${path}`]);
     assert.deepEqual([await anonymous('/readyz'), await anonymous('/version')], ['200', '401']);

@@ -22,7 +22,7 @@ export interface Fault {
 }
 
 /** Faults that are planted together. */
-export interface Round {
+export interface FaultGroup {
   readonly title: string;
   readonly cure: 'repair' | 'discard-edits' | 'by-hand';
   readonly faults: readonly Fault[];
@@ -61,7 +61,7 @@ const deleted = (namespace: string, object: string): Fault => ({
 });
 
 /** The faults of `health-faults`. A comment names the public report of a fault, if it has one. */
-export function rounds(topology: Topology): Round[] {
+export function faultGroups(topology: Topology): FaultGroup[] {
   const isStacked = topology === 'stacked';
   const member = (on: string, what: string, change: string): Fault => ({
     ...{ what, on, code: 'health.etcd-member-damaged' },
@@ -70,7 +70,7 @@ export function rounds(topology: Topology): Round[] {
   });
   const noise = (path: string, at: number, bytes: number): string =>
     `yes damaged | head -c ${bytes} | dd of=${path} bs=1 seek=${at} conv=notrunc`;
-  const repair = (title: string, ...faults: readonly Fault[]): Round => ({ title, cure: 'repair', faults });
+  const repair = (title: string, ...faults: readonly Fault[]): FaultGroup => ({ title, cure: 'repair', faults });
   return [
     repair(
       'static pods',

@@ -1,29 +1,24 @@
 import assert from 'node:assert/strict';
 import { layout } from '../../../../shared/model/layout.ts';
-import { labSpec, onNode } from '../../lab.ts';
-import { applyAgain, deploy, prepare, succeeded } from '../deploy.ts';
+import { onNode } from '../../lab.ts';
+import { applyAgain, prepare, succeeded } from '../deploy.ts';
 import { drilled } from '../drill/measured.ts';
-import { settingsOf, withHaproxy } from '../endpoints/kinds.ts';
+
 import { prepareSite } from '../endpoints/lvs.ts';
 import { getObjects, isReady, kubectlOutside } from '../kubectl.ts';
 import type { Cluster } from '../proofs.ts';
 import { builtAt, lacksCommit, releases } from '../releases.ts';
+import { type EtcdTopology, onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
-import { startsOn } from '../standing/life.ts';
+import { startsOn } from '../in-use/cluster-state.ts';
 import { until } from '../until.ts';
+import { type FaultGroup, faultGroups } from './faults.ts';
 import { plantAndRepair } from './plant.ts';
 import { predictions } from './predict.ts';
-import { becomesHealthy, healthOf } from './status.ts';
-
-const isSound = (stage: Stage, { operator }: Cluster, what: string): Promise<void> =>
-  stage.check(`${what}: no finding but advice`, async () => {
-    const { findings, tolerates, reboots } = await becomesHealthy(stage, operator, 0);
-    assert.deepEqual([tolerates, reboots.filter(({ comesBack }) => comesBack !== 'yes')], [1, []]);
-    stage.say(`        ${what}: ${findings.map(({ problem }) => problem.code).join(', ')}`);
-  });
+import { becomesHealthy, checkHealthy, healthOf } from './status.ts';
 
 /** Keepalived and the scheduler are gone from two masters and a kubelet is disabled: nothing calls that healthy, and an apply repairs it. */
-async function looksWell(stage: Stage, cluster: Cluster): Promise<void> {
+async function repairsHiddenFaults(stage: Stage, cluster: Cluster): Promise<void> {
   const { lab, step } = stage;
   const { operator } = cluster;
   const kubectl = await kubectlOutside(stage, operator, cluster.version);
@@ -49,7 +44,7 @@ async function looksWell(stage: Stage, cluster: Cluster): Promise<void> {
     );
   });
   await step('verify fails', async () => assert.equal((await operator.startInWorkspace('verify').ended).status, 1));
-  await step('plan names the five', async () => {
+  await step('plan names the five faults', async () => {
     const { warnings, plan } = await operator.run('plan');
     const drift = warnings.filter(({ problem }) => problem.code.startsWith('drift.')).map(({ problem }) => problem.host);
     assert.deepEqual(drift.toSorted(), ['m2', 'm2', 'm3', 'm3', 'w1']);
@@ -62,70 +57,79 @@ async function looksWell(stage: Stage, cluster: Cluster): Promise<void> {
   });
 }
 
-const faults = (etcd: 'stacked' | 'external'): Scenario => ({
-  name: `health-faults${etcd === 'stacked' ? '-stacked' : ''}`,
-  shows: `faults of a cluster in use, a few at a time, with ${etcd} etcd: each is named with its host, and most are repaired`,
-  minutes: 45,
-  run: async (stage) => {
-    const cluster = await deploy(stage, { etcd });
-    await isSound(stage, cluster, `keepalived, ${etcd} etcd`);
-    await plantAndRepair(stage, cluster);
-  },
-});
+/** The groups of faults in two halves. */
+const halves = { files: [0, 5], 'etcd-and-edits': [5, Infinity] } as const;
 
-const predicted: Scenario = {
+function faults(etcd: EtcdTopology): SharingScenario {
+  const name = `health-faults${etcd === 'stacked' ? '-stacked' : ''}`;
+  const planting = (groups: readonly FaultGroup[]) =>
+    onStandardCluster(etcd, 'healthy', async (stage, cluster) => {
+      await checkHealthy(stage, cluster, `keepalived, ${etcd} etcd`);
+      await plantAndRepair(stage, cluster, groups);
+    });
+  return {
+    name,
+    shows: `faults of a running cluster, a few at a time, with ${etcd} etcd: each is named with its host, and most are repaired`,
+    minutes: 45,
+    ...planting(faultGroups(etcd)),
+    parts: Object.entries(halves).map(([half, [from, to]]) => {
+      const groups = faultGroups(etcd).slice(from, to);
+      return {
+        name: `${name}/${half}`,
+        shows: groups.map(({ title }) => title).join('; '),
+        minutes: 30,
+        expectedSeconds: 90 + 75 * groups.length,
+        ...planting(groups),
+      };
+    }),
+  };
+}
+
+export const healthFaults: readonly SharingScenario[] = [faults('external'), faults('stacked')];
+
+const predicting = (first: number, last: number) =>
+  onStandardCluster('stacked', 'changed', (stage, cluster) => predictions(stage, cluster, first, last));
+
+export const healthPredictions: SharingScenario = {
   name: 'health-predictions',
   shows: 'ten seeded combinations of lost redundancy: a power cut of a master ends as status predicted',
   minutes: 60,
-  run: async (stage) => predictions(stage, await deploy(stage, { etcd: 'stacked' })),
+  ...predicting(1, 10),
+  // each has both outcomes
+  parts: [1, 6].map((first) => ({
+    name: `health-predictions/${first}-${first + 4}`,
+    shows: `combinations ${first} to ${first + 4}`,
+    minutes: 35,
+    expectedSeconds: 670,
+    ...predicting(first, first + 4),
+  })),
 };
 
-const repaired: Scenario = {
+export const healthApply: SharingScenario = {
   name: 'health-apply',
-  shows: 'a cluster that only looks well is reported, repaired by apply, and passes the drill; HAProxy and NGINX are sound',
+  shows: 'a cluster with Ready nodes that has lost its redundancy is reported, is repaired by apply, and passes the drill',
   minutes: 30,
-  run: async (stage) => {
-    const cluster = await deploy(stage);
-    const { operator, nodes } = cluster;
-    await looksWell(stage, cluster);
-    await applyAgain(stage, operator);
+  ...onStandardCluster('external', 'healthy', async (stage, cluster) => {
+    await repairsHiddenFaults(stage, cluster);
+    await applyAgain(stage, cluster.operator);
     await stage.check('the drill passes', async () => {
       await succeeded(drilled(stage, cluster));
     });
-    for (const endpoint of ['haproxy', 'nginx'] as const) {
-      await operator.writeSpec(labSpec(nodes, { endpoint: settingsOf(endpoint) }));
-      await stage.step(`the endpoint becomes ${endpoint}`, () => succeeded(operator.run('apply')));
-      await isSound(stage, cluster, endpoint);
-    }
+  }),
+};
+
+export const healthLvs: Scenario = {
+  name: 'health-lvs',
+  shows: 'status has no finding but advice for a new cluster with LVS',
+  minutes: 25,
+  run: async (stage) => {
+    const { cluster } = await prepareSite(stage);
+    await stage.step('apply', () => succeeded(cluster.operator.run('apply')));
+    await checkHealthy(stage, cluster, 'lvs');
   },
 };
 
-const sound = (endpoint: string, run: Scenario['run']): Scenario => ({
-  name: `health-sound-${endpoint}`,
-  shows: `a sound cluster with the endpoint ${endpoint} has no finding but advice`,
-  minutes: 25,
-  run,
-});
-
-const nodeLocal = sound('node-local', async (stage) =>
-  isSound(stage, await deploy(stage, { endpoint: settingsOf('node-local'), etcd: 'classic' }), 'node-local, classic etcd'),
-);
-
-const external = sound('external', async (stage) => {
-  const cluster = await prepare(stage, { endpoint: settingsOf('external'), etcd: 'stacked' });
-  await withHaproxy(stage, cluster, async () => {
-    await stage.step('apply', () => succeeded(cluster.operator.run('apply')));
-    await isSound(stage, cluster, 'external, stacked etcd');
-  });
-});
-
-const lvs = sound('lvs', async (stage) => {
-  const { cluster } = await prepareSite(stage);
-  await stage.step('apply', () => succeeded(cluster.operator.run('apply')));
-  await isSound(stage, cluster, 'lvs');
-});
-
-const released: Scenario = {
+export const healthReleased: Scenario = {
   name: 'health-released',
   shows: `a cluster made by ${releases.third} has no finding but advice, and its lost files are made again without a baseline`,
   minutes: 20,
@@ -136,7 +140,7 @@ const released: Scenario = {
     const cluster = await prepare(stage, { etcd: 'stacked' });
     const { operator } = cluster;
     await step(`deployed by ${releases.third}`, () => succeeded(operator.run('apply', { program })));
-    await isSound(stage, cluster, `made by ${releases.third}`);
+    await checkHealthy(stage, cluster, `made by ${releases.third}`);
     const started = await startsOn(lab, ['m1']);
     await step('files are lost that only kubeadm and the templates can make again', async () => {
       await onNode(lab, 'm2', `cd ${layout.staticPods} && rm kube-scheduler.yaml keepalived.yaml && : >kube-apiserver.yaml`);
@@ -155,14 +159,3 @@ const released: Scenario = {
     await step('verify', () => succeeded(operator.startInWorkspace('verify').ended));
   },
 };
-
-export const health: readonly Scenario[] = [
-  faults('external'),
-  faults('stacked'),
-  predicted,
-  repaired,
-  nodeLocal,
-  external,
-  lvs,
-  released,
-];

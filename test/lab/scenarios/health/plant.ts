@@ -5,9 +5,9 @@ import { succeeded } from '../deploy.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from '../kubectl.ts';
 import type { Cluster } from '../proofs.ts';
 import type { Stage } from '../stage.ts';
-import { expireFile } from '../standing/expire.ts';
+import { expireFile } from '../in-use/expire.ts';
 import { until } from '../until.ts';
-import { type Fault, type Round, rounds } from './faults.ts';
+import { type Fault, type FaultGroup } from './faults.ts';
 import { becomesHealthy, described, type Finding, healthOf } from './status.ts';
 
 const names = ({ on, ofCluster, code, params = {}, evidence }: Fault, { problem }: Finding): boolean =>
@@ -16,25 +16,25 @@ const names = ({ on, ofCluster, code, params = {}, evidence }: Fault, { problem 
   Object.entries(params).every(([key, value]) => problem.params[key] === value) &&
   (evidence?.test((problem.evidence ?? []).join('\n')) ?? true);
 
-/** Plants the faults round by round. Each must be named, and be gone after the one command of its round. */
-export async function plantAndRepair(stage: Stage, cluster: Cluster): Promise<void> {
+/** Plants the faults group by group. Each must be named, and be gone after the one command of its group. */
+export async function plantAndRepair(stage: Stage, cluster: Cluster, groups: readonly FaultGroup[]): Promise<void> {
   const { step, say } = stage;
   const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
   const chosen = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');
-  const played = rounds(cluster.topology).filter(({ title }) => chosen.test(title));
+  const played = groups.filter(({ title }) => chosen.test(title));
   const written: string[] = [];
-  for (const round of played) {
+  for (const group of played) {
     const name = `before-${Date.now()}`;
     await kubectl(['create', 'configmap', name]);
     written.push(name);
-    await step(`${round.title}: ${round.faults.length} faults are named`, () => planted(stage, cluster, round));
-    await step(`${round.title}: cured ${round.cure === 'by-hand' ? 'by hand' : 'by one command'}`, async () => {
-      await cured(stage, cluster, round);
-      for (const { on, isGone } of round.faults) await onNode(stage.lab, on, isGone);
+    await step(`${group.title}: ${group.faults.length} faults are named`, () => planted(stage, cluster, group));
+    await step(`${group.title}: repaired ${group.cure === 'by-hand' ? 'by hand' : 'by one command'}`, async () => {
+      await repairGroup(stage, cluster, group);
+      for (const { on, isGone } of group.faults) await onNode(stage.lab, on, isGone);
       await works(stage, kubectl, written);
     });
   }
-  const count = (...cures: readonly Round['cure'][]): number =>
+  const count = (...cures: readonly FaultGroup['cure'][]): number =>
     played.filter(({ cure }) => cures.includes(cure)).flatMap(({ faults }) => faults).length;
   say(
     `        ${count('repair', 'discard-edits', 'by-hand')} faults named; repaired: ${count('repair')} by \`repair\`, ` +
@@ -42,7 +42,7 @@ export async function plantAndRepair(stage: Stage, cluster: Cluster): Promise<vo
   );
 }
 
-async function planted(stage: Stage, { operator }: Cluster, { faults }: Round): Promise<void> {
+async function planted(stage: Stage, { operator }: Cluster, { faults }: FaultGroup): Promise<void> {
   for (const { on, plant } of faults)
     await (typeof plant === 'string'
       ? onNode(stage.lab, on, plant)
@@ -62,7 +62,7 @@ async function planted(stage: Stage, { operator }: Cluster, { faults }: Round): 
   );
 }
 
-async function cured(stage: Stage, { operator }: Cluster, { cure, faults }: Round): Promise<void> {
+async function repairGroup(stage: Stage, { operator }: Cluster, { cure, faults }: FaultGroup): Promise<void> {
   const repair = (...more: readonly string[]) => operator.operate(['repair', '-b', operator.bundle, ...more]).ended;
   if (cure === 'by-hand') {
     for (const { on, byHand = 'false' } of faults) await onNode(stage.lab, on, byHand);

@@ -41,8 +41,8 @@ const combination = fc
 /** Twice as long as a scheduler's or controller manager's lease takes to move. */
 const observedSeconds = 45;
 
-/** For ten seeded combinations: asks Barque whether the cluster survives a master, cuts its power, and looks. Stacked etcd and a VIP. */
-export async function predictions(stage: Stage, cluster: Cluster): Promise<void> {
+/** For some of ten seeded combinations, counted from 1: asks Barque whether the cluster survives a master, cuts its power, and looks. Stacked etcd and a VIP. */
+export async function predictions(stage: Stage, cluster: Cluster, first: number, last: number): Promise<void> {
   const { lab, step, say, signal } = stage;
   const { operator } = cluster;
   const kubectl = await kubectlOutside(stage, operator, cluster.version);
@@ -54,6 +54,7 @@ export async function predictions(stage: Stage, cluster: Cluster): Promise<void>
     await until('DNS on w1', 60, async () => (await dns()).find((pod) => pod.spec?.nodeName === 'w1' && isReady(pod)), signal);
   });
   for (const [at, { lost, victim }] of fc.sample(fc.noBias(combination), { seed: 55, numRuns: 10 }).entries()) {
+    if (at + 1 < first || at + 1 > last) continue;
     const title = `without ${lost.map(({ part, on: host }) => `${part} on ${host}`).join(', ')}`;
     const { survives, lacks } = await step(`${at + 1}. ${title}: the cluster still works`, async () => {
       for (const { part, on: host } of lost) await onNode(lab, host, `rm ${layout.staticPods}/${part}.yaml`);

@@ -4,6 +4,7 @@ import { faultsIn, healthFinding, healthReport } from '../../../../shared/cluste
 import { inLab } from '../../lab.ts';
 import { program } from '../barque.ts';
 import type { Operator } from '../operator.ts';
+import type { Cluster } from '../proofs.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 
@@ -40,3 +41,11 @@ export const becomesHealthy = (stage: Stage, operator: Operator, seconds = 180):
     },
     stage.signal,
   );
+
+/** Checks that `barque status` has only advice, that the cluster tolerates the loss of a master, and that every host would survive a reboot. */
+export const checkHealthy = (stage: Stage, { operator }: Cluster, what: string, seconds = 0): Promise<void> =>
+  stage.check(`${what}: status has no finding but advice`, async () => {
+    const { findings, tolerates, reboots } = await becomesHealthy(stage, operator, seconds);
+    assert.deepEqual([tolerates, reboots.filter(({ comesBack }) => comesBack !== 'yes')], [1, []]);
+    stage.say(`        ${what}: ${findings.map(({ problem }) => problem.code).join(', ')}`);
+  });

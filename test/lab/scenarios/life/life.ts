@@ -1,9 +1,12 @@
+import assert from 'node:assert/strict';
+import { kubeadmTags, releaseOf } from '../../../../shared/catalog/releases.ts';
 import { play } from '../../../life/episodes.ts';
 import { Life } from '../../../life/life.ts';
-import { type Episode, storyOf } from '../../../life/story.ts';
+import { eachKindOnce, type Episode, storyOf } from '../../../life/story.ts';
+import { hasKits } from '../../kit/kit.ts';
 import { labSpec } from '../../lab.ts';
 import { prepare, succeeded } from '../deploy.ts';
-import type { Scenario } from '../stage.ts';
+import type { Scenario, Stage } from '../stage.ts';
 import { upgradeBundle } from '../upgrade/bundle.ts';
 import { labSite } from './site.ts';
 
@@ -18,26 +21,77 @@ export const labLives = [
 ] as const;
 
 export const labStory = (seed: number, masters: number): Episode[] =>
-  storyOf(seed, { operations, masters, upgrades: true, mishapEvery: 4 });
+  storyOf(seed, { operations, masters, upgrades: true, disruptionEvery: 4 });
 
-export const lives: readonly Scenario[] = labLives.map(({ name, etcd, masters, seed: usual }) => ({
-  name: `life-${name}`,
-  shows: `a year in the life of a cluster in use: ${operations} seeded operations with kills, power cuts and faults; ${masters === 1 ? 'one master' : 'three masters'}, ${etcd} etcd, ${from} to ${to}`,
-  minutes: 90,
-  run: async (stage) => {
-    const { step, say } = stage;
-    const seed = Number(process.env['BARQUE_SEED'] ?? usual);
-    const next = await step(`a bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
-    const cluster = await prepare(stage, { masters, workers: 3, etcd, version: from, choose: (nodes) => nodes.slice(0, -1) });
-    const { operator, nodes } = cluster;
-    await operator.writeSpec(labSpec(nodes, { etcd, kubernetes: from }));
-    await step('deployed', () => succeeded(operator.run('apply')));
-    const life = new Life(await labSite(stage, cluster, next, (line) => process.stdout.write(`        ${line}\n`)));
-    await step("the site's workloads and edits", () => life.begin());
-    await step(`seed ${seed}`, () => play(life, labStory(seed, masters)));
-    const tally = [...life.operator.tally].map(([what, times]) => `${what} ${times}`);
-    say(
-      `        seed ${seed}: ${life.operations} operations, ${life.client.total} acknowledged writes; ${tally.sort().join(', ')}`,
+export const lives: readonly Scenario[] = labLives.map(({ name, etcd, masters, seed: usual }) => {
+  const seed = Number(process.env['BARQUE_SEED'] ?? usual);
+  const common = { minutes: masters === 1 ? 60 : 90, isCached: hasKits(from) };
+  return {
+    name: `life-${name}`,
+    shows: `a year in the life of a cluster in use: ${operations} seeded operations with kills, power cuts and faults; ${masters === 1 ? 'one master' : 'three masters'}, ${etcd} etcd, ${from} to ${to}`,
+    ...common,
+    run: (stage) => live(stage, { etcd, masters, seed }, labStory(seed, masters)),
+    parts: [
+      {
+        name: `life-${name}/short`,
+        shows: 'each kind of operation once',
+        ...common,
+        expectedSeconds: masters === 1 ? 1200 : 2300,
+        run: (stage) => live(stage, { etcd, masters, seed }, eachKindOnce(labStory(seed, masters), masters)),
+      },
+    ],
+  };
+});
+
+async function live(
+  stage: Stage,
+  { etcd, masters, seed }: { readonly etcd: 'external' | 'stacked'; readonly masters: number; readonly seed: number },
+  story: readonly Episode[],
+): Promise<void> {
+  const { step, say } = stage;
+  const next = await step(`a bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
+  const cluster = await prepare(stage, { masters, workers: 3, etcd, version: from, choose: (nodes) => nodes.slice(0, -1) });
+  const { operator, nodes } = cluster;
+  await operator.writeSpec(labSpec(nodes, { etcd, kubernetes: from }));
+  await step('deployed', () => succeeded(operator.run('apply')));
+  const life = new Life(await labSite(stage, cluster, next, (line) => stage.progress(`        ${line}`)));
+  await step("the site's workloads and edits", () => life.begin());
+  await step(`seed ${seed}`, async () => {
+    for (const episode of story) {
+      if (episode.kind === 'upgrade') await checkDryRun(stage, life);
+      await play(life, [episode]);
+      if (episode.kind === 'upgrade') await checkUpgraded(stage, life);
+    }
+  });
+  const tally = [...life.operator.tally].map(([what, times]) => `${what} ${times}`);
+  say(
+    `        seed ${seed}: ${life.operations} operations, ${life.client.total} acknowledged writes; ${tally.sort().join(', ')}`,
+  );
+}
+
+const checkDryRun = ({ check }: Stage, { site, operator }: Life): Promise<void> =>
+  check('a removed feature gate in KUBELET_EXTRA_ARGS is refused, and the crashing pod is named', async () => {
+    const words = await operator.prepareUpgrade(['upgrade', '-b', site.bundles.next]);
+    const dryRun = () => site.barque([...words, '--dry-run']).ended;
+    await site.writeFile('w2', '/etc/default/kubelet', 'KUBELET_EXTRA_ARGS=--feature-gates=BtreeWatchCache=true\n');
+    const { problems } = await dryRun().finally(() => site.writeFile('w2', '/etc/default/kubelet'));
+    assert.deepEqual(
+      problems.map(({ code, host }) => [code, host]),
+      [['upgrade.kubelet-extra-args', 'w2']],
     );
-  },
-}));
+    assert.match(JSON.stringify((await dryRun()).warnings), /cluster\.unready-pods.*kube-system\/crashing-/);
+  });
+
+const checkUpgraded = ({ check }: Stage, { site }: Life): Promise<void> =>
+  check("CoreDNS has its new image, and no node keeps Barque's marks of a drain", async () => {
+    const image = await site.kubectl(
+      'get',
+      '-n',
+      'kube-system',
+      'deployment/coredns',
+      '-o',
+      'jsonpath={.spec.template.spec.containers[0].image}',
+    );
+    assert.ok(image.endsWith(`:${kubeadmTags(releaseOf(to) ?? assert.fail(to)).coredns}`), image);
+    assert.doesNotMatch(await site.kubectl('get', 'nodes', '-o', 'jsonpath={.items[*].metadata}'), /barque-(evicted|cordoned)/);
+  });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { layout } from '../../../../shared/model/layout.ts';
 import { bundleManifest, type ImagePart } from '../../../../shared/model/bundle.ts';
-import { siteImages } from '../../../life/furniture.ts';
+import { siteImages } from '../../../life/workloads.ts';
 import type { Site } from '../../../life/site.ts';
 import { Blobs } from '../../bundle/blobs.ts';
 import { imageParts } from '../../bundle/bundle.ts';
@@ -18,7 +18,7 @@ import { healthOf } from '../health/status.ts';
 import { kubectlOutside } from '../kubectl.ts';
 import type { Cluster } from '../proofs.ts';
 import type { Stage } from '../stage.ts';
-import { reinstall } from '../standing/harms.ts';
+import { reinstall } from '../in-use/damage.ts';
 import { until } from '../until.ts';
 import { image } from '../upgrade/workload.ts';
 

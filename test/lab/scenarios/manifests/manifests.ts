@@ -12,7 +12,7 @@ import { clusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { type Site, siteOf } from '../../../../shared/cluster/site.ts';
 import { kubeadmSettings, kubeletSettings, kubeProxySettings } from '../../../../shared/templates/cluster-settings.ts';
 import { bundleOf, clusterUid, factsOfAll, specOf } from '../../../fixtures/site.ts';
-import { lacksConda } from '../../kit/kit.ts';
+import { hasKits, lacksConda } from '../../kit/kit.ts';
 import { condaForge } from '../../kit/recipes.ts';
 import { addOnManifests, pinnedFile } from '../add-ons/parts.ts';
 import type { Kubectl } from '../kubectl.ts';
@@ -54,6 +54,7 @@ export const manifests: Scenario = {
   name: 'manifests',
   shows: `every manifest that Barque writes or patches is applied to a real API server: ${condaForge.kubernetes} and ${defaultVersion}`,
   minutes: 45,
+  isCached: hasKits(condaForge.kubernetes),
   lacks: async () => {
     const absent = published.map(({ url }) => url).filter((url) => !existsSync(downloaded(url)));
     return absent.length > 0 ? `directory BARQUE_LAB_MANIFESTS with ${absent.join(' and ')}` : await lacksConda();

@@ -1,3 +1,4 @@
+import { hasKits } from '../../kit/kit.ts';
 import { down, labSpec } from '../../lab.ts';
 import { applyAgain, prepare, succeeded } from '../deploy.ts';
 import { settingsOf, withBalancer } from '../endpoints/kinds.ts';
@@ -12,6 +13,16 @@ export const matrix: readonly Scenario[] = endpoints.map((endpoint) => ({
   name: `matrix-${endpoint}`,
   shows: 'four of sixteen clusters in which each endpoint, pod network, firewall, etcd, version and NIC meets each other one',
   minutes: 60,
+  parts: cells
+    .filter((cell) => cell.endpoint === endpoint)
+    .map((cell) => ({
+      name: `matrix-${endpoint}/${cell.firewall}`,
+      shows: nameOf(cell),
+      minutes: 20,
+      expectedSeconds: 145,
+      isCached: hasKits(cell.version),
+      run: (stage) => play(stage, cell),
+    })),
   run: async (stage) => {
     const pattern = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');
     const chosen = cells.filter((one) => one.endpoint === endpoint && pattern.test(nameOf(one)));
@@ -29,7 +40,7 @@ async function play(stage: Stage, cell: Cell): Promise<void> {
   const cluster = await prepare(stage, { etcd, version, card, endpoint });
   const { nodes } = cluster;
   const spec = labSpec(nodes, { etcd, kubernetes: version, card, endpoint });
-  await stage.step(`each node raises ${firewall}`, () => Promise.all(nodes.map((node) => raise(stage, node, firewall))));
+  await stage.step(`each node enables ${firewall}`, () => Promise.all(nodes.map((node) => raise(stage, node, firewall))));
   await withBalancer(stage, cell.endpoint, cluster, async () => {
     const operator = network === 'manifest' ? await withOwnNetwork(stage, cluster, spec) : cluster.operator;
     if (network === 'host-gw')

@@ -6,9 +6,9 @@ import { succeeded } from '../deploy.ts';
 import { changesBetween, type Footprint, wholeMachines } from '../footprint.ts';
 import { getObjects, isReady } from '../kubectl.ts';
 import { holdersOf } from '../proofs.ts';
-import { reinstall, takesLogins } from '../standing/harms.ts';
+import { reinstall, waitForLogins } from '../in-use/damage.ts';
 import { until } from '../until.ts';
-import { startsOn } from '../standing/life.ts';
+import { startsOn } from '../in-use/cluster-state.ts';
 import type { Membership } from './membership.ts';
 
 /** Two masters join, and nothing is started again on those that were there. */
@@ -51,7 +51,7 @@ export async function replaceAtSameAddress(membership: Membership): Promise<void
   const [lost = '', ...others] = membership.masters;
   await membership.stage.step(`${lost} has a new disk`, async () => {
     await reinstall(membership.stage, lost);
-    await isMissed(membership, lost);
+    await waitUntilNotReady(membership, lost);
   });
   await replace(membership, 'replaced at the same address', lost, [...others, lost]);
 }
@@ -67,7 +67,7 @@ export async function replaceByAnother(membership: Membership, watchSeconds: num
   const masters = [...others, ...membership.spare().slice(0, 1)];
   await step(`${lost} is lost`, async () => {
     await off(lab, lost);
-    await isMissed(membership, lost);
+    await waitUntilNotReady(membership, lost);
   });
   membership.lost = [lost];
   await membership.writeSpec(masters);
@@ -83,7 +83,7 @@ export async function replaceByAnother(membership: Membership, watchSeconds: num
     }
   });
   await step(`barque reset --node ${lost}`, async () => {
-    await takesLogins(stage, lost);
+    await waitForLogins(stage, lost);
     await membership.writeSpec([...masters, lost]);
     await succeeded(operator.operate(['reset', '--node', lost, '-f', operator.specFile]).ended);
     await membership.writeSpec(masters);
@@ -100,7 +100,7 @@ function replace(membership: Membership, title: string, lost: string, masters: r
 }
 
 /** Waits until Kubernetes has noticed that a node is lost. */
-async function isMissed({ stage, kubectl }: Membership, node: string): Promise<void> {
+async function waitUntilNotReady({ stage, kubectl }: Membership, node: string): Promise<void> {
   const isLost = async () =>
     (await getObjects(kubectl, 'nodes')).some((one) => one.metadata.name === node && !isReady(one)) || undefined;
   await until(`${node} is not Ready`, 120, isLost, stage.signal, 2000);

@@ -15,7 +15,7 @@ const addressOf = ({ addresses }: LabNode): string => addresses[0] ?? '';
  * Checks without Barque that etcd, Kubernetes, the lists on the nodes and the certificates know the cluster's nodes and no others.
  * @param lost former masters that may come back: they stay among Keepalived's peers
  */
-export async function isExactly(stage: Stage, cluster: Cluster, kubectl: Kubectl, lost: readonly LabNode[]): Promise<void> {
+export async function checkMembership(stage: Stage, cluster: Cluster, kubectl: Kubectl, lost: readonly LabNode[]): Promise<void> {
   const { lab, check } = stage;
   const { nodes, topology, operator, card } = cluster;
   const masters = nodes.filter(({ role }) => role === 'master');

@@ -7,7 +7,7 @@ import type { Spec } from '../operator.ts';
 import type { Cluster } from '../proofs.ts';
 import type { Stage } from '../stage.ts';
 import { whileWriting } from '../while-writing.ts';
-import { isExactly } from './is-exactly.ts';
+import { checkMembership } from './is-exactly.ts';
 
 /** A change of the masters. Its title is the same for every run. */
 export interface Change extends Resumable {
@@ -44,8 +44,8 @@ export class Membership {
     return this.deployed.operator.writeSpec(this.specOf(this.cluster(masters).nodes));
   }
 
-  /** The longest silence of each run, by the title of the change. */
-  silences(): [string, number[]][] {
+  /** The longest downtime of each run, by the title of the change. */
+  downtimes(): [string, number[]][] {
     return [...this.#runs].map(([title, runs]) => [title, runs.map(({ awayMs }) => awayMs)]);
   }
 
@@ -60,7 +60,7 @@ export class Membership {
         : succeeded(change.start({}).ended);
     this.#runs.set(change.title, [...earlier, await whileWriting(stage, this.deployed, change.title, run)]);
     this.masters = change.masters;
-    await isExactly(
+    await checkMembership(
       stage,
       this.cluster(),
       this.kubectl,

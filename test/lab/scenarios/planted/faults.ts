@@ -2,7 +2,7 @@ import type { ProblemCode } from '../../../../shared/problems/problem.ts';
 import { inLab, type Lab, onNode, virtualAddress } from '../../lab.ts';
 import type { Cluster } from '../proofs.ts';
 
-export interface Ground extends Cluster {
+export interface Target extends Cluster {
   readonly lab: Lab;
 }
 
@@ -13,8 +13,8 @@ export interface Fault {
   readonly code: ProblemCode;
   /** The host in the problem; undefined if it is about several. */
   readonly host?: string;
-  readonly plant: (on: Ground) => Promise<unknown>;
-  readonly mend: (on: Ground) => Promise<unknown>;
+  readonly plant: (on: Target) => Promise<unknown>;
+  readonly mend: (on: Target) => Promise<unknown>;
 }
 
 /** A fault that one command causes and another one removes, both as root on the host. */
@@ -63,7 +63,7 @@ const dropped = (what: string) => by(`iptables -I INPUT -i eth1 ${what} -j DROP`
 
 const vip = `${virtualAddress(2)}/24`;
 /** For a while nodes remember who had the VIP. */
-const forgetAddress = ({ lab, nodes }: Ground) =>
+const forgetAddress = ({ lab, nodes }: Target) =>
   Promise.all(nodes.map(({ name }) => onNode(lab, name, `ip neighbour flush to ${virtualAddress(2)}`)));
 
 export const faults: readonly Fault[] = [
@@ -110,7 +110,7 @@ export const faults: readonly Fault[] = [
     },
   },
   {
-    fault: 'a stranger that has the VIP',
+    fault: 'another host that has the VIP',
     code: 'check.vip-taken',
     plant: ({ lab }) => inLab(lab, ['ip', 'address', 'add', vip, 'dev', 'br1']),
     mend: async (on) => {

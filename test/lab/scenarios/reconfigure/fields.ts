@@ -262,6 +262,14 @@ export const fields: readonly Field[] = [
   },
 ];
 
+/** The parts of the scenario, each with the names of its settings. A setting and its reversal are in the same part. */
+export const fieldGroups = {
+  'api-server': /^(network\.nodePorts|apiServer\.|merge\.kubeadm\.cluster\.apiServer)/,
+  'etcd-and-controllers': /^(etcd\.|certificates\.|merge\.kubeadm\.cluster\.controllerManager)/,
+  'nodes-and-network':
+    /^(packages|endpoint\.|labels |merge\.kubeadm\.kube|merge\.containerd|network\.plugin|mutualTrust|time|firewall)/,
+} as const;
+
 /** The other settings that can be changed, and where that is shown. */
 export const elsewhere: Readonly<Partial<Record<Followed, string>>> = {
   'runtime.classes': 'the scenario add-ons',

@@ -4,27 +4,66 @@ import { lastWords } from '../barque.ts';
 import { applyAgain, changedSteps, deploy, succeeded } from '../deploy.ts';
 import { kubectlOutside } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
-import { proveFromOutside } from '../proofs.ts';
+import { type Cluster, proveFromOutside } from '../proofs.ts';
+import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { whileWriting } from '../while-writing.ts';
-import { clusterMerged, type Field, fields, hasFlag, type On } from './fields.ts';
+import { clusterMerged, type Field, fieldGroups, fields, hasFlag, type On } from './fields.ts';
 import { withPackage } from './with-package.ts';
 
 const pattern = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');
 const chosen = fields.filter(({ name }) => pattern.test(name));
 
+const group = (name: keyof typeof fieldGroups, expectedSeconds: number, hasBadSettings = false): SharingScenario => ({
+  name: `reconfigure/${name}`,
+  shows: `${fields.flatMap((field) => (fieldGroups[name].test(field.name) ? [field.name] : [])).join(', ')}${hasBadSettings ? '; a data path is refused; a bad flag stops at the first master' : ''}`,
+  minutes: 40,
+  expectedSeconds,
+  ...onStandardCluster('external', 'changed', (stage, cluster) =>
+    changeEach(
+      stage,
+      cluster,
+      chosen.filter((field) => fieldGroups[name].test(field.name)),
+      hasBadSettings,
+    ),
+  ),
+});
+
+const allAtOnce: SharingScenario = {
+  name: 'reconfigure/stacked',
+  shows: 'with stacked etcd, all settings in one apply; another apply is killed and resumed',
+  minutes: 40,
+  expectedSeconds: 560,
+  ...onStandardCluster('stacked', 'changed', async (stage, cluster) => {
+    const [on, first] = await withPackageBundle(stage, cluster);
+    // host-gw has no port
+    const together = chosen.filter(({ name, prepare }) => prepare === undefined && !/taken back$|plugin\.port$/.test(name));
+    await interrupted(on, await changed(on, first, 'stacked etcd, all at once', together));
+    await proveFromOutside(stage, on.cluster);
+  }),
+};
+
 /** Changes every setting that can be changed, one after the other, while a client writes. */
 export const reconfigure: Scenario = {
   name: 'reconfigure',
   shows:
-    'each setting that can be changed, alone, and with stacked etcd all at once: what runs is what the spec says; how long writes are away, and none is lost',
+    'each setting that can be changed, alone, and with stacked etcd all at once: it takes effect; the downtime is measured, and no write is lost',
   minutes: 100,
+  parts: [group('api-server', 550), group('etcd-and-controllers', 650, true), group('nodes-and-network', 650), allAtOnce],
   run: async (stage) => {
-    const [on, deployed] = await deployedOn(stage, 'external');
-    let spec = deployed;
-    for (const field of chosen) spec = await changed(on, spec, field.name, [field]);
-    await stage.step('a changed data path is refused, with how it can be had', async () => {
+    await changeEach(stage, await deploy(stage), chosen, true);
+    await down(stage.lab);
+    await allAtOnce.run(stage);
+  },
+};
+
+async function changeEach(stage: Stage, cluster: Cluster, some: readonly Field[], hasBadSettings: boolean): Promise<void> {
+  const [on, deployed] = await withPackageBundle(stage, cluster);
+  let spec = deployed;
+  for (const field of some) spec = await changed(on, spec, field.name, [field]);
+  if (hasBadSettings) {
+    await stage.step('a changed data path is refused, and the advice is to rejoin the nodes', async () => {
       const { operator } = on.cluster;
       await operator.writeSpec({ ...spec, storage: { etcd: '/data/etcd' } });
       const ended = await operator.run('apply');
@@ -32,22 +71,15 @@ export const reconfigure: Scenario = {
       assert.ok(ended.problems.every(({ code, params }) => code === 'spec.cannot-change' && params['way'] === 'rejoin'));
     });
     await wrongFlag(on, spec);
-    await proveFromOutside(stage, on.cluster);
-    await down(stage.lab);
+  }
+  await proveFromOutside(stage, on.cluster);
+}
 
-    const [stacked, first] = await deployedOn(stage, 'stacked');
-    // host-gw has no port
-    const together = chosen.filter(({ name, prepare }) => prepare === undefined && !/taken back$|plugin\.port$/.test(name));
-    await interrupted(stacked, await changed(stacked, first, 'stacked etcd, all at once', together));
-    await proveFromOutside(stage, stacked.cluster);
-  },
-};
-
-async function deployedOn(stage: Stage, etcd: 'external' | 'stacked'): Promise<[On, Spec]> {
-  const deployed = await deploy(stage, { etcd });
+/** The cluster with a bundle that has a package, and its spec. */
+async function withPackageBundle(stage: Stage, deployed: Cluster): Promise<[On, Spec]> {
   const operator = deployed.operator.with({ bundle: await withPackage(stage, deployed.operator.bundle) });
   const cluster = { ...deployed, operator };
-  const { nodes, version } = cluster;
+  const { nodes, version, topology: etcd } = cluster;
   const kubectl = await kubectlOutside(stage, operator, version);
   const masters = nodes.filter(({ role }) => role === 'master');
   return [{ stage, cluster, kubectl, masters }, labSpec(nodes, { etcd, kubernetes: version })];
@@ -61,7 +93,7 @@ async function changed(on: On, before: Spec, title: string, changes: readonly Fi
   await cluster.operator.writeSpec(spec);
   await whileWriting(stage, cluster, title, () => succeeded(cluster.operator.run('apply')));
   for (const { name, runs } of changes)
-    await stage.check(`${name}: what runs is what the spec says`, async () => {
+    await stage.check(`${name}: it has taken effect`, async () => {
       await until(name, 60, () => runs(on).then(() => true), stage.signal);
     });
   await applyAgain(stage, cluster.operator);
@@ -95,7 +127,7 @@ async function wrongFlag({ stage, cluster: { operator } }: On, spec: Spec): Prom
     const turns = changedSteps(ended).filter((id) => id.startsWith('change-control-plane/'));
     assert.deepEqual(turns, []);
   });
-  await stage.step('the former setting puts it right', async () => {
+  await stage.step('an apply of the former spec repairs it', async () => {
     await operator.writeSpec(spec);
     await succeeded(operator.run('apply'));
   });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { bundle, onNode } from '../../lab.ts';
-import { changesBetween, footprints, livingPaths } from '../footprint.ts';
+import { changesBetween, footprints, runtimePaths } from '../footprint.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { Cluster } from '../proofs.ts';
 import type { Stage } from '../stage.ts';
@@ -46,7 +46,7 @@ export async function obstaclesAreNamed(
   await kubectl(['rollout', 'status', 'deployment/lonely', '--timeout=120s']);
   await onNode(lab, 'm1', `cp -p ${manifest} /tmp/saved.yaml && echo '# edited' >>${manifest}`);
   const names = nodes.map(({ name }) => name);
-  const before = await footprints(stage, names, livingPaths);
+  const before = await footprints(stage, names, runtimePaths);
   const forecast = async (one: string, ...flags: string[]) => {
     const { problems, warnings } = await operator.operate(['upgrade', '-b', one, '--dry-run', ...flags]).ended;
     return [...problems, ...warnings.map(({ problem }) => problem)].map(({ code }) => code);
@@ -57,7 +57,7 @@ export async function obstaclesAreNamed(
     ...(await forecast(path, '--service', 'default/shpo')),
     ...(await forecast(path, '--lose-pods', '--discard-edits')),
   ]);
-  const changes = changesBetween(before, await footprints(stage, names, livingPaths));
+  const changes = changesBetween(before, await footprints(stage, names, runtimePaths));
   await onNode(
     lab,
     'w1',

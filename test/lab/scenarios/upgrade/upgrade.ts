@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
+import { listBackups } from '../../../../electron/engine/workspace/backups/backups.ts';
 import { availabilityLines, longestOutage } from '../../../../shared/operations/run/availability.ts';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
 import { condaForgePath } from '../../kit/recipes.ts';
-import { lacksConda } from '../../kit/kit.ts';
+import { hasKits, lacksConda } from '../../kit/kit.ts';
 import { labSpec, off, on, onNode } from '../../lab.ts';
 import { type Barque, type Ended, lastWords } from '../barque.ts';
 import { applyAgain, changedSteps, deploy, type DeployOptions, prepare, succeeded } from '../deploy.ts';
@@ -19,8 +20,8 @@ import { deployService, whileCalling } from './workload.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 
 const [v131, v134, v135, v136, v137] = [condaForgePath[0], condaForgePath[3], '1.35.12', '1.36.8', '1.37.3'];
-/** The longest silence of the API, in ms. */
-const silence = 1500;
+/** The budget for the API's downtime. */
+const budgetMs = 1500;
 const monitored = ['--service', 'default/shop'];
 
 /** A cluster with a service, and the bundle that upgrades it. */
@@ -51,7 +52,7 @@ export async function upgradable(
 /** Runs an operation under the writing client and a client of the service, and reports what Barque itself has measured. */
 async function underLoad(stage: Stage, cluster: Cluster, title: string, run: () => Promise<Pick<Ended, 'seconds' | 'events'>>) {
   const { events } = await whileCalling(stage, cluster.nodes[0]?.addresses[0] ?? '', () =>
-    whileWriting(stage, cluster, title, run, silence),
+    whileWriting(stage, cluster, title, run, budgetMs),
   );
   const end = events.at(-1);
   const measured = (end?.type === 'run-finished' && end.availability) || [];
@@ -63,13 +64,8 @@ async function underLoad(stage: Stage, cluster: Cluster, title: string, run: () 
     );
     return Promise.resolve();
   });
-  await stage.check('DNS was away for 3 s at most', () => {
-    assert.deepEqual(
-      measured.filter((one) => one.probe === 'dns' && longestOutage(one) > 3000),
-      [],
-    );
-    return Promise.resolve();
-  });
+  const dns = measured.filter(({ probe }) => probe === 'dns').map((one) => longestOutage(one));
+  stage.budget(`${title}: DNS downtime`, Math.max(0, ...dns), 3000);
 }
 
 /** Tests an upgraded cluster as a new one is tested, and returns it with its new version and bundle. */
@@ -110,14 +106,15 @@ const joined = (runs: readonly Ended[]): Pick<Ended, 'seconds' | 'events'> => ({
 
 export const upgrade: Scenario = {
   name: 'upgrade',
-  shows: `${v134}, deployed by ${releases.second}, to ${v137} in one run, external etcd 3.6 to 3.7: ten obstacles are forecast; five seeded SIGKILLs`,
+  isCached: hasKits(v134, v135, v136),
+  shows: `${v134}, deployed by ${releases.second}, to ${v137} in one run, external etcd 3.6 to 3.7: the dry run names ten obstacles; five seeded SIGKILLs`,
   minutes: 60,
   lacks: async () => (await lacksCommit(releases.second)) ?? lacksConda(),
   run: async (stage) => {
     const cluster = await upgradable(stage, v134, v137, { workers: 2 }, releases.second);
     const { operator, path } = cluster;
     const kubectl = await kubectlOutside(stage, operator, v134);
-    await stage.check('ten planted obstacles are named by the forecast, which changes nothing', () =>
+    await stage.check('ten planted obstacles are named by the dry run, which changes nothing', () =>
       obstaclesAreNamed(stage, cluster, kubectl, path, v137),
     );
     const seed = Number(process.env['BARQUE_SEED'] ?? 1);
@@ -147,6 +144,7 @@ export const upgrade: Scenario = {
 
 export const upgradeFirstRelease: Scenario = {
   name: 'upgrade-first-release',
+  isCached: hasKits(v134, v135),
   shows: `${v134}, deployed by ${releases.first}, to ${v135}, external etcd; then runc alone`,
   minutes: 30,
   lacks: async () => (await lacksCommit(releases.first)) ?? lacksConda(),
@@ -174,6 +172,7 @@ export const upgradeFirstRelease: Scenario = {
 
 export const upgradeOldEtcd: Scenario = {
   name: 'upgrade-old-etcd',
+  isCached: hasKits(...condaForgePath),
   shows: `${v131} to ${v134} in one run, stacked etcd 3.5 to 3.6; the result equals a new cluster`,
   minutes: 60,
   lacks: lacksConda,
@@ -185,6 +184,7 @@ export const upgradeOldEtcd: Scenario = {
 
 export const upgradeStacked: Scenario = {
   name: 'upgrade-stacked',
+  isCached: hasKits(v136),
   shows: `${v136} to ${v137}, stacked etcd 3.6 to 3.7: an API server that cannot start is rolled back; a power cut; a rolling reboot`,
   minutes: 60,
   run: async (stage) => {
@@ -199,7 +199,7 @@ export const upgradeStacked: Scenario = {
       return ended;
     });
     await applyAgain(stage, operator);
-    await step('a master loses power in its turn', async () => {
+    await step('a master loses power while it is upgraded', async () => {
       const { events } = await killedAt(
         (onEvent) => operator.operate(['upgrade', '-b', path, ...monitored], { onEvent }),
         'upgrade-control-plane',
@@ -212,6 +212,12 @@ export const upgradeStacked: Scenario = {
       await on(lab, host);
     });
     await underLoad(stage, cluster, 'barque resume', () => succeeded(operator.operate(['resume']).ended));
+    await stage.check('each backup states the versions that ran', async () => {
+      const backups = await listBackups({ dir: operator.workspace });
+      const versions = backups.map(({ kubernetes = [], etcd }) => `${kubernetes.join()} ${etcd.version.slice(0, 3)}`);
+      // an upgrade that is started again makes another backup
+      assert.deepEqual([...new Set(versions)], [`${v136} 3.6`, `${v137} 3.6`, `${v137} 3.7`]);
+    });
     const now = await upgraded(stage, cluster);
     await rebootedAll(stage, now, (run) => whileWriting(stage, now, 'barque reboot', run));
   },
@@ -253,6 +259,7 @@ export const rebootVm: Scenario = {
 
 export const upgradeEqualsNew: Scenario = {
   name: 'upgrade-equals-new',
+  isCached: hasKits(v135, v136),
   shows: `one master with stacked etcd and a worker, ${v135} to ${v137}: the same as a new cluster; cordon, drain, reboot and uncordon`,
   minutes: 45,
   run: async (stage) => {

@@ -9,14 +9,15 @@ import { type Kubectl, getObjects, isReady, kubectlOutside } from './kubectl.ts'
 import type { Operator } from './operator.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
-import { startsOf } from './standing/life.ts';
+import { startsOf } from './in-use/cluster-state.ts';
 import { until } from './until.ts';
 import { whileWriting } from './while-writing.ts';
 
-/** A worker leaves and joins again three times. The second time Barque is killed; the third time a disruption budget holds it up. */
-export const leave: Scenario = {
-  name: 'leave',
-  shows: 'a worker leaves and its host is what it was before; a drain that is held up says by what; the others notice nothing',
+/** A worker leaves and joins again twice. The first time a PodDisruptionBudget blocks its drain; the second time Barque is killed. */
+export const removeWorker: Scenario = {
+  name: 'remove-worker',
+  shows:
+    'a worker is removed and its host is as before; a blocked drain names the PodDisruptionBudget; nothing restarts on other nodes',
   minutes: 40,
   run: async (stage) => {
     const { lab, step } = stage;
@@ -31,16 +32,16 @@ export const leave: Scenario = {
     const start = (options?: BarqueOptions) => operator.operate(['node', 'remove', 'w2'], options);
     const leaving = { title: 'a worker leaves', start, resume: () => operator.startInWorkspace('resume') };
     let last: Ended | undefined;
-    for (const turn of [1, 2, 3]) {
+    for (const turn of [1, 2]) {
       // then it leaves and joins again all the same
-      if (turn === 3) await held(stage, operator, kubectl);
+      if (turn === 1) await held(stage, operator, kubectl);
       last = await whileWriting(stage, cluster, `w2 leaves (${turn})`, () =>
-        last !== undefined && turn === 2 ? killedAndResumed(stage, leaving, last) : succeeded(start().ended),
+        last !== undefined ? killedAndResumed(stage, leaving, last) : succeeded(start().ended),
       );
       await stage.check('its host is what it was before', async () => {
         assert.deepEqual(changesBetween(before, await wholeMachines(stage, ['w2'])), []);
       });
-      await stage.check('the others notice nothing', async () => {
+      await stage.check('nothing was restarted on the other nodes', async () => {
         assert.deepEqual(await startedAt(stage, staying), started);
         for (const { name } of staying) assert.doesNotMatch(await onNode(lab, name, 'cat /etc/hosts'), /\bw2\b/);
       });
@@ -88,7 +89,7 @@ const heldPods = (image: string) => [
 /** A disruption budget holds the pods of w2: after the time limit it is named, and nothing on the node's host has changed. */
 async function held(stage: Stage, operator: Operator, kubectl: Kubectl): Promise<void> {
   const { lab, step, signal } = stage;
-  await step('a drain that a disruption budget holds up says so', async () => {
+  await step('a blocked drain names the PodDisruptionBudget', async () => {
     const images = await onNode(
       lab,
       'w2',

@@ -6,8 +6,8 @@ import { startRenewal } from '../renew.ts';
 import { until } from '../until.ts';
 import { bundleWithAnotherEtcd } from './another-etcd.ts';
 import { expireCertificates } from './expire.ts';
-import type { Ground } from './ground.ts';
-import { allReady, emptyDisk, letApiSpeak, renameHost, restartAll, silenceApi } from './harms.ts';
+import type { ClusterInUse } from './cluster-in-use.ts';
+import { allReady, emptyDisk, repairApiServers, renameHost, restartAll, breakApiServers } from './damage.ts';
 
 /** Either refused before anything was changed on any host (exit code 2), or successful without a change. */
 export type Expectation = 'refused' | 'no-change';
@@ -19,10 +19,10 @@ export interface Case {
   readonly expect: Expectation | Readonly<Record<'own' | 'stacked', Expectation>>;
   readonly spec?: (spec: Spec) => Spec;
   /** Returns the path of the bundle. */
-  readonly bundle?: (on: Ground) => Promise<string>;
-  readonly harm?: (on: Ground) => Promise<void>;
+  readonly bundle?: (on: ClusterInUse) => Promise<string>;
+  readonly damage?: (on: ClusterInUse) => Promise<void>;
   /** Repairs the damage, also if the case failed. */
-  readonly mend?: (on: Ground) => Promise<void>;
+  readonly repair?: (on: ClusterInUse) => Promise<void>;
   /** The master that is permanently damaged, so that this case comes last. Its etcd is not checked. */
   readonly away?: string;
   /** The processes that the kubelet may restart meanwhile because of the damage. */
@@ -30,7 +30,7 @@ export interface Case {
   /** Words that the remedies of the refusal must contain. */
   readonly leadsTo?: RegExp;
   /** What must work after the refusal. */
-  readonly then?: (on: Ground) => Promise<void>;
+  readonly then?: (on: ClusterInUse) => Promise<void>;
 }
 
 export const expectationOf = ({ expect }: Case, etcd: Topology): Expectation =>
@@ -42,9 +42,9 @@ const row = (name: string, change: Partial<Row>) =>
   rows((all) => all.map((one) => (one.name === name ? { ...one, ...change } : one)));
 const isMaster = (one: Row) => one.roles.includes('master');
 
-const mendedRename = (node: string): Pick<Case, 'harm' | 'mend'> => ({
-  harm: renameHost(node, `${node}-renamed`),
-  mend: renameHost(node, node),
+const renamedAndRestored = (node: string): Pick<Case, 'damage' | 'repair'> => ({
+  damage: renameHost(node, `${node}-renamed`),
+  repair: renameHost(node, node),
 });
 
 /** An API server whose own certificate for etcd has expired is not alive (/livez asks etcd), so the kubelet restarts it after a while. */
@@ -80,8 +80,8 @@ export const cases: readonly Case[] = [
     expect: 'refused',
     spec: rows((all) => all.map((one) => (one.name === 'w1' ? { ...one, name: 'w9' } : one))),
   },
-  { changed: 'a worker’s host renamed', expect: 'refused', ...mendedRename('w1') },
-  { changed: 'a master’s host renamed', expect: 'refused', ...mendedRename('m2') },
+  { changed: 'a worker’s host renamed', expect: 'refused', ...renamedAndRestored('w1') },
+  { changed: 'a master’s host renamed', expect: 'refused', ...renamedAndRestored('m2') },
   {
     changed: 'a bundle with another etcd',
     // the program on the masters reports its version; an image with the same name does not, and is not pulled again
@@ -91,27 +91,27 @@ export const cases: readonly Case[] = [
   { changed: 'storage.etcd', expect: 'refused', spec: (spec) => ({ ...spec, storage: { etcd: '/data/etcd' } }) },
   { changed: 'storage.root', expect: 'refused', spec: (spec) => ({ ...spec, storage: { root: '/data/barque' } }) },
   {
-    changed: 'the API silent on all masters, for minutes',
+    changed: 'all API servers down for two minutes',
     expect: 'refused',
-    harm: silenceApi,
-    mend: letApiSpeak,
+    damage: breakApiServers,
+    repair: repairApiServers,
   },
   {
     changed: 'all certificates expired',
     expect: 'refused',
     restarted: lockedOut,
-    harm: ({ stage, masters, cluster }) => expireCertificates(stage.lab, masters, cluster.operator.workspace),
+    damage: ({ stage, masters, cluster }) => expireCertificates(stage.lab, masters, cluster.operator.workspace),
     leadsTo: /certs renew/,
-    then: async (ground) => {
-      await succeeded(startRenewal(ground.stage, ground.cluster).ended);
-      await allReady(ground);
+    then: async (inUse) => {
+      await succeeded(startRenewal(inUse.stage, inUse.cluster).ended);
+      await allReady(inUse);
     },
   },
   {
     changed: 'all certificates expired, the kubelets’ too, and then the machines restarted',
     expect: 'refused',
     restarted: lockedOut,
-    harm: ({ stage, masters, cluster }) =>
+    damage: ({ stage, masters, cluster }) =>
       expireCertificates(
         stage.lab,
         masters,
@@ -119,18 +119,18 @@ export const cases: readonly Case[] = [
         cluster.nodes.map(({ name }) => name),
       ),
     leadsTo: /certs renew/,
-    then: async (ground) => {
-      await restartAll(ground);
-      const again = await ground.cluster.operator.run('apply');
+    then: async (inUse) => {
+      await restartAll(inUse);
+      const again = await inUse.cluster.operator.run('apply');
       assert.deepEqual([...new Set(again.problems.map(({ code }) => code))], ['cluster.locked-out']);
-      await succeeded(startRenewal(ground.stage, ground.cluster).ended);
-      await allReady(ground);
+      await succeeded(startRenewal(inUse.stage, inUse.cluster).ended);
+      await allReady(inUse);
     },
   },
   {
     changed: 'the first master’s disk emptied',
     expect: 'refused',
-    harm: emptyDisk('m1'),
+    damage: emptyDisk('m1'),
     away: 'm1',
     then: async ({ stage, writer }) => {
       const from = writer.writes.length;

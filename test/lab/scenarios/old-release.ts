@@ -1,45 +1,52 @@
 import assert from 'node:assert/strict';
-import { down, inLab, labSpec } from '../lab.ts';
+import { hasKits, lacksConda } from '../kit/kit.ts';
+import { condaForgePath } from '../kit/recipes.ts';
+import { inLab, labSpec } from '../lab.ts';
 import { program } from './barque.ts';
-import { changedSteps, prepare, succeeded } from './deploy.ts';
+import { changedSteps, oneAfterAnother, prepare, succeeded } from './deploy.ts';
 import { scanned, scannedAsModern } from './hardening/proofs.ts';
 import { kubectlOutside } from './kubectl.ts';
 import { proveFromOutside } from './proofs.ts';
 import { builtAt, lacksCommit, releases } from './releases.ts';
 import type { Scenario, Stage } from './stage.ts';
-import { putSentinel } from './standing/ground.ts';
-import { lifeChanges, lifeOf } from './standing/life.ts';
+import { putSentinel } from './in-use/cluster-in-use.ts';
+import { stateChanges, readClusterState } from './in-use/cluster-state.ts';
 import { whileWriting } from './while-writing.ts';
 
 /** The last commit without a record of the nodes' identities. */
 const commit = releases.first;
-/** A version that it knew. */
-const version = '1.34.4';
+/** A version that it knew, in conda-forge's build. */
+const version = condaForgePath[3];
+
+const needs = { lacks: async () => (await lacksCommit(commit)) ?? lacksConda(), isCached: hasKits(version) };
+
+const withEtcd = (etcd: 'external' | 'stacked'): Scenario => ({
+  name: `old-release/${etcd}`,
+  shows: `with ${etcd} etcd`,
+  minutes: 30,
+  expectedSeconds: 460,
+  ...needs,
+  run: async (stage) => takeOver(stage, etcd, await builtAt(stage, commit)),
+});
 
 /** Workspaces and hosts of an earlier version continue to work without any change. */
-export const old: Scenario = {
-  name: 'old',
+export const oldRelease: Scenario = {
+  name: 'old-release',
   shows: `clusters that Barque deployed at ${commit} are applied again by this one: no step changes anything, all commands work; then they are hardened`,
   minutes: 60,
-  lacks: () => lacksCommit(commit),
-  run: async (stage) => {
-    const earlier = await builtAt(stage, commit);
-    for (const etcd of ['external', 'stacked'] as const) {
-      await showTakenOver(stage, etcd, earlier);
-      await down(stage.lab);
-    }
-  },
+  ...needs,
+  ...oneAfterAnother([withEtcd('external'), withEtcd('stacked')]),
 };
 
-async function showTakenOver(stage: Stage, etcd: 'external' | 'stacked', earlier: string): Promise<void> {
+async function takeOver(stage: Stage, etcd: 'external' | 'stacked', earlier: string): Promise<void> {
   const { lab, step, check, signal } = stage;
   const cluster = await prepare(stage, { etcd, version });
   const { operator } = cluster;
   await step(`${etcd} etcd, deployed by ${commit}`, () => succeeded(operator.run('apply', { program: earlier })));
   const kubectl = await kubectlOutside(stage, operator, cluster.version);
-  const life = await step('a sentinel', () => putSentinel(stage, cluster, kubectl));
-  const lives = async () => {
-    assert.deepEqual(lifeChanges(life, await lifeOf(lab, [...life.keys()])), []);
+  const baseline = await step('a sentinel', () => putSentinel(stage, cluster, kubectl));
+  const checkUnchanged = async () => {
+    assert.deepEqual(stateChanges(baseline, await readClusterState(lab, [...baseline.keys()])), []);
   };
   // commands that only read must not need the record that an apply writes
   for (const command of [['status'], ['certs', 'list']])
@@ -49,12 +56,12 @@ async function showTakenOver(stage: Stage, etcd: 'external' | 'stacked', earlier
     });
   await check('barque verify', async () => {
     await succeeded(operator.startInWorkspace('verify').ended);
-    await lives();
+    await checkUnchanged();
   });
   for (const time of ['first', 'second'])
     await check(`applied by this one, the ${time} time: no step changes anything`, async () => {
       assert.deepEqual(changedSteps(await succeeded(operator.run('apply'))), []);
-      await lives();
+      await checkUnchanged();
     });
   await scanned(stage, cluster);
   await operator.writeSpec({ ...labSpec(cluster.nodes, { etcd, kubernetes: version }), hardening: 'standard' });

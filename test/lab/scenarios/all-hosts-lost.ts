@@ -1,33 +1,35 @@
 import assert from 'node:assert/strict';
-import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
 import { dump } from 'js-yaml';
 import { down, inLab, type LabNode, labSpec, onNode, secretsFile, up } from '../lab.ts';
 import { program } from './barque.ts';
-import { applyAgain, deploy, succeeded } from './deploy.ts';
-import { lastingKeys } from './etcd.ts';
+import { applyAgain, oneAfterAnother, succeeded } from './deploy.ts';
+import { persistentKeys } from './etcd.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from './kubectl.ts';
-import type { Operator } from './operator.ts';
-import { proveFromOutside } from './proofs.ts';
+import { newestBackup, type Operator } from './operator.ts';
+import { type Cluster, proveFromOutside } from './proofs.ts';
+import { type EtcdTopology, onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { until } from './until.ts';
 
+const withEtcd = (etcd: EtcdTopology): SharingScenario => ({
+  name: `all-hosts-lost/${etcd}`,
+  shows: `with ${etcd} etcd`,
+  minutes: 20,
+  expectedSeconds: 320,
+  ...onStandardCluster(etcd, 'changed', (stage, cluster) => play(stage, cluster, etcd)),
+});
+
 /** All machines are lost. What is left is the workspace, with a backup. */
-export const allLost: Scenario = {
-  name: 'all-lost',
+export const allHostsLost: Scenario = {
+  name: 'all-hosts-lost',
   shows: 'every machine is replaced by a new one: the cluster is deployed again, and a backup brings back its data and workloads',
   minutes: 40,
-  run: async (stage) => {
-    for (const etcd of ['external', 'stacked'] as const) {
-      await play(stage, etcd);
-      await down(stage.lab);
-    }
-  },
+  ...oneAfterAnother([withEtcd('external'), withEtcd('stacked')]),
 };
 
-async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
+async function play(stage: Stage, cluster: Cluster, etcd: EtcdTopology): Promise<void> {
   const { lab, step, say, signal } = stage;
-  const cluster = await deploy(stage, { etcd });
+
   const { operator, nodes, version } = cluster;
   const kubectl = await kubectlOutside(stage, operator, version);
   await step('a workload runs, and is saved', async () => {
@@ -41,8 +43,8 @@ async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
     await succeeded(operator.operate(['backup']).ended);
   });
   const before = await uidsIn(kubectl);
-  const keys = await lastingKeys(lab, 'm1', etcd);
-  const [backup = ''] = await readdir(join(operator.workspace, 'backups'));
+  const keys = await persistentKeys(lab, 'm1', etcd);
+  const backup = await newestBackup(operator);
 
   await step('all machines are replaced', async () => {
     await down(lab);
@@ -59,7 +61,7 @@ async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
   const ended = await step('barque restore', () => succeeded(operator.operate(['restore', backup, '--confirm', 'lab']).ended));
   say(`        ${etcd} etcd: deployed in ${anew.seconds.toFixed(0)} s, restored in ${ended.seconds.toFixed(0)} s`);
   await step(`all ${keys.length} keys and the objects’ uids are back, and the workload serves`, async () => {
-    assert.deepEqual(await lastingKeys(lab, 'm1', etcd), keys);
+    assert.deepEqual(await persistentKeys(lab, 'm1', etcd), keys);
     assert.deepEqual(await uidsIn(kubectl), before);
     await serving(stage, kubectl);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { everyProcess, type Life, lifeChanges, type MasterLife, readLife } from './life.ts';
+import { everyProcess, type ClusterState, stateChanges, type MasterState, parseMasterState } from './cluster-state.ts';
 
 const uids = ['0c1e8a6e-5b7f-4b5e-9a55-d6f6ad4d3c11', '8d7c2f60-91a8-4f0c-b1a9-0a8b2f4f7a52'] as const;
 const answer = `{"header":{"cluster_id":17237436991929493444,"revision":5},"members":[\
@@ -11,9 +11,9 @@ ${uids[1]}
 etcd 812 1034567
 kube-apiserver 1201 1036001
 `;
-const one: MasterLife = readLife(answer);
-const lifeWith = (change: Partial<MasterLife>): Life => new Map([['m1', { ...one, ...change }]]);
-const before = lifeWith({});
+const one: MasterState = parseMasterState(answer);
+const stateWith = (change: Partial<MasterState>): ClusterState => new Map([['m1', { ...one, ...change }]]);
+const before = stateWith({});
 
 describe('the state of a cluster according to a master', () => {
   it('has exact member ids', () => {
@@ -27,7 +27,7 @@ describe('the state of a cluster according to a master', () => {
   });
 
   it('has empty uids if etcd has lost the objects', () => {
-    expect(readLife(answer.replace(uids[0], '').replace(uids[1], ''))).toMatchObject({
+    expect(parseMasterState(answer.replace(uids[0], '').replace(uids[1], ''))).toMatchObject({
       kubeSystem: '',
       sentinel: '',
       revision: 731,
@@ -35,7 +35,7 @@ describe('the state of a cluster according to a master', () => {
   });
 
   it('is unchanged while revisions increase', () => {
-    expect(lifeChanges(before, lifeWith({ revision: 900 }))).toEqual([]);
+    expect(stateChanges(before, stateWith({ revision: 900 }))).toEqual([]);
   });
 
   it.each([
@@ -44,22 +44,22 @@ describe('the state of a cluster according to a master', () => {
     ["etcd's members", { members: one.members.slice(1) }],
     ['revision fell', { revision: 730 }],
     ['processes', { started: ['etcd 812 1034567', 'kube-apiserver 1201 2000000'] }],
-  ] satisfies [string, Partial<MasterLife>][])('has changed if %s differs', (what, change) => {
-    expect(lifeChanges(before, lifeWith(change))).toEqual([expect.stringContaining(what)]);
+  ] satisfies [string, Partial<MasterState>][])('has changed if %s differs', (what, change) => {
+    expect(stateChanges(before, stateWith(change))).toEqual([expect.stringContaining(what)]);
   });
 
   it('may have other processes after a power cut, but no other difference', () => {
-    expect(lifeChanges(before, lifeWith({ started: ['etcd 7 1'] }), everyProcess)).toEqual([]);
-    expect(lifeChanges(before, lifeWith({ revision: 1 }), everyProcess)).toHaveLength(1);
+    expect(stateChanges(before, stateWith({ started: ['etcd 7 1'] }), everyProcess)).toEqual([]);
+    expect(stateChanges(before, stateWith({ revision: 1 }), everyProcess)).toHaveLength(1);
   });
 
   it('may have another API server where only that may restart', () => {
-    const started = (etcd: string) => lifeWith({ started: [etcd, 'kube-apiserver 1201 2000000'] });
-    expect(lifeChanges(before, started('etcd 812 1034567'), ['kube-apiserver'])).toEqual([]);
-    expect(lifeChanges(before, started('etcd 7 1'), ['kube-apiserver'])).toHaveLength(1);
+    const started = (etcd: string) => stateWith({ started: [etcd, 'kube-apiserver 1201 2000000'] });
+    expect(stateChanges(before, started('etcd 812 1034567'), ['kube-apiserver'])).toEqual([]);
+    expect(stateChanges(before, started('etcd 7 1'), ['kube-apiserver'])).toHaveLength(1);
   });
 
   it('is not confirmed by a master that was not read again', () => {
-    expect(lifeChanges(before, new Map())).toEqual(['m1: was not looked at again']);
+    expect(stateChanges(before, new Map())).toEqual(['m1: was not looked at again']);
   });
 });

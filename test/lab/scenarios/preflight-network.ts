@@ -43,13 +43,17 @@ const faults: readonly Case[] = [
   ],
   ['VRRP dropped one way', oneWay(m2, m3, 'ip protocol 112 drop'), 'VRRP: m2 → m3'],
   ['VRRP dropped everywhere', between('ip protocol 112 drop'), 'VRRP: m1 → m2, m1 → m3, m2 → m1, m2 → m3, m3 → m1, m3 → m2'],
-  ['UDP 8472 eaten', oneWay(w1, m1, 'udp dport 8472 drop'), 'UDP 8472: w1 → m1'],
+  ['UDP 8472 dropped', oneWay(w1, m1, 'udp dport 8472 drop'), 'UDP 8472: w1 → m1'],
   [
     'MTU 1400 in the middle',
     oneWay(`{ ${m2}, ${w1} }`, `{ ${m2}, ${w1} }`, 'ip length > 1400 drop'),
     '1500 bytes: m2 → w1, w1 → m2',
   ],
-  ['a name that lies', on('w1', `echo ${m3} m1 >>/etc/hosts`, "sed -i '$d' /etc/hosts"), `name: w1 → m1 (${m3})`],
+  [
+    'a name that resolves to another host',
+    on('w1', `echo ${m3} m1 >>/etc/hosts`, "sed -i '$d' /etc/hosts"),
+    `name: w1 → m1 (${m3})`,
+  ],
   [
     'a clock half a minute behind (by a substituted date: the nodes share one clock)',
     substitute('m2', 'date', 'exec /bin/date -d "-30 seconds" "$@"'),
@@ -57,7 +61,7 @@ const faults: readonly Case[] = [
   ],
 ];
 
-/** What must be told neither as a fault nor as sound. */
+/** What cannot be tested, and must be reported as such. */
 const unknowns: readonly Case[] = [
   ['a master without Perl and Python', substitute('m1', 'perl', 'exit 127'), 'not tried (program) VRRP: m1 → m2, m1 → m3'],
   ['ping dropped', oneWay(w1, m1, 'icmp type echo-request drop'), 'not tried (ping) MTU 1500: w1 → m1'],
@@ -75,10 +79,9 @@ function lineOf({ code, params, host = '' }: Problem): string[] {
 }
 
 /** Faults of the network, on bare nodes. Nothing is deployed. */
-export const xray: Scenario = {
-  name: 'xray',
-  shows:
-    'ten faults of the network are each found before anything is changed, with the pairs that fail and no others; none on a sound site',
+export const preflightNetwork: Scenario = {
+  name: 'preflight-network',
+  shows: 'preflight finds each of ten network faults, with exactly the pairs of nodes that fail, and none in a healthy network',
   minutes: 20,
   lacks: async () =>
     (await succeeds('sh', ['-c', 'command -v nft && test -d /proc/sys/net/bridge'])) ? undefined : 'nft with br_netfilter',
@@ -96,12 +99,12 @@ export const xray: Scenario = {
         lastWords(ended),
       );
     };
-    await check('a sound site', () => finds('a sound site', []));
+    await check('a healthy network', () => finds('a healthy network', []));
     for (const [what, { plant, mend }, ...expected] of [...faults, ...unknowns])
       await check(what, async () => {
         await plant(lab);
         await finds(what, expected).finally(() => mend(lab));
       });
-    await check('all are mended', () => finds('all are mended', []));
+    await check('all faults are removed', () => finds('all faults are removed', []));
   },
 };

@@ -111,7 +111,7 @@ const coreDns = async (site: Site) =>
   dnsObject.parse(JSON.parse(await site.kubectl('--namespace', 'kube-system', 'get', 'deployment/coredns', '-o', 'json')));
 
 /** What a reset of the workers removes. */
-export async function furnishHosts(site: Site): Promise<void> {
+export async function customizeHosts(site: Site): Promise<void> {
   const [first, second] = site.workers;
   await Promise.all([
     site.importImages(first, [siteImages.webhook]),
@@ -125,9 +125,9 @@ export async function furnishHosts(site: Site): Promise<void> {
 
 export const cordonedBySite = ({ masters }: Site): string => masters.at(-1) ?? '';
 
-export async function furnish(site: Site): Promise<void> {
+export async function deployWorkloads(site: Site): Promise<void> {
   const [first, second] = site.workers;
-  await Promise.all([site.joinByHand().then(() => site.importImages(site.spare, [siteImages.webhook])), furnishHosts(site)]);
+  await Promise.all([site.joinByHand().then(() => site.importImages(site.spare, [siteImages.webhook])), customizeHosts(site)]);
   for (const worker of site.workers) await site.writeFile(worker, `${volumePath}/rows`, 'row 0\n');
   const dns = await coreDns(site);
   const { spec } = dns.spec.template;
@@ -153,7 +153,7 @@ export async function furnish(site: Site): Promise<void> {
 /** Last, once its server is Ready. */
 export const enforcePolicy = (site: Site): Promise<void> => site.put(webhook(site));
 
-export async function editsAreThere(site: Site): Promise<void> {
+export async function checkEditsKept(site: Site): Promise<void> {
   const [first, second] = site.workers;
   const [dns, config, images] = await Promise.all([
     coreDns(site),

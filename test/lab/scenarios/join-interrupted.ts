@@ -12,10 +12,9 @@ const [master, worker] = ['m2', 'w1'];
 /**
  * Interruptions on the hosts instead of the operator's machine: kubeadm is killed during a join, and a joining node loses power.
  */
-export const cutOff: Scenario = {
-  name: 'cut-off',
-  shows:
-    'kubeadm killed in the join of a master whose kubelet runs already, a worker without power in its join: both gone on with',
+export const joinInterrupted: Scenario = {
+  name: 'join-interrupted',
+  shows: 'kubeadm is killed while a master joins, and a worker loses power while it joins: resume finishes both joins',
   minutes: 20,
   run: async (stage) => {
     const { step, say, lab, signal } = stage;
@@ -32,28 +31,28 @@ export const cutOff: Scenario = {
       assert.doesNotMatch(labels, /control-plane/);
     };
 
-    const struck = new Set<string>();
+    const triggered = new Set<string>();
     // after a failure no further step starts, so a join that comes later is interrupted in the next run
-    for (let command: 'apply' | 'resume' = 'apply'; struck.size < 2; command = 'resume')
+    for (let command: 'apply' | 'resume' = 'apply'; triggered.size < 2; command = 'resume')
       await step(`${command} fails: kubeadm is killed on a joining master, or a joining worker loses its power`, async () => {
-        const strikes: Promise<unknown>[] = [];
+        const triggers: Promise<unknown>[] = [];
         const onEvent = (event: RunEvent) => {
-          if (event.type !== 'step-output' || struck.has(event.step)) return;
+          if (event.type !== 'step-output' || triggered.has(event.step)) return;
           const isHealthy = event.line.includes('kubelet is healthy');
           if (event.step === `join/${master}` && isHealthy)
-            strikes.push(onNode(lab, master, 'systemctl kill -s KILL barque-kubeadm'));
-          else if (event.step === `join/${worker}`) strikes.push(off(lab, worker));
+            triggers.push(onNode(lab, master, 'systemctl kill -s KILL barque-kubeadm'));
+          else if (event.step === `join/${worker}`) triggers.push(off(lab, worker));
           else return;
-          struck.add(event.step);
+          triggered.add(event.step);
         };
         const barque =
           command === 'apply' ? operator.start('apply', { onEvent }) : operator.startInWorkspace('resume', { onEvent });
         const ended = await barque.ended;
-        await Promise.all(strikes);
+        await Promise.all(triggers);
         assert.equal(ended.status, 1, lastWords(ended));
         const failed = ended.events.flatMap((e) => (e.type === 'step-finished' && e.outcome === 'failed' ? e.problems : []));
         say(`        ${failed.map(({ code, host }) => `${host ?? '-'}: ${code}`).join(', ')}`);
-        assert.ok(strikes.length > 0, 'nothing was struck');
+        assert.ok(triggers.length > 0, 'nothing was interrupted');
         const isMastersJoin = (e: RunEvent) =>
           e.type === 'step-finished' && e.step === `join/${master}` && e.outcome === 'failed';
         if (ended.events.some(isMastersJoin)) await readyWithoutJoin();

@@ -14,10 +14,9 @@ const etcd = 'classic';
 const labSpec = (nodes: readonly LabNode[]) => labSpecOf(nodes, { etcd });
 
 /** Adds two workers to an existing cluster. Changes that are impossible, or that belong to another workspace, are refused. */
-export const widen: Scenario = {
-  name: 'widen',
-  shows:
-    "etcd's files under their classic names (`etcd.files: classic`); two workers are added at once; another podSubnet and a second apply at the same time are refused",
+export const addWorkers: Scenario = {
+  name: 'add-workers',
+  shows: 'two workers are added at once, with `etcd.files: classic`; a changed podSubnet and a concurrent apply are refused',
   minutes: 25,
   run: async (stage) => {
     const { lab, step } = stage;
@@ -28,7 +27,7 @@ export const widen: Scenario = {
       choose: (all) => all.filter((node) => node.role === 'master'),
     });
     const { operator } = cluster;
-    await step('apply: 3 masters, and others who try meanwhile', async () => {
+    await step('apply: 3 masters, while concurrent applies are refused', async () => {
       const copy = join(await stage.directory(), 'lab.barque');
       const meanwhile: { others?: Promise<void> } = {};
       const first = operator.start('apply', {
@@ -43,7 +42,7 @@ export const widen: Scenario = {
       assert.ok(meanwhile.others, 'no step was started');
       await meanwhile.others;
     });
-    await step("etcd and the API server live by the paper's files, and there are no others", async () => {
+    await step("etcd's files have their classic names, and there are no others", async () => {
       for (const { name, addresses } of cluster.nodes.filter((node) => node.role === 'master')) {
         const pem = ['ca', 'client-key', 'client', 'peer-key', 'peer', 'server-key', 'server'].map((stem) => `${stem}.pem`);
         const found = await onNode(lab, name, 'ls /etc/kubernetes/pki/etcd; ls /etc/etcd 2>/dev/null; sed -n 1,2p /etc/etcd.env');
@@ -63,13 +62,13 @@ export const widen: Scenario = {
     const before = await startedAt(stage, cluster.nodes);
     await operator.writeSpec(labSpec(all));
     const ended = await whileWriting(stage, cluster, 'two workers join', () => succeeded(operator.run('apply')));
-    await step('nothing was done again on the nodes that stood', () => {
+    await step('nothing was done again on the existing nodes', () => {
       const done = changedSteps(ended).filter((id) => /^(init|join|etcd|images|certificates)\//.test(id));
       const joined = done.filter((id) => id.startsWith('join/'));
       assert.deepEqual([joined.sort(), done.filter((id) => !/\/w\d$/.test(id))], [['join/w1', 'join/w2'], []]);
       return Promise.resolve();
     });
-    await step('nothing was restarted on the nodes that stood', async () => {
+    await step('nothing was restarted on the existing nodes', async () => {
       assert.deepEqual(await startedAt(stage, cluster.nodes), before);
     });
     await proveFromOutside(stage, { ...cluster, nodes: all });

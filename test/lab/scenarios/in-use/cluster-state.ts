@@ -9,7 +9,7 @@ export const sentinel = 'sentinel';
 export const written = 'written';
 
 /** The state of the cluster according to one master: its own etcd member and its own processes. */
-export interface MasterLife {
+export interface MasterState {
   /** The uid of the namespace kube-system; empty if etcd does not have it. */
   readonly kubeSystem: string;
   /** The uid of the sentinel object; empty if etcd does not have it. */
@@ -25,13 +25,13 @@ export interface MasterLife {
 export const everyProcess = ['etcd', 'kube-apiserver'];
 
 /** By the names of the masters. */
-export type Life = ReadonlyMap<string, MasterLife>;
+export type ClusterState = ReadonlyMap<string, MasterState>;
 
 /** A separate client certificate for etcd, so that the state can be read even after a case has damaged certificates or /etc. */
 const pair = '/var/tmp/lab-etcd-client';
 
 /** Installs that certificate. It survives a power cut. */
-export async function prepareToLook(lab: Lab, masters: readonly LabNode[], topology: Topology): Promise<void> {
+export async function installEtcdClient(lab: Lab, masters: readonly LabNode[], topology: Topology): Promise<void> {
   const { cert, key } = clientFiles[topology];
   const copy = `install -d -m 700 ${pair} && install -m 600 ${cert} ${pair}/client.crt && install -m 600 ${key} ${pair}/client.key`;
   await Promise.all(masters.map(({ name }) => onNode(lab, name, copy)));
@@ -68,7 +68,7 @@ const memberList = z.object({
 const statusList = z.array(z.object({ Status: z.object({ header: z.object({ revision: z.number() }) }) })).length(1);
 
 /** Parses the answer of a master. @throws if it is invalid */
-export function readLife(answer: string): MasterLife {
+export function parseMasterState(answer: string): MasterState {
   const [members = '', status = '', kubeSystem = '', own = '', ...started] = answer.trimEnd().split('\n');
   const [first] = statusList.parse(exactJson(status));
   return {
@@ -84,13 +84,13 @@ export function readLife(answer: string): MasterLife {
 }
 
 /** The time limit for an answer in seconds; a busy master is tried several times. */
-const patience = 60;
+const timeoutSeconds = 60;
 
 /** Reads the state on these masters. @throws if one cannot be reached, or its etcd member does not answer or has no quorum */
-export async function lifeOf(lab: Lab, masters: readonly string[]): Promise<Life> {
+export async function readClusterState(lab: Lab, masters: readonly string[]): Promise<ClusterState> {
   const looks = masters.map(async (name) => {
-    const answer = await until(`etcd answers on ${name}`, patience, () => onNode(lab, name, question));
-    return [name, readLife(answer)] as const;
+    const answer = await until(`etcd answers on ${name}`, timeoutSeconds, () => onNode(lab, name, question));
+    return [name, parseMasterState(answer)] as const;
   });
   return new Map(await Promise.all(looks));
 }
@@ -99,8 +99,8 @@ export async function lifeOf(lab: Lab, masters: readonly string[]): Promise<Life
  * The differences between two states; only the revision may increase.
  * @param restarted the names of processes that may have been restarted, as after a power cut
  */
-export function lifeChanges(before: Life, after: Life, restarted: readonly string[] = []): string[] {
-  const lasting = ({ started }: MasterLife) => started.filter((one) => !restarted.some((name) => one.startsWith(`${name} `)));
+export function stateChanges(before: ClusterState, after: ClusterState, restarted: readonly string[] = []): string[] {
+  const lasting = ({ started }: MasterState) => started.filter((one) => !restarted.some((name) => one.startsWith(`${name} `)));
   return [...before].flatMap(([master, was]) => {
     const is = after.get(master);
     if (!is) return [`${master}: was not looked at again`];

@@ -25,10 +25,10 @@ async function refused(running: Promise<Ended>, ...codes: string[]): Promise<End
 }
 
 /** The ways in which an operator's mistake, or a second operator, could cost data. */
-export const loseNothing: Scenario = {
-  name: 'lose-nothing',
+export const dataGuards: Scenario = {
+  name: 'data-guards',
   shows:
-    "another cluster's host and a site's files are kept; two copies of a workspace share a cluster; no restore past masters that run",
+    "another cluster's host and foreign files are not deleted; a stale copy of the workspace is refused; a restore is refused while unreachable masters still run",
   minutes: 40,
   run: async (stage) => {
     const { lab, step, check, say, signal } = stage;

@@ -1,8 +1,8 @@
-import { writtenNames } from './life.ts';
-import type { Ground } from './ground.ts';
+import { writtenNames } from './cluster-state.ts';
+import type { ClusterInUse } from './cluster-in-use.ts';
 
 /** Confirmed writes that are missing in the etcd of one of these masters, one line for each such master. */
-export async function lostWrites({ stage, writer }: Ground, masters: readonly string[]): Promise<string[]> {
+export async function lostWrites({ stage, writer }: ClusterInUse, masters: readonly string[]): Promise<string[]> {
   const acknowledged = writer.writes.filter(({ ok }) => ok).map(({ name }) => name);
   const lost = await Promise.all(
     masters.map(async (master) => {

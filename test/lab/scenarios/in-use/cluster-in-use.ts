@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { labSpec } from '../../lab.ts';
-import { deploy, type DeployOptions } from '../deploy.ts';
+
 import { watchKubeadm, type KubeadmWatch } from '../kubeadm-watch.ts';
 import { type Kubectl, kubectlOutside } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
@@ -8,10 +8,10 @@ import type { Cluster } from '../proofs.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { startWriter, type Writer } from '../writer.ts';
-import { type Life, lifeOf, prepareToLook, sentinel, written } from './life.ts';
+import { type ClusterState, readClusterState, installEtcdClient, sentinel, written } from './cluster-state.ts';
 
 /** An existing cluster in use. */
-export interface Ground {
+export interface ClusterInUse {
   readonly stage: Stage;
   readonly cluster: Cluster;
   /** The names of its masters. */
@@ -23,31 +23,30 @@ export interface Ground {
   /** Reports any further run of kubeadm. */
   readonly kubeadm: KubeadmWatch;
   /** Its state after the deployment. */
-  readonly life: Life;
+  readonly baseline: ClusterState;
   readonly close: () => Promise<void>;
 }
 
 /** Creates an object in a new cluster that must exist as long as the cluster, and returns the cluster's state. */
-export async function putSentinel({ lab }: Stage, { nodes, topology }: Cluster, kubectl: Kubectl): Promise<Life> {
+export async function putSentinel({ lab }: Stage, { nodes, topology }: Cluster, kubectl: Kubectl): Promise<ClusterState> {
   await kubectl(['create', 'namespace', sentinel]);
   await kubectl(['create', 'configmap', sentinel, '-n', sentinel, '--from-literal=stands=since its first day']);
   const masters = nodes.filter(({ role }) => role === 'master');
-  await prepareToLook(lab, masters, topology);
-  const life = await lifeOf(
+  await installEtcdClient(lab, masters, topology);
+  const baseline = await readClusterState(
     lab,
     masters.map(({ name }) => name),
   );
-  for (const one of life.values()) assert.ok(one.kubeSystem && one.sentinel && one.started.length === 2, JSON.stringify(one));
-  return life;
+  for (const one of baseline.values()) assert.ok(one.kubeSystem && one.sentinel && one.started.length === 2, JSON.stringify(one));
+  return baseline;
 }
 
-/** Deploys a cluster, creates the sentinel object, and starts a client that writes through the endpoint all the time. */
-export async function standingCluster(stage: Stage, etcd: 'external' | 'stacked', options: DeployOptions = {}): Promise<Ground> {
+/** Creates the sentinel object, and starts a client that writes through the endpoint all the time. */
+export async function startUsing(stage: Stage, cluster: Cluster): Promise<ClusterInUse> {
   const { lab, step, signal } = stage;
-  const cluster = await deploy(stage, { ...options, etcd });
   const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
-  return await step('a sentinel, and somebody who writes all the time', async () => {
-    const life = await putSentinel(stage, cluster, kubectl);
+  return await step('a sentinel object, and a client that writes all the time', async () => {
+    const baseline = await putSentinel(stage, cluster, kubectl);
     await kubectl(['create', 'namespace', written]);
     const writer = startWriter(lab, cluster.operator.adminConf, written);
     const kubeadm = watchKubeadm(lab);
@@ -59,7 +58,7 @@ export async function standingCluster(stage: Stage, etcd: 'external' | 'stacked'
       await close();
       throw error;
     });
-    const spec = labSpec(cluster.nodes, { etcd, kubernetes: cluster.version });
-    return { stage, cluster, masters: [...life.keys()], spec, kubectl, writer, kubeadm, life, close };
+    const spec = labSpec(cluster.nodes, { etcd: cluster.topology, kubernetes: cluster.version });
+    return { stage, cluster, masters: [...baseline.keys()], spec, kubectl, writer, kubeadm, baseline, close };
   });
 }

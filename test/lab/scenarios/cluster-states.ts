@@ -4,13 +4,13 @@ import { z } from 'zod';
 import { argvInLab, type LabNode, labSpec, list, off, on, onNode } from '../lab.ts';
 import { lastWords, program } from './barque.ts';
 import { changedSteps, prepare, succeeded } from './deploy.ts';
-import { blows, killedBy } from './killed.ts';
+import { killPoints, killedBy } from './killed.ts';
 import { kubectlOutside } from './kubectl.ts';
 import type { Operator } from './operator.ts';
 import { type Cluster, proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
-import { putSentinel } from './standing/ground.ts';
-import { everyProcess, lifeChanges, lifeOf } from './standing/life.ts';
+import { putSentinel } from './in-use/cluster-in-use.ts';
+import { everyProcess, stateChanges, readClusterState } from './in-use/cluster-state.ts';
 import { until } from './until.ts';
 
 const state = z.looseObject({
@@ -19,21 +19,21 @@ const state = z.looseObject({
   away: z.array(z.object({ host: z.string(), how: z.string() })).optional(),
 });
 
-/** Tests every state of a cluster on real nodes, and what an apply does in it. `standing` covers the state "locked out". */
-export const states: Scenario = {
-  name: 'states',
+/** Tests every state of a cluster on real nodes, and what an apply does in it. `apply-guards` covers the state "locked out". */
+export const clusterStates: Scenario = {
+  name: 'cluster-states',
   shows:
-    'begun (killed before, within and after init), standing, degraded, silent and split are told as such, and harmed by no apply',
+    'status tells a half-deployed, running, degraded, unreachable and split cluster apart, and an apply damages none of them',
   minutes: 45,
   run: async (stage) => {
     const { lab, step, say } = stage;
     const cluster = await prepare(stage, { workers: 2, choose: (all) => all.filter(({ name }) => name !== 'w2') });
     const { operator, nodes } = cluster;
     const spec = labSpec(nodes, { kubernetes: cluster.version });
-    for (let left = blows; left.length > 0;) {
-      const blow = await step('an apply is killed', () => killedBy(cluster, 'apply', left));
-      const { when, founded } = blow;
-      left = left.filter((one) => one !== blow);
+    for (let left = killPoints; left.length > 0;) {
+      const point = await step('an apply is killed', () => killedBy(cluster, 'apply', left));
+      const { when, founded } = point;
+      left = left.filter((one) => one !== point);
       await step(`${when}: ${founded ? 'begun and founded' : 'not founded'}`, async () => {
         const now = await stateOf(stage, operator);
         // hosts that were only prepared have nothing of a cluster yet
@@ -43,58 +43,58 @@ export const states: Scenario = {
         );
       });
       const network = { podSubnet: '10.200.0.0/16' };
-      await step(`another pod network is ${founded ? 'refused' : 'no hindrance'}`, async () => {
+      await step(`another pod network is ${founded ? 'refused' : 'accepted'}`, async () => {
         await operator.writeSpec({ ...spec, network });
         const planned = await operator.run('plan');
         assert.equal(planned.status, founded ? 2 : 0, lastWords(planned));
         await operator.writeSpec(spec);
       });
     }
-    await step('an apply goes on: success', () => succeeded(operator.run('apply')));
-    await step('standing', async () => assert.deepEqual(await stateOf(stage, operator), { kind: 'standing' }));
+    await step('the next apply succeeds', () => succeeded(operator.run('apply')));
+    await step('the cluster is complete', async () => assert.deepEqual(await stateOf(stage, operator), { kind: 'standing' }));
 
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
-    const life = await step('a sentinel', () => putSentinel(stage, cluster, kubectl));
-    const lives = async (masters: readonly string[], restarts = false) => {
-      const before = new Map([...life].filter(([name]) => masters.includes(name)));
-      assert.deepEqual(lifeChanges(before, await lifeOf(lab, masters), restarts ? everyProcess : []), []);
+    const baseline = await step('a sentinel', () => putSentinel(stage, cluster, kubectl));
+    const checkUnchanged = async (masters: readonly string[], restarts = false) => {
+      const before = new Map([...baseline].filter(([name]) => masters.includes(name)));
+      assert.deepEqual(stateChanges(before, await readClusterState(lab, masters), restarts ? everyProcess : []), []);
     };
-    const all = [...life.keys()];
+    const all = [...baseline.keys()];
     const isStanding = () =>
       until('standing', 240, async () => (await kindOf(stage, operator)) === 'standing' || undefined, stage.signal);
 
-    await degraded(stage, cluster, lives);
-    await step('m3 is back: standing by itself', async () => {
+    await degraded(stage, cluster, checkUnchanged);
+    await step('m3 is back: the cluster is complete again without help', async () => {
       await on(lab, 'm3', { wait: false, signal: stage.signal });
       await isStanding();
-      await lives(all, true);
+      await checkUnchanged(all, true);
     });
-    await step('an apply tells it what it missed, and changes nothing else; the next one nothing', async () => {
+    await step('an apply updates m3, and changes nothing else; the next one nothing', async () => {
       const ended = await succeeded(operator.run('apply'));
       // masters keep the spec, and the pod network is tested again, since there is one more node
       assert.deepEqual(changedSteps(ended), ['prepare/m3', 'hand-over/m3', 'pod-network/m1']);
       assert.deepEqual(changedSteps(await succeeded(operator.run('apply'))), []);
     });
-    await step('two masters without power: silent, and an apply is refused', async () => {
+    await step('two masters without power: no quorum, and an apply is refused', async () => {
       await Promise.all(['m2', 'm3'].map((name) => off(lab, name)));
       const silent = async () => (await kindOf(stage, operator)) === 'silent' || undefined;
       await until('silent', 60, silent, stage.signal);
       await refused(operator, 'cluster.silent');
       await Promise.all(['m2', 'm3'].map((name) => on(lab, name, { wait: false, signal: stage.signal })));
       await isStanding();
-      await lives(all, true);
+      await checkUnchanged(all, true);
     });
     const everybody = [...nodes, ...(await labNodes(stage, 'w2'))];
     // pods return after their nodes
     await step('barque verify', () => succeeded(operator.startInWorkspace('verify').ended));
     await proveFromOutside(stage, { ...cluster, nodes: everybody });
     await step('m3 has an etcd of its own: split, and an apply is refused', async () => {
-      await foundAnother(stage, 'm3', nodes.find(({ name }) => name === 'm3')?.addresses[0] ?? '');
+      await startSeparateEtcd(stage, 'm3', nodes.find(({ name }) => name === 'm3')?.addresses[0] ?? '');
       const split = async () => (await kindOf(stage, operator)) === 'split' || undefined;
       await until('split', 60, split, stage.signal);
       await refused(operator, 'cluster.split');
       say('        nothing was done to it');
-      await lives(['m1', 'm2'], true);
+      await checkUnchanged(['m1', 'm2'], true);
     });
   },
 };
@@ -103,21 +103,21 @@ export const states: Scenario = {
 async function degraded(
   stage: Stage,
   { operator, nodes, version }: Cluster,
-  lives: (masters: readonly string[]) => Promise<void>,
+  checkUnchanged: (masters: readonly string[]) => Promise<void>,
 ): Promise<void> {
   const { lab, step, say } = stage;
-  await step('m3 without power: degraded, it is told who is away, and an apply is refused', async () => {
+  await step('m3 without power: degraded, status names m3 as unreachable, and an apply is refused', async () => {
     await off(lab, 'm3');
     assert.deepEqual(await stateOf(stage, operator), { kind: 'degraded', away: [{ host: 'm3', how: 'unreached' }] });
     const ended = await operator.run('apply');
     assert.deepEqual([ended.status, ended.problems.map(({ host }) => host)], [2, ['m3']], lastWords(ended));
   });
-  await step('a worker joins while m3 is away, and nobody else is restarted', async () => {
+  await step('a worker joins while m3 is unreachable, and nothing restarts on other nodes', async () => {
     await operator.writeSpec(labSpec([...nodes, ...(await labNodes(stage, 'w2'))], { kubernetes: version }));
     const ended = await succeeded(operator.run('apply'));
     assert.ok(changedSteps(ended).includes('join/w2'), changedSteps(ended).join(', '));
     say(`        took ${ended.seconds.toFixed(1)} s`);
-    await lives(['m1', 'm2']);
+    await checkUnchanged(['m1', 'm2']);
   });
 }
 
@@ -131,7 +131,7 @@ async function refused(operator: Operator, code: string): Promise<void> {
 }
 
 /** Creates a new etcd by hand on a master, with an empty data directory. */
-const foundAnother = ({ lab }: Stage, node: string, address: string): Promise<string> =>
+const startSeparateEtcd = ({ lab }: Stage, node: string, address: string): Promise<string> =>
   onNode(
     lab,
     node,

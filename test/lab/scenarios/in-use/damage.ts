@@ -7,10 +7,10 @@ import { files } from '../../settings.ts';
 import { getObjects, isReady } from '../kubectl.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
-import type { Ground } from './ground.ts';
+import type { ClusterInUse } from './cluster-in-use.ts';
 
 /** Waits until every node except those in `away` is Ready, according to the endpoint. */
-export async function allReady({ stage, cluster, kubectl }: Ground, away: readonly string[] = []): Promise<void> {
+export async function allReady({ stage, cluster, kubectl }: ClusterInUse, away: readonly string[] = []): Promise<void> {
   const wanted = cluster.nodes.map(({ name }) => name).filter((name) => !away.includes(name));
   const look = async () => {
     const ready = new Set((await getObjects(kubectl, 'nodes')).filter(isReady).map((node) => node.metadata.name));
@@ -24,7 +24,7 @@ export async function allReady({ stage, cluster, kubectl }: Ground, away: readon
 /** Changes a host's name permanently, like its administrator would. The service for that would end by itself later. */
 export const renameHost =
   (node: string, name: string) =>
-  async ({ stage }: Ground) => {
+  async ({ stage }: ClusterInUse) => {
     await onNode(stage.lab, node, `hostnamectl set-hostname ${name} && systemctl stop systemd-hostnamed`);
   };
 
@@ -33,10 +33,10 @@ const serves =
   'for d in /proc/[0-9]*; do read -r comm 2>/dev/null <"$d/comm" && [ "$comm" = kube-apiserver ] && echo "$d"; done; :';
 
 /** How long no API server has answered before the apply, in seconds. */
-const silence = 120;
+const downSeconds = 120;
 
 /** Breaks the API server on every master by an edit, which no apply undoes; etcd continues. */
-export async function silenceApi({ stage, masters }: Ground): Promise<void> {
+export async function breakApiServers({ stage, masters }: ClusterInUse): Promise<void> {
   const { lab, signal } = stage;
   await Promise.all(
     masters.map((master) => onNode(lab, master, `sed -i 's/^    - kube-apiserver$/&\\n    - --unheard-of/' ${staticPod}`)),
@@ -46,14 +46,14 @@ export async function silenceApi({ stage, masters }: Ground): Promise<void> {
     return found.join('').trim() === '' || undefined;
   };
   await until('every API server has ended', 120, ended, signal);
-  await sleep(silence * 1000, undefined, { signal });
+  await sleep(downSeconds * 1000, undefined, { signal });
 }
 
 /** Restores it, and waits until everything works. */
-export async function letApiSpeak(ground: Ground): Promise<void> {
+export async function repairApiServers(inUse: ClusterInUse): Promise<void> {
   const back = `sed -i /--unheard-of/d ${staticPod}`;
-  await Promise.all(ground.masters.map((master) => onNode(ground.stage.lab, master, back)));
-  await allReady(ground);
+  await Promise.all(inUse.masters.map((master) => onNode(inUse.stage.lab, master, back)));
+  await allReady(inUse);
 }
 
 /** Paths of a cluster on a host, below its two file systems in the lab. */
@@ -66,7 +66,7 @@ const traces = [
 ];
 
 /** Waits until a node that boots accepts logins of all users: pam_nologin admits only root at first. */
-export const takesLogins = ({ lab, signal }: Pick<Stage, 'lab' | 'signal'>, node: string): Promise<string> =>
+export const waitForLogins = ({ lab, signal }: Pick<Stage, 'lab' | 'signal'>, node: string): Promise<string> =>
   until(`${node} takes logins`, 90, () => onNode(lab, node, 'test ! -e /run/nologin'), signal);
 
 /** Simulates a reinstalled machine: nothing of the cluster is left or running, but its SSH keys are the same. */
@@ -76,17 +76,17 @@ export async function reinstall({ lab, signal }: Stage, node: string): Promise<v
   assert.ok(gone.length >= 10, `hardly a trace of a cluster: ${gone.join(', ')}`);
   await run('rm', ['-rf', '--one-file-system', ...gone]);
   await on(lab, node, { wait: false, signal });
-  await takesLogins({ lab, signal }, node);
+  await waitForLogins({ lab, signal }, node);
 }
 
 /** The same, and waits until the other nodes work. */
-export const emptyDisk = (node: string) => async (ground: Ground) => {
-  await reinstall(ground.stage, node);
-  await allReady(ground, [node]);
+export const emptyDisk = (node: string) => async (inUse: ClusterInUse) => {
+  await reinstall(inUse.stage, node);
+  await allReady(inUse, [node]);
 };
 
 /** Cuts the power of all machines at the same time and turns it on again, without waiting for the cluster. */
-export async function restartAll({ stage, cluster }: Ground): Promise<void> {
+export async function restartAll({ stage, cluster }: ClusterInUse): Promise<void> {
   const { lab, signal } = stage;
   const names = cluster.nodes.map(({ name }) => name);
   await Promise.all(names.map((name) => off(lab, name)));

@@ -1,0 +1,40 @@
+import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { claimLab } from './claim.ts';
+
+const onLinux = test.runIf(process.platform === 'linux');
+
+async function emptyLab() {
+  const root = await mkdtemp(join(tmpdir(), 'barque-claim-'));
+  vi.stubEnv('BARQUE_LAB_RUN', undefined);
+  onTestFinished(() => (vi.unstubAllEnvs(), rm(root, { recursive: true })));
+  return { lab: { root }, clear: vi.fn(() => Promise.resolve()) };
+}
+
+onLinux('a lab is used by one run at a time, and nothing is removed after a run that released it', async () => {
+  const { lab, clear } = await emptyLab();
+  const release = await claimLab(lab, clear);
+  await expect(claimLab(lab, clear)).rejects.toThrow(`process ${process.pid} uses the lab`);
+  await release();
+  await claimLab(lab, clear);
+  expect(clear).not.toHaveBeenCalled();
+});
+
+onLinux('the nodes and the processes of a killed run are removed, and no other process', async () => {
+  const { lab, clear } = await emptyLab();
+  const id = randomUUID();
+  const start = (run: string) => spawn('sleep', ['60'], { env: { ...process.env, BARQUE_LAB_RUN: run } });
+  const [orphan, other] = [start(id), start(randomUUID())];
+  onTestFinished(() => void (orphan.kill(), other.kill()));
+  const exit = once(orphan, 'exit');
+  // its pid belongs to another process by now
+  await writeFile(join(lab.root, 'run.json'), JSON.stringify({ pid: process.pid, started: '0', id }));
+  await claimLab(lab, clear);
+  expect(await exit).toEqual([null, 'SIGKILL']);
+  expect([clear.mock.calls.length, other.signalCode]).toEqual([1, null]);
+});

@@ -1,0 +1,51 @@
+import { randomUUID } from 'node:crypto';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { z } from 'zod';
+import type { Lab } from './settings.ts';
+
+/** Every process that a run starts inherits this variable, so that the next run finds those that outlived a kill. */
+const variable = 'BARQUE_LAB_RUN';
+
+const claim = z.object({ pid: z.number(), started: z.string(), id: z.string() });
+
+/** When a process was started, which tells it from a later one with its pid. Undefined if it has ended. */
+async function startTime(pid: number): Promise<string | undefined> {
+  const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '');
+  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return fields[0] === 'Z' ? undefined : fields[19];
+}
+
+async function killProcessesOf(id: string): Promise<void> {
+  for (const pid of (await readdir('/proc')).filter((name) => /^\d+$/.test(name))) {
+    const environment = await readFile(`/proc/${pid}/environ`, 'utf8').catch(() => '');
+    if (!environment.split('\0').includes(`${variable}=${id}`)) continue;
+    try {
+      process.kill(Number(pid), 'SIGKILL');
+    } catch {
+      // It has ended by itself.
+    }
+  }
+}
+
+/**
+ * Marks the lab as used by this process, and returns the function that releases it. What a killed run has left is removed first.
+ * @param clear removes the nodes
+ * @throws TypeError while another run uses the lab
+ */
+export async function claimLab({ root }: Pick<Lab, 'root'>, clear: () => Promise<void>): Promise<() => Promise<void>> {
+  const file = join(root, 'run.json');
+  const earlier = await readFile(file, 'utf8')
+    .then((text) => claim.parse(JSON.parse(text)))
+    .catch(() => undefined);
+  if (earlier !== undefined) {
+    if ((await startTime(earlier.pid)) === earlier.started) throw new TypeError(`process ${earlier.pid} uses the lab in ${root}`);
+    await clear();
+    await killProcessesOf(earlier.id);
+  }
+  const id = randomUUID();
+  process.env[variable] = id;
+  await mkdir(root, { recursive: true });
+  await writeFile(file, JSON.stringify({ pid: process.pid, started: await startTime(process.pid), id }));
+  return () => rm(file, { force: true });
+}

@@ -1,0 +1,89 @@
+import { appendFileSync, mkdirSync, rmSync } from 'node:fs';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { down, inLab, type Lab, labSpec, list, onNode } from './lab.ts';
+import { runScenario, say } from './play.ts';
+import { program, takeLatest } from './scenarios/barque.ts';
+import { deploy, succeeded } from './scenarios/deploy.ts';
+import { becomesHealthy } from './scenarios/health/status.ts';
+import { operatorOf } from './scenarios/operator.ts';
+import type { Cluster } from './scenarios/proofs.ts';
+import { openStage } from './scenarios/stage.ts';
+import type { LabDriver } from './sequence.ts';
+
+const logs = join(import.meta.dirname, '../../coverage/lab');
+
+/** The file with a scenario's output, and after a failure the evidence. */
+export const logFile = (name: string): string => join(logs, `${name.replace('/', '.')}.log`);
+
+/** Runs scenarios on real nodes. */
+export function labDriver(
+  lab: Lab,
+  { keep, signal }: { readonly keep: boolean; readonly signal: AbortSignal },
+): LabDriver<Cluster> {
+  const directories: string[] = [];
+  const directory = async (): Promise<string> => {
+    const path = await mkdtemp(join(tmpdir(), 'barque-lab-'));
+    directories.push(path);
+    return path;
+  };
+  return {
+    run: async (scenario) => {
+      const file = logFile(scenario.name);
+      mkdirSync(logs, { recursive: true });
+      rmSync(file, { force: true });
+      takeLatest();
+      const log = (text: string) => appendFileSync(file, `${text}\n`);
+      const onFailure = async () => {
+        log(await collectEvidence(lab));
+        say(`  evidence: ${file}`);
+      };
+      const print = (line: string) => {
+        say(line);
+        log(line);
+      };
+      return runScenario(scenario, { keep, signal, onFailure, print });
+    },
+    deploy: (stage, etcd) => deploy({ ...stage, directory }, { etcd }),
+    bind: (stage, cluster) => ({ ...cluster, operator: operatorOf(stage, cluster.operator) }),
+    isHealthy: async ({ nodes, topology, operator: earlier }) => {
+      const limit = AbortSignal.timeout(180_000);
+      const stage = openStage(AbortSignal.any([signal, limit]), say);
+      const operator = operatorOf(stage, earlier);
+      await stage
+        .check('the shared cluster is healthy, and has the standard spec', async () => {
+          await becomesHealthy(stage, operator, 60);
+          await operator.writeSpec(labSpec(nodes, { etcd: topology }));
+          await succeeded(operator.run('apply'));
+        })
+        .catch(() => undefined);
+      return stage.failures() === 0 && !limit.aborted;
+    },
+    clear: async () => {
+      // processes that are still ending may keep a directory busy
+      await down(lab).catch(() => down(lab));
+      await Promise.all(directories.splice(0).map((path) => rm(path, { recursive: true, force: true })));
+    },
+  };
+}
+
+/** The end of the output of Barque's latest commands, `barque status`, and the journals of the running nodes. */
+async function collectEvidence(lab: Lab): Promise<string> {
+  const signal = AbortSignal.timeout(45_000);
+  const section = async (title: string, text: Promise<string>) => `\n==== ${title}\n${await text.catch(String)}`;
+  const latest = takeLatest();
+  const args = latest.at(-1)?.args ?? [];
+  const access = ['-w', '--secrets', '--passphrase'].flatMap((flag) =>
+    args.includes(flag) ? [flag, args[args.indexOf(flag) + 1] ?? ''] : [],
+  );
+  const status = ['sh', '-c', '"$@" 2>&1; echo "exit status $?"', 'sh', process.execPath, program, 'status', ...access, '--yes'];
+  const nodes = (await list(lab).catch(() => [])).filter(({ running }) => running);
+  const journal = 'systemctl --failed --no-legend; journalctl --no-pager -n 60 -u kubelet -u "barque-*"';
+  const sections = await Promise.all([
+    ...latest.map((one) => section(`barque ${one.args.join(' ')}`, Promise.resolve(one.output))),
+    ...(access.length === 0 ? [] : [section('barque status', inLab(lab, status, { signal }))]),
+    ...nodes.map(({ name }) => section(`journal of ${name}`, onNode(lab, name, journal, { signal }))),
+  ]);
+  return sections.join('\n');
+}

@@ -1,0 +1,142 @@
+import { describe, expect, test } from 'vitest';
+import type { Result, Results } from './result.ts';
+import { readResults } from './results.ts';
+import {
+  type Areas,
+  candidatesWithin,
+  chooseRound,
+  estimateSeconds,
+  inPlayingOrder,
+  lastRun,
+  neededSeconds,
+  remainingAt,
+  roundLimitSeconds,
+  totalSeconds,
+} from './round.ts';
+import { areas, forRelease, rotating, scenarios, scenariosNamed } from './scenarios/all.ts';
+import type { Sharing, SharingScenario } from './scenarios/shared-cluster.ts';
+
+const run = () => Promise.resolve();
+const fake = (name: string, expectedSeconds = 100, shares?: Omit<Sharing, 'run'>): SharingScenario => ({
+  ...{ name, shows: '', minutes: 1, expectedSeconds, run },
+  ...(shares && { shares: { ...shares, run } }),
+});
+const ran = (day: number, more: Partial<Result> = {}): Result => ({
+  ...{ commit: 'aaaa', date: `2026-01-${String(day).padStart(2, '0')}`, passed: true, seconds: 100, measured: [] },
+  ...more,
+});
+const names = (some: readonly SharingScenario[]): string[] => some.map(({ name }) => name);
+
+describe('a round', () => {
+  const variants: Areas<SharingScenario> = { area: [[fake('a'), fake('b'), fake('c')]] };
+
+  test.each<[string, Results, string]>([
+    ['that ran longest ago', { a: ran(3), b: ran(1), c: ran(2) }, 'b'],
+    [
+      'that ran earliest on one day',
+      { a: ran(1, { finished: '2026-01-01T09:00:00Z' }), b: ran(2), c: ran(1, { finished: '2026-01-01T08:00:00Z' }) },
+      'c',
+    ],
+    ['that never ran', { a: ran(1), b: ran(1) }, 'c'],
+    ['that failed', { a: ran(1), b: ran(9, { passed: false }) }, 'b'],
+  ])('has only the variant %s', (_, results, name) => {
+    expect(names(chooseRound(variants, results))).toEqual([name]);
+  });
+
+  test('has every area, and then the oldest that fit', () => {
+    const two = { x: [[fake('a')], [fake('b')], [fake('c')]], y: [[fake('d')]] };
+    expect(names(chooseRound(two, { a: ran(3), b: ran(1), c: ran(2), d: ran(9) }, 300))).toEqual(['b', 'c', 'd']);
+  });
+
+  test('leaves time for the areas that come later', () => {
+    const two = { x: [[fake('long', 500)], [fake('short')]], y: [[fake('other')]] };
+    expect(names(chooseRound(two, { short: ran(1), other: ran(2) }, 550))).toEqual(['short', 'other']);
+  });
+
+  test('is resumed with what has no result at its commit', () => {
+    const results = { a: ran(1), b: ran(1, { passed: false }), c: ran(1, { commit: 'bbbb' }) };
+    expect(
+      names(
+        remainingAt(
+          'aaaa',
+          ['a', 'b', 'c', 'd'].map((name) => fake(name)),
+          results,
+        ),
+      ),
+    ).toEqual(['c', 'd']);
+  });
+
+  test('plays those that share a cluster together, and those that change it last', () => {
+    const some = [
+      ...[fake('smoke'), fake('alone')],
+      fake('breaks', 100, { etcd: 'external', leaves: 'changed' }),
+      fake('stacked', 100, { etcd: 'stacked', leaves: 'healthy' }),
+      fake('keeps', 100, { etcd: 'external', leaves: 'healthy' }),
+    ];
+    expect(names(inPlayingOrder(some))).toEqual(['smoke', 'keeps', 'breaks', 'stacked', 'alone']);
+    expect(totalSeconds(some, {})).toBe(500 - 80);
+  });
+});
+
+test('a part has run when its whole has', () => {
+  const results = { whole: ran(2), 'whole/older': ran(1), 'whole/newer': ran(3) };
+  expect(['older', 'newer', 'never'].map((part) => lastRun(`whole/${part}`, results))).toEqual([ran(2), ran(3), ran(2)]);
+});
+
+test('an estimate comes from the last pass, with a deployment', () => {
+  const estimates = [ran(1), ran(1, { reusedCluster: true }), ran(1, { passed: false })].map((a) =>
+    estimateSeconds(fake('a', 7), { a }),
+  );
+  expect(estimates).toEqual([100, 180, 7]);
+  expect(neededSeconds(fake('a'), { a: ran(1) })).toBe(150);
+});
+
+test('within a time limit: smoke, then what has changed and passed last time, shortest first', () => {
+  const all = ['smoke', 'long', 'short', 'same', 'failed', 'new'].map((name) => fake(name));
+  const results = {
+    smoke: ran(1, { seconds: 900 }),
+    long: ran(1, { seconds: 200 }),
+    short: ran(1),
+    same: ran(1),
+    failed: ran(1, { passed: false }),
+  };
+  const hasChanged = (name: string) => !['smoke', 'same'].includes(name);
+  expect(names(candidatesWithin(all, results, hasChanged))).toEqual(['smoke', 'short', 'long']);
+  expect(names(candidatesWithin(all, { ...results, smoke: results.failed }, hasChanged))).toEqual(['short', 'long']);
+});
+
+describe('the scenarios of the lab', () => {
+  test('have distinct names, and a part is named after its whole', () => {
+    expect(new Set(names(scenarios)).size).toBe(scenarios.length);
+    for (const { name, parts = [] } of scenarios)
+      for (const part of parts) expect(part.name).toMatch(new RegExp(`^${name}/[\\w-]+$`));
+  });
+
+  test('are found by their name, or by its beginning', () => {
+    expect(names(scenariosNamed(['power/4-5', 'upgrade']))).toEqual(['power/4-5', 'upgrade']);
+    expect(names(scenariosNamed(['matrix']))).toEqual(['matrix-haproxy', 'matrix-nginx', 'matrix-node-local', 'matrix-external']);
+    expect(() => scenariosNamed(['none'])).toThrow("no scenario 'none'");
+  });
+
+  test('are in rounds, except virtual machines, conformance and classic', () => {
+    expect(names(forRelease).join(' ')).toBe('readme selinux reboot-vm lvs lvs-members health-lvs conformance-upgraded classic');
+    expect(rotating[0]?.name).toBe('smoke');
+  });
+});
+
+test('with the recorded durations, every round has every area and keeps its limit, and rounds reach every scenario', () => {
+  const results: Record<string, Result> = { ...readResults() };
+  const unplayed = new Set(rotating);
+  for (let round = 1; round <= 12; round++) {
+    const chosen = chooseRound(areas, results);
+    const absent = Object.entries(areas).filter(([, behaviours]) => !behaviours.flat().some((one) => chosen.includes(one)));
+    expect(absent.map(([area]) => area)).toEqual([]);
+    expect(totalSeconds(chosen, results)).toBeLessThan(roundLimitSeconds);
+    const finished = new Date(Date.UTC(2100, 0, round)).toISOString();
+    for (const one of chosen) {
+      unplayed.delete(one);
+      results[one.name] = ran(1, { seconds: estimateSeconds(one, results), finished });
+    }
+  }
+  expect(names([...unplayed])).toEqual([]);
+});
