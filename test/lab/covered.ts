@@ -55,7 +55,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
     ...engine('hosts/distribution', 'node/helper/relay.sh', 'resources/delivery.ts'),
   ],
   reconnect: engine('hosts', 'operations/execute-plan.ts'),
-  'kubelet-fails': [...commands, ...shared('problems/causes')],
+  'kubelet-fails': [...commands, ...shared('causes')],
   hostile: engine('node', 'hosts/faulty-hosts.ts'),
   hardening: shared(
     'components/hardening',
