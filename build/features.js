@@ -43,7 +43,7 @@ const aboutKeepalived =
 /** The kinds of feature to which a file is generic: no folder in its path, and not the file itself, is named after one. @param {string} file */
 function genericTo(file) {
   const names = file.replace(/\.tsx?$/, '').split('/');
-  return registries.includes(file)
+  return registries.includes(file) || aboutKeepalived.test(file)
     ? []
     : kinds.filter(({ folders }) => !folders.split(' ').some((folder) => names.includes(folder)));
 }
