@@ -50,7 +50,7 @@ const lease: readonly Mutant[] = [
     file: 'electron/engine/operations/execute-plan.ts',
     text: '      await deployment.confirm(again);\n',
     instead: '',
-    killers: ['electron/engine/simulator/standing.test.ts'],
+    killers: ['electron/engine/simulator/existing-cluster.test.ts'],
   },
   {
     name: 'lease-of-one-run-given-back-by-another',

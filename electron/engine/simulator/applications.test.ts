@@ -10,7 +10,7 @@ import { savedCluster } from './saved-cluster.fixture.ts';
 let practice: Practice;
 afterEach(() => practice.close());
 
-it('a manifest and a chart of the bundle come into the cluster, and a changed value alone arrives later', async () => {
+it('installs a manifest and a chart from the bundle, and applies changed chart values', async () => {
   practice = await practise(1, 1, 1000, 'memory');
   const specWith = (...listed: readonly object[]) => ({
     ...practice.spec,
@@ -18,13 +18,13 @@ it('a manifest and a chart of the bundle come into the cluster, and a changed va
   });
   const manifest = { kind: 'manifest', file: 'hello.yaml' };
   const chart = { kind: 'chart', chart: 'hello', release: 'greeting', values: { says: 'hello' } };
-  const lacking = await practice.deploy({ spec: specWith({ kind: 'chart', chart: 'harbor' }) }).catch((error: unknown) => error);
-  expect(lacking).toBeInstanceOf(ProblemError);
-  expect(lacking).toMatchObject({ problems: [{ code: 'bundle.part-missing', params: { part: 'harbor', held: ['hello'] } }] });
+  const failure = await practice.deploy({ spec: specWith({ kind: 'chart', chart: 'harbor' }) }).catch((error: unknown) => error);
+  expect(failure).toBeInstanceOf(ProblemError);
+  expect(failure).toMatchObject({ problems: [{ code: 'bundle.part-missing', params: { part: 'harbor', held: ['hello'] } }] });
 
   expect((await practice.deploy({ spec: specWith(manifest) })).result).toMatchObject({ outcome: 'success', problems: [] });
-  const shown = await practice.run('master-1', `${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, 'get', 'pods');
-  expect(shown.output.match(/^hello-/gm)).toHaveLength(2);
+  const pods = await practice.run('master-1', `${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, 'get', 'pods');
+  expect(pods.output.match(/^hello-/gm)).toHaveLength(2);
   expect((await practice.deploy({ spec: specWith(manifest) })).changes).toBe(0);
 
   const both = await practice.deploy({ spec: specWith(manifest, chart) });
@@ -36,11 +36,11 @@ it('a manifest and a chart of the bundle come into the cluster, and a changed va
   expect(practice.harm('master-1').readFile(`${layout.manifests}/default-greeting.values.yaml`)).toBe('says: goodbye\n');
 });
 
-it('an object of the site blocks an application before anything is changed, until it is handed over', async () => {
+it('refuses an application that would overwrite an unmanaged object, until the object is adopted', async () => {
   ({ practice } = await savedCluster(3, 1));
   const master = practice.harm('master-1');
-  const theirs = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'hello', namespace: 'default' } };
-  master.writeFile('/etc/theirs.yaml', yaml(theirs));
+  const unmanaged = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'hello', namespace: 'default' } };
+  master.writeFile('/etc/theirs.yaml', yaml(unmanaged));
   await kubectl(practice, 'master-1', 'apply', '-f', '/etc/theirs.yaml');
   const spec = { ...practice.spec, applications: [applicationSchema.parse({ kind: 'manifest', file: 'hello.yaml' })] };
   const before = master.disks();

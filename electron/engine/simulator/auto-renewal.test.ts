@@ -10,25 +10,25 @@ afterEach(() => practice.close());
 const hostsWith = (path: string) =>
   practice.hosts.all.map(({ name }) => name).filter((host) => practice.harm(host).readFile(path) !== undefined);
 
-it('an apply gives the masters their timers and the key of etcd’s CA, and another takes both away', async () => {
+it('apply installs the renewal timer and the etcd CA key on the masters, and removes both when autoRenew is off', async () => {
   ({ practice } = await savedCluster(3, 1));
   const { spec } = practice;
   const masters = ['master-1', 'master-2', 'master-3'];
   expect(hostsWith(autoRenewal.etcdAuthorityKey)).toEqual([]);
 
-  const renewing = { ...spec, certificates: { ...spec.certificates, autoRenew: true } };
-  expect((await practice.deploy({ spec: renewing })).result.problems).toEqual([]);
+  const withAutoRenewal = { ...spec, certificates: { ...spec.certificates, autoRenew: true } };
+  expect((await practice.deploy({ spec: withAutoRenewal })).result.problems).toEqual([]);
   expect([hostsWith(unitPath(autoRenewal.timer)), hostsWith(autoRenewal.etcdAuthorityKey)]).toEqual([masters, masters]);
-  expect((await practice.deploy({ spec: renewing })).changes).toBe(0);
+  expect((await practice.deploy({ spec: withAutoRenewal })).changes).toBe(0);
 
   expect((await practice.deploy()).result.problems).toEqual([]);
   expect([hostsWith(unitPath(autoRenewal.timer)), hostsWith(autoRenewal.etcdAuthorityKey)]).toEqual([[], []]);
 });
 
-it('an operation changes nothing while a master renews, and says which one does', async () => {
+it('refuses an operation while a master renews its certificates, and names that master', async () => {
   ({ practice } = await savedCluster(3, 1));
   const shutDown = { operation: 'shut-down' } as const;
-  practice.harm('master-2').beginRenewal();
+  practice.harm('master-2').startAutoRenewal();
   await expect(practice.operate(shutDown)).rejects.toMatchObject({ problems: [{ code: 'node.renewing', host: 'master-2' }] });
   expect(await practice.stateNow()).toEqual({ kind: 'standing' });
   practice.harm('master-2').stopUnit(autoRenewal.service);

@@ -2,7 +2,7 @@ import { layout } from '../../../shared/model/layout.ts';
 import type { Practice } from './practise.fixture.ts';
 
 /** The state of a cluster as a master's own API server reports it. */
-export interface Shown {
+export interface ClusterView {
   /** The uid of kube-system. */
   readonly uid: string;
   readonly namespaces: readonly string[];
@@ -29,18 +29,18 @@ const fields = [
 ];
 const template = `{range .items[*]}${fields.map((field) => `{${field}}`).join('{"\\t"}')}{"\\n"}{end}`;
 
-const addressOf = ({ hosts }: Practice, host: string): string => hosts.all.find(({ name }) => name === host)?.nodeAddress ?? '';
+const findAddress = ({ hosts }: Practice, host: string): string => hosts.all.find(({ name }) => name === host)?.nodeAddress ?? '';
 
 /** Runs kubectl on a master, with that master's own API server. */
 export const kubectl = (practice: Practice, host: string, ...words: readonly string[]) =>
   practice.run(
     host,
     ...[`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf],
-    ...['--server', `https://${addressOf(practice, host)}:6443`, '--request-timeout=5s', ...words],
+    ...['--server', `https://${findAddress(practice, host)}:6443`, '--request-timeout=5s', ...words],
   );
 
 /** The state that a master reports; undefined if its API server does not answer. */
-export async function shownOn(practice: Practice, host: string): Promise<Shown | undefined> {
+export async function shownOn(practice: Practice, host: string): Promise<ClusterView | undefined> {
   const { status, output } = await kubectl(practice, host, 'get', 'namespaces,nodes', '-o', `jsonpath=${template}`);
   if (status !== 0) return undefined;
   const rows = output.split('\n').map((line) => line.split('\t'));
@@ -49,10 +49,10 @@ export async function shownOn(practice: Practice, host: string): Promise<Shown |
     .map(([, name = '', uid = '', ready = '', address = '', version = '', labels = '', taints = '']) => ({
       ...{ name, uid, ready, address, version, labels, taints },
     }));
-  const spaces = rows.filter(([kind]) => kind === 'Namespace');
+  const namespaceRows = rows.filter(([kind]) => kind === 'Namespace');
   return {
-    uid: spaces.find(([, name]) => name === 'kube-system')?.[2] ?? '',
-    namespaces: spaces.map(([, name = '']) => name),
+    uid: namespaceRows.find(([, name]) => name === 'kube-system')?.[2] ?? '',
+    namespaces: namespaceRows.map(([, name = '']) => name),
     nodes,
   };
 }
@@ -66,7 +66,7 @@ export async function makeSentinel(practice: Practice, host: string): Promise<vo
   await practice.run(host, 'rm', sentinel);
 }
 
-/** What still runs of the cluster on any host. */
+/** The cluster's units and containers that still run on any host. */
 export async function runningOn(practice: Practice): Promise<string[]> {
   const all = practice.hosts.all.map(async ({ name }) => {
     const units = [layout.kubeletUnit, layout.etcdUnit].map(async (unit) => {

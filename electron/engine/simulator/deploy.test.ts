@@ -11,7 +11,7 @@ import { survey } from '../cluster/survey/survey.ts';
 import { type Practice, practise } from './practise.fixture.ts';
 
 const { signal } = new AbortController();
-const never = () => Promise.reject(new Error('no secret is wanted'));
+const rejectSecrets = () => Promise.reject(new Error('no secret is wanted'));
 let practice: Practice | undefined;
 afterEach(() => practice?.close());
 
@@ -20,8 +20,8 @@ describe('deploying to practice hosts', () => {
     practice = await practise(3, 1);
     expect((await practice.deploy()).result.outcome).toBe('success');
     const fleet = await practice.reach();
-    const kept = await savedMaterial(practice.workspace);
-    const found = await inventoryOf(practice.spec, kept?.certificates ?? {}, fleet, signal);
+    const material = await savedMaterial(practice.workspace);
+    const found = await inventoryOf(practice.spec, material?.certificates ?? {}, fleet, signal);
     await fleet.close();
     expect(found.filter(({ match }) => match === 'missing' || match === 'unreadable' || match === 'other')).toEqual([]);
     expect(found.filter(({ certificate }) => certificate?.signer === 'unknown')).toEqual([]);
@@ -31,13 +31,13 @@ describe('deploying to practice hosts', () => {
     practice = await practise(1, 0, 1000, 'memory');
     expect((await practice.deploy()).result.outcome).toBe('success');
     const fleet = await practice.reach();
-    const at = [layout.superAdminConf, ...keptKeyFiles({ master: true })];
-    const [found] = await (fleet.nodes.get('master-1') ?? expect.unreachable()).ask([paths(at)], signal);
+    const keyPaths = [layout.superAdminConf, ...keptKeyFiles({ master: true })];
+    const [found] = await (fleet.nodes.get('master-1') ?? expect.unreachable()).ask([paths(keyPaths)], signal);
     await fleet.close();
-    expect(found).toEqual(at.map(() => ({ type: 'missing' })));
+    expect(found).toEqual(keyPaths.map(() => ({ type: 'missing' })));
   });
 
-  it('works the same way without SSH', async () => {
+  it('deploys over the in-memory transport', async () => {
     practice = await practise(1, 6, 1000, 'memory');
     expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
   });
@@ -50,7 +50,7 @@ describe('deploying to practice hosts', () => {
     expect([...facts.values()].map(({ programs }) => programs)).toEqual([kubeadmPrograms, kubeadmPrograms]);
   });
 
-  it('checks a finished cluster with a hundred hosts over SSH', async () => {
+  it('plans a cluster of 100 hosts over SSH without warnings', async () => {
     practice = await practise(3, 97);
     const { spec, workspace, hosts } = practice;
     const fleet = await practice.reach();
@@ -59,7 +59,7 @@ describe('deploying to practice hosts', () => {
       spec,
       fleet,
       bundle: await openBundle(hosts.bundle, signal),
-      secrets: never,
+      secrets: rejectSecrets,
       conceal: () => undefined,
       accepted: [],
     };

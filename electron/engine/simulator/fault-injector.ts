@@ -2,18 +2,18 @@ import { randomBytes } from 'node:crypto';
 import { layout } from '../../../shared/model/layout.ts';
 import { autoRenewal } from '../../../shared/templates/auto-renewal.ts';
 import { writeData } from './etcd/data-directory.ts';
-import { foundEtcd } from './cluster/etcd.ts';
-import { runningMember, settleEtcd } from './etcd/running.ts';
-import { settingsOfPod, settingsOfUnit } from './etcd/settings.ts';
+import { createEtcd } from './cluster/etcd.ts';
+import { findRunningMember, reconcileEtcd } from './etcd/members.ts';
+import { readPodSettings, readUnitSettings } from './etcd/settings.ts';
 import { fill } from './etcd/space.ts';
-import { expireCertificates } from './expiry.ts';
-import { cutPower, start } from './host/power.ts';
+import { expireCertificates } from './expire-certificates.ts';
+import { cutPower, powerOn } from './host/power.ts';
 import { registerKubelet } from './kubernetes/registration.ts';
 import type { Host } from './program/program.ts';
-import { installDebian } from './machine/bare-debian.ts';
+import { installDebian } from './machine/debian.ts';
 import { startUnit, stopUnit } from './host/services.ts';
 
-/** Damage that tests do to a practice host without the engine. */
+/** Faults that tests inject into a simulated host, and ways to inspect it, without the engine. */
 export interface FaultInjector {
   /** Removes the content of a directory. Running programs notice it only after a restart. */
   readonly emptyDirectory: (path: string) => void;
@@ -26,11 +26,11 @@ export interface FaultInjector {
   readonly disks: () => string[];
   /** Starts a firewall that lets nothing in but SSH, by its name in shared/components/firewalls.ts. */
   readonly raiseFirewall: (id: string) => void;
-  /** What it lets in besides, as the lines of Barque's rules. */
-  readonly opened: () => readonly string[];
+  /** The firewall rules that Barque has added, one line each. */
+  readonly firewallRules: () => readonly string[];
   /** Makes its kubelet report this address as the node's. */
   readonly reportAddress: (address: string) => void;
-  /** Keeps its kubelet from reporting, or lets it again. Meanwhile the API shows what it knew before. */
+  /** Stops or resumes its kubelet's status updates. Meanwhile the API shows the last reported status. */
   readonly muteKubelet: (isMuted: boolean) => void;
   /** Gives it another host name until its next start. */
   readonly rename: (hostname: string) => void;
@@ -42,7 +42,7 @@ export interface FaultInjector {
   readonly cutPower: () => void;
   /** Turns the power on again; resolves when the host has booted. */
   readonly start: () => Promise<void>;
-  /** Another disk with a bare system. Resolves when the host has booted from it. */
+  /** Replaces the disk with a fresh Debian installation. Resolves when the host has booted. */
   readonly reinstall: () => Promise<void>;
   readonly stopUnit: (unit: string) => void;
   /** Restarts a unit, without waiting until etcd has quorum. */
@@ -50,25 +50,25 @@ export interface FaultInjector {
   /** Replaces the host's etcd with another one that is empty and has only this member. @throws {RangeError} if it has none */
   readonly replaceEtcd: () => void;
   /**
-   * Fills the etcd of the host's member with values that stay and with earlier revisions, each as a share of its quota. From a sum of
-   * 1 it has the alarm NOSPACE. @throws {RangeError} if no member runs
+   * Fills the host's etcd with current values and old revisions, each as a fraction of its quota. A sum of 1 or more raises
+   * NOSPACE. @throws {RangeError} if no member runs
    */
   readonly fillEtcd: (shares: { readonly live: number; readonly history: number }) => void;
-  /** Has its own renewal of certificates begin a turn, which lasts until the unit is stopped. */
-  readonly beginRenewal: () => void;
+  /** Starts the unit that renews certificates automatically. It runs until it is stopped. */
+  readonly startAutoRenewal: () => void;
   /** Makes every leaf certificate expire now, if the CA's key is on the host. */
   readonly expireCertificates: () => void;
 }
 
-/** The ways to damage a host. */
-export const faultInjectorOf = (host: Host): FaultInjector => {
+/** Creates the fault injector of a host. */
+export const createFaultInjector = (host: Host): FaultInjector => {
   const { machine, cluster } = host;
   const change = (act: () => void) => {
-    settleEtcd(cluster);
+    reconcileEtcd(cluster);
     act();
     machine.touch();
-    settleEtcd(cluster);
-    cluster.tell();
+    reconcileEtcd(cluster);
+    cluster.notify();
   };
   return {
     emptyDirectory: (path) => {
@@ -90,15 +90,15 @@ export const faultInjectorOf = (host: Host): FaultInjector => {
       [...machine.files.entries()]
         .filter(([path]) => !path.startsWith('/run/'))
         .map(([path, entry]) => {
-          const more =
+          const detail =
             entry.type === 'link'
               ? entry.to
               : `${entry.mode.toString(8)} ${entry.type === 'file' ? entry.content.toString('utf8', 0, 300) : ''}`;
-          return `${path} ${entry.type} ${more}`.trimEnd();
+          return `${path} ${entry.type} ${detail}`.trimEnd();
         })
         .sort(),
     raiseFirewall: (id) => change(() => void (machine.firewall = id)),
-    opened: () => machine.opened,
+    firewallRules: () => machine.firewallRules,
     reportAddress: (address) => change(() => void (machine.reportedAddress = address)),
     muteKubelet: (isMuted) => change(() => void (machine.isKubeletMuted = isMuted)),
     rename: (hostname) => change(() => void machine.sysctls.set('kernel/hostname', hostname)),
@@ -106,36 +106,37 @@ export const faultInjectorOf = (host: Host): FaultInjector => {
     importImage: (name) => change(() => void machine.images.set(name, { digest: `sha256:${'0'.repeat(64)}`, pinned: false })),
     joinLike: (worker) => change(() => joinLike(host, worker)),
     cutPower: () => cutPower(cluster, machine),
-    start: () => start(host),
+    start: () => powerOn(host),
     reinstall: async () => {
       cutPower(cluster, machine);
       for (const name of machine.files.list('/')) machine.files.removeTree(`/${name}`);
-      for (const kept of [machine.units, machine.images, machine.content, machine.commands, machine.journals]) kept.clear();
+      for (const contents of [machine.units, machine.images, machine.content, machine.commands, machine.journals])
+        contents.clear();
       installDebian(machine);
       machine.files.write('/etc/machine-id', 0o444, `${randomBytes(16).toString('hex')}\n`);
-      await start(host);
+      await powerOn(host);
     },
     stopUnit: (unit) => stopUnit(host, unit),
     startUnit: (unit) => startUnit(host, unit),
     replaceEtcd: () => change(() => replaceEtcd(host)),
     fillEtcd: (shares) =>
       change(() => {
-        const own = runningMember(cluster, machine);
-        if (!own) throw new RangeError(`no etcd on ${machine.config.name}`);
-        fill(own, shares);
+        const local = findRunningMember(cluster, machine);
+        if (!local) throw new RangeError(`no etcd on ${machine.config.name}`);
+        fill(local, shares);
       }),
-    beginRenewal: () => machine.setUnit(autoRenewal.service, { active: 'activating' }),
+    startAutoRenewal: () => machine.setUnit(autoRenewal.service, { active: 'activating' }),
     expireCertificates: () => change(() => expireCertificates(machine)),
   };
 };
 
 function replaceEtcd({ machine, cluster }: Host): void {
-  const settings = settingsOfUnit(machine) ?? settingsOfPod(machine);
+  const settings = readUnitSettings(machine) ?? readPodSettings(machine);
   if (!settings) throw new RangeError(`no etcd on ${machine.config.name}`);
-  const etcd = foundEtcd([{ name: settings.name, url: settings.peerUrl }], settings.token);
+  const etcd = createEtcd([{ name: settings.name, url: settings.peerUrl }], settings.token);
   for (const { id } of etcd.members) {
     writeData(machine.files, settings.dataDir, { etcd: etcd.key, member: id });
-    etcd.born.add(id);
+    etcd.bootstrapped.add(id);
   }
   cluster.etcds.set(etcd.key, etcd);
   machine.etcd = undefined;
@@ -146,7 +147,7 @@ function joinLike({ machine, cluster }: Host, name: string): void {
   if (!worker) throw new RangeError(`no practice host ${name}`);
   for (const path of ['/etc/kubernetes/kubelet.conf', `${layout.bin}/kubelet`])
     machine.files.write(path, 0o700, worker.files.text(path) ?? '');
-  for (const [image, kept] of worker.images) machine.images.set(image, kept);
+  for (const [image, contents] of worker.images) machine.images.set(image, contents);
   machine.setUnit(layout.kubeletUnit, { active: 'active', enabled: true, runs: `${layout.bin}/kubelet` });
   registerKubelet(cluster, machine);
 }

@@ -7,25 +7,25 @@ afterEach(() => practice.close());
 
 const firewalls = ['ufw', 'firewalld', 'nftables', 'iptables'];
 
-/** Practice hosts, each with a firewall that lets in nothing but SSH, and what lies on their disks. */
-async function guarded(masters: number, workers: number) {
+/** Starts hosts whose firewalls allow only SSH. Returns the content of their disks. */
+async function startWithFirewalls(masters: number, workers: number) {
   practice = await practise(masters, workers, 1000, 'memory');
   const names = practice.hosts.all.map(({ name }) => name);
   names.forEach((name, i) => practice.harm(name).raiseFirewall(firewalls[i % firewalls.length] ?? ''));
   return new Map(names.map((name) => [name, practice.harm(name).disks()]));
 }
 
-const addressOf = (host: string): string => practice.hosts.all.find(({ name }) => name === host)?.nodeAddress ?? '';
-/** Where a host lets the kubelet be asked from. */
-const clientsOn = (host: string) =>
+const findAddress = (host: string): string => practice.hosts.all.find(({ name }) => name === host)?.nodeAddress ?? '';
+/** The source networks from which a host accepts connections to the kubelet. */
+const listKubeletClients = (host: string) =>
   practice
     .harm(host)
-    .opened()
+    .firewallRules()
     .flatMap((rule) => /^tcp 10250 (.*)$/.exec(rule)?.[1] ?? []);
 
 describe('hosts with a firewall', () => {
-  it('become no cluster if it is left as it is, and do once it is opened', async () => {
-    await guarded(1, 1);
+  it('fail to deploy with `firewall: leave`, and deploy once Barque opens the ports', async () => {
+    await startWithFirewalls(1, 1);
     const { result } = await practice.deploy({ spec: { ...practice.spec, firewall: 'leave' } });
     expect(result).toMatchObject({ outcome: 'failed', problems: [{ code: 'command.failed', host: 'worker-1' }] });
     expect(result.problems[0]?.evidence?.join()).toContain('i/o timeout');
@@ -33,38 +33,38 @@ describe('hosts with a firewall', () => {
     expect(await practice.deploy()).toMatchObject({ changes: 0 });
   });
 
-  it('let each node in while it is part of the cluster, and nothing once that has ended', async () => {
-    const before = await guarded(3, 2);
+  it('allow each node while it is in the cluster, and lose all rules on reset', async () => {
+    const before = await startWithFirewalls(3, 2);
     const { spec } = practice;
     const first = { ...spec, nodes: spec.nodes.filter(({ name }) => name !== 'worker-2') };
     expect((await practice.deploy({ spec: first })).result).toMatchObject({ outcome: 'success', problems: [] });
-    expect(clientsOn('master-1')).not.toContain(`${addressOf('worker-2')}/32`);
-    expect(clientsOn('worker-2')).toEqual([]);
+    expect(listKubeletClients('master-1')).not.toContain(`${findAddress('worker-2')}/32`);
+    expect(listKubeletClients('worker-2')).toEqual([]);
 
     expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
-    expect(clientsOn('worker-2')).toEqual(['10.90.0.11/32', '10.90.0.12/31', '10.90.1.1/32', spec.network.podSubnet]);
+    expect(listKubeletClients('worker-2')).toEqual(['10.90.0.11/32', '10.90.0.12/31', '10.90.1.1/32', spec.network.podSubnet]);
     // 10.90.1.1 and 10.90.1.2 are in no smaller network together
-    expect(clientsOn('master-1')).toEqual(['10.90.0.12/31', '10.90.1.1/32', '10.90.1.2/32', spec.network.podSubnet]);
+    expect(listKubeletClients('master-1')).toEqual(['10.90.0.12/31', '10.90.1.1/32', '10.90.1.2/32', spec.network.podSubnet]);
 
     await practice.operate({ operation: 'leave', nodes: ['worker-2'] });
-    expect(clientsOn('master-1')).not.toContain('10.90.1.2/32');
-    expect(practice.harm('worker-2').opened()).toEqual([]);
+    expect(listKubeletClients('master-1')).not.toContain('10.90.1.2/32');
+    expect(practice.harm('worker-2').firewallRules()).toEqual([]);
     await practice.operate({ operation: 'reset', cluster: spec.name });
     for (const [host, disks] of before)
-      expect([host, practice.harm(host).opened(), practice.harm(host).disks()]).toEqual([host, [], disks]);
+      expect([host, practice.harm(host).firewallRules(), practice.harm(host).disks()]).toEqual([host, [], disks]);
   });
 
-  it('are open again after a restart', async () => {
-    await guarded(1, 1);
+  it('restore their rules after a reboot', async () => {
+    await startWithFirewalls(1, 1);
     expect((await practice.deploy()).result.outcome).toBe('success');
-    const opened = practice.harm('worker-1').opened();
+    const opened = practice.harm('worker-1').firewallRules();
     practice.harm('worker-1').cutPower();
     await practice.harm('worker-1').start();
-    expect([practice.harm('worker-1').opened(), opened.length > 0]).toEqual([opened, true]);
+    expect([practice.harm('worker-1').firewallRules(), opened.length > 0]).toEqual([opened, true]);
   });
 });
 
-it.each(['flannel', 'calico'])('behind firewalls, a cluster with %s moves to another VXLAN port', async (kind) => {
+it.each(['flannel', 'calico'])('changes the VXLAN port of %s on hosts with a firewall', async (kind) => {
   practice = await practise(1, 1, 1000, 'memory');
   for (const { name } of practice.hosts.all) practice.harm(name).raiseFirewall('firewalld');
   const specWith = (plugin: object) => clusterSpec.parse({ ...practice.spec, network: { ...practice.spec.network, plugin } });

@@ -1,15 +1,15 @@
 import { expect } from 'vitest';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import type { RunEnd } from '../operations/runner.ts';
-import type { Practised } from './practise.fixture.ts';
+import type { DeployResult } from './practise.fixture.ts';
 
 /** Plans a run and carries it out; every call has the same request. */
-export type Attempt = (options: { signal: AbortSignal; observer: (event: RunEvent) => void }) => Promise<RunEnd | Practised>;
+export type Attempt = (options: { signal: AbortSignal; observer: (event: RunEvent) => void }) => Promise<RunEnd | DeployResult>;
 
 /** Where a run was interrupted, by the ids of steps. */
 export interface Interruption {
   readonly after: string;
-  /** Those that ran beside it. They were cut off wherever they were, and may be done when the next attempt looks. */
+  /** The steps that ran concurrently. They were cancelled midway, and may be complete by the next attempt. */
   readonly during: string[];
 }
 
@@ -21,16 +21,16 @@ export const stepsHit = (all: readonly Interruption[]): string[] => all.flatMap(
  * @param earlier interruptions that are not repeated
  */
 export async function interrupted(attempt: Attempt, earlier: readonly Interruption[] = []): Promise<Interruption[]> {
-  const made: Interruption[] = [];
-  const soFar = () => `interrupted after ${made.map(({ after }) => after).join(', ')}`;
+  const interruptions: Interruption[] = [];
+  const soFar = () => `interrupted after ${interruptions.map(({ after }) => after).join(', ')}`;
   for (;;) {
     const abort = new AbortController();
     const { signal } = abort;
     const observer = (event: RunEvent) => {
       if (event.type !== 'step-finished' || event.outcome === 'satisfied') return;
-      if (signal.aborted) made.at(-1)?.during.push(event.step);
-      else if (event.outcome === 'changed' && ![...earlier, ...made].some(({ after }) => after === event.step)) {
-        made.push({ after: event.step, during: [] });
+      if (signal.aborted) interruptions.at(-1)?.during.push(event.step);
+      else if (event.outcome === 'changed' && ![...earlier, ...interruptions].some(({ after }) => after === event.step)) {
+        interruptions.push({ after: event.step, during: [] });
         abort.abort();
       }
     };
@@ -43,7 +43,7 @@ export async function interrupted(attempt: Attempt, earlier: readonly Interrupti
       },
     );
     expect(problems, soFar()).toEqual([]);
-    if (outcome === 'success') return made;
+    if (outcome === 'success') return interruptions;
     expect([outcome, signal.aborted], soFar()).toEqual(['cancelled', true]);
   }
 }

@@ -18,17 +18,17 @@ const withMasters = (count: number, topology: 'external' | 'stacked'): ClusterSp
   return { ...spec, etcd: { ...spec.etcd, topology }, nodes: [...masters, ...workers] };
 };
 
-const namesOf = ({ nodes }: ClusterSpec) => nodes.map(({ name }) => name);
-const mastersOf = ({ nodes }: ClusterSpec) => nodes.filter(({ roles }) => roles.includes('master')).map(({ name }) => name);
-const peersOn = (host: string): string[] =>
+const listNames = ({ nodes }: ClusterSpec) => nodes.map(({ name }) => name);
+const listMasters = ({ nodes }: ClusterSpec) => nodes.filter(({ roles }) => roles.includes('master')).map(({ name }) => name);
+const readVrrpPeers = (host: string): string[] =>
   [...(practice.harm(host).readFile('/etc/barque/keepalived/keepalived.conf') ?? '').matchAll(/^ {8}([\d.]+)$/gm)].map(
     ([, address = '']) => address,
   );
 
-/** Expects that members, nodes and peers are those of the spec on every master. */
-async function expectWhole(spec: ClusterSpec): Promise<void> {
+/** Expects that every master has the spec's etcd members, nodes and VRRP peers. */
+async function expectAllJoined(spec: ClusterSpec): Promise<void> {
   expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
-  const masters = mastersOf(spec);
+  const masters = listMasters(spec);
   const addresses = new Map(practice.hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress]));
   const directory = spec.etcd.topology === 'external' ? '/etc/etcd/pki' : `${layout.kubernetesPki}/etcd`;
   const client = spec.etcd.topology === 'external' ? 'client' : 'healthcheck-client';
@@ -42,19 +42,19 @@ async function expectWhole(spec: ClusterSpec): Promise<void> {
     expect(members.map(([, state, name, , , learner]) => [name, state, learner])).toEqual(
       masters.map((name) => [name, 'started', 'false']),
     );
-    const seen = await shownOn(practice, host);
-    expect(seen?.nodes.map(({ name, ready }) => [name, ready]).sort()).toEqual(
-      namesOf(spec)
+    const view = await shownOn(practice, host);
+    expect(view?.nodes.map(({ name, ready }) => [name, ready]).sort()).toEqual(
+      listNames(spec)
         .map((name) => [name, 'True'])
         .sort(),
     );
-    expect(seen?.namespaces).toContain('sentinel');
-    expect(peersOn(host)).toEqual(masters.filter((name) => name !== host).map((name) => addresses.get(name)));
+    expect(view?.namespaces).toContain('sentinel');
+    expect(readVrrpPeers(host)).toEqual(masters.filter((name) => name !== host).map((name) => addresses.get(name)));
     expect(practice.harm(host).readFile(layout.etcdFounding)).toBeUndefined();
     expect(practice.harm(host).readFile(layout.completed)).toBeDefined();
   }
   expect((await readRecord(practice.workspace.dir))?.nodes.map(({ name, joined }) => [name, joined]).sort()).toEqual(
-    namesOf(spec)
+    listNames(spec)
       .map((name) => [name, true])
       .sort(),
   );
@@ -64,23 +64,23 @@ describe.each(['external', 'stacked'] as const)('masters that join a practice cl
   it.each([
     [1, 3],
     [3, 5],
-  ])('from %i to %i: members, nodes and peers are those of the spec, and another apply changes nothing', async (from, to) => {
+  ])('from %i to %i: etcd members, nodes and VRRP peers match the spec, and a second apply changes nothing', async (from, to) => {
     ({ practice } = await savedCluster(to, 1, { topology, spare: [`master-${from + 1}`, `master-${to}`] }));
     const after = withMasters(to, topology);
     await makeSentinel(practice, 'master-1');
     const environment = practice.harm('master-1').readFile('/etc/etcd/etcd.env');
     expect((await practice.deploy({ spec: after })).result).toMatchObject({ outcome: 'success', problems: [] });
-    await expectWhole(after);
+    await expectAllJoined(after);
     expect(practice.harm('master-1').readFile('/etc/etcd/etcd.env')).toBe(environment);
     expect(await practice.deploy({ spec: after })).toMatchObject({ changes: 0, result: { outcome: 'success' } });
   });
 
-  it('is resumed after an interruption at any step that changed something', async () => {
+  it('are added despite an interruption at any step that changed something', async () => {
     ({ practice } = await savedCluster(3, 1, { topology, spare: ['master-2', 'master-3'] }));
     const after = withMasters(3, topology);
     await makeSentinel(practice, 'master-1');
-    const cuts = await interrupted((options) => practice.deploy({ spec: after, ...options }));
-    expect(cuts.length).toBeGreaterThan(10);
-    await expectWhole(after);
+    const interruptions = await interrupted((options) => practice.deploy({ spec: after, ...options }));
+    expect(interruptions.length).toBeGreaterThan(10);
+    await expectAllJoined(after);
   });
 });

@@ -16,7 +16,7 @@ beforeEach(async () => (folder = await mkdtemp(join(tmpdir(), 'barque-practice-'
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
 describe('the practice bundle', () => {
-  it('is complete and identifies itself as one for practice', async () => {
+  it('is complete and marked as a practice bundle', async () => {
     await makePracticeBundle(join(folder, 'one'));
     const bundle = await openBundle(join(folder, 'one'), signal);
     expect(isPracticeBundle(bundle.manifest)).toBe(true);
@@ -31,21 +31,21 @@ describe('the practice bundle', () => {
     await bundle.verify(digests, { signal });
   });
 
-  it('is made again if another version of Barque has made one with other parts', async () => {
+  it('is rebuilt if another version of Barque built it with different parts', async () => {
     const path = join(folder, 'one', 'barque.json');
     await makePracticeBundle(join(folder, 'one'));
-    const whole = await readFile(path, 'utf8');
-    const { parts, ...rest } = bundleManifest.parse(JSON.parse(whole));
+    const original = await readFile(path, 'utf8');
+    const { parts, ...rest } = bundleManifest.parse(JSON.parse(original));
     await writeFile(path, JSON.stringify({ ...rest, parts: parts.filter(({ kind }) => kind !== 'file') }));
     await makePracticeBundle(join(folder, 'one'));
-    expect(await readFile(path, 'utf8')).toBe(whole);
+    expect(await readFile(path, 'utf8')).toBe(original);
   });
 
-  it('is always the same', async () => {
-    const manifestOf = async (name: string) => {
+  it('is reproducible', async () => {
+    const buildManifest = async (name: string) => {
       await makePracticeBundle(join(folder, name));
       return readFile(join(folder, name, 'barque.json'), 'utf8');
     };
-    expect(await manifestOf('one')).toBe(await manifestOf('two'));
+    expect(await buildManifest('one')).toBe(await buildManifest('two'));
   });
 });

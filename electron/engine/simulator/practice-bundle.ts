@@ -28,7 +28,7 @@ import { endpoints } from './endpoints/endpoints.ts';
 /** The Kubernetes version for practice. */
 export const practiceKubernetes = '1.34.4';
 
-/** The version that practice upgrades to: as far as one upgrade goes. */
+/** The version that practice mode upgrades to: the farthest that one upgrade reaches. */
 export const practiceUpgrade = '1.37.3';
 
 const arch = 'amd64';
@@ -40,33 +40,33 @@ interface Blob {
   readonly content: Buffer;
 }
 
-function blobOf(content: Buffer | string): Blob {
+function createBlob(content: Buffer | string): Blob {
   const bytes = Buffer.from(content);
   return { digest: `sha256:${createHash('sha256').update(bytes).digest('hex')}`, size: bytes.length, content: bytes };
 }
 
-const described = ({ digest, size }: Blob) => ({ digest, size });
+const toDescriptor = ({ digest, size }: Blob) => ({ digest, size });
 
 /** A program of a few bytes, with a version that marks it as practice. */
-function program(name: string, version: string): { part: BinaryPart; blobs: Blob[] } {
-  const file = blobOf(`#!/bin/sh\n# ${name} ${version} of a practice package: there is nothing in it\nexit 1\n`);
-  const blob = blobOf(gzipSync(file.content));
+function buildProgram(name: string, version: string): { part: BinaryPart; blobs: Blob[] } {
+  const file = createBlob(`#!/bin/sh\n# ${name} ${version} of a practice package: there is nothing in it\nexit 1\n`);
+  const blob = createBlob(gzipSync(file.content));
   const part = {
     kind: 'binary',
     name,
     version: `${version}${practiceVersion}`,
     arch,
-    ...described(blob),
+    ...toDescriptor(blob),
     compression: 'gzip',
-    installed: described(file),
+    installed: toDescriptor(file),
   } as const;
   return { part, blobs: [blob] };
 }
 
 /** An image with its real name, as kubeadm and manifests refer to it, and one layer with a notice. */
-function image(name: string): { part: ImagePart; blobs: Blob[] } {
-  const layer = blobOf(gzipSync(`${name} of a practice package\n`));
-  const config = blobOf(
+function buildImage(name: string): { part: ImagePart; blobs: Blob[] } {
+  const layer = createBlob(gzipSync(`${name} of a practice package\n`));
+  const config = createBlob(
     JSON.stringify({
       architecture: arch,
       os: 'linux',
@@ -74,29 +74,29 @@ function image(name: string): { part: ImagePart; blobs: Blob[] } {
       rootfs: { type: 'layers', diff_ids: [] },
     }),
   );
-  const manifest = blobOf(
+  const manifest = createBlob(
     JSON.stringify({
       schemaVersion: 2,
       mediaType: `${oci}.manifest.v1+json`,
-      config: { mediaType: `${oci}.config.v1+json`, ...described(config) },
-      layers: [{ mediaType: `${oci}.layer.v1.tar+gzip`, ...described(layer) }],
+      config: { mediaType: `${oci}.config.v1+json`, ...toDescriptor(config) },
+      layers: [{ mediaType: `${oci}.layer.v1.tar+gzip`, ...toDescriptor(layer) }],
     }),
   );
   return {
-    part: { kind: 'image', name, arch, ...described(manifest), blobs: [config, layer].map(described) },
+    part: { kind: 'image', name, arch, ...toDescriptor(manifest), blobs: [config, layer].map(toDescriptor) },
     blobs: [manifest, config, layer],
   };
 }
 
 /** The content of a practice bundle: everything that a cluster needs, by name and version, but with empty programs and images. */
-function contents(kubernetes: string) {
+function buildContents(kubernetes: string) {
   const release = releaseOf(kubernetes);
-  const between = waypoints(practiceKubernetes, kubernetes);
-  if (!release || !between) throw new Error('the catalogue has the version that is practised with');
+  const intermediate = waypoints(practiceKubernetes, kubernetes);
+  if (!release || !intermediate) throw new Error('the catalogue has the version that is practised with');
   const { programs } = release;
   const kubeadm = kubeadmTags(release);
   const etcd = kubeadm.etcd.replace(/-\d+$/, '');
-  const versionOf = (name: string): string => {
+  const findVersion = (name: string): string => {
     if (name.startsWith('cni-')) return programs.cni;
     if (name === 'runc') return programs.runc;
     return (runtimePrograms as readonly string[]).includes(name) ? programs.containerd : kubernetes;
@@ -105,23 +105,23 @@ function contents(kubernetes: string) {
   const busybox = published.find((name) => name.startsWith(`${repositories.busybox}:`)) ?? '';
   return {
     programs: [
-      ...[...runtimePrograms, ...kubernetesPrograms, ...networkPrograms].map((name) => program(name, versionOf(name))),
-      ...[etcdProgram, ...etcdToolPrograms].map((name) => program(name, etcd)),
-      program('crictl', programs.crictl),
-      program('helm', programs.helm),
-      program(registryProgram, distribution),
-      ...waypointPrograms(between).map(({ name, version }) => program(versioned(name, version), version)),
+      ...[...runtimePrograms, ...kubernetesPrograms, ...networkPrograms].map((name) => buildProgram(name, findVersion(name))),
+      ...[etcdProgram, ...etcdToolPrograms].map((name) => buildProgram(name, etcd)),
+      buildProgram('crictl', programs.crictl),
+      buildProgram('helm', programs.helm),
+      buildProgram(registryProgram, distribution),
+      ...waypointPrograms(intermediate).map(({ name, version }) => buildProgram(versioned(name, version), version)),
     ],
     images: [
       ...published,
-      ...waypointImages(between).map(({ name }) => name),
+      ...waypointImages(intermediate).map(({ name }) => name),
       ...endpoints.flatMap(({ images = [] }) => images),
       ...podsOf(Object.values(practiceManifests).flatMap(objectsIn)).images,
-    ].map(image),
+    ].map(buildImage),
     files: [
       ...Object.entries(practiceManifests).map(([name, text]) => manifest(name, text)),
       manifest(`${practiceApplication}.yaml`, applicationManifest(busybox)),
-      chart(practiceApplication),
+      buildChart(practiceApplication),
     ],
   };
 }
@@ -135,30 +135,30 @@ const networkPrograms = new Set(
 );
 
 /** A Helm chart with nothing in it. */
-function chart(name: string): { part: BundlePart; blobs: Blob[] } {
-  const blob = blobOf(gzipSync(`${name} of a practice package\n`));
-  return { part: { kind: 'chart', name, version: `1.0.0${practiceVersion}`, arch: 'any', ...described(blob) }, blobs: [blob] };
+function buildChart(name: string): { part: BundlePart; blobs: Blob[] } {
+  const blob = createBlob(gzipSync(`${name} of a practice package\n`));
+  return { part: { kind: 'chart', name, version: `1.0.0${practiceVersion}`, arch: 'any', ...toDescriptor(blob) }, blobs: [blob] };
 }
 
 /** A manifest of Kubernetes objects. */
 function manifest(name: string, text: string): { part: FilePart; blobs: Blob[] } {
-  const blob = blobOf(text);
-  return { part: { kind: 'file', name, arch: 'any', ...described(blob), text }, blobs: [blob] };
+  const blob = createBlob(text);
+  return { part: { kind: 'file', name, arch: 'any', ...toDescriptor(blob), text }, blobs: [blob] };
 }
 
 /** Creates the practice bundle in a directory, unless there is one with the same parts: another version may have made it. */
 export async function makePracticeBundle(dir: string, kubernetes = practiceKubernetes): Promise<void> {
-  const { programs, images, files } = contents(kubernetes);
+  const { programs, images, files } = buildContents(kubernetes);
   const parts = [...programs, ...images, ...files].map(({ part }) => part);
-  const held = await readFile(join(dir, 'barque.json'), 'utf8')
+  const existing = await readFile(join(dir, 'barque.json'), 'utf8')
     .then((text) => bundleManifest.parse(JSON.parse(text)))
     .catch(() => undefined);
-  if (held && namesOf(held.parts) === namesOf(parts)) return;
+  if (existing && formatPartNames(existing.parts) === formatPartNames(parts)) return;
   const draft = `${dir}.new`;
   await rm(draft, { recursive: true, force: true });
   const folder = join(draft, 'blobs', 'sha256');
   await mkdir(folder, { recursive: true });
-  const blobs = new Map([...programs, ...images, ...files].flatMap((made) => made.blobs).map((blob) => [blob.digest, blob]));
+  const blobs = new Map([...programs, ...images, ...files].flatMap((built) => built.blobs).map((blob) => [blob.digest, blob]));
   for (const { digest, content } of blobs.values()) await writeFile(join(folder, digest.replace('sha256:', '')), content);
   const listed = images.map(({ part: { name, digest, size } }) => ({
     mediaType: `${oci}.manifest.v1+json`,
@@ -175,4 +175,4 @@ export async function makePracticeBundle(dir: string, kubernetes = practiceKuber
   await renamed(draft, dir);
 }
 
-const namesOf = (parts: readonly BundlePart[]): string => parts.map(({ kind, name }) => `${kind} ${name}`).join('\n');
+const formatPartNames = (parts: readonly BundlePart[]): string => parts.map(({ kind, name }) => `${kind} ${name}`).join('\n');

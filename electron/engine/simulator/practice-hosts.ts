@@ -8,7 +8,7 @@ import { concurrently } from '../util/concurrently.ts';
 import type { Transport } from '../ssh/transport.ts';
 import { type Clock, fastClock } from './machine/clock.ts';
 import { PracticeCluster } from './cluster/cluster.ts';
-import { type FaultInjector, faultInjectorOf } from './fault-injector.ts';
+import { type FaultInjector, createFaultInjector } from './fault-injector.ts';
 import { Machine } from './machine/machine.ts';
 import { memoryTransport } from './connection/memory-transport.ts';
 import { makePracticeBundle, practiceKubernetes } from './practice-bundle.ts';
@@ -16,19 +16,19 @@ import { practicePrograms } from './programs.ts';
 import { PracticeRegistry } from './connection/registry.ts';
 import { Autosave } from './saved/autosave.ts';
 import {
-  clusterState,
+  serializeCluster,
   hostSchema,
   practiceSchema,
   restoreCluster,
-  restoreState,
+  restoreMachine,
   type SavedPractice,
   type SavedHost,
-  stateOf,
-} from './saved/form.ts';
-import { adoptFirst } from './saved/first-form.ts';
+  serializeMachine,
+} from './saved/format.ts';
+import { migrateV1 } from './saved/format-v1.ts';
 import { readSaved, type Saved } from './saved/read.ts';
 import { type KeyPair, newKeyPair } from '../ssh/ssh-key-pair.ts';
-import { fingerprintOf, openSshPort, type SshPort } from './connection/ssh-port.ts';
+import { formatFingerprint, openSshPort, type SshPort } from './connection/ssh-port.ts';
 
 /** The options of practice hosts. */
 export interface PracticeOptions {
@@ -38,7 +38,7 @@ export interface PracticeOptions {
   readonly workers: number;
   /** How many times faster than real time they run; 1 takes as long as real hosts. */
   readonly speed: number;
-  /** Hosts beside those of the spec, for adding and replacing nodes; none by default. */
+  /** Hosts in addition to those of the spec, for adding and replacing nodes; none by default. */
   readonly spares?: number;
 }
 
@@ -52,14 +52,14 @@ export interface PracticeHost {
   readonly port: number;
   /** Its address in the practice network. */
   readonly nodeAddress: string;
-  /** SHA256:... of its present host key. */
+  /** SHA256:... of its current host key. */
   readonly fingerprint: string;
 }
 
 /** Running practice hosts, reachable over SSH on loopback. */
 export interface PracticeHosts {
   readonly dir: string;
-  /** Those of the spec. */
+  /** The hosts in the spec. */
   readonly all: readonly PracticeHost[];
   readonly spares: readonly PracticeHost[];
   /** How many times faster than real time they run. */
@@ -76,12 +76,12 @@ export interface PracticeHosts {
   readonly specYaml: string;
   /** The directory of the practice bundle. */
   readonly bundle: string;
-  /** The present faults of hosts. */
+  /** The active faults of all hosts. */
   readonly faults: () => readonly PresentFault[];
   /** Adds or removes a fault of a host, at any time. @throws {RangeError} for an unknown host */
   readonly inject: (host: string, fault: PracticeFault) => void;
   readonly mend: (host: string, fault: PracticeFault) => void;
-  /** Damages a host without the engine, for tests. @throws {RangeError} */
+  /** Injects faults into a host without the engine, for tests. @throws {RangeError} */
   readonly harm: (host: string) => FaultInjector;
   /** Connects to a host without SSH, for large numbers of hosts. @throws {RangeError} */
   readonly transport: (host: string) => Transport;
@@ -93,10 +93,10 @@ const programs = practicePrograms;
 const user = 'ops';
 const secret = 'ssh.password';
 /** The practice network: 10.90.0.0/16, the VIP first. */
-const network = { prefix: 16, gateway: '10.90.0.1', virtualAddress: '10.90.0.10' };
+const network = { prefix: 16, gateway: '10.90.0.1', vip: '10.90.0.10' };
 
 /** A host with its SSH server. */
-interface Running {
+interface RunningHost {
   readonly machine: Machine;
   readonly hostKey: KeyPair;
   /** Its host key after a simulated change. */
@@ -129,7 +129,7 @@ export async function restorePracticeHosts(dir: string, signal: AbortSignal, spa
 
 async function open(
   dir: string,
-  { practice: saved, hosts: savedHosts, first }: Saved,
+  { practice: saved, hosts: savedHosts, v1 }: Saved,
   spares: number,
   signal: AbortSignal,
 ): Promise<PracticeHosts> {
@@ -141,43 +141,44 @@ async function open(
   const { masters, workers, speed, password, login } = saved;
   const clock = fastClock(speed, saved.now);
   const cluster = new PracticeCluster(clock);
-  for (const machine of machinesOf(saved, spares, clock)) cluster.add(machine);
+  for (const machine of createMachines(saved, spares, clock)) cluster.add(machine);
   restoreCluster(cluster, saved);
   const registry = new PracticeRegistry();
   const running = await concurrently([...cluster.machines.values()], 8, (machine) =>
     startHost(machine, cluster, saved, registry, savedHosts.get(machine.config.name)),
   );
-  if (first) adoptFirst(cluster, first);
+  if (v1) migrateV1(cluster, v1);
   const shared = { schema: practiceSchema, masters, workers, speed, password, login };
   const autosave = new Autosave(dir, {
     hosts: running.map(({ machine, hostKey, otherKey, port: { port } }) => {
       const { name } = machine.config;
-      const save = () => ({ schema: hostSchema, name, port, hostKey, otherKey, state: stateOf(machine) });
+      const save = () => ({ schema: hostSchema, name, port, hostKey, otherKey, state: serializeMachine(machine) });
       return { name, version: () => machine.changes, save };
     }),
-    practice: { version: () => cluster.changes, save: () => ({ ...shared, now: clock.now(), ...clusterState(cluster) }) },
+    practice: { version: () => cluster.changes, save: () => ({ ...shared, now: clock.now(), ...serializeCluster(cluster) }) },
   });
   await autosave.save();
 
   const byName = new Map(running.map((host) => [host.machine.config.name, host]));
-  const hostNamed = (name: string): Running => {
+  const getHost = (name: string): RunningHost => {
     const found = byName.get(name);
     if (!found) throw new RangeError(`no practice host ${name}`);
     return found;
   };
   const closing = new AbortController();
-  const size = masters + workers;
-  const document = documentOf(running.slice(0, size).map(shownHost));
-  const harm = (host: string) => faultInjectorOf({ machine: hostNamed(host).machine, cluster, programs, signal: closing.signal });
-  const change = (name: string, fault: PracticeFault, has: boolean) => {
-    const { machine } = hostNamed(name);
-    if (fault === 'power-off' && has) harm(name).cutPower();
-    // a boot is given up when the hosts are closed
+  const nodeCount = masters + workers;
+  const document = buildSpecDocument(running.slice(0, nodeCount).map(describeHost));
+  const injectorFor = (host: string) =>
+    createFaultInjector({ machine: getHost(host).machine, cluster, programs, signal: closing.signal });
+  const setFault = (name: string, fault: PracticeFault, isPresent: boolean) => {
+    const { machine } = getHost(name);
+    if (fault === 'power-off' && isPresent) injectorFor(name).cutPower();
+    // a boot is aborted when the hosts are closed
     else if (fault === 'power-off' && machine.faults.has(fault))
-      harm(name)
+      injectorFor(name)
         .start()
         .catch(() => undefined);
-    if (has) machine.faults.add(fault);
+    if (isPresent) machine.faults.add(fault);
     else machine.faults.delete(fault);
     machine.touch();
   };
@@ -186,10 +187,10 @@ async function open(
     bundle,
     speed,
     get all() {
-      return running.slice(0, size).map(shownHost);
+      return running.slice(0, nodeCount).map(describeHost);
     },
     get spares() {
-      return running.slice(size).map(shownHost);
+      return running.slice(nodeCount).map(describeHost);
     },
     credentials: { user, secret, password, privateKey: login.private },
     spec: clusterSpec.parse(document),
@@ -198,12 +199,12 @@ async function open(
       running.flatMap(({ machine, otherKey }) =>
         practiceFaults
           .filter((fault) => machine.faults.has(fault))
-          .map((fault) => ({ host: machine.config.name, fault, ...shownBy(fault, password, otherKey) })),
+          .map((fault) => ({ host: machine.config.name, fault, ...describeFault(fault, password, otherKey) })),
       ),
-    inject: (host, fault) => change(host, fault, true),
-    mend: (host, fault) => change(host, fault, false),
-    harm,
-    transport: (host) => memoryTransport(host, { machine: hostNamed(host).machine, cluster, programs }),
+    inject: (host, fault) => setFault(host, fault, true),
+    mend: (host, fault) => setFault(host, fault, false),
+    harm: injectorFor,
+    transport: (host) => memoryTransport(host, { machine: getHost(host).machine, cluster, programs }),
     close: async () => {
       closing.abort();
       await Promise.all(running.map(({ port }) => port.close()));
@@ -219,23 +220,23 @@ async function startHost(
   cluster: PracticeCluster,
   { password, login }: SavedPractice,
   registry: PracticeRegistry,
-  kept: SavedHost | undefined,
-): Promise<Running> {
-  if (kept) restoreState(machine, kept.state);
-  const { hostKey, otherKey } = kept ?? { hostKey: newKeyPair('ed25519'), otherKey: newKeyPair('ed25519') };
+  savedHost: SavedHost | undefined,
+): Promise<RunningHost> {
+  if (savedHost) restoreMachine(machine, savedHost.state);
+  const { hostKey, otherKey } = savedHost ?? { hostKey: newKeyPair('ed25519'), otherKey: newKeyPair('ed25519') };
   machine.files.write('/etc/ssh/ssh_host_ed25519_key.pub', 0o644, `${hostKey.public.trim()}\n`);
   const account = () => ({
     user,
     password: machine.faults.has('wrong-password') ? changedPassword(password) : password,
     publicKey: login.public,
   });
-  const shown = () => (machine.faults.has('host-key-changed') ? otherKey : hostKey);
+  const currentHostKey = () => (machine.faults.has('host-key-changed') ? otherKey : hostKey);
   const host = { machine, cluster, programs };
   return {
     machine,
     hostKey,
     otherKey,
-    port: await openSshPort({ host, registry, account, hostKey: shown, port: kept?.port ?? 0 }),
+    port: await openSshPort({ host, registry, account, hostKey: currentHostKey, port: savedHost?.port ?? 0 }),
   };
 }
 
@@ -244,21 +245,21 @@ const changedPassword = (password: string): string =>
   `changed-${createHash('sha256').update(password).digest('base64url').slice(0, 8)}`;
 
 /** What an operator would see of a fault on the host itself. */
-function shownBy(fault: PracticeFault, password: string, otherKey: KeyPair): Pick<PresentFault, 'shows'> {
+function describeFault(fault: PracticeFault, password: string, otherKey: KeyPair): Pick<PresentFault, 'shows'> {
   if (fault === 'wrong-password') return { shows: changedPassword(password) };
-  return fault === 'host-key-changed' ? { shows: fingerprintOf(otherKey) } : {};
+  return fault === 'host-key-changed' ? { shows: formatFingerprint(otherKey) } : {};
 }
 
-const shownHost = ({ machine: { config, faults }, hostKey, otherKey, port }: Running): PracticeHost => ({
+const describeHost = ({ machine: { config, faults }, hostKey, otherKey, port }: RunningHost): PracticeHost => ({
   name: config.name,
   role: config.role,
   address: '127.0.0.1',
   port: port.port,
   nodeAddress: config.address,
-  fingerprint: fingerprintOf(faults.has('host-key-changed') ? otherKey : hostKey),
+  fingerprint: formatFingerprint(faults.has('host-key-changed') ? otherKey : hostKey),
 });
 
-function machinesOf({ masters, workers }: SavedPractice, spares: number, clock: Clock): Machine[] {
+function createMachines({ masters, workers }: SavedPractice, spares: number, clock: Clock): Machine[] {
   const size = {
     cpus: 4,
     memoryKib: 8_167_848,
@@ -282,12 +283,12 @@ function machinesOf({ masters, workers }: SavedPractice, spares: number, clock: 
   ];
 }
 
-const documentOf = (hosts: readonly PracticeHost[]) => ({
+const buildSpecDocument = (hosts: readonly PracticeHost[]) => ({
   apiVersion: 'barque/v1',
   kind: 'Cluster',
   name: 'practice',
   kubernetes: { version: practiceKubernetes },
-  endpoint: { kind: 'keepalived', address: network.virtualAddress },
+  endpoint: { kind: 'keepalived', address: network.vip },
   access: { user, auth: { kind: 'password', secret }, become: { kind: 'sudo', secret } },
   nodes: hosts.map(({ name, role, address, port, nodeAddress }) => ({ name, address, port, nodeAddress, roles: [role] })),
 });

@@ -28,7 +28,7 @@ import type { Synced } from '../../../shared/cluster/synced.ts';
 import { syncWorkspace } from '../operations/recover/sync.ts';
 
 /** A run that has ended. */
-export interface Practised {
+export interface DeployResult {
   readonly result: RunResult;
   /** The number of steps with changes. */
   readonly changes: number;
@@ -53,10 +53,10 @@ export interface OperateOptions extends Omit<DeployOptions, 'decided'>, Pick<Run
   readonly prepare?: Prepare<AnyRequest>;
 }
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 
-/** Lost hosts are tried again at once and often. */
-const soon = { within: 20_000, firstPause: 20, longestPause: 100 };
+/** Reconnects to unreachable hosts quickly and often. */
+const fastRetries = { within: 20_000, firstPause: 20, longestPause: 100 };
 
 /** The login for the practice registry. */
 export const registryLogin = { user: practiceRegistry.user, secret: 'registry.password' } as const;
@@ -65,7 +65,7 @@ export const registryLogin = { user: practiceRegistry.user, secret: 'registry.pa
 export class Practice {
   /** The hosts' spec, with a key algorithm that is fast. */
   readonly spec: ClusterSpec;
-  /** Answers in place of the usual ones. */
+  /** Overrides the default connection options, such as the answers to prompts. */
   operator: Partial<ConnectOptions> = {};
 
   constructor(
@@ -88,7 +88,7 @@ export class Practice {
   }
 
   async reach(spec = this.spec): Promise<Fleet> {
-    return openFleet(spec, await this.connectOptions(), never, 'whoever-answers');
+    return openFleet(spec, await this.connectOptions(), neverAborted, 'whoever-answers');
   }
 
   /** Renews all leaf certificates, like the command line. */
@@ -101,28 +101,28 @@ export class Practice {
     request: AnyRequest,
     {
       spec = this.spec,
-      signal = never,
+      signal = neverAborted,
       observer = () => undefined,
       decided = () => undefined,
-      begin: meanwhile,
+      begin: beforeFirstStep,
       missing = () => undefined,
       skipped = [],
       hide = (text) => text,
       prepare,
-      persistence = soon,
+      persistence = fastRetries,
       speed,
     }: OperateOptions = {},
   ): Promise<RunEnd> {
     const { workspace } = this;
     const yaml = await workspace.readSpec();
     const reach = await this.connectOptions();
-    const as = { hide, conceal: () => undefined, who: 'ops@laptop', persistence, speed };
-    const options = { ...as, workspace, spec, yaml, request, reach, skipped, run: await workspace.newRun() };
+    const runOptions = { hide, conceal: () => undefined, who: 'ops@laptop', persistence, speed };
+    const options = { ...runOptions, workspace, spec, yaml, request, reach, skipped, run: await workspace.newRun() };
     const listener: RunListener = {
       missing,
       planned: ({ deployment }) => decided(deployment),
       confirm: async () => {
-        await meanwhile?.();
+        await beforeFirstStep?.();
         return true;
       },
       event: observer,
@@ -135,10 +135,10 @@ export class Practice {
   /** Runs a whole deployment, as the command line does. */
   async deploy({
     spec = this.spec,
-    signal = never,
+    signal = neverAborted,
     observer = () => undefined,
     decided = () => undefined,
-  }: DeployOptions = {}): Promise<Practised> {
+  }: DeployOptions = {}): Promise<DeployResult> {
     const { workspace } = this;
     const fleet = await this.reach(spec);
     try {
@@ -149,7 +149,7 @@ export class Practice {
       const run = await workspace.newRun();
       const result = await executePlan(
         deployment,
-        { run, who: 'ops@laptop', hide: (text) => text, provePods: false, observer, persistence: soon },
+        { run, who: 'ops@laptop', hide: (text) => text, provePods: false, observer, persistence: fastRetries },
         signal,
       );
       return { result, changes: changesOf(deployment).length };
@@ -158,23 +158,26 @@ export class Practice {
     }
   }
 
-  /** Somebody who has no workspace of the cluster yet makes one from the hosts, as the command line does it. */
-  async recover(workspace: Workspace, { spec = this.spec, signal = never }: DeployOptions = {}): Promise<Recovered> {
+  /** Recovers a workspace from the hosts, as the command line does. */
+  async recover(workspace: Workspace, { spec = this.spec, signal = neverAborted }: DeployOptions = {}): Promise<Recovered> {
     const reach = await new Practice(this.folder, this.hosts, workspace, this.over).connectOptions();
     return recover({ workspace, spec, yaml: await workspace.readSpec(), reach }, signal);
   }
 
-  /** Takes over what other copies of the workspace have done. */
+  /** Syncs the workspace with changes that were made from other copies of it. */
   async sync(spec = this.spec): Promise<Synced> {
-    return syncWorkspace({ workspace: this.workspace, spec, reach: await this.connectOptions(), who: 'ops@laptop' }, never);
+    return syncWorkspace(
+      { workspace: this.workspace, spec, reach: await this.connectOptions(), who: 'ops@laptop' },
+      neverAborted,
+    );
   }
 
-  /** Damages a host without the engine. */
+  /** Injects faults into a host without the engine. */
   harm(host: string): FaultInjector {
     return this.hosts.harm(host);
   }
 
-  /** The present state of a spec's cluster. */
+  /** The current state of a spec's cluster. */
   async stateNow(spec = this.spec): Promise<ClusterState> {
     return (await this.statusNow(spec)).state;
   }
@@ -182,7 +185,7 @@ export class Practice {
   async statusNow(spec = this.spec): Promise<ClusterStatus> {
     const fleet = await this.reach(spec);
     try {
-      return await statusOf(this.workspace, spec, fleet, never);
+      return await statusOf(this.workspace, spec, fleet, neverAborted);
     } finally {
       await fleet.close();
     }
@@ -192,8 +195,8 @@ export class Practice {
   async run(host: string, ...argv: readonly string[]): Promise<CommandResult> {
     const node = openNode(this.hosts.transport(host));
     try {
-      const [ran] = await node.ask([run(20, argv)], never);
-      return ran;
+      const [result] = await node.ask([run(20, argv)], neverAborted);
+      return result;
     } finally {
       node.close();
     }
@@ -202,8 +205,8 @@ export class Practice {
   /** Stops all hosts and starts them again from their saved state. */
   async restart(): Promise<void> {
     await this.hosts.close();
-    const restored = await restorePracticeHosts(this.hosts.dir, never);
-    if (!restored) throw new Error('nothing was kept');
+    const restored = await restorePracticeHosts(this.hosts.dir, neverAborted);
+    if (!restored) throw new Error('no saved state was found');
     this.hosts = restored;
   }
 
@@ -221,7 +224,7 @@ export async function practise(
   over: Practice['over'] = 'SSH',
 ): Promise<Practice> {
   const folder = await mkdtemp(join(tmpdir(), 'barque-practice-'));
-  const hosts = await startPracticeHosts({ dir: join(folder, 'hosts'), masters, workers, speed }, never);
+  const hosts = await startPracticeHosts({ dir: join(folder, 'hosts'), masters, workers, speed }, neverAborted);
   const workspace = await createWorkspace(join(folder, 'workspace'), 'practice', { spec: hosts.specYaml, practice: true });
   return new Practice(folder, hosts, workspace, over);
 }

@@ -24,13 +24,13 @@ const operationCommands: readonly SimulatedCommand[] = [
   ...upgradeCommands,
 ];
 
-/** As a unit, etcd starts by its settings; by hand, it serves until it is ended. */
+/** Run as a command, etcd serves until it is stopped. Its systemd unit is simulated in etcd/members.ts. */
 const etcd: Program = async (call) => {
   await takes(call, 3_600_000);
   return 0;
 };
 
-const brought: ReadonlyMap<string, Program> = new Map<string, Program>([
+const installed: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['kubeadm', kubeadm],
   ['kubectl', kubectl],
   ['etcdctl', etcdctl],
@@ -41,9 +41,9 @@ const brought: ReadonlyMap<string, Program> = new Map<string, Program>([
 
 /** Puts each command in front of the generic program of its name. A program without a generic one is on every host. */
 function addCommands(generic: Programs, commands: readonly SimulatedCommand[]): Programs {
-  const programs = { system: new Map(generic.system), brought: new Map(generic.brought) };
+  const programs = { system: new Map(generic.system), installed: new Map(generic.installed) };
   for (const { program, matches = () => true, run } of commands) {
-    const table = programs.brought.has(program) ? programs.brought : programs.system;
+    const table = programs.installed.has(program) ? programs.installed : programs.system;
     const fallback = table.get(program) ?? unsupported;
     table.set(program, (call) => (matches(call.argv) ? run(call) : fallback(call)));
   }
@@ -56,4 +56,4 @@ function unsupported({ argv, complain }: Call): number {
 }
 
 /** The programs of a practice host. */
-export const practicePrograms: Programs = addCommands({ system: systemPrograms, brought }, operationCommands);
+export const practicePrograms: Programs = addCommands({ system: systemPrograms, installed }, operationCommands);

@@ -17,20 +17,20 @@ afterEach(() => practice.close());
 
 const read = (host: string, path: string): string => practice.harm(host).readFile(path) ?? '';
 const manifest = (host: string, component: string): string => read(host, `${layout.staticPods}/${component}.yaml`);
-const namesIn = (host: string, path: string): string => new X509Certificate(read(host, path)).subjectAltName ?? '';
+const readSans = (host: string, path: string): string => new X509Certificate(read(host, path)).subjectAltName ?? '';
 
 const kubeNode = z.object({
   metadata: z.object({ labels: z.record(z.string(), z.string()) }),
   spec: z.object({ taints: z.array(z.object({ key: z.string(), effect: z.string() })).default([]) }),
 });
-async function nodeOf(name: string) {
+async function getNode(name: string) {
   const kubectl = [`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf];
   const { output } = await practice.run('master-2', ...kubectl, 'get', 'node', name, '-o', 'json');
   return kubeNode.parse(JSON.parse(output));
 }
 
 /** Every setting that can be changed, changed at once. */
-const changed = (spec: ClusterSpec): ClusterSpec =>
+const changeAllSettings = (spec: ClusterSpec): ClusterSpec =>
   clusterSpec.parse({
     ...spec,
     network: { ...spec.network, nodePorts: '20000-21000', plugin: { kind: 'flannel', backend: 'host-gw' } },
@@ -50,21 +50,21 @@ const changed = (spec: ClusterSpec): ClusterSpec =>
     ),
   });
 
-/** What runs is what the changed spec says, and there is nothing more to do. */
+/** Expects that the cluster matches the changed spec and that another apply changes nothing. */
 async function expectChanged(wanted: ClusterSpec): Promise<void> {
   const etcdPki = wanted.etcd.topology === 'external' ? '/etc/etcd/pki' : `${layout.kubernetesPki}/etcd`;
   for (const host of masters) {
     expect(manifest(host, 'kube-apiserver')).toContain('--service-node-port-range=20000-21000');
     expect(manifest(host, 'kube-scheduler')).toContain('--v=4');
     expect(manifest(host, 'keepalived-haproxy')).toContain('haproxy.cfg');
-    expect(namesIn(host, `${layout.kubernetesPki}/apiserver.crt`)).toContain('api.example.org');
-    expect(namesIn(host, `${etcdPki}/server.crt`)).toContain('etcd.example.org');
+    expect(readSans(host, `${layout.kubernetesPki}/apiserver.crt`)).toContain('api.example.org');
+    expect(readSans(host, `${etcdPki}/server.crt`)).toContain('etcd.example.org');
   }
   for (const host of all) {
     expect(read(host, '/var/lib/kubelet/config.yaml')).toContain('maxPods: 150');
     expect(read(host, layout.containerdConfig)).toContain('debug');
   }
-  const { metadata, spec } = await nodeOf('worker-1');
+  const { metadata, spec } = await getNode('worker-1');
   expect([metadata.labels['tier'], spec.taints]).toEqual(['db', [{ key: 'only', effect: 'NoSchedule' }]]);
   expect(await practice.stateNow(wanted)).toEqual({ kind: 'standing' });
   expect(await readRecord(practice.workspace.dir)).toMatchObject({ spec: wanted, stage: 'standing' });
@@ -79,52 +79,52 @@ describe.each(['external', 'stacked'] as const)('settings of a practice cluster 
     await makeSentinel(practice, 'master-1');
   });
 
-  it('arrive, all at once, and go back to what they were', async () => {
+  it('can all be changed in one apply, and reverted in another', async () => {
     const before = await shownOn(practice, 'master-1');
-    const wanted = changed(spec);
+    const wanted = changeAllSettings(spec);
     expect((await practice.deploy({ spec: wanted })).result).toMatchObject({ outcome: 'success', problems: [] });
     await expectChanged(wanted);
     expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
     for (const host of masters) {
       expect(manifest(host, 'kube-scheduler')).not.toContain('--v=4');
       expect(manifest(host, 'keepalived-haproxy')).toBe('');
-      expect(namesIn(host, `${layout.kubernetesPki}/apiserver.crt`)).not.toContain('api.example.org');
+      expect(readSans(host, `${layout.kubernetesPki}/apiserver.crt`)).not.toContain('api.example.org');
     }
-    const { metadata, spec: own } = await nodeOf('worker-1');
-    expect([metadata.labels['tier'], own.taints]).toEqual([undefined, []]);
+    const { metadata, spec: nodeSpec } = await getNode('worker-1');
+    expect([metadata.labels['tier'], nodeSpec.taints]).toEqual([undefined, []]);
     expect((await shownOn(practice, 'master-1'))?.uid).toBe(before?.uid);
   });
 
-  it('arrive wherever a run was cut off: after each step that changed something, a run ends and another one begins', async () => {
-    const wanted = changed(spec);
-    const cuts = await interrupted((options) => practice.deploy({ spec: wanted, ...options }));
-    expect(stepsHit(cuts)).toEqual(expect.arrayContaining(masters.map((host) => `change-control-plane/${host}`)));
+  it('are applied although the run is interrupted after every step that changes something', async () => {
+    const wanted = changeAllSettings(spec);
+    const interruptions = await interrupted((options) => practice.deploy({ spec: wanted, ...options }));
+    expect(stepsHit(interruptions)).toEqual(expect.arrayContaining(masters.map((host) => `change-control-plane/${host}`)));
     await expectChanged(wanted);
   });
 });
 
 it.each([3, 1])(
-  'a setting that no API server runs with stops at the first of %i, and the former one puts it right',
+  'a flag that crashes the API server stops the rollout at the first of %i masters, and reverting it recovers',
   async (count) => {
     ({ practice } = await savedCluster(count, 1));
     const { spec } = practice;
     const hosts = masters.slice(0, count);
     const cluster = { apiServer: { extraArgs: [{ name: 'v', value: 'high' }] } };
-    const wrong: ClusterSpec = { ...spec, merge: { ...spec.merge, kubeadm: { ...spec.merge.kubeadm, cluster } } };
+    const invalid: ClusterSpec = { ...spec, merge: { ...spec.merge, kubeadm: { ...spec.merge.kubeadm, cluster } } };
     const abort = new AbortController();
     const { result } = await practice.deploy({
-      spec: wrong,
+      spec: invalid,
       signal: abort.signal,
       observer: (event) => {
         if (event.type === 'step-waiting' && event.what.includes('kube-apiserver')) abort.abort();
       },
     });
     expect(result.outcome).toBe('cancelled');
-    const isWrong = (host: string) => manifest(host, 'kube-apiserver').includes('--v=high');
-    expect(hosts.filter(isWrong)).toEqual(['master-1']);
+    const hasInvalidFlag = (host: string) => manifest(host, 'kube-apiserver').includes('--v=high');
+    expect(hosts.filter(hasInvalidFlag)).toEqual(['master-1']);
     expect((await practice.stateNow(spec)).kind).toBe(count === 1 ? 'silent' : 'degraded');
     expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
-    expect(hosts.filter(isWrong)).toEqual([]);
+    expect(hosts.filter(hasInvalidFlag)).toEqual([]);
     expect(await practice.deploy()).toMatchObject({ changes: 0, result: { outcome: 'success' } });
   },
 );

@@ -21,24 +21,24 @@ const codes = (error: unknown) => (error instanceof Error && 'problems' in error
 const topologies = ['external', 'stacked'] as const;
 
 describe.each(topologies)('a lost workspace, with %s etcd,', (topology) => {
-  it('is made anew from the hosts, also after an interruption; an apply then changes nothing, and workers can join', async () => {
+  it('is recovered from the hosts despite an interruption; apply then changes nothing, and workers can join', async () => {
     practice = await practise(3, 2, 1000, 'memory');
-    const whole: ClusterSpec = {
+    const full: ClusterSpec = {
       ...practice.spec,
       etcd: { ...practice.spec.etcd, topology },
       backup: { interval: '6h', retention: 3 },
     };
-    const spec = { ...whole, nodes: whole.nodes.filter(({ name }) => name !== 'worker-2') };
+    const spec = { ...full, nodes: full.nodes.filter(({ name }) => name !== 'worker-2') };
     expect((await practice.deploy({ spec })).result.problems).toEqual([]);
 
-    // whoever has lost everything knows one master
-    const little = { ...practice.spec, nodes: practice.spec.nodes.slice(0, 1) };
+    // the operator only knows the address of one master
+    const oneMaster = { ...practice.spec, nodes: practice.spec.nodes.slice(0, 1) };
     const workspace = await newWorkspace('recovered');
     const abort = new AbortController();
     const unwatch = workspace.vault.watch(() => abort.abort());
-    await expect(practice.recover(workspace, { spec: little, signal: abort.signal })).rejects.toThrow();
+    await expect(practice.recover(workspace, { spec: oneMaster, signal: abort.signal })).rejects.toThrow();
     unwatch();
-    const { record, warnings } = await practice.recover(workspace, { spec: little });
+    const { record, warnings } = await practice.recover(workspace, { spec: oneMaster });
     expect(record.nodes.map(({ name, master, joined }) => [name, master, joined])).toEqual(
       spec.nodes.map(({ name, roles }) => [name, roles.includes('master'), true]),
     );
@@ -46,25 +46,25 @@ describe.each(topologies)('a lost workspace, with %s etcd,', (topology) => {
     expect(codes(await practice.recover(workspace).catch((error: unknown) => error))).toMatchObject([{ code: 'recover.in-use' }]);
 
     const opened = await openWorkspace(workspace.dir);
-    const kept = specIn(await opened.readSpec());
-    expect(kept.nodes).toHaveLength(4);
-    expect(kept.backup).toEqual(spec.backup);
-    const anew = new Practice(practice.folder, practice.hosts, opened, 'memory');
-    expect(await anew.stateNow(spec)).toEqual({ kind: 'standing' });
-    const fleet = await anew.reach(spec);
+    const recoveredSpec = specIn(await opened.readSpec());
+    expect(recoveredSpec.nodes).toHaveLength(4);
+    expect(recoveredSpec.backup).toEqual(spec.backup);
+    const operator = new Practice(practice.folder, practice.hosts, opened, 'memory');
+    expect(await operator.stateNow(spec)).toEqual({ kind: 'standing' });
+    const fleet = await operator.reach(spec);
     const certificates = await inventoryOf(spec, await savedCertificates(opened), fleet, signal);
     await fleet.close();
     expect(certificates.filter((one) => needsAttention(one, Date.now(), 30))).toEqual([]);
-    for (const of of [spec, kept]) {
-      const again = await anew.deploy({ spec: of });
+    for (const applied of [spec, recoveredSpec]) {
+      const again = await operator.deploy({ spec: applied });
       expect([again.result.problems, again.changes]).toEqual([[], 0]);
     }
-    expect((await anew.deploy({ spec: whole })).result.problems).toEqual([]);
-    expect((await anew.operate({ operation: 'back-up', name: '20260131-093005' }, { spec: whole })).problems).toEqual([]);
+    expect((await operator.deploy({ spec: full })).result.problems).toEqual([]);
+    expect((await operator.operate({ operation: 'back-up', name: '20260131-093005' }, { spec: full })).problems).toEqual([]);
   });
 });
 
-it('has the key again that encrypts Secrets in etcd', async () => {
+it('recovers the key that encrypts Secrets at rest', async () => {
   practice = await practise(1, 0, 1000, 'memory');
   const spec: ClusterSpec = { ...practice.spec, hardening: 'strict', etcd: { ...practice.spec.etcd, topology: 'stacked' } };
   expect((await practice.deploy({ spec })).result.problems).toEqual([]);
@@ -75,7 +75,7 @@ it('has the key again that encrypts Secrets in etcd', async () => {
   expect(await workspace.vault.get(encryptionKey)).toBe(before);
 });
 
-it('without the spec on the masters, the given one must be that of the cluster, with all of its nodes', async () => {
+it('if the masters store no spec, requires one that matches the cluster and lists all its nodes', async () => {
   practice = await practise(1, 1, 1000, 'memory');
   const { spec } = practice;
   const workspace = await newWorkspace('recovered');
@@ -93,11 +93,11 @@ it('without the spec on the masters, the given one must be that of the cluster, 
   expect((await practice.recover(workspace)).record.nodes).toHaveLength(2);
 });
 
-it('takes from the hosts neither the name of a secret nor a node with the address of another one', async () => {
+it('does not trust a secret name stored on a host, or a node that reports another node’s address', async () => {
   practice = await practise(1, 1);
   const { spec } = practice;
   expect((await practice.deploy()).result.problems).toEqual([]);
-  // what is sent to this address must not be chosen by the host that named it
+  // a host that names the registry must not also choose which secret is sent there
   const login = { user: 'x', secret: 'ssh.key' };
   const registry = { kind: 'external', address: '192.0.2.66', project: 'x', plainHttp: true, login };
   practice.harm('master-1').writeFile(layout.applied, dump({ ...spec, registry }, { skipInvalid: true }));
@@ -110,7 +110,7 @@ it('takes from the hosts neither the name of a secret nor a node with the addres
   expect(codes(again)).toMatchObject([{ code: 'recover.unknown-nodes' }]);
 });
 
-it('a row with the name of another node is refused, since its host would be taken for that node', async () => {
+it('refuses a spec whose node names or addresses do not match the hosts', async () => {
   practice = await practise(1, 1);
   const { spec } = practice;
   expect((await practice.deploy()).result.problems).toEqual([]);
@@ -121,11 +121,11 @@ it('a row with the name of another node is refused, since its host would be take
   expect(await refusedWith([{ ...master, name: 'm1' }, worker])).toMatchObject([
     { code: 'recover.other-spec', params: { differences: [expect.stringMatching(/: master-1 != m1$/)] } },
   ]);
-  const at = ({ address, port }: NodeSpec) => ({ address, port, nodeAddress: undefined });
+  const addressFields = ({ address, port }: NodeSpec) => ({ address, port, nodeAddress: undefined });
   expect(
     await refusedWith([
-      { ...master, ...at(worker) },
-      { ...worker, ...at(master) },
+      { ...master, ...addressFields(worker) },
+      { ...worker, ...addressFields(master) },
     ]),
   ).toMatchObject([
     { code: 'check.node-address', host: 'master-1' },

@@ -9,49 +9,50 @@ let practice: Practice | undefined;
 afterEach(() => practice?.close());
 
 const { address, project } = practiceRegistry;
-const customers = { kind: 'external', address, project, port: 80, plainHttp: true, login: registryLogin };
+const external = { kind: 'external', address, project, port: 80, plainHttp: true, login: registryLogin };
 const specWith = ({ spec }: Practice, registry: object): ClusterSpec => clusterSpec.parse({ ...spec, registry });
-const hostsOf = ({ hosts }: Practice) => hosts.spec.nodes.map(({ name }) => name);
+const listHosts = ({ hosts }: Practice) => hosts.spec.nodes.map(({ name }) => name);
 
 describe('a registry for practice hosts', () => {
-  it('of the customer is tested from every host, and problems are reported', async () => {
+  it('if external, is checked from every host, and each kind of failure is reported', async () => {
     practice = await practise(1, 1);
-    const said = async (change: object) => {
-      const spec = practice && specWith(practice, { ...customers, ...change });
+    const deployWith = async (change: object) => {
+      const spec = practice && specWith(practice, { ...external, ...change });
       const error: unknown = await practice?.deploy({ ...(spec && { spec }) }).then(
         () => undefined,
         (thrown: unknown) => thrown,
       );
       return error instanceof ProblemError ? error.problems.map(({ code, params, host }) => [code, params['outcome'], host]) : [];
     };
-    const all = (outcome: string) => hostsOf(practice ?? expect.unreachable()).map((host) => ['check.registry', outcome, host]);
-    expect(await said({ project: 'other' })).toEqual(all('project'));
-    expect(await said({ address: 'harbor.corp' })).toEqual(all('unreachable'));
-    expect(await said({ login: { ...registryLogin, user: 'nobody' } })).toEqual(all('login'));
-    expect(await said({ plainHttp: false, port: 443 })).toEqual(all('untrusted'));
-    const deployed = await practice.deploy({ spec: specWith(practice, customers) });
+    const onEveryHost = (outcome: string) =>
+      listHosts(practice ?? expect.unreachable()).map((host) => ['check.registry', outcome, host]);
+    expect(await deployWith({ project: 'other' })).toEqual(onEveryHost('project'));
+    expect(await deployWith({ address: 'harbor.corp' })).toEqual(onEveryHost('unreachable'));
+    expect(await deployWith({ login: { ...registryLogin, user: 'nobody' } })).toEqual(onEveryHost('login'));
+    expect(await deployWith({ plainHttp: false, port: 443 })).toEqual(onEveryHost('untrusted'));
+    const deployed = await practice.deploy({ spec: specWith(practice, external) });
     expect(deployed.result).toMatchObject({ outcome: 'success', problems: [] });
   });
 
-  it('of the customer may get another password, which the next apply brings to the nodes; a master can leave', async () => {
+  it('if external, has its credentials restored on a node by apply, and does not block removing a master', async () => {
     practice = await practise(3, 1);
-    const spec = specWith(practice, customers);
+    const spec = specWith(practice, external);
     expect((await practice.deploy({ spec })).result.problems).toEqual([]);
     expect((await practice.deploy({ spec })).changes).toBe(0);
     const file = `${layout.registryHosts}/external/registry.k8s.io/hosts.toml`;
-    const [now = '', host] = [practice.harm('worker-1').readFile(file), practice.harm('worker-1')];
-    expect(now).toContain('Basic ');
-    host.writeFile(file, now.replace('Basic ', 'Basic b2xk'));
+    const [original = '', host] = [practice.harm('worker-1').readFile(file), practice.harm('worker-1')];
+    expect(original).toContain('Basic ');
+    host.writeFile(file, original.replace('Basic ', 'Basic b2xk'));
     expect((await practice.deploy({ spec })).changes).toBe(1);
-    expect(host.readFile(file)).toBe(now);
-    const left = await practice.operate({ operation: 'leave', nodes: ['master-3'] }, { spec });
-    expect(left).toMatchObject({ outcome: 'success', problems: [] });
+    expect(host.readFile(file)).toBe(original);
+    const removal = await practice.operate({ operation: 'leave', nodes: ['master-3'] }, { spec });
+    expect(removal).toMatchObject({ outcome: 'success', problems: [] });
   });
 
-  it('on the masters works, and is removed when it is no longer in the spec', async () => {
+  it('if hosted on the masters, is installed, and removed when the spec drops it', async () => {
     practice = await practise(3, 1);
-    const own = await practice.deploy({ spec: specWith(practice, { kind: 'cluster' }) });
-    expect(own.result).toMatchObject({ outcome: 'success', problems: [] });
+    const deployed = await practice.deploy({ spec: specWith(practice, { kind: 'cluster' }) });
+    expect(deployed.result).toMatchObject({ outcome: 'success', problems: [] });
     expect((await practice.deploy({ spec: specWith(practice, { kind: 'cluster' }) })).changes).toBe(0);
     const without = await practice.deploy();
     expect(without.result).toMatchObject({ outcome: 'success', problems: [] });

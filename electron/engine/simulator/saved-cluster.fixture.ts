@@ -65,7 +65,7 @@ export async function savedCluster(
   throw new Error('the ports of a saved cluster are taken each time');
 }
 
-const portsOf = ({ hosts }: Practice): string => hosts.all.map(({ port }) => port).join();
+const formatPorts = ({ hosts }: Practice): string => hosts.all.map(({ port }) => port).join();
 
 async function deployAndSave(
   practice: Practice,
@@ -81,20 +81,20 @@ async function deployAndSave(
     const before = new Map(hosts.all.map(({ name }) => [name, practice.harm(name).disks()]));
     expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
     await hosts.close();
-    const places = { folder, hostsDir: hosts.dir, workspaceDir: workspace.dir, ports: portsOf(practice) };
-    return { ...places, spec, before, entries: await entriesOf(folder) };
+    const locations = { folder, hostsDir: hosts.dir, workspaceDir: workspace.dir, ports: formatPorts(practice) };
+    return { ...locations, spec, before, entries: await readTree(folder) };
   } finally {
     await practice.close();
   }
 }
 
 /** A file or a directory with all that is in it, parents first. */
-async function entriesOf(path: string): Promise<Entry[]> {
+async function readTree(path: string): Promise<Entry[]> {
   const found = await stat(path);
   const mode = found.mode & 0o777;
   if (!found.isDirectory()) return [{ path, mode, content: await readFile(path) }];
-  const within = await Promise.all((await readdir(path)).map((name) => entriesOf(join(path, name))));
-  return [{ path, mode, content: undefined }, ...within.flat()];
+  const children = await Promise.all((await readdir(path)).map((name) => readTree(join(path, name))));
+  return [{ path, mode, content: undefined }, ...children.flat()];
 }
 
 /** Undefined if the folder or one of the ports is in use. */
@@ -104,7 +104,7 @@ async function restore(snapshot: Snapshot, over: Practice['over']): Promise<Prac
     await (content === undefined ? mkdir(path, { mode }) : writeFile(path, content, { mode }));
   const hosts = (await restorePracticeHosts(snapshot.hostsDir, new AbortController().signal)) ?? expect.unreachable();
   const practice = new Practice(snapshot.folder, hosts, await openWorkspace(snapshot.workspaceDir), over);
-  if (portsOf(practice) === snapshot.ports) return practice;
+  if (formatPorts(practice) === snapshot.ports) return practice;
   await practice.close();
   return undefined;
 }

@@ -4,16 +4,16 @@ import { expect, onTestFinished, test } from 'vitest';
 import { makeSentinel, shownOn } from './cluster-view.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
 
-test('a saved cluster is the same each time, without what an earlier test did to it', async () => {
+test('a saved cluster is restored without the changes of an earlier test', async () => {
   const { practice: first } = await savedCluster(1, 1);
-  const shown = await shownOn(first, 'master-1');
+  const view = await shownOn(first, 'master-1');
   await makeSentinel(first, 'master-1');
   await first.workspace.vault.set('left-over', 'by the first');
   await first.close();
 
   const { practice, spec } = await savedCluster(1, 1);
   onTestFinished(() => practice.close());
-  expect((await shownOn(practice, 'master-1'))?.namespaces).toEqual(shown?.namespaces);
+  expect((await shownOn(practice, 'master-1'))?.namespaces).toEqual(view?.namespaces);
   expect(await practice.workspace.vault.get('left-over')).toBeUndefined();
   expect(await practice.deploy({ spec })).toMatchObject({ changes: 0, result: { outcome: 'success' } });
 });

@@ -13,7 +13,7 @@ const { signal } = new AbortController();
 let practice: Practice;
 afterEach(() => practice.close());
 
-const deployed = async (topology: 'external' | 'stacked') => {
+const deployCluster = async (topology: 'external' | 'stacked') => {
   practice = await practise(3, 1, 1000, 'memory');
   const spec = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
   expect((await practice.deploy({ spec })).result.problems).toEqual([]);
@@ -25,7 +25,7 @@ const put = (path: string, content: object) => writeFile(path, JSON.stringify(co
 const without = (object: object, ...keys: readonly string[]): object =>
   Object.fromEntries(Object.entries(object).filter(([key]) => !keys.includes(key)));
 
-const second = z.object({
+const practiceV2 = z.object({
   holder: z.string().optional(),
   etcds: z.tuple([
     z.object({
@@ -43,34 +43,34 @@ const second = z.object({
   ]),
 });
 const entry = z.tuple([z.string(), z.looseObject({ type: z.string() })]);
-const secondHost = z.looseObject({ state: z.looseObject({ files: z.array(entry) }) });
+const hostV2 = z.looseObject({ state: z.looseObject({ files: z.array(entry) }) });
 const manifest = Buffer.from('apiVersion: v1\nkind: Pod\nmetadata:\n  name: etcd\n').toString('base64');
 
-/** Converts saved files into the first format, which had no data on disks and one set of objects for all hosts. */
-async function asFirst(dir: string, stacked: readonly string[]): Promise<void> {
+/** Converts saved files into format v1, which had no data on disks and one set of objects for all hosts. */
+async function downgradeToV1(dir: string, stacked: readonly string[]): Promise<void> {
   const path = join(dir, 'harbour.json');
   const rest = without(z.looseObject({}).parse(await readJson(path)), 'etcds');
-  const [{ nodes, objects }] = second.parse(await readJson(path)).etcds;
+  const [{ nodes, objects }] = practiceV2.parse(await readJson(path)).etcds;
   const shared = objects
     .filter(({ object }) => !['kube-public', 'kube-node-lease'].includes(object.metadata.name))
-    .map((kept) =>
-      kept.object.metadata.name === 'kubeadm-config'
-        ? { ...kept, object: { ...without(kept.object, 'data'), spec: { version: 'v1.34.4' } } }
-        : kept,
+    .map((saved) =>
+      saved.object.metadata.name === 'kubeadm-config'
+        ? { ...saved, object: { ...without(saved.object, 'data'), spec: { version: 'v1.34.4' } } }
+        : saved,
     );
   await put(path, { ...rest, schema: 'barque-practice/v1', nodes, objects: shared, stacked, leader: '10.90.0.12' });
   for (const name of await readdir(join(dir, 'hosts'))) {
-    const host = secondHost.parse(await readJson(join(dir, 'hosts', name)));
+    const host = hostV2.parse(await readJson(join(dir, 'hosts', name)));
     const state = without(host.state, 'on', 'etcd');
     const files = host.state.files
       .filter(([file]) => !file.startsWith('/var/lib/etcd/member') && file !== layout.record && file !== layout.applied)
-      .map(([file, kept]) => [file, file.endsWith('/manifests/etcd.yaml') ? { ...kept, content: manifest } : kept]);
+      .map(([file, saved]) => [file, file.endsWith('/manifests/etcd.yaml') ? { ...saved, content: manifest } : saved]);
     await put(join(dir, 'hosts', name), { ...host, schema: 'barque-practice-host/v1', state: { ...state, files } });
   }
 }
 
-it.each(['external', 'stacked'] as const)('saved hosts in the first format with %s etcd are converted', async (topology) => {
-  const spec = await deployed(topology);
+it.each(['external', 'stacked'] as const)('migrates hosts with %s etcd from format v1', async (topology) => {
+  const spec = await deployCluster(topology);
   await makeSentinel(practice, 'master-1');
   const { dir } = practice.hosts;
   await practice.hosts.close();
@@ -78,30 +78,30 @@ it.each(['external', 'stacked'] as const)('saved hosts in the first format with 
   await rm(join(practice.workspace.dir, 'cluster-record.json'));
   await writeFile(join(practice.workspace.dir, 'applied.json'), '{}', { mode: 0o600 });
   await practice.workspace.keepSpec(JSON.stringify(spec));
-  await asFirst(dir, topology === 'stacked' ? ['master-1', 'master-2', 'master-3'] : []);
+  await downgradeToV1(dir, topology === 'stacked' ? ['master-1', 'master-2', 'master-3'] : []);
   await practice.restart();
   expect(await readdir(dir)).toContain('harbour.json.v1');
-  const answer = async () => (await shownOn(practice, 'master-2'))?.namespaces ?? [];
-  await expect.poll(answer, { timeout: 20_000 }).toContain('sentinel');
+  const namespaces = async () => (await shownOn(practice, 'master-2'))?.namespaces ?? [];
+  await expect.poll(namespaces, { timeout: 20_000 }).toContain('sentinel');
   expect((await shownOn(practice, 'master-2'))?.nodes.map(({ ready }) => ready)).toEqual(['True', 'True', 'True', 'True']);
   const again = await practice.deploy({ spec });
   expect([again.result.problems, again.changes]).toEqual([[], 0]);
   // after that the data are on the disks
   for (const host of ['master-1', 'master-2', 'master-3'])
     expect(practice.hosts.harm(host).readFile('/var/lib/etcd/member/snap/db')).toBeDefined();
-  const kept = await shownOn(practice, 'master-1');
+  const saved = await shownOn(practice, 'master-1');
   await practice.restart();
-  await expect.poll(() => shownOn(practice, 'master-1'), { timeout: 20_000 }).toEqual(kept);
+  await expect.poll(() => shownOn(practice, 'master-1'), { timeout: 20_000 }).toEqual(saved);
 });
 
-it('every etcd, its objects and the power state are restored', async () => {
-  await deployed('external');
+it('restores every etcd cluster, its objects, and the power state of hosts', async () => {
+  await deployCluster('external');
   await makeSentinel(practice, 'master-1');
   practice.hosts.harm('master-3').replaceEtcd();
   practice.hosts.harm('worker-1').cutPower();
   const uids = async () => {
-    const shown = [await shownOn(practice, 'master-1'), await shownOn(practice, 'master-3')];
-    return shown.map((one) => one && [one.uid, one.namespaces]);
+    const views = [await shownOn(practice, 'master-1'), await shownOn(practice, 'master-3')];
+    return views.map((one) => one && [one.uid, one.namespaces]);
   };
   const before = await uids();
   expect(before[0]).not.toEqual(before[1]);
@@ -110,7 +110,7 @@ it('every etcd, its objects and the power state are restored', async () => {
   await expect(practice.run('worker-1', 'true')).rejects.toMatchObject({ problems: [{ code: 'ssh.unreachable' }] });
 });
 
-it('files of a newer version are refused with an explanation and not changed', async () => {
+it('refuses saved files of a newer format, and leaves them unchanged', async () => {
   practice = await practise(1, 0, 1000, 'memory');
   const folder = await mkdtemp(join(tmpdir(), 'barque-newer-'));
   await cp(practice.hosts.dir, folder, { recursive: true });

@@ -15,9 +15,10 @@ afterEach(() => practice.close());
 
 const name = '20260131-093005';
 const timer = unitPath(scheduledBackups.timer);
-const timersOf = () => ['master-1', 'master-2', 'master-3'].filter((host) => practice.harm(host).readFile(timer) !== undefined);
+const listHostsWithTimer = () =>
+  ['master-1', 'master-2', 'master-3'].filter((host) => practice.harm(host).readFile(timer) !== undefined);
 
-it('an existing cluster gets scheduled backups by an apply, the newest is fetched, and another apply ends them', async () => {
+it('apply enables scheduled backups, backup fetches the newest, and a later apply disables them', async () => {
   ({ practice } = await savedCluster(3, 1));
   const { spec, workspace } = practice;
   const scheduled = { ...spec, backup: { interval: '6h', retention: 14 } } as const;
@@ -32,18 +33,18 @@ it('an existing cluster gets scheduled backups by an apply, the newest is fetche
   };
   expect((await practice.deploy({ spec: scheduled, observer: changed })).result.problems).toEqual([]);
   expect(steps.filter((step) => !/^(scheduled-backup|hand-over)\//.test(step))).toEqual([]);
-  expect(timersOf()).toHaveLength(3);
+  expect(listHostsWithTimer()).toHaveLength(3);
   expect((await practice.deploy({ spec: scheduled })).changes).toBe(0);
 
   expect(await practice.operate({ operation: 'back-up', name, fetch: true }).catch((error: unknown) => error)).toMatchObject({
     problems: [{ code: 'backup.none-scheduled' }],
   });
-  practice.harm('master-3').writeFile(`${layout.backups}/20990101-000000.db`, 'of a wrong clock');
-  const scheduledNow = async () => {
+  practice.harm('master-3').writeFile(`${layout.backups}/20990101-000000.db`, 'written with a skewed clock');
+  const readScheduledStatus = async () => {
     const fleet = await practice.reach(scheduled);
     return (await statusOf(workspace, scheduled, fleet, signal).finally(() => fleet.close())).scheduled;
   };
-  expect(await scheduledNow()).toEqual({ overdue: false });
+  expect(await readScheduledStatus()).toEqual({ overdue: false });
   const path = `${layout.backups}/${name}.db`;
   const save = [`${layout.bin}/etcdctl`, ...etcdctlAccess(etcdClientPkiOf(spec)), 'snapshot', 'save', path];
   expect((await practice.run('master-2', ...save)).status).toBe(0);
@@ -53,9 +54,9 @@ it('an existing cluster gets scheduled backups by an apply, the newest is fetche
   }
   expect((await listBackups(workspace)).map((backup) => [backup.name, backup.host])).toEqual([[name, 'master-2']]);
   expect(practice.harm('master-2').readFile(path)).toBeDefined();
-  expect(await scheduledNow()).toMatchObject({ latest: { host: 'master-2', at: Date.UTC(2026, 0, 31, 9, 30, 5) } });
+  expect(await readScheduledStatus()).toMatchObject({ latest: { host: 'master-2', at: Date.UTC(2026, 0, 31, 9, 30, 5) } });
 
   expect((await practice.deploy()).result.problems).toEqual([]);
-  expect(timersOf()).toEqual([]);
+  expect(listHostsWithTimer()).toEqual([]);
   expect(practice.harm('master-2').readFile(path)).toBeDefined();
 });

@@ -52,21 +52,21 @@ export const action: fc.Arbitrary<Action> = fc.record({
 export type Tally = Map<string, number>;
 
 type Options = { signal: AbortSignal; observer: (event: RunEvent) => void };
-/** A request that can be repeated, and what must hold if it reports success. */
+/** A request that can be repeated, and the check to run if it reports success. */
 interface Request {
   readonly kind: Kind;
   readonly run: (options: Options) => Promise<Pick<RunEnd, 'outcome'>>;
-  readonly holds: () => Promise<void> | void;
+  readonly verify: () => Promise<void> | void;
   /** Called before its first step. */
-  readonly begins?: () => void;
+  readonly onStart?: () => void;
   /** Whether its success makes the other copy stale. */
   readonly outdates?: true;
 }
 
 /** A run that waits for a host that stays unreachable is cancelled after this time, like any other; in ms. */
-const patience = 12_000;
+const timeoutMs = 12_000;
 
-const plant = (practice: Practice, host: string, paths: readonly string[]): void =>
+const writeSiteFiles = (practice: Practice, host: string, paths: readonly string[]): void =>
   paths.forEach((path) => practice.harm(host).writeFile(path, 'theirs'));
 
 /** Plays a sequence on a cluster of three masters and a worker, with two spare hosts. @throws with its log, if an invariant does not hold */
@@ -78,14 +78,14 @@ export async function play(
   const paths = (practice: Practice, name: string) =>
     sitePaths(practice, name).filter((path) => topology === 'external' || !path.startsWith('/var/lib/etcd/'));
   const prepare = (practice: Practice) =>
-    practice.hosts.all.forEach(({ name }) => plant(practice, name, paths(practice, 'site-before')));
+    practice.hosts.all.forEach(({ name }) => writeSiteFiles(practice, name, paths(practice, 'site-before')));
   const variant = { name: `sequences ${instance}`, prepare };
   const { practice, spec } = await savedCluster(4, 2, { topology, spare: ['master-4', 'worker-2'], variant });
   const log: string[] = [];
   try {
-    // every entry that appears in these directories during the cluster's life is taken for a CNI's or a volume driver's
+    // new entries in these directories are assumed to belong to a CNI plugin or a volume driver
     const later = paths(practice, 'site-later').filter((path) => !/^\/var\/lib\/(cni\/\w+|kubelet\/plugins)\//.test(path));
-    for (const { name } of practice.hosts.all) plant(practice, name, later);
+    for (const { name } of practice.hosts.all) writeSiteFiles(practice, name, later);
     await practice.workspace.keepSpec(yaml(spec));
     const site = new Site(practice, await copyOf(practice), [...paths(practice, 'site-before'), ...later]);
     await site.check();
@@ -107,13 +107,13 @@ export async function play(
   }
 }
 
-/** The cluster, its two operators, and a client that writes Secrets; with what the client was promised. */
+/** The cluster, its two operators, and a client that writes Secrets and remembers the acknowledged writes. */
 class Site {
   readonly #operators: readonly [Practice, Practice];
   readonly #hosts: readonly string[];
-  readonly #off = new Set<string>();
+  readonly #poweredOff = new Set<string>();
   readonly #blocked = new Set<string>();
-  /** Masters that a restore has left out: the operator is told to keep them off. */
+  /** Masters that a restore has left out, which must stay powered off. */
   readonly #keptOff = new Set<string>();
   readonly #latest: [Request | undefined, Request | undefined] = [undefined, undefined];
   readonly #stale: [boolean, boolean] = [false, false];
@@ -133,16 +133,16 @@ class Site {
   }
 
   get #masters(): string[] {
-    return this.#hosts.filter((host) => host.startsWith('master-') && !this.#off.has(host));
+    return this.#hosts.filter((host) => host.startsWith('master-') && !this.#poweredOff.has(host));
   }
 
-  #isReached = (host: string): boolean => !this.#off.has(host) && !this.#blocked.has(host);
+  #isReachable = (host: string): boolean => !this.#poweredOff.has(host) && !this.#blocked.has(host);
   #isMarked = (host: string): boolean => this.practice.harm(host).readFile(layout.mark) !== undefined;
 
   /** The masters whose API server answers. */
-  async #serving(): Promise<string[]> {
-    const shown = await Promise.all(this.#masters.map((host) => shownOn(this.practice, host)));
-    return this.#masters.filter((_, at) => shown[at] !== undefined);
+  async #listServing(): Promise<string[]> {
+    const views = await Promise.all(this.#masters.map((host) => shownOn(this.practice, host)));
+    return this.#masters.filter((_, at) => views[at] !== undefined);
   }
 
   /** Writes through one API server, and reads through all: two etcds would show different Secrets. */
@@ -153,7 +153,7 @@ class Site {
         this.theirs.filter((path) => practice.harm(host).readFile(path) !== 'theirs'),
         `lost on ${host}`,
       ).toEqual([]);
-    const serving = await this.#serving();
+    const serving = await this.#listServing();
     const writer = serving[this.#writes % serving.length];
     const name = `write-${++this.#writes}`;
     if (writer === undefined) return;
@@ -174,19 +174,19 @@ class Site {
 
   /** @returns the kind of the action, its outcome, and why it was refused */
   async act(one: Action): Promise<string> {
-    await this.#harm(one.fault);
+    await this.#injectFault(one.fault);
     const operator = this.#operators[one.by];
-    const request = (one.kind === 'resume' ? this.#latest[one.by] : undefined) ?? (await this.#requestFor(one, operator));
+    const request = (one.kind === 'resume' ? this.#latest[one.by] : undefined) ?? (await this.#buildRequest(one, operator));
     const cancel = new AbortController();
-    const seen = { changes: 0, begun: false };
+    const progress = { changes: 0, begun: false };
     const observer = (event: RunEvent) => {
       if (event.type === 'run-started') {
-        seen.begun = true;
-        request.begins?.();
+        progress.begun = true;
+        request.onStart?.();
       }
-      if (event.type === 'resource-changing' && ++seen.changes === one.cancelAt) cancel.abort();
+      if (event.type === 'resource-changing' && ++progress.changes === one.cancelAt) cancel.abort();
     };
-    const timer = setTimeout(() => cancel.abort(), patience);
+    const timer = setTimeout(() => cancel.abort(), timeoutMs);
     const before = [...this.#written];
     const outcome = await request.run({ signal: cancel.signal, observer }).then(
       (end): string => end.outcome,
@@ -198,55 +198,55 @@ class Site {
     );
     clearTimeout(timer);
     for (const { name } of await listBackups(operator.workspace)) if (!this.#inBackup.has(name)) this.#inBackup.set(name, before);
-    const isAllReached = this.#hosts.every(this.#isReached) && this.#masters.some(this.#isMarked);
-    if (this.#stale[one.by] && isAllReached) expect(seen.begun, 'a stale copy has begun a run').toBe(false);
-    if (request.kind !== 'sync' && seen.begun) this.#latest[one.by] = outcome === 'success' ? undefined : request;
+    const areAllReachable = this.#hosts.every(this.#isReachable) && this.#masters.some(this.#isMarked);
+    if (this.#stale[one.by] && areAllReachable) expect(progress.begun, 'a stale copy has begun a run').toBe(false);
+    if (request.kind !== 'sync' && progress.begun) this.#latest[one.by] = outcome === 'success' ? undefined : request;
     if (outcome === 'success') {
-      await request.holds();
+      await request.verify();
       if (request.kind === 'sync') this.#latest[one.by] = undefined;
       if (request.kind === 'sync' || request.kind === 'reset-all')
         this.#stale.fill(false, ...(request.kind === 'sync' ? [one.by, one.by + 1] : []));
-      if (request.outdates && seen.changes > 0) this.#stale[one.by === 0 ? 1 : 0] = true;
+      if (request.outdates && progress.changes > 0) this.#stale[one.by === 0 ? 1 : 0] = true;
     }
     return `${request.kind} ${outcome}`;
   }
 
-  async #harm(fault: Action['fault']): Promise<void> {
+  async #injectFault(fault: Action['fault']): Promise<void> {
     const host = this.#hosts[fault?.host ?? 0] ?? '';
     if (fault?.kind === 'ssh') this.#blocked.add(host);
     if (fault?.kind === 'power') {
       this.practice.harm(host).cutPower();
-      this.#off.add(host);
+      this.#poweredOff.add(host);
     }
     if (fault?.kind !== 'mend') return;
     this.#blocked.clear();
-    const back = [...this.#off].filter((one) => !this.#keptOff.has(one));
-    await Promise.all(back.map((one) => this.practice.harm(one).start()));
-    for (const one of back) this.#off.delete(one);
+    const restarted = [...this.#poweredOff].filter((one) => !this.#keptOff.has(one));
+    await Promise.all(restarted.map((one) => this.practice.harm(one).start()));
+    for (const one of restarted) this.#poweredOff.delete(one);
   }
 
-  async #requestFor({ kind: wanted, pick }: Action, operator: Practice): Promise<Request> {
+  async #buildRequest({ kind: wanted, pick }: Action, operator: Practice): Promise<Request> {
     const { practice } = this;
     const { workspace } = operator;
     const spec = specIn(await workspace.readSpec());
     const names = spec.nodes.map(({ name }) => name);
-    const reached = () => names.filter(this.#isReached);
+    const reachable = () => names.filter(this.#isReachable);
     const backups = await listBackups(workspace);
     const kind = wanted === 'resume' ? 'sync' : wanted === 'restore' && backups.length === 0 ? 'back-up' : wanted;
-    const operate = (order: OperationRequest, of = spec) => ({
+    const operate = (request: OperationRequest, target = spec) => ({
       kind,
-      run: (options: Options) => operator.operate(order, { spec: of, ...options }),
+      run: (options: Options) => operator.operate(request, { spec: target, ...options }),
     });
-    const serves = async () => expect(await this.#serving()).not.toEqual([]);
+    const expectServing = async () => expect(await this.#listServing()).not.toEqual([]);
     const apply = (next: ClusterSpec): Request => ({
-      ...{ kind, outdates: true, holds: () => this.#hasSpec(next) },
+      ...{ kind, outdates: true, verify: () => this.#expectSpec(next) },
       run: async (options) => {
         const observer = (event: RunEvent) => {
-          if (event.type === 'run-started') kept.push(workspace.keepSpec(yaml(next)));
+          if (event.type === 'run-started') saves.push(workspace.keepSpec(yaml(next)));
           options.observer(event);
         };
-        const kept: Promise<void>[] = [];
-        return (await operator.deploy({ spec: next, signal: options.signal, observer }).finally(() => Promise.all(kept))).result;
+        const saves: Promise<void>[] = [];
+        return (await operator.deploy({ spec: next, signal: options.signal, observer }).finally(() => Promise.all(saves))).result;
       },
     });
     switch (kind) {
@@ -260,95 +260,95 @@ class Site {
       }
       case 'leave': {
         const node = names[pick % names.length] ?? '';
-        const gone = this.#off.has(node);
-        const holds = async () => {
-          const [master] = (await this.#serving()).filter((host) => host !== node);
+        const gone = this.#poweredOff.has(node);
+        const verify = async () => {
+          const [master] = (await this.#listServing()).filter((host) => host !== node);
           if (master) expect((await shownOn(practice, master))?.nodes.map(({ name }) => name)).not.toContain(node);
           if (!gone) expect(this.#isMarked(node)).toBe(false);
         };
-        return { ...operate({ operation: 'leave', nodes: [node], gone }), holds, outdates: true };
+        return { ...operate({ operation: 'leave', nodes: [node], gone }), verify, outdates: true };
       }
       case 'reset-node': {
         const node = this.#hosts[pick % this.#hosts.length] ?? '';
-        const holds = () => {
-          if (this.#isReached(node)) expect(this.#isMarked(node)).toBe(false);
+        const verify = () => {
+          if (this.#isReachable(node)) expect(this.#isMarked(node)).toBe(false);
         };
-        return { ...operate({ operation: 'reset', nodes: [node] }, { ...spec, nodes: practice.spec.nodes }), holds };
+        return { ...operate({ operation: 'reset', nodes: [node] }, { ...spec, nodes: practice.spec.nodes }), verify };
       }
       case 'reset-all': {
-        const holds = async () => {
+        const verify = async () => {
           const members = (
-            await Promise.all(reached().map(async (host) => ((await shownOn(practice, host)) ? [host] : [])))
+            await Promise.all(reachable().map(async (host) => ((await shownOn(practice, host)) ? [host] : [])))
           ).flat();
           expect(members).toEqual([]);
         };
-        return { ...operate({ operation: 'reset', cluster: spec.name }), begins: () => (this.#written = []), holds };
+        return { ...operate({ operation: 'reset', cluster: spec.name }), onStart: () => (this.#written = []), verify };
       }
       case 'back-up': {
         const name = nameAt(new Date());
-        const holds = async () => {
-          const made = (await listBackups(workspace)).filter((one) => one.name === name);
-          expect(made).toHaveLength(1);
-          await snapshotBlobs(workspace, made).verify(
-            made.map(({ snapshot }) => snapshot.digest),
+        const verify = async () => {
+          const created = (await listBackups(workspace)).filter((one) => one.name === name);
+          expect(created).toHaveLength(1);
+          await snapshotBlobs(workspace, created).verify(
+            created.map(({ snapshot }) => snapshot.digest),
             { signal: new AbortController().signal },
           );
         };
-        return { ...operate({ operation: 'back-up', name }), holds };
+        return { ...operate({ operation: 'back-up', name }), verify };
       }
       case 'restore': {
         const backup = backups[pick % backups.length]?.name ?? '';
-        const then = this.#inBackup.get(backup) ?? [];
-        const begins = () => {
-          this.#written = this.#written.filter((one) => then.includes(one));
-          for (const host of this.#off) this.#keptOff.add(host);
+        const backedUp = this.#inBackup.get(backup) ?? [];
+        const onStart = () => {
+          this.#written = this.#written.filter((one) => backedUp.includes(one));
+          for (const host of this.#poweredOff) this.#keptOff.add(host);
         };
-        const holds = async () => {
-          this.#written = [...then];
-          await serves();
+        const verify = async () => {
+          this.#written = [...backedUp];
+          await expectServing();
         };
         return {
           ...operate({ operation: 'restore', backup, ordered: nameAt(new Date()), cluster: spec.name }),
-          begins,
-          holds,
+          onStart,
+          verify,
           outdates: true,
         };
       }
       case 'shut-down':
         return {
           ...operate({ operation: kind }),
-          holds: async () => expect((await this.#serving()).filter((host) => reached().includes(host))).toEqual([]),
+          verify: async () => expect((await this.#listServing()).filter((host) => reachable().includes(host))).toEqual([]),
         };
       case 'start':
-        return { ...operate({ operation: kind }), holds: serves };
+        return { ...operate({ operation: kind }), verify: expectServing };
       case 'defrag':
-        return { ...operate({ operation: kind, ordered: nameAt(new Date()) }), holds: serves };
+        return { ...operate({ operation: kind, ordered: nameAt(new Date()) }), verify: expectServing };
       case 'renew': {
         const certificates = () =>
           this.#masters.flatMap(
             (host) => (names.includes(host) && practice.harm(host).readFile(`${layout.kubernetesPki}/apiserver.crt`)) || [],
           );
         const [before, isFirst] = [certificates(), (await readRenewal(workspace.dir)) === undefined];
-        const holds = async () => {
-          const members = (await this.#serving()).map(
+        const verify = async () => {
+          const members = (await this.#listServing()).map(
             (host) => practice.harm(host).readFile(`${layout.kubernetesPki}/apiserver.crt`) ?? '',
           );
           if (isFirst) expect(members.filter((pem) => before.includes(pem))).toEqual([]);
         };
-        return { kind, run: (options) => operator.renew({ spec, ...options }), holds, outdates: true };
+        return { kind, run: (options) => operator.renew({ spec, ...options }), verify, outdates: true };
       }
       case 'sync':
         return {
           kind,
           run: async () => (await operator.sync(spec), { outcome: 'success' }),
-          holds: async () => expect(await operator.sync(specIn(await workspace.readSpec()))).toMatchObject({ changed: false }),
+          verify: async () => expect(await operator.sync(specIn(await workspace.readSpec()))).toMatchObject({ changed: false }),
         };
     }
   }
 
-  /** Every master of a spec that serves has its settings and its nodes. */
-  async #hasSpec({ nodes, hardening, network }: ClusterSpec): Promise<void> {
-    const serving = (await this.#serving()).filter((host) => nodes.some(({ name }) => name === host));
+  /** Expects that every available master has the spec's settings and nodes. */
+  async #expectSpec({ nodes, hardening, network }: ClusterSpec): Promise<void> {
+    const serving = (await this.#listServing()).filter((host) => nodes.some(({ name }) => name === host));
     expect(serving).not.toEqual([]);
     for (const host of serving) {
       const manifest = this.practice.harm(host).readFile(`${layout.staticPods}/kube-apiserver.yaml`) ?? '';

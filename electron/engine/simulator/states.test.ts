@@ -14,20 +14,20 @@ let practice: Practice;
 let spec: ClusterSpec;
 afterEach(() => practice.close());
 
-const harm = (host: string) => practice.harm(host);
-const bare = async () => {
+const onHost = (host: string) => practice.harm(host);
+const startHosts = async () => {
   practice = await practise(3, 3, 1000, 'memory');
   spec = { ...practice.spec, nodes: practice.spec.nodes.slice(0, 4) };
 };
-const deployed = async () => {
+const deployCluster = async () => {
   ({ practice, spec } = await savedCluster(3, 3, { spare: ['worker-2', 'worker-3'] }));
 };
 
 /** How to bring a practice cluster into each state. */
-const ways: Readonly<Record<StateKind, () => Promise<void>>> = {
-  absent: bare,
+const setups: Readonly<Record<StateKind, () => Promise<void>>> = {
+  absent: startHosts,
   begun: async () => {
-    await bare();
+    await startHosts();
     const abort = new AbortController();
     await practice.deploy({
       spec,
@@ -37,27 +37,27 @@ const ways: Readonly<Record<StateKind, () => Promise<void>>> = {
       },
     });
   },
-  standing: deployed,
+  standing: deployCluster,
   degraded: async () => {
-    await deployed();
-    harm('worker-1').cutPower();
+    await deployCluster();
+    onHost('worker-1').cutPower();
   },
   'locked-out': async () => {
-    await deployed();
-    for (const host of [...masters, 'worker-1']) harm(host).expireCertificates();
+    await deployCluster();
+    for (const host of [...masters, 'worker-1']) onHost(host).expireCertificates();
   },
   silent: async () => {
-    await deployed();
+    await deployCluster();
     // an apply would bring back what was only deleted or stopped
-    for (const host of masters.slice(1)) harm(host).cutPower();
+    for (const host of masters.slice(1)) onHost(host).cutPower();
   },
   split: async () => {
-    await deployed();
-    harm('master-3').replaceEtcd();
+    await deployCluster();
+    onHost('master-3').replaceEtcd();
   },
   foreign: async () => {
-    await deployed();
-    for (const host of masters) harm(host).writeFile(`${layout.state}/cluster`, 'ffffffff-0000-4000-8000-000000000000\n');
+    await deployCluster();
+    for (const host of masters) onHost(host).writeFile(`${layout.state}/cluster`, 'ffffffff-0000-4000-8000-000000000000\n');
   },
 };
 
@@ -72,34 +72,34 @@ const applies: Partial<Record<StateKind, Partial<Record<Attempt, Permission>>>> 
   degraded: { create: 'nothing', 'add-worker': 'yes' },
 };
 
-function permissionOf(state: StateKind, attempt: Attempt): Permission {
+function findPermission(state: StateKind, attempt: Attempt): Permission {
   if (attempt === 'leave' || attempt === 'renew') return mayDo(state, attempt) ? 'yes' : 'no';
   return applies[state]?.[attempt] ?? 'no';
 }
 
-const applied = (wanted: ClusterSpec) => async () => (await practice.deploy({ spec: wanted })).result.problems;
+const apply = (wanted: ClusterSpec) => async () => (await practice.deploy({ spec: wanted })).result.problems;
 const fifth = () => practice.spec.nodes.slice(4, 5);
 /**
- * The operations that exist today, as a user would start them. An apply covers the whole spec, so everything that a spec adds to
- * a missing cluster is part of its creation.
+ * Each operation as a user would start it. Apply covers the whole spec, so additions to a cluster that does not exist yet are
+ * part of creating it.
  */
-const tries: Partial<Readonly<Record<Attempt, () => Promise<readonly { readonly code: string }[]>>>> = {
-  leave: () => applied({ ...spec, nodes: spec.nodes.filter(({ name }) => name !== 'master-3') })(),
+const attempts: Partial<Readonly<Record<Attempt, () => Promise<readonly { readonly code: string }[]>>>> = {
+  leave: () => apply({ ...spec, nodes: spec.nodes.filter(({ name }) => name !== 'master-3') })(),
   renew: async () => (await practice.renew({ spec })).problems,
-  create: () => applied(spec)(),
-  'add-worker': () => applied({ ...spec, nodes: [...spec.nodes, ...fifth()] })(),
-  reconfigure: () => applied({ ...spec, nodes: [...spec.nodes, ...fifth()], mutualTrust: true })(),
+  create: () => apply(spec)(),
+  'add-worker': () => apply({ ...spec, nodes: [...spec.nodes, ...fifth()] })(),
+  reconfigure: () => apply({ ...spec, nodes: [...spec.nodes, ...fifth()], mutualTrust: true })(),
   'add-master': () => {
     const sixth = practice.spec.nodes.slice(5).map((row) => ({ ...row, roles: ['master' as const] }));
-    return applied({ ...spec, nodes: [...spec.nodes, ...fifth(), ...sixth], mutualTrust: true })();
+    return apply({ ...spec, nodes: [...spec.nodes, ...fifth(), ...sixth], mutualTrust: true })();
   },
 };
-/** Operations that the table allows but that do not exist yet: the apply refuses them and says what they would need. */
-const toCome: Partial<Readonly<Record<Attempt, string>>> = {
+/** Operations that the state allows but that apply does not perform, with the problem that it reports. */
+const refusedByApply: Partial<Readonly<Record<Attempt, string>>> = {
   leave: 'cluster.row-removed',
 };
 
-const codesOf = async (attempt: () => Promise<readonly { readonly code: string }[]>): Promise<string[]> => {
+const collectCodes = async (attempt: () => Promise<readonly { readonly code: string }[]>): Promise<string[]> => {
   try {
     return (await attempt()).map(({ code }) => code);
   } catch (error) {
@@ -109,31 +109,34 @@ const codesOf = async (attempt: () => Promise<readonly { readonly code: string }
 };
 
 /** The operation was refused with some problem, or done. If there is nothing to do, an apply may also report an offline host. */
-const expectedOf = (operation: Attempt, permission: Permission): unknown => {
+const expectedOutcome = (operation: Attempt, permission: Permission): unknown => {
   if (permission === 'nothing') return expect.anything();
   if (permission === 'no') return expect.arrayContaining([expect.any(String)]);
-  const code = toCome[operation];
+  const code = refusedByApply[operation];
   return code === undefined ? 'done' : expect.arrayContaining([code]);
 };
 
-describe.each(Object.entries(ways) as [StateKind, () => Promise<void>][])('a practice cluster that is %s', (kind, way) => {
-  it('is recognised from its hosts, and allows exactly the operations in the table of states', async () => {
-    await way();
-    if (kind !== 'absent') expect((await practice.stateNow(spec)).kind).toBe(kind);
-    const said: Record<string, unknown> = {};
-    const expected: Record<string, unknown> = {};
-    for (const [operation, attempt] of Object.entries(tries) as [Attempt, () => Promise<readonly { code: string }[]>][]) {
-      // what a spec adds to a missing cluster is part of its creation
-      if (kind === 'absent' && operation !== 'create' && operation !== 'renew') continue;
-      // after a success the state is different
-      if (kind !== 'absent' && (await practice.stateNow(spec)).kind !== kind) break;
-      const permission = permissionOf(kind, operation);
-      const before = await shownOn(practice, 'master-1').catch(() => undefined);
-      const codes = await codesOf(attempt);
-      said[operation] = codes.length === 0 ? 'done' : codes;
-      expected[operation] = expectedOf(operation, permission);
-      if (codes.length > 0) expect((await shownOn(practice, 'master-1').catch(() => undefined))?.uid).toBe(before?.uid);
-    }
-    expect(said).toEqual(expected);
-  });
-});
+describe.each(Object.entries(setups) as [StateKind, () => Promise<void>][])(
+  'a practice cluster in the state %s',
+  (kind, setUp) => {
+    it('is detected from its hosts, and allows only the operations permitted in that state', async () => {
+      await setUp();
+      if (kind !== 'absent') expect((await practice.stateNow(spec)).kind).toBe(kind);
+      const actual: Record<string, unknown> = {};
+      const expected: Record<string, unknown> = {};
+      for (const [operation, attempt] of Object.entries(attempts) as [Attempt, () => Promise<readonly { code: string }[]>][]) {
+        // what a spec adds to a missing cluster is part of its creation
+        if (kind === 'absent' && operation !== 'create' && operation !== 'renew') continue;
+        // after a success the state is different
+        if (kind !== 'absent' && (await practice.stateNow(spec)).kind !== kind) break;
+        const permission = findPermission(kind, operation);
+        const before = await shownOn(practice, 'master-1').catch(() => undefined);
+        const codes = await collectCodes(attempt);
+        actual[operation] = codes.length === 0 ? 'done' : codes;
+        expected[operation] = expectedOutcome(operation, permission);
+        if (codes.length > 0) expect((await shownOn(practice, 'master-1').catch(() => undefined))?.uid).toBe(before?.uid);
+      }
+      expect(actual).toEqual(expected);
+    });
+  },
+);

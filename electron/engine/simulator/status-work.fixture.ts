@@ -2,12 +2,15 @@ import type { Node } from '../node/node.ts';
 import type { Practice } from './practise.fixture.ts';
 import { statusOf } from '../cluster/status.ts';
 
-/** Makes a status, and counts what the last worker is asked for it: round trips, requests, and the bytes of both directions as JSON. */
+/**
+ * Queries the cluster's status and counts the traffic to the last worker: round trips, requests, and JSON bytes in both
+ * directions.
+ */
 export async function workOfStatus(practice: Practice) {
   const { spec, workspace } = practice;
   const fleet = await practice.reach();
   const work = { trips: 0, requests: 0, bytes: 0 };
-  const counted = (node: Node): Node => ({
+  const withCounting = (node: Node): Node => ({
     ...node,
     ask: async (asks, signal) => {
       const answers = await node.ask(asks, signal);
@@ -18,7 +21,7 @@ export async function workOfStatus(practice: Practice) {
     },
   });
   const last = spec.nodes.at(-1)?.name;
-  const nodes = new Map([...fleet.nodes].map(([name, node]) => [name, name === last ? counted(node) : node]));
+  const nodes = new Map([...fleet.nodes].map(([name, node]) => [name, name === last ? withCounting(node) : node]));
   const { health } = await statusOf(workspace, spec, { ...fleet, nodes }, new AbortController().signal).finally(fleet.close);
   return { verdict: health?.verdict, ...work };
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { practise } from './practise.fixture.ts';
 import { workOfStatus } from './status-work.fixture.ts';
 
-async function workWith(workers: number) {
+async function measureStatus(workers: number) {
   const practice = await practise(3, workers, 1000, 'memory');
   try {
     await practice.deploy();
@@ -12,8 +12,8 @@ async function workWith(workers: number) {
   }
 }
 
-it('a status asks a worker the same, however many others there are', async () => {
-  const [few, many] = [await workWith(1), await workWith(20)];
+it('the status traffic per worker does not grow with the size of the cluster', async () => {
+  const [few, many] = [await measureStatus(1), await measureStatus(20)];
   expect(many).toMatchObject({ verdict: 'healthy', trips: few.trips, requests: few.requests });
   expect(many.bytes / few.bytes).toBeLessThan(1.05);
 });

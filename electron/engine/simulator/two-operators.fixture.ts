@@ -33,7 +33,7 @@ export const refusalOf = (attempt: Promise<unknown>): Promise<string[] | undefin
         : Promise.reject(new Error('not a refusal', { cause: error })),
   );
 
-/** Paths for a site's own files, beside and below every directory that Barque uses on a host. */
+/** Paths for files that do not belong to Barque, next to and inside every directory that it uses on a host. */
 export function sitePaths({ spec }: Pick<Practice, 'spec'>, name: string): string[] {
   const [row] = spec.nodes;
   const node = row ? { ...resolveNode(spec, row), master: true } : undefined;

@@ -1,7 +1,7 @@
 import { withApiServer } from '../../simulator/kubernetes/kubectl.ts';
 import type { KubeView } from '../../simulator/kubernetes/kube-view.ts';
 import type { Call, SimulatedCommand } from '../../simulator/program/program.ts';
-import { stored } from '../../simulator/kubernetes/secrets.ts';
+import { encryptAtRest } from '../../simulator/kubernetes/secrets.ts';
 
 export const applyCommands: readonly SimulatedCommand[] = [
   {
@@ -13,6 +13,6 @@ export const applyCommands: readonly SimulatedCommand[] = [
 
 /** `kubectl annotate secrets --all`, after encryption at rest was switched: the API server stores every Secret again. */
 function rewriteSecrets({ machine, cluster }: Call, { etcd: { store } }: KubeView): number {
-  for (const { object } of store.objectsOf('Secret')) store.put(stored(machine, object), cluster.clock.now());
+  for (const { object } of store.list('Secret')) store.put(encryptAtRest(machine, object), cluster.clock.now());
   return 0;
 }

@@ -2,9 +2,9 @@ import { layout, unitPath } from '../../../../shared/model/layout.ts';
 import { nameAt } from '../../../../shared/cluster/backups/backup.ts';
 import { scheduledBackups } from '../../../../shared/templates/scheduled-backup.ts';
 import { readData } from '../../simulator/etcd/data-directory.ts';
-import { deadline, fail, optionOf, parseWords, withMember, withTlsFiles } from '../../simulator/etcd/etcdctl.ts';
-import { type RunningMember, runningMember } from '../../simulator/etcd/running.ts';
-import { snapshotOf } from '../../simulator/etcd/snapshot.ts';
+import { deadlineError, fail, findOption, parseWords, withMember, withTlsFiles } from '../../simulator/etcd/etcdctl.ts';
+import { type RunningMember, findRunningMember } from '../../simulator/etcd/members.ts';
+import { buildSnapshot } from '../../simulator/etcd/snapshot.ts';
 import { ls } from '../../simulator/host/system-programs.ts';
 import type { Call, Host, SimulatedCommand } from '../../simulator/program/program.ts';
 
@@ -17,7 +17,7 @@ export const backupCommands: readonly SimulatedCommand[] = [
 /** `etcdctl snapshot save PATH`: a member saves what it has, even without quorum. */
 function saveSnapshot({ argv, machine, print }: Call, { etcd }: RunningMember): number {
   const [, , path = ''] = parseWords(argv);
-  machine.files.write(path, 0o600, snapshotOf(etcd.store));
+  machine.files.write(path, 0o600, buildSnapshot(etcd.store));
   machine.touch();
   print(`Snapshot saved at ${path}\nServer version 3.6.0\n`);
   return 0;
@@ -26,13 +26,13 @@ function saveSnapshot({ argv, machine, print }: Call, { etcd }: RunningMember): 
 /** `etcdctl get /registry/namespaces/NAME`, sent to the temporary member that serves a restored snapshot. Prints only the uid. */
 function queryTestRestore(call: Call): number {
   const { argv, machine, cluster, print } = call;
-  const listenFlag = `--listen-client-urls=${optionOf(argv, 'endpoints') ?? ''}`;
+  const listenFlag = `--listen-client-urls=${findOption(argv, 'endpoints') ?? ''}`;
   const server = [...machine.commands.values()].find(
     (command) => command.state === 'running' && command.argv.includes(listenFlag),
   );
-  const data = server && readData(machine.files, optionOf(server.argv, 'data-dir') ?? '');
+  const data = server && readData(machine.files, findOption(server.argv, 'data-dir') ?? '');
   const etcd = typeof data === 'object' ? cluster.etcds.get(data.etcd) : undefined;
-  if (!etcd) return fail(call, deadline);
+  if (!etcd) return fail(call, deadlineError);
   const [, key = ''] = parseWords(argv);
   print(`${etcd.store.object('Namespace', undefined, key.replace('/registry/namespaces/', ''))?.uid ?? ''}\n`);
   return 0;
@@ -47,15 +47,15 @@ function listScheduledBackups(call: Call): number | Promise<number> {
 function takeDueSnapshot({ machine, cluster }: Host): void {
   const { files } = machine;
   const timer = files.at(unitPath(scheduledBackups.timer));
-  if (timer?.type !== 'file' || !machine.isActive(scheduledBackups.timer) || machine.full) return;
+  if (timer?.type !== 'file' || !machine.isActive(scheduledBackups.timer) || machine.isDiskFull) return;
   const interval = Number(/ 00\/(\d+):/.exec(timer.content.toString())?.[1] ?? 24) * 3_600_000;
   const since = timer.changed * 1000;
   const due = machine.date() - ((machine.date() - since) % interval);
   const path = `${layout.backups}/${nameAt(new Date(due)).replace(/-\d{3}$/, '')}.db`;
   if (due <= since || files.at(path) !== undefined) return;
-  const member = runningMember(cluster, machine);
+  const member = findRunningMember(cluster, machine);
   if (member === undefined) return;
-  files.write(path, 0o600, snapshotOf(member.etcd.store));
+  files.write(path, 0o600, buildSnapshot(member.etcd.store));
   const retention = Number(/tail -n \+(\d+)/.exec(files.text(scheduledBackups.script) ?? '')?.[1] ?? 2) - 1;
   for (const old of files.list(layout.backups).toSorted().slice(0, -retention)) files.remove(`${layout.backups}/${old}`);
   machine.touch();

@@ -1,5 +1,5 @@
 import { withMember, withQuorum } from '../../simulator/etcd/etcdctl.ts';
-import { type RunningMember, runningMembers } from '../../simulator/etcd/running.ts';
+import { type RunningMember, listRunningMembers } from '../../simulator/etcd/members.ts';
 import { type Call, type SimulatedCommand, takes } from '../../simulator/program/program.ts';
 
 export const defragCommands: readonly SimulatedCommand[] = [
@@ -7,12 +7,12 @@ export const defragCommands: readonly SimulatedCommand[] = [
 ];
 
 /** `etcdctl defrag [--cluster]`: releases the free pages of one member, or of all. */
-async function defragment(call: Call, own: RunningMember): Promise<number> {
+async function defragment(call: Call, local: RunningMember): Promise<number> {
   await takes(call, 1500);
-  const { store } = own.etcd;
-  const members = call.argv.includes('--cluster') ? runningMembers(call.cluster, own.etcd) : [own];
+  const { store } = local.etcd;
+  const members = call.argv.includes('--cluster') ? listRunningMembers(call.cluster, local.etcd) : [local];
   const ids = members.map(({ member }) => member.id);
-  if (store.filling) store.filling = { ...store.filling, defragmented: [...store.filling.defragmented, ...ids] };
-  call.cluster.tell();
+  if (store.spaceUsage) store.spaceUsage = { ...store.spaceUsage, defragmented: [...store.spaceUsage.defragmented, ...ids] };
+  call.cluster.notify();
   return 0;
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { withApiServer } from '../../simulator/kubernetes/kubectl.ts';
 import type { KubeView } from '../../simulator/kubernetes/kube-view.ts';
-import type { Line } from '../../simulator/kubernetes/kubectl-line.ts';
+import type { KubectlArgs } from '../../simulator/kubernetes/kubectl-args.ts';
 import type { Call, SimulatedCommand } from '../../simulator/program/program.ts';
 
 export const repairCommands: readonly SimulatedCommand[] = [
@@ -9,12 +9,12 @@ export const repairCommands: readonly SimulatedCommand[] = [
 ];
 
 /** `kubectl scale deployment NAME --replicas=COUNT`. */
-function scale({ cluster }: Call, { etcd: { store } }: KubeView, line: Line): number {
-  const [, , name = ''] = line.words;
-  const deployment = store.object('Deployment', line.option('--namespace'), name)?.object;
+function scale({ cluster }: Call, { etcd: { store } }: KubeView, args: KubectlArgs): number {
+  const [, , name = ''] = args.words;
+  const deployment = store.object('Deployment', args.option('--namespace'), name)?.object;
   if (!deployment) return 1;
-  const spec = { ...z.looseObject({}).safeParse(deployment.spec).data, replicas: Number(line.option('--replicas')) };
+  const spec = { ...z.looseObject({}).safeParse(deployment.spec).data, replicas: Number(args.option('--replicas')) };
   store.put({ ...deployment, spec }, cluster.clock.now());
-  cluster.tell();
+  cluster.notify();
   return 0;
 }

@@ -11,10 +11,10 @@ export class PracticeCluster {
   /** Every etcd that was ever created, by its key, in the order of creation. */
   readonly etcds = new Map<string, Etcd>();
   /** The machine that has the VIP. */
-  holder: string | undefined;
+  vipHolder: string | undefined;
   /** Counts changes, so that only changed state is saved. */
   changes = 0;
-  #waiting: (() => void)[] = [];
+  #waiters: (() => void)[] = [];
 
   constructor(readonly clock: Clock) {}
 
@@ -23,15 +23,15 @@ export class PracticeCluster {
     this.#byAddress.set(machine.config.address, machine);
   }
 
-  byAddress(address: string): Machine | undefined {
+  findByAddress(address: string): Machine | undefined {
     return this.#byAddress.get(address);
   }
 
-  /** The etcd whose member answers at a peer URL. */
-  etcdRunningAt(peerUrl: string): Etcd | undefined {
+  /** The etcd cluster of the member that listens at a peer URL. */
+  findEtcdByPeer(peerUrl: string): Etcd | undefined {
     const address = /^https?:\/\/([^:/]+)/.exec(peerUrl)?.[1] ?? '';
-    const is = this.byAddress(address)?.etcd?.is;
-    return is && 'member' in is ? this.etcds.get(is.member.etcd) : undefined;
+    const outcome = this.findByAddress(address)?.etcd?.is;
+    return outcome && 'member' in outcome ? this.etcds.get(outcome.member.etcd) : undefined;
   }
 
   /** To be called after a change of the shared state. */
@@ -40,13 +40,13 @@ export class PracticeCluster {
   }
 
   /** To be called after a change that others may be waiting for. */
-  tell(): void {
+  notify(): void {
     this.touch();
-    for (const wake of this.#waiting.splice(0)) wake();
+    for (const wake of this.#waiters.splice(0)) wake();
   }
 
   /** Waits until a condition is true. @throws the signal's reason */
-  async until(holds: () => boolean, signal: AbortSignal): Promise<void> {
-    while (!holds()) await orAborted(new Promise<void>((resolve) => this.#waiting.push(resolve)), signal);
+  async waitUntil(condition: () => boolean, signal: AbortSignal): Promise<void> {
+    while (!condition()) await orAborted(new Promise<void>((resolve) => this.#waiters.push(resolve)), signal);
   }
 }

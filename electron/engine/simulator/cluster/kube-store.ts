@@ -16,7 +16,7 @@ export interface KubeObject {
 }
 
 /** A Kubernetes object: the fields that identify it, and any others. */
-export const appliedObject = z.looseObject({
+export const kubeObjectSchema = z.looseObject({
   apiVersion: z.string(),
   kind: z.string(),
   metadata: z.looseObject({
@@ -27,7 +27,7 @@ export const appliedObject = z.looseObject({
 });
 
 /** A stored object: its uid, and the practice time of its last change. */
-export interface Kept {
+export interface StoredObject {
   readonly object: KubeObject;
   readonly uid: string;
   readonly since: number;
@@ -52,15 +52,15 @@ export interface KubeNode {
   /** The labels in its kubelet's configuration. */
   readonly labels: Readonly<Record<string, string>>;
   readonly taints: readonly Taint[];
-  /** They are not saved: Barque keeps them only while a node is drained. */
+  /** Not saved: Barque sets annotations only while a node is drained. */
   readonly annotations?: Readonly<Record<string, string>>;
   /** Its latest drain, which is not saved either: when it was, and when the node was uncordoned afterwards. */
   readonly drained?: { readonly at: number; readonly until?: number };
 }
 
-/** What a test has filled an etcd with, in bytes. It is part of the data, so a snapshot keeps it. */
-export interface Filling {
-  /** Values that are still there. */
+/** The space that a test has used up in an etcd, in bytes. It is part of the data, so a snapshot includes it. */
+export interface SpaceUsage {
+  /** Current values. */
   readonly live: number;
   /** Earlier revisions, until a compaction. */
   readonly history: number;
@@ -71,14 +71,14 @@ export interface Filling {
   readonly nospace?: string | undefined;
 }
 
-const keyOf = (kind: string, namespace: string | undefined, name: string): string =>
+const buildKey = (kind: string, namespace: string | undefined, name: string): string =>
   `${kind.toLowerCase()}/${namespace ?? ''}/${name}`;
 
 /** The data of Kubernetes in one etcd: objects, nodes, and the revision, which increases with every write. */
 export class KubeStore {
   readonly #nodes = new Map<string, KubeNode>();
-  readonly #objects = new Map<string, Kept>();
-  filling: Filling | undefined;
+  readonly #objects = new Map<string, StoredObject>();
+  spaceUsage: SpaceUsage | undefined;
 
   constructor(public revision = 1) {}
 
@@ -87,7 +87,7 @@ export class KubeStore {
   }
 
   /** All objects except nodes. */
-  get objects(): Iterable<Kept> {
+  get objects(): Iterable<StoredObject> {
     return this.#objects.values();
   }
 
@@ -106,20 +106,20 @@ export class KubeStore {
   }
 
   /** Restores saved data without counting it as a write. */
-  restore(kept: Kept): void {
-    const { kind, metadata } = kept.object;
-    this.#objects.set(keyOf(kind, metadata.namespace, metadata.name), kept);
+  restore(stored: StoredObject): void {
+    const { kind, metadata } = stored.object;
+    this.#objects.set(buildKey(kind, metadata.namespace, metadata.name), stored);
   }
 
   restoreNode(node: KubeNode): void {
     this.#nodes.set(node.name, node);
   }
 
-  object(kind: string, namespace: string | undefined, name: string): Kept | undefined {
-    return this.#objects.get(keyOf(kind, namespace, name));
+  object(kind: string, namespace: string | undefined, name: string): StoredObject | undefined {
+    return this.#objects.get(buildKey(kind, namespace, name));
   }
 
-  objectsOf(kind: string, namespace?: string): Kept[] {
+  list(kind: string, namespace?: string): StoredObject[] {
     return [...this.#objects.values()].filter(
       ({ object }) =>
         object.kind.toLowerCase() === kind.toLowerCase() && (namespace === undefined || object.metadata.namespace === namespace),
@@ -129,14 +129,14 @@ export class KubeStore {
   /** Removes a namespace with its content; returns whether it existed. */
   removeNamespace(name: string): boolean {
     for (const [key, { object }] of this.#objects) if (object.metadata.namespace === name) this.#objects.delete(key);
-    const removed = this.#objects.delete(keyOf('Namespace', undefined, name));
+    const removed = this.#objects.delete(buildKey('Namespace', undefined, name));
     if (removed) this.revision += 1;
     return removed;
   }
 
   /** Removes an object. Returns whether there was one. */
   remove(kind: string, namespace: string | undefined, name: string): boolean {
-    const removed = this.#objects.delete(keyOf(kind, namespace, name));
+    const removed = this.#objects.delete(buildKey(kind, namespace, name));
     if (removed) this.revision += 1;
     return removed;
   }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { appliedObject, KubeStore } from './kube-store.ts';
+import { kubeObjectSchema, KubeStore } from './kube-store.ts';
 
 /** Everything that Kubernetes has stored in an etcd, as JSON: in the saved state of practice hosts, and in snapshots. */
 export const savedStore = z.strictObject({
@@ -16,7 +16,7 @@ export const savedStore = z.strictObject({
       taints: z.array(z.strictObject({ key: z.string(), value: z.string().optional(), effect: z.string() })),
     }),
   ),
-  objects: z.array(z.strictObject({ object: appliedObject, uid: z.string(), since: z.number() })),
+  objects: z.array(z.strictObject({ object: kubeObjectSchema, uid: z.string(), since: z.number() })),
   /** Only tests fill an etcd. */
   filling: z
     .strictObject({
@@ -30,22 +30,22 @@ export const savedStore = z.strictObject({
 });
 export type SavedStore = z.infer<typeof savedStore>;
 
-export const savedStoreOf = (store: KubeStore) => ({
+export const serializeStore = (store: KubeStore) => ({
   revision: store.revision,
-  nodes: [...store.nodes.values()].map(({ annotations: _unsaved, drained: _forgotten, ...node }) => ({
+  nodes: [...store.nodes.values()].map(({ annotations: _annotations, drained: _drained, ...node }) => ({
     ...node,
     labels: { ...node.labels },
     taints: [...node.taints],
   })),
   objects: [...store.objects],
-  ...(store.filling && { filling: store.filling }),
+  ...(store.spaceUsage && { filling: store.spaceUsage }),
 });
 
 /** Restores a store from its saved form. */
-export function storeOf({ revision, nodes, objects, filling }: SavedStore): KubeStore {
+export function deserializeStore({ revision, nodes, objects, filling }: SavedStore): KubeStore {
   const store = new KubeStore(revision);
-  store.filling = filling;
+  store.spaceUsage = filling;
   for (const node of nodes) store.restoreNode(node);
-  for (const kept of objects) store.restore(kept);
+  for (const stored of objects) store.restore(stored);
   return store;
 }

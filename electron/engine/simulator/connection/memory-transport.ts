@@ -2,7 +2,7 @@ import { PassThrough } from 'node:stream';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { onAbort } from '../../ssh/abort.ts';
 import type { ExitStatus, RootStream, Transport } from '../../ssh/transport.ts';
-import { cut, serveHelper } from '../helper/serve.ts';
+import { disconnectStatus, serveHelper } from '../helper/serve.ts';
 import type { Host } from '../program/program.ts';
 import { Input } from '../helper/wire.ts';
 
@@ -15,15 +15,17 @@ export function memoryTransport(name: string, host: Omit<Host, 'signal'>): Trans
   const link = { open: true };
   const streams = new Set<RootStream>();
   const { address } = host.machine.config;
-  if (!host.machine.on) throw unreachable(name, address);
+  if (!host.machine.isPoweredOn) throw unreachable(name, address);
   return {
     host: name,
     lost: new Promise(() => undefined),
     startRoot: (_script, signal) => {
       signal.throwIfAborted();
-      const { on, cut: powerCut } = host.machine;
-      if (!on) return Promise.reject(unreachable(name, address));
-      const stream = start(name, powerCut, (input, write, over) => serveHelper(input, write, { ...host, link, signal: over }));
+      const { isPoweredOn, powerLoss } = host.machine;
+      if (!isPoweredOn) return Promise.reject(unreachable(name, address));
+      const stream = startShell(name, powerLoss, (input, write, closing) =>
+        serveHelper(input, write, { ...host, link, signal: closing }),
+      );
       streams.add(stream);
       void stream.closed.then(() => streams.delete(stream));
       return Promise.resolve(stream);
@@ -41,32 +43,32 @@ const unreachable = (host: string, address: string): ProblemError =>
 
 type Serve = (input: Input, write: (text: string) => Promise<void>, signal: AbortSignal) => Promise<number>;
 
-function start(name: string, powerCut: AbortSignal, serve: Serve): RootStream {
+function startShell(name: string, powerLoss: AbortSignal, serve: Serve): RootStream {
   const stdin = new PassThrough();
   const stdout = new PassThrough();
-  const over = new AbortController();
-  const ended = () => new ProblemError(problem('root.shell-ended', { exit: 'closed' }, { host: name }));
+  const closing = new AbortController();
+  const shellEnded = () => new ProblemError(problem('root.shell-ended', { exit: 'closed' }, { host: name }));
   for (const stream of [stdin, stdout]) stream.on('error', () => undefined);
   const send = (to: PassThrough, bytes: Buffer | string): Promise<void> =>
     new Promise((resolve, reject) => {
-      if (to.destroyed || to.writableEnded) reject(ended());
-      else to.write(bytes, (error) => (error ? reject(ended()) : resolve()));
+      if (to.destroyed || to.writableEnded) reject(shellEnded());
+      else to.write(bytes, (error) => (error ? reject(shellEnded()) : resolve()));
     });
-  const closed = serve(new Input(stdin), (text) => send(stdout, text), over.signal)
+  const closed = serve(new Input(stdin), (text) => send(stdout, text), closing.signal)
     .catch(() => 1)
     .then((status): ExitStatus => {
       stdin.destroy();
-      if (status === cut) stdout.destroy(ended());
+      if (status === disconnectStatus) stdout.destroy(shellEnded());
       else stdout.end();
-      return { code: status === cut ? null : status, signal: null, stderr: '' };
+      return { code: status === disconnectStatus ? null : status, signal: null, stderr: '' };
     });
-  const destroy = (why?: Error) => {
-    over.abort();
+  const destroy = (error?: Error) => {
+    closing.abort();
     stdin.destroy();
-    stdout.destroy(why);
+    stdout.destroy(error);
   };
-  const stop = onAbort(powerCut, () => destroy(ended()));
-  void closed.then(stop);
+  const unsubscribe = onAbort(powerLoss, () => destroy(shellEnded()));
+  void closed.then(unsubscribe);
   return {
     write: (chunk) => send(stdin, chunk),
     output: stdout,

@@ -4,13 +4,13 @@ import type { Duplex } from 'node:stream';
 import { practiceRegistry } from '../../../../shared/bundle/practice/registry.ts';
 
 /** The largest size of a blob in bytes. */
-const largest = 64 * 1024;
+const maxBlobBytes = 64 * 1024;
 /** The largest number of blobs. */
-const most = 64;
+const maxBlobs = 64;
 
-/** The simulated registry of the customer: over plain HTTP, with one project and one robot account. */
+/** A simulated external registry: plain HTTP, one project and one robot account. */
 export class PracticeRegistry {
-  readonly #content = new Map<string, Buffer>();
+  readonly #blobs = new Map<string, Buffer>();
   readonly #server: Server = createServer((request, response) => this.#receive(request, response));
 
   /** Accepts a connection from a host if it is for this registry. TLS is not supported. */
@@ -27,17 +27,17 @@ export class PracticeRegistry {
     let size = 0;
     request.on('data', (chunk: Buffer) => {
       size += chunk.length;
-      if (size > largest) request.destroy();
+      if (size > maxBlobBytes) request.destroy();
       else chunks.push(chunk);
     });
     request.on('end', () => {
-      const { status, headers = {}, body = '' } = this.#answer(request, Buffer.concat(chunks));
+      const { status, headers = {}, body = '' } = this.#reply(request, Buffer.concat(chunks));
       response.writeHead(status, { connection: 'close', ...headers }).end(body);
     });
   }
 
   /** Implements what pushing, pulling and deleting an image needs from https://github.com/opencontainers/distribution-spec. */
-  #answer({ method, url = '/', headers }: IncomingMessage, body: Buffer): Said {
+  #reply({ method, url = '/', headers }: IncomingMessage, body: Buffer): Reply {
     const { user, password, project } = practiceRegistry;
     const login = `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}`;
     if (headers.authorization !== login) return { status: 401, headers: { 'www-authenticate': 'Basic realm="practice"' } };
@@ -48,25 +48,25 @@ export class PracticeRegistry {
       case 'POST':
         return { status: 202, headers: { location: `${pathname}upload` } };
       case 'PUT':
-        this.#keep(body);
+        this.#store(body);
         return { status: 201 };
       case 'DELETE':
-        return { status: this.#content.delete(digest) ? 202 : 404 };
+        return { status: this.#blobs.delete(digest) ? 202 : 404 };
       default: {
-        const found = this.#content.get(digest);
+        const found = this.#blobs.get(digest);
         return found ? { status: 200, body: found } : { status: 404 };
       }
     }
   }
 
-  #keep(body: Buffer): void {
-    this.#content.set(`sha256:${createHash('sha256').update(body).digest('hex')}`, body);
-    const [oldest] = this.#content.keys();
-    if (this.#content.size > most && oldest !== undefined) this.#content.delete(oldest);
+  #store(body: Buffer): void {
+    this.#blobs.set(`sha256:${createHash('sha256').update(body).digest('hex')}`, body);
+    const [oldest] = this.#blobs.keys();
+    if (this.#blobs.size > maxBlobs && oldest !== undefined) this.#blobs.delete(oldest);
   }
 }
 
-interface Said {
+interface Reply {
   readonly status: number;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: Buffer | string;

@@ -1,7 +1,7 @@
 import type { Readable, Writable } from 'node:stream';
 import { loader } from '../../node/loader.ts';
 import { serveHelper } from '../helper/serve.ts';
-import type { Connected } from '../helper/helper.ts';
+import type { ConnectedHost } from '../helper/helper.ts';
 import { Input } from '../helper/wire.ts';
 
 /** A process that was requested over SSH: its command line, its streams, and the host's data about the user. */
@@ -21,7 +21,7 @@ const write = (stream: Writable, text: string): Promise<void> =>
  * Simulates the user's shell for the commands that Barque sends: becomes root (become.ts builds the command line) and runs the
  * helper's loader. Resolves to the exit status.
  */
-export async function runLogin(login: Login, host: Connected): Promise<number> {
+export async function runLogin(login: Login, host: ConnectedHost): Promise<number> {
   const { command, user, stdin, stdout, stderr } = login;
   const input = new Input(stdin);
   if (!command.includes(loader.ready)) {

@@ -4,11 +4,11 @@ import ssh2 from 'ssh2';
 import type { AuthContext, Connection, ServerChannel } from 'ssh2';
 import { onAbort } from '../../ssh/abort.ts';
 import { fingerprint } from '../../ssh/host-keys.ts';
-import { cut } from '../helper/serve.ts';
+import { disconnectStatus } from '../helper/serve.ts';
 import { runLogin } from './root-shell.ts';
 import type { KeyPair } from '../../ssh/ssh-key-pair.ts';
 import type { PracticeRegistry } from './registry.ts';
-import type { Connected } from '../helper/helper.ts';
+import type { ConnectedHost } from '../helper/helper.ts';
 import type { Host } from '../program/program.ts';
 
 /** The users that may log in to a practice host. */
@@ -19,12 +19,12 @@ export interface Account {
   readonly publicKey: string;
 }
 
-/** The options of a practice host's SSH server: the host, its users, and its present host key. */
+/** The options of a practice host's SSH server: the host, its users, and its current host key. */
 export interface SshPortOptions {
   readonly host: Omit<Host, 'signal'>;
   readonly account: () => Account;
   readonly hostKey: () => KeyPair;
-  /** The network connections of the host. */
+  /** Receives the TCP connections that are forwarded through the host. */
   readonly registry?: PracticeRegistry;
   /** The port from an earlier start, if it is still free; 0 chooses any port. */
   readonly port: number;
@@ -38,32 +38,32 @@ export interface SshPort {
 }
 
 /** The largest number of channels on a connection, like sshd's MaxSessions. */
-const mostSessions = 10;
+const maxSessions = 10;
 
 /** SHA256:... of a host key, as `ssh-keygen -l` prints it. */
-export const fingerprintOf = (key: KeyPair): string => fingerprint(key.public.split(' ')[1] ?? '');
+export const formatFingerprint = (key: KeyPair): string => fingerprint(key.public.split(' ')[1] ?? '');
 
-/** Listens on loopback. Each handshake uses the present host key. */
+/** Listens on loopback. Each handshake uses the current host key. */
 export async function openSshPort(options: SshPortOptions): Promise<SshPort> {
   const sockets = new Set<Socket>();
   const servers = new Map<string, ssh2.Server>();
-  const serverOf = (key: KeyPair): ssh2.Server => {
-    const known =
+  const getServer = (key: KeyPair): ssh2.Server => {
+    const server =
       servers.get(key.private) ?? new ssh2.Server({ hostKeys: [key.private] }, (connection) => serve(connection, options));
-    servers.set(key.private, known);
-    return known;
+    servers.set(key.private, server);
+    return server;
   };
   const listener = createServer((socket) => {
     sockets.add(socket.setNoDelay(true));
     const { machine } = options.host;
-    const stop = onAbort(machine.cut, () => socket.destroy());
+    const unsubscribe = onAbort(machine.powerLoss, () => socket.destroy());
     socket.on('error', () => undefined);
     socket.once('close', () => {
-      stop();
+      unsubscribe();
       sockets.delete(socket);
     });
-    if (!machine.on) return;
-    serverOf(options.hostKey()).injectSocket(socket);
+    if (!machine.isPoweredOn) return;
+    getServer(options.hostKey()).injectSocket(socket);
   });
   await listen(listener, options.port).catch(() => listen(listener, 0));
   const address = listener.address();
@@ -85,20 +85,20 @@ async function listen(listener: Server, port: number): Promise<void> {
 }
 
 function serve(connection: Connection, options: SshPortOptions): void {
-  const ended = new AbortController();
+  const connectionClosed = new AbortController();
   const link = { open: true };
   let sessions = 0;
   connection.on('error', () => undefined);
   connection.on('close', () => {
     link.open = false;
-    ended.abort();
+    connectionClosed.abort();
   });
   connection.on('authentication', (context) => authenticate(context, options.account()));
   connection.on('tcpip', (accept, reject, { destIP: address, destPort: port }) => {
     if (!options.registry?.connect({ address, port }, accept)) reject();
   });
   connection.on('session', (accept, reject) => {
-    if (sessions >= mostSessions) {
+    if (sessions >= maxSessions) {
       reject();
       return;
     }
@@ -107,30 +107,34 @@ function serve(connection: Connection, options: SshPortOptions): void {
     session.on('pty', (allow) => allow());
     session.on('exec', (allow, _refuse, { command }) => {
       const channel = allow();
-      const over = new AbortController();
+      const channelClosed = new AbortController();
       channel.on('error', () => undefined);
       channel.stderr.on('error', () => undefined);
       channel.once('close', () => {
         sessions -= 1;
-        over.abort();
+        channelClosed.abort();
       });
-      void run(channel, command, options, { ...options.host, link, signal: AbortSignal.any([ended.signal, over.signal]) }).then(
+      void run(channel, command, options, {
+        ...options.host,
+        link,
+        signal: AbortSignal.any([connectionClosed.signal, channelClosed.signal]),
+      }).then(
         (status) => {
-          if (status !== cut) leave(channel, status);
+          if (status !== disconnectStatus) exit(channel, status);
           else connection.end();
         },
-        () => leave(channel, 1),
+        () => exit(channel, 1),
       );
     });
   });
 }
 
-function run(channel: ServerChannel, command: string, { account }: SshPortOptions, host: Connected): Promise<number> {
+function run(channel: ServerChannel, command: string, { account }: SshPortOptions, host: ConnectedHost): Promise<number> {
   const { user, password } = account();
   return runLogin({ command, user, password, stdin: channel, stdout: channel, stderr: channel.stderr }, host);
 }
 
-function leave(channel: ServerChannel, status: number): void {
+function exit(channel: ServerChannel, status: number): void {
   if (!channel.writable) return;
   channel.exit(status);
   // Also closes the channel, after the client has read all output: closing it here would lose the rest.
@@ -147,11 +151,12 @@ function authenticate(context: AuthContext, account: Account): void {
 }
 
 function isSignedBy(context: AuthContext & { method: 'publickey' }, publicKey: string): boolean {
-  const [known] = [ssh2.utils.parseKey(publicKey)].flat();
-  if (known === undefined || known instanceof Error || !known.getPublicSSH().equals(context.key.data)) return false;
+  const [authorizedKey] = [ssh2.utils.parseKey(publicKey)].flat();
+  if (authorizedKey === undefined || authorizedKey instanceof Error || !authorizedKey.getPublicSSH().equals(context.key.data))
+    return false;
   // a request without a signature only asks whether the key would be accepted
   return (
     context.signature === undefined ||
-    (context.blob !== undefined && known.verify(context.blob, context.signature, context.hashAlgo))
+    (context.blob !== undefined && authorizedKey.verify(context.blob, context.signature, context.hashAlgo))
   );
 }

@@ -5,9 +5,9 @@ import { keepalivedContainer, keepalivedPaths } from '../../../../shared/compone
 import { nginx, nginxFiles } from '../../../../shared/components/endpoint/keepalived/nginx.ts';
 import { repository } from '../../../../shared/components/endpoint/keepalived/repository.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
-import { apiAnswers } from '../kubernetes/api-server.ts';
-import { containerAfter, containerOf } from '../machine/containers.ts';
-import { receives } from '../machine/firewall.ts';
+import { isApiServerUp } from '../kubernetes/api-server.ts';
+import { findContainerOlderThan, findContainer } from '../machine/containers.ts';
+import { acceptsTraffic } from '../machine/firewall.ts';
 import type { Machine } from '../machine/machine.ts';
 import { recordRevisions, type SimulatedEndpoint, type Vip } from './endpoint.ts';
 
@@ -33,13 +33,13 @@ function readVip(machine: Machine): Vip | undefined {
 }
 
 const isCandidate = (machine: Machine): boolean =>
-  containerAfter(machine, 'keepalived', startupMs) !== undefined && readVip(machine) !== undefined;
+  findContainerOlderThan(machine, 'keepalived', startupMs) !== undefined && readVip(machine) !== undefined;
 
 /** Keepalived's check fails while the master has released the VIP, or reaches no API server. */
 function passesCheck(cluster: PracticeCluster, machine: Machine): boolean {
   if (Number(machine.files.text(keepalivedPaths.aside)) > machine.seconds()) return false;
-  const backends = containerOf(machine, balancer.name) ? [...cluster.machines.values()] : [machine];
-  return backends.some((backend) => apiAnswers(cluster, backend));
+  const backends = findContainer(machine, balancer.name) ? [...cluster.machines.values()] : [machine];
+  return backends.some((backend) => isApiServerUp(cluster, backend));
 }
 
 /** Masters that pass the check come first; among equals the VIP does not move. */
@@ -51,8 +51,8 @@ function electHolder(cluster: PracticeCluster): Machine | undefined {
     if (!machine.files.at(keepalivedPaths.revision)) recordRevisions(machine, keepalived.configs);
   const highest = Math.max(...candidates.map(({ priority }) => priority));
   const best = candidates.filter(({ priority }) => priority === highest).map(({ machine }) => machine);
-  const holder = best.find((machine) => machine.config.name === cluster.holder) ?? best[0];
-  cluster.holder = holder?.config.name;
+  const holder = best.find((machine) => machine.config.name === cluster.vipHolder) ?? best[0];
+  cluster.vipHolder = holder?.config.name;
   return holder;
 }
 
@@ -62,5 +62,5 @@ function hasVip(cluster: PracticeCluster, machine: Machine): boolean {
   if (!isCandidate(machine)) return false;
   const holder = electHolder(cluster);
   if (holder === undefined || holder === machine) return holder === machine;
-  return !receives(machine, holder, 'vrrp');
+  return !acceptsTraffic(machine, holder, 'vrrp');
 }

@@ -1,11 +1,11 @@
 import { haproxyFiles } from '../../../../shared/components/endpoint/haproxy.ts';
 import { balancer } from '../../../../shared/components/endpoint/node-local/balancer.ts';
-import { containerOf } from '../machine/containers.ts';
+import { findContainer } from '../machine/containers.ts';
 import type { SimulatedEndpoint } from './endpoint.ts';
 
 /** An HAProxy on each worker. */
 export const nodeLocal: SimulatedEndpoint = {
   containers: [balancer.name],
   configs: [{ ...haproxyFiles(balancer), pattern: / string "(\w+) up"/ }],
-  proxiesLoopback: (machine) => containerOf(machine, balancer.name) !== undefined,
+  proxiesLoopback: (machine) => findContainer(machine, balancer.name) !== undefined,
 };

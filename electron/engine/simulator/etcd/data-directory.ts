@@ -2,7 +2,7 @@ import type { FileTree } from '../machine/file-tree.ts';
 import { type MemberData, memberData } from '../machine/machine.ts';
 
 /** A single file that represents the content of a data directory. */
-export const dataFile = (dataDir: string): string => `${dataDir}/member/snap/db`;
+const dataFile = (dataDir: string): string => `${dataDir}/member/snap/db`;
 
 /** The content of a data directory; `none` if it has no member's data, `damaged` if the data are unreadable. */
 export function readData(files: FileTree, dataDir: string): MemberData | 'none' | 'damaged' {

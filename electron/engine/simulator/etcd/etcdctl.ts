@@ -1,16 +1,16 @@
-import { expiredWords, isPast, validUntil } from '../machine/certificate-times.ts';
-import { type EtcdMember, asNumber } from '../cluster/etcd.ts';
-import { type RunningMember, runningMember, runningMembers, ledEtcd } from './running.ts';
+import { formatExpiredError, hasExpired, readExpiry } from '../machine/certificate-expiry.ts';
+import { type EtcdMember, idToBigInt } from '../cluster/etcd.ts';
+import { type RunningMember, findRunningMember, listRunningMembers, findEtcdWithLeader } from './members.ts';
 import type { Machine } from '../machine/machine.ts';
-import { alarmsOf, headerOf, statusOf, exactJson } from './answers.ts';
+import { listAlarms, buildHeader, buildStatus, stringifyWithBigInt } from './responses.ts';
 import { hexDigest } from '../machine/file-tree.ts';
 import { changeMembers } from './etcdctl-members.ts';
-import { snapshotOf } from './snapshot.ts';
+import { buildSnapshot } from './snapshot.ts';
 import { compact, disarm } from './space.ts';
 import { type Call, type Program, takes } from '../program/program.ts';
 
 /** An etcdctl command after it has connected to a member. */
-export type MemberCommand = (call: Call, own: RunningMember) => number | Promise<number>;
+export type MemberCommand = (call: Call, local: RunningMember) => number | Promise<number>;
 
 /** Prints an error as etcdctl does; returns the exit status. */
 export function fail({ complain }: Call, reason: string): number {
@@ -23,7 +23,7 @@ export const withTlsFiles =
   (command: Program): Program =>
   async (call) => {
     const missing = ['cacert', 'cert', 'key']
-      .flatMap((name) => optionOf(call.argv, name) ?? [])
+      .flatMap((name) => findOption(call.argv, name) ?? [])
       .find((path) => call.machine.files.read(path) === undefined);
     if (missing !== undefined) return fail(call, `open ${missing}: no such file or directory`);
     await takes(call, 60);
@@ -34,11 +34,11 @@ export const withTlsFiles =
 export const withMember = (command: MemberCommand): Program =>
   withTlsFiles((call) => {
     const { argv, machine, cluster, complain } = call;
-    const target = askedMachine(call);
-    const own = target && runningMember(cluster, target);
-    if (!own) return timeOut(call);
-    const tlsError = refusal(machine, own, optionOf(argv, 'cert'));
-    if (tlsError === undefined) return command(call, own);
+    const target = findTargetMachine(call);
+    const local = target && findRunningMember(cluster, target);
+    if (!local) return timeOut(call);
+    const tlsError = findTlsError(machine, local, findOption(argv, 'cert'));
+    if (tlsError === undefined) return command(call, local);
     complain(
       `{"level":"warn","msg":"retrying of unary invoker failed","error":"authentication handshake failed: ${tlsError}"}\n`,
     );
@@ -48,139 +48,142 @@ export const withMember = (command: MemberCommand): Program =>
 /** Runs a command if the member is a voter and its etcd has quorum. */
 export const withQuorum =
   (command: MemberCommand): MemberCommand =>
-  (call, own) => {
-    if (own.member.learner) return fail(call, forVoters);
-    return ledEtcd(call.cluster, own.machine) ? command(call, own) : timeOut(call);
+  (call, local) => {
+    if (local.member.learner) return fail(call, learnerError);
+    return findEtcdWithLeader(call.cluster, local.machine) ? command(call, local) : timeOut(call);
   };
 
 const timeOut = (call: Call): number =>
-  fail(call, call.argv.includes('--cluster') ? `failed to fetch endpoints from etcd cluster member list: ${deadline}` : deadline);
+  fail(
+    call,
+    call.argv.includes('--cluster') ? `failed to fetch endpoints from etcd cluster member list: ${deadlineError}` : deadlineError,
+  );
 
 /** The subcommand and its operands. */
 export const parseWords = (argv: readonly string[]): string[] =>
   argv.slice(1).filter((word) => !word.startsWith('-') && word !== 'json');
 
 /** etcdctl with the commands that several operations use. */
-export const etcdctl: Program = withMember((call, own) => {
+export const etcdctl: Program = withMember((call, local) => {
   const command = parseWords(call.argv).slice(0, 2).join(' ');
   const isLocal = !call.argv.includes('--cluster');
   // without quorum a member only reports its own state
-  if (command === 'endpoint status' && isLocal) return status(call, own, false);
-  if (command === 'endpoint health' && isLocal) return health(call, own);
-  return runClusterCommand(call, own);
+  if (command === 'endpoint status' && isLocal) return printStatus(call, local, false);
+  if (command === 'endpoint health' && isLocal) return health(call, local);
+  return runClusterCommand(call, local);
 });
 
-const runClusterCommand = withQuorum((call, own) => {
+const runClusterCommand = withQuorum((call, local) => {
   const { argv, cluster } = call;
   const words = parseWords(argv);
   const command = words.slice(0, 2).join(' ');
   switch (command) {
     case 'endpoint status':
-      return status(call, own, true);
+      return printStatus(call, local, true);
     case 'endpoint health':
-      return health(call, own, own.etcd.members);
+      return health(call, local, local.etcd.members);
     case 'endpoint hashkv':
-      return hashes(call, own);
+      return printHashes(call, local);
     case 'member list':
-      return memberList(call, own);
+      return printMembers(call, local);
     case 'member add':
     case 'member remove':
     case 'member promote':
-      return changeMembers(call, own, words);
+      return changeMembers(call, local, words);
     case 'alarm list':
-      if (argv.includes('json')) call.print(`${exactJson({ header: headerOf(own) })}\n`);
-      else for (const alarm of alarmsOf(own)) call.print(`${alarm}\n`);
+      if (argv.includes('json')) call.print(`${stringifyWithBigInt({ header: buildHeader(local) })}\n`);
+      else for (const alarm of listAlarms(local)) call.print(`${alarm}\n`);
       return 0;
     case 'alarm disarm':
-      disarm(own, runningMembers(cluster, own.etcd));
-      cluster.tell();
+      disarm(local, listRunningMembers(cluster, local.etcd));
+      cluster.notify();
       return 0;
     default:
       if (words[0] === 'compaction') {
-        compact(own);
-        cluster.tell();
+        compact(local);
+        cluster.notify();
         return 0;
       }
-      if (words[0] === 'move-leader') return moveLeader(call, own, words[1] ?? '');
-      if (words[0] === 'get') return getKeys(call, own, words[1] ?? '');
+      if (words[0] === 'move-leader') return moveLeader(call, local, words[1] ?? '');
+      if (words[0] === 'get') return printFirstKey(call, local, words[1] ?? '');
       return fail(call, `practice knows no etcdctl ${words.join(' ')}`);
   }
 });
 
-export const deadline = 'context deadline exceeded';
-/** The answer of a learner to everything except questions about its own state. */
-const forVoters = 'etcdserver: rpc not supported for learner';
+export const deadlineError = 'context deadline exceeded';
+/** A learner's error for every request except those for its own status. */
+const learnerError = 'etcdserver: rpc not supported for learner';
 
-export const optionOf = (argv: readonly string[], name: string): string | undefined =>
+export const findOption = (argv: readonly string[], name: string): string | undefined =>
   argv.flatMap((word) => (word.startsWith(`--${name}=`) ? [word.slice(name.length + 3)] : []))[0];
 
-/** The machine whose member is asked: the endpoint's, or its own. */
-function askedMachine({ argv, machine, cluster }: Call): Machine | undefined {
-  const address = /^https?:\/\/([^:/]+)/.exec(optionOf(argv, 'endpoints') ?? '')?.[1];
-  return address === undefined || address.startsWith('127.') ? machine : cluster.byAddress(address);
+/** The machine at `--endpoints`, or else the local one. */
+function findTargetMachine({ argv, machine, cluster }: Call): Machine | undefined {
+  const address = /^https?:\/\/([^:/]+)/.exec(findOption(argv, 'endpoints') ?? '')?.[1];
+  return address === undefined || address.startsWith('127.') ? machine : cluster.findByAddress(address);
 }
 
 /** Why the TLS handshake fails, in Go's words. The client checks the member's certificate first. */
-function refusal(machine: Machine, { machine: asked }: RunningMember, cert: string | undefined): string | undefined {
-  const served = asked.etcd?.certificate === undefined ? undefined : validUntil(asked, asked.etcd.certificate);
-  if (isPast(machine, served)) return `tls: failed to verify certificate: ${expiredWords(machine, served)}`;
-  const client = cert === undefined ? undefined : validUntil(machine, cert);
-  return isPast(asked, client) ? 'remote error: tls: expired certificate' : undefined;
+function findTlsError(machine: Machine, { machine: target }: RunningMember, cert: string | undefined): string | undefined {
+  const serverExpiry = target.etcd?.certificate === undefined ? undefined : readExpiry(target, target.etcd.certificate);
+  if (hasExpired(machine, serverExpiry)) return `tls: failed to verify certificate: ${formatExpiredError(machine, serverExpiry)}`;
+  const clientExpiry = cert === undefined ? undefined : readExpiry(machine, cert);
+  return hasExpired(target, clientExpiry) ? 'remote error: tls: expired certificate' : undefined;
 }
 
-const endpointOf = (argv: readonly string[]): string => optionOf(argv, 'endpoints') ?? '127.0.0.1:2379';
+const readEndpoint = (argv: readonly string[]): string => findOption(argv, 'endpoints') ?? '127.0.0.1:2379';
 
-function health({ argv, cluster, print, complain }: Call, own: RunningMember, others?: readonly EtcdMember[]): number {
-  const serves = ledEtcd(cluster, own.machine) !== undefined;
-  const up = runningMembers(cluster, own.etcd).map(({ member }) => member.id);
-  const isHealthy = ({ id, learner }: EtcdMember) => serves && !learner && up.includes(id);
-  const urlsOf = ({ clientUrls }: EtcdMember) => (others ? clientUrls : [endpointOf(argv)]);
-  const healths = (others ?? [own.member])
-    .flatMap((member) => urlsOf(member).map((endpoint) => ({ endpoint, health: isHealthy(member), learner: member.learner })))
+function health({ argv, cluster, print, complain }: Call, local: RunningMember, members?: readonly EtcdMember[]): number {
+  const hasLeader = findEtcdWithLeader(cluster, local.machine) !== undefined;
+  const up = listRunningMembers(cluster, local.etcd).map(({ member }) => member.id);
+  const isHealthy = ({ id, learner }: EtcdMember) => hasLeader && !learner && up.includes(id);
+  const listUrls = ({ clientUrls }: EtcdMember) => (members ? clientUrls : [readEndpoint(argv)]);
+  const results = (members ?? [local.member])
+    .flatMap((member) => listUrls(member).map((endpoint) => ({ endpoint, health: isHealthy(member), learner: member.learner })))
     .map(({ endpoint, health, learner }) => ({
       ...{ endpoint, health, took: health ? '4.2ms' : '3.0s' },
-      ...(health ? {} : { error: learner ? forVoters : deadline }),
-      ...(health && alarmsOf(own).length > 0 ? { health: false, error: 'Active Alarm(s): NOSPACE ' } : {}),
+      ...(health ? {} : { error: learner ? learnerError : deadlineError }),
+      ...(health && listAlarms(local).length > 0 ? { health: false, error: 'Active Alarm(s): NOSPACE ' } : {}),
     }));
-  if (argv.includes('json')) print(`${JSON.stringify(healths)}\n`);
-  if (serves && healths.every((one) => one.health)) return 0;
+  if (argv.includes('json')) print(`${JSON.stringify(results)}\n`);
+  if (hasLeader && results.every((one) => one.health)) return 0;
   complain('Error: unhealthy cluster\n');
   return 1;
 }
 
-function status({ argv, cluster, print, complain }: Call, own: RunningMember, asksAll: boolean): number {
-  const answered = asksAll ? runningMembers(cluster, own.etcd) : [own];
-  const states = answered.map((member) => {
-    const serves = ledEtcd(cluster, member.machine) !== undefined;
-    return statusOf(member, asksAll ? (member.machine.etcd?.clientUrl ?? '') : endpointOf(argv), serves);
+function printStatus({ argv, cluster, print, complain }: Call, local: RunningMember, wholeCluster: boolean): number {
+  const responding = wholeCluster ? listRunningMembers(cluster, local.etcd) : [local];
+  const states = responding.map((member) => {
+    const hasLeader = findEtcdWithLeader(cluster, member.machine) !== undefined;
+    return buildStatus(member, wholeCluster ? (member.machine.etcd?.clientUrl ?? '') : readEndpoint(argv), hasLeader);
   });
-  print(`${exactJson(states)}\n`);
-  if (!asksAll || answered.length === own.etcd.members.length) return 0;
-  complain(`Failed to get the status of an endpoint (${deadline})\n`);
+  print(`${stringifyWithBigInt(states)}\n`);
+  if (!wholeCluster || responding.length === local.etcd.members.length) return 0;
+  complain(`Failed to get the status of an endpoint (${deadlineError})\n`);
   return 1;
 }
 
-/** In practice, all members of an etcd have the same data. */
-function hashes({ cluster, print }: Call, own: RunningMember): number {
-  const hash = parseInt(hexDigest(snapshotOf(own.etcd.store)).slice(0, 8), 16);
-  const all = runningMembers(cluster, own.etcd).map((member) => ({
+/** All simulated members of an etcd have the same data. */
+function printHashes({ cluster, print }: Call, local: RunningMember): number {
+  const hash = parseInt(hexDigest(buildSnapshot(local.etcd.store)).slice(0, 8), 16);
+  const all = listRunningMembers(cluster, local.etcd).map((member) => ({
     Endpoint: member.machine.etcd?.clientUrl ?? '',
-    HashKV: { header: headerOf(member), hash, hash_revision: own.etcd.store.revision },
+    HashKV: { header: buildHeader(member), hash, hash_revision: local.etcd.store.revision },
   }));
-  print(`${exactJson(all)}\n`);
+  print(`${stringifyWithBigInt(all)}\n`);
   return 0;
 }
 
-function memberList({ argv, print }: Call, own: RunningMember): number {
-  const { members } = own.etcd;
+function printMembers({ argv, print }: Call, local: RunningMember): number {
+  const { members } = local.etcd;
   const listed = members.map(({ id, name, peerUrls, clientUrls, learner }) => ({
-    ID: asNumber(id),
+    ID: idToBigInt(id),
     ...(name === '' ? {} : { name }),
     peerURLs: peerUrls,
     ...(clientUrls.length === 0 ? {} : { clientURLs: clientUrls }),
     ...(learner ? { isLearner: true } : {}),
   }));
-  if (argv.includes('json')) print(`${exactJson({ header: headerOf(own), members: listed })}\n`);
+  if (argv.includes('json')) print(`${stringifyWithBigInt({ header: buildHeader(local), members: listed })}\n`);
   else
     for (const { id, name, peerUrls, clientUrls, learner } of members)
       print(
@@ -190,7 +193,7 @@ function memberList({ argv, print }: Call, own: RunningMember): number {
 }
 
 /** The first key with a prefix, among those of the API server. */
-function getKeys({ print }: Call, { etcd }: RunningMember, prefix: string): number {
+function printFirstKey({ print }: Call, { etcd }: RunningMember, prefix: string): number {
   const keys = [
     ...[...etcd.store.objects].map(({ object: { kind, metadata } }) =>
       [
@@ -208,16 +211,18 @@ function getKeys({ print }: Call, { etcd }: RunningMember, prefix: string): numb
 }
 
 /** Only the leader can move its leadership. */
-function moveLeader({ cluster, print, complain }: Call, own: RunningMember, id: string): number {
-  const { etcd, member } = own;
-  const to = runningMembers(cluster, etcd).find((one) => one.member.id === id && !one.member.learner);
-  if (!to || etcd.leader !== member.id) {
-    complain(to ? 'Error: no leader endpoint given at [https://127.0.0.1:2379]\n' : 'Error: etcdserver: bad leader transferee\n');
+function moveLeader({ cluster, print, complain }: Call, local: RunningMember, id: string): number {
+  const { etcd, member } = local;
+  const transferee = listRunningMembers(cluster, etcd).find((one) => one.member.id === id && !one.member.learner);
+  if (!transferee || etcd.leader !== member.id) {
+    complain(
+      transferee ? 'Error: no leader endpoint given at [https://127.0.0.1:2379]\n' : 'Error: etcdserver: bad leader transferee\n',
+    );
     return 1;
   }
   etcd.leader = id;
   etcd.term += 1;
-  cluster.tell();
+  cluster.notify();
   print(`Leadership transferred from ${member.id} to ${id}\n`);
   return 0;
 }

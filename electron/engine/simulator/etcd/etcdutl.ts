@@ -1,9 +1,9 @@
 import { hexDigest } from '../machine/file-tree.ts';
-import { Etcd, foundEtcd } from '../cluster/etcd.ts';
-import { storeOf } from '../cluster/saved-store.ts';
+import { Etcd, createEtcd } from '../cluster/etcd.ts';
+import { deserializeStore } from '../cluster/saved-store.ts';
 import { type Call, type Program, takes } from '../program/program.ts';
 import { writeData } from './data-directory.ts';
-import { foundersOf } from './settings.ts';
+import { parseInitialCluster } from './settings.ts';
 import { readSnapshot } from './snapshot.ts';
 
 // Facts: etcd's etcdutl/etcdutl/snapshot_command.go and etcdutl/snapshot/v3_snapshot.go.
@@ -12,15 +12,15 @@ import { readSnapshot } from './snapshot.ts';
 export const etcdutl: Program = async (call) => {
   const { argv, machine, complain } = call;
   const [, , command = '', path = ''] = argv;
-  const fail = (why: string) => {
-    complain(`Error: ${why}\n`);
+  const fail = (reason: string) => {
+    complain(`Error: ${reason}\n`);
     return 1;
   };
   const content = machine.files.read(path);
   if (content === undefined) return fail(`stat ${path}: no such file or directory`);
   await takes(call, 300);
   const snapshot = readSnapshot(content);
-  if ('refused' in snapshot) return fail(snapshot.refused);
+  if ('error' in snapshot) return fail(snapshot.error);
   if (command === 'status') {
     const { revision, nodes, objects } = snapshot;
     const hash = parseInt(hexDigest(content).slice(0, 8), 16);
@@ -41,8 +41,8 @@ const defaults = {
 /** Members restored from one snapshot with the same token and the same initial members belong to one etcd. */
 function restore(
   { argv, machine, cluster }: Call,
-  snapshot: Parameters<typeof storeOf>[0],
-  fail: (why: string) => number,
+  snapshot: Parameters<typeof deserializeStore>[0],
+  fail: (reason: string) => number,
 ): number {
   const options = new Map(
     argv.flatMap((word): [string, string][] => {
@@ -55,20 +55,20 @@ function restore(
   if (machine.files.list(dataDir).length > 0) return fail(`data-dir "${dataDir}" not empty or could not be read`);
   const bump = Number(option('bump-revision'));
   if (bump > 0 !== options.has('mark-compacted')) return fail('--mark-compacted required if --bump-revision');
-  const founders = foundersOf(option('initial-cluster'));
-  const own = founders.find(({ name }) => name === option('name'));
-  if (own === undefined) return fail(`couldn't find local name "${option('name')}" in the initial cluster configuration`);
-  const founded = foundEtcd(founders, option('initial-cluster-token'));
+  const initialMembers = parseInitialCluster(option('initial-cluster'));
+  const local = initialMembers.find(({ name }) => name === option('name'));
+  if (local === undefined) return fail(`couldn't find local name "${option('name')}" in the initial cluster configuration`);
+  const created = createEtcd(initialMembers, option('initial-cluster-token'));
   const revision = snapshot.revision + bump;
-  const key = `restored ${founded.id} ${revision} ${hexDigest(Buffer.from(JSON.stringify(snapshot))).slice(0, 16)}`;
-  const { id, token, term } = founded;
+  const key = `restored ${created.id} ${revision} ${hexDigest(Buffer.from(JSON.stringify(snapshot))).slice(0, 16)}`;
+  const { id, token, term } = created;
   const etcd =
     cluster.etcds.get(key) ??
-    new Etcd({ key, id, token, born: [], served: false, term }, founded.members, storeOf({ ...snapshot, revision }));
+    new Etcd({ key, id, token, born: [], served: false, term }, created.members, deserializeStore({ ...snapshot, revision }));
   cluster.etcds.set(key, etcd);
-  const member = etcd.memberAt(own.url)?.id ?? '';
+  const member = etcd.findByPeerUrl(local.url)?.id ?? '';
   writeData(machine.files, dataDir, { etcd: key, member });
-  etcd.born.add(member);
+  etcd.bootstrapped.add(member);
   cluster.touch();
   return 0;
 }

@@ -2,13 +2,13 @@ import { layout } from '../../../../shared/model/layout.ts';
 import type { Clock } from '../machine/clock.ts';
 import { PracticeCluster } from '../cluster/cluster.ts';
 import { Machine } from '../machine/machine.ts';
-import { perform } from '../program/perform.ts';
+import { execute } from '../program/execute.ts';
 import { practicePrograms } from '../programs.ts';
-import { serviceVerb } from '../helper/verbs.ts';
+import { handleService } from '../helper/verbs.ts';
 import { startUnit, stopUnit } from '../host/services.ts';
 
-/** A clock that only advances when somebody waits. */
-function stillClock(): Clock {
+/** A clock that only advances when `wait` is called. */
+function manualClock(): Clock {
   let now = 1;
   return {
     now: () => now,
@@ -23,7 +23,7 @@ const environment = '/etc/etcd/etcd.env';
 const { signal } = new AbortController();
 
 /** Settings that differ from those of three members that create an etcd together. */
-export interface Changed {
+export interface MemberSettings {
   readonly dataDir?: string;
   readonly initial?: readonly string[];
   readonly state?: 'new' | 'existing';
@@ -35,7 +35,7 @@ export class Members {
   readonly cluster: PracticeCluster;
 
   constructor(count: number) {
-    const clock = stillClock();
+    const clock = manualClock();
     this.cluster = new PracticeCluster(clock);
     const size = { cpus: 2, memoryKib: 4_000_000, diskKib: 50_000_000, card: 'eth0', prefix: 24, gateway: '10.0.0.254' };
     for (let i = 1; i <= count; i++) {
@@ -62,7 +62,10 @@ export class Members {
     return `https://10.0.0.${name.slice(1)}:2380`;
   }
 
-  configure(name: string, { dataDir = '/var/lib/etcd', initial = this.names, state = 'new', token = 't' }: Changed = {}): void {
+  configure(
+    name: string,
+    { dataDir = '/var/lib/etcd', initial = this.names, state = 'new', token = 't' }: MemberSettings = {},
+  ): void {
     const settings = {
       NAME: name,
       DATA_DIR: dataDir,
@@ -81,7 +84,7 @@ export class Members {
   }
 
   /** Lets this many seconds pass. */
-  pass(seconds: number): Promise<void> {
+  advance(seconds: number): Promise<void> {
     return this.cluster.clock.wait(seconds * 1000, signal);
   }
 
@@ -89,7 +92,7 @@ export class Members {
     for (const name of names) stopUnit(this.#host(name), layout.etcdUnit);
   }
 
-  /** Starts members without waiting for a majority. */
+  /** Starts members without waiting for quorum. */
   async start(...names: string[]): Promise<void> {
     for (const name of names) {
       this.machine(name).enable(layout.etcdUnit);
@@ -100,14 +103,14 @@ export class Members {
   /** The result of `systemctl restart`, after waiting for it. */
   async restart(name: string): Promise<{ readonly status?: number; readonly errors?: string }> {
     const helper = { ...this.#host(name), state: '/var/lib/barque', run: '/run/barque', link: { open: true } };
-    return serviceVerb(helper, [layout.etcdUnit, 'start', '']);
+    return handleService(helper, [layout.etcdUnit, 'start', '']);
   }
 
-  empty(name: string): void {
+  eraseData(name: string): void {
     this.machine(name).files.removeTree('/var/lib/etcd/member');
   }
 
-  active(name: string): string | undefined {
+  unitState(name: string): string | undefined {
     return this.machine(name).unit(layout.etcdUnit)?.active;
   }
 
@@ -117,13 +120,13 @@ export class Members {
     let errors = '';
     const argv = [`${layout.bin}/etcdctl`, '--endpoints=https://127.0.0.1:2379', ...words];
     const print = (text: string | Buffer) => void (output += text.toString());
-    const status = await perform({ ...this.#host(name), argv, print, complain: (text) => void (errors += text) });
+    const status = await execute({ ...this.#host(name), argv, print, complain: (text) => void (errors += text) });
     return { status, output, errors };
   }
 }
 
 /** Three members of a new etcd that works. */
-export async function threeMembers(): Promise<Members> {
+export async function startThreeMembers(): Promise<Members> {
   const members = new Members(3);
   await members.start('m1', 'm2', 'm3');
   return members;

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { layout } from '../../../../shared/model/layout.ts';
 import type { Machine } from '../machine/machine.ts';
-import { yamlOf } from '../program/yaml.ts';
-import type { Founder } from '../cluster/etcd.ts';
+import { parseYaml } from '../program/yaml.ts';
+import type { InitialMember } from '../cluster/etcd.ts';
 
 // Facts: https://etcd.io/docs/v3.6/op-guide/configuration/ : each flag with its environment variable and default.
 
@@ -12,7 +12,7 @@ export interface EtcdSettings {
   readonly dataDir: string;
   readonly peerUrl: string;
   readonly clientUrl: string;
-  readonly initial: readonly Founder[];
+  readonly initial: readonly InitialMember[];
   readonly state: 'new' | 'existing';
   readonly token: string;
   /** Its serving certificate. */
@@ -22,20 +22,20 @@ export interface EtcdSettings {
 }
 
 /** The members that `--initial-cluster` names. */
-export const foundersOf = (text: string): Founder[] =>
+export const parseInitialCluster = (text: string): InitialMember[] =>
   text.split(',').flatMap((part) => {
     const [, name, url] = /^([^=]+)=(https?:\/\/[^,]+)$/.exec(part) ?? [];
     return name === undefined || url === undefined ? [] : [{ name, url }];
   });
 
-function settingsOf(flags: ReadonlyMap<string, string>): EtcdSettings {
+function parseSettings(flags: ReadonlyMap<string, string>): EtcdSettings {
   const name = flags.get('name') ?? 'default';
   return {
     name,
     dataDir: flags.get('data-dir') ?? `/${name}.etcd`,
     peerUrl: flags.get('initial-advertise-peer-urls') ?? '',
     clientUrl: flags.get('advertise-client-urls') ?? '',
-    initial: foundersOf(flags.get('initial-cluster') ?? ''),
+    initial: parseInitialCluster(flags.get('initial-cluster') ?? ''),
     state: flags.get('initial-cluster-state') === 'existing' ? 'existing' : 'new',
     token: flags.get('initial-cluster-token') ?? 'etcd-cluster',
     certificate: flags.get('cert-file'),
@@ -44,12 +44,14 @@ function settingsOf(flags: ReadonlyMap<string, string>): EtcdSettings {
 }
 
 /** The settings of an external member, from the file in its unit; undefined if there is none. */
-export function settingsOfUnit(machine: Machine): EtcdSettings | undefined {
+export function readUnitSettings(machine: Machine): EtcdSettings | undefined {
   const file = /^EnvironmentFile=-?(.+)$/m.exec(machine.unitText(layout.etcdUnit) ?? '')?.[1];
   const text = file === undefined ? undefined : machine.files.text(file.trim());
   if (text === undefined) return undefined;
   const lines = [...text.matchAll(/^ETCD_([A-Z_]+)=(.*)$/gm)];
-  return settingsOf(new Map(lines.map(([, name = '', value = '']) => [name.toLowerCase().replaceAll('_', '-'), value.trim()])));
+  return parseSettings(
+    new Map(lines.map(([, name = '', value = '']) => [name.toLowerCase().replaceAll('_', '-'), value.trim()])),
+  );
 }
 
 const pod = z.object({ spec: z.object({ containers: z.tuple([z.object({ command: z.array(z.string()) })]) }) });
@@ -58,13 +60,13 @@ const pod = z.object({ spec: z.object({ containers: z.tuple([z.object({ command:
 export const etcdManifest = `${layout.staticPods}/etcd.yaml`;
 
 /** The settings of a stacked member, from the command of its static pod; undefined if there is none. */
-export function settingsOfPod(machine: Machine): EtcdSettings | undefined {
-  const parsed = pod.safeParse(yamlOf(machine.files.text(etcdManifest)));
+export function readPodSettings(machine: Machine): EtcdSettings | undefined {
+  const parsed = pod.safeParse(parseYaml(machine.files.text(etcdManifest)));
   const [container] = parsed.data?.spec.containers ?? [];
   if (!container) return undefined;
   const flags = container.command.flatMap((word): [string, string][] => {
     const [, name, value] = /^--([a-z-]+)=(.*)$/s.exec(word) ?? [];
     return name === undefined || value === undefined ? [] : [[name, value]];
   });
-  return settingsOf(new Map(flags));
+  return parseSettings(new Map(flags));
 }

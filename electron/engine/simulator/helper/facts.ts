@@ -1,14 +1,14 @@
-import { addressesOf } from '../host/addresses.ts';
+import { formatAddresses } from '../host/addresses.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import { vips } from '../endpoints/endpoints.ts';
-import { containerOf } from '../machine/containers.ts';
+import { findContainer } from '../machine/containers.ts';
 import { firewalls } from '../../../../shared/components/firewall/opened.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import type { Helper } from './helper.ts';
 import type { Machine } from '../machine/machine.ts';
-import { hasProgram } from '../program/perform.ts';
+import { hasProgram } from '../program/execute.ts';
 
-/** Files that are sections of the answer, as in `verb_facts`. */
+/** Files that are sections of the output, as in `verb_facts`. */
 const files = {
   hostname: '/proc/sys/kernel/hostname',
   'machine-id': '/etc/machine-id',
@@ -23,14 +23,14 @@ const files = {
 } as const;
 
 /** The request `facts`: MARK (PROGRAM|/PATH|ADDRESS)... */
-export async function factsOf(helper: Helper, [mark = '', ...wanted]: readonly string[]): Promise<string> {
+export async function printFacts(helper: Helper, [mark = '', ...queries]: readonly string[]): Promise<string> {
   const { machine, cluster, state, signal } = helper;
-  const addresses = wanted.filter((word) => /^[\d.]+$/.test(word));
-  const paths = wanted.filter((word) => word.startsWith('/'));
-  const programs = wanted.filter((word) => !addresses.includes(word) && !paths.includes(word));
-  const answers = new Map(addresses.map((address) => [address, whoHas(cluster, machine, address)]));
-  // without an answer a ping waits for a second
-  if ([...answers.values()].includes(undefined)) await machine.clock.wait(1000, signal);
+  const addresses = queries.filter((word) => /^[\d.]+$/.test(word));
+  const paths = queries.filter((word) => word.startsWith('/'));
+  const programs = queries.filter((word) => !addresses.includes(word) && !paths.includes(word));
+  const macs = new Map(addresses.map((address) => [address, resolveMac(cluster, machine, address)]));
+  // without a reply a ping waits for a second
+  if ([...macs.values()].includes(undefined)) await machine.clock.wait(1000, signal);
   const present = ['/run/systemd/system', '/etc/selinux/config', ...paths].filter((path) =>
     path.endsWith('/*')
       ? machine.files.list(path.slice(0, -2)).some((name) => name !== 'lost+found')
@@ -49,32 +49,32 @@ export async function factsOf(helper: Helper, [mark = '', ...wanted]: readonly s
     ['cgroup-controllers', 'cpuset cpu io memory hugetlb pids rdma misc\n'],
     ['systemd-proxies', ''],
     ['login-proxies', ''],
-    ['route', routes(machine)],
-    ['tcp', listeners(machine)],
-    ['space', space(machine)],
-    ['firewalls', firewallUnits(machine)],
+    ['route', formatRoutes(machine)],
+    ['tcp', formatListeners(machine)],
+    ['space', formatDiskSpace(machine)],
+    ['firewalls', formatFirewallUnits(machine)],
     ['ufw', machine.firewall === 'ufw' ? 'ENABLED=yes\n' : undefined],
     ['resolver', `/etc/resolv.conf\nnameserver ${machine.config.gateway}\n`],
     ['cards', `lo 0x9 65536 00:00:00:00:00:00 unknown -\n${machine.config.card} 0x1003 1500 ${machine.mac} up virtio_net\n`],
-    ['addresses', addressesOf(cluster, machine)],
+    ['addresses', formatAddresses(cluster, machine)],
     ['programs', lines(programs.filter((name) => hasProgram(helper, name)))],
     ['present', lines(present)],
-    ['answered', lines(addresses.filter((address) => answers.get(address) !== undefined))],
-    ['arp', arp(machine, answers)],
+    ['answered', lines(addresses.filter((address) => macs.get(address) !== undefined))],
+    ['arp', formatArpTable(machine, macs)],
   ];
   return sections.map(([name, text]) => (text === undefined ? '' : `\n${mark} ${name}\n${text}`)).join('');
 }
 
 const lines = (all: readonly string[]): string => all.map((line) => `${line}\n`).join('');
 
-/** The hardware address of the machine that answers at an address; undefined if none does. */
-function whoHas(cluster: PracticeCluster, machine: Machine, address: string): string | undefined {
+/** The MAC address that ARP finds for an IP address; undefined if nobody has it. */
+function resolveMac(cluster: PracticeCluster, machine: Machine, address: string): string | undefined {
   if (address.startsWith('127.')) return '00:00:00:00:00:00';
   const [vipHolder] = vips.flatMap(({ elect, read }) => {
     const holder = elect(cluster);
     return holder && read(holder)?.address === address ? [holder] : [];
   });
-  const owner = cluster.byAddress(address) ?? vipHolder;
+  const owner = cluster.findByAddress(address) ?? vipHolder;
   if (owner) return owner.mac;
   return machine.faults.has('address-taken') ? foreignMac : undefined;
 }
@@ -82,8 +82,8 @@ function whoHas(cluster: PracticeCluster, machine: Machine, address: string): st
 /** The MAC address of the machine that has the VIP in the fault `address-taken`. */
 const foreignMac = '52:54:00:ba:d0:01';
 
-function arp(machine: Machine, answers: ReadonlyMap<string, string | undefined>): string {
-  const known = [...answers].filter(([address, mac]) => mac !== undefined && !address.startsWith('127.'));
+function formatArpTable(machine: Machine, macs: ReadonlyMap<string, string | undefined>): string {
+  const known = [...macs].filter(([address, mac]) => mac !== undefined && !address.startsWith('127.'));
   return lines([
     'IP address       HW type     Flags       HW address            Mask     Device',
     ...known.map(([address, mac = '']) => `${address}        0x1         0x2         ${mac}     *        ${machine.config.card}`),
@@ -98,14 +98,14 @@ const toHex = (address: string): string =>
     .map((byte) => Number(byte).toString(16).padStart(2, '0').toUpperCase())
     .join('');
 
-function routes({ config: { card, gateway } }: Machine): string {
+function formatRoutes({ config: { card, gateway } }: Machine): string {
   return `Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\n${card}\t00000000\t${toHex(gateway)}\t0003\t0\t0\t0\t00000000\t0\t0\t0\n`;
 }
 
 /** The ports of sshd and of the cluster's components. */
-function listeners(machine: Machine): string {
+function formatListeners(machine: Machine): string {
   const kubelet = machine.isActive(layout.kubeletUnit);
-  const pod = (name: string) => containerOf(machine, name) !== undefined;
+  const pod = (name: string) => findContainer(machine, name) !== undefined;
   const open = [
     22,
     ...(machine.isActive(layout.etcdUnit) || pod('etcd') ? [2379, 2380] : []),
@@ -121,10 +121,10 @@ function listeners(machine: Machine): string {
   return lines(['  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode', ...rows]);
 }
 
-const firewallUnits = ({ firewall }: Machine): string =>
+const formatFirewallUnits = ({ firewall }: Machine): string =>
   (firewalls.find(({ id }) => id === firewall)?.units ?? []).map((unit) => `Id=${unit}\nActiveState=active\n`).join('\n');
 
-function space({ config: { diskKib }, full }: Machine): string {
+function formatDiskSpace({ config: { diskKib }, isDiskFull: full }: Machine): string {
   const free = full ? 0 : Math.floor(diskKib * 0.8);
   const used = diskKib - free;
   return lines([

@@ -13,20 +13,20 @@ export interface Imported {
 }
 
 /**
- * Reads an OCI archive like `ctr images import`; returns an error text if it is invalid. `held` is the content of containerd's
+ * Reads an OCI archive like `ctr images import`; returns an error text if it is invalid. `storedBlobs` is the content of containerd's
  * store.
  */
-export function importArchive(archive: Buffer, held: ReadonlySet<string>): Imported | string {
-  const entries = tarEntries(archive);
+export function importArchive(archive: Buffer, storedBlobs: ReadonlySet<string>): Imported | string {
+  const entries = parseTar(archive);
   const listed = index.safeParse(jsonIn(entries.get('index.json')?.toString() ?? ''));
   if (!entries.has('oci-layout') || !listed.success) return 'unrecognized image format';
   const blobs = [...entries.keys()].filter((name) => name.startsWith('blobs/')).map((name) => name.slice(6).replace('/', ':'));
-  const there = new Set([...held, ...blobs]);
+  const available = new Set([...storedBlobs, ...blobs]);
   const images = new Map<string, string>();
   for (const { digest, annotations } of listed.data.manifests) {
     const parsed = manifest.safeParse(jsonIn(entries.get(`blobs/${digest.replace(':', '/')}`)?.toString() ?? ''));
-    const wanted = [digest, ...(parsed.success ? [parsed.data.config.digest, ...parsed.data.layers.map((l) => l.digest)] : [])];
-    const missing = wanted.find((blob) => !there.has(blob));
+    const required = [digest, ...(parsed.success ? [parsed.data.config.digest, ...parsed.data.layers.map((l) => l.digest)] : [])];
+    const missing = required.find((blob) => !available.has(blob));
     if (missing !== undefined) return `content digest ${missing}: not found`;
     const name = annotations['io.containerd.image.name'];
     if (name !== undefined) images.set(name, digest);
@@ -37,14 +37,15 @@ export function importArchive(archive: Buffer, held: ReadonlySet<string>): Impor
 const block = 512;
 
 /** The files of a ustar archive, by name. */
-export function tarEntries(archive: Buffer): Map<string, Buffer> {
+function parseTar(archive: Buffer): Map<string, Buffer> {
   const entries = new Map<string, Buffer>();
-  for (let at = 0; at + block <= archive.length && archive[at] !== 0;) {
-    const field = (from: number, length: number) => archive.toString('utf8', at + from, at + from + length).replace(/\0.*$/s, '');
+  for (let offset = 0; offset + block <= archive.length && archive[offset] !== 0;) {
+    const field = (from: number, length: number) =>
+      archive.toString('utf8', offset + from, offset + from + length).replace(/\0.*$/s, '');
     const size = parseInt(field(124, 12), 8) || 0;
     const prefix = field(345, 155);
-    entries.set(`${prefix === '' ? '' : `${prefix}/`}${field(0, 100)}`, archive.subarray(at + block, at + block + size));
-    at += block + Math.ceil(size / block) * block;
+    entries.set(`${prefix === '' ? '' : `${prefix}/`}${field(0, 100)}`, archive.subarray(offset + block, offset + block + size));
+    offset += block + Math.ceil(size / block) * block;
   }
   return entries;
 }

@@ -1,38 +1,39 @@
 import { autoRenewal, renewalLease } from '../../../../shared/templates/auto-renewal.ts';
 import type { Link, Machine } from '../machine/machine.ts';
-import type { Said } from './helper.ts';
+import type { Reply } from './helper.ts';
 
-const refused = 3;
+const refusedStatus = 3;
 
 /** The request `lease` of the node helper: one operator at a time. `busy` says whether a supervised command is running. */
-export function leaseVerb(
+export function handleLease(
   { leases, units }: Pick<Machine, 'leases' | 'units'>,
   directory: string,
   [action = '', owner = '', run = '', who = '']: readonly string[],
   link: Link,
   busy: () => boolean,
-): Said {
+): Reply {
   if (action !== 'drop' && units.get(autoRenewal.service)?.active === 'activating') {
     const output = `${renewalLease.owner}\n${renewalLease.turn}\n${autoRenewal.service}\nalive\n1\n`;
-    return { status: action === 'take' ? refused : 0, output };
+    return { status: action === 'take' ? refusedStatus : 0, output };
   }
-  const held = leases.get(directory);
-  const life = held === undefined ? 'free' : held.link.open ? 'alive' : busy() ? 'busy' : 'gone';
-  const shown = held ? `${held.owner}\n${held.run}\n${held.who}\n${life}\n1\n` : '';
+  const lease = leases.get(directory);
+  const liveness = lease === undefined ? 'free' : lease.link.open ? 'alive' : busy() ? 'busy' : 'gone';
+  const description = lease ? `${lease.owner}\n${lease.run}\n${lease.who}\n${liveness}\n1\n` : '';
   switch (action) {
     case 'take': {
-      const others =
-        held !== undefined &&
-        ((life === 'busy' && held.owner !== owner) || (life === 'alive' && `${held.owner} ${held.run}` !== `${owner} ${run}`));
-      if (others) return { status: refused, output: shown };
+      const isHeldByOther =
+        lease !== undefined &&
+        ((liveness === 'busy' && lease.owner !== owner) ||
+          (liveness === 'alive' && `${lease.owner} ${lease.run}` !== `${owner} ${run}`));
+      if (isHeldByOther) return { status: refusedStatus, output: description };
       leases.set(directory, { owner, run, who, link });
       return {};
     }
     case 'drop':
-      if (held?.owner === owner && held.run === run) leases.delete(directory);
+      if (lease?.owner === owner && lease.run === run) leases.delete(directory);
       return {};
     case 'show':
-      return { output: shown };
+      return { output: description };
     default:
       return { status: 1 };
   }

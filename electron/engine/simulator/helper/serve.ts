@@ -1,5 +1,5 @@
-import type { Connected } from './helper.ts';
-import { answer, changing, payloadSizes } from './verbs.ts';
+import type { ConnectedHost } from './helper.ts';
+import { handleRequest, changing, payloadSizes } from './verbs.ts';
 import { decodeToken, encodeAnswer, type Input } from './wire.ts';
 
 /** Receives the helper's answers; resolves when the connection has accepted them. */
@@ -9,7 +9,7 @@ export type Write = (text: string) => Promise<void>;
  * Simulates the node helper: reads the helper's own text from the input, greets, and answers requests until the input ends
  * (node/helper/protocol.sh describes the protocol). Resolves to the exit status.
  */
-export async function serveHelper(input: Input, write: Write, host: Connected): Promise<number> {
+export async function serveHelper(input: Input, write: Write, host: ConnectedHost): Promise<number> {
   const size = Number(await input.line());
   if (!Number.isSafeInteger(size) || (await input.bytes(size)) === undefined) return 1;
   const [state, run] = ((await input.line()) ?? '').split(' ').map(decodeToken);
@@ -20,18 +20,18 @@ export async function serveHelper(input: Input, write: Write, host: Connected): 
     const [id = '', verb = '', ...tokens] = line.split(' ').filter((word) => word !== '');
     const args = tokens.map(decodeToken);
     // this fault breaks a connection in the middle of a step
-    if (host.machine.faults.has('connection-lost') && changing.has(verb)) return cut;
-    const at = payloadSizes.get(verb);
-    const payload = at === undefined ? Buffer.alloc(0) : await input.bytes(Number(args[at]));
+    if (host.machine.faults.has('connection-lost') && changing.has(verb)) return disconnectStatus;
+    const sizeIndex = payloadSizes.get(verb);
+    const payload = sizeIndex === undefined ? Buffer.alloc(0) : await input.bytes(Number(args[sizeIndex]));
     // the payload is incomplete, so nothing of it is stored
     if (payload === undefined || host.signal.aborted) return 1;
-    const { status = 0, output = '', errors = '' } = await answer(helper, verb, args, payload);
+    const { status = 0, output = '', errors = '' } = await handleRequest(helper, verb, args, payload);
     if (changing.has(verb)) host.machine.touch();
     await write(encodeAnswer(id, status, Buffer.from(output), Buffer.from(errors)));
-    if (at !== undefined && status !== 0) return 0;
+    if (sizeIndex !== undefined && status !== 0) return 0;
   }
   return 0;
 }
 
 /** An exit status that breaks the connection itself. */
-export const cut = -1;
+export const disconnectStatus = -1;

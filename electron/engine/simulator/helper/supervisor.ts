@@ -1,11 +1,11 @@
 import { orAborted } from '../../ssh/abort.ts';
-import type { Helper, Said } from './helper.ts';
-import { keyIn, type Machine, type SupervisedCommand } from '../machine/machine.ts';
-import { perform } from '../program/perform.ts';
+import type { Helper, Reply } from './helper.ts';
+import { unitKey, type Machine, type SupervisedCommand } from '../machine/machine.ts';
+import { execute } from '../program/execute.ts';
 import type { Host } from '../program/program.ts';
 
 /** The largest amount of output in one answer, in bytes. */
-const mostOutput = 65_536;
+const maxOutputBytes = 65_536;
 
 /** Whether a supervised command with that name is running, or any at all. */
 export const isRunning = (machine: Machine, unit?: string): boolean =>
@@ -15,13 +15,13 @@ export const isRunning = (machine: Machine, unit?: string): boolean =>
 export async function startCommand(
   helper: Helper,
   [unit = '', cluster = '', absent = '-', count = '0', ...words]: readonly string[],
-): Promise<Said> {
-  const { machine, cluster: world, programs, state } = helper;
+): Promise<Reply> {
+  const { machine, cluster: practiceCluster, programs, state } = helper;
   if (isRunning(machine, unit)) return { output: 'running\n' };
   const argv = words.slice(Number(count));
-  const guarded = await whyNot(helper, absent, words.slice(0, Number(count)));
-  if (guarded !== undefined) return { output: `guarded ${guarded}\n` };
-  if (machine.full) return { status: 1, errors: `mkdir: cannot create directory '${state}': No space left on device` };
+  const blocker = await checkGuards(helper, absent, words.slice(0, Number(count)));
+  if (blocker !== undefined) return { output: `guarded ${blocker}\n` };
+  if (machine.isDiskFull) return { status: 1, errors: `mkdir: cannot create directory '${state}': No space left on device` };
   const stopped = new AbortController();
   const append = (text: string | Buffer) => {
     command.output = Buffer.concat([command.output, Buffer.from(text)]);
@@ -41,10 +41,10 @@ export async function startCommand(
       stopped.abort();
     },
     ended: Promise.resolve().then(async () => {
-      const status = await perform({
+      const status = await execute({
         argv,
         machine,
-        cluster: world,
+        cluster: practiceCluster,
         programs,
         signal: stopped.signal,
         print: append,
@@ -56,17 +56,17 @@ export async function startCommand(
       machine.touch();
     }),
   };
-  machine.commands.set(keyIn(state, unit), command);
+  machine.commands.set(unitKey(state, unit), command);
   return { output: 'started\n' };
 }
 
 /** What prevents a command from starting: an existing path, or a guard that prints something or fails. */
-async function whyNot(helper: Helper, absent: string, guard: readonly string[]): Promise<string | undefined> {
+async function checkGuards(helper: Helper, absent: string, guard: readonly string[]): Promise<string | undefined> {
   if (absent !== '-' && helper.machine.files.at(absent) !== undefined) return absent;
   if (guard.length === 0) return undefined;
   const { status = 0, output = '' } = await runProgram(helper, 15, guard);
-  const said = output.toString();
-  return status === 0 && said === '' ? undefined : said || `exit status ${status}`;
+  const text = output.toString();
+  return status === 0 && text === '' ? undefined : text || `exit status ${status}`;
 }
 
 /**
@@ -79,48 +79,48 @@ export async function waitForCommand(
   offset: number,
   seconds: number,
   signal: AbortSignal,
-): Promise<Said> {
-  const command = machine.commands.get(keyIn(state, unit));
+): Promise<Reply> {
+  const command = machine.commands.get(unitKey(state, unit));
   if (!command) return { output: 'none\n' };
   if (command.state === 'running' && seconds > 0) {
-    const over = new AbortController();
-    const timer = setTimeout(() => over.abort(), seconds * 1000);
+    const timeout = new AbortController();
+    const timer = setTimeout(() => timeout.abort(), seconds * 1000);
     // only the end of the wait matters, not its result
-    await orAborted(command.ended, AbortSignal.any([signal, over.signal])).catch(() => undefined);
+    await orAborted(command.ended, AbortSignal.any([signal, timeout.signal])).catch(() => undefined);
     clearTimeout(timer);
   }
   const status = command.state === 'finished' ? ` ${command.status ?? 0}` : '';
   const head = Buffer.from(`${command.state} ${command.cluster}${status}\n`);
-  return { output: Buffer.concat([head, command.output.subarray(offset, offset + mostOutput)]) };
+  return { output: Buffer.concat([head, command.output.subarray(offset, offset + maxOutputBytes)]) };
 }
 
 /** The request `stop`. */
-export function stopCommand(machine: Machine, unit: string): Said {
+export function stopCommand(machine: Machine, unit: string): Reply {
   for (const command of machine.commands.values()) if (command.unit === unit && command.state === 'running') command.stop();
   return {};
 }
 
 const timedOut = 124;
 
-/** Runs a read-only command with a time limit in real seconds, since whoever asked really waits. */
+/** Runs a read-only command. Its timeout is in real seconds, because the caller waits in real time. */
 export async function runProgram(
   { machine, cluster, programs, signal }: Host,
   seconds: number,
   argv: readonly string[],
-): Promise<Said> {
+): Promise<Reply> {
   const output: Buffer[] = [];
   let errors = '';
-  const over = new AbortController();
-  const timer = setTimeout(() => over.abort(), seconds * 1000);
-  const status = await perform({
+  const timeout = new AbortController();
+  const timer = setTimeout(() => timeout.abort(), seconds * 1000);
+  const status = await execute({
     argv,
     machine,
     cluster,
     programs,
-    signal: AbortSignal.any([signal, over.signal]),
+    signal: AbortSignal.any([signal, timeout.signal]),
     print: (text) => void output.push(Buffer.from(text)),
     complain: (text) => void (errors += text),
   });
   clearTimeout(timer);
-  return { status: over.signal.aborted ? timedOut : status, output: Buffer.concat(output), errors };
+  return { status: timeout.signal.aborted ? timedOut : status, output: Buffer.concat(output), errors };
 }

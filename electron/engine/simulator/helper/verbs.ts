@@ -1,16 +1,16 @@
 import { layout } from '../../../../shared/model/layout.ts';
 import { gunzipSync } from 'node:zlib';
 import { durations } from '../machine/durations.ts';
-import { factsOf } from './facts.ts';
-import { hexDigest, Refusal } from '../machine/file-tree.ts';
-import { keep, making, own } from './before-images.ts';
-import { clear, inventory, left, note } from './cleaning-verbs.ts';
-import type { Helper, Said } from './helper.ts';
+import { printFacts } from './facts.ts';
+import { hexDigest, FileSystemError } from '../machine/file-tree.ts';
+import { backUpOriginal, recordCreatedDirectories, recordOwnership } from './original-files.ts';
+import { clearLeftovers, recordInventory, listLeftovers, recordSysctls } from './cleanup-verbs.ts';
+import type { Helper, Reply } from './helper.ts';
 import { importArchive } from './image-archive.ts';
-import { leaseVerb } from './lease-verb.ts';
-import { keyIn, type Machine } from '../machine/machine.ts';
+import { handleLease } from './lease-verb.ts';
+import { unitKey, type Machine } from '../machine/machine.ts';
 import { runProgram, isRunning, startCommand, stopCommand, waitForCommand } from './supervisor.ts';
-import { settleEtcd } from '../etcd/running.ts';
+import { reconcileEtcd } from '../etcd/members.ts';
 import { removeUnit, startUnit, stopUnit } from '../host/services.ts';
 
 /** Requests with a payload, and the index of the argument with its size. */
@@ -29,22 +29,22 @@ export const changing: ReadonlySet<string> = new Set(
 );
 
 /** The file that a request names by its digest alone, or together with its store. */
-const inStore = (state: string, name: string): string => (name.startsWith('/') ? name : `${state}/blobs/${name}`);
-const hexOf = (name: string): string => name.slice(name.lastIndexOf('/') + 1);
+const blobPath = (state: string, name: string): string => (name.startsWith('/') ? name : `${state}/blobs/${name}`);
+const baseName = (name: string): string => name.slice(name.lastIndexOf('/') + 1);
 
 const noSpace = 'No space left on device';
 
-/** Answers a request like the node helper; undefined for an unknown one. */
-export async function answer(helper: Helper, verb: string, args: readonly string[], payload: Buffer): Promise<Said> {
+/** Handles a request like the node helper. An unknown verb has the status 127. */
+export async function handleRequest(helper: Helper, verb: string, args: readonly string[], payload: Buffer): Promise<Reply> {
   try {
-    return await answerOf(helper, verb, args, payload);
+    return await dispatch(helper, verb, args, payload);
   } catch (error) {
-    if (error instanceof Refusal) return { status: 1, errors: `${verb}: ${error.message}\n` };
+    if (error instanceof FileSystemError) return { status: 1, errors: `${verb}: ${error.message}\n` };
     throw error;
   }
 }
 
-async function answerOf(helper: Helper, verb: string, args: readonly string[], payload: Buffer): Promise<Said> {
+async function dispatch(helper: Helper, verb: string, args: readonly string[], payload: Buffer): Promise<Reply> {
   const { machine, cluster, state, run, signal } = helper;
   const { files } = machine;
   const [first = '', second = '', third = ''] = args;
@@ -52,9 +52,9 @@ async function answerOf(helper: Helper, verb: string, args: readonly string[], p
     case 'clock':
       return { output: `${machine.date()}000000\n` };
     case 'facts':
-      return { output: await factsOf(helper, args) };
+      return { output: await printFacts(helper, args) };
     case 'paths':
-      return { output: pathLines(machine, args) };
+      return { output: formatPaths(machine, args) };
     case 'read': {
       const entry = files.at(first, true);
       if (!entry) return { status: 4 };
@@ -66,20 +66,20 @@ async function answerOf(helper: Helper, verb: string, args: readonly string[], p
     case 'modules':
       return { output: lines(args.map((name) => (machine.modules.has(name) ? 'loaded' : 'missing'))) };
     case 'units':
-      return { output: unitLines(helper, args) };
+      return { output: formatUnits(helper, args) };
     case 'run':
       return runProgram(helper, Number(first), args.slice(1));
     case 'images':
-      return { output: imageLines(machine, first) };
+      return { output: formatImages(machine, first) };
     case 'content':
       return { output: hasContainerd(machine, first) ? lines([...machine.content]) : '' };
     case 'stored':
-      return { output: storeLines(helper) };
+      return { output: formatBlobs(helper) };
     case 'relays':
       // practice hosts have no SSH client, so each receives its data from the operator's machine
       return {};
     case 'lease':
-      return leaseVerb(machine, run, args, helper.link, () => isRunning(machine));
+      return handleLease(machine, run, args, helper.link, () => isRunning(machine));
     case 'wait':
       return waitForCommand(machine, state, first, Number(second), Number(third), signal);
     case 'start':
@@ -89,23 +89,23 @@ async function answerOf(helper: Helper, verb: string, args: readonly string[], p
     case 'remove': {
       if (first.startsWith(`${state}/`) || first === layout.programStore) files.removeTree(first);
       else {
-        if (second === 'keep') keep(helper, first);
+        if (second === 'keep') backUpOriginal(helper, first);
         files.remove(first);
       }
       return {};
     }
     case 'move':
       if (files.at(second)) return { status: 1, errors: `${second} exists\n` };
-      settleEtcd(cluster);
+      reconcileEtcd(cluster);
       files.rename(first, second);
-      cluster.tell();
+      cluster.notify();
       return {};
     case 'link': {
-      if (files.at(first)?.type === 'directory') throw new Refusal(`${first} is a directory`);
-      making(helper, parentOf(first));
+      if (files.at(first)?.type === 'directory') throw new FileSystemError(`${first} is a directory`);
+      recordCreatedDirectories(helper, dirname(first));
       if (third === 'keep') {
-        keep(helper, first);
-        own(helper, first, `-> ${second}`);
+        backUpOriginal(helper, first);
+        recordOwnership(helper, first, `-> ${second}`);
       }
       files.link(first, second);
       return {};
@@ -119,21 +119,21 @@ async function answerOf(helper: Helper, verb: string, args: readonly string[], p
       }
       return {};
     case 'left': {
-      const found = left(helper, args);
+      const found = listLeftovers(helper, args);
       return found === undefined ? { status: 127 } : { output: lines(found) };
     }
     case 'clear':
-      clear(helper, args);
+      clearLeftovers(helper, args);
       return {};
     case 'inventory':
-      inventory(helper, args);
+      recordInventory(helper, args);
       return {};
     case 'note':
-      note(helper, args);
+      recordSysctls(helper, args);
       return {};
     case 'sysctl':
       if (!machine.sysctls.has(first)) return { status: 1, errors: `/proc/sys/${first}: No such file or directory\n` };
-      note(helper, [first]);
+      recordSysctls(helper, [first]);
       machine.sysctls.set(first, second);
       return {};
     case 'modprobe':
@@ -152,71 +152,71 @@ async function answerOf(helper: Helper, verb: string, args: readonly string[], p
     case 'import':
     case 'service':
       // requests that need free space on the disk
-      if (machine.full) return { status: 1, errors: `${first}: ${noSpace}\n` };
-      return writing(helper, verb, args, payload);
+      if (machine.isDiskFull) return { status: 1, errors: `${first}: ${noSpace}\n` };
+      return handleWrite(helper, verb, args, payload);
     default:
       return { status: 127 };
   }
 }
 
-async function writing(
+async function handleWrite(
   helper: Helper,
   verb: 'put' | 'mkdir' | 'blob' | 'install' | 'import' | 'service',
   args: readonly string[],
   payload: Buffer,
-): Promise<Said> {
+): Promise<Reply> {
   const { machine, state, signal } = helper;
   const { files, clock } = machine;
   const [first = '', second = '', third = ''] = args;
   switch (verb) {
     case 'put': {
       const [, , , ownership, expected = '-'] = args;
-      if (files.at(first, true)?.type === 'directory') throw new Refusal(`${first} is a directory`);
+      if (files.at(first, true)?.type === 'directory') throw new FileSystemError(`${first} is a directory`);
       const before = files.read(first);
       if (expected !== '-' && (before === undefined || hexDigest(before) !== expected))
-        throw new Refusal(`${first} has changed meanwhile`);
-      making(helper, parentOf(first));
+        throw new FileSystemError(`${first} has changed meanwhile`);
+      recordCreatedDirectories(helper, dirname(first));
       if (ownership === 'keep') {
-        keep(helper, first);
-        own(helper, first, expected === '-' ? hexDigest(payload) : undefined);
+        backUpOriginal(helper, first);
+        recordOwnership(helper, first, expected === '-' ? hexDigest(payload) : undefined);
       }
       files.write(first, parseInt(second, 8), payload);
       return {};
     }
     case 'mkdir':
-      making(helper, first);
+      recordCreatedDirectories(helper, first);
       files.makeDirectories(first, 0o755);
       files.changeMode(first, parseInt(second, 8));
       return {};
     case 'blob': {
       const packed = args[3] === undefined ? payload : (files.read(`${state}/blobs/${args[3]}`) ?? payload);
-      const content = second === 'gzip' ? unzipped(packed) : packed;
+      const content = second === 'gzip' ? gunzip(packed) : packed;
       const digest = content && hexDigest(content);
-      if (!content || digest !== hexOf(third))
+      if (!content || digest !== baseName(third))
         return { status: 1, errors: `has the digest ${digest ?? 'of nothing: not in gzip format'}\n` };
       await clock.wait(durations.blob, signal);
-      const above = parentOf(parentOf(inStore(state, third)));
-      making(helper, above);
-      files.makeDirectories(above, 0o755);
-      files.write(inStore(state, third), 0o755, content, 0o700);
+      const storeParent = dirname(dirname(blobPath(state, third)));
+      recordCreatedDirectories(helper, storeParent);
+      files.makeDirectories(storeParent, 0o755);
+      files.write(blobPath(state, third), 0o755, content, 0o700);
       return {};
     }
     case 'install': {
-      if (files.at(first, true)?.type === 'directory') throw new Refusal(`${first} is a directory`);
-      making(helper, parentOf(first));
+      if (files.at(first, true)?.type === 'directory') throw new FileSystemError(`${first} is a directory`);
+      recordCreatedDirectories(helper, dirname(first));
       if (third === 'keep') {
-        keep(helper, first);
-        own(helper, first, hexOf(second));
+        backUpOriginal(helper, first);
+        recordOwnership(helper, first, baseName(second));
       }
       // as if a security tool deleted it right after its installation
       if (machine.faults.has('helm-removed') && first === `${layout.bin}/helm`) return {};
-      files.changeMode(inStore(state, second), parseInt(args[3] ?? '', 8));
-      files.copy(inStore(state, second), first);
+      files.changeMode(blobPath(state, second), parseInt(args[3] ?? '', 8));
+      files.copy(blobPath(state, second), first);
       return {};
     }
     case 'import': {
       if (!hasContainerd(machine, second)) return { status: 1, errors: `ctr: failed to dial "${second}": connection refused\n` };
-      const imported = importArchive(assembled(helper, payload, args.slice(2)), machine.content);
+      const imported = importArchive(assembleArchive(helper, payload, args.slice(2)), machine.content);
       if (typeof imported === 'string') return { status: 1, errors: `ctr: ${imported}\n` };
       await clock.wait(durations.imageImport * imported.images.size, signal);
       for (const digest of imported.blobs) machine.content.add(digest);
@@ -224,7 +224,7 @@ async function writing(
       return {};
     }
     case 'service':
-      return serviceVerb(helper, args);
+      return handleService(helper, args);
   }
 }
 
@@ -232,7 +232,7 @@ async function writing(
  * The verb `service`: removes a unit, stops it, or enables it. With `start` it also (re)starts the unit and records the stamp.
  * Failures show in the unit's state and journal.
  */
-export async function serviceVerb(helper: Helper, [name = '', action = '', stamp = '']: readonly string[]): Promise<Said> {
+export async function handleService(helper: Helper, [name = '', action = '', stamp = '']: readonly string[]): Promise<Reply> {
   const { machine, run } = helper;
   if (action === 'stop') {
     stopUnit(helper, name);
@@ -240,7 +240,7 @@ export async function serviceVerb(helper: Helper, [name = '', action = '', stamp
   }
   if (action === 'remove') {
     removeUnit(helper, name);
-    machine.stamps.delete(keyIn(run, name));
+    machine.stamps.delete(unitKey(run, name));
     return {};
   }
   if (machine.unitText(name) === undefined)
@@ -248,31 +248,31 @@ export async function serviceVerb(helper: Helper, [name = '', action = '', stamp
   machine.enable(name);
   if (action === 'start') {
     await startUnit(helper, name);
-    machine.stamps.set(keyIn(run, name), stamp);
+    machine.stamps.set(unitKey(run, name), stamp);
   }
   return {};
 }
 
 /** An archive made from bytes of the payload and files in the store. */
-function assembled({ machine: { files }, state }: Helper, payload: Buffer, pieces: readonly string[]): Buffer {
-  let at = 0;
+function assembleArchive({ machine: { files }, state }: Helper, payload: Buffer, pieces: readonly string[]): Buffer {
+  let offset = 0;
   return Buffer.concat(
     pieces.map((piece) =>
       piece.startsWith('/')
         ? (files.read(`${state}/blobs${piece}`) ?? Buffer.alloc(0))
-        : payload.subarray(at, (at += Number(piece))),
+        : payload.subarray(offset, (offset += Number(piece))),
     ),
   );
 }
 
-const parentOf = (path: string): string => path.replace(/\/[^/]*$/, '');
+const dirname = (path: string): string => path.replace(/\/[^/]*$/, '');
 
-const storeLines = ({ machine: { files }, state }: Helper): string =>
+const formatBlobs = ({ machine: { files }, state }: Helper): string =>
   lines(files.list(`${state}/blobs`).map((name) => `${name} ${files.read(`${state}/blobs/${name}`)?.length ?? 0}`));
 
 const lines = (all: readonly string[]): string => all.map((line) => `${line}\n`).join('');
 
-function unzipped(payload: Buffer): Buffer | undefined {
+function gunzip(payload: Buffer): Buffer | undefined {
   try {
     return gunzipSync(payload);
   } catch {
@@ -282,33 +282,33 @@ function unzipped(payload: Buffer): Buffer | undefined {
 
 const typeBits = { file: 0o100000, directory: 0o040000, link: 0o120000, other: 0o020000 };
 
-function pathLines({ files }: Machine, paths: readonly string[]): string {
+function formatPaths({ files }: Machine, paths: readonly string[]): string {
   const found = paths.map((path) => files.at(path));
-  const there = found.flatMap((entry) => {
+  const details = found.flatMap((entry) => {
     if (!entry) return [];
     const mode = typeBits[entry.type] | (entry.type === 'link' ? 0o777 : entry.mode);
     const size = entry.type === 'file' ? entry.content.length : entry.type === 'link' ? entry.to.length : 4096;
-    const more = entry.type === 'file' ? hexDigest(entry.content) : entry.type === 'link' ? entry.to : '-';
-    return [`${mode.toString(16)} ${size} 0 0 ${entry.changed} 2049.1 ${entry.changed}`, more];
+    const digestOrTarget = entry.type === 'file' ? hexDigest(entry.content) : entry.type === 'link' ? entry.to : '-';
+    return [`${mode.toString(16)} ${size} 0 0 ${entry.changed} 2049.1 ${entry.changed}`, digestOrTarget];
   });
-  return lines([...found.map((entry) => (entry ? '+' : '-')), ...there]);
+  return lines([...found.map((entry) => (entry ? '+' : '-')), ...details]);
 }
 
-function unitLines({ machine, run }: Helper, units: readonly string[]): string {
-  const stamps = units.map((unit) => machine.stamps.get(keyIn(run, unit)) ?? '-');
+function formatUnits({ machine, run }: Helper, units: readonly string[]): string {
+  const stamps = units.map((unit) => machine.stamps.get(unitKey(run, unit)) ?? '-');
   const blocks = units.map((name) => {
     const unit = machine.unit(name);
-    const isThere = machine.unitText(name) !== undefined;
+    const exists = machine.unitText(name) !== undefined;
     const active = unit?.active ?? 'inactive';
     const sub = { active: 'running', activating: 'start', inactive: 'dead', failed: 'failed' }[active];
     const entered =
       unit && active === 'active' ? `${new Date(unit.entered * 1000).toUTCString().replace(/,|GMT/g, '').trim()} UTC` : '';
     return lines([
       `Id=${name}`,
-      `LoadState=${isThere ? 'loaded' : 'not-found'}`,
+      `LoadState=${exists ? 'loaded' : 'not-found'}`,
       `ActiveState=${active}`,
       `SubState=${sub}`,
-      `UnitFileState=${isThere ? (unit?.enabled ? 'enabled' : 'disabled') : ''}`,
+      `UnitFileState=${exists ? (unit?.enabled ? 'enabled' : 'disabled') : ''}`,
       `ActiveEnterTimestamp=${entered}`,
     ]);
   });
@@ -318,11 +318,11 @@ function unitLines({ machine, run }: Helper, units: readonly string[]): string {
 const hasContainerd = (machine: Machine, socket: string): boolean =>
   socket !== '' && machine.isActive('barque-containerd.service');
 
-function imageLines(machine: Machine, socket: string): string {
+function formatImages(machine: Machine, socket: string): string {
   if (!hasContainerd(machine, socket)) return '';
-  const shown = [...machine.images].map(
+  const rows = [...machine.images].map(
     ([name, { digest, pinned }]) =>
       `${name} application/vnd.oci.image.manifest.v1+json ${digest} 1.0 MiB linux/amd64 ${pinned ? 'io.cri-containerd.pinned=pinned' : '-'}`,
   );
-  return lines(['REF TYPE DIGEST SIZE PLATFORMS LABELS', ...shown]);
+  return lines(['REF TYPE DIGEST SIZE PLATFORMS LABELS', ...rows]);
 }

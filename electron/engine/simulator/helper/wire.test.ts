@@ -5,7 +5,7 @@ import { encodeToken } from '../../node/tokens.ts';
 import { decodeToken, encodeAnswer, Input } from './wire.ts';
 
 /** A stream of these bytes, split at `sizes`. */
-async function* cut(bytes: Buffer, sizes: readonly number[]): AsyncGenerator<Buffer> {
+async function* split(bytes: Buffer, sizes: readonly number[]): AsyncGenerator<Buffer> {
   let at = 0;
   for (const size of [...sizes, bytes.length]) {
     if (at >= bytes.length) return;
@@ -13,7 +13,7 @@ async function* cut(bytes: Buffer, sizes: readonly number[]): AsyncGenerator<Buf
   }
 }
 
-describe('the protocol on a practice host', () => {
+describe('the node helper protocol on a simulated host', () => {
   it('decodes every argument', () => {
     const text = fc.string({ unit: 'grapheme' }).map((s) => s.replaceAll('\0', ''));
     fc.assert(
@@ -23,7 +23,7 @@ describe('the protocol on a practice host', () => {
     );
   });
 
-  it('encodes answers with any content', () => {
+  it('encodes replies with any content', () => {
     const bytes = fc.uint8Array({ maxLength: 500 }).map((all) => Buffer.from(all));
     fc.assert(
       fc.property(bytes, bytes, fc.integer({ min: 0, max: 255 }), (output, errors, status) => {
@@ -37,8 +37,8 @@ describe('the protocol on a practice host', () => {
   it('splits lines and payloads wherever chunks end', async () => {
     const sizes = fc.array(fc.integer({ min: 1, max: 9 }));
     await fc.assert(
-      fc.asyncProperty(sizes, async (cuts) => {
-        const input = new Input(cut(Buffer.from('1 put /x\n\n\0ab2 bye\nrest'), cuts));
+      fc.asyncProperty(sizes, async (chunkSizes) => {
+        const input = new Input(split(Buffer.from('1 put /x\n\n\0ab2 bye\nrest'), chunkSizes));
         expect(await input.line()).toBe('1 put /x');
         expect((await input.bytes(4))?.toString('latin1')).toBe('\n\0ab');
         expect(await input.line()).toBe('2 bye');

@@ -13,7 +13,7 @@ export class Input {
       const end = this.#rest.indexOf(10, from);
       if (end >= 0) return this.#take(end + 1).toString('latin1', 0, end);
       from = this.#rest.length;
-      if (!(await this.#more()) || from > longestLine) return undefined;
+      if (!(await this.#readChunk()) || from > maxLineBytes) return undefined;
     }
   }
 
@@ -22,7 +22,7 @@ export class Input {
     const parts: Buffer[] = [];
     let missing = size;
     while (missing > 0) {
-      if (this.#rest.length === 0 && !(await this.#more())) return undefined;
+      if (this.#rest.length === 0 && !(await this.#readChunk())) return undefined;
       const part = this.#take(Math.min(missing, this.#rest.length));
       parts.push(part);
       missing -= part.length;
@@ -36,7 +36,7 @@ export class Input {
     return taken;
   }
 
-  async #more(): Promise<boolean> {
+  async #readChunk(): Promise<boolean> {
     const next = await this.#chunks.next();
     if (next.done) return false;
     this.#rest = this.#rest.length === 0 ? Buffer.from(next.value) : Buffer.concat([this.#rest, next.value]);
@@ -45,7 +45,7 @@ export class Input {
 }
 
 /** The largest size of a request in bytes. */
-const longestLine = 16 * 1024 * 1024;
+const maxLineBytes = 16 * 1024 * 1024;
 
 /** Decodes an argument of a request (tokens.ts encodes it; node/helper/protocol.sh has the real `decode`). */
 export function decodeToken(token: string): string {
@@ -56,10 +56,10 @@ export function decodeToken(token: string): string {
 }
 
 /** The largest part of stderr that is sent, in bytes. */
-const mostErrors = 16_384;
+const maxStderrBytes = 16_384;
 
 /** Encodes an answer like the helper (frames.ts decodes it). */
 export function encodeAnswer(id: string, status: number, output: Buffer, errors: Buffer): string {
   const base64 = (bytes: Buffer) => bytes.toString('base64').replace(/.{1,76}/g, '$&\n');
-  return `${base64(output)}${errors.length > 0 ? `-\n${base64(errors.subarray(0, mostErrors))}` : ''}. ${id} ${status}\n`;
+  return `${base64(output)}${errors.length > 0 ? `-\n${base64(errors.subarray(0, maxStderrBytes))}` : ''}. ${id} ${status}\n`;
 }

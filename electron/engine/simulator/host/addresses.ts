@@ -3,19 +3,19 @@ import type { PracticeCluster } from '../cluster/cluster.ts';
 import type { Machine } from '../machine/machine.ts';
 
 /** `ip -o -4 addr show`, optionally for one address. */
-export function addressesOf(cluster: PracticeCluster, machine: Machine, only?: string): string {
-  const { card, address, prefix } = machine.config;
+export function formatAddresses(cluster: PracticeCluster, machine: Machine, only?: string): string {
+  const { card: nic, address, prefix } = machine.config;
   const assigned = vips.flatMap((vip) => (vip.isAssigned(cluster, machine) ? (vip.read(machine) ?? []) : []));
-  const held = [
+  const addresses = [
     { number: 1, name: 'lo', address: '127.0.0.1', prefix: '8', scope: 'host' },
-    { number: 2, name: card, address, prefix: String(prefix), scope: 'global' },
-    ...assigned.map((vip) => ({ number: 2, name: card, ...vip, scope: 'global secondary' })),
+    { number: 2, name: nic, address, prefix: String(prefix), scope: 'global' },
+    ...assigned.map((vip) => ({ number: 2, name: nic, ...vip, scope: 'global secondary' })),
   ];
-  return held
-    .filter((one) => only === undefined || one.address === only)
+  return addresses
+    .filter((entry) => only === undefined || entry.address === only)
     .map(
-      (one) =>
-        `${one.number}: ${one.name}    inet ${one.address}/${one.prefix} scope ${one.scope} ${one.name}\\       valid_lft forever preferred_lft forever\n`,
+      (entry) =>
+        `${entry.number}: ${entry.name}    inet ${entry.address}/${entry.prefix} scope ${entry.scope} ${entry.name}\\       valid_lft forever preferred_lft forever\n`,
     )
     .join('');
 }

@@ -1,18 +1,18 @@
 import { createHash } from 'node:crypto';
-import { settleEtcd } from '../etcd/running.ts';
+import { reconcileEtcd } from '../etcd/members.ts';
 import type { Call, Program } from '../program/program.ts';
 
-const operandsOf = ({ argv }: Pick<Call, 'argv'>): string[] => argv.slice(1).filter((word) => !word.startsWith('-'));
+const parseOperands = ({ argv }: Pick<Call, 'argv'>): string[] => argv.slice(1).filter((word) => !word.startsWith('-'));
 
 /** `mv FROM TO`: into an existing directory, or to a new name. */
 const mv: Program = (call) => {
   const { machine, cluster } = call;
-  const [from = '', to = ''] = operandsOf(call);
-  settleEtcd(cluster);
+  const [from = '', to = ''] = parseOperands(call);
+  reconcileEtcd(cluster);
   const into = machine.files.at(to, true)?.type === 'directory';
   machine.files.rename(from, into ? `${to}${from.slice(from.lastIndexOf('/'))}` : to);
   machine.touch();
-  cluster.tell();
+  cluster.notify();
   return 0;
 };
 
@@ -26,7 +26,7 @@ const ln: Program = ({ machine: { files }, argv: [, from = '', to = ''] }) => {
 
 /** `cp FROM TO`. */
 const cp: Program = (call) => {
-  const [from = '', to = ''] = operandsOf(call);
+  const [from = '', to = ''] = parseOperands(call);
   const content = call.machine.files.read(from);
   if (content === undefined) return 1;
   call.machine.files.write(to, 0o600, content);
@@ -35,7 +35,7 @@ const cp: Program = (call) => {
 
 /** `grep [-q] [-h|-H] PATTERN FILE...`. */
 const grep: Program = (call) => {
-  const [pattern = '', ...paths] = operandsOf(call);
+  const [pattern = '', ...paths] = parseOperands(call);
   const texts = paths.map((path) => call.machine.files.text(path));
   const lines = texts.flatMap((text = '', at) =>
     text
@@ -64,13 +64,13 @@ const head: Program = ({ argv: [, , bytes, path = ''], machine, print }) => {
 
 /** `test -e|-f|-s PATH`. */
 const test: Program = (call) => {
-  const [path = ''] = operandsOf(call);
+  const [path = ''] = parseOperands(call);
   const { files } = call.machine;
   return Number(call.argv.includes('-s') ? !files.read(path)?.length : files.at(path, true) === undefined);
 };
 
 const sha256sum: Program = (call) => {
-  const contents = operandsOf(call).map((path) => [path, call.machine.files.read(path)] as const);
+  const contents = parseOperands(call).map((path) => [path, call.machine.files.read(path)] as const);
   for (const [path, content] of contents)
     if (content) call.print(`${createHash('sha256').update(content).digest('hex')}  ${path}\n`);
   return Number(contents.some(([, content]) => content === undefined));
@@ -81,10 +81,10 @@ export const filePrograms: readonly (readonly [string, Program])[] = [
   ['test', test],
   ['stat', stat],
   ['head', head],
-  ['rm', (call) => (operandsOf(call).forEach((path) => call.machine.files.removeTree(path)), 0)],
-  ['rmdir', (call) => (operandsOf(call).forEach((path) => call.machine.files.removeTree(path)), 0)],
-  ['touch', (call) => (operandsOf(call).forEach((path) => call.machine.files.write(path, 0o644, '')), 0)],
-  ['mkdir', (call) => (operandsOf(call).forEach((path) => call.machine.files.makeDirectories(path, 0o700)), 0)],
+  ['rm', (call) => (parseOperands(call).forEach((path) => call.machine.files.removeTree(path)), 0)],
+  ['rmdir', (call) => (parseOperands(call).forEach((path) => call.machine.files.removeTree(path)), 0)],
+  ['touch', (call) => (parseOperands(call).forEach((path) => call.machine.files.write(path, 0o644, '')), 0)],
+  ['mkdir', (call) => (parseOperands(call).forEach((path) => call.machine.files.makeDirectories(path, 0o700)), 0)],
   ['sync', () => 0],
   ['cp', cp],
   ['grep', grep],

@@ -1,21 +1,21 @@
 import { firewallPaths } from '../../../../shared/components/firewall/opened.ts';
-import { perform } from '../program/perform.ts';
+import { execute } from '../program/execute.ts';
 import type { Call, Program } from '../program/program.ts';
 
-/** The script that lets the cluster's traffic through a host's firewall; with `check` it only says whether all of it is let through. */
+/** The script that opens a host's firewall for the cluster's traffic; with `check` it only tests that all rules are present. */
 const openFirewall: Program = ({ argv, machine }) => {
   const rules = (machine.files.text(firewallPaths.rules) ?? '').split('\n').filter((line) => line !== '');
-  if (argv.at(-1) === 'check') return rules.every((rule) => machine.opened.includes(rule)) ? 0 : 1;
-  machine.opened = rules;
+  if (argv.at(-1) === 'check') return rules.every((rule) => machine.firewallRules.includes(rule)) ? 0 : 1;
+  machine.firewallRules = rules;
   machine.touch();
   return 0;
 };
 
 /** The parameter expansions that scripts use: `$0`, its directory and its base name. */
-const expansions: readonly (readonly [string, (zero: string) => string])[] = [
-  ['${0##*/}', (zero) => zero.slice(zero.lastIndexOf('/') + 1)],
-  ['${0%/*}', (zero) => zero.slice(0, zero.lastIndexOf('/'))],
-  ['$0', (zero) => zero],
+const expansions: readonly (readonly [string, (arg0: string) => string])[] = [
+  ['${0##*/}', (arg0) => arg0.slice(arg0.lastIndexOf('/') + 1)],
+  ['${0%/*}', (arg0) => arg0.slice(0, arg0.lastIndexOf('/'))],
+  ['$0', (arg0) => arg0],
 ];
 
 /**
@@ -24,25 +24,26 @@ const expansions: readonly (readonly [string, (zero: string) => string])[] = [
  */
 export const sh: Program = async (call) => {
   if (call.argv[1] === firewallPaths.script) return openFirewall(call);
-  const [, , script = '', zero = '', ...args] = call.argv;
-  const expand = (word: string) => expansions.reduce((text, [pattern, of]) => text.replaceAll(pattern, of(zero)), word);
+  const [, , script = '', arg0 = '', ...args] = call.argv;
+  const expand = (word: string) =>
+    expansions.reduce((text, [pattern, expansion]) => text.replaceAll(pattern, expansion(arg0)), word);
   for (const command of script.split('&&')) {
     const words = [...command.matchAll(/"([^"]*)"|([^\s"]+)/g)].map(([, quoted, plain = '']) => quoted ?? plain);
     const argv = words.flatMap((word) => (word === '$@' ? args : [expand(word)]));
     const status = await (argv[0] === '!'
-      ? piped({ ...call, argv: argv.slice(1) }).then((inner) => Number(inner === 0))
-      : piped({ ...call, argv }));
+      ? runPipeline({ ...call, argv: argv.slice(1) }).then((inner) => Number(inner === 0))
+      : runPipeline({ ...call, argv }));
     if (status !== 0) return status;
   }
   return 0;
 };
 
-async function piped(call: Call): Promise<number> {
+async function runPipeline(call: Call): Promise<number> {
   const pipe = call.argv.indexOf('|');
-  if (pipe < 0) return perform(call);
+  if (pipe < 0) return execute(call);
   const pattern = call.argv.at(-1) ?? '';
   let output = '';
-  await perform({ ...call, argv: call.argv.slice(0, pipe), print: (text) => void (output += text.toString()) });
+  await execute({ ...call, argv: call.argv.slice(0, pipe), print: (text) => void (output += text.toString()) });
   const lines = output.split('\n').filter((line) => new RegExp(pattern).test(line));
   for (const line of lines) call.print(`${line}\n`);
   return lines.length > 0 ? 0 : 1;

@@ -1,29 +1,35 @@
 import { filePrograms } from './file-programs.ts';
 import { sh } from './shell.ts';
-import { componentsOf, containerOf, endContainer, idOf, runningCommand } from '../machine/containers.ts';
+import {
+  listStaticPodNames,
+  findContainer,
+  killContainer,
+  computeContainerId,
+  findRunningCommand,
+} from '../machine/containers.ts';
 import { recordRevisions } from '../endpoints/endpoint.ts';
 import { endpoints } from '../endpoints/endpoints.ts';
-import { etcdFailure } from '../etcd/running.ts';
-import { addressesOf } from './addresses.ts';
+import { findEtcdFailure } from '../etcd/members.ts';
+import { formatAddresses } from './addresses.ts';
 import { kubeadmPrograms } from '../../../../shared/catalog/kubeadm-programs.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { practiceKernel } from '../../../../shared/bundle/practice/practice.ts';
 import type { Machine } from '../machine/machine.ts';
-import { perform } from '../program/perform.ts';
+import { execute } from '../program/execute.ts';
 import { type Call, type Program, takes } from '../program/program.ts';
 
 /** `printf FORMAT ARGUMENT...` of a script: %s, %% and backslash escapes; the format is repeated while there are arguments. */
 function printf(format: string, args: readonly string[]): Buffer {
-  const left = [...args];
+  const remaining = [...args];
   const bytes: Buffer[] = [];
   do {
     for (const [piece] of format.matchAll(/%[s%]|\\[0-7]{1,3}|\\.|[^%\\]+|[%\\]/gs)) {
-      if (piece === '%s') bytes.push(Buffer.from(left.shift() ?? ''));
+      if (piece === '%s') bytes.push(Buffer.from(remaining.shift() ?? ''));
       else if (piece === '%%') bytes.push(Buffer.from('%'));
       else if (/^\\[0-7]/.test(piece)) bytes.push(Buffer.from([parseInt(piece.slice(1), 8) & 255]));
       else bytes.push(Buffer.from(piece === '\\n' ? '\n' : piece));
     }
-  } while (left.length > 0 && format.includes('%s'));
+  } while (remaining.length > 0 && format.includes('%s'));
   return Buffer.concat(bytes);
 }
 
@@ -63,17 +69,17 @@ const hostnamectl: Program = ({ machine, print }) => {
 };
 
 const ip: Program = ({ argv, machine, cluster, print }) => {
-  const at = argv.indexOf('to');
-  print(addressesOf(cluster, machine, at < 0 ? undefined : argv[at + 1]?.replace(/\/32$/, '')));
+  const index = argv.indexOf('to');
+  print(formatAddresses(cluster, machine, index < 0 ? undefined : argv[index + 1]?.replace(/\/32$/, '')));
   return 0;
 };
 
-/** The static pods that a filter of containers means; practice hosts have no other containers. */
-function containersIn(machine: Machine, filter: string): string[] {
+/** The static pods that match a container filter; simulated hosts have no other containers. */
+function filterContainers(machine: Machine, filter: string): string[] {
   const [, namespace = 'kube-system'] = /pod\.namespace"==([^,]+)/.exec(filter) ?? [];
   const [, name] = /container\.name"==([^,]+)/.exec(filter) ?? [];
   if (namespace !== 'kube-system') return [];
-  return name === undefined ? componentsOf(machine) : [name];
+  return name === undefined ? listStaticPodNames(machine) : [name];
 }
 
 /**
@@ -94,23 +100,23 @@ const ctr: Program = ({ argv, machine, print, complain }) => {
     return 0;
   }
   if (argv.includes('containers')) {
-    for (const component of containersIn(machine, argv.at(-1) ?? '')) {
-      const container = containerOf(machine, component);
-      if (container) print(`${idOf(machine, component, container)}\n`);
+    for (const component of filterContainers(machine, argv.at(-1) ?? '')) {
+      const container = findContainer(machine, component);
+      if (container) print(`${computeContainerId(machine, component, container)}\n`);
     }
     return 0;
   }
   const id = argv.at(-1) ?? '';
-  const isOf = (component: string) => {
-    const container = containerOf(machine, component);
-    return container !== undefined && idOf(machine, component, container) === id;
+  const hasId = (component: string) => {
+    const container = findContainer(machine, component);
+    return container !== undefined && computeContainerId(machine, component, container) === id;
   };
-  const reloaded = argv.includes('SIGHUP') ? endpoints.find(({ containers }) => containers.some(isOf)) : undefined;
+  const reloaded = argv.includes('SIGHUP') ? endpoints.find(({ containers }) => containers.some(hasId)) : undefined;
   if (reloaded) {
     recordRevisions(machine, reloaded.configs);
     return 0;
   }
-  if (argv.includes('kill') && endContainer(machine, id)) return 0;
+  if (argv.includes('kill') && killContainer(machine, id)) return 0;
   complain(`ctr: container "${id}" in namespace "k8s.io": not found\n`);
   return 1;
 };
@@ -128,18 +134,19 @@ function findNewer({ argv, machine, print, complain }: Call): number {
 }
 
 /** Of all practice pods, only a stacked member that fails writes a log. */
-function podLog({ argv, machine, cluster, print }: Call): number {
-  const failure = argv.some((word) => word.includes('kube-system_etcd-')) ? etcdFailure(cluster, machine) : undefined;
+function printPodLog({ argv, machine, cluster, print }: Call): number {
+  const failure = argv.some((word) => word.includes('kube-system_etcd-')) ? findEtcdFailure(cluster, machine) : undefined;
   if (failure !== undefined) print(`{"level":"fatal","error":"${failure}"}\n`);
   return 0;
 }
 
 /** The annotations of the running containers. */
-function containerNames({ argv, machine, print }: Call): number {
-  for (const component of componentsOf(machine)) {
-    const container = containerOf(machine, component);
-    const line = container && `${argv[1] ?? ''}/${idOf(machine, component, container)}/config.json:"io.kubernetes.cri.`;
-    if (line) print(`${line}container-name":"${component}"\n${line}sandbox-name":"${component}-${nodeNameOf(machine)}"\n`);
+function printContainerNames({ argv, machine, print }: Call): number {
+  for (const component of listStaticPodNames(machine)) {
+    const container = findContainer(machine, component);
+    const line =
+      container && `${argv[1] ?? ''}/${computeContainerId(machine, component, container)}/config.json:"io.kubernetes.cri.`;
+    if (line) print(`${line}container-name":"${component}"\n${line}sandbox-name":"${component}-${readNodeName(machine)}"\n`);
   }
   return 0;
 }
@@ -151,28 +158,29 @@ function containerNames({ argv, machine, print }: Call): number {
 const find: Program = (call) => {
   const { argv, machine, print } = call;
   if (argv.includes('-newer')) return findNewer(call);
-  if (argv.includes('tail')) return podLog(call);
-  if (argv.some((word) => word.includes('sandbox'))) return containerNames(call);
+  if (argv.includes('tail')) return printPodLog(call);
+  if (argv.some((word) => word.includes('sandbox'))) return printContainerNames(call);
   if (argv.includes('grep')) {
-    for (const component of componentsOf(machine)) {
-      const [container, command] = [containerOf(machine, component), runningCommand(machine, component)];
-      const of = container && `${argv[1] ?? ''}/${idOf(machine, component, container)}/config.json`;
-      if (of !== undefined && command) print(`${of}:"args":${JSON.stringify(command)},"env":[\n`);
+    for (const component of listStaticPodNames(machine)) {
+      const [container, command] = [findContainer(machine, component), findRunningCommand(machine, component)];
+      const configPath = container && `${argv[1] ?? ''}/${computeContainerId(machine, component, container)}/config.json`;
+      if (configPath !== undefined && command) print(`${configPath}:"args":${JSON.stringify(command)},"env":[\n`);
     }
     return 0;
   }
-  const components = componentsOf(machine);
+  const components = listStaticPodNames(machine);
   // containerd makes the directory with the first container
   if (components.length === 0) return 1;
   for (const component of components) {
-    const container = containerOf(machine, component);
-    if (container) print(`${container.entered.toFixed(10)} ${argv[1] ?? ''}/${idOf(machine, component, container)}\n`);
+    const container = findContainer(machine, component);
+    if (container)
+      print(`${container.entered.toFixed(10)} ${argv[1] ?? ''}/${computeContainerId(machine, component, container)}\n`);
   }
   return 0;
 };
 
 /** The name that its kubelet was given, which a later rename of the host does not change. */
-const nodeNameOf = ({ files, hostname }: Machine): string =>
+const readNodeName = ({ files, hostname }: Machine): string =>
   /"hostname": "(.+)"/.exec(files.text(layout.identity) ?? '')?.[1] ?? hostname;
 
 export const ls: Program = ({ argv, machine, print, complain }) => {
@@ -211,10 +219,10 @@ const sed: Program = ({ argv, machine, print, complain }) => {
     complain(`sed: can't read ${path}: No such file or directory\n`);
     return 2;
   }
-  const wanted = script.includes('BEGIN CERTIFICATE')
+  const matches = script.includes('BEGIN CERTIFICATE')
     ? text.match(/^-----BEGIN CERTIFICATE-----$.*?^-----END CERTIFICATE-----$/gms)
     : text.match(/(?<=^ *client-certificate-data: *"?)[A-Za-z0-9+/=]+/gm);
-  print((wanted ?? []).map((found) => `${found}\n`).join(''));
+  print((matches ?? []).map((found) => `${found}\n`).join(''));
   return 0;
 };
 
@@ -222,7 +230,7 @@ const sed: Program = ({ argv, machine, print, complain }) => {
 const journalctl: Program = ({ argv, machine, cluster, print }) => {
   const failure =
     argv.includes(layout.etcdUnit) && machine.unit(layout.etcdUnit)?.active !== 'inactive'
-      ? etcdFailure(cluster, machine)
+      ? findEtcdFailure(cluster, machine)
       : undefined;
   if (failure !== undefined)
     machine.journals.set(layout.etcdUnit, `{"level":"fatal","msg":"discovery failed","error":"${failure}"}\n`);
@@ -243,14 +251,14 @@ const date: Program = ({ argv, machine, print }) => {
 /** `env NAME=VALUE... COMMAND...`; practice programs ignore the environment. */
 const env: Program = (call) => {
   const words = call.argv.slice(1);
-  return perform({ ...call, argv: words.slice(words.findIndex((word) => !word.includes('='))) });
+  return execute({ ...call, argv: words.slice(words.findIndex((word) => !word.includes('='))) });
 };
 
 /** `timeout SECONDS COMMAND...` and `nice -n NUMBER COMMAND...`: run the command; both options have no effect in practice. */
-const withOptions =
+const skipOptions =
   (count: number): Program =>
   (call) =>
-    perform({ ...call, argv: call.argv.slice(1 + count) });
+    execute({ ...call, argv: call.argv.slice(1 + count) });
 
 const sleep: Program = async (call) => {
   await takes(call, Number(call.argv[1]) * 1000);
@@ -263,7 +271,7 @@ export const systemPrograms: ReadonlyMap<string, Program> = new Map<string, Prog
   ...kubeadmPrograms.map((name): [string, Program] => [name, () => 0]),
   ...filePrograms,
   ['sh', sh],
-  // its only script tries the other hosts, and the practice network lets everything through
+  // its only script is the connectivity check, and the simulated network passes all traffic
   ['bash', ({ argv, print }) => (argv[4] === 'attempts' ? (print(`done ${argv.length - 5}\n`), 0) : 127)],
   ['true', () => 0],
   ['false', () => 1],
@@ -273,8 +281,8 @@ export const systemPrograms: ReadonlyMap<string, Program> = new Map<string, Prog
   ['ls', ls],
   ['sed', sed],
   ['sleep', sleep],
-  ['timeout', withOptions(1)],
-  ['nice', withOptions(2)],
+  ['timeout', skipOptions(1)],
+  ['nice', skipOptions(2)],
   ['env', env],
   ['ip', ip],
   ['ctr', ctr],

@@ -6,86 +6,86 @@ import { describe } from '../../secrets/pki/inspect.ts';
 import { kubeconfig } from '../../secrets/pki/kubeconfig.ts';
 import { issue, type Identity } from '../../secrets/pki/leaf.ts';
 import type { Machine } from '../machine/machine.ts';
-import { Fatal } from './fatal.ts';
+import { KubeadmError } from './error.ts';
 import { type Call, takes } from '../program/program.ts';
 
 // kubeadm signs real certificates in practice too, so that they can be inspected as on a real master.
 
 const pki = layout.kubernetesPki;
 const kubeletPki = '/var/lib/kubelet/pki';
-const none = { dns: [], ip: [] };
-const clientOf = (commonName: string, ...organizations: string[]): Identity => ({
+const noSans = { dns: [], ip: [] };
+const clientIdentity = (commonName: string, ...organizations: string[]): Identity => ({
   commonName,
   organizations,
-  sans: none,
+  sans: noSans,
   purposes: ['client'],
   ...lasting(365),
 });
 
-const admin = clientOf('kubernetes-admin', 'kubeadm:cluster-admins');
+const admin = clientIdentity('kubernetes-admin', 'kubeadm:cluster-admins');
 /** This group bypasses authorization, for repairing a broken RBAC configuration. */
-const superAdmin = clientOf('kubernetes-super-admin', 'system:masters');
+const superAdmin = clientIdentity('kubernetes-super-admin', 'system:masters');
 /**
  * A kubelet, with the names that the node authorizer expects (kubernetes.io "Using Node Authorization"); it renews this
  * certificate itself.
  */
 const kubelet = (hostname: string, days = 365): Identity => ({
-  ...clientOf(`system:node:${hostname}`, 'system:nodes'),
+  ...clientIdentity(`system:node:${hostname}`, 'system:nodes'),
   ...lasting(days),
 });
 
 /** A CA on a machine; undefined if it is missing. */
-function authorityOf({ files }: Machine, path: string): Authority | undefined {
+function readAuthority({ files }: Machine, path: string): Authority | undefined {
   const [certificate, key] = [files.text(`${path}.crt`), files.text(`${path}.key`)];
   return certificate === undefined || key === undefined ? undefined : { certificate, key };
 }
 
 /** A certificate signed by a CA on the machine; undefined if the CA is missing. */
-async function signed(machine: Machine, authority: string, identity: Identity): Promise<KeyedCertificate | undefined> {
-  const signer = authorityOf(machine, authority);
+async function sign(machine: Machine, authority: string, identity: Identity): Promise<KeyedCertificate | undefined> {
+  const signer = readAuthority(machine, authority);
   return signer && issue(signer, identity, new Date(machine.date()), 'ecdsa-p256');
 }
 
 /** Writes a certificate and its key unless they exist, like kubeadm. */
 async function writePair(machine: Machine, path: string, authority: string, identity: Identity): Promise<void> {
   if (machine.files.at(`${path}.crt`)) return;
-  const made = await signed(machine, authority, identity);
-  machine.files.write(`${path}.crt`, 0o644, made?.certificate ?? '');
-  machine.files.write(`${path}.key`, 0o600, made?.key ?? '');
+  const issued = await sign(machine, authority, identity);
+  machine.files.write(`${path}.crt`, 0o644, issued?.certificate ?? '');
+  machine.files.write(`${path}.key`, 0o600, issued?.key ?? '');
 }
 
 /** The certificates that `kubeadm init phase certs` creates on a master. `names` are the API server's. */
-export async function masterCertificates(call: Call, stackedEtcd: boolean, names: readonly string[]): Promise<void> {
+export async function writeMasterCertificates(call: Call, stackedEtcd: boolean, names: readonly string[]): Promise<void> {
   const { machine, print } = call;
   const { hostname, config } = machine;
   const isAddress = (name: string) => /^[\d.]+$/.test(name);
-  const own = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc', 'kubernetes.default.svc.cluster.local'];
-  const all = [...new Set([hostname, ...own, config.address, ...names])];
+  const serviceNames = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc', 'kubernetes.default.svc.cluster.local'];
+  const all = [...new Set([hostname, ...serviceNames, config.address, ...names])];
   const server: Identity = {
-    ...clientOf('kube-apiserver'),
+    ...clientIdentity('kube-apiserver'),
     sans: { dns: all.filter((name) => !isAddress(name)), ip: all.filter(isAddress) },
     purposes: ['server'],
   };
   const member: Identity = {
-    ...clientOf(hostname),
+    ...clientIdentity(hostname),
     sans: { dns: [hostname, 'localhost'], ip: [config.address, '127.0.0.1'] },
     purposes: ['server', 'client'],
   };
   const leaves: [name: string, authority: string, identity: Identity][] = [
     ['apiserver', 'ca', server],
-    ['apiserver-kubelet-client', 'ca', clientOf('kube-apiserver-kubelet-client', 'kubeadm:cluster-admins')],
-    ['front-proxy-client', 'front-proxy-ca', clientOf('front-proxy-client')],
+    ['apiserver-kubelet-client', 'ca', clientIdentity('kube-apiserver-kubelet-client', 'kubeadm:cluster-admins')],
+    ['front-proxy-client', 'front-proxy-ca', clientIdentity('front-proxy-client')],
     ...(stackedEtcd
       ? ([
-          ['apiserver-etcd-client', 'etcd/ca', clientOf('kube-apiserver-etcd-client')],
+          ['apiserver-etcd-client', 'etcd/ca', clientIdentity('kube-apiserver-etcd-client')],
           ['etcd/server', 'etcd/ca', member],
           ['etcd/peer', 'etcd/ca', member],
-          ['etcd/healthcheck-client', 'etcd/ca', clientOf('kube-etcd-healthcheck-client')],
+          ['etcd/healthcheck-client', 'etcd/ca', clientIdentity('kube-etcd-healthcheck-client')],
         ] satisfies [string, string, Identity][])
       : []),
   ];
   print(`[certs] Using certificateDir folder "${pki}"\n[certs] Using existing ca certificate authority\n`);
-  refuseWithout(names, machine.files.text(`${pki}/apiserver.crt`));
+  requireSans(names, machine.files.text(`${pki}/apiserver.crt`));
   for (const [name, authority, identity] of leaves) {
     print(`[certs] Generating "${name}" certificate and key\n`);
     await takes(call, 300);
@@ -94,66 +94,76 @@ export async function masterCertificates(call: Call, stackedEtcd: boolean, names
   print('[certs] Using the existing "sa" key\n');
 }
 
-/** kubeadm only uses a certificate that has every name of the stored ClusterConfiguration. @throws {Fatal} */
-function refuseWithout(names: readonly string[], certificate: string | undefined): void {
+/** kubeadm only uses a certificate that has every name of the stored ClusterConfiguration. @throws {KubeadmError} */
+function requireSans(names: readonly string[], certificate: string | undefined): void {
   if (certificate === undefined || certificate === '') return;
-  const has = describe(certificate).sans.map((name) => name.replace(/^(DNS|IP Address):/, ''));
-  const missing = names.find((name) => !has.includes(name));
+  const sans = describe(certificate).sans.map((name) => name.replace(/^(DNS|IP Address):/, ''));
+  const missing = names.find((name) => !sans.includes(name));
   if (missing !== undefined)
-    throw new Fatal(
-      `error execution phase control-plane-prepare/certs: error creating PKI assets: failed to write or validate certificate "apiserver": certificate apiserver is invalid: x509: certificate is valid for ${has.join(', ')}, not ${missing}`,
+    throw new KubeadmError(
+      `error execution phase control-plane-prepare/certs: error creating PKI assets: failed to write or validate certificate "apiserver": certificate apiserver is invalid: x509: certificate is valid for ${sans.join(', ')}, not ${missing}`,
     );
 }
 
 /**
- * The files that `kubeadm init phase kubeconfig` creates. `endpoint` and `own` are URLs: that of the cluster, and that of this
- * master's API server.
+ * The files that `kubeadm init phase kubeconfig` creates. `endpoint` is the cluster's URL, `localServer` that of this master's
+ * API server.
  */
-export async function masterKubeconfigs(call: Call, endpoint: string, own: string, first: boolean): Promise<void> {
+export async function writeMasterKubeconfigs(
+  call: Call,
+  endpoint: string,
+  localServer: string,
+  isFirstMaster: boolean,
+): Promise<void> {
   const { machine, print } = call;
   print('[kubeconfig] Using kubeconfig folder "/etc/kubernetes"\n');
   const files: [name: string, server: string, identity: Identity][] = [
     ['admin.conf', endpoint, admin],
-    ...(first
+    ...(isFirstMaster
       ? ([
           ['super-admin.conf', endpoint, superAdmin],
           ['kubelet.conf', endpoint, kubelet(machine.hostname)],
         ] satisfies [string, string, Identity][])
       : []),
-    ['controller-manager.conf', own, clientOf('system:kube-controller-manager')],
-    ['scheduler.conf', own, clientOf('system:kube-scheduler')],
+    ['controller-manager.conf', localServer, clientIdentity('system:kube-controller-manager')],
+    ['scheduler.conf', localServer, clientIdentity('system:kube-scheduler')],
   ];
   for (const [name, server, identity] of files) {
     const path = `/etc/kubernetes/${name}`;
     print(`[kubeconfig] Writing "${name}" kubeconfig file\n`);
     if (machine.files.at(path)) continue;
-    const made = await signed(machine, `${pki}/ca`, identity);
-    machine.files.write(path, 0o600, kubeconfigFor(machine, server, identity, made));
+    const issued = await sign(machine, `${pki}/ca`, identity);
+    machine.files.write(path, 0o600, buildKubeconfig(machine, server, identity, issued));
   }
   await takes(call, 500);
 }
 
-function kubeconfigFor(machine: Machine, server: string, { commonName }: Identity, made: KeyedCertificate | undefined): string {
+function buildKubeconfig(
+  machine: Machine,
+  server: string,
+  { commonName }: Identity,
+  issued: KeyedCertificate | undefined,
+): string {
   const ca = machine.files.text(`${pki}/ca.crt`) ?? '';
   return kubeconfig({
     cluster: 'kubernetes',
     server,
     user: commonName,
     ca,
-    certificate: made?.certificate ?? '',
-    key: made?.key ?? '',
+    certificate: issued?.certificate ?? '',
+    key: issued?.key ?? '',
   });
 }
 
 /** The files of a kubelet after it has requested a certificate; `signer` is a machine with the cluster's CA. */
-export async function kubeletCertificates(
+export async function writeKubeletCertificates(
   { machine }: Call,
   signer: Machine | undefined,
   server: string,
   signedDays: number,
 ): Promise<void> {
   const { files, hostname, config } = machine;
-  const ca = signer && authorityOf(signer, `${pki}/ca`);
+  const ca = signer && readAuthority(signer, `${pki}/ca`);
   if (!ca) return;
   if (!files.at(`${pki}/ca.crt`)) files.write(`${pki}/ca.crt`, 0o644, ca.certificate);
   const current = `${kubeletPki}/kubelet-client-current.pem`;
@@ -164,7 +174,7 @@ export async function kubeletCertificates(
     files.link(current, dated);
   }
   if (!files.at('/etc/kubernetes/kubelet.conf')) {
-    const text = kubeconfigFor(machine, server, kubelet(hostname), undefined);
+    const text = buildKubeconfig(machine, server, kubelet(hostname), undefined);
     files.write(
       '/etc/kubernetes/kubelet.conf',
       0o600,
@@ -178,7 +188,7 @@ export async function kubeletCertificates(
   };
   // on a real host it is signed by its own CA; here only its names matter
   if (files.at(`${kubeletPki}/kubelet.crt`)) return;
-  const served = await issue(ca, serving, new Date(machine.date()), 'ecdsa-p256');
-  files.write(`${kubeletPki}/kubelet.crt`, 0o644, served.certificate);
-  files.write(`${kubeletPki}/kubelet.key`, 0o600, served.key);
+  const servingPair = await issue(ca, serving, new Date(machine.date()), 'ecdsa-p256');
+  files.write(`${kubeletPki}/kubelet.crt`, 0o644, servingPair.certificate);
+  files.write(`${kubeletPki}/kubelet.key`, 0o600, servingPair.key);
 }

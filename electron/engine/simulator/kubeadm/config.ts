@@ -49,23 +49,23 @@ export type InitDocuments = z.infer<typeof init> & { readonly cluster: ClusterDo
 export type JoinDocument = z.infer<typeof join>;
 export type Registration = z.infer<typeof registration>;
 
-/** What the ConfigMap kubeadm-config of practice hosts that an earlier Barque saved has in place of ClusterConfiguration. */
-const earlierConfig = z.object({ version: z.string(), etcd });
-export type UploadedConfig = z.infer<typeof earlierConfig>;
+/** The content of the ConfigMap kubeadm-config as an earlier release saved it, without a ClusterConfiguration. */
+const legacyConfig = z.object({ version: z.string(), etcd });
+export type UploadedConfig = z.infer<typeof legacyConfig>;
 
 const uploaded = z.object({ data: z.object({ ClusterConfiguration: z.string() }) });
 
 /** The ClusterConfiguration in the ConfigMap kubeadm-config, which joining nodes read. */
-export function uploadedConfig(object: KubeObject | undefined): ClusterDocument | undefined {
+export function parseUploadedConfig(object: KubeObject | undefined): ClusterDocument | undefined {
   const text = uploaded.safeParse(object).data?.data.ClusterConfiguration;
-  if (text !== undefined) return documentOf(text, cluster);
-  const earlier = earlierConfig.safeParse(object?.spec).data;
+  if (text !== undefined) return findDocument(text, cluster);
+  const legacy = legacyConfig.safeParse(object?.spec).data;
   const names = { kind: 'ClusterConfiguration', clusterName: 'kubernetes', controlPlaneEndpoint: '' };
-  return earlier && cluster.parse({ ...names, kubernetesVersion: earlier.version, etcd: earlier.etcd });
+  return legacy && cluster.parse({ ...names, kubernetesVersion: legacy.version, etcd: legacy.etcd });
 }
 
 /** The ConfigMap kubeadm-config. */
-export const configMapOf = (document: ClusterDocument): KubeObject => ({
+export const buildConfigMap = (document: ClusterDocument): KubeObject => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: { name: 'kubeadm-config', namespace: 'kube-system' },
@@ -82,13 +82,13 @@ export type Component = keyof typeof sections;
 export const components: readonly Component[] = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
 /** The command of a component. */
-export const commandOf = (document: ClusterDocument, name: Component): string[] => [
+export const buildCommand = (document: ClusterDocument, name: Component): string[] => [
   name,
   ...Object.entries(document[sections[name]].extraArgs).map(([flag, value]) => `--${flag}=${value}`),
 ];
 
 /** For how many days a controller manager with this configuration signs certificates. */
-export function signedDaysOf({ controllerManager: { extraArgs } }: InitDocuments['cluster']): number {
+export function readSigningDays({ controllerManager: { extraArgs } }: InitDocuments['cluster']): number {
   const [, hours] = /^(\d+)h0m0s$/.exec(extraArgs['cluster-signing-duration'] ?? '') ?? [];
   return hours === undefined ? 365 : Number(hours) / 24;
 }
@@ -102,34 +102,34 @@ export const stackedFlags = (config: z.infer<typeof etcd>): string[] =>
   Object.entries('local' in config ? config.local.extraArgs : {}).map(([flag, value]) => `--${flag}=${value}`);
 
 /** The tags of the images that belong to a configuration's version. */
-function tagsOf({ kubernetesVersion }: ClusterDocument): ReturnType<typeof kubeadmTags> | undefined {
+function findImageTags({ kubernetesVersion }: ClusterDocument): ReturnType<typeof kubeadmTags> | undefined {
   const release = releaseOf(kubernetesVersion.slice(1));
   return release && kubeadmTags(release);
 }
 
 export const stackedTag = (document: ClusterDocument): string | undefined =>
-  ('local' in document.etcd ? document.etcd.local.imageTag : undefined) ?? tagsOf(document)?.etcd;
+  ('local' in document.etcd ? document.etcd.local.imageTag : undefined) ?? findImageTags(document)?.etcd;
 
 /** The labels and taints of a new node. A list of taints replaces the default one of the control plane. */
-export function nodeMarks(registration: Registration | undefined, controlPlane: boolean) {
+export function buildLabelsAndTaints(registration: Registration | undefined, controlPlane: boolean) {
   const labels = (registration?.kubeletExtraArgs['node-labels'] ?? '').split(',').filter((label) => label !== '');
-  const own = controlPlane ? [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }] : [];
+  const defaultTaints = controlPlane ? [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }] : [];
   return {
     labels: Object.fromEntries(labels.map((label) => [label.split('=')[0] ?? '', label.split('=')[1] ?? ''])),
-    taints: registration?.taints ?? own,
+    taints: registration?.taints ?? defaultTaints,
   };
 }
 
-const documentOf = <T>(text: string, schema: z.ZodType<T>): T | undefined =>
+const findDocument = <T>(text: string, schema: z.ZodType<T>): T | undefined =>
   loadAll(text)
     .map((document) => schema.safeParse(document))
     .find((parsed) => parsed.success)?.data;
 
 /** The configuration files of `kubeadm init --config`; undefined if one is missing. */
-export function initDocuments(text: string): InitDocuments | undefined {
-  const [first, second] = [documentOf(text, init), documentOf(text, cluster)];
+export function parseInitDocuments(text: string): InitDocuments | undefined {
+  const [first, second] = [findDocument(text, init), findDocument(text, cluster)];
   return first && second && { ...first, cluster: second };
 }
 
 /** The configuration file of `kubeadm join --config`. */
-export const joinDocument = (text: string): JoinDocument | undefined => documentOf(text, join);
+export const parseJoinDocument = (text: string): JoinDocument | undefined => findDocument(text, join);

@@ -1,5 +1,5 @@
-import { Fatal } from './fatal.ts';
-import { initDocuments, joinDocument } from './config.ts';
+import { KubeadmError } from './error.ts';
+import { parseInitDocuments, parseJoinDocument } from './config.ts';
 import { init } from './init.ts';
 import { joinNode } from './join.ts';
 import { controlPlanePhase, etcdPhase, kubeletConfigPhase } from './phases.ts';
@@ -22,22 +22,23 @@ export const kubeadm: Program = async (call) => {
   try {
     const [, phase = ''] = /^(phase \S+ \S+|node phase \S+)/.exec(rest.join(' ')) ?? [];
     const [, component] = /^phase control-plane (\S+)$/.exec(phase) ?? [];
-    if (verb === 'init' && component !== undefined) await controlPlanePhase(call, component, need(initDocuments(text)));
-    else if (verb === 'init' && phase === 'phase etcd local') await etcdPhase(call, need(initDocuments(text)));
+    if (verb === 'init' && component !== undefined)
+      await controlPlanePhase(call, component, requireDocument(parseInitDocuments(text)));
+    else if (verb === 'init' && phase === 'phase etcd local') await etcdPhase(call, requireDocument(parseInitDocuments(text)));
     else if (verb === 'upgrade' && phase === 'node phase kubelet-config')
       await kubeletConfigPhase(call, option('--kubeconfig')[0]);
-    else if (verb === 'init') await init(call, need(initDocuments(text)), ignored);
-    else if (verb === 'join') await joinNode(call, need(joinDocument(text)), ignored, skipped);
-    else throw new Fatal(`practice knows no kubeadm ${verb}`);
+    else if (verb === 'init') await init(call, requireDocument(parseInitDocuments(text)), ignored);
+    else if (verb === 'join') await joinNode(call, requireDocument(parseJoinDocument(text)), ignored, skipped);
+    else throw new KubeadmError(`practice knows no kubeadm ${verb}`);
     return 0;
   } catch (error) {
-    if (!(error instanceof Fatal)) throw error;
+    if (!(error instanceof KubeadmError)) throw error;
     call.complain(`${error.message}\nTo see the stack trace of this error execute with --v=5 or higher\n`);
     return error.status;
   }
 };
 
-function need<T>(document: T | undefined): T {
-  if (document === undefined) throw new Fatal('error: no configuration of a known kind in the file', 3);
+function requireDocument<T>(document: T | undefined): T {
+  if (document === undefined) throw new KubeadmError('error: no configuration of a known kind in the file', 3);
   return document;
 }

@@ -1,48 +1,48 @@
 import { dump } from 'js-yaml';
 import { layout } from '../../../../shared/model/layout.ts';
-import { apiAnswers } from '../kubernetes/api-server.ts';
+import { isApiServerUp } from '../kubernetes/api-server.ts';
 import { durations } from '../machine/durations.ts';
 import type { Etcd } from '../cluster/etcd.ts';
-import { type ClusterDocument, commandOf, components, nodeMarks, type Registration } from './config.ts';
-import { Fatal } from './fatal.ts';
-import { type Attempt, missingImages, preflight } from './preflight.ts';
+import { type ClusterDocument, buildCommand, components, buildLabelsAndTaints, type Registration } from './config.ts';
+import { KubeadmError } from './error.ts';
+import { type Attempt, listMissingImages, findPreflightErrors } from './preflight.ts';
 import { type Call, takes } from '../program/program.ts';
 
-/** The preflight checks of a node. `ignored` are names in lower case. @throws {Fatal} with the errors */
-export function checkNode(
+/** The preflight checks of a node. `ignored` are names in lower case. @throws {KubeadmError} with the errors */
+export function runPreflight(
   { machine, print }: Call,
   attempt: Attempt,
   ignored: readonly string[],
   version: string | undefined,
 ): void {
   print('[preflight] Running pre-flight checks\n');
-  const found = preflight(machine, attempt);
+  const found = findPreflightErrors(machine, attempt);
   const errors: string[] = [];
-  for (const [name, what] of found) {
+  for (const [name, message] of found) {
     if (ignored.includes(name.toLowerCase()) || ignored.includes('all') || name === 'Swap')
-      print(`\t[WARNING ${name}]: ${what}\n`);
-    else errors.push(`\t[ERROR ${name}]: ${what}`);
+      print(`\t[WARNING ${name}]: ${message}\n`);
+    else errors.push(`\t[ERROR ${name}]: ${message}`);
   }
-  for (const image of version !== undefined && attempt.controlPlane ? missingImages(machine, version) : [])
+  for (const image of version !== undefined && attempt.controlPlane ? listMissingImages(machine, version) : [])
     errors.push(`\t[ERROR ImagePull]: failed to pull image ${image}: dial tcp: lookup registry.k8s.io: no such host`);
   if (errors.length > 0)
-    throw new Fatal(
+    throw new KubeadmError(
       `error execution phase preflight: [preflight] Some fatal errors occurred:\n${errors.join('\n')}\n[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``,
     );
 }
 
 /** The ignored checks, from the command line and the configuration. */
-export const ignoredBy = (ignored: readonly string[], { ignorePreflightErrors }: Registration): string[] => [
+export const listIgnoredChecks = (ignored: readonly string[], { ignorePreflightErrors }: Registration): string[] => [
   ...ignored,
   ...ignorePreflightErrors.map((error) => error.toLowerCase()),
 ];
 
 /** The URL of a master's own API server. */
-export const urlOf = (local: { readonly advertiseAddress: string; readonly bindPort: number } | undefined): string =>
+export const buildApiUrl = (local: { readonly advertiseAddress: string; readonly bindPort: number } | undefined): string =>
   local ? `https://${local.advertiseAddress}:${local.bindPort}` : '';
 
 /** The manifest of a static pod. */
-export const podManifest = (component: string, command: readonly string[], tag?: string): string =>
+export const buildPodManifest = (component: string, command: readonly string[], tag?: string): string =>
   dump(
     {
       apiVersion: 'v1',
@@ -58,17 +58,17 @@ export const podManifest = (component: string, command: readonly string[], tag?:
   );
 
 /** Writes the manifest of a static pod, unless it exists. */
-export function staticPod({ machine }: Call, component: string, manifest: string): void {
+export function writeStaticPod({ machine }: Call, component: string, manifest: string): void {
   const path = `${layout.staticPods}/${component}.yaml`;
   if (!machine.files.at(path)) machine.files.write(path, 0o600, manifest);
 }
 
 /** The static pods of the control plane. */
-export function controlPlane(call: Call, document: ClusterDocument): void {
+export function writeControlPlane(call: Call, document: ClusterDocument): void {
   call.print(`[control-plane] Using manifest folder "${layout.staticPods}"\n`);
   for (const component of components) {
     call.print(`[control-plane] Creating static Pod manifest for "${component}"\n`);
-    staticPod(call, component, podManifest(component, commandOf(document, component), document.kubernetesVersion));
+    writeStaticPod(call, component, buildPodManifest(component, buildCommand(document, component), document.kubernetesVersion));
   }
 }
 
@@ -91,22 +91,22 @@ export async function startKubelet(call: Call): Promise<void> {
   );
   await takes(call, 1_000);
   machine.setUnit(layout.kubeletUnit, { active: 'active', enabled: true, runs: `${layout.bin}/kubelet` });
-  cluster.tell();
+  cluster.notify();
   print('[kubelet-check] Waiting for a healthy kubelet at http://127.0.0.1:10248/healthz. This can take up to 4m0s\n');
   await takes(call, 500);
   print('[kubelet-check] The kubelet is healthy after 501.4ms\n');
 }
 
 /** How long kubeadm waits for its control plane, in ms. */
-const longest = 240_000;
+const timeoutMs = 240_000;
 
-/** Waits for the master's own API server. @throws {Fatal} */
-export async function untilHealthy(call: Call): Promise<void> {
+/** Waits for the master's own API server. @throws {KubeadmError} */
+export async function waitForControlPlane(call: Call): Promise<void> {
   const { machine, cluster, print } = call;
   print('[control-plane-check] Waiting for healthy control plane components. This can take up to 4m0s\n');
-  for (const until = machine.clock.now() + longest; !apiAnswers(cluster, machine);) {
-    if (machine.clock.now() > until)
-      throw new Fatal(
+  for (const deadline = machine.clock.now() + timeoutMs; !isApiServerUp(cluster, machine);) {
+    if (machine.clock.now() > deadline)
+      throw new KubeadmError(
         'error execution phase wait-control-plane: failed while waiting for the control plane to start: kube-apiserver check failed',
       );
     await takes(call, 500);
@@ -115,21 +115,21 @@ export async function untilHealthy(call: Call): Promise<void> {
 }
 
 /** The Node object, in the etcd of the API server that its kubelet uses. */
-export function register(
+export function registerNode(
   { machine, cluster }: Call,
   { store }: Etcd,
   registration: Registration,
   version: string,
-  controlPlane: boolean,
+  isControlPlane: boolean,
 ): void {
-  const isMaster = controlPlane || store.nodes.get(registration.name)?.controlPlane === true;
+  const isMaster = isControlPlane || store.nodes.get(registration.name)?.controlPlane === true;
   store.putNode({
     name: registration.name,
     machine: machine.config.name,
     registered: machine.clock.now(),
     version,
     controlPlane: isMaster,
-    ...nodeMarks(registration, isMaster),
+    ...buildLabelsAndTaints(registration, isMaster),
   });
-  cluster.tell();
+  cluster.notify();
 }

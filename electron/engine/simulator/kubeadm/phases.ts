@@ -1,62 +1,63 @@
 import { z } from 'zod';
 import { layout } from '../../../../shared/model/layout.ts';
 import { etcdManifest } from '../etcd/settings.ts';
-import { reachApi } from '../kubernetes/reach-api.ts';
-import { serverIn } from '../kubernetes/kube-view.ts';
+import { connectToApi } from '../kubernetes/connect.ts';
+import { parseServerUrl } from '../kubernetes/kube-view.ts';
 import { type Call, takes } from '../program/program.ts';
-import { commandOf, components, type InitDocuments, stackedDataDir, stackedFlags, stackedTag } from './config.ts';
-import { Fatal } from './fatal.ts';
-import { podManifest } from './node.ts';
-import { etcdManifestOf } from './stacked-etcd.ts';
+import { buildCommand, components, type InitDocuments, stackedDataDir, stackedFlags, stackedTag } from './config.ts';
+import { KubeadmError } from './error.ts';
+import { buildPodManifest } from './node.ts';
+import { buildEtcdManifest } from './stacked-etcd.ts';
 
-/** `kubeadm init phase control-plane NAME`: writes the manifest of a component anew. @throws {Fatal} */
+/** `kubeadm init phase control-plane NAME`: rewrites a component's manifest. @throws {KubeadmError} */
 export async function controlPlanePhase(
   { machine, cluster, signal, print }: Call,
   name: string,
-  { cluster: wanted }: InitDocuments,
+  { cluster: config }: InitDocuments,
 ) {
   const component = components.find((one) => one === `kube-${name}`);
-  if (component === undefined) throw new Fatal(`invalid phase "${name}"`);
+  if (component === undefined) throw new KubeadmError(`invalid phase "${name}"`);
   print(`[control-plane] Creating static Pod manifest for "${component}"\n`);
   await takes({ machine, signal }, 300);
   machine.files.write(
     `${layout.staticPods}/${component}.yaml`,
     0o600,
-    podManifest(component, commandOf(wanted, component), wanted.kubernetesVersion),
+    buildPodManifest(component, buildCommand(config, component), config.kubernetesVersion),
   );
   machine.touch();
-  cluster.tell();
+  cluster.notify();
 }
 
-/** `kubeadm init phase etcd local`: writes the manifest of a stacked member anew. @throws {Fatal} */
+/** `kubeadm init phase etcd local`: rewrites a stacked member's manifest. @throws {KubeadmError} */
 export async function etcdPhase(call: Call, { nodeRegistration, cluster }: InitDocuments): Promise<void> {
   const { machine } = call;
   const { etcd } = cluster;
   const dataDir = stackedDataDir(etcd);
-  if (dataDir === undefined) throw new Fatal('etcd static pod manifest cannot be generated for cluster using external etcd');
+  if (dataDir === undefined)
+    throw new KubeadmError('etcd static pod manifest cannot be generated for cluster using external etcd');
   await takes(call, 300);
   machine.files.write(
     etcdManifest,
     0o600,
-    etcdManifestOf(machine, nodeRegistration.name, dataDir, [], stackedFlags(etcd), stackedTag(cluster)),
+    buildEtcdManifest(machine, nodeRegistration.name, dataDir, [], stackedFlags(etcd), stackedTag(cluster)),
   );
   machine.touch();
-  call.cluster.tell();
+  call.cluster.notify();
 }
 
 const kubeletConfig = z.object({ data: z.object({ kubelet: z.string() }) });
 
-/** `kubeadm upgrade node phase kubelet-config`: writes the kubelet's configuration as the cluster stores it. @throws {Fatal} */
+/** `kubeadm upgrade node phase kubelet-config`: writes the kubelet's configuration as the cluster stores it. @throws {KubeadmError} */
 export async function kubeletConfigPhase(
   { machine, cluster, signal, print }: Call,
   kubeconfig = '/etc/kubernetes/kubelet.conf',
 ): Promise<void> {
-  const server = serverIn(machine.files.text(kubeconfig)) ?? '';
+  const server = parseServerUrl(machine.files.text(kubeconfig)) ?? '';
   const [, address = '', port = ''] = /^https:\/\/([^:/]+):(\d+)/.exec(server) ?? [];
-  const reached = reachApi(cluster, address, port);
-  if ('silent' in reached) throw new Fatal(`error: unable to fetch the kubeadm-config ConfigMap: ${reached.silent}`);
-  const stored = reached.etcd.store.object('ConfigMap', 'kube-system', 'kubelet-config')?.object;
-  // the simulated init stores none, so until the settings change the node's own is the cluster's
+  const connection = connectToApi(cluster, address, port);
+  if ('error' in connection) throw new KubeadmError(`error: unable to fetch the kubeadm-config ConfigMap: ${connection.error}`);
+  const stored = connection.etcd.store.object('ConfigMap', 'kube-system', 'kubelet-config')?.object;
+  // the simulated init uploads no kubelet-config, so the node's file is used until the settings change
   const text = kubeletConfig.safeParse(stored).data?.data.kubelet ?? machine.files.text(layout.kubeletConfig) ?? '';
   await takes({ machine, signal }, 300);
   machine.files.write('/var/lib/kubelet/config.yaml', 0o644, text);

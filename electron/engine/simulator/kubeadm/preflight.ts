@@ -1,5 +1,5 @@
 import { layout } from '../../../../shared/model/layout.ts';
-import { containerOf } from '../machine/containers.ts';
+import { findContainer } from '../machine/containers.ts';
 import type { Machine } from '../machine/machine.ts';
 
 const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
@@ -11,9 +11,9 @@ const ports: readonly (readonly [number, string | undefined])[] = [
   [10257, 'kube-controller-manager'],
 ];
 
-const check = (kind: 'FileAvailable' | 'DirAvailable', path: string): string => `${kind}-${path.replaceAll('/', '-')}`;
+const buildCheckName = (kind: 'FileAvailable' | 'DirAvailable', path: string): string => `${kind}-${path.replaceAll('/', '-')}`;
 
-/** The operation that kubeadm will do. */
+/** The kubeadm command that is being checked. */
 export interface Attempt {
   readonly kind: 'init' | 'join';
   readonly controlPlane: boolean;
@@ -22,38 +22,38 @@ export interface Attempt {
 }
 
 /** The errors of kubeadm's preflight checks, by the names for `--ignore-preflight-errors` (preflight/checks.go). */
-export function preflight(machine: Machine, { kind, controlPlane, dataDir }: Attempt): Map<string, string> {
-  const found = new Map<string, string>();
+export function findPreflightErrors(machine: Machine, { kind, controlPlane, dataDir }: Attempt): Map<string, string> {
+  const errors = new Map<string, string>();
   const { files } = machine;
-  const mustNotBe = (path: string) => {
-    if (files.at(path)) found.set(check('FileAvailable', path), `${path} already exists`);
+  const requireAbsent = (path: string) => {
+    if (files.at(path)) errors.set(buildCheckName('FileAvailable', path), `${path} already exists`);
   };
   if (!machine.isActive(layout.containerdUnit))
-    found.set(
+    errors.set(
       'CRI',
       `could not connect to the container runtime: dial unix ${layout.containerdSocket}: connect: no such file or directory`,
     );
-  if (machine.swapKib > 0) found.set('Swap', 'swap is enabled; production deployments should disable swap');
+  if (machine.swapKib > 0) errors.set('Swap', 'swap is enabled; production deployments should disable swap');
   if (machine.sysctls.get('net/ipv4/ip_forward') !== '1')
-    found.set('FileContent--proc-sys-net-ipv4-ip_forward', '/proc/sys/net/ipv4/ip_forward contents are not set to 1');
+    errors.set('FileContent--proc-sys-net-ipv4-ip_forward', '/proc/sys/net/ipv4/ip_forward contents are not set to 1');
   for (const [port, pod] of ports) {
     if (pod !== undefined && !controlPlane) continue;
-    const taken = pod === undefined ? machine.isActive(layout.kubeletUnit) : containerOf(machine, pod) !== undefined;
-    if (taken) found.set(`Port-${port}`, `Port ${port} is in use`);
+    const taken = pod === undefined ? machine.isActive(layout.kubeletUnit) : findContainer(machine, pod) !== undefined;
+    if (taken) errors.set(`Port-${port}`, `Port ${port} is in use`);
   }
   if (controlPlane)
     for (const component of [...components, ...(dataDir === undefined ? [] : ['etcd'])])
-      mustNotBe(`${layout.staticPods}/${component}.yaml`);
+      requireAbsent(`${layout.staticPods}/${component}.yaml`);
   if (dataDir !== undefined && controlPlane && files.list(dataDir).length > 0)
-    found.set(check('DirAvailable', dataDir), `${dataDir} is not empty`);
+    errors.set(buildCheckName('DirAvailable', dataDir), `${dataDir} is not empty`);
   if (kind === 'join') {
-    mustNotBe('/etc/kubernetes/kubelet.conf');
-    mustNotBe('/etc/kubernetes/bootstrap-kubelet.conf');
-    if (!controlPlane) mustNotBe(`${layout.kubernetesPki}/ca.crt`);
+    requireAbsent('/etc/kubernetes/kubelet.conf');
+    requireAbsent('/etc/kubernetes/bootstrap-kubelet.conf');
+    if (!controlPlane) requireAbsent(`${layout.kubernetesPki}/ca.crt`);
   }
-  return found;
+  return errors;
 }
 
 /** Images that the node needs and does not have: there is no registry to pull them from. */
-export const missingImages = (machine: Machine, version: string): string[] =>
+export const listMissingImages = (machine: Machine, version: string): string[] =>
   components.map((name) => `registry.k8s.io/${name}:${version}`).filter((image) => !machine.images.has(image));

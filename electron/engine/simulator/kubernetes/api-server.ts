@@ -1,10 +1,10 @@
 import { layout } from '../../../../shared/model/layout.ts';
-import { containerAfter } from '../machine/containers.ts';
+import { findContainerOlderThan } from '../machine/containers.ts';
 import { durations } from '../machine/durations.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
-import { validUntil } from '../machine/certificate-times.ts';
+import { readExpiry } from '../machine/certificate-expiry.ts';
 import type { Etcd } from '../cluster/etcd.ts';
-import { servedEtcd } from '../etcd/running.ts';
+import { findServingEtcd } from '../etcd/members.ts';
 import type { Machine } from '../machine/machine.ts';
 
 /** The namespaces that an API server creates if its etcd has none. */
@@ -14,12 +14,12 @@ const systemNamespaces = ['default', 'kube-system', 'kube-public', 'kube-node-le
 const etcdClient = `${layout.kubernetesPki}/apiserver-etcd-client.crt`;
 
 /** The etcd behind a master's own API server; undefined if that does not answer. */
-export function shownBy(cluster: PracticeCluster, machine: Machine): Etcd | undefined {
-  const container = containerAfter(machine, 'kube-apiserver', durations.apiServer);
-  const until = container && validUntil(machine, etcdClient);
+export function findBackingEtcd(cluster: PracticeCluster, machine: Machine): Etcd | undefined {
+  const container = findContainerOlderThan(machine, 'kube-apiserver', durations.apiServer);
+  const expiry = container && readExpiry(machine, etcdClient);
   // an open connection to etcd continues after its certificate has expired
-  if (!container || (until !== undefined && container.entered * 1000 > until)) return undefined;
-  const etcd = servedEtcd(cluster, machine);
+  if (!container || (expiry !== undefined && container.entered * 1000 > expiry)) return undefined;
+  const etcd = findServingEtcd(cluster, machine);
   if (!etcd) return undefined;
   for (const name of systemNamespaces)
     if (!etcd.store.object('Namespace', undefined, name)) {
@@ -30,4 +30,5 @@ export function shownBy(cluster: PracticeCluster, machine: Machine): Etcd | unde
 }
 
 /** Whether a master's own API server answers. */
-export const apiAnswers = (cluster: PracticeCluster, machine: Machine): boolean => shownBy(cluster, machine) !== undefined;
+export const isApiServerUp = (cluster: PracticeCluster, machine: Machine): boolean =>
+  findBackingEtcd(cluster, machine) !== undefined;

@@ -1,7 +1,7 @@
 import type { Program } from '../program/program.ts';
 import { KubeView } from './kube-view.ts';
-import { parseLine } from './kubectl-line.ts';
-import { serverOf } from './kubectl-server.ts';
+import { parseKubectlArgs } from './kubectl-args.ts';
+import { connectToServer } from './kubectl-server.ts';
 
 /** The kind of object in which Helm stores a release, with the labels that it got. */
 const kind = 'Secret';
@@ -10,26 +10,26 @@ const prefix = 'sh.helm.release.v1.';
 /** helm with the commands that Barque uses. It stores releases; what is in their charts does not run. */
 export const helm: Program = (call) => {
   const { argv, cluster, machine, print, complain } = call;
-  const line = parseLine(argv);
-  const [verb, ...words] = line.words;
+  const args = parseKubectlArgs(argv);
+  const [verb, ...words] = args.words;
   if (verb === 'version') return (print('version.BuildInfo{Version:"practice"}\n'), 0);
-  const server = serverOf({ machine, cluster }, line);
-  if ('silent' in server) return (complain(`Error: Kubernetes cluster unreachable: ${server.silent}\n`), 1);
+  const server = connectToServer({ machine, cluster }, args);
+  if ('error' in server) return (complain(`Error: Kubernetes cluster unreachable: ${server.error}\n`), 1);
   const { store } = new KubeView(cluster, server.etcd).etcd;
-  const namespace = line.option('--namespace') ?? 'default';
+  const namespace = args.option('--namespace') ?? 'default';
   if (verb === 'upgrade') {
     const [release = '', chart = ''] = words;
     if (machine.files.at(chart) === undefined) return (complain(`Error: path "${chart}" not found\n`), 1);
-    const labels = line.option('--labels') ?? '';
+    const labels = args.option('--labels') ?? '';
     store.put(
       { apiVersion: 'v1', kind, metadata: { name: `${prefix}${release}`, namespace }, data: { labels } },
       cluster.clock.now(),
     );
     return 0;
   }
-  for (const { object } of store.objectsOf(kind, namespace)) {
-    const isWanted = JSON.stringify(object.data) === JSON.stringify({ labels: line.option('--selector') });
-    if (object.metadata.name.startsWith(prefix) && isWanted) print(`${object.metadata.name.slice(prefix.length)}\n`);
+  for (const { object } of store.list(kind, namespace)) {
+    const matchesSelector = JSON.stringify(object.data) === JSON.stringify({ labels: args.option('--selector') });
+    if (object.metadata.name.startsWith(prefix) && matchesSelector) print(`${object.metadata.name.slice(prefix.length)}\n`);
   }
   return 0;
 };

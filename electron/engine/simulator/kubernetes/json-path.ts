@@ -21,14 +21,14 @@ function render(pieces: readonly string[], current: unknown): { text: string; re
       rest = render(inside, undefined).rest;
       for (const item of items) text += render(inside, item).text;
     } else if (piece.startsWith('{"')) text += String(JSON.parse(piece.slice(1, -1)));
-    else text += select(piece.slice(1, -1), current).map(shown).join(' ');
+    else text += select(piece.slice(1, -1), current).map(format).join(' ');
   }
   return { text, rest };
 }
 
-const shown = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
+const format = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
-const fieldOf = (value: unknown, name: string): unknown =>
+const readField = (value: unknown, name: string): unknown =>
   typeof value === 'object' && value !== null ? Object.entries(value).find(([key]) => key === name)?.[1] : undefined;
 
 /** The values at a path from `root`. */
@@ -40,11 +40,11 @@ export function select(path: string, root: unknown): unknown[] {
       found = found.flatMap((value) => (Array.isArray(value) ? [value[Number(part.slice(1, -1))] as unknown] : []));
     else if (part.startsWith('[')) {
       const [, field = '', literal = 'null'] = /@\.([\w.]+)==("[^"]*"|true|false)/.exec(part) ?? [];
-      const wanted: unknown = JSON.parse(literal);
+      const expected: unknown = JSON.parse(literal);
       found = found
         .flatMap((value) => (Array.isArray(value) ? (value as unknown[]) : []))
-        .filter((value) => select(`.${field}`, value).includes(wanted));
-    } else found = found.map((value) => fieldOf(value, part.slice(1).replaceAll('\\.', '.')));
+        .filter((value) => select(`.${field}`, value).includes(expected));
+    } else found = found.map((value) => readField(value, part.slice(1).replaceAll('\\.', '.')));
   }
   return found.filter((value) => value !== undefined);
 }

@@ -1,27 +1,30 @@
 import { layout } from '../../../../shared/model/layout.ts';
 import { practiceKernel } from '../../../../shared/bundle/practice/practice.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
-import type { Kept, KubeNode, KubeObject } from '../cluster/kube-store.ts';
+import type { StoredObject, KubeNode, KubeObject } from '../cluster/kube-store.ts';
 import type { KubeView } from './kube-view.ts';
-import { daemonPods, disruptionsAllowed, isCordoned, isReady, type Pod, reached } from './pods.ts';
+import { listDaemonSetPods, disruptionsAllowed, isCordoned, isReady, type Pod, hasPassed } from './pods.ts';
 import { kubeletVersion } from '../machine/versions.ts';
 
-const condition = (type: string, holds: boolean) => ({ type, status: holds ? 'True' : 'False' });
+const condition = (type: string, isTrue: boolean) => ({ type, status: isTrue ? 'True' : 'False' });
 
 /** An object as the API returns it: as it was applied, with its uid. */
-export const objectOf = ({ object, uid }: Kept): KubeObject => ({ ...object, metadata: { ...object.metadata, ...{ uid } } });
+export const renderObject = ({ object, uid }: StoredObject): KubeObject => ({
+  ...object,
+  metadata: { ...object.metadata, ...{ uid } },
+});
 
-/** A disruption budget with its status: how many pods may leave now. */
-export const budgetObject = (kept: Kept): KubeObject & { readonly status: unknown } => ({
-  ...objectOf(kept),
-  status: { disruptionsAllowed: disruptionsAllowed(kept) },
+/** A disruption budget with its status: how many pods may be evicted now. */
+export const renderBudget = (stored: StoredObject): KubeObject & { readonly status: unknown } => ({
+  ...renderObject(stored),
+  status: { disruptionsAllowed: disruptionsAllowed(stored) },
 });
 
 /** A DaemonSet, with the numbers of its pods. All of them are of its latest version. */
-export function daemonSetObject(view: KubeView, kept: Kept): KubeObject & { readonly status: unknown } {
-  const object = objectOf(kept);
-  const pods = daemonPods(view, view.nodes, kept);
-  const numberAvailable = pods.filter(({ readyAt }) => reached(view.cluster, readyAt)).length;
+export function renderDaemonSet(view: KubeView, stored: StoredObject): KubeObject & { readonly status: unknown } {
+  const object = renderObject(stored);
+  const pods = listDaemonSetPods(view, view.nodes, stored);
+  const numberAvailable = pods.filter(({ readyAt }) => hasPassed(view.cluster, readyAt)).length;
   return {
     ...object,
     metadata: { ...object.metadata, ...{ generation: 1 } },
@@ -34,27 +37,27 @@ export function daemonSetObject(view: KubeView, kept: Kept): KubeObject & { read
   };
 }
 
-/** A node's conditions; unknown where its kubelet does not tell this API of it. */
-function conditionsOf(view: KubeView, node: KubeNode) {
+/** A node's conditions; Unknown if its kubelet does not report to this API server. */
+function buildConditions(view: KubeView, node: KubeNode) {
   const types = ['MemoryPressure', 'DiskPressure', 'PIDPressure', 'Ready'];
-  if (!view.isReported(node)) return types.map((type) => ({ type, status: 'Unknown', ...silent }));
+  if (!view.isReporting(node)) return types.map((type) => ({ type, status: 'Unknown', ...statusUnknown }));
   const ready = isReady(view, node);
   return types.map((type) =>
-    type === 'Ready' ? { ...condition(type, ready), ...(ready ? posting : noNetwork) } : condition(type, false),
+    type === 'Ready' ? { ...condition(type, ready), ...(ready ? kubeletReady : noNetwork) } : condition(type, false),
   );
 }
 /** Why a node is Ready or not, in the words of the kubelet and of the node controller. */
-const posting = { reason: 'KubeletReady', message: 'kubelet is posting ready status' };
+const kubeletReady = { reason: 'KubeletReady', message: 'kubelet is posting ready status' };
 const noNetwork = {
   reason: 'KubeletNotReady',
   message:
     'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized',
 };
-const silent = { reason: 'NodeStatusUnknown', message: 'Kubelet stopped posting node status.' };
+const statusUnknown = { reason: 'NodeStatusUnknown', message: 'Kubelet stopped posting node status.' };
 const controlPlane = 'node-role.kubernetes.io/control-plane';
 
 /** A node as the API returns it. */
-export function nodeObject(view: KubeView, node: KubeNode): KubeObject & { readonly status: unknown } {
+export function renderNode(view: KubeView, node: KubeNode): KubeObject & { readonly status: unknown } {
   const labels = {
     'kubernetes.io/hostname': node.name,
     'kubernetes.io/arch': 'amd64',
@@ -62,8 +65,8 @@ export function nodeObject(view: KubeView, node: KubeNode): KubeObject & { reado
     ...node.labels,
     ...(node.controlPlane ? { [controlPlane]: '' } : {}),
   };
-  const machine = view.machineOf(node);
-  const upgraded = machine && kubeletVersion(machine);
+  const machine = view.findMachine(node);
+  const installedVersion = machine && kubeletVersion(machine);
   return {
     apiVersion: 'v1',
     kind: 'Node',
@@ -77,10 +80,10 @@ export function nodeObject(view: KubeView, node: KubeNode): KubeObject & { reado
         { type: 'InternalIP', address: machine?.reportedAddress ?? machine?.config.address ?? '' },
         { type: 'Hostname', address: node.name },
       ],
-      conditions: conditionsOf(view, node),
+      conditions: buildConditions(view, node),
       images: [...(machine?.images.keys() ?? [])].map((image) => ({ names: [image], sizeBytes: 1024 })),
       nodeInfo: {
-        kubeletVersion: upgraded === undefined ? node.version : `v${upgraded}`,
+        kubeletVersion: installedVersion === undefined ? node.version : `v${installedVersion}`,
         kernelVersion: practiceKernel,
         osImage: 'Debian GNU/Linux 12 (bookworm)',
         containerRuntimeVersion: 'containerd://2.1.4',
@@ -92,8 +95,8 @@ export function nodeObject(view: KubeView, node: KubeNode): KubeObject & { reado
 }
 
 /** The lease of a node, which its kubelet renews by the clock of its host. */
-export function leaseObject(view: KubeView, node: KubeNode): KubeObject {
-  const machine = view.machineOf(node);
+export function renderLease(view: KubeView, node: KubeNode): KubeObject {
+  const machine = view.findMachine(node);
   const beforeStart = ((machine?.unit(layout.kubeletUnit)?.entered ?? 0) - 60) * 1000;
   const renewed = machine && !view.isStale(node) ? machine.date() : beforeStart;
   return {
@@ -105,8 +108,8 @@ export function leaseObject(view: KubeView, node: KubeNode): KubeObject {
 }
 
 /** A pod as the API returns it. */
-export function podObject(cluster: PracticeCluster, pod: Pod): KubeObject & { readonly status: unknown } {
-  const ready = reached(cluster, pod.readyAt);
+export function renderPod(cluster: PracticeCluster, pod: Pod): KubeObject & { readonly status: unknown } {
+  const ready = hasPassed(cluster, pod.readyAt);
   return {
     apiVersion: 'v1',
     kind: 'Pod',

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import type { KubeObject } from '../cluster/kube-store.ts';
-import { budgetObject, daemonSetObject, leaseObject, nodeObject, objectOf, podObject } from './kube-objects.ts';
+import { renderBudget, renderDaemonSet, renderLease, renderNode, renderObject, renderPod } from './kube-objects.ts';
 import type { KubeView } from './kube-view.ts';
-import { podsOf } from './pods.ts';
+import { listPods } from './pods.ts';
 import { jsonPath, select } from './json-path.ts';
-import type { Line } from './kubectl-line.ts';
+import type { KubectlArgs } from './kubectl-args.ts';
 import type { Call } from '../program/program.ts';
 
 /** The supported kinds, by the names that kubectl accepts. */
@@ -40,7 +40,7 @@ export const kinds: Readonly<Record<string, string>> = {
   leases: 'Lease',
 };
 
-const paths: Readonly<Record<string, string>> = { daemonset: 'daemonset.apps', deployment: 'deployment.apps' };
+const qualifiedTypes: Readonly<Record<string, string>> = { daemonset: 'daemonset.apps', deployment: 'deployment.apps' };
 const clusterWide = [
   'Node',
   'Namespace',
@@ -52,86 +52,90 @@ const clusterWide = [
 ];
 
 /** The kind of a type, which may also be KIND.GROUP. */
-export const kindOf = (type: string): string => kinds[type] ?? type.replace(/\..*/, '');
+export const resolveKind = (type: string): string => kinds[type] ?? type.replace(/\..*/, '');
 
 /** One object as the API returns it. */
-function oneOf(view: KubeView, kind: string, namespace: string, name: string): KubeObject | undefined {
-  if (kind === 'Pod') return allOf(view, kind, namespace).find(({ metadata }) => metadata.name === name);
+function getObject(view: KubeView, kind: string, namespace: string, name: string): KubeObject | undefined {
+  if (kind === 'Pod') return listObjects(view, kind, namespace).find(({ metadata }) => metadata.name === name);
   if (kind === 'Node') {
     const node = view.etcd.store.nodes.get(name);
-    return node && nodeObject(view, node);
+    return node && renderNode(view, node);
   }
-  const kept = view.etcd.store.object(kind, namespace, name) ?? view.etcd.store.object(kind, undefined, name);
-  return kept && objectOf(kept);
+  const stored = view.etcd.store.object(kind, namespace, name) ?? view.etcd.store.object(kind, undefined, name);
+  return stored && renderObject(stored);
 }
 
 /** All objects of a kind, sorted by name as the API does. */
-const allOf = (view: KubeView, kind: string, namespace: string | undefined): KubeObject[] =>
-  unsorted(view, kind, namespace).sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
+const listObjects = (view: KubeView, kind: string, namespace: string | undefined): KubeObject[] =>
+  listUnsorted(view, kind, namespace).sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
 
-function unsorted(view: KubeView, kind: string, namespace: string | undefined): KubeObject[] {
-  if (kind === 'Node') return view.nodes.map((node) => nodeObject(view, node));
-  if (kind === 'Lease') return namespace === 'kube-node-lease' ? view.nodes.map((node) => leaseObject(view, node)) : [];
+function listUnsorted(view: KubeView, kind: string, namespace: string | undefined): KubeObject[] {
+  if (kind === 'Node') return view.nodes.map((node) => renderNode(view, node));
+  if (kind === 'Lease') return namespace === 'kube-node-lease' ? view.nodes.map((node) => renderLease(view, node)) : [];
   if (kind === 'Pod')
-    return podsOf(view)
+    return listPods(view)
       .filter((pod) => namespace === undefined || pod.namespace === namespace)
-      .map((pod) => podObject(view.cluster, pod));
-  if (kind === 'PodDisruptionBudget') return view.etcd.store.objectsOf(kind, namespace).map(budgetObject);
-  if (kind === 'DaemonSet') return view.etcd.store.objectsOf(kind, namespace).map((kept) => daemonSetObject(view, kept));
-  return view.etcd.store.objectsOf(kind, clusterWide.includes(kind) ? undefined : namespace).map(objectOf);
+      .map((pod) => renderPod(view.cluster, pod));
+  if (kind === 'PodDisruptionBudget') return view.etcd.store.list(kind, namespace).map(renderBudget);
+  if (kind === 'DaemonSet') return view.etcd.store.list(kind, namespace).map((stored) => renderDaemonSet(view, stored));
+  return view.etcd.store.list(kind, clusterWide.includes(kind) ? undefined : namespace).map(renderObject);
 }
 
 const labelled = z.object({ metadata: z.object({ labels: z.record(z.string(), z.string()).default({}) }) });
 
-function selected(object: KubeObject, line: Line): boolean {
+function matchesSelectors(object: KubeObject, args: KubectlArgs): boolean {
   const labels = labelled.safeParse(object).data?.metadata.labels ?? {};
-  const wanted = (line.option('--selector') ?? '').split(',').filter((term) => term !== '');
-  const fits = wanted.every((term) => {
+  const terms = (args.option('--selector') ?? '').split(',').filter((term) => term !== '');
+  const matchesLabels = terms.every((term) => {
     const [key = '', value] = term.split('=');
     return value === undefined ? key in labels : labels[key] === value;
   });
-  const fields = (line.option('--field-selector') ?? '').split(',').filter((term) => term !== '');
-  return fits && fields.every((term) => fieldFits(object, term));
+  const fields = (args.option('--field-selector') ?? '').split(',').filter((term) => term !== '');
+  return matchesLabels && fields.every((term) => matchesField(object, term));
 }
 
-function fieldFits(object: KubeObject, term: string): boolean {
+function matchesField(object: KubeObject, term: string): boolean {
   const [path = '', value = ''] = term.split('=');
   return select(`.${path}`, object).includes(value);
 }
 
 /** `kubectl get TYPE[,TYPE...]`, `get TYPE NAME...` or `get TYPE/NAME...`. */
-export function get({ print, complain }: Call, view: KubeView, line: Line, words: readonly string[]): number {
-  const namespace = line.option('--namespace') ?? 'default';
-  const everywhere = line.option('--all-namespaces') !== undefined;
-  const wanted = words[0]?.includes('/')
+export function get({ print, complain }: Call, view: KubeView, args: KubectlArgs, words: readonly string[]): number {
+  const namespace = args.option('--namespace') ?? 'default';
+  const allNamespaces = args.option('--all-namespaces') !== undefined;
+  const requested = words[0]?.includes('/')
     ? words.map((word) => word.split('/'))
     : words.slice(1).map((name) => [words[0] ?? '', name]);
   const found: KubeObject[] = [];
   let status = 0;
-  for (const [type = '', name = ''] of wanted) {
-    const object = oneOf(view, kindOf(type), namespace, name);
+  for (const [type = '', name = ''] of requested) {
+    const object = getObject(view, resolveKind(type), namespace, name);
     if (object) found.push(object);
-    else if (line.option('--ignore-not-found') === undefined) {
+    else if (args.option('--ignore-not-found') === undefined) {
       status = 1;
       complain(`Error from server (NotFound): ${type}s "${name}" not found\n`);
     }
   }
-  if (wanted.length === 0)
+  if (requested.length === 0)
     for (const type of (words[0] ?? '').split(','))
-      found.push(...allOf(view, kindOf(type), everywhere ? undefined : namespace).filter((object) => selected(object, line)));
-  if (wanted.length > 0 && found.length === 0) return status;
-  show(found, line.option('--output') ?? '', wanted.length === 1, print);
+      found.push(
+        ...listObjects(view, resolveKind(type), allNamespaces ? undefined : namespace).filter((object) =>
+          matchesSelectors(object, args),
+        ),
+      );
+  if (requested.length > 0 && found.length === 0) return status;
+  printObjects(found, args.option('--output') ?? '', requested.length === 1, print);
   if (found.length === 0 && status === 0) complain('No resources found\n');
   return status;
 }
 
 /** TYPE/NAME, as kubectl names an object. */
-export const nameOf = ({ kind, metadata }: KubeObject): string =>
-  `${paths[kind.toLowerCase()] ?? kind.toLowerCase()}/${metadata.name}`;
+export const formatName = ({ kind, metadata }: KubeObject): string =>
+  `${qualifiedTypes[kind.toLowerCase()] ?? kind.toLowerCase()}/${metadata.name}`;
 
-function show(objects: readonly KubeObject[], output: string, single: boolean, print: Call['print']): void {
+function printObjects(objects: readonly KubeObject[], output: string, single: boolean, print: Call['print']): void {
   const root: unknown = single ? objects[0] : { apiVersion: 'v1', kind: 'List', items: objects };
-  if (output === 'name') print(objects.map((object) => `${nameOf(object)}\n`).join(''));
+  if (output === 'name') print(objects.map((object) => `${formatName(object)}\n`).join(''));
   else if (output === 'json') print(`${JSON.stringify(root, undefined, 4)}\n`);
   else if (output.startsWith('jsonpath=')) print(jsonPath(output.slice('jsonpath='.length), root));
   else if (objects.length > 0)

@@ -4,8 +4,8 @@ import { type Json, json } from '../../../../shared/model/scalars.ts';
 import { jsonIn } from '../../../../shared/model/text/json.ts';
 import type { Call } from '../program/program.ts';
 import type { KubeView } from './kube-view.ts';
-import type { Line } from './kubectl-line.ts';
-import { cordon, isCordoned } from './pods.ts';
+import type { KubectlArgs } from './kubectl-args.ts';
+import { cordonTaint, isCordoned } from './pods.ts';
 
 const operations = z.array(z.object({ op: z.string(), path: z.string(), value: z.unknown().optional() }));
 const labelPath = '/metadata/labels/';
@@ -14,48 +14,51 @@ const labelPath = '/metadata/labels/';
 export function patch(
   { print, complain }: Call,
   { cluster, etcd: { store } }: KubeView,
-  line: Line,
+  args: KubectlArgs,
   [type = '', name = '']: readonly string[],
 ): number {
-  const given = jsonIn(line.option('--patch') ?? '');
+  const body = jsonIn(args.option('--patch') ?? '');
   const refuse = (reason: string): number => (complain(`Error from server: ${reason}\n`), 1);
   if (type !== 'node') {
-    const kept = store.object(type, line.option('--namespace'), name);
-    if (!kept) return refuse(`${type}s "${name}" not found`);
-    const spec = strategic(json.parse(kept.object.spec ?? {}), z.object({ spec: json }).parse(given).spec);
-    store.put({ ...kept.object, spec }, cluster.clock.now());
+    const stored = store.object(type, args.option('--namespace'), name);
+    if (!stored) return refuse(`${type}s "${name}" not found`);
+    const spec = strategicMerge(json.parse(stored.object.spec ?? {}), z.object({ spec: json }).parse(body).spec);
+    store.put({ ...stored.object, spec }, cluster.clock.now());
   } else {
     const node = store.nodes.get(name);
     if (!node) return refuse(`nodes "${name}" not found`);
     const labels = new Map(Object.entries(node.labels));
     let { taints } = node;
-    for (const { op, path, value } of operations.parse(given)) {
+    for (const { op, path, value } of operations.parse(body)) {
       if (op === 'test') {
         if (isCordoned(node)) return refuse('the server rejected our request due to an error in our request');
       } else if (!path.startsWith(labelPath))
-        taints = [...taints.filter(({ key }) => key !== cordon.key), ...(value === true ? [cordon] : [])];
+        taints = [...taints.filter(({ key }) => key !== cordonTaint.key), ...(value === true ? [cordonTaint] : [])];
       else if (op === 'add') labels.set(path.slice(labelPath.length), String(value));
       else if (!labels.delete(path.slice(labelPath.length))) return refuse('unable to remove a nonexistent key');
     }
     const changed = { ...node, taints, labels: Object.fromEntries(labels) };
     const { drained } = node;
-    const returns = drained && drained.until === undefined && !isCordoned(changed);
-    store.putNode(returns ? { ...changed, drained: { ...drained, until: cluster.clock.now() } } : changed);
+    const isUncordoned = drained && drained.until === undefined && !isCordoned(changed);
+    store.putNode(isUncordoned ? { ...changed, drained: { ...drained, until: cluster.clock.now() } } : changed);
   }
-  cluster.tell();
+  cluster.notify();
   print(`${type}/${name} patched\n`);
   return 0;
 }
 
-const nameOf = (item: Json): Json | undefined => (isObject(item) ? item['name'] : undefined);
+const readName = (item: Json): Json | undefined => (isObject(item) ? item['name'] : undefined);
 
 /** Maps are merged, and lists by the names of their items. */
-function strategic(before: Json | undefined, change: Json): Json {
-  if (Array.isArray(before) && Array.isArray(change) && change.every((item) => nameOf(item) !== undefined)) {
-    const items = new Map(before.map((item) => [nameOf(item), item]));
-    for (const item of change) items.set(nameOf(item), strategic(items.get(nameOf(item)), item));
+function strategicMerge(before: Json | undefined, change: Json): Json {
+  if (Array.isArray(before) && Array.isArray(change) && change.every((item) => readName(item) !== undefined)) {
+    const items = new Map(before.map((item) => [readName(item), item]));
+    for (const item of change) items.set(readName(item), strategicMerge(items.get(readName(item)), item));
     return [...items.values()];
   }
   if (!isObject(before) || !isObject(change)) return change;
-  return { ...before, ...Object.fromEntries(Object.entries(change).map(([key, value]) => [key, strategic(before[key], value)])) };
+  return {
+    ...before,
+    ...Object.fromEntries(Object.entries(change).map(([key, value]) => [key, strategicMerge(before[key], value)])),
+  };
 }

@@ -1,36 +1,38 @@
 import { z } from 'zod';
 import { layout } from '../../../../shared/model/layout.ts';
-import { reachApi, type Reached } from './reach-api.ts';
-import { endOf, expiredWords, isPast, validUntil } from '../machine/certificate-times.ts';
+import { connectToApi, type ApiConnection } from './connect.ts';
+import { parseExpiry, formatExpiredError, hasExpired, readExpiry } from '../machine/certificate-expiry.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
-import { receives } from '../machine/firewall.ts';
+import { acceptsTraffic } from '../machine/firewall.ts';
 import type { Machine } from '../machine/machine.ts';
-import { serverIn } from './kube-view.ts';
-import type { Line } from './kubectl-line.ts';
+import { parseServerUrl } from './kube-view.ts';
+import type { KubectlArgs } from './kubectl-args.ts';
 import type { Call } from '../program/program.ts';
-import { yamlOf } from '../program/yaml.ts';
+import { parseYaml } from '../program/yaml.ts';
 
 const unauthorized = 'error: You must be logged in to the server (Unauthorized)';
 
 /** The API server for a kubeconfig, or the one that is given instead; or the error that kubectl prints if it does not answer. */
-export function serverOf({ machine, cluster }: Pick<Call, 'machine' | 'cluster'>, line: Line): Reached {
-  const path = line.option('--kubeconfig') ?? '/root/.kube/config';
+export function connectToServer({ machine, cluster }: Pick<Call, 'machine' | 'cluster'>, args: KubectlArgs): ApiConnection {
+  const path = args.option('--kubeconfig') ?? '/root/.kube/config';
   const text = machine.files.text(path);
-  const trusted = line.option('--certificate-authority');
-  const byToken = line.option('--token') !== undefined;
-  for (const file of [...(byToken ? [] : [path]), ...(trusted === undefined ? [] : [trusted])])
-    if (machine.files.text(file) === undefined) return { silent: `error: stat ${file}: no such file or directory` };
-  const named = line.option('--server') ?? serverIn(text) ?? '';
-  const [, address, port] = /^https:\/\/([^:/]+):(\d+)/.exec(named) ?? [];
-  if (address === undefined || port === undefined) return { silent: `error: no server in ${path}` };
-  if (port === kubeletPort) return { silent: kubeletSays(cluster, address) };
-  const reached = reachApi(cluster, address, port, machine);
-  if ('silent' in reached) return reached;
-  const served = validUntil(reached.machine, `${layout.kubernetesPki}/apiserver.crt`);
-  if (isPast(machine, served))
-    return { silent: `Unable to connect to the server: tls: failed to verify certificate: ${expiredWords(machine, served)}` };
-  // a refused client gets no reason
-  return !byToken && isPast(reached.machine, clientEnd(machine, text ?? '')) ? { silent: unauthorized } : reached;
+  const caFile = args.option('--certificate-authority');
+  const byToken = args.option('--token') !== undefined;
+  for (const file of [...(byToken ? [] : [path]), ...(caFile === undefined ? [] : [caFile])])
+    if (machine.files.text(file) === undefined) return { error: `error: stat ${file}: no such file or directory` };
+  const url = args.option('--server') ?? parseServerUrl(text) ?? '';
+  const [, address, port] = /^https:\/\/([^:/]+):(\d+)/.exec(url) ?? [];
+  if (address === undefined || port === undefined) return { error: `error: no server in ${path}` };
+  if (port === kubeletPort) return { error: kubeletError(cluster, address) };
+  const connection = connectToApi(cluster, address, port, machine);
+  if ('error' in connection) return connection;
+  const serverExpiry = readExpiry(connection.machine, `${layout.kubernetesPki}/apiserver.crt`);
+  if (hasExpired(machine, serverExpiry))
+    return {
+      error: `Unable to connect to the server: tls: failed to verify certificate: ${formatExpiredError(machine, serverExpiry)}`,
+    };
+  // an expired client certificate is only reported as Unauthorized
+  return !byToken && hasExpired(connection.machine, readClientExpiry(machine, text ?? '')) ? { error: unauthorized } : connection;
 }
 
 const user = z.object({
@@ -42,11 +44,11 @@ const user = z.object({
 });
 
 /** Until when the client certificate in a kubeconfig is valid. */
-function clientEnd(machine: Machine, text: string): number | undefined {
-  const [first] = user.safeParse(yamlOf(text)).data?.users ?? [];
+function readClientExpiry(machine: Machine, text: string): number | undefined {
+  const [first] = user.safeParse(parseYaml(text)).data?.users ?? [];
   const { 'client-certificate-data': data, 'client-certificate': path } = first?.user ?? {};
-  if (data !== undefined) return endOf(Buffer.from(data, 'base64').toString());
-  return path === undefined ? undefined : validUntil(machine, path);
+  if (data !== undefined) return parseExpiry(Buffer.from(data, 'base64').toString());
+  return path === undefined ? undefined : readExpiry(machine, path);
 }
 
 const kubeletPort = '10250';
@@ -58,17 +60,17 @@ const etcdPeerPort = '2380';
  * Whether a server other than an API server answers: a component's health port, or an etcd member's peer port; undefined for all
  * others.
  */
-export function otherAnswers({ machine, cluster }: Pick<Call, 'machine' | 'cluster'>, line: Line): boolean | undefined {
-  const [, address = '', port = ''] = /^https?:\/\/([^:/]+):(\d+)/.exec(line.option('--server') ?? '') ?? [];
+export function probeComponent({ machine, cluster }: Pick<Call, 'machine' | 'cluster'>, args: KubectlArgs): boolean | undefined {
+  const [, address = '', port = ''] = /^https?:\/\/([^:/]+):(\d+)/.exec(args.option('--server') ?? '') ?? [];
   if (healthPorts.includes(port)) return machine.isActive(layout.kubeletUnit);
   if (port !== etcdPeerPort) return undefined;
-  const peer = cluster.byAddress(address);
+  const peer = cluster.findByAddress(address);
   const active = peer?.unit(layout.etcdUnit)?.active;
-  return peer !== undefined && receives(peer, machine, 'tcp', port) && (active === 'active' || active === 'activating');
+  return peer !== undefined && acceptsTraffic(peer, machine, 'tcp', port) && (active === 'active' || active === 'activating');
 }
 
 /** No client of the kubelet has a valid token. */
-const kubeletSays = (cluster: PracticeCluster, address: string): string =>
-  cluster.byAddress(address)?.isActive(layout.kubeletUnit)
+const kubeletError = (cluster: PracticeCluster, address: string): string =>
+  cluster.findByAddress(address)?.isActive(layout.kubeletUnit)
     ? unauthorized
     : `The connection to the server ${address}:${kubeletPort} was refused - did you specify the right host or port?`;

@@ -4,32 +4,32 @@ import { type JsonObject, merge } from '../../../../shared/model/merge.ts';
 import { json } from '../../../../shared/model/scalars.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { etcdMetricsUrl } from '../../../../shared/cluster/health/etcd-space.ts';
-import { appliedObject, type KubeNode, type KubeObject, type Taint } from '../cluster/kube-store.ts';
-import { metrics } from '../etcd/space.ts';
+import { kubeObjectSchema, type KubeNode, type KubeObject, type Taint } from '../cluster/kube-store.ts';
+import { printMetrics } from '../etcd/space.ts';
 import { durations } from '../machine/durations.ts';
-import { receives } from '../machine/firewall.ts';
+import { acceptsTraffic } from '../machine/firewall.ts';
 import { KubeView } from './kube-view.ts';
-import { cordon, isCordoned, isReady, podsOf, reached } from './pods.ts';
-import { get, kindOf, kinds, nameOf } from './kubectl-get.ts';
-import { type Line, parseLine } from './kubectl-line.ts';
-import { otherAnswers, serverOf } from './kubectl-server.ts';
+import { cordonTaint, isCordoned, isReady, listPods, hasPassed } from './pods.ts';
+import { get, resolveKind, kinds, formatName } from './kubectl-get.ts';
+import { type KubectlArgs, parseKubectlArgs } from './kubectl-args.ts';
+import { probeComponent, connectToServer } from './kubectl-server.ts';
 import { type Call, type Program, takes } from '../program/program.ts';
-import { readsSecrets, stored } from './secrets.ts';
+import { canDecryptSecrets, encryptAtRest } from './secrets.ts';
 import { patch } from './kubectl-patch.ts';
 
 /** A kubectl command after it has reached an API server. */
-type ApiCommand = (call: Call, view: KubeView, line: Line) => number | Promise<number>;
+type ApiCommand = (call: Call, view: KubeView, args: KubectlArgs) => number | Promise<number>;
 
 /** kubectl with the commands that several operations use. */
 export const kubectl: Program = async (call) => {
-  const line = parseLine(call.argv);
+  const args = parseKubectlArgs(call.argv);
   await takes(call, durations.kubectl);
-  const registry = registryAt(line);
-  if (registry !== undefined) return askRegistry(call, registry);
-  if (line.option('--server') === etcdMetricsUrl) return metrics(call);
-  const other = otherAnswers(call, line);
-  if (other !== undefined) return answered(call, line, other);
-  return callApiServer(call, line, runVerb);
+  const registry = findRegistryAddress(args);
+  if (registry !== undefined) return probeRegistry(call, registry);
+  if (args.option('--server') === etcdMetricsUrl) return printMetrics(call);
+  const other = probeComponent(call, args);
+  if (other !== undefined) return printProbeResult(call, args, other);
+  return callApiServer(call, args, runVerb);
 };
 
 /** Runs a command if the API server on its command line answers; otherwise fails as kubectl does. */
@@ -37,58 +37,58 @@ export const withApiServer =
   (command: ApiCommand): Program =>
   async (call) => {
     await takes(call, durations.kubectl);
-    return callApiServer(call, parseLine(call.argv), command);
+    return callApiServer(call, parseKubectlArgs(call.argv), command);
   };
 
-function callApiServer(call: Call, line: Line, command: ApiCommand): number | Promise<number> {
-  const server = serverOf(call, line);
-  if ('silent' in server) {
-    call.complain(`${server.silent}\n`);
+function callApiServer(call: Call, args: KubectlArgs, command: ApiCommand): number | Promise<number> {
+  const server = connectToServer(call, args);
+  if ('error' in server) {
+    call.complain(`${server.error}\n`);
     return 1;
   }
-  const [verb, ...words] = line.words;
-  if (server.etcd.store.filling?.nospace !== undefined && (verb === 'apply' || line.option('--raw') === '/readyz')) {
+  const [verb, ...words] = args.words;
+  if (server.etcd.store.spaceUsage?.nospace !== undefined && (verb === 'apply' || args.option('--raw') === '/readyz')) {
     call.complain('Error from server: etcdserver: mvcc: database space exceeded\n');
     return 1;
   }
   // Barque only asks a master's own API server about Secrets
-  if (words[0] === 'secrets' && !readsSecrets(call.machine, server.etcd)) {
+  if (words[0] === 'secrets' && !canDecryptSecrets(call.machine, server.etcd)) {
     call.complain('Error from server (InternalError): Internal error occurred: failed to decrypt: no matching prefix found\n');
     return 1;
   }
-  return command(call, new KubeView(call.cluster, server.etcd), line);
+  return command(call, new KubeView(call.cluster, server.etcd), args);
 }
 
-function runVerb(call: Call, view: KubeView, line: Line): number | Promise<number> {
-  const [verb, ...words] = line.words;
+function runVerb(call: Call, view: KubeView, args: KubectlArgs): number | Promise<number> {
+  const [verb, ...words] = args.words;
   switch (verb) {
     case 'get':
-      if (line.option('--raw') !== undefined) return (call.print('ok'), 0);
-      return line.option('--filename') === undefined ? get(call, view, line, words) : getFile(call, view, line);
+      if (args.option('--raw') !== undefined) return (call.print('ok'), 0);
+      return args.option('--filename') === undefined ? get(call, view, args, words) : getFile(call, view, args);
     case 'apply':
-      return apply(call, view, line.option('--filename') ?? '');
+      return apply(call, view, args.option('--filename') ?? '');
     case 'wait':
-      return waitFor(call, line, words);
+      return waitFor(call, args, words);
     case 'drain':
-      return drain(call, line, words[0] ?? '');
+      return drain(call, args, words[0] ?? '');
     case 'cordon':
-      return setTaint(view, words[0] ?? '', cordon) ? 0 : 1;
+      return setTaint(view, words[0] ?? '', cordonTaint) ? 0 : 1;
     case 'rollout':
       return (call.print('successfully rolled out\n'), 0);
     case 'patch':
-      return patch(call, view, line, words);
+      return patch(call, view, args, words);
     case 'taint':
       return taint(call, view, words);
     case 'label':
       // practice pods need no privileges
       return words[0] === 'namespaces' ? 0 : label(call, view, words);
     case 'annotate':
-      return words[0] === 'node' ? annotateNode(view, words) : annotate(call, view, line, words);
+      return words[0] === 'node' ? annotateNode(view, words) : annotate(call, view, args, words);
     case 'delete':
-      if (words[0] !== 'namespace') return remove(call, view, line, words);
-      return Math.max(0, ...words.slice(1).map((name) => remove(call, view, line, ['namespace', name])));
+      if (words[0] !== 'namespace') return remove(call, view, args, words);
+      return Math.max(0, ...words.slice(1).map((name) => remove(call, view, args, ['namespace', name])));
     case 'logs':
-      return logs(call, view, line);
+      return logs(call, view, args);
     case 'version':
       call.print('Client Version: v1.34.4\nKustomize Version: v5.7.1\n');
       return 0;
@@ -98,21 +98,21 @@ function runVerb(call: Call, view: KubeView, line: Line): number | Promise<numbe
   }
 }
 
-function answered({ print, complain }: Call, line: Line, answers: boolean): number {
-  if (answers) print('ok');
+function printProbeResult({ print, complain }: Call, args: KubectlArgs, isUp: boolean): number {
+  if (isUp) print('ok');
   else
     complain(
-      `The connection to the server ${line.option('--server') ?? ''} was refused - did you specify the right host or port?\n`,
+      `The connection to the server ${args.option('--server') ?? ''} was refused - did you specify the right host or port?\n`,
     );
-  return answers ? 0 : 1;
+  return isUp ? 0 : 1;
 }
 
 /** The address of a registry on a master, if the request is for one: an API server has no paths below /v2. */
-const registryAt = ({ words, option }: Line): string | undefined =>
+const findRegistryAddress = ({ words, option }: KubectlArgs): string | undefined =>
   words.some((word) => word.startsWith('/v2/')) ? /^https:\/\/([^:/]+):/.exec(option('--server') ?? '')?.[1] : undefined;
 
-function askRegistry({ cluster, print, complain }: Call, address: string): number {
-  if (cluster.byAddress(address)?.isActive(layout.registryUnit)) {
+function probeRegistry({ cluster, print, complain }: Call, address: string): number {
+  if (cluster.findByAddress(address)?.isActive(layout.registryUnit)) {
     print('{}');
     return 0;
   }
@@ -121,7 +121,7 @@ function askRegistry({ cluster, print, complain }: Call, address: string): numbe
 }
 
 /** The objects in a file; undefined if the file does not exist. */
-function objectsIn({ machine, complain }: Call, path: string): KubeObject[] | undefined {
+function readObjects({ machine, complain }: Call, path: string): KubeObject[] | undefined {
   const text = machine.files.text(path);
   if (text === undefined) {
     complain(`error: the path "${path}" does not exist\n`);
@@ -129,35 +129,40 @@ function objectsIn({ machine, complain }: Call, path: string): KubeObject[] | un
   }
   return loadAll(text)
     .filter((document) => document !== null && document !== undefined)
-    .map((document) => appliedObject.parse(document));
+    .map((document) => kubeObjectSchema.parse(document));
 }
 
-/** Server-side: what an object has beside what is applied stays. */
+/** Server-side apply: fields that the manifest omits are preserved. */
 function apply(call: Call, { cluster, etcd }: KubeView, path: string): number {
-  const objects = objectsIn(call, path);
+  const objects = readObjects(call, path);
   if (!objects) return 1;
   for (const object of objects) {
     const before = etcd.store.object(object.kind, object.metadata.namespace, object.metadata.name);
-    const after = stored(call.machine, appliedObject.parse(merge(asJson(before?.object ?? {}), asJson(object))));
+    const after = encryptAtRest(call.machine, kubeObjectSchema.parse(merge(asJson(before?.object ?? {}), asJson(object))));
     if (JSON.stringify(before?.object) !== JSON.stringify(after)) etcd.store.put(after, cluster.clock.now());
-    call.print(`${nameOf(object)} serverside-applied\n`);
+    call.print(`${formatName(object)} serverside-applied\n`);
   }
-  cluster.tell();
+  cluster.notify();
   return 0;
 }
 
 /** `annotate TYPE/NAME KEY=VALUE`. */
-function annotate(call: Call, { cluster, etcd }: KubeView, line: Line, [target = '', pair = '']: readonly string[]): number {
+function annotate(
+  call: Call,
+  { cluster, etcd }: KubeView,
+  args: KubectlArgs,
+  [target = '', pair = '']: readonly string[],
+): number {
   const [[type = '', name = ''], [key = '', value = '']] = [target.split('/'), pair.split('=')];
-  const namespaces = [line.option('--namespace') ?? 'default', undefined];
-  const [kept] = namespaces.flatMap((namespace) => etcd.store.object(kindOf(type), namespace, name) ?? []);
-  if (!kept) return (call.complain(`Error from server (NotFound): ${type} "${name}" not found\n`), 1);
-  const { metadata } = kept.object;
+  const namespaces = [args.option('--namespace') ?? 'default', undefined];
+  const [existing] = namespaces.flatMap((namespace) => etcd.store.object(resolveKind(type), namespace, name) ?? []);
+  if (!existing) return (call.complain(`Error from server (NotFound): ${type} "${name}" not found\n`), 1);
+  const { metadata } = existing.object;
   etcd.store.put(
-    { ...kept.object, metadata: { ...metadata, annotations: { ...metadata.annotations, [key]: value } } },
-    kept.since,
+    { ...existing.object, metadata: { ...metadata, annotations: { ...metadata.annotations, [key]: value } } },
+    existing.since,
   );
-  cluster.tell();
+  cluster.notify();
   return 0;
 }
 
@@ -165,7 +170,7 @@ function annotate(call: Call, { cluster, etcd }: KubeView, line: Line, [target =
 function annotateNode(view: KubeView, [, name = '', change = '']: readonly string[]): number {
   const [, key = '', value] = /^([^=]+?)(?:-$|=(.*)$)/s.exec(change) ?? [];
   const changed = ({ annotations = {} }: KubeNode): Partial<KubeNode> => {
-    const others = Object.entries(annotations).filter(([one]) => one !== key);
+    const others = Object.entries(annotations).filter(([target]) => target !== key);
     return { annotations: Object.fromEntries(value === undefined ? others : [...others, [key, value]]) };
   };
   return changeNode(view, name, changed) ? 0 : 1;
@@ -174,15 +179,15 @@ function annotateNode(view: KubeView, [, name = '', change = '']: readonly strin
 const asJson = (value: object): JsonObject => z.record(z.string(), json).parse(JSON.parse(JSON.stringify(value)));
 
 /** `get -f FILE -o go-template=...`: the annotation in the template, one line for each object. */
-function getFile(call: Call, { etcd }: KubeView, line: Line): number {
+function getFile(call: Call, { etcd }: KubeView, args: KubectlArgs): number {
   const { print, complain } = call;
-  const objects = objectsIn(call, line.option('--filename') ?? '');
-  const annotation = /index \. "([^"]+)"/.exec(line.option('--output') ?? '')?.[1] ?? '';
+  const objects = readObjects(call, args.option('--filename') ?? '');
+  const annotation = /index \. "([^"]+)"/.exec(args.option('--output') ?? '')?.[1] ?? '';
   if (!objects) return 1;
   let status = 0;
   for (const { kind, metadata } of objects) {
-    const kept = etcd.store.object(kind, metadata.namespace, metadata.name);
-    if (kept) print(`${kept.object.metadata.annotations?.[annotation] ?? ''}\n`);
+    const existing = etcd.store.object(kind, metadata.namespace, metadata.name);
+    if (existing) print(`${existing.object.metadata.annotations?.[annotation] ?? ''}\n`);
     else {
       status = 1;
       complain(`Error from server (NotFound): ${kind.toLowerCase()}s "${metadata.name}" not found\n`);
@@ -191,16 +196,16 @@ function getFile(call: Call, { etcd }: KubeView, line: Line): number {
   return status;
 }
 
-async function waitFor(call: Call, line: Line, words: readonly string[]): Promise<number> {
+async function waitFor(call: Call, args: KubectlArgs, words: readonly string[]): Promise<number> {
   const { machine, print, complain } = call;
-  const seconds = parseInt(line.option('--timeout') ?? '30', 10);
-  const namespace = line.option('--namespace') ?? 'default';
+  const seconds = parseInt(args.option('--timeout') ?? '30', 10);
+  const namespace = args.option('--namespace') ?? 'default';
   const [type = '', name = words[1] ?? ''] = (words[0] ?? '').split('/');
   const kind = kinds[type] ?? '';
-  for (const until = machine.clock.now() + seconds * 1000; ;) {
-    const server = serverOf(call, line);
-    if ('silent' in server) {
-      complain(`${server.silent}\n`);
+  for (const deadline = machine.clock.now() + seconds * 1000; ;) {
+    const server = connectToServer(call, args);
+    if ('error' in server) {
+      complain(`${server.error}\n`);
       return 1;
     }
     const view = new KubeView(call.cluster, server.etcd);
@@ -208,13 +213,13 @@ async function waitFor(call: Call, line: Line, words: readonly string[]): Promis
       complain(`Error from server (NotFound): nodes "${name}" not found\n`);
       return 1;
     }
-    const missing = kind === 'Node' ? nodesMissing(view, name) : podsMissing(view, namespace);
-    if (missing.length === 0) {
+    const unready = kind === 'Node' ? listUnreadyNodes(view, name) : listUnreadyPods(view, namespace);
+    if (unready.length === 0) {
       print(`${type}/${name} condition met\n`);
       return 0;
     }
-    if (machine.clock.now() >= until) {
-      complain(`error: timed out waiting for the condition on ${type}s/${missing[0] ?? name}\n`);
+    if (machine.clock.now() >= deadline) {
+      complain(`error: timed out waiting for the condition on ${type}s/${unready[0] ?? name}\n`);
       return 1;
     }
     await takes(call, 250);
@@ -225,7 +230,7 @@ async function waitFor(call: Call, line: Line, words: readonly string[]): Promis
 function changeNode({ etcd, cluster }: KubeView, name: string, change: (node: KubeNode) => Partial<KubeNode>): boolean {
   const node = etcd.store.nodes.get(name);
   if (node) etcd.store.putNode({ ...node, ...change(node) });
-  cluster.tell();
+  cluster.notify();
   return node !== undefined;
 }
 
@@ -235,16 +240,16 @@ const isSameTaint = (a: Taint, b: Taint): boolean => a.key === b.key && a.effect
 
 /** `taint node NAME KEY=VALUE:EFFECT... KEY:EFFECT-...`. */
 function taint({ print, complain }: Call, view: KubeView, [, name = '', ...changes]: readonly string[]): number {
-  for (const said of changes) {
-    const [, key = '', value = '', effect = '', removed = ''] = /^([^=:]+)(?:=([^:]*))?:([A-Za-z]+)(-?)$/.exec(said) ?? [];
-    const one = { key, value, effect };
-    const isThere = view.etcd.store.nodes.get(name)?.taints.some((own) => isSameTaint(own, one)) === true;
-    if (removed !== '' && !isThere) {
+  for (const change of changes) {
+    const [, key = '', value = '', effect = '', removed = ''] = /^([^=:]+)(?:=([^:]*))?:([A-Za-z]+)(-?)$/.exec(change) ?? [];
+    const target = { key, value, effect };
+    const exists = view.etcd.store.nodes.get(name)?.taints.some((existing) => isSameTaint(existing, target)) === true;
+    if (removed !== '' && !exists) {
       complain(`error: taint "${key}:${effect}" not found\n`);
       return 1;
     }
-    const without = ({ taints }: KubeNode) => ({ taints: taints.filter((own) => !isSameTaint(own, one)) });
-    if (removed === '' ? setTaint(view, name, one) : changeNode(view, name, without)) continue;
+    const without = ({ taints }: KubeNode) => ({ taints: taints.filter((existing) => !isSameTaint(existing, target)) });
+    if (removed === '' ? setTaint(view, name, target) : changeNode(view, name, without)) continue;
     complain(`Error from server (NotFound): nodes "${name}" not found\n`);
     return 1;
   }
@@ -256,8 +261,8 @@ function taint({ print, complain }: Call, view: KubeView, [, name = '', ...chang
 function label({ print, complain }: Call, view: KubeView, [, name = '', ...changes]: readonly string[]): number {
   const changed = (node: KubeNode) => {
     const labels = new Map(Object.entries(node.labels));
-    for (const said of changes) {
-      const [, key = '', value] = /^([^=]+?)(?:-$|=(.*)$)/s.exec(said) ?? [];
+    for (const change of changes) {
+      const [, key = '', value] = /^([^=]+?)(?:-$|=(.*)$)/s.exec(change) ?? [];
       if (value === undefined) labels.delete(key);
       else labels.set(key, value);
     }
@@ -271,33 +276,33 @@ function label({ print, complain }: Call, view: KubeView, [, name = '', ...chang
   return 1;
 }
 
-/** `drain NODE`: cordons the node and asks its pods to leave until they have, or the time is up. */
-async function drain(call: Call, line: Line, name: string): Promise<number> {
+/** `drain NODE`: cordons the node and evicts its pods, retrying until the timeout. */
+async function drain(call: Call, args: KubectlArgs, name: string): Promise<number> {
   const { machine, print, complain } = call;
-  const seconds = parseInt(line.option('--timeout') ?? '0', 10);
-  for (const until = machine.clock.now() + seconds * 1000; ;) {
-    const server = serverOf(call, line);
-    if ('silent' in server) {
-      complain(`${server.silent}\n`);
+  const seconds = parseInt(args.option('--timeout') ?? '0', 10);
+  for (const deadline = machine.clock.now() + seconds * 1000; ;) {
+    const server = connectToServer(call, args);
+    if ('error' in server) {
+      complain(`${server.error}\n`);
       return 1;
     }
     const view = new KubeView(call.cluster, server.etcd);
     const node = view.etcd.store.nodes.get(name);
     if (node && !isCordoned(node)) print(`node/${name} cordoned\n`);
-    if (!node || (!isCordoned(node) && !setTaint(view, name, cordon))) {
+    if (!node || (!isCordoned(node) && !setTaint(view, name, cordonTaint))) {
       complain(`Error from server (NotFound): nodes "${name}" not found\n`);
       return 1;
     }
     changeNode(view, name, () => ({ drained: { at: machine.clock.now() } }));
-    const staying = podsOf(view).find((pod) => pod.node === name && pod.isHeld);
-    if (!staying) {
+    const blocked = listPods(view).find((pod) => pod.node === name && pod.isEvictionBlocked);
+    if (!blocked) {
       print(`node/${name} drained\n`);
       return 0;
     }
     complain(
-      `error when evicting pods/"${staying.name}" -n "${staying.namespace}" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.\n`,
+      `error when evicting pods/"${blocked.name}" -n "${blocked.namespace}" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.\n`,
     );
-    if (machine.clock.now() >= until) {
+    if (machine.clock.now() >= deadline) {
       complain(`error: unable to drain node "${name}" due to error: global timeout reached: ${seconds}s\n`);
       return 1;
     }
@@ -305,18 +310,18 @@ async function drain(call: Call, line: Line, name: string): Promise<number> {
   }
 }
 
-const nodesMissing = (view: KubeView, name: string): string[] =>
+const listUnreadyNodes = (view: KubeView, name: string): string[] =>
   view.nodes.filter((node) => node.name === name && !isReady(view, node)).map((node) => node.name);
 
-const podsMissing = (view: KubeView, namespace: string): string[] =>
-  podsOf(view)
-    .filter((pod) => pod.namespace === namespace && !reached(view.cluster, pod.readyAt))
+const listUnreadyPods = (view: KubeView, namespace: string): string[] =>
+  listPods(view)
+    .filter((pod) => pod.namespace === namespace && !hasPassed(view.cluster, pod.readyAt))
     .map((pod) => pod.name);
 
-function remove(call: Call, { cluster, etcd }: KubeView, line: Line, words: readonly string[]): number {
+function remove(call: Call, { cluster, etcd }: KubeView, args: KubectlArgs, words: readonly string[]): number {
   const [type = '', name = ''] = words[0]?.includes('/') ? words[0].split('/') : words;
   const kind = kinds[type] ?? '';
-  const namespace = line.option('--namespace') ?? 'default';
+  const namespace = args.option('--namespace') ?? 'default';
   const removed =
     kind === 'Namespace'
       ? etcd.store.removeNamespace(name)
@@ -324,41 +329,41 @@ function remove(call: Call, { cluster, etcd }: KubeView, line: Line, words: read
         ? etcd.store.removeNode(name)
         : etcd.store.remove(kind, namespace, name);
   if (removed) {
-    cluster.tell();
+    cluster.notify();
     call.print(`${kind.toLowerCase()} "${name}" deleted\n`);
     return 0;
   }
-  if (line.option('--ignore-not-found') !== undefined) return 0;
+  if (args.option('--ignore-not-found') !== undefined) return 0;
   call.complain(`Error from server (NotFound): ${type}s "${name}" not found\n`);
   return 1;
 }
 
-/** Whether a node receives what the pods of all others send, which comes by VXLAN. */
-function othersReach(view: KubeView, name: string): boolean {
-  const machines = view.nodes.flatMap((node) => view.machineOf(node) ?? []);
+/** Whether a node's firewall accepts the VXLAN traffic of all other nodes. */
+function isReachableByVxlan(view: KubeView, name: string): boolean {
+  const machines = view.nodes.flatMap((node) => view.findMachine(node) ?? []);
   const node = view.etcd.store.nodes.get(name);
-  const own = node && view.machineOf(node);
-  if (own?.firewall === undefined) return true;
-  const port = vxlanPortOf(view);
-  return machines.every((other) => receives(own, other, 'udp', port));
+  const existing = node && view.findMachine(node);
+  if (existing?.firewall === undefined) return true;
+  const port = readVxlanPort(view);
+  return machines.every((other) => acceptsTraffic(existing, other, 'udp', port));
 }
 
 /** The port in the applied settings of Flannel or Calico, or else their default. */
-function vxlanPortOf(view: KubeView): number {
+function readVxlanPort(view: KubeView): number {
   const applied = JSON.stringify([...view.etcd.store.objects].map(({ object }) => [object.data, object.spec]));
   const [, port] = /(?:\\"Port\\": ?|"FELIX_VXLANPORT","value":")(\d+)/.exec(applied) ?? [];
   return Number(port ?? (applied.includes('CALICO_IPV4POOL_VXLAN') ? 4789 : 8472));
 }
 
 /** The last output line of each pod with a label: the test of the pod network prints there whether it has reached all others. */
-function logs({ print }: Call, view: KubeView, line: Line): number {
-  const namespace = line.option('--namespace') ?? 'default';
-  const [key, value] = (line.option('--selector') ?? '').split('=');
+function logs({ print }: Call, view: KubeView, args: KubectlArgs): number {
+  const namespace = args.option('--namespace') ?? 'default';
+  const [key, value] = (args.option('--selector') ?? '').split('=');
   // Barque only asks for the output of pods that fail, and practice pods print nothing then
   if (key === undefined || key === '') return 0;
-  for (const pod of podsOf(view)) {
+  for (const pod of listPods(view)) {
     if (pod.namespace !== namespace || pod.labels[key] !== value) continue;
-    if (reached(view.cluster, pod.readyAt) && othersReach(view, pod.node)) print(`[pod/${pod.name}/proof] proven\n`);
+    if (hasPassed(view.cluster, pod.readyAt) && isReachableByVxlan(view, pod.node)) print(`[pod/${pod.name}/proof] proven\n`);
   }
   return 0;
 }

@@ -1,16 +1,16 @@
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import type { Machine } from '../machine/machine.ts';
 import { kubeletVersion } from '../machine/versions.ts';
-import { serverIn } from './kube-view.ts';
-import { reachApi } from './reach-api.ts';
+import { parseServerUrl } from './kube-view.ts';
+import { connectToApi } from './connect.ts';
 
 /** A kubelet that starts registers its Node if there is none, without the labels and taints that kubeadm once gave it. */
 export function registerKubelet(cluster: PracticeCluster, machine: Machine): void {
-  const server = serverIn(machine.files.text('/etc/kubernetes/kubelet.conf')) ?? '';
+  const server = parseServerUrl(machine.files.text('/etc/kubernetes/kubelet.conf')) ?? '';
   const [, address, port] = /^https:\/\/([^:/]+):(\d+)/.exec(server) ?? [];
-  const reached = address === undefined || port === undefined ? undefined : reachApi(cluster, address, port);
-  if (reached === undefined || !('etcd' in reached)) return;
-  const { store } = reached.etcd;
+  const connection = address === undefined || port === undefined ? undefined : connectToApi(cluster, address, port);
+  if (connection === undefined || !('etcd' in connection)) return;
+  const { store } = connection.etcd;
   if ([...store.nodes.values()].some((node) => node.machine === machine.config.name)) return;
   store.putNode({
     ...{ name: machine.hostname.toLowerCase(), machine: machine.config.name, registered: cluster.clock.now() },

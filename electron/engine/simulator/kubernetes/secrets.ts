@@ -1,7 +1,7 @@
 import { encryptionFlag, keyPattern, ownKey } from '../../../../shared/components/hardening/strict/encryption.ts';
 import type { Etcd } from '../cluster/etcd.ts';
 import type { KubeObject } from '../cluster/kube-store.ts';
-import { runningCommand } from '../machine/containers.ts';
+import { findRunningCommand } from '../machine/containers.ts';
 import { hexDigest } from '../machine/file-tree.ts';
 import type { Machine } from '../machine/machine.ts';
 
@@ -10,9 +10,9 @@ import type { Machine } from '../machine/machine.ts';
 const storedAs = 'practice/stored-as';
 
 /** What a master's API server can read besides plain Secrets, and whether it writes that form. */
-function providerOf(machine: Machine): { readonly header: string; readonly writes: boolean } | undefined {
+function readProvider(machine: Machine): { readonly header: string; readonly writes: boolean } | undefined {
   const start = `--${encryptionFlag}=`;
-  const path = runningCommand(machine, 'kube-apiserver')?.find((word) => word.startsWith(start));
+  const path = findRunningCommand(machine, 'kube-apiserver')?.find((word) => word.startsWith(start));
   const text = machine.files.text(path?.slice(start.length) ?? '') ?? '';
   const key = keyPattern.exec(text)?.[1];
   if (key === undefined) return undefined;
@@ -21,15 +21,15 @@ function providerOf(machine: Machine): { readonly header: string; readonly write
 }
 
 /** An object as this master's API server stores it. */
-export function stored<O extends KubeObject>(machine: Machine, object: O): O {
+export function encryptAtRest<O extends KubeObject>(machine: Machine, object: O): O {
   if (object.kind !== 'Secret') return object;
-  const provider = providerOf(machine);
+  const provider = readProvider(machine);
   const annotations = { ...object.metadata.annotations, [storedAs]: provider?.writes === true ? provider.header : '' };
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
 /** Whether this master's API server can list the Secrets: a single one that it cannot decrypt prevents that. */
-export function readsSecrets(machine: Machine, { store }: Etcd): boolean {
-  const readable = ['', providerOf(machine)?.header];
-  return store.objectsOf('Secret').every(({ object }) => readable.includes(object.metadata.annotations?.[storedAs] ?? ''));
+export function canDecryptSecrets(machine: Machine, { store }: Etcd): boolean {
+  const readable = ['', readProvider(machine)?.header];
+  return store.list('Secret').every(({ object }) => readable.includes(object.metadata.annotations?.[storedAs] ?? ''));
 }

@@ -8,19 +8,19 @@ export interface Clock {
 }
 
 /** The longest delay of a timer in Node, in ms. */
-const LONGEST = 2 ** 31 - 1;
+const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** A clock that runs `speed` times as fast as the real one and starts at `from`. */
 export function fastClock(speed: number, from = 0): Clock {
-  const began = performance.now();
-  const now = () => from + (performance.now() - began) * speed;
+  const startedAt = performance.now();
+  const now = () => from + (performance.now() - startedAt) * speed;
   return {
     now,
     wait: async (ms, signal) => {
       // timers have whole milliseconds and may fire early
-      for (const until = now() + ms, left = () => (until - now()) / speed; ;) {
-        await sleep(Math.min(Math.max(left(), 0), LONGEST), undefined, { signal });
-        if (left() <= 0) return;
+      for (const deadline = now() + ms, remaining = () => (deadline - now()) / speed; ;) {
+        await sleep(Math.min(Math.max(remaining(), 0), MAX_TIMER_MS), undefined, { signal });
+        if (remaining() <= 0) return;
       }
     },
   };

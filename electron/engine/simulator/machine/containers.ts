@@ -4,22 +4,22 @@ import { z } from 'zod';
 import { layout } from '../../../../shared/model/layout.ts';
 import type { Container, Machine } from './machine.ts';
 
-const manifestOf = (component: string): string => `${layout.staticPods}/${component}.yaml`;
+const manifestPath = (component: string): string => `${layout.staticPods}/${component}.yaml`;
 
 /** The components with manifests on a machine. */
-export const componentsOf = ({ files }: Machine): string[] =>
+export const listStaticPodNames = ({ files }: Machine): string[] =>
   files.list(layout.staticPods).flatMap((name) => /^(.+)\.yaml$/.exec(name)?.[1] ?? []);
 
 /**
  * The running container of a static pod; undefined if there is none. If the manifest was changed later, that container has ended.
  * It continues while the kubelet is stopped.
  */
-export function containerOf(machine: Machine, component: string): Container | undefined {
+export function findContainer(machine: Machine, component: string): Container | undefined {
   const kubelet = machine.unit(layout.kubeletUnit);
-  const manifest = machine.files.at(manifestOf(component));
+  const manifest = machine.files.at(manifestPath(component));
   if (!kubelet || manifest?.type !== 'file' || manifest.content.length === 0 || crashes(machine, component)) return undefined;
-  const own = machine.containers.get(component);
-  if (own && (own.since >= manifest.since || kubelet.active !== 'active')) return own;
+  const restarted = machine.containers.get(component);
+  if (restarted && (restarted.since >= manifest.since || kubelet.active !== 'active')) return restarted;
   if (kubelet.active !== 'active') return undefined;
   return { since: Math.max(kubelet.since, manifest.since), entered: Math.max(kubelet.entered, manifest.changed) };
 }
@@ -28,16 +28,16 @@ const pod = z.object({ spec: z.object({ containers: z.array(z.object({ command: 
 const commands = new WeakMap<Buffer, readonly string[]>();
 
 /** The command in the manifest of a static pod. */
-function commandIn({ files }: Machine, component: string): readonly string[] {
-  const content = files.read(manifestOf(component));
+function readCommand({ files }: Machine, component: string): readonly string[] {
+  const content = files.read(manifestPath(component));
   if (content === undefined) return [];
   // contents are never modified, so each is parsed once
-  const known = commands.get(content) ?? commandOf(content.toString());
-  commands.set(content, known);
-  return known;
+  const command = commands.get(content) ?? parseCommand(content.toString());
+  commands.set(content, command);
+  return command;
 }
 
-function commandOf(text: string): readonly string[] {
+function parseCommand(text: string): readonly string[] {
   try {
     return pod.safeParse(load(text)).data?.spec.containers[0]?.command ?? [];
   } catch {
@@ -46,39 +46,39 @@ function commandOf(text: string): readonly string[] {
 }
 
 /** The command that a static pod's container was started with; undefined if its manifest was changed since. */
-export function runningCommand(machine: Machine, component: string): readonly string[] | undefined {
-  const container = containerOf(machine, component);
-  const manifest = machine.files.at(manifestOf(component));
-  return container && manifest && container.since >= manifest.since ? commandIn(machine, component) : undefined;
+export function findRunningCommand(machine: Machine, component: string): readonly string[] | undefined {
+  const container = findContainer(machine, component);
+  const manifest = machine.files.at(manifestPath(component));
+  return container && manifest && container.since >= manifest.since ? readCommand(machine, component) : undefined;
 }
 
 /** Whether a component ends right after its start: its log level must be a number. */
 const crashes = (machine: Machine, component: string): boolean =>
-  commandIn(machine, component).some((word) => /^--v=(?!\d+$)/.test(word));
+  readCommand(machine, component).some((word) => /^--v=(?!\d+$)/.test(word));
 
 /** The container of a static pod, after it has run for this long. */
-export function containerAfter(machine: Machine, component: string, afterMs: number): Container | undefined {
-  const container = containerOf(machine, component);
+export function findContainerOlderThan(machine: Machine, component: string, afterMs: number): Container | undefined {
+  const container = findContainer(machine, component);
   return container && machine.clock.now() >= container.since + afterMs ? container : undefined;
 }
 
 /** An id in containerd's format, different for every container. */
-export const idOf = ({ config }: Machine, component: string, { since }: Container): string =>
+export const computeContainerId = ({ config }: Machine, component: string, { since }: Container): string =>
   createHash('sha256').update(`practice container ${config.name} ${component} ${since}`).digest('hex');
 
 /** Static pods' containers continue while the kubelet stops or restarts. */
-export function keepContainers(machine: Machine): void {
-  for (const component of componentsOf(machine)) {
-    const container = containerOf(machine, component);
+export function preserveContainers(machine: Machine): void {
+  for (const component of listStaticPodNames(machine)) {
+    const container = findContainer(machine, component);
     if (container) machine.containers.set(component, container);
   }
 }
 
 /** Ends a container by its id; a kubelet that runs starts a new one. Returns whether it existed. */
-export function endContainer(machine: Machine, id: string): boolean {
-  for (const component of componentsOf(machine)) {
-    const container = containerOf(machine, component);
-    if (!container || idOf(machine, component, container) !== id) continue;
+export function killContainer(machine: Machine, id: string): boolean {
+  for (const component of listStaticPodNames(machine)) {
+    const container = findContainer(machine, component);
+    if (!container || computeContainerId(machine, component, container) !== id) continue;
     if (machine.isActive(layout.kubeletUnit))
       machine.containers.set(component, { since: machine.clock.now(), entered: machine.seconds() });
     else machine.containers.delete(component);

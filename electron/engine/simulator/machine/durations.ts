@@ -11,11 +11,11 @@ export const durations = {
   nodeReady: 1_500,
   /** From the start of a kubelet until it has reported to the API. */
   firstReport: 3_000,
-  proofPod: 4_000,
+  healthCheckPod: 4_000,
   containerd: 1_200,
   etcd: 1_800,
   /** From the start of a learner until it has nearly all the data of the leader. */
-  etcdLearns: 2_500,
+  learnerCatchUp: 2_500,
   /** How long members must have been connected to each other before another can be added: etcd's own value. */
   etcdHealthInterval: 5_000,
   anyService: 400,

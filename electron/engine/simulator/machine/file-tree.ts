@@ -10,40 +10,40 @@ export type Entry =
   | { readonly type: 'link'; readonly to: string; readonly changed: number; readonly since: number }
   | { readonly type: 'other'; readonly mode: number; readonly changed: number; readonly since: number };
 
-/** The time of a change: `since` is practice time. */
-export interface Moment {
+/** The time of a change: `changed` in seconds since the epoch, `since` in practice time. */
+export interface Timestamps {
   readonly changed: number;
   readonly since: number;
 }
 
 /** The error message of a program if the file system refuses an operation. */
-export class Refusal extends Error {
-  override readonly name = 'Refusal';
+export class FileSystemError extends Error {
+  override readonly name = 'FileSystemError';
 }
 
 /** The largest number of links that are followed, as in Linux. */
-const MOST_LINKS = 40;
+const MAX_SYMLINKS = 40;
 
 /** A path without `.`, `..` and double slashes. */
-const plain = /^(\/(?!\.{0,2}(\/|$))[^/]+)+$/;
+const normalizedPath = /^(\/(?!\.{0,2}(\/|$))[^/]+)+$/;
 
-const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
+const dirname = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
 /** The file system of a practice host. */
 export class FileTree {
   readonly #entries = new Map<string, Entry>();
-  readonly #made = new Map<string, () => string>();
-  readonly #moment: () => Moment;
+  readonly #generated = new Map<string, () => string>();
+  readonly #now: () => Timestamps;
 
-  constructor(moment: () => Moment) {
-    this.#moment = moment;
-    this.#entries.set('/', { type: 'directory', mode: 0o755, ...moment() });
+  constructor(now: () => Timestamps) {
+    this.#now = now;
+    this.#entries.set('/', { type: 'directory', mode: 0o755, ...now() });
   }
 
   /** A file whose content is computed when it is read, like the kernel's. */
-  make(path: string, content: () => string): void {
-    this.#made.set(path, content);
-    this.makeDirectories(parentOf(path), 0o555);
+  addGenerated(path: string, content: () => string): void {
+    this.#generated.set(path, content);
+    this.makeDirectories(dirname(path), 0o555);
   }
 
   /** The entry at a path; a link itself, unless `follow` is set. `path/.` means the directory, also through a link. */
@@ -51,8 +51,8 @@ export class FileTree {
     const asDirectory = /\/\.?$/.test(path);
     const real = this.#resolve(path, follow || asDirectory);
     if (real === undefined) return undefined;
-    const made = this.#made.get(real);
-    if (made) return { type: 'file', mode: 0o444, content: Buffer.from(made()), ...this.#moment() };
+    const generate = this.#generated.get(real);
+    if (generate) return { type: 'file', mode: 0o444, content: Buffer.from(generate()), ...this.#now() };
     const entry = this.#entries.get(real);
     return asDirectory && entry?.type !== 'directory' ? undefined : entry;
   }
@@ -67,21 +67,21 @@ export class FileTree {
     return this.read(path)?.toString('utf8');
   }
 
-  /** Writes a file, replacing an existing entry. @throws {Refusal} */
+  /** Writes a file, replacing an existing entry. @throws {FileSystemError} */
   write(path: string, mode: number, content: Buffer | string, parents = 0o755): void {
-    this.#place(path, { type: 'file', mode, content: Buffer.from(content), ...this.#moment() }, parents);
+    this.#insert(path, { type: 'file', mode, content: Buffer.from(content), ...this.#now() }, parents);
   }
 
   link(path: string, to: string): void {
-    this.#place(path, { type: 'link', to, ...this.#moment() });
+    this.#insert(path, { type: 'link', to, ...this.#now() });
   }
 
   /** A device. */
-  other(path: string): void {
-    this.#place(path, { type: 'other', mode: 0o666, ...this.#moment() });
+  addDevice(path: string): void {
+    this.#insert(path, { type: 'other', mode: 0o666, ...this.#now() });
   }
 
-  /** Creates a directory and its parents; existing ones keep their mode. @throws {Refusal} */
+  /** Creates a directory and its parents; existing ones keep their mode. @throws {FileSystemError} */
   makeDirectories(path: string, mode: number): void {
     const names = path.split('/').filter((name) => name !== '' && name !== '.');
     let at = '';
@@ -89,8 +89,8 @@ export class FileTree {
       at += `/${name}`;
       const real = this.#resolve(at, true);
       const entry = real === undefined ? undefined : this.#entries.get(real);
-      if (entry === undefined) this.#entries.set(real ?? at, { type: 'directory', mode, ...this.#moment() });
-      else if (entry.type !== 'directory') throw new Refusal(`${at}: Not a directory`);
+      if (entry === undefined) this.#entries.set(real ?? at, { type: 'directory', mode, ...this.#now() });
+      else if (entry.type !== 'directory') throw new FileSystemError(`${at}: Not a directory`);
     }
   }
 
@@ -101,11 +101,11 @@ export class FileTree {
     if (real !== undefined && entry && entry.type !== 'link') this.#entries.set(real, { ...entry, mode });
   }
 
-  /** @throws {Refusal} if it is a directory */
+  /** @throws {FileSystemError} if it is a directory */
   remove(path: string): void {
     const real = this.#resolve(path, false);
     if (real === undefined) return;
-    if (this.#entries.get(real)?.type === 'directory') throw new Refusal(`cannot remove '${path}': Is a directory`);
+    if (this.#entries.get(real)?.type === 'directory') throw new FileSystemError(`cannot remove '${path}': Is a directory`);
     this.#entries.delete(real);
   }
 
@@ -119,22 +119,22 @@ export class FileTree {
   /** Copies an entry to another path, like a second name of a file. */
   copy(from: string, to: string, parents = 0o755): void {
     const entry = this.at(from);
-    if (!entry) throw new Refusal(`cannot stat '${from}': No such file or directory`);
-    this.#place(to, entry, parents);
+    if (!entry) throw new FileSystemError(`cannot stat '${from}': No such file or directory`);
+    this.#insert(to, entry, parents);
   }
 
-  /** Renames what is at a path, with everything in it. @throws {Refusal} */
+  /** Renames what is at a path, with everything in it. @throws {FileSystemError} */
   rename(from: string, to: string): void {
     const [real, other] = [this.#resolve(from, false), this.#resolve(to, false)];
     const entry = real === undefined ? undefined : this.#entries.get(real);
     if (real === undefined || other === undefined || entry === undefined)
-      throw new Refusal(`cannot stat '${from}': No such file or directory`);
-    if (this.#entries.get(parentOf(other))?.type !== 'directory')
-      throw new Refusal(`cannot move '${from}' to '${to}': No such file or directory`);
+      throw new FileSystemError(`cannot stat '${from}': No such file or directory`);
+    if (this.#entries.get(dirname(other))?.type !== 'directory')
+      throw new FileSystemError(`cannot move '${from}' to '${to}': No such file or directory`);
     for (const [path, inside] of [...this.#entries]) {
       if (path !== real && !path.startsWith(`${real}/`)) continue;
       this.#entries.delete(path);
-      this.#entries.set(`${other}${path.slice(real.length)}`, path === real ? { ...entry, ...this.#moment() } : inside);
+      this.#entries.set(`${other}${path.slice(real.length)}`, path === real ? { ...entry, ...this.#now() } : inside);
     }
   }
 
@@ -142,7 +142,7 @@ export class FileTree {
   list(path: string): string[] {
     const real = this.#resolve(path, true);
     const before = real === '/' ? '/' : `${real ?? ''}/`;
-    return [...this.#entries.keys(), ...this.#made.keys()]
+    return [...this.#entries.keys(), ...this.#generated.keys()]
       .filter((other) => other.startsWith(before) && other !== '/' && !other.slice(before.length).includes('/'))
       .map((other) => other.slice(before.length))
       .sort();
@@ -154,15 +154,15 @@ export class FileTree {
   }
 
   /** Replaces everything with saved entries. */
-  restore(kept: Iterable<readonly [string, Entry]>): void {
+  restore(saved: Iterable<readonly [string, Entry]>): void {
     this.#entries.clear();
-    for (const [path, entry] of kept) this.#entries.set(path, entry);
+    for (const [path, entry] of saved) this.#entries.set(path, entry);
   }
 
-  #place(path: string, entry: Entry, parents = 0o755): void {
+  #insert(path: string, entry: Entry, parents = 0o755): void {
     const real = this.#resolve(path, false) ?? path;
-    this.makeDirectories(parentOf(real), parents);
-    if (this.#entries.get(real)?.type === 'directory') throw new Refusal(`${path} is a directory`);
+    this.makeDirectories(dirname(real), parents);
+    if (this.#entries.get(real)?.type === 'directory') throw new FileSystemError(`${path} is a directory`);
     this.#entries.set(real, entry);
   }
 
@@ -171,7 +171,9 @@ export class FileTree {
     // entries are stored by their real paths, so an existing path, or one in an existing directory, needs no resolving
     const known = this.#entries.get(path);
     if (
-      known ? known.type !== 'link' || !followLast : plain.test(path) && this.#entries.get(parentOf(path))?.type === 'directory'
+      known
+        ? known.type !== 'link' || !followLast
+        : normalizedPath.test(path) && this.#entries.get(dirname(path))?.type === 'directory'
     )
       return path;
     let rest = path.split('/').filter((name) => name !== '' && name !== '.');
@@ -179,7 +181,7 @@ export class FileTree {
     let links = 0;
     for (let name = rest.shift(); name !== undefined; name = rest.shift()) {
       if (name === '..') {
-        real = parentOf(real).replace(/^\/$/, '');
+        real = dirname(real).replace(/^\/$/, '');
         continue;
       }
       const entry = this.#entries.get(`${real}/${name}`);
@@ -187,7 +189,7 @@ export class FileTree {
         real += `/${name}`;
         continue;
       }
-      if (++links > MOST_LINKS) return undefined;
+      if (++links > MAX_SYMLINKS) return undefined;
       if (entry.to.startsWith('/')) real = '';
       rest = [...entry.to.split('/').filter((part) => part !== '' && part !== '.'), ...rest];
     }

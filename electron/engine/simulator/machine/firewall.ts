@@ -2,15 +2,15 @@ import { contains } from '../../../../shared/model/cidr.ts';
 import type { Machine } from './machine.ts';
 
 /** Whether a machine receives what another one sends: without a firewall everything, else what the firewall lets in. */
-export function receives(
+export function acceptsTraffic(
   machine: Machine,
   from: Machine,
   protocol: 'tcp' | 'udp' | 'vrrp',
   port: number | string = '-',
 ): boolean {
   if (machine === from || machine.firewall === undefined) return true;
-  return machine.opened.some((rule) => {
-    const [what, at, network = ''] = rule.split(' ');
-    return what === protocol && at === String(port) && contains(network, from.config.address);
+  return machine.firewallRules.some((rule) => {
+    const [ruleProtocol, rulePort, network = ''] = rule.split(' ');
+    return ruleProtocol === protocol && rulePort === String(port) && contains(network, from.config.address);
   });
 }

@@ -1,5 +1,5 @@
 import type { PracticeFault } from '../../../../shared/contract/practice.ts';
-import { installDebian, kernelDefaults, swapSize, macOf } from './bare-debian.ts';
+import { installDebian, kernelDefaults, swapSize, deriveMac } from './debian.ts';
 import type { Clock } from './clock.ts';
 import { FileTree } from './file-tree.ts';
 import { z } from 'zod';
@@ -30,7 +30,7 @@ export interface Unit {
   readonly runs: string;
 }
 
-/** When a static pod's container was restarted after the kubelet's start, in the same two times. */
+/** When a static pod's container started: `since` in practice time, `entered` in seconds since the epoch. */
 export type Container = Pick<Unit, 'since' | 'entered'>;
 
 /** An image in containerd's namespace k8s.io. */
@@ -54,7 +54,7 @@ export interface EtcdProcess {
   readonly clientUrl: string;
   /** Its serving certificate. */
   readonly certificate?: string | undefined;
-  /** The member that it is; or its last output before it failed, after which it is restarted again and again. */
+  /** Its identity as a member; or, if it is in a crash loop, its last output. */
   readonly is: { readonly member: MemberData } | { readonly failure: string };
 }
 
@@ -64,7 +64,7 @@ export interface Link {
 }
 
 /** The holder of a host's lease. */
-export interface HeldLease {
+export interface Lease {
   readonly owner: string;
   readonly run: string;
   readonly who: string;
@@ -90,7 +90,7 @@ export class Machine {
   readonly sysctls = new Map<string, string>();
   readonly modules = new Set<string>(['nf_conntrack']);
   readonly units = new Map<string, Unit>();
-  /** The stamps of units that Barque started since boot, by the helper's directory and the unit. */
+  /** For units that Barque started since boot, the stamp of their configuration; by the helper's directory and the unit. */
   readonly stamps = new Map<string, string>();
   /** The output of failed units, by unit. */
   readonly journals = new Map<string, string>();
@@ -101,22 +101,22 @@ export class Machine {
   /** By the helper's state directory and the unit's name. */
   readonly commands = new Map<string, SupervisedCommand>();
   /** By the helper's run directory. */
-  readonly leases = new Map<string, HeldLease>();
+  readonly leases = new Map<string, Lease>();
   readonly faults = new Set<PracticeFault>();
   /** The etcd process, if one was started. */
   etcd: EtcdProcess | undefined;
   swapKib = 0;
   /** What its kubelet reports as its address; undefined for the real one. */
   reportedAddress: string | undefined;
-  /** Whether its kubelet runs without reporting, so that the API keeps what it knew. */
+  /** Whether its kubelet has stopped posting status, so that the API shows stale data. */
   isKubeletMuted = false;
-  /** The firewall that runs, which lets nothing in from other hosts but SSH and what `opened` says. */
+  /** The active firewall, which blocks all incoming traffic except SSH and `firewallRules`. */
   firewall: string | undefined;
-  /** As the lines of Barque's rules (shared/components/firewall). */
-  opened: readonly string[] = [];
+  /** Barque's rules, one line each (shared/components/firewall). */
+  firewallRules: readonly string[] = [];
   /** Counts changes, so that only changed state is saved. */
   changes = 0;
-  #cut = new AbortController();
+  #power = new AbortController();
 
   constructor(
     readonly config: MachineConfig,
@@ -128,28 +128,28 @@ export class Machine {
   }
 
   /** Whether its power is on. */
-  get on(): boolean {
-    return !this.#cut.signal.aborted;
+  get isPoweredOn(): boolean {
+    return !this.#power.signal.aborted;
   }
 
   /** Aborted when its power is turned off. */
-  get cut(): AbortSignal {
-    return this.#cut.signal;
+  get powerLoss(): AbortSignal {
+    return this.#power.signal;
   }
 
   powerOff(): void {
-    this.#cut.abort();
+    this.#power.abort();
     this.touch();
   }
 
   /** Boots from its files, with empty memory. */
   boot(): void {
-    this.#cut = new AbortController();
+    this.#power = new AbortController();
     this.files.removeTree('/run');
     this.files.makeDirectories('/run/systemd/system', 0o755);
     this.leases.clear();
     this.stamps.clear();
-    this.opened = [];
+    this.firewallRules = [];
     this.#loadSettings();
     this.touch();
   }
@@ -160,8 +160,8 @@ export class Machine {
     this.sysctls.clear();
     for (const [key, value] of kernelDefaults) this.sysctls.set(key, value);
     this.sysctls.set('kernel/hostname', this.files.text('/etc/hostname')?.trim() ?? this.config.name);
-    for (const name of ['nf_conntrack', ...this.#linesBelow('/etc/modules-load.d')]) this.loadModule(name);
-    for (const line of this.#linesBelow('/etc/sysctl.d')) {
+    for (const name of ['nf_conntrack', ...this.#readConfLines('/etc/modules-load.d')]) this.loadModule(name);
+    for (const line of this.#readConfLines('/etc/sysctl.d')) {
       const [key = '', value = ''] = line.split('=').map((part) => part.trim());
       if (this.sysctls.has(key.replaceAll('.', '/'))) this.sysctls.set(key.replaceAll('.', '/'), value);
     }
@@ -169,7 +169,7 @@ export class Machine {
   }
 
   /** The settings in the files of a directory, without comments. */
-  #linesBelow(directory: string): string[] {
+  #readConfLines(directory: string): string[] {
     return this.files
       .list(directory)
       .filter((name) => name.endsWith('.conf'))
@@ -194,7 +194,7 @@ export class Machine {
   }
 
   get mac(): string {
-    return macOf(this.config.name);
+    return deriveMac(this.config.name);
   }
 
   /** The host's own clock, in ms since the epoch. */
@@ -207,7 +207,7 @@ export class Machine {
   }
 
   /** Whether the disk is full. */
-  get full(): boolean {
+  get isDiskFull(): boolean {
     return this.faults.has('disk-full');
   }
 
@@ -247,8 +247,8 @@ export class Machine {
   }
 }
 
-/** How much a wrong clock differs, in ms. */
+/** The offset of a skewed clock, in ms. */
 const skewMs = 600_000;
 
 /** The key for a helper's data about a unit, in one of its directories. */
-export const keyIn = (directory: string, unit: string): string => `${directory} ${unit}`;
+export const unitKey = (directory: string, unit: string): string => `${directory} ${unit}`;

@@ -3,17 +3,17 @@ import { layout } from '../../../../shared/model/layout.ts';
 import type { Machine } from './machine.ts';
 
 /** A program of a practice bundle names its version in a comment. */
-const versionOf = ({ files }: Machine, program: string): string | undefined =>
+const readProgramVersion = ({ files }: Machine, program: string): string | undefined =>
   versionIn(/^# \S+ (\S+)/m.exec(files.text(`${layout.bin}/${program}`) ?? '')?.[1] ?? '');
 
 /** The version of the installed kubelet, once that has been started. */
 export function kubeletVersion(machine: Machine): string | undefined {
   const [unit, program] = [machine.unit(layout.kubeletUnit), machine.files.at(`${layout.bin}/kubelet`)];
-  return unit && program && unit.since >= program.since ? versionOf(machine, 'kubelet') : undefined;
+  return unit && program && unit.since >= program.since ? readProgramVersion(machine, 'kubelet') : undefined;
 }
 
 /** The version of a master's member, by its image or its program. The manifests that an earlier release saved name no image. */
 export const etcdVersion = (machine: Machine): string =>
   versionIn(/\/etcd:(\S+)/.exec(machine.files.text(`${layout.staticPods}/etcd.yaml`) ?? '')?.[1] ?? '') ??
-  versionOf(machine, 'etcd') ??
+  readProgramVersion(machine, 'etcd') ??
   '3.6.5';

@@ -10,7 +10,7 @@ export interface Host {
   readonly signal: AbortSignal;
 }
 
-/** A program that runs on a practice host. */
+/** One invocation of a program: `print` writes to stdout, `complain` to stderr. */
 export interface Call extends Host {
   readonly argv: readonly string[];
   readonly print: (text: string | Buffer) => void;
@@ -33,7 +33,7 @@ export interface Programs {
   /** On every host. */
   readonly system: ReadonlyMap<string, Program>;
   /** Installed by Barque: available once their files exist. */
-  readonly brought: ReadonlyMap<string, Program>;
+  readonly installed: ReadonlyMap<string, Program>;
 }
 
 /** Waits for the usual duration of an operation. @throws the signal's reason */

@@ -1,7 +1,7 @@
 import { load } from 'js-yaml';
 import { memoized } from '../../util/memoized.ts';
 
-const parsed = memoized((text): unknown => {
+const parseCached = memoized((text): unknown => {
   try {
     return load(text);
   } catch {
@@ -10,4 +10,4 @@ const parsed = memoized((text): unknown => {
 });
 
 /** Parses a YAML document; undefined if it is invalid. */
-export const yamlOf = (text: string | undefined): unknown => parsed(text ?? '');
+export const parseYaml = (text: string | undefined): unknown => parseCached(text ?? '');

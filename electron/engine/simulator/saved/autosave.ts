@@ -1,20 +1,20 @@
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { hostFile, practiceFile } from './form.ts';
+import { hostFile, practiceFile } from './format.ts';
 
 /** How often to check for changes, in ms. */
-const often = 500;
+const intervalMs = 500;
 
 /** Something that changes; `version` counts its changes. */
-interface Changing {
+interface Versioned {
   readonly version: () => number;
   readonly save: () => object;
 }
 
 /** What is saved: the hosts and their shared state. */
 export interface Savable {
-  readonly hosts: readonly (Changing & { readonly name: string })[];
-  readonly practice: Changing;
+  readonly hosts: readonly (Versioned & { readonly name: string })[];
+  readonly practice: Versioned;
 }
 
 /** Saves practice hosts while they change. If the program is killed, the latest changes are lost, as in a power cut. */
@@ -29,7 +29,7 @@ export class Autosave {
   constructor(dir: string, savable: Savable) {
     this.#dir = dir;
     this.#savable = savable;
-    this.#timer = setInterval(() => void this.save(), often).unref();
+    this.#timer = setInterval(() => void this.save(), intervalMs).unref();
   }
 
   /** Writes everything that has changed. If the disk is full, practice continues and the next attempt tries again. */
@@ -47,23 +47,23 @@ export class Autosave {
     const version = this.#savable.practice.version();
     if (changed.length === 0 && version === this.#savedPractice) return;
     // the shared state first: a host without it would belong to no cluster
-    const texts = changed.map(({ name, version: of, save }) => ({
+    const texts = changed.map(({ name, version: hostVersion, save }) => ({
       name,
-      version: of(),
+      version: hostVersion(),
       path: hostFile(this.#dir, name),
       text: JSON.stringify(save()),
     }));
-    await replace(practiceFile(this.#dir), JSON.stringify(this.#savable.practice.save()));
+    await writeAtomically(practiceFile(this.#dir), JSON.stringify(this.#savable.practice.save()));
     this.#savedPractice = version;
-    for (const { name, version: of, path, text } of texts) {
-      await replace(path, text);
-      this.#saved.set(name, of);
+    for (const { name, version: hostVersion, path, text } of texts) {
+      await writeAtomically(path, text);
+      this.#saved.set(name, hostVersion);
     }
   }
 }
 
 /** Only the owner can read it, since it contains keys and a password. */
-async function replace(path: string, text: string): Promise<void> {
+async function writeAtomically(path: string, text: string): Promise<void> {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 });
   await writeFile(`${path}.new`, text, { mode: 0o600 });
   await rename(`${path}.new`, path);

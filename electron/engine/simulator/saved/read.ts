@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { writeDurably } from '../../util/durable-file.ts';
 import { readPlain } from '../../util/own-file.ts';
-import { type FirstPractice, firstHost, firstPractice } from './first-form.ts';
+import { type PracticeV1, hostV1, practiceV1 } from './format-v1.ts';
 import {
   hostSchema,
   practiceSchema,
@@ -15,13 +15,13 @@ import {
   hostFile,
   hostsDirectory,
   practiceFile,
-} from './form.ts';
+} from './format.ts';
 
-/** The saved state in a directory. `first` is the shared state in the first format, which still has to be converted. */
+/** The saved state in a directory. `v1` is the shared state in format v1, which still has to be converted. */
 export interface Saved {
   readonly practice: SavedPractice;
   readonly hosts: ReadonlyMap<string, SavedHost>;
-  readonly first?: FirstPractice;
+  readonly v1?: PracticeV1;
 }
 
 const anySchema = z.object({ schema: z.string().regex(/^barque-practice\/v\d+$/) });
@@ -34,26 +34,26 @@ const anySchema = z.object({ schema: z.string().regex(/^barque-practice\/v\d+$/)
 export async function readSaved(dir: string): Promise<Saved | undefined> {
   const text = await readJson(practiceFile(dir));
   const schema = anySchema.safeParse(text).data?.schema;
-  if (schema === firstPractice.shape.schema.value) return readFirst(dir, text);
+  if (schema === practiceV1.shape.schema.value) return readV1(dir, text);
   if (schema !== undefined && schema !== practiceSchema)
     throw new ProblemError(problem('engine.practice-newer', { schema, known: practiceSchema }));
   const practice = savedPractice.safeParse(text).data;
   return practice && { practice, hosts: await readHosts(dir, savedHost) };
 }
 
-async function readFirst(dir: string, text: unknown): Promise<Saved | undefined> {
-  const first = firstPractice.safeParse(text).data;
-  if (!first) return undefined;
-  const old = await readHosts(dir, firstHost);
-  for (const path of [practiceFile(dir), ...[...old.keys()].map((name) => hostFile(dir, name))])
+async function readV1(dir: string, text: unknown): Promise<Saved | undefined> {
+  const v1 = practiceV1.safeParse(text).data;
+  if (!v1) return undefined;
+  const v1Hosts = await readHosts(dir, hostV1);
+  for (const path of [practiceFile(dir), ...[...v1Hosts.keys()].map((name) => hostFile(dir, name))])
     await writeDurably(`${path}.v1`, (await readPlain(path)) ?? '', 0o600);
-  const hosts = [...old.values()].map((host): [string, SavedHost] => [
+  const hosts = [...v1Hosts.values()].map((host): [string, SavedHost] => [
     host.name,
     { ...host, schema: hostSchema, state: { ...host.state, on: true } },
   ]);
-  const { masters, workers, speed, now, password, login, holder } = first;
+  const { masters, workers, speed, now, password, login, holder } = v1;
   const practice: SavedPractice = { schema: practiceSchema, masters, workers, speed, now, password, login, etcds: [], holder };
-  return { practice, hosts: new Map(hosts), first };
+  return { practice, hosts: new Map(hosts), v1 };
 }
 
 async function readHosts<T extends { readonly name: string }>(dir: string, schema: z.ZodType<T>): Promise<Map<string, T>> {

@@ -9,10 +9,10 @@ const { signal } = new AbortController();
 let practice: Practice;
 afterEach(() => practice.close());
 
-it('a cluster for ten years has no certificate that expires before, also after an interrupted deployment and on a new worker', async () => {
+it('issues every certificate for ten years if the spec says so, also after an interruption and on a new worker', async () => {
   practice = await practise(3, 2, 1000, 'memory');
-  const whole = { ...practice.spec, certificates: { ...practice.spec.certificates, validity: terms['years-10'] } };
-  const smaller = { ...whole, nodes: whole.nodes.filter(({ name }) => name !== 'worker-2') };
+  const full = { ...practice.spec, certificates: { ...practice.spec.certificates, validity: terms['years-10'] } };
+  const smaller = { ...full, nodes: full.nodes.filter(({ name }) => name !== 'worker-2') };
   for (const step of ['init/master-1', 'join/master-2']) {
     const abort = new AbortController();
     const observer = (event: { type: string; step?: string }) => {
@@ -20,10 +20,10 @@ it('a cluster for ten years has no certificate that expires before, also after a
     };
     expect((await practice.deploy({ spec: smaller, signal: abort.signal, observer })).result.outcome).toBe('cancelled');
   }
-  for (const spec of [smaller, whole]) expect((await practice.deploy({ spec })).result.problems).toEqual([]);
+  for (const spec of [smaller, full]) expect((await practice.deploy({ spec })).result.problems).toEqual([]);
 
-  const fleet = await practice.reach(whole);
-  const entries = await inventoryOf(whole, await savedCertificates(practice.workspace), fleet, signal);
+  const fleet = await practice.reach(full);
+  const entries = await inventoryOf(full, await savedCertificates(practice.workspace), fleet, signal);
   await fleet.close();
   const wrong = entries.filter(
     ({ certificate }) => certificate?.length !== 'as-specified' || daysLeft(certificate, Date.now()) < 3640,

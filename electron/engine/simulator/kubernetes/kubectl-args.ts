@@ -1,11 +1,11 @@
 /** A command line of kubectl: its words, and its options with their values. */
-export interface Line {
+export interface KubectlArgs {
   readonly words: readonly string[];
   readonly option: (name: string) => string | undefined;
 }
 
 /** Options whose value is the next word, unless it is given with `=`. */
-const valued: Readonly<Record<string, string>> = {
+const valueOptions: Readonly<Record<string, string>> = {
   '-n': '--namespace',
   '-o': '--output',
   '-l': '--selector',
@@ -30,7 +30,7 @@ const valued: Readonly<Record<string, string>> = {
 };
 
 /** Parses kubectl's arguments. */
-export function parseLine(argv: readonly string[]): Line {
+export function parseKubectlArgs(argv: readonly string[]): KubectlArgs {
   const options = new Map<string, string>();
   const words: string[] = [];
   const rest = argv.slice(1);
@@ -38,8 +38,8 @@ export function parseLine(argv: readonly string[]): Line {
     const [, name = '', value] = /^(-[^=]+)(?:=(.*))?$/s.exec(word) ?? [];
     if (word === '--') words.push(...rest.splice(0));
     else if (name === '') words.push(word);
-    else if (value === undefined && name in valued) options.set(valued[name] ?? name, rest.shift() ?? '');
-    else options.set(valued[name] ?? name, value ?? 'true');
+    else if (value === undefined && name in valueOptions) options.set(valueOptions[name] ?? name, rest.shift() ?? '');
+    else options.set(valueOptions[name] ?? name, value ?? 'true');
   }
   return { words, option: (name) => options.get(name) };
 }

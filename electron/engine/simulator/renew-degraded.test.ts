@@ -11,17 +11,17 @@ import { savedCluster } from './saved-cluster.fixture.ts';
 let practice: Practice;
 afterEach(() => practice.close());
 
-it('a renewal skips an offline worker, also if it is continued after the worker is back', async () => {
+it('certificate renewal skips an unreachable worker, even if it is resumed after the worker is back', async () => {
   ({ practice } = await savedCluster(3, 1));
   practice.harm('worker-1').cutPower();
   const abort = new AbortController();
-  const cut = await practice.renew({
+  const cancelled = await practice.renew({
     signal: abort.signal,
     observer: (event) => {
       if (event.type === 'step-finished' && event.step === 'take-part/master-1') abort.abort();
     },
   });
-  expect(cut.outcome).toBe('cancelled');
+  expect(cancelled.outcome).toBe('cancelled');
   await practice.harm('worker-1').start();
 
   expect(await practice.renew()).toMatchObject({ outcome: 'success', problems: [] });
@@ -31,14 +31,14 @@ it('a renewal skips an offline worker, also if it is continued after the worker 
 });
 
 it.each<[string, (host: FaultInjector) => void]>([
-  ['calls itself like a master', (host) => host.rename('master-1')],
+  ['has a master’s host name', (host) => host.rename('master-1')],
   [
     'claims to belong to another cluster',
     (host) => host.writeFile(`${layout.state}/cluster`, '0b6f3c52-7a59-4a5e-9f0c-3d1f6f0a9e11\n'),
   ],
-])('a worker that %s gets no certificate, holds up nobody, and is named in the report', async (_, harm) => {
+])('renewal skips a worker that %s, renews the other nodes, and names the worker in the report', async (_, injectFault) => {
   ({ practice } = await savedCluster(1, 2));
-  harm(practice.harm('worker-1'));
+  injectFault(practice.harm('worker-1'));
   expect(await practice.renew()).toMatchObject({ outcome: 'success', problems: [] });
   const isRenewed = (host: string) => practice.harm(host).readFile(`${kubeletPki}/kubelet-client-renewed.pem`) !== undefined;
   expect(['master-1', 'worker-1', 'worker-2'].filter(isRenewed)).toEqual(['master-1', 'worker-2']);
@@ -46,7 +46,7 @@ it.each<[string, (host: FaultInjector) => void]>([
   expect(reportText(report, 'en')).toContain('Left out: worker-1: ');
 });
 
-it('a renewal is refused while a master can be reached but does not serve, and says so', async () => {
+it('certificate renewal is refused while a master is reachable but its etcd member is down', async () => {
   ({ practice } = await savedCluster(3, 0));
   practice.harm('master-2').stopUnit(layout.etcdUnit);
   await expect(practice.renew()).rejects.toMatchObject({ problems: [{ code: 'cluster.master-silent' }] });

@@ -1,6 +1,6 @@
 /** A fatal error of kubeadm: its output on stderr, and its exit status. */
-export class Fatal extends Error {
-  override readonly name = 'Fatal';
+export class KubeadmError extends Error {
+  override readonly name = 'KubeadmError';
   constructor(
     message: string,
     readonly status = 1,

@@ -4,27 +4,27 @@ import { healthy } from '../../../shared/reports/report.fixture.ts';
 import { gatherReport } from '../reports/export/report.ts';
 import { practise } from './practise.fixture.ts';
 
-test('33 nodes are deployed through a bastion that only runs commands, with one code and no failed login', async () => {
+test('deploys 33 nodes through a bastion without port forwarding, with one one-time code and no failed login', async () => {
   const practice = await practise(3, 30);
   const { access, nodes } = practice.spec;
   const { password } = practice.hosts.credentials;
-  const ways = new Map(nodes.map(({ nodeAddress, address: host, port }) => [nodeAddress, { host, port, password }]));
-  const bastion = await namingBastion({ hostAt: (address) => ways.get(address), takes: (code) => code === '424242' });
+  const routes = new Map(nodes.map(({ nodeAddress, address: host, port }) => [nodeAddress, { host, port, password }]));
+  const bastion = await namingBastion({ hostAt: (address) => routes.get(address), takes: (code) => code === '424242' });
   onTestFinished(() => bastion.close().then(() => practice.close()));
   const spec = {
     ...practice.spec,
     access: { ...access, bastion: throughNaming(bastion.port) },
-    // only the bastion knows the way to these addresses
+    // only the bastion can reach these addresses
     nodes: nodes.map((node) => ({ ...node, address: node.nodeAddress ?? '', port: 22 })),
   };
-  const asked = { codes: 0, keys: 0 };
+  const prompts = { codes: 0, keys: 0 };
   practice.operator = {
     secrets: (name) => Promise.resolve(name === 'bastion' ? account.password : password),
-    ask: () => (asked.codes++, Promise.resolve(['424242'])),
-    onFirstContact: () => ++asked.keys > 0,
+    ask: () => (prompts.codes++, Promise.resolve(['424242'])),
+    onFirstContact: () => ++prompts.keys > 0,
   };
   expect((await practice.deploy({ spec })).result.outcome).toBe('success');
-  expect({ ...asked, ...bastion.audit() }).toEqual({ codes: 1, keys: 1, logins: 33, failures: 0, locked: false });
-  const { xrays = [] } = await gatherReport(practice.workspace, spec, healthy, new AbortController().signal);
-  expect(xrays.map(({ nodes, gaps }) => [nodes.filter(({ state }) => state === 'new').length, gaps])).toEqual([[33, []]]);
+  expect({ ...prompts, ...bastion.audit() }).toEqual({ codes: 1, keys: 1, logins: 33, failures: 0, locked: false });
+  const { xrays: inspections = [] } = await gatherReport(practice.workspace, spec, healthy, new AbortController().signal);
+  expect(inspections.map(({ nodes, gaps }) => [nodes.filter(({ state }) => state === 'new').length, gaps])).toEqual([[33, []]]);
 }, 300_000);

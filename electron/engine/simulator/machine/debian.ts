@@ -3,7 +3,7 @@ import type { FileTree } from './file-tree.ts';
 import { createHash } from 'node:crypto';
 
 /** The properties of a host that its files show. */
-interface Shown {
+interface HostProperties {
   readonly files: FileTree;
   readonly config: { readonly name: string; readonly memoryKib: number };
   readonly hostname: string;
@@ -11,7 +11,7 @@ interface Shown {
 }
 
 /** Writes the files of a new Debian host. */
-export function installDebian(host: Shown): void {
+export function installDebian(host: HostProperties): void {
   const { files, config } = host;
   const directories = [
     '/etc',
@@ -25,33 +25,33 @@ export function installDebian(host: Shown): void {
     '/var/log',
   ];
   for (const path of directories) files.makeDirectories(path, 0o755);
-  files.other('/dev/null');
+  files.addDevice('/dev/null');
   files.write('/etc/hostname', 0o644, `${config.name}\n`);
   files.write(
     '/etc/hosts',
     0o644,
     `127.0.0.1\tlocalhost\n127.0.1.1\t${config.name}\n\n::1\tlocalhost ip6-localhost ip6-loopback\n`,
   );
-  files.write('/etc/machine-id', 0o444, `${machineIdOf(config.name)}\n`);
+  files.write('/etc/machine-id', 0o444, `${deriveMachineId(config.name)}\n`);
   files.write('/etc/os-release', 0o644, osRelease);
   files.write('/etc/fstab', 0o644, fstab);
   for (const program of ['/usr/lib/systemd/systemd-timesyncd', '/usr/sbin/chronyd']) files.write(program, 0o755, 'practice\n');
-  files.make('/proc/swaps', () => swaps(host.swapKib));
-  files.make('/proc/sys/kernel/hostname', () => `${host.hostname}\n`);
-  files.make('/proc/sys/kernel/osrelease', () => `${practiceKernel}\n`);
-  files.make('/proc/meminfo', () => meminfo(config.memoryKib));
-  files.make('/proc/loadavg', () => '0.20 0.15 0.10 1/180 4000\n');
-  files.make('/proc/mounts', () => mounts);
-  files.make('/sys/class/dmi/id/product_uuid', () => productUuidOf(config.name));
+  files.addGenerated('/proc/swaps', () => swaps(host.swapKib));
+  files.addGenerated('/proc/sys/kernel/hostname', () => `${host.hostname}\n`);
+  files.addGenerated('/proc/sys/kernel/osrelease', () => `${practiceKernel}\n`);
+  files.addGenerated('/proc/meminfo', () => meminfo(config.memoryKib));
+  files.addGenerated('/proc/loadavg', () => '0.20 0.15 0.10 1/180 4000\n');
+  files.addGenerated('/proc/mounts', () => mounts);
+  files.addGenerated('/sys/class/dmi/id/product_uuid', () => deriveProductUuid(config.name));
 }
 
-const idOf = (name: string): string => createHash('sha256').update(`practice host ${name}`).digest('hex');
+const hashName = (name: string): string => createHash('sha256').update(`practice host ${name}`).digest('hex');
 
 /** Ids of a host's system and hardware, derived from its name, so that they are the same after every start. */
-export const machineIdOf = (name: string): string => idOf(name).slice(0, 32);
-export const macOf = (name: string): string => `52:54:00:${(idOf(name).slice(32, 38).match(/../g) ?? []).join(':')}`;
-export const productUuidOf = (name: string): string => {
-  const id = idOf(`${name} uuid`);
+const deriveMachineId = (name: string): string => hashName(name).slice(0, 32);
+export const deriveMac = (name: string): string => `52:54:00:${(hashName(name).slice(32, 38).match(/../g) ?? []).join(':')}`;
+const deriveProductUuid = (name: string): string => {
+  const id = hashName(`${name} uuid`);
   return `${id.slice(0, 8)}-${id.slice(8, 12)}-4${id.slice(13, 16)}-a${id.slice(17, 20)}-${id.slice(20, 32)}\n`;
 };
 

@@ -23,7 +23,7 @@ describe('saved practice hosts', () => {
     expect([again.result.outcome, again.changes]).toEqual(['success', 0]);
   });
 
-  it('can continue a run that ended with the program while kubeadm was running', async () => {
+  it('resume a run after Barque exited while kubeadm was running', async () => {
     practice = await practise(3, 1, 20);
     const abort = new AbortController();
     const kubeadm = async () => {
@@ -32,18 +32,18 @@ describe('saved practice hosts', () => {
       node.close();
       return state;
     };
-    const hasBegun = async () => {
+    const hasStarted = async () => {
       const state = await kubeadm();
       return 'output' in state && state.output.includes('Creating static Pod manifest');
     };
-    const begun = expect.poll(hasBegun, { interval: 20, timeout: 30_000 }).toBe(true);
-    const cutOff = await practice.deploy({
+    const started = expect.poll(hasStarted, { interval: 20, timeout: 30_000 }).toBe(true);
+    const cancelled = await practice.deploy({
       signal: abort.signal,
       observer: (event) => {
-        if (event.type === 'step-started' && event.step === 'join/master-3') void begun.then(() => abort.abort());
+        if (event.type === 'step-started' && event.step === 'join/master-3') void started.then(() => abort.abort());
       },
     });
-    expect(cutOff.result.outcome).toBe('cancelled');
+    expect(cancelled.result.outcome).toBe('cancelled');
     await practice.restart();
     expect(await kubeadm()).toMatchObject({ state: 'lost' });
     const lines: string[] = [];
@@ -58,7 +58,7 @@ describe('saved practice hosts', () => {
 });
 
 describe('a practice cluster', () => {
-  it('can continue a cancelled run whose commands have finished in the meantime', async () => {
+  it('resumes a cancelled run whose commands have finished in the meantime', async () => {
     practice = await practise(3, 1);
     for (const step of ['images/master-2', 'init/master-1', 'join/worker-1']) {
       const abort = new AbortController();
@@ -87,7 +87,7 @@ describe('a practice cluster', () => {
     expect(isHealthy(status)).toBe(true);
   });
 
-  it('runs etcd in pods if the spec says so', async () => {
+  it('deploys with stacked etcd, and a second apply changes nothing', async () => {
     practice = await practise(3, 1);
     const stacked = { ...practice.spec, etcd: { ...practice.spec.etcd, topology: 'stacked' as const } };
     const first = await practice.deploy({ spec: stacked });

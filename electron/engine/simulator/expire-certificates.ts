@@ -3,7 +3,7 @@ import { DAY, partsOf, signCertificate } from '../secrets/pki/certificate.ts';
 import type { Machine } from './machine/machine.ts';
 
 /** The certificate files on a host. */
-const places = ['/etc/kubernetes/', '/etc/etcd/', '/var/lib/kubelet/pki/', '/etc/barque/registry/'];
+const certificateDirectories = ['/etc/kubernetes/', '/etc/etcd/', '/var/lib/kubelet/pki/', '/etc/barque/registry/'];
 
 const pem = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?/g;
 const embedded = /(?<=client-certificate-data: "?)[A-Za-z0-9+/=]+/g;
@@ -17,34 +17,34 @@ interface Authority {
 export function expireCertificates(machine: Machine): void {
   const { files } = machine;
   const paths = [...files.entries()].flatMap(([path, { type }]) =>
-    type === 'file' && places.some((place) => path.startsWith(place)) ? [path] : [],
+    type === 'file' && certificateDirectories.some((place) => path.startsWith(place)) ? [path] : [],
   );
-  const authorities = paths.flatMap((path) => authorityAt(machine, path) ?? []);
-  const end = new Date(Math.floor(machine.date() / 1000) * 1000);
+  const authorities = paths.flatMap((path) => readAuthority(machine, path) ?? []);
+  const expiresAt = new Date(Math.floor(machine.date() / 1000) * 1000);
   for (const path of paths) {
     const entry = files.at(path);
     const text = files.text(path);
     if (entry?.type !== 'file' || text === undefined) continue;
     const changed = text
-      .replace(pem, (one) => ended(one, authorities, end))
+      .replace(pem, (one) => reissueExpired(one, authorities, expiresAt))
       .replace(embedded, (one) => {
         const before = Buffer.from(one, 'base64').toString();
-        return Buffer.from(before.replace(pem, (inner) => ended(inner, authorities, end))).toString('base64');
+        return Buffer.from(before.replace(pem, (inner) => reissueExpired(inner, authorities, expiresAt))).toString('base64');
       });
     if (changed !== text) files.write(path, entry.mode, changed);
   }
 }
 
 /** The CA with its certificate at a path, and its key beside it. */
-function authorityAt({ files }: Machine, path: string): Authority | undefined {
-  const certificate = certificateOf(files.text(path) ?? '');
-  const beside = [path.replace(/\.(crt|pem)$/, '.key'), path.replace(/\.pem$/, '-key.pem')];
-  const key = beside.filter((one) => one !== path).flatMap((one) => files.text(one) ?? [])[0];
+function readAuthority({ files }: Machine, path: string): Authority | undefined {
+  const certificate = parseCertificate(files.text(path) ?? '');
+  const keyPaths = [path.replace(/\.(crt|pem)$/, '.key'), path.replace(/\.pem$/, '-key.pem')];
+  const key = keyPaths.filter((one) => one !== path).flatMap((one) => files.text(one) ?? [])[0];
   return certificate?.ca === true && key !== undefined ? { certificate, key: createPrivateKey(key) } : undefined;
 }
 
-function ended(text: string, authorities: readonly Authority[], end: Date): string {
-  const certificate = certificateOf(text);
+function reissueExpired(text: string, authorities: readonly Authority[], expiresAt: Date): string {
+  const certificate = parseCertificate(text);
   const parts = certificate && partsOf(certificate);
   const signer = authorities.find(({ certificate: issuer }) => certificate?.checkIssued(issuer) === true);
   const issuer = signer && partsOf(signer.certificate);
@@ -54,14 +54,14 @@ function ended(text: string, authorities: readonly Authority[], end: Date): stri
       subject: parts.subject,
       issuer: issuer.subject,
       publicKey: certificate.publicKey,
-      validity: { notBefore: new Date(end.getTime() - 365 * DAY), notAfter: end },
+      validity: { notBefore: new Date(expiresAt.getTime() - 365 * DAY), notAfter: expiresAt },
       extensions: parts.extensions,
     },
     signer.key,
   );
 }
 
-function certificateOf(text: string): X509Certificate | undefined {
+function parseCertificate(text: string): X509Certificate | undefined {
   try {
     return new X509Certificate(text);
   } catch {

@@ -4,7 +4,7 @@ import type { PracticeCluster } from '../cluster/cluster.ts';
 import { memberData, type Machine } from '../machine/machine.ts';
 import { join } from 'node:path';
 import { Etcd } from '../cluster/etcd.ts';
-import { savedStore, savedStoreOf, storeOf } from '../cluster/saved-store.ts';
+import { savedStore, serializeStore, deserializeStore } from '../cluster/saved-store.ts';
 
 // The saved format of practice hosts, so that they can be restored after the program has ended.
 
@@ -18,14 +18,14 @@ export const hostsDirectory = (dir: string): string => join(dir, 'hosts');
 export const hostFile = (dir: string, name: string): string => join(hostsDirectory(dir), `${name}.json`);
 
 const base64 = z.base64().transform((text) => Buffer.from(text, 'base64'));
-const moment = { changed: z.number(), since: z.number() };
+const timestamps = { changed: z.number(), since: z.number() };
 const entry = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.literal('file'), mode: z.number(), content: base64, ...moment }),
-  z.strictObject({ type: z.literal('directory'), mode: z.number(), ...moment }),
-  z.strictObject({ type: z.literal('link'), to: z.string(), ...moment }),
-  z.strictObject({ type: z.literal('other'), mode: z.number(), ...moment }),
+  z.strictObject({ type: z.literal('file'), mode: z.number(), content: base64, ...timestamps }),
+  z.strictObject({ type: z.literal('directory'), mode: z.number(), ...timestamps }),
+  z.strictObject({ type: z.literal('link'), to: z.string(), ...timestamps }),
+  z.strictObject({ type: z.literal('other'), mode: z.number(), ...timestamps }),
 ]);
-export const keyPair = z.strictObject({ private: z.string(), public: z.string() });
+const keyPair = z.strictObject({ private: z.string(), public: z.string() });
 const pairs = <T extends z.ZodType>(value: T) => z.array(z.tuple([z.string(), value]));
 
 export const machineState = z.strictObject({
@@ -76,7 +76,7 @@ export const machineState = z.strictObject({
 const hex = z.string().regex(/^[0-9a-f]{1,16}$/);
 
 /** An etcd with its data. */
-export const savedEtcd = z.strictObject({
+const savedEtcd = z.strictObject({
   key: z.string(),
   id: hex,
   token: z.string(),
@@ -95,25 +95,25 @@ export const savedEtcd = z.strictObject({
   ),
   ...savedStore.shape,
 });
-export type SavedEtcd = z.infer<typeof savedEtcd>;
+type SavedEtcd = z.infer<typeof savedEtcd>;
 
 /** Every etcd of the practice hosts, in the saved format. */
-export const savedEtcdsOf = ({ etcds }: PracticeCluster) =>
+const serializeEtcds = ({ etcds }: PracticeCluster) =>
   [...etcds.values()].map((etcd) => ({
     key: etcd.key,
     id: etcd.id,
     token: etcd.token,
-    born: [...etcd.born],
-    served: etcd.served,
+    born: [...etcd.bootstrapped],
+    served: etcd.hadQuorum,
     ...(etcd.leader === undefined ? {} : { leader: etcd.leader }),
     term: etcd.term,
     members: etcd.members.map((member) => ({ ...member, peerUrls: [...member.peerUrls], clientUrls: [...member.clientUrls] })),
-    ...savedStoreOf(etcd.store),
+    ...serializeStore(etcd.store),
   }));
 
 /** Restores a saved etcd. */
-export function restoreEtcd(cluster: PracticeCluster, saved: SavedEtcd): void {
-  cluster.etcds.set(saved.key, new Etcd(saved, saved.members, storeOf(saved)));
+function restoreEtcd(cluster: PracticeCluster, saved: SavedEtcd): void {
+  cluster.etcds.set(saved.key, new Etcd(saved, saved.members, deserializeStore(saved)));
 }
 
 /** A host with its SSH server, which has its own file. */
@@ -145,11 +145,11 @@ export type SavedPractice = z.infer<typeof savedPractice>;
 /**
  * The state of a machine in the saved format. A running command is saved as lost: it ends with the program, as in a power cut.
  */
-export function stateOf(machine: Machine): z.input<typeof machineState> {
+export function serializeMachine(machine: Machine): z.input<typeof machineState> {
   return {
-    files: [...machine.files.entries()].map(([path, kept]) => [
+    files: [...machine.files.entries()].map(([path, saved]) => [
       path,
-      kept.type === 'file' ? { ...kept, content: kept.content.toString('base64') } : kept,
+      saved.type === 'file' ? { ...saved, content: saved.content.toString('base64') } : saved,
     ]),
     sysctls: [...machine.sysctls],
     modules: [...machine.modules],
@@ -172,18 +172,18 @@ export function stateOf(machine: Machine): z.input<typeof machineState> {
     faults: [...machine.faults],
     swapKib: machine.swapKib,
     ...(machine.firewall !== undefined && { firewall: machine.firewall }),
-    opened: [...machine.opened],
-    on: machine.on,
+    opened: [...machine.firewallRules],
+    on: machine.isPoweredOn,
     ...(machine.etcd && { etcd: machine.etcd }),
   };
 }
 
 /** Restores a machine. */
-export function restoreState(machine: Machine, state: SavedHost['state']): void {
+export function restoreMachine(machine: Machine, state: SavedHost['state']): void {
   machine.files.restore(state.files);
-  const refill = <V>(map: Map<string, V>, kept: readonly (readonly [string, V])[]) => {
+  const refill = <V>(map: Map<string, V>, saved: readonly (readonly [string, V])[]) => {
     map.clear();
-    for (const [key, value] of kept) map.set(key, value);
+    for (const [key, value] of saved) map.set(key, value);
   };
   refill(machine.sysctls, state.sysctls);
   refill(machine.units, state.units);
@@ -204,17 +204,17 @@ export function restoreState(machine: Machine, state: SavedHost['state']): void 
   for (const fault of state.faults) machine.faults.add(fault);
   machine.swapKib = state.swapKib;
   machine.firewall = state.firewall;
-  machine.opened = state.opened;
+  machine.firewallRules = state.opened;
 }
 
 /** The shared state in the saved format. */
-export const clusterState = (cluster: PracticeCluster) => ({
-  etcds: savedEtcdsOf(cluster),
-  ...(cluster.holder === undefined ? {} : { holder: cluster.holder }),
+export const serializeCluster = (cluster: PracticeCluster) => ({
+  etcds: serializeEtcds(cluster),
+  ...(cluster.vipHolder === undefined ? {} : { holder: cluster.vipHolder }),
 });
 
 /** Restores the shared state. */
 export function restoreCluster(cluster: PracticeCluster, saved: SavedPractice): void {
   for (const etcd of saved.etcds) restoreEtcd(cluster, etcd);
-  cluster.holder = saved.holder;
+  cluster.vipHolder = saved.holder;
 }

@@ -1,0 +1,171 @@
+import type { Leftovers } from '../../../../shared/plan/resources/cleared.ts';
+import { reconcileEtcd } from '../etcd/members.ts';
+import { swapSize } from '../machine/debian.ts';
+import { listStaticPodNames, findContainer } from '../machine/containers.ts';
+import { type Entry, FileSystemError } from '../machine/file-tree.ts';
+import { listChangedByOthers, listChangedFiles, restoreOriginals } from './original-files.ts';
+import type { Helper } from './helper.ts';
+
+/** Lists and removes one kind of leftover of a cluster; node/helper/clean.sh does it on real hosts. */
+interface Cleaner {
+  readonly list: (helper: Helper, args: readonly string[]) => readonly string[];
+  readonly clear: (helper: Helper, args: readonly string[]) => void;
+}
+
+/** For things that practice hosts never have, such as mounts and packet filters. */
+const notSimulated: Cleaner = { list: () => [], clear: () => undefined };
+
+const cleaners: Readonly<Record<Leftovers, Cleaner>> = {
+  pods: {
+    list: ({ machine }) => listStaticPodNames(machine).filter((component) => findContainer(machine, component) !== undefined),
+    clear: ({ machine }) => machine.containers.clear(),
+  },
+  mounts: notSimulated,
+  tree: { list: listTree, clear: removeTree },
+  cards: notSimulated,
+  routes: notSimulated,
+  rules: notSimulated,
+  firewall: {
+    list: ({ machine }) => machine.firewallRules,
+    clear: ({ machine }) => void (machine.firewallRules = []),
+  },
+  files: {
+    list: (helper) => [...listChangedFiles(helper), ...listChangedModes(helper).map(({ path }) => path)],
+    clear: (helper) => {
+      restoreOriginals(helper);
+      for (const { path, mode } of listChangedModes(helper)) helper.machine.files.changeMode(path, mode);
+    },
+  },
+  settings: {
+    list: (helper) => listChangedSysctls(helper).map(([key]) => key),
+    clear: (helper) => listChangedSysctls(helper).forEach(([key, value]) => helper.machine.sysctls.set(key, value)),
+  },
+  swap: {
+    list: ({ machine }, [mark = '']) =>
+      splitLines(machine.files.text('/etc/fstab') ?? '').filter((line) => line.startsWith(mark)),
+    clear: ({ machine }, [mark = '']) => {
+      const lines = splitLines(machine.files.text('/etc/fstab') ?? '');
+      machine.files.write('/etc/fstab', 0o644, lines.map((line) => line.replace(mark, '')).join('\n'));
+      machine.swapKib = swapSize;
+    },
+  },
+  lines: {
+    list: listMarkedFiles,
+    clear: (helper, [mark = '', ...paths]) => {
+      const { files } = helper.machine;
+      for (const path of listMarkedFiles(helper, [mark, ...paths]))
+        files.write(path, 0o644, (files.text(path) ?? '').replaceAll(mark, ''));
+    },
+  },
+};
+
+function listMarkedFiles({ machine }: Helper, [mark = '', ...paths]: readonly string[]): string[] {
+  return paths.filter((path) => machine.files.text(path)?.includes(mark));
+}
+
+const isLeftoverKind = (kind: string): kind is Leftovers => Object.hasOwn(cleaners, kind);
+
+/** The verb `left`; undefined for an unknown kind. */
+export function listLeftovers(helper: Helper, [kind = '', ...args]: readonly string[]): readonly string[] | undefined {
+  if (kind === 'others') return listChangedByOthers(helper);
+  return isLeftoverKind(kind) ? cleaners[kind].list(helper, args) : undefined;
+}
+
+/** The verb `clear`. */
+export function clearLeftovers(helper: Helper, [kind = '', ...args]: readonly string[]): void {
+  if (!isLeftoverKind(kind)) return;
+  const { cluster } = helper;
+  // deleted data may stop an etcd member
+  reconcileEtcd(cluster);
+  cleaners[kind].clear(helper, args);
+  reconcileEtcd(cluster);
+  cluster.notify();
+}
+
+const matchesGlob = (name: string, patterns: readonly string[]): boolean =>
+  patterns.length === 0 ||
+  patterns.some((pattern) =>
+    new RegExp(
+      `^${pattern
+        .replace(/[.+^${}()|\\]/g, '\\$&')
+        .replaceAll('*', '.*')
+        .replaceAll('?', '.')}$`,
+    ).test(name),
+  );
+
+function listTree({ machine: { files }, state }: Helper, [path = '', ...patterns]: readonly string[]): string[] {
+  const entry = files.at(path);
+  const isOurs = (one: string) => files.at(`${state}/before/found${one}`) === undefined;
+  if (entry === undefined) return [];
+  if (files.at(path, true)?.type !== 'directory') return patterns.length === 0 ? [path].filter(isOurs) : [];
+  const names = files.list(path);
+  if (names.length === 0) return entry.type === 'link' ? [] : [path].filter(isOurs);
+  return names
+    .filter((name) => matchesGlob(name, patterns))
+    .map((name) => `${path}/${name}`)
+    .filter(isOurs);
+}
+
+/** The verb `inventory`. */
+export function recordInventory({ machine: { files }, state }: Helper, directories: readonly string[]): void {
+  const file = `${state}/before/inventoried`;
+  const recorded = (files.text(file) ?? '').split('\n').filter((line) => line !== '');
+  const fresh = directories.filter((path) => !recorded.includes(path));
+  const existing = fresh.filter((path) => files.at(`${path}/.`));
+  const found = existing.flatMap((path) => [path, ...files.list(path).map((name) => `${path}/${name}`)]);
+  const modes = existing.map((path) => `0:0 ${directoryMode(files.at(path, true))?.toString(8) ?? ''} ${path}\n`);
+  files.makeDirectories(state, 0o755);
+  for (const path of found) files.makeDirectories(`${state}/before/found${path}`, 0o700);
+  files.write(file, 0o600, [...recorded, ...fresh].map((path) => `${path}\n`).join(''), 0o700);
+  files.write(`${state}/before/modes`, 0o600, (files.text(`${state}/before/modes`) ?? '') + modes.join(''), 0o700);
+}
+
+const directoryMode = (entry: Entry | undefined): number | undefined => (entry?.type === 'directory' ? entry.mode : undefined);
+
+/** The inventoried directories whose mode has changed, with the one that they had. */
+function listChangedModes({ machine: { files }, state }: Helper): { readonly path: string; readonly mode: number }[] {
+  return [...(files.text(`${state}/before/modes`) ?? '').matchAll(/^\S+ (\d+) (.*)$/gm)]
+    .map(([, mode = '', path = '']) => ({ path, mode: parseInt(mode, 8) }))
+    .filter(({ path, mode }) => (directoryMode(files.at(path, true)) ?? mode) !== mode);
+}
+
+function removeTree(helper: Helper, args: readonly string[]): void {
+  const { machine } = helper;
+  const [path = '', ...patterns] = args;
+  if (patterns.length === 0 && !/^\/[^/]+\/[^/]/.test(path)) throw new FileSystemError(`${path} is no cluster's alone`);
+  for (let found = listTree(helper, args); found.length > 0; found = listTree(helper, args))
+    for (const path of found) {
+      machine.files.removeTree(path);
+      // the results of supervised commands are on the host's disk too
+      for (const key of machine.commands.keys())
+        if (`${key.split(' ')[0] ?? ''}/commands/`.startsWith(`${path}/`)) machine.commands.delete(key);
+    }
+}
+
+const splitLines = (fstab: string): string[] => fstab.split('\n');
+
+const sysctlsPath = ({ state }: Helper): string => `${state}/before/settings`;
+const readOriginalSysctls = (helper: Helper): (readonly [key: string, value: string])[] =>
+  (helper.machine.files.text(sysctlsPath(helper)) ?? '')
+    .split('\n')
+    .filter((line) => line !== '')
+    .map((line) => [line.replace(/ .*/, ''), line.replace(/^\S+ /, '')]);
+
+/** The verb `note`. */
+export function recordSysctls(helper: Helper, keys: readonly string[]): void {
+  const { files, sysctls } = helper.machine;
+  const before = readOriginalSysctls(helper);
+  const added = keys
+    .filter((key) => !before.some(([known]) => known === key))
+    .map((key) => [key, sysctls.get(key) ?? ''] as const);
+  files.write(sysctlsPath(helper), 0o600, [...before, ...added].map(([key, value]) => `${key} ${value}\n`).join(''), 0o700);
+}
+
+function listChangedSysctls(helper: Helper): (readonly [string, string])[] {
+  return readOriginalSysctls(helper)
+    .map(([key, value]) => [key, value === '' && key.startsWith('net/bridge/') ? '0' : value] as const)
+    .filter(([key, value]) => {
+      const current = helper.machine.sysctls.get(key);
+      return value !== '' && current !== undefined && current !== value;
+    });
+}

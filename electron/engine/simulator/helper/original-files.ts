@@ -1,0 +1,106 @@
+import { hexDigest } from '../machine/file-tree.ts';
+import type { Helper } from './helper.ts';
+
+// Backs up and restores the files that a host had before Barque changed them, as node/helper/files.sh and clean.sh do.
+
+/** Backs up the file at a path before Barque first changes it, or records that there was none. */
+export function backUpOriginal({ machine: { files }, state }: Helper, path: string): void {
+  const backup = `${state}/before/kept${path}`;
+  const absentMarker = `${state}/before/none${path}`;
+  if (files.at(backup) || files.at(absentMarker)) return;
+  if (files.at(path)) files.copy(path, backup, 0o700);
+  else files.write(absentMarker, 0o600, '', 0o700);
+}
+
+/** Records the content of a file that only Barque writes; undefined if other programs write to it too. */
+export function recordOwnership({ machine: { files }, state }: Helper, path: string, digest: string | undefined): void {
+  const file = `${state}/before/own${path}`;
+  if (digest === undefined) files.remove(file);
+  else files.write(file, 0o600, digest, 0o700);
+}
+
+const createdListPath = ({ state }: Helper): string => `${state}/before/made`;
+const readCreatedDirectories = (helper: Helper): string[] =>
+  (helper.machine.files.text(createdListPath(helper)) ?? '').split('\n').filter((path) => path !== '');
+
+/** Records directories outside of Barque's own that are about to be created. */
+export function recordCreatedDirectories(helper: Helper, directory: string): void {
+  const { machine, state, run } = helper;
+  const created: string[] = [];
+  for (let path = directory; path !== '' && machine.files.at(path, true) === undefined; path = path.replace(/\/[^/]*$/, ''))
+    if (![state, run].some((root) => path === root || path.startsWith(`${root}/`))) created.push(path);
+  if (created.length > 0)
+    machine.files.write(
+      createdListPath(helper),
+      0o600,
+      [...readCreatedDirectories(helper), ...created].map((path) => `${path}\n`).join(''),
+      0o700,
+    );
+}
+
+/** The digest or link target at a path, in the form that `recordOwnership` stores. */
+function fingerprint({ machine: { files } }: Helper, path: string): string | undefined {
+  const entry = files.at(path);
+  if (entry?.type === 'link') return `-> ${entry.to}`;
+  return entry?.type === 'file' ? hexDigest(entry.content) : undefined;
+}
+
+/** The paths that are still as Barque left them, each with the backup of its original if there was one. */
+function listRestorable(helper: Helper): { path: string; backup: string | undefined }[] {
+  const { machine, state } = helper;
+  const { files } = machine;
+  const listBackups = (which: string) => {
+    const root = `${state}/before/${which}`;
+    return [...files.entries()].flatMap(([path, { type }]) =>
+      type !== 'directory' && path.startsWith(`${root}/`) ? [path.slice(root.length)] : [],
+    );
+  };
+  const isUnchanged = (path: string) => fingerprint(helper, path) === files.text(`${state}/before/own${path}`);
+  return [
+    ...listBackups('none')
+      .filter((path) => files.at(path) !== undefined && (isUnchanged(path) || files.read(path)?.length === 0))
+      .map((path) => ({ path, backup: undefined })),
+    ...listBackups('kept')
+      .map((path) => ({ path, backup: `${state}/before/kept${path}` }))
+      .filter(({ path, backup }) =>
+        files.at(path) === undefined ? true : isUnchanged(path) && fingerprint(helper, path) !== fingerprint(helper, backup),
+      ),
+  ];
+}
+
+/** The output of `left others`: files that somebody else has changed since. */
+export function listChangedByOthers(helper: Helper): string[] {
+  const { machine, state } = helper;
+  const root = `${state}/before/own`;
+  return [...machine.files.entries().keys()]
+    .filter((path) => path.startsWith(`${root}/`) && machine.files.at(path)?.type === 'file')
+    .map((path) => path.slice(root.length))
+    .filter((path) => {
+      const current = fingerprint(helper, path);
+      const known = [machine.files.text(`${root}${path}`), fingerprint(helper, `${state}/before/kept${path}`)];
+      return current !== undefined && !known.includes(current);
+    });
+}
+
+const listEmptyDirectories = (helper: Helper): string[] =>
+  readCreatedDirectories(helper).filter(
+    (path) => helper.machine.files.at(path)?.type === 'directory' && helper.machine.files.list(path).length === 0,
+  );
+
+/** The output of `left files`. */
+export const listChangedFiles = (helper: Helper): string[] => [
+  ...listRestorable(helper).map(({ path }) => path),
+  ...listEmptyDirectories(helper),
+];
+
+/** What `clear files` does. */
+export function restoreOriginals(helper: Helper): void {
+  const { files, sysctls } = helper.machine;
+  for (const { path, backup } of listRestorable(helper)) {
+    if (backup === undefined) files.remove(path);
+    else files.copy(backup, path);
+    if (path === '/etc/hostname') sysctls.set('kernel/hostname', files.text(path)?.trim() ?? '');
+  }
+  for (let empty = listEmptyDirectories(helper); empty.length > 0; empty = listEmptyDirectories(helper))
+    for (const path of empty) files.removeTree(path);
+}
