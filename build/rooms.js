@@ -50,6 +50,7 @@ export const rooms = [
 const declarations = [
   { path: /^shared\/.*\/problems(\/|(\.test)?\.ts$)/, room: 'shared/problems' },
   { path: /^electron\/engine\/operations\/[^/]+\/simulated\.ts$/, room: 'electron/engine/simulator' },
+  { path: /^renderer\/features\/[^/]+\/page\.ts$/, room: 'renderer/router' },
 ];
 
 /** The room that a file (a path from the top of the repository) is in. @param {string} file */

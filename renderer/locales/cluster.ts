@@ -87,29 +87,6 @@ const en = {
   unfinished: (since: string) => `The renewal of ${since} is not finished. Its certificates already exist.`,
   goOnRenewing: 'Resume the renewal',
   renew: 'Renew now…',
-  renewTitle: 'Renew certificates',
-  renewLead:
-    'The cluster’s own CAs sign new certificates. One master after the other is taken out of service, restarts with its new certificates, is tested, and returns. The API stays available. The CAs themselves are not renewed.',
-  renewWhich: 'Certificates',
-  renewOn: 'Nodes',
-  allNodes: 'all nodes',
-  touches: 'What will change',
-  hosts: 'Hosts',
-  newOnes: 'New certificates on each',
-  restarts: 'Restarts',
-  ownPlace: 'this workspace',
-  touchesNothing:
-    'This selection renews nothing. A certificate that several nodes share is renewed only together with all of them.',
-  groups: {
-    apiserver: 'API server',
-    etcd: 'etcd',
-    kubelet: 'kubelets',
-    kubeconfigs: 'kubeconfigs',
-    'front-proxy': 'front proxy',
-    registry: 'image registry',
-    authority: 'CA',
-  } satisfies Record<FoundCertificate['group'], string>,
-  doRenew: 'Renew',
 };
 
 /** The vault, the certificates and the notifications. */
@@ -194,27 +171,5 @@ export const clusterWords = dictionary({
     unfinished: (since) => `${since} 开始的续期尚未完成，新证书已经生成。`,
     goOnRenewing: '继续续期',
     renew: '立即续期…',
-    renewTitle: '证书续期',
-    renewLead:
-      '由集群现有的 CA 签发新证书。逐台 master 进行：先让出虚拟 IP，用新证书重启组件，确认新证书已生效后再重新加入；期间 API 保持可用。CA 不续期。',
-    renewWhich: '范围',
-    renewOn: '节点',
-    allNodes: '所有节点',
-    touches: '影响范围',
-    hosts: '主机',
-    newOnes: '每台证书数',
-    restarts: '将重启的组件',
-    ownPlace: '本工作区',
-    touchesNothing: '所选范围内没有可续期的证书。多个节点共用的证书只能在所有这些节点上一起续期。',
-    groups: {
-      apiserver: 'API server',
-      etcd: 'etcd',
-      kubelet: 'kubelet',
-      kubeconfigs: 'kubeconfig',
-      'front-proxy': 'front-proxy',
-      registry: '镜像仓库',
-      authority: 'CA',
-    },
-    doRenew: '开始续期',
   },
 });

@@ -30,6 +30,7 @@ const en = {
   advice,
   inspect: 'Inspect',
   renew: 'Renew…',
+  repair: 'Repair…',
   toUpgrade: 'Plan an upgrade',
   resumeUpgrade: 'Resume the upgrade…',
   changeHardening: 'Change the level',
@@ -39,20 +40,8 @@ const en = {
     'hand-over': 'To the hand-over',
     confirm: 'Continue to the join',
     'node-status': 'To the nodes',
-    drill: 'To the report',
     backups: 'To the backups',
     certificates: 'To the certificates',
-  },
-  results: {
-    backup: (size: string, isTested: boolean): string =>
-      `${size}, encrypted, ${isTested ? 'passed a test restore' : 'not tested'}. Saved in`,
-    remains: {
-      reset: 'The cluster was deleted. Its backups stay in the workspace.',
-      'reset/clean': 'The cluster keeps running. The host can now join it.',
-      'leave/replace': 'The replacement is unfinished until the new host has joined.',
-      'shut-down': 'The hosts can be switched off. The cluster starts with them, or with “Start…” on the overview.',
-      'node-maintenance/drain': 'It stays cordoned until you uncordon it.',
-    },
   },
   pending: {
     count: (n: number) => `${n} ${n === 1 ? 'change' : 'changes'} not applied`,
@@ -208,6 +197,7 @@ export const consoleWords = dictionary({
     },
     inspect: '查看节点',
     renew: '续期…',
+    repair: '修复…',
     toUpgrade: '规划升级',
     resumeUpgrade: '继续升级…',
     changeHardening: '更改级别',
@@ -217,19 +207,8 @@ export const consoleWords = dictionary({
       'hand-over': '前往交付',
       confirm: '继续加入集群',
       'node-status': '前往节点',
-      drill: '查看报告',
       backups: '前往备份',
       certificates: '前往证书',
-    },
-    results: {
-      backup: (size, isTested) => `${size}，已加密，${isTested ? '已通过恢复测试' : '未做恢复测试'}。保存位置：`,
-      remains: {
-        reset: '集群已卸载，其备份仍保留在工作区中。',
-        'reset/clean': '集群照常运行。该主机现在可以加入集群。',
-        'leave/replace': '新主机加入之前，替换尚未完成。',
-        'shut-down': '现在可以关闭主机电源。主机开机后集群会自动启动，也可以在概览中点击“启动…”。',
-        'node-maintenance/drain': '恢复调度之前，节点一直不可调度。',
-      },
     },
     pending: {
       count: (n) => `${n} 项变更尚未应用`,

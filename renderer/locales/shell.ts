@@ -1,4 +1,4 @@
-import type { ScreenName } from '../router/route.ts';
+import type { StepName } from '../router/route.ts';
 import { dictionary } from './dictionary.ts';
 
 const en = {
@@ -12,14 +12,7 @@ const en = {
     deploy: 'Deploy',
     'hand-over': 'Hand-over',
     survey: 'Results',
-    'node-status': 'Nodes',
-    backups: 'Backups',
-    certificates: 'Certificates',
-    upgrade: 'Upgrade',
-    drill: 'Failover drill',
-    security: 'Security',
-    history: 'History',
-  } satisfies Record<ScreenName, string>,
+  } satisfies Record<StepName, string>,
   overview: 'Overview',
   help: 'Help',
   savedAsDraft: 'Saved as a draft',
@@ -83,13 +76,6 @@ export const shell = dictionary({
       deploy: '部署',
       'hand-over': '交付',
       survey: '勘察结果',
-      'node-status': '节点',
-      backups: '备份',
-      certificates: '证书',
-      upgrade: '升级',
-      drill: '故障切换测试',
-      security: '安全',
-      history: '操作记录',
     },
     overview: '概览',
     help: '帮助',

@@ -1,9 +1,8 @@
-import type { Route, ScreenName } from './route.ts';
+import { consolePages, type HelpTopic, isConsolePage } from './console-pages.ts';
+import type { Route, StepName } from './route.ts';
 
-/** The chapter of the handbook for each page, and the anchor of the section's English title. */
-export const helpTopics: Readonly<
-  Record<ScreenName | 'overview' | 'make-package' | 'practice' | 'open', readonly [string, string]>
-> = {
+/** The section of the handbook for each page that is not in `consolePages`. */
+export const helpTopics: Readonly<Record<StepName | 'overview' | 'make-package' | 'practice' | 'open', HelpTopic>> = {
   package: ['installing', 'choose-the-bundle'],
   nodes: ['installing', 'enter-the-nodes'],
   network: ['installing', 'configure-the-cluster'],
@@ -13,13 +12,6 @@ export const helpTopics: Readonly<
   'hand-over': ['installing', 'hand-over'],
   survey: ['installing', 'before-the-visit'],
   overview: ['tasks', 'check-the-health-of-the-cluster'],
-  'node-status': ['tasks', 'add-a-node'],
-  backups: ['tasks', 'back-up-and-restore-etcd'],
-  certificates: ['tasks', 'renew-certificates-also-expired-ones'],
-  upgrade: ['operations', 'upgrade'],
-  drill: ['operations', 'failover-drill'],
-  security: ['security', 'hardening'],
-  history: ['operations', 'all-operations'],
   'make-package': ['packages', 'making-one'],
   practice: ['tasks', 'practise-without-servers'],
   open: ['security', 'after-a-lost-workspace'],
@@ -28,7 +20,7 @@ export const helpTopics: Readonly<
 /** Where the handbook explains a page. */
 export function helpFor(route: Route): Route {
   if (route.page === 'welcome' || route.page === 'handbook' || route.page === 'troubleshooting') return { page: 'handbook' };
-  const [chapter, section] =
-    helpTopics[route.page === 'cluster' ? (route.step ?? (route.run === undefined ? 'overview' : 'deploy')) : route.page];
+  const name = route.page === 'cluster' ? (route.step ?? (route.run === undefined ? 'overview' : 'deploy')) : route.page;
+  const [chapter, section] = isConsolePage(name) ? consolePages[name].help : helpTopics[name];
   return { page: 'handbook', chapter, section };
 }

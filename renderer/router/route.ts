@@ -1,3 +1,5 @@
+import { consolePageNames } from './console-pages.ts';
+
 /** The steps of a deployment, in the order of the sidebar. */
 export const deploymentSteps = ['package', 'nodes', 'network', 'checks', 'confirm', 'deploy', 'hand-over'] as const;
 /** The steps of a site survey. */
@@ -5,11 +7,8 @@ export const surveySteps = ['nodes', 'survey'] as const;
 export const stepNames = [...deploymentSteps, 'survey'] as const;
 export type StepName = (typeof stepNames)[number];
 
-/** The pages of a deployed cluster, beside its overview. */
-export const consolePages = ['node-status', 'backups', 'certificates', 'upgrade', 'drill', 'security', 'history'] as const;
-
 /** The screens of a cluster. */
-export const screenNames = [...stepNames, ...consolePages] as const;
+export const screenNames = [...stepNames, ...consolePageNames] as const;
 export type ScreenName = (typeof screenNames)[number];
 
 /** Pages that do not belong to a cluster. */

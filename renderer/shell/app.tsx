@@ -2,7 +2,7 @@ import { Suspense } from 'react';
 import { Loading } from '../components/states.tsx';
 import { useRoute } from '../router/use-route.tsx';
 import { Frame } from './frame.tsx';
-import { later, NotLoaded } from './later.tsx';
+import { later, NotLoaded } from '../components/later.tsx';
 import { pages } from './pages.tsx';
 
 const OpenCluster = later(

@@ -9,15 +9,16 @@ import { Named } from '../components/setting-link.tsx';
 import { NameContext, SyncContext, UnlockContext } from '../components/remedy-contexts.ts';
 import { useWords } from '../locales/language.tsx';
 import { shell } from '../locales/shell.ts';
+import { consolePages, isConsolePage } from '../router/console-pages.ts';
 import type { ScreenName } from '../router/route.ts';
 import { openCluster, type ClusterStore } from '../store/cluster.ts';
 import { ClusterContext, useCluster } from '../store/use-cluster.tsx';
 import { Frame } from './frame.tsx';
-import { FlowDialog, OverviewPage, RunPage, screens } from './pages.tsx';
 import { PendingBar } from './pending-bar.tsx';
 import { PracticeExercises } from './practice-exercises.tsx';
 import { PracticeFaults } from './practice-faults.tsx';
 import { Questions } from './questions.tsx';
+import { FlowDialog, OverviewPage, RunPage, screens } from './screens.ts';
 import { Sidebar } from './sidebar.tsx';
 import { useRunEnd } from './use-run-end.ts';
 import { VaultLocked } from './vault-locked.tsx';
@@ -116,7 +117,7 @@ function Opened({ dir, step, run }: Opens) {
   const flow = useCluster((state) => state.flow);
   const visit = useCluster((state) => state.visit);
   useEffect(() => step && visit(step), [step, visit]);
-  const isLive = run === undefined && (step === undefined || step === 'node-status' || step === 'backups' || step === 'upgrade');
+  const isLive = run === undefined && (step === undefined || (isConsolePage(step) && consolePages[step].showsStatus === true));
   const look = useLook(dir, isLive && wasBegun(summary));
   const Page = step === undefined ? OverviewPage : screens[step];
   const practice = (

@@ -2,6 +2,7 @@ import { runTitles } from '../../shared/operations/requests.ts';
 import { consoleWords } from '../locales/console.ts';
 import { useLanguage, useWords } from '../locales/language.tsx';
 import { shell } from '../locales/shell.ts';
+import { consolePageNames, consolePages, isConsolePage } from '../router/console-pages.ts';
 import { hashOf, type ScreenName } from '../router/route.ts';
 import { useCluster } from '../store/use-cluster.tsx';
 import { wasBegun } from '../store/was-begun.ts';
@@ -45,7 +46,7 @@ function ConsolePages(props: Props) {
   const inSettings = settings.some((step) => step === current);
   return (
     <nav className="rail" aria-label={words.rail}>
-      {([undefined, 'node-status', 'backups', 'certificates', 'upgrade', 'drill', 'security'] as const).map((step) => (
+      {[undefined, ...consolePageNames.filter((name) => name !== 'history')].map((step) => (
         <Page key={step ?? ''} {...props} step={step} />
       ))}
       <a className="page" href={hashOf({ page: 'cluster', dir, step: 'network' })}>
@@ -76,13 +77,16 @@ function ConsolePages(props: Props) {
 /** @param below its name as a part of the settings */
 function Page({ dir, current, step, below }: Props & { readonly step: ScreenName | undefined; readonly below?: string }) {
   const words = useWords(shell);
+  const language = useLanguage();
+  const title =
+    step === undefined ? words.overview : isConsolePage(step) ? consolePages[step].title[language] : words.steps[step];
   return (
     <a
       className={below === undefined ? 'page' : 'page below'}
       href={hashOf({ page: 'cluster', dir, step })}
       aria-current={current === step ? 'page' : undefined}
     >
-      {below ?? (step === undefined ? words.overview : words.steps[step])}
+      {below ?? title}
     </a>
   );
 }

@@ -48,7 +48,9 @@ export type Flow =
   | { readonly operation: 'discard' }
   | { readonly operation: 'repair' }
   | { readonly operation: 'replace'; readonly node: string }
+  // the version of Kubernetes that ran at the time of the backup
   | { readonly operation: 'roll-back'; readonly backup: string; readonly version: string }
+  // whether an unfinished renewal is resumed; its certificates cannot be chosen again
   | { readonly operation: 'renew'; readonly goesOn: boolean };
 
 /** Everything that the window knows of the open cluster. */

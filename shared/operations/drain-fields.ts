@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { DialogField } from './dialog.ts';
 
 /** How the request of a rolling update says whether its nodes are drained. */
 export const drainFields = {
@@ -8,3 +9,10 @@ export const drainFields = {
   losePods: z.boolean().optional(),
 };
 export type DrainFields = z.infer<z.ZodObject<typeof drainFields>>;
+
+/** For the dialog of every operation that drains nodes. */
+export const losePodsField: DialogField<'losePods'> = {
+  name: 'losePods',
+  label: { en: 'Accept the loss of these pods', zh: '允许丢失这些 Pod' },
+  overrides: ['leave.bare-pods'],
+};

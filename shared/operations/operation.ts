@@ -11,6 +11,7 @@ import type { Site } from '../cluster/site.ts';
 import type { StepId } from '../plan/plan.ts';
 import type { StepKind } from '../plan/step-kind.ts';
 import type { Backup } from '../cluster/backups/backup.ts';
+import type { Dialog, RunDisplay } from './dialog.ts';
 import type { Monitoring } from './run/availability.ts';
 import type { AnswerTo, HostQuery } from './queries.ts';
 import type { ClusterCondition } from '../cluster/condition.ts';
@@ -103,15 +104,6 @@ export interface Planner<Request, Planned extends Intent = Intent> {
 /** What a run is called, and its titles while it runs and at its end. */
 export type Titles = Readonly<Record<'name' | 'running' | 'success' | 'failed', string>>;
 
-/** The window's button for an operation, and the title and first sentence of its dialog. */
-export interface DialogTexts<Request> {
-  readonly offer: string;
-  readonly title: (request: Request, formatTime: (at: number) => string) => string;
-  readonly lead: (request: Request) => string;
-  /** The button that starts it; by default `offer` without its ellipsis. */
-  readonly confirm?: (request: Request) => string;
-}
-
 /** What a successful run leaves. */
 export interface Success {
   /** The workspace's directory with the kubeconfig. */
@@ -132,6 +124,7 @@ export interface Operation<Request> {
   /** Other titles for some of its requests, by a name that `variantOf` gives. */
   readonly variants?: Readonly<Record<string, Readonly<Record<Language, Titles>>>>;
   readonly variantOf?: (request: Request) => string | undefined;
+  readonly display?: RunDisplay;
   /** The states of the cluster in which it may start; absent if that depends on the spec. */
   readonly allowedIn?: readonly StateKind[];
   /** The kinds of steps that only this operation has. */
@@ -182,7 +175,7 @@ export interface ClusterOperation<Request> extends Operation<Request> {
   readonly allowedIn: readonly StateKind[];
   /** Loaded on demand: the window needs every definition at its start, and no planner. */
   readonly planner: () => Promise<Planner<Request>>;
-  readonly dialog: Readonly<Record<Language, DialogTexts<Request>>>;
+  readonly dialog: Dialog<Request>;
   /** A button below the cluster's status; by default it is shown in all allowed states. */
   readonly button?: { readonly request: NoInfer<Request>; readonly shownIn?: readonly StateKind[] };
 }

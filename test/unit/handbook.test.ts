@@ -62,8 +62,10 @@ describe('the handbook', () => {
 });
 
 test('the chapter on installing names pages, fields and buttons as the window does', async () => {
-  const names = (await readdir('renderer/locales')).filter((name) => name.endsWith('.ts'));
-  const words = (await Promise.all(names.map((name) => readFile(join('renderer/locales', name), 'utf8')))).join('\n');
+  const names = (await readdir('renderer', { recursive: true })).filter((path) =>
+    /^locales.+\.ts$|\b(words|page|console-pages)\.ts$/.test(path),
+  );
+  const words = (await Promise.all(names.map((name) => readFile(join('renderer', name), 'utf8')))).join('\n');
   for (const file of ['installing.md', inChinese('installing.md')]) {
     // a list's items may begin with a bold word of their own
     const named = [...textOf(file).matchAll(/(^- )?\*\*([^*]+)\*\*/gm)].flatMap(([, item, name = '']) =>

@@ -8,7 +8,7 @@ const short: Readonly<Record<string, string>> = {
   'renderer/shell/wizard-steps.tsx': 'the steps of the wizard',
   'renderer/features/console/health-answers.tsx': 'a line for each master',
   'renderer/features/console/to-do.tsx': 'one line for each kind of advice',
-  'renderer/features/cluster/renew-dialog.tsx': 'one line for each kind of host',
+  'renderer/features/renew/renew-dialog.tsx': 'one line for each kind of host',
   'renderer/features/cluster/certificates-in-short.tsx': 'three dates',
   'renderer/features/cluster/vault-panel.tsx': 'the ways into one vault',
   'renderer/features/welcome/unusable-clusters.tsx': 'each has to be looked at',

@@ -1,4 +1,5 @@
 import { readdir } from 'node:fs/promises';
+import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { options } from '../../electron/cli/command-line/options.ts';
 import { knownCauses } from '../../shared/causes/causes.ts';
@@ -11,6 +12,8 @@ import { events, report } from '../../shared/reports/report.fixture.ts';
 import { reportText } from '../../shared/reports/report.ts';
 import { reduce } from '../../shared/operations/run/reduce.ts';
 import { initialRunState } from '../../shared/operations/run/state.ts';
+import { allOperations, clusterOperations } from '../../shared/operations/requests.ts';
+import { consolePages } from '../../renderer/router/console-pages.ts';
 import { formFields } from '../../shared/spec/form-fields.ts';
 
 /** Words of the command line: its name with a command, its options, its ways to pass a secret, variables of the environment. */
@@ -47,11 +50,18 @@ function filledIn(text: AnyFunction): unknown {
 
 const isDictionary = (value: unknown): value is Readonly<Record<Language, unknown>> =>
   typeof value === 'object' && value !== null && 'en' in value && 'zh' in value;
-const names = (await readdir('renderer/locales')).filter((name) => /^[a-z-]+\.ts$/.test(name)).map((name) => name.slice(0, -3));
-const modules = await Promise.all(names.map(async (name): Promise<unknown> => import(`../../renderer/locales/${name}.ts`)));
+const files = (await readdir('renderer', { recursive: true })).filter((path) =>
+  /^(locales.[a-z-]+|features.+\bwords)\.ts$/.test(path),
+);
+const modules = await Promise.all(files.map(async (path): Promise<unknown> => import(resolve('renderer', path))));
 const dictionaries = [
   ...modules.flatMap((module) => Object.values(Object(module) as object).filter(isDictionary)),
   ...formFields.flatMap(({ label, hint, choiceLabels = {} }) => [label, hint ?? [], Object.values(choiceLabels)].flat()),
+  ...Object.values(consolePages).map(({ title }) => title),
+  ...clusterOperations.flatMap(({ dialog: { fields = [] } }) => fields.map(({ label }) => label)),
+  ...allOperations
+    .flatMap(({ display: { result = {}, variantResults = {} } = {} }) => [result, ...Object.values(variantResults)])
+    .flatMap(({ note }) => note ?? []),
 ];
 
 describe('the texts of the interface', () => {

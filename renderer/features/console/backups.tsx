@@ -13,7 +13,7 @@ import { ago, bytes, clock, day, moment } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
 import { offerOf } from '../../locales/operations.ts';
-import { shell } from '../../locales/shell.ts';
+import { consolePages } from '../../router/console-pages.ts';
 import { statusWords } from '../../locales/status.ts';
 import { hashOf } from '../../router/route.ts';
 import { useCluster, useDraft } from '../../store/use-cluster.tsx';
@@ -23,7 +23,7 @@ import { Mark } from './mark.tsx';
 
 /** The backups in the workspace, also those of a deleted cluster, and the masters' own. */
 export function Backups() {
-  const { steps } = useWords(shell);
+  const title = useWords(consolePages.backups.title);
   const words = useWords(consoleWords).backups;
   const language = useLanguage();
   const { dir, stands, run } = useCluster(({ summary }) => summary);
@@ -34,7 +34,7 @@ export function Backups() {
   const isThere = stands && status?.state.kind !== 'absent';
   return (
     <Screen
-      title={steps.backups}
+      title={title}
       lead={words.lead}
       aside={
         isThere && (

@@ -5,14 +5,14 @@ import { Screen } from '../../components/screen.tsx';
 import { Answer } from '../../components/states.tsx';
 import { clusterWords } from '../../locales/cluster.ts';
 import { useWords } from '../../locales/language.tsx';
-import { shell } from '../../locales/shell.ts';
+import { consolePages } from '../../router/console-pages.ts';
 import { useBegin, useCluster } from '../../store/use-cluster.tsx';
 import { CertificatesInShort } from '../cluster/certificates-in-short.tsx';
 import { CertificatesPanel } from '../cluster/certificates-panel.tsx';
 
 /** When the certificates expire, what the nodes really have, and their renewal. */
 export function Certificates() {
-  const { steps } = useWords(shell);
+  const title = useWords(consolePages.certificates.title);
   const words = useWords(clusterWords);
   const dir = useCluster(({ summary }) => summary.dir);
   const begin = useBegin();
@@ -23,10 +23,7 @@ export function Certificates() {
   const hasNoKeys = vault.state === 'answered' && vault.answer.erased !== undefined;
   const renew = begin && (() => begin({ operation: 'renew', goesOn }));
   return (
-    <Screen
-      title={steps.certificates}
-      actions={goesOn && renew ? <Button onClick={renew}>{words.goOnRenewing}</Button> : undefined}
-    >
+    <Screen title={title} actions={goesOn && renew ? <Button onClick={renew}>{words.goOnRenewing}</Button> : undefined}>
       <Answer of={known} again={again}>
         {({ certificates }) => <CertificatesInShort certificates={certificates} />}
       </Answer>

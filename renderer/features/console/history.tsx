@@ -8,21 +8,21 @@ import { after } from '../../locales/after.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { moment, span } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
-import { shell } from '../../locales/shell.ts';
+import { consolePages } from '../../router/console-pages.ts';
 import { hashOf } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { NotifyPanel } from '../cluster/notify-panel.tsx';
 
 /** Every run of the cluster, the latest first, and who is told of their ends. */
 export function History() {
-  const { steps } = useWords(shell);
+  const title = useWords(consolePages.history.title);
   const words = useWords(after);
   const { dir, run } = useCluster(({ summary }) => summary);
   const [runs, again] = useCall(`${dir} ${run?.id ?? ''} ${run?.outcome ?? ''}`, (engine, signal) =>
     engine['runs.list']({ dir }, signal),
   );
   return (
-    <Screen title={steps.history}>
+    <Screen title={title}>
       <Answer of={runs} again={again}>
         {(list) => (list.length === 0 ? <Blank title={words.noRuns} /> : <Runs dir={dir} runs={list} />)}
       </Answer>

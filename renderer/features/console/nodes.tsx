@@ -4,7 +4,7 @@ import { Screen } from '../../components/screen.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { consoleWords } from '../../locales/console.ts';
 import { useWords } from '../../locales/language.tsx';
-import { shell } from '../../locales/shell.ts';
+import { consolePages } from '../../router/console-pages.ts';
 import { hashOf } from '../../router/route.ts';
 import { useRoute } from '../../router/use-route.tsx';
 import { useCluster } from '../../store/use-cluster.tsx';
@@ -17,7 +17,7 @@ import { WithStatus } from './with-status.tsx';
 
 /** All nodes in one live table, or the node in the address. */
 export function NodeStatus() {
-  const { steps } = useWords(shell);
+  const title = useWords(consolePages['node-status'].title);
   const words = useWords(consoleWords);
   const route = useRoute();
   const state = useLive().seen?.status.state;
@@ -25,7 +25,7 @@ export function NodeStatus() {
   const isDown = state !== undefined && !isWorking(state);
   return (
     <Screen
-      title={steps['node-status']}
+      title={title}
       aside={
         <span className="buttons">
           <FlowButton disabled={isDown} flow={(ordered) => ({ operation: 'reboot', ordered, nodes: [] })}>

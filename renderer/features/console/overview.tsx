@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { type ClusterStatus, isHealthy, isWorking, meaningOf } from '../../../shared/cluster/status.ts';
-import { clusterOperations, mayDo, runTitles } from '../../../shared/operations/requests.ts';
+import { clusterOperations, mayDo, operationOf, runTitles } from '../../../shared/operations/requests.ts';
 import { drawnStatus } from '../../../shared/reports/topology/cluster.ts';
 import { plain } from '../../../shared/spec/draft/lists.ts';
 import { ClusterOverview } from '../../components/hand-over-tables.tsx';
@@ -15,13 +15,15 @@ import { after } from '../../locales/after.ts';
 import { consoleWords } from '../../locales/console.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
-import { offerOf, operationWords } from '../../locales/operations.ts';
+import { offerOf } from '../../locales/operations.ts';
 import { shell } from '../../locales/shell.ts';
 import { statusWords } from '../../locales/status.ts';
 import { hashOf } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { useLive } from '../../store/use-look.ts';
 import { wasBegun } from '../../store/was-begun.ts';
+import { overviewPanels } from '../operations/registry.ts';
+import { resultOf } from '../operations/run-display.ts';
 import { ControlPlane } from './control-plane.tsx';
 import { Findings } from './findings.tsx';
 import { FlowButton } from './flow-button.tsx';
@@ -29,14 +31,12 @@ import { Gauges } from './gauges.tsx';
 import { SkippedSteps } from './skipped-steps.tsx';
 import { StatePanel } from './state-panel.tsx';
 import { isExpected } from './tones.ts';
-import { VerifyPanel } from './verify-panel.tsx';
 
 /** The first page of a cluster: whether it is well, and what needs doing. It follows the cluster while it can be seen. */
 export function Overview() {
   const { overview } = useWords(shell);
   const words = useWords(after);
   const named = useWords(consoleWords);
-  const { repair } = useWords(operationWords);
   const language = useLanguage();
   const summary = useCluster((state) => state.summary);
   const { dir, stage, stands, condition } = summary;
@@ -55,7 +55,7 @@ export function Overview() {
     return (
       <Screen
         title={overview}
-        lead={condition?.kind === 'deleted' ? named.results.remains.reset : undefined}
+        lead={condition?.kind === 'deleted' ? resultOf({ operation: 'reset' }).note?.[language] : undefined}
         actions={
           <Button component="a" href={hashOf({ page: 'cluster', dir, step: stage === 'survey' ? 'survey' : 'package' })}>
             {named.toWizard}
@@ -74,7 +74,7 @@ export function Overview() {
           {stands && (
             <>
               <FlowButton disabled={status !== undefined && !mayRepair(status)} flow={() => ({ operation: 'repair' })}>
-                {repair.offer}
+                {named.repair}
               </FlowButton>
               <FlowButton
                 disabled={status !== undefined && !mayDo(status.state.kind, 'back-up')}
@@ -109,8 +109,10 @@ function LatestRun({ status }: { readonly status: ClusterStatus | undefined }) {
   const language = useLanguage();
   const { dir, stage, run } = useCluster(({ summary }) => summary);
   if (run === undefined || stage === 'finished') return null;
-  // a repair leaves nothing to resume, and its title would contradict the health below
-  if (run.operation === 'repair' && stage !== 'running' && status && isHealthy(status)) return null;
+  const { operation } = run;
+  const restoresHealth = operation !== undefined && operationOf({ operation }).display?.restoresHealth;
+  // its title would contradict the health below
+  if (restoresHealth && stage !== 'running' && status && isHealthy(status)) return null;
   const { name, running, failed } = runTitles(run, language);
   const stopped = run.outcome === 'cancelled' ? told.cancelled(name) : told.interrupted(name);
   const going = run.paused === true ? told.pausedTitle(name) : running;
@@ -151,15 +153,13 @@ function Parts({ status }: { readonly status: ClusterStatus }) {
         </Panel>
       )}
       <SkippedSteps steps={status.skipped} />
-      {isExpected(status) && stage !== 'running' && <VerifyPanel />}
+      {isExpected(status) && stage !== 'running' && overviewPanels.map((OperationPanel, at) => <OperationPanel key={at} />)}
       {kind !== 'absent' && (
         <div className="buttons">
           {clusterOperations.map(
             ({ button, allowedIn }) =>
               button &&
-              (button.shownIn ?? allowedIn).includes(kind) &&
-              // the advice above has it
-              !(button.request.operation === 'start' && kind === 'silent') && (
+              (button.shownIn ?? allowedIn).includes(kind) && (
                 <FlowButton key={button.request.operation} flow={() => button.request}>
                   {offerOf(button.request.operation, language)}
                 </FlowButton>

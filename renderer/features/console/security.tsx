@@ -6,7 +6,7 @@ import { Screen } from '../../components/screen.tsx';
 import { consoleWords } from '../../locales/console.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
-import { shell } from '../../locales/shell.ts';
+import { consolePages } from '../../router/console-pages.ts';
 import { hashOf } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { VaultPanel } from '../cluster/vault-panel.tsx';
@@ -14,7 +14,7 @@ import { ScanPanel } from './scan-panel.tsx';
 
 /** The vault, and of a deployed cluster its hardening and the benchmark. */
 export function Security() {
-  const { steps } = useWords(shell);
+  const title = useWords(consolePages.security.title);
   const words = useWords(consoleWords);
   const named = useWords(networkWords);
   const language = useLanguage();
@@ -22,7 +22,7 @@ export function Security() {
   const hardening = hardeningOf(useCluster(({ record }) => record?.spec.hardening));
   const [vault, again] = useCall(dir, (engine, signal) => engine['vault.status']({ dir }, signal));
   return (
-    <Screen title={steps.security}>
+    <Screen title={title}>
       <VaultPanel dir={dir} status={vault} again={again} />
       {stands && (
         <>

@@ -38,7 +38,7 @@ function Remedy({
   readonly variant: 'filled' | 'default';
 }): ReactNode {
   const words = useWords(consoleWords);
-  const { replace, repair } = useWords(operationWords);
+  const { replace } = useWords(operationWords);
   const language = useLanguage();
   const dir = useCluster(({ summary }) => summary.dir);
   const { again } = useLive();
@@ -54,33 +54,23 @@ function Remedy({
     </FlowButton>
   );
   const inspect = link(words.inspect, { step: 'node-status', ...(nodes.length === 1 && { node }) });
-  switch (kind) {
-    case 'start':
-      return button(offerOf('start', language), () => ({ operation: 'start' }));
-    case 'finish-replacement':
-      return link(words.next.confirm, { step: 'confirm' });
-    case 'resume-upgrade':
-      return <ResumeUpgrade variant={variant} />;
-    case 'renew':
-      return button(words.renew, () => ({ operation: 'renew', goesOn: false }));
-    case 'defragment':
-      return button(offerOf('defrag', language), (ordered) => ({ operation: 'defrag', ordered }));
-    case 'repair':
-      return button(repair.offer, () => ({ operation: 'repair' }));
-    case 'replace':
-      return nodes.length > 1 ? inspect : button(replace, () => ({ operation: 'replace', node }));
-    case 'inspect':
-      return (
-        <>
-          <PracticeRepair node={node} repaired={again} />
-          {inspect}
-        </>
-      );
-    case 'uncordon':
-      return button(words.nodes.uncordon, () => ({ operation: 'node-maintenance', action: 'uncordon', nodes: [...nodes] }));
-    case 'back-up':
-      return button(offerOf('back-up', language), (name) => ({ operation: 'back-up', name }));
-    case 'upgrade':
-      return link(words.toUpgrade, { step: 'upgrade' });
-  }
+  const remedies: Readonly<Record<Advice['kind'], ReactNode>> = {
+    start: button(offerOf('start', language), () => ({ operation: 'start' })),
+    'finish-replacement': link(words.next.confirm, { step: 'confirm' }),
+    'resume-upgrade': <ResumeUpgrade variant={variant} />,
+    renew: button(words.renew, () => ({ operation: 'renew', goesOn: false })),
+    defragment: button(offerOf('defrag', language), (ordered) => ({ operation: 'defrag', ordered })),
+    repair: button(words.repair, () => ({ operation: 'repair' })),
+    replace: nodes.length > 1 ? inspect : button(replace, () => ({ operation: 'replace', node })),
+    inspect: (
+      <>
+        <PracticeRepair node={node} repaired={again} />
+        {inspect}
+      </>
+    ),
+    uncordon: button(words.nodes.uncordon, () => ({ operation: 'node-maintenance', action: 'uncordon', nodes: [...nodes] })),
+    'back-up': button(offerOf('back-up', language), (name) => ({ operation: 'back-up', name })),
+    upgrade: link(words.toUpgrade, { step: 'upgrade' }),
+  };
+  return remedies[kind];
 }

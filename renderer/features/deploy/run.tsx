@@ -1,7 +1,8 @@
 import { Button, SegmentedControl, TextInput } from '@mantine/core';
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { runTitles } from '../../../shared/operations/requests.ts';
+import { useShallow } from 'zustand/react/shallow';
+import { operationOf, runTitles } from '../../../shared/operations/requests.ts';
 import { skippedSteps } from '../../../shared/operations/run/selectors.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { useAction } from '../../api/use-action.ts';
@@ -10,14 +11,13 @@ import { EngineLost } from '../../components/engine-lost.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { Loading } from '../../components/states.tsx';
-import { consoleWords } from '../../locales/console.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { moment } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { shell } from '../../locales/shell.ts';
 import { steps as stepWords } from '../../locales/steps.ts';
 import { hashOf } from '../../router/route.ts';
-import { useBegin, useCluster, useClusterStore } from '../../store/use-cluster.tsx';
+import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { wasChanged } from '../../store/was-changed.ts';
 import { CancelRun } from './cancel-run.tsx';
 import { CellPanel } from './cell-panel.tsx';
@@ -37,8 +37,9 @@ import { operationWords } from '../../locales/operations.ts';
 import { ConfirmResume } from './confirm-resume.tsx';
 import { availabilityLines } from '../../../shared/operations/run/availability.ts';
 import { useCall } from '../../api/use-call.ts';
-import { NextStep, RunResult } from './run-result.tsx';
-import { faultLine } from '../../../shared/operations/drill/verdict.ts';
+import { NextStep, ResultNote } from './run-result.tsx';
+import { runExtensions } from '../operations/registry.ts';
+import { inferOperation } from '../operations/run-display.ts';
 
 /**
  * With at most this many hosts there is space below the matrix for running steps and output; with more the matrix uses the whole
@@ -55,7 +56,6 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const before = useWords(stepWords).doing;
   const language = useLanguage();
   const store = useClusterStore();
-  const begin = useBegin();
   const stage = useCluster((known) => known.summary.stage);
   const isLatest = useCluster((known) => known.summary.run?.id === run);
   const { store: live, paused, doing, stream } = useRun(dir, run);
@@ -63,28 +63,29 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const problems = useStore(live, (state) => state.problems);
   const total = useStore(live, (state) => state.steps.length);
   const startedAt = useStore(live, (state) => state.startedAt);
-  // the run of an earlier version does not say what it does
-  const renews = useStore(live, ({ steps: [first] }) => first?.title === 'renew' || first?.title === 'renew-kubelet');
+  const firstStep = useStore(live, ({ steps: [first] }) => first?.title);
   const latest = useCluster((known) => known.summary.run);
   const [history] = useCall(`${dir} ${run} ${String(isLatest)}`, async (engine, signal) =>
     isLatest ? [] : engine['runs.list']({ dir }, signal),
   );
   const named = isLatest ? latest : history.state === 'answered' ? history.answer.find(({ id }) => id === run) : undefined;
-  const operation = named?.operation ?? (renews ? 'renew' : 'deploy');
+  const operation = named?.operation ?? inferOperation(firstStep);
   const hosts = useStore(live, (state) => state.hosts.length);
   const skipped = useStore(live, (state) => state.counts.skipped);
   const availability = useStore(live, (state) => state.availability);
-  const faults = useStore(live, (state) => state.faults);
+  const { Result, measurements, SuccessActions, FailureActions, restart } = runExtensions[operation] ?? {};
   const measured = [
     ...availabilityLines(availability ?? [], language),
-    ...(faults ?? []).map((fault) => faultLine(fault, language)),
+    ...useStore(
+      live,
+      useShallow((state) => measurements?.(state, language) ?? []),
+    ),
   ];
   // null if it was closed; undefined if nothing was selected, so that a failed cell is shown
   const [chosen, choose] = useState<Selected | null | undefined>(undefined);
   const [timeoutFactor, setTimeoutFactor] = useState(1);
-  const { skipBackup, repair } = useWords(operationWords);
+  const { skipBackup } = useWords(operationWords);
   const { lost: lostTitle } = useWords(shell);
-  const { next } = useWords(consoleWords);
   const [filter, setFilter] = useState('');
   const [view, setView] = useState<'matrix' | 'drawing' | 'timeline'>('matrix');
   const over = stream.state === 'ended';
@@ -116,13 +117,13 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
     // the run must continue even if the operator opens another screen meanwhile
     const untilDone = new AbortController().signal;
     const limits = timeoutFactor > 1 && { timeoutFactor };
-    if (operation === 'verify') await engine['runs.verify']({ dir, ...limits }, untilDone);
+    if (restart) await restart(engine, { dir, ...limits }, untilDone);
     else await engine['runs.resume']({ dir, ...limits, ...input }, untilDone);
     await store.getState().refresh();
   });
   const interrupted = over && unfinished;
   const isOpen = isLatest && !lost && !goesOn && stage !== 'finished' && status !== 'success';
-  const canResume = isOpen && operation !== 'drill' && operation !== 'repair';
+  const canResume = isOpen && (operationOf({ operation }).resumable !== 'never' || restart !== undefined);
   const summary = useCluster((known) => known.summary);
   const draft = useCluster((known) => known.draft);
   const bundle = useCluster((known) => known.bundle);
@@ -193,7 +194,12 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
       )}
       {total === 0 && goesOn && <Loading what={doing === undefined ? title : `${before[doing]}…`} />}
       {total > 0 && <RunSummary store={live} title={title} now={now} over={!goesOn} goesOn={goesOn && !paused} />}
-      {status === 'success' && over && named && <RunResult run={named} isLatest={isLatest} />}
+      {status === 'success' && over && named && (
+        <>
+          {Result && <Result run={named} />}
+          {isLatest && <ResultNote run={{ ...named, operation }} />}
+        </>
+      )}
       {cards}
       {measured.length > 0 && (
         <ul>
@@ -260,20 +266,9 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
         </Button>
       );
     // the next run of a replacement may be about to appear
-    if (status === 'success') return stage === 'running' ? undefined : <NextStep run={{ ...named, operation }} />;
-    if (operation === 'drill') return <NextStep run={{ operation }} />;
-    // it plans from the hosts alone, so it is previewed and run again
-    if (operation === 'repair')
-      return (
-        <>
-          <Button variant="default" component="a" href={hashOf({ page: 'cluster', dir })}>
-            {next.overview}
-          </Button>
-          <Button disabled={!begin} onClick={() => begin?.({ operation: 'repair' })}>
-            {repair.again}
-          </Button>
-        </>
-      );
+    if (status === 'success' && stage === 'running') return undefined;
+    if (status === 'success') return SuccessActions ? <SuccessActions /> : <NextStep run={{ ...named, operation }} />;
+    if (FailureActions) return <FailureActions />;
     // the problem's card has the button already
     if (!canResume || problems.length > 0) return undefined;
     if (changed)

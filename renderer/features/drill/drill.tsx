@@ -8,23 +8,23 @@ import { Panel } from '../../components/panel.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { areServices, ServicesInput } from '../../components/services-input.tsx';
 import { Answer, Blank } from '../../components/states.tsx';
-import { drillPageWords } from '../../locales/drill.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { offerOf } from '../../locales/operations.ts';
-import { shell } from '../../locales/shell.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { FlowButton } from '../console/flow-button.tsx';
 import { DrillResults } from './results.tsx';
+import { drillPage } from './page.ts';
+import { drillPageWords } from './words.ts';
 
 /** The choice of faults for a failover drill, and the result of the latest. */
 export function Drill() {
-  const { steps } = useWords(shell);
+  const title = useWords(drillPage.title);
   const words = useWords(drillPageWords);
   const { dir, run, practice } = useCluster(({ summary }) => summary);
   const spec = useCluster(({ record }) => record?.spec);
   const [runs, again] = useCall(`${dir} ${run?.id ?? ''}`, (engine, signal) => engine['runs.list']({ dir }, signal));
   return (
-    <Screen title={steps.drill} lead={words.lead}>
+    <Screen title={title} lead={words.lead}>
       {practice && (
         <p className="banner" role="status">
           {words.practice}

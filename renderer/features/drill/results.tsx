@@ -8,10 +8,10 @@ import type { Made } from '../../../shared/reports/local-time.ts';
 import { saveText } from '../../components/save-file.ts';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { elementOf } from '../../components/topology.tsx';
-import { drillPageWords } from '../../locales/drill.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { hashOf } from '../../router/route.ts';
 import { useReadable, useRun } from '../deploy/use-run.ts';
+import { drillPageWords } from './words.ts';
 
 const madeAt = (at: number): Made => ({ at, offset: -new Date(at).getTimezoneOffset() });
 

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import { consolePages } from '../../router/console-pages.ts';
 import { helpTopics } from '../../router/help.ts';
 import { sectionAt } from './chapters.ts';
 
 test('the help of every page is a section of the handbook', () => {
-  expect(Object.values(helpTopics).filter(([chapter, anchor]) => sectionAt(chapter, anchor) === undefined)).toEqual([]);
+  const topics = [...Object.values(helpTopics), ...Object.values(consolePages).map(({ help }) => help)];
+  expect(topics.filter(([chapter, anchor]) => sectionAt(chapter, anchor) === undefined)).toEqual([]);
 });

@@ -1,3 +1,5 @@
+import { consolePages } from '../../router/console-pages.ts';
+
 /** Words that mean the same to somebody who searches, in both languages and in lower case. */
 const groups: readonly (readonly string[])[] = [
   ['add', 'join', 'scale', 'expand', '添加', '增加', '新增', '加入', '扩容'],
@@ -10,16 +12,15 @@ const groups: readonly (readonly string[])[] = [
   ['renew', 'rotate', '续期', '续签'],
   ['back up', 'backup', 'snapshot', '备份', '快照'],
   ['restore', 'recover', '恢复', '还原'],
-  ['upgrade', 'update', '升级', '更新'],
   ['maintenance', 'drain', 'cordon', 'reboot', '维护', '排空', '驱逐', '重启'],
   ['vip', 'virtual ip', 'virtual address', '虚拟 ip', '虚拟地址', '浮动'],
-  ['drill', 'failover', 'chaos', '故障切换', '故障演练', '高可用演练'],
   ['mlps', 'dengbao', '等保', '等级保护'],
   ['kylin', '麒麟', '信创', '国产化'],
   ['uos', '统信'],
   ['bastion', 'jump', '堡垒机', '跳板机'],
   ['bundle', 'package', '离线包'],
   ['failure', 'failed', 'resume', '失败', '中断'],
+  ...Object.values(consolePages).map(({ synonyms = [] }) => synonyms),
 ];
 
 const fillers = new Set(['a', 'an', 'the', 'to', 'how', 'do', 'i', 'my', '如何', '怎么', '怎样']);

@@ -1,9 +1,8 @@
 import { Button, Checkbox, Modal, TextInput } from '@mantine/core';
 import { type ReactNode, useState } from 'react';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
-import { type OperationRequest, withoutBackup } from '../../../shared/operations/requests.ts';
+import { clusterOperationOf, type OperationRequest, withoutBackup } from '../../../shared/operations/requests.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
-import type { Problem } from '../../../shared/problems/problem.ts';
 import { changeRequest } from '../../../shared/reports/change-request.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useStream } from '../../api/use-stream.ts';
@@ -62,10 +61,12 @@ export function OperationDialog({ order: asked, close, children, isIncomplete = 
   const language = useLanguage();
   const { title, lead, confirm } = dialogOf(request, language);
   const open = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
-  // only another restore could undo a restore
-  const forever = request.operation === 'restore' || open.some(({ risk }) => risk === 'irreversible');
+  const { fields = [], isIrreversible, erasedNodes, offersChangeRequest } = clusterOperationOf(request).dialog;
+  const values: Readonly<Record<string, unknown>> = request;
+  const refusals = preview.state === 'failed' ? preview.problems.map(({ code }) => code) : [];
+  const forever = isIrreversible ?? open.some(({ risk }) => risk === 'irreversible');
   // what is typed names what is lost
-  const [only, ...more] = request.operation === 'leave' || request.operation === 'reset' ? (request.nodes ?? []) : [];
+  const [only, ...more] = erasedNodes?.(request) ?? [];
   const node = more.length === 0 ? only : undefined;
   return (
     <Modal opened onClose={close} title={title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
@@ -73,21 +74,29 @@ export function OperationDialog({ order: asked, close, children, isIncomplete = 
         <p>{lead}</p>
         {children}
         {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={() => setRound(round + 1)} />}
-        {preview.state === 'failed' &&
-          overridesOf(request, preview.problems).map(([label, overridden]) => (
-            <Button key={label} variant="default" onClick={() => setRequest(overridden)}>
-              {words[label]}
-            </Button>
-          ))}
-        {request.operation === 'shut-down' && (
-          <Checkbox
-            label={words.powerOff}
-            checked={request.powerOff ?? false}
-            onChange={(event) => {
-              setPlan(undefined);
-              setRequest({ ...request, powerOff: event.currentTarget.checked });
-            }}
-          />
+        {fields.map(({ name: field, label, overrides }) =>
+          overrides === undefined ? (
+            <Checkbox
+              key={field}
+              label={label[language]}
+              checked={values[field] === true}
+              onChange={(event) => {
+                setPlan(undefined);
+                setRequest({ ...request, [field]: event.currentTarget.checked });
+              }}
+            />
+          ) : (
+            overrides.some((code) => refusals.includes(code)) && (
+              <Button key={field} variant="default" onClick={() => setRequest({ ...request, [field]: true })}>
+                {label[language]}
+              </Button>
+            )
+          ),
+        )}
+        {refusals.includes('backup.required') && (
+          <Button variant="default" onClick={() => setRequest(withoutBackup(request))}>
+            {words.skipBackup}
+          </Button>
         )}
         {plan === undefined && preview.state !== 'failed' && <Loading what={`${words.doing[doing]}…`} />}
         {plan !== undefined && plan.notes.length > 0 && (
@@ -113,7 +122,7 @@ export function OperationDialog({ order: asked, close, children, isIncomplete = 
               onChange={(event) => setTyped(event.currentTarget.value)}
             />
           )}
-          {plan !== undefined && (request.operation === 'upgrade' || request.operation === 'reboot') && (
+          {plan !== undefined && offersChangeRequest && (
             <Button
               variant="default"
               onClick={() =>
@@ -167,23 +176,4 @@ export function Steps({ steps }: { readonly steps: Plan['steps'] }) {
       {more}
     </>
   );
-}
-
-type Override = readonly [label: 'losePods' | 'discardEdits' | 'allowUnmanaged' | 'skipBackup', request: OperationRequest];
-
-/** The refusals that the operator may overrule, each with the request that does so. */
-function overridesOf(request: OperationRequest, problems: readonly Problem[]): Override[] {
-  const has = (wanted: Problem['code']): boolean => problems.some(({ code }) => code === wanted);
-  const { operation } = request;
-  const drains = operation === 'leave' || operation === 'node-maintenance' || operation === 'reboot' || operation === 'upgrade';
-  return [
-    ...(drains && has('leave.bare-pods') ? [['losePods', { ...request, losePods: true }] as const] : []),
-    ...(operation === 'upgrade' && (has('upgrade.edited-manifests') || has('drift.edit-overwritten'))
-      ? [['discardEdits', { ...request, discardEdits: true }] as const]
-      : []),
-    ...(operation === 'upgrade' && has('upgrade.unmanaged-nodes')
-      ? [['allowUnmanaged', { ...request, allowUnmanaged: true }] as const]
-      : []),
-    ...(has('backup.required') ? [['skipBackup', withoutBackup(request)] as const] : []),
-  ];
 }

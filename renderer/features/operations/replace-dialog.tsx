@@ -3,11 +3,12 @@ import type { NewHost } from '../../../shared/contract/operations.ts';
 import { consoleWords } from '../../locales/console.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { useDraft } from '../../store/use-cluster.tsx';
+import type { DialogProps } from './extensions.ts';
 import { errorsIn, HostFields } from './host-fields.tsx';
 import { OperationDialog } from './operation-dialog.tsx';
 
 /** Asks for the new host of a lost node. The engine then removes the node and joins that host. */
-export function ReplaceDialog({ node, close }: { readonly node: string; readonly close: () => void }) {
+export function ReplaceDialog({ flow: { node }, close }: DialogProps<'replace'>) {
   const words = useWords(consoleWords).newHost;
   const language = useLanguage();
   const draft = useDraft((whole) => whole);

@@ -8,16 +8,10 @@ import { useWords } from '../../locales/language.tsx';
 import { operationWords } from '../../locales/operations.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
-
-interface Props {
-  readonly backup: string;
-  /** The version of Kubernetes that ran then. */
-  readonly version: string;
-  readonly close: () => void;
-}
+import type { DialogProps } from './extensions.ts';
 
 /** Goes back to a backup from before an upgrade. The engine checks hosts, bundle and backup before it resets anything. */
-export function RollBackDialog({ backup, version, close }: Props) {
+export function RollBackDialog({ flow: { backup, version }, close }: DialogProps<'roll-back'>) {
   const words = useWords(consoleWords).backups.rollBack;
   const { sure, typeName } = useWords(operationWords);
   const store = useClusterStore();

@@ -52,6 +52,7 @@ export const applyOperation = engineOperation(request, {
       zh: { name: '配置变更', running: '正在应用配置', success: '配置已应用', failed: '配置变更已停止' },
     },
   },
+  display: { result: { next: 'hand-over' }, variantResults: { replace: { next: 'overview' } }, unnamedRuns: 'default' },
   done: (_, { exports, hasSkips }) =>
     hasSkips
       ? {

@@ -11,6 +11,7 @@ export const backUpOperation = clusterOperation(backUpRequest, {
     en: { name: 'Backup', running: 'Backing up', success: 'Backup made', failed: 'The backup stopped' },
     zh: { name: '备份', running: '正在备份', success: '备份完成', failed: '备份已停止' },
   },
+  display: { result: { next: 'backups' } },
   dialog: {
     en: {
       offer: 'Back up…',

@@ -1,3 +1,4 @@
+import { losePodsField } from '../drain-fields.ts';
 import { clusterOperation } from '../operation.ts';
 import { maintenanceRequest } from './request.ts';
 
@@ -42,7 +43,13 @@ export const maintenanceOperation = clusterOperation(maintenanceRequest, {
       zh: { name: '恢复调度', running: '正在恢复调度', success: '已恢复调度', failed: '未能恢复调度' },
     },
   },
+  display: {
+    variantResults: {
+      drain: { note: { en: 'It stays cordoned until you uncordon it.', zh: '恢复调度之前，节点一直不可调度。' } },
+    },
+  },
   dialog: {
+    fields: [losePodsField],
     en: {
       offer: 'Node maintenance',
       confirm: ({ action }) => en[action][0],

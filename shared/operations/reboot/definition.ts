@@ -1,3 +1,4 @@
+import { losePodsField } from '../drain-fields.ts';
 import { clusterOperation } from '../operation.ts';
 import { rebootRequest } from './request.ts';
 import * as steps from './steps.ts';
@@ -15,6 +16,8 @@ export const rebootOperation = clusterOperation(rebootRequest, {
     zh: { name: '重启', running: '正在重启节点', success: '节点已重启', failed: '滚动重启已停止' },
   },
   dialog: {
+    fields: [losePodsField],
+    offersChangeRequest: true,
     en: {
       offer: 'Reboot…',
       title: ({ nodes = [] }) => `Reboot ${nodes.length > 0 ? nodes.join(', ') : 'all nodes'}`,

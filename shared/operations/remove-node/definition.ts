@@ -1,3 +1,4 @@
+import { losePodsField } from '../drain-fields.ts';
 import { clusterOperation } from '../operation.ts';
 import { leaveRequest } from './request.ts';
 
@@ -38,7 +39,17 @@ export const leaveOperation = clusterOperation(leaveRequest, {
       },
     },
   },
+  display: {
+    variantResults: {
+      replace: {
+        next: 'confirm',
+        note: { en: 'The replacement is unfinished until the new host has joined.', zh: '新主机加入之前，替换尚未完成。' },
+      },
+    },
+  },
   dialog: {
+    fields: [losePodsField],
+    erasedNodes: ({ nodes }) => nodes,
     en: {
       offer: 'Remove…',
       confirm: ({ gone }) => (gone === 'replaced' ? 'Replace node' : 'Remove node'),

@@ -26,5 +26,6 @@ export const repairOperation = engineOperation(repairRequest, {
   // it plans from the hosts alone, so it is simply run again; and `resume` must still find the run that it came between
   resumable: 'never',
   isTransparent: true,
+  display: { restoresHealth: true },
   done: () => ({ en: 'The cluster is healthy.', zh: '集群健康。' }),
 });

@@ -26,7 +26,20 @@ export const resetOperation = clusterOperation(resetRequest, {
       zh: { name: '清理主机', running: '正在清理主机', success: '主机已清理', failed: '清理已停止' },
     },
   },
+  display: {
+    result: {
+      next: 'backups',
+      note: { en: 'The cluster was deleted. Its backups stay in the workspace.', zh: '集群已卸载，其备份仍保留在工作区中。' },
+    },
+    variantResults: {
+      clean: {
+        next: 'confirm',
+        note: { en: 'The cluster keeps running. The host can now join it.', zh: '集群照常运行。该主机现在可以加入集群。' },
+      },
+    },
+  },
   dialog: {
+    erasedNodes: ({ nodes = [] }) => nodes,
     en: {
       offer: 'Delete this cluster…',
       confirm: ({ nodes }) => (nodes ? 'Clean host' : 'Delete cluster'),

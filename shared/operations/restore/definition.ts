@@ -19,6 +19,8 @@ export const restoreOperation = clusterOperation(restoreRequest, {
     zh: { name: '恢复', running: '正在恢复备份', success: '备份已恢复', failed: '恢复已停止' },
   },
   dialog: {
+    // only another restore could undo it
+    isIrreversible: true,
     en: {
       offer: 'Restore…',
       title: ({ backup }, formatTime) => `Restore the backup of ${formatTime(timeOf(backup))}`,

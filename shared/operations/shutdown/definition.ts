@@ -13,7 +13,18 @@ export const shutDownOperation = clusterOperation(shutDownRequest, {
     en: { name: 'Shutdown', running: 'Shutting down', success: 'Cluster shut down', failed: 'The shutdown stopped' },
     zh: { name: '停机', running: '正在停机', success: '集群已停机', failed: '停机未完成' },
   },
+  display: {
+    result: {
+      note: {
+        en: 'The hosts can be switched off. The cluster starts with them, or with “Start…” on the overview.',
+        zh: '现在可以关闭主机电源。主机开机后集群会自动启动，也可以在概览中点击“启动…”。',
+      },
+    },
+  },
   dialog: {
+    fields: [
+      { name: 'powerOff', label: { en: 'Switch the hosts off too, a minute after the end', zh: '停机完成一分钟后关闭主机电源' } },
+    ],
     en: {
       offer: 'Shut down…',
       title: () => 'Shut down the cluster',

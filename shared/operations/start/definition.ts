@@ -5,7 +5,8 @@ import { startNode } from './steps.ts';
 export const startOperation = clusterOperation(startRequest, {
   planner: async () => (await import('./start.ts')).start,
   allowedIn: ['standing', 'degraded', 'silent'],
-  button: { request: { operation: 'start' }, shownIn: ['degraded', 'silent'] },
+  // if no API server answers, the overview's advice has the button
+  button: { request: { operation: 'start' }, shownIn: ['degraded'] },
   steps: [startNode],
   titles: {
     en: { name: 'Start', running: 'Starting the cluster', success: 'Cluster started', failed: 'The start stopped' },

@@ -1,3 +1,4 @@
+import { losePodsField } from '../drain-fields.ts';
 import { clusterOperation } from '../operation.ts';
 import { upgradeRequest } from './request.ts';
 import * as steps from './steps.ts';
@@ -21,6 +22,20 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
     zh: { name: '升级', running: '正在升级集群', success: '集群已升级', failed: '升级已停止' },
   },
   dialog: {
+    fields: [
+      losePodsField,
+      {
+        name: 'discardEdits',
+        label: { en: 'Discard these edits', zh: '放弃这些修改' },
+        overrides: ['upgrade.edited-manifests', 'drift.edit-overwritten'],
+      },
+      {
+        name: 'allowUnmanaged',
+        label: { en: 'Upgrade without these nodes', zh: '不含这些节点，继续升级' },
+        overrides: ['upgrade.unmanaged-nodes'],
+      },
+    ],
+    offersChangeRequest: true,
     en: {
       offer: 'Plan the upgrade…',
       confirm: () => 'Upgrade',

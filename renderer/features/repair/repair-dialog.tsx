@@ -17,7 +17,8 @@ import { shared } from '../../locales/shared.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { useLive } from '../../store/use-look.ts';
-import { Steps } from './operation-dialog.tsx';
+import { Steps } from '../operations/operation-dialog.tsx';
+import { repairWords } from './words.ts';
 
 type Plan = Extract<OperationPreview, { type: 'plan' }>;
 
@@ -26,7 +27,8 @@ const isFinding = ({ code }: Problem): boolean => /^(health|drift|etcd)\./.test(
 
 /** Shows what a repair would do, with the manual edits that it keeps or discards, and starts it. */
 export function RepairDialog({ close }: { readonly close: () => void }) {
-  const { doing: stages, repair: words } = useWords(operationWords);
+  const words = useWords(repairWords);
+  const stages = useWords(operationWords).doing;
   const common = useWords(shared);
   const store = useClusterStore();
   const dir = useCluster(({ summary }) => summary.dir);
@@ -87,7 +89,7 @@ export function RepairDialog({ close }: { readonly close: () => void }) {
 }
 
 function Warnings({ problems, discardEdits }: { readonly problems: readonly Problem[]; readonly discardEdits: boolean }) {
-  const words = useWords(operationWords).repair;
+  const words = useWords(repairWords);
   // the engine names an edit as a finding, and again with its diff
   const edits = same(problems.filter(isEdit), ({ host, params }) => [host, params]).map(
     (alike) => alike.find(({ evidence }) => evidence !== undefined) ?? alike[0],
@@ -110,7 +112,7 @@ function Warnings({ problems, discardEdits }: { readonly problems: readonly Prob
 
 /** One line for all hosts with the same finding; an edit has its diff below. */
 function Found({ title, problems }: { readonly title: string; readonly problems: readonly Problem[] }) {
-  const words = useWords(operationWords).repair;
+  const words = useWords(repairWords);
   const language = useLanguage();
   const groups = same(problems, (one) => [one.code, one.params, isEdit(one) && one.evidence]);
   const { shown, filter, more } = useLongList(groups, { first: 5 });

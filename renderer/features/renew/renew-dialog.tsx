@@ -11,23 +11,18 @@ import { clusterWords } from '../../locales/cluster.ts';
 import { useWords } from '../../locales/language.tsx';
 import { shared } from '../../locales/shared.ts';
 import { goTo } from '../../router/use-route.tsx';
-import { useClusterStore } from '../../store/use-cluster.tsx';
+import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { useSpec } from '../../store/use-spec.ts';
+import type { DialogProps } from '../operations/extensions.ts';
+import { renewWords } from './words.ts';
 
 /** Explains a renewal and lets the operator choose certificates. It is shown as a run like any other. */
-export function RenewDialog({
-  dir,
-  goesOn,
-  close,
-}: {
-  readonly dir: string;
-  /** Whether an unfinished renewal will be continued; its certificates cannot be changed any more. */
-  readonly goesOn: boolean;
-  readonly close: () => void;
-}) {
-  const words = useWords(clusterWords);
+export function RenewDialog({ flow: { goesOn }, close }: DialogProps<'renew'>) {
+  const words = useWords(renewWords);
   const common = useWords(shared);
+  const { goOnRenewing } = useWords(clusterWords);
   const store = useClusterStore();
+  const dir = useCluster(({ summary }) => summary.dir);
   const [chosen, setChosen] = useState<readonly LeafGroup[]>(leafGroups);
   const [on, setOn] = useState<string | null>(null);
   const drafted = useSpec();
@@ -43,12 +38,12 @@ export function RenewDialog({
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
   return (
-    <Modal opened onClose={close} title={words.renewTitle} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
+    <Modal opened onClose={close} title={words.title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
       <div className="stack">
-        <p>{words.renewLead}</p>
+        <p>{words.lead}</p>
         {!goesOn && spec !== undefined && (
           <Select
-            label={words.renewOn}
+            label={words.nodes}
             placeholder={words.allNodes}
             clearable
             value={on}
@@ -58,7 +53,7 @@ export function RenewDialog({
         )}
         {!goesOn && (
           <fieldset className="stack plain-set">
-            <legend>{words.renewWhich}</legend>
+            <legend>{words.certificates}</legend>
             <div className="buttons">
               {offered.map((group) => (
                 <Checkbox
@@ -84,7 +79,7 @@ export function RenewDialog({
             loading={renew.busy}
             onClick={() => renew.run()}
           >
-            {goesOn ? words.goOnRenewing : words.doRenew}
+            {goesOn ? goOnRenewing : words.confirm}
           </Button>
         </div>
       </div>
@@ -102,7 +97,7 @@ const inShort = (hosts: readonly string[]): readonly string[] =>
 
 /** What the renewal will change on each host, shown before it starts. */
 function Touched({ turns }: { readonly turns: readonly Turn[] }) {
-  const words = useWords(clusterWords);
+  const words = useWords(renewWords);
   if (turns.length === 0) return <p role="status">{words.touchesNothing}</p>;
   return (
     <table className="plain" aria-label={words.touches}>

@@ -5,24 +5,24 @@ import { type ClusterStatus, supportOf } from '../../../shared/cluster/status.ts
 import { Panel } from '../../components/panel.tsx';
 import { BrowseButton } from '../../components/path-picker.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';
-import { maintenanceWords } from '../../locales/maintenance.ts';
 import { offerOf } from '../../locales/operations.ts';
 import { useCluster, useDraft } from '../../store/use-cluster.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { consoleWords } from '../../locales/console.ts';
-import { shell } from '../../locales/shell.ts';
-import { FlowButton } from './flow-button.tsx';
-import { ResumeUpgrade } from './resume-upgrade.tsx';
-import { WithStatus } from './with-status.tsx';
+import { FlowButton } from '../console/flow-button.tsx';
+import { ResumeUpgrade } from '../console/resume-upgrade.tsx';
+import { WithStatus } from '../console/with-status.tsx';
 import { areServices, ServicesInput } from '../../components/services-input.tsx';
+import { upgradePage } from './page.ts';
+import { upgradeWords } from './words.ts';
 
 /** The versions that the nodes run, how long they are supported, and the bundle to upgrade them with. */
 export function Upgrade() {
-  const { steps } = useWords(shell);
+  const title = useWords(upgradePage.title);
   const words = useWords(consoleWords);
   const isPaused = useCluster(({ summary }) => summary.condition?.kind === 'upgrade-paused');
   return (
-    <Screen title={steps.upgrade}>
+    <Screen title={title}>
       {isPaused && (
         <div className="banner warn" role="status">
           <span>{words.advice['resume-upgrade']('')}</span>
@@ -36,7 +36,7 @@ export function Upgrade() {
 }
 
 function Versions({ status }: { readonly status: ClusterStatus }) {
-  const words = useWords(maintenanceWords);
+  const words = useWords(upgradeWords);
   const support = supportOf(status);
   const counted = (versions: readonly string[]): string =>
     [...new Set(versions)].map((version) => `${version} × ${versions.filter((one) => one === version).length}`).join(', ') || '–';
@@ -60,14 +60,14 @@ function Versions({ status }: { readonly status: ClusterStatus }) {
 }
 
 function Target({ variant }: { readonly variant: 'filled' | 'default' }) {
-  const words = useWords(maintenanceWords);
+  const words = useWords(upgradeWords);
   const language = useLanguage();
   const practice = useCluster(({ summary }) => summary.practice);
   const present = useDraft((draft) => draft.bundle);
   const [bundle, setBundle] = useState(practice ? upgradeBundleOf(present) : '');
   const [services, setServices] = useState<string[]>([]);
   return (
-    <Panel title={words.upgrade}>
+    <Panel title={words.target}>
       <div className="stack">
         <TextInput
           label={words.bundle}

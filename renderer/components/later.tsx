@@ -1,5 +1,5 @@
 import { lazy, type ComponentType } from 'react';
-import { Blank } from '../components/states.tsx';
+import { Blank } from './states.tsx';
 import { useWords } from '../locales/language.tsx';
 import { shell } from '../locales/shell.ts';
 

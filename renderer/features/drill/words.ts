@@ -1,4 +1,4 @@
-import { dictionary } from './dictionary.ts';
+import { dictionary } from '../../locales/dictionary.ts';
 
 export const drillPageWords = dictionary({
   en: {
@@ -13,6 +13,7 @@ export const drillPageWords = dictionary({
     save: 'Save the report',
     saveJson: 'Save as JSON',
     toRun: 'Show the run',
+    toReport: 'To the report',
   },
   zh: {
     lead: '验证集群能够承受 master 故障：逐个注入故障，并测量每次中断。',
@@ -26,5 +27,6 @@ export const drillPageWords = dictionary({
     save: '保存报告',
     saveJson: '保存为 JSON',
     toRun: '查看运行',
+    toReport: '查看报告',
   },
 });

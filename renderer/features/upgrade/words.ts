@@ -1,26 +1,20 @@
-import { dictionary } from './dictionary.ts';
+import { dictionary } from '../../locales/dictionary.ts';
 
-export const maintenanceWords = dictionary({
+export const upgradeWords = dictionary({
   en: {
     versions: 'Running versions',
-    upgrade: 'Target',
+    target: 'Target',
     supported: (version: string, until: string) => `Kubernetes ${version} has upstream support until ${until}.`,
     supportEnded: (version: string, until: string) =>
       `Upstream support for Kubernetes ${version} ended on ${until}. It gets no security fixes.`,
-    services: 'Services to monitor',
-    servicesHint: 'Their availability goes into the report, with that of the API and DNS.',
-    servicesWrong: 'Write each as namespace/name.',
     bundle: 'Bundle of the new version',
     bundleHint: 'Build it with “Upgrade from” set to the present version.',
   },
   zh: {
     versions: '当前版本',
-    upgrade: '目标版本',
+    target: '目标版本',
     supported: (version, until) => `Kubernetes ${version} 的上游支持到 ${until} 为止。`,
     supportEnded: (version, until) => `Kubernetes ${version} 的上游支持已于 ${until} 结束，不再有安全修复。`,
-    services: '要监测的 Service',
-    servicesHint: '其可用性会与 API、DNS 的一起写入报告。',
-    servicesWrong: '请写作 命名空间/名称。',
     bundle: '新版本的离线包',
     bundleHint: '制作离线包时，请将“升级起点”设为当前版本。',
   },

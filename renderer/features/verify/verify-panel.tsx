@@ -3,13 +3,16 @@ import { useAction } from '../../api/use-action.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { useWords } from '../../locales/language.tsx';
-import { statusWords } from '../../locales/status.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useClusterStore } from '../../store/use-cluster.tsx';
+import type { RunExtension } from '../operations/extensions.ts';
+import { verifyWords } from './words.ts';
 
-/** Every test of the cluster, as a run: what a look at its parts cannot show. */
+export const verifyRun: RunExtension = { restart: (engine, input, signal) => engine['runs.verify'](input, signal) };
+
+/** Starts a run with every test of the cluster, which finds more than its status shows. */
 export function VerifyPanel() {
-  const words = useWords(statusWords);
+  const words = useWords(verifyWords);
   const store = useClusterStore();
   const verify = useAction(async (engine, signal) => {
     const { dir } = store.getState().summary;
@@ -19,14 +22,14 @@ export function VerifyPanel() {
   });
   return (
     <Panel
-      title={words.verify}
+      title={words.title}
       aside={
         <Button size="xs" variant="default" loading={verify.busy} onClick={() => verify.run()}>
-          {words.doVerify}
+          {words.start}
         </Button>
       }
     >
-      <p className="quiet">{words.verifyLead}</p>
+      <p className="quiet">{words.lead}</p>
       <ProblemList problems={verify.problems} />
     </Panel>
   );

@@ -1,0 +1,35 @@
+import type { ComponentType } from 'react';
+import type { Input } from '../../../shared/contract/engine-api.ts';
+import type { Language } from '../../../shared/model/language.ts';
+import type { OperationId, RunName } from '../../../shared/operations/requests.ts';
+import type { RunState } from '../../../shared/operations/run/state.ts';
+import type { Engine } from '../../api/engine.tsx';
+import type { Flow } from '../../store/cluster.ts';
+
+/** The flows that the generic dialog cannot show. */
+export type CustomFlow = Exclude<Flow['operation'], OperationId>;
+
+export interface DialogProps<K extends CustomFlow> {
+  readonly flow: { [P in K]: Extract<Flow, { operation: P }> & { readonly operation: P } }[K];
+  readonly close: () => void;
+}
+
+export type Dialogs = { readonly [K in CustomFlow]: ComponentType<DialogProps<K>> };
+
+/** What an operation adds to the page of its runs. */
+export interface RunExtension {
+  /** Below the summary of a successful run. */
+  readonly Result?: ComponentType<{ readonly run: RunName }>;
+  /** One line for each thing that the run has measured so far. */
+  readonly measurements?: (run: RunState, language: Language) => readonly string[];
+  /** Replaces the link to the next page. */
+  readonly SuccessActions?: ComponentType;
+  /** Replaces the button that resumes a run that failed, was cancelled or was interrupted. */
+  readonly FailureActions?: ComponentType;
+  /** For an operation that is never resumed: the same button starts it again with this. */
+  readonly restart?: (
+    engine: Engine,
+    input: Pick<Input<'runs.resume'>, 'dir' | 'timeoutFactor'>,
+    signal: AbortSignal,
+  ) => Promise<unknown>;
+}

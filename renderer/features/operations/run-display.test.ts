@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { inferOperation, type NamedRun, nextPage, resultOf } from './run-display.ts';
+
+const nodes = ['w1'];
+
+test.each<[NamedRun, string]>([
+  [{ operation: 'deploy' }, 'hand-over'],
+  [{ operation: 'deploy', variant: 'add-nodes', nodes }, 'node-status'],
+  [{ operation: 'deploy', variant: 'replace', nodes }, 'overview'],
+  [{ operation: 'deploy', variant: 'change' }, 'overview'],
+  [{ operation: 'leave', nodes }, 'node-status'],
+  [{ operation: 'leave', variant: 'replace', nodes }, 'confirm'],
+  [{ operation: 'reset' }, 'backups'],
+  [{ operation: 'reset', variant: 'clean', nodes }, 'confirm'],
+  [{ operation: 'back-up' }, 'backups'],
+  [{ operation: 'renew', nodes }, 'certificates'],
+  [{ operation: 'reboot' }, 'overview'],
+])('a successful %j links to %s', (run, page) => {
+  expect(nextPage(run)).toBe(page);
+});
+
+test("a variant's note is not shown for other variants", () => {
+  expect(resultOf({ operation: 'node-maintenance', variant: 'drain' }).note?.en).toContain('cordoned');
+  expect(resultOf({ operation: 'node-maintenance', variant: 'uncordon' }).note).toBeUndefined();
+});
+
+test('a run without an operation is a renewal if it begins like one, or else a deployment', () => {
+  expect(['renew', 'renew-kubelet', 'prepare', undefined].map(inferOperation)).toEqual(['renew', 'renew', 'deploy', 'deploy']);
+});

@@ -1,0 +1,23 @@
+import type { RunResult } from '../../../shared/operations/dialog.ts';
+import { allOperations, operationOf, type RunName, type RunOperation } from '../../../shared/operations/requests.ts';
+
+export type NamedRun = RunName & { readonly operation: RunOperation };
+
+/** The operation of a run that the first release stored without one, by the title of its first step. */
+export function inferOperation(firstStep = ''): RunOperation {
+  const found =
+    allOperations.find(({ display }) => typeof display?.unnamedRuns === 'object' && display.unnamedRuns.includes(firstStep)) ??
+    allOperations.find(({ display }) => display?.unnamedRuns === 'default');
+  if (found === undefined) throw new Error('no operation is the default for unnamed runs');
+  return found.request.shape.operation.value;
+}
+
+/** What a run's operation declares for its success. */
+export function resultOf({ operation, variant }: NamedRun): RunResult {
+  const { result, variantResults } = operationOf({ operation }).display ?? {};
+  return (variant === undefined ? result : variantResults?.[variant]) ?? {};
+}
+
+/** The page that follows a successful run. */
+export const nextPage = (run: NamedRun): NonNullable<RunResult['next']> =>
+  resultOf(run).next ?? (run.nodes?.length ? 'node-status' : 'overview');

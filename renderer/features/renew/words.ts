@@ -1,0 +1,52 @@
+import type { FoundCertificate } from '../../../shared/contract/certificates.ts';
+import { dictionary } from '../../locales/dictionary.ts';
+
+export const renewWords = dictionary({
+  en: {
+    title: 'Renew certificates',
+    lead: 'The cluster’s own CAs sign new certificates. One master after the other is taken out of service, restarts with its new certificates, is tested, and returns. The API stays available. The CAs themselves are not renewed.',
+    certificates: 'Certificates',
+    nodes: 'Nodes',
+    allNodes: 'all nodes',
+    touches: 'What will change',
+    hosts: 'Hosts',
+    newOnes: 'New certificates on each',
+    restarts: 'Restarts',
+    ownPlace: 'this workspace',
+    touchesNothing:
+      'This selection renews nothing. A certificate that several nodes share is renewed only together with all of them.',
+    groups: {
+      apiserver: 'API server',
+      etcd: 'etcd',
+      kubelet: 'kubelets',
+      kubeconfigs: 'kubeconfigs',
+      'front-proxy': 'front proxy',
+      registry: 'image registry',
+      authority: 'CA',
+    } satisfies Record<FoundCertificate['group'], string>,
+    confirm: 'Renew',
+  },
+  zh: {
+    title: '证书续期',
+    lead: '由集群现有的 CA 签发新证书。逐台 master 进行：先让出虚拟 IP，用新证书重启组件，确认新证书已生效后再重新加入；期间 API 保持可用。CA 不续期。',
+    certificates: '范围',
+    nodes: '节点',
+    allNodes: '所有节点',
+    touches: '影响范围',
+    hosts: '主机',
+    newOnes: '每台证书数',
+    restarts: '将重启的组件',
+    ownPlace: '本工作区',
+    touchesNothing: '所选范围内没有可续期的证书。多个节点共用的证书只能在所有这些节点上一起续期。',
+    groups: {
+      apiserver: 'API server',
+      etcd: 'etcd',
+      kubelet: 'kubelet',
+      kubeconfigs: 'kubeconfig',
+      'front-proxy': 'front-proxy',
+      registry: '镜像仓库',
+      authority: 'CA',
+    },
+    confirm: '开始续期',
+  },
+});

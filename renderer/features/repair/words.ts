@@ -1,0 +1,34 @@
+import { dictionary } from '../../locales/dictionary.ts';
+
+export const repairWords = dictionary({
+  en: {
+    again: 'Repair again…',
+    title: 'Repair the cluster',
+    lead: 'Brings back what is missing, empty, stopped or disabled, one master at a time, and checks the health again. It needs no API server.',
+    discard: 'Discard manual edits',
+    discardLead: 'Edited files return to what Barque wrote, and what uses them is restarted.',
+    findings: 'Findings',
+    kept: 'Manual edits, which stay',
+    discarded: 'Manual edits, which will be discarded',
+    noDiff: 'The difference cannot be shown for this file.',
+    nothing: 'There is nothing to repair.',
+    onlyByHand: 'A repair would change nothing. The overview says how to resolve each finding.',
+    confirm: 'Repair',
+    confirmDiscard: 'Repair and discard the edits',
+  },
+  zh: {
+    again: '再次修复…',
+    title: '修复集群',
+    lead: '恢复缺失、被清空、已停止或被禁用的内容，逐台处理 master，然后重新检查健康状况。API server 不可用时也能执行。',
+    discard: '放弃手工修改',
+    discardLead: '被修改的文件恢复为 Barque 写入的内容，并重启使用它们的组件。',
+    findings: '发现的问题',
+    kept: '将保留的手工修改',
+    discarded: '将放弃的手工修改',
+    noDiff: '无法显示此文件的差异。',
+    nothing: '没有需要修复的内容。',
+    onlyByHand: '修复不会做任何更改。各问题的处理方法见“概览”页面。',
+    confirm: '修复',
+    confirmDiscard: '修复并放弃手工修改',
+  },
+});

@@ -1,0 +1,7 @@
+/** The upgrade's entry in router/console-pages.ts. */
+export const upgradePage = {
+  title: { en: 'Upgrade', zh: '升级' },
+  help: ['operations', 'upgrade'],
+  synonyms: ['upgrade', 'update', '升级', '更新'],
+  showsStatus: true,
+} as const;

@@ -1,0 +1,37 @@
+import type { Words } from '../../shared/model/language.ts';
+import { drillPage } from '../features/drill/page.ts';
+import { upgradePage } from '../features/upgrade/page.ts';
+
+/** A chapter of the handbook, and the anchor of a section's English title. */
+export type HelpTopic = readonly [chapter: string, section: string];
+
+/** A page of a deployed cluster. */
+export interface ConsolePage {
+  /** Its heading, and its entry in the sidebar. */
+  readonly title: Words;
+  readonly help: HelpTopic;
+  /** Words for its subject that the handbook's search treats as the same, in both languages and in lower case. */
+  readonly synonyms?: readonly string[];
+  /** The cluster's status is polled while it is shown. */
+  readonly showsStatus?: true;
+}
+
+const pages = {
+  'node-status': { title: { en: 'Nodes', zh: '节点' }, help: ['tasks', 'add-a-node'], showsStatus: true },
+  backups: { title: { en: 'Backups', zh: '备份' }, help: ['tasks', 'back-up-and-restore-etcd'], showsStatus: true },
+  certificates: { title: { en: 'Certificates', zh: '证书' }, help: ['tasks', 'renew-certificates-also-expired-ones'] },
+  upgrade: upgradePage,
+  drill: drillPage,
+  security: { title: { en: 'Security', zh: '安全' }, help: ['security', 'hardening'] },
+  history: { title: { en: 'History', zh: '操作记录' }, help: ['operations', 'all-operations'] },
+} satisfies Record<string, ConsolePage>;
+
+/** A page's name is its step in the route. */
+export type ConsolePageName = keyof typeof pages;
+
+/** The pages beside the overview, in the order of the sidebar. An operation declares its own in its folder's `page.ts`. */
+export const consolePages: Readonly<Record<ConsolePageName, ConsolePage>> = pages;
+
+export const isConsolePage = (name: string): name is ConsolePageName => Object.hasOwn(pages, name);
+
+export const consolePageNames: readonly ConsolePageName[] = Object.keys(pages).filter(isConsolePage);
