@@ -13,6 +13,7 @@ import { reportText } from '../../shared/reports/report.ts';
 import { reduce } from '../../shared/operations/run/reduce.ts';
 import { initialRunState } from '../../shared/operations/run/state.ts';
 import { allOperations, clusterOperations } from '../../shared/operations/requests.ts';
+import { phaseWords } from '../../shared/plan/phases.ts';
 import { consolePages } from '../../renderer/router/console-pages.ts';
 import { formFields } from '../../shared/spec/form-fields.ts';
 
@@ -57,6 +58,7 @@ const modules = await Promise.all(files.map(async (path): Promise<unknown> => im
 const dictionaries = [
   ...modules.flatMap((module) => Object.values(Object(module) as object).filter(isDictionary)),
   ...formFields.flatMap(({ label, hint, choiceLabels = {} }) => [label, hint ?? [], Object.values(choiceLabels)].flat()),
+  ...Object.values(phaseWords).map(({ heads }) => heads),
   ...Object.values(consolePages).map(({ title }) => title),
   ...clusterOperations.flatMap(({ dialog: { fields = [] } }) => fields.map(({ label }) => label)),
   ...allOperations

@@ -5,7 +5,6 @@ import { cellAt } from '../../../shared/operations/run/selectors.ts';
 import { phaseWords } from '../../../shared/plan/phases.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
-import { phaseHeads } from '../../locales/phases.ts';
 import type { Selected } from './selected.ts';
 import { CellDetail } from './cell-detail.tsx';
 import { MatrixRow } from './matrix-row.tsx';
@@ -42,7 +41,6 @@ export const Matrix = memo(function Matrix({
   readonly select: (cell: Selected) => void;
 }) {
   const words = useWords(deploy);
-  const heads = useWords(phaseHeads);
   const language = useLanguage();
   const scroller = useRef<HTMLDivElement>(null);
   const [moved, setFocus] = useState<Place | undefined>(undefined);
@@ -147,7 +145,7 @@ export const Matrix = memo(function Matrix({
           </span>
           {phases.map((phase) => (
             <span key={phase} role="columnheader" title={phaseWords[phase][language]} aria-label={phaseWords[phase][language]}>
-              {heads[phase].map((head, i) => (
+              {phaseWords[phase].heads[language].map((head, i) => (
                 <i key={i}>{head}</i>
               ))}
             </span>
