@@ -28,6 +28,8 @@ const registries = [
   'electron/engine/operations/preparers.ts',
   'electron/engine/simulator/programs.ts',
   'electron/cli/command-line/operation-definitions.ts',
+  'renderer/features/operations/registry.ts',
+  'renderer/router/console-pages.ts',
   // it has a call for each sequence of runs
   'shared/contract/operations.ts',
   'shared/components/endpoints.ts',

@@ -48,18 +48,6 @@ const en = {
   crashedLead: (error: string) => `This is a bug in Barque. A run in progress goes on, and the other pages work. ${error}`,
   showAgain: 'Try again',
   cannotOpen: 'The cluster cannot be opened',
-  moreHosts: (n: number) => (n === 1 ? 'One more host is connecting…' : `${n} more hosts are connecting…`),
-  trustTitle: (n: number) => (n === 1 ? 'Is this the right host?' : `Are these the right ${n} hosts?`),
-  trustLead:
-    'This is the first connection. Compare the fingerprint with that on the host’s own console (`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`). After you accept it, a different key will be refused.',
-  host: 'Host',
-  address: 'Address',
-  fingerprint: 'Fingerprint',
-  accept: 'Accept',
-  acceptAll: (n: number) => `Accept all ${n}`,
-  decline: 'Decline',
-  promptsTitle: (host: string) => `Question from ${host}`,
-  answer: 'Answer',
 };
 
 /** The frame around every screen. */
@@ -109,17 +97,5 @@ export const shell = dictionary({
     crashedLead: (error: string) => `这是 Barque 的缺陷。正在进行的操作不受影响，其他页面仍可使用。${error}`,
     showAgain: '重试',
     cannotOpen: '无法打开该集群',
-    moreHosts: (n: number) => `还有 ${n} 台主机正在连接…`,
-    trustTitle: (n) => (n === 1 ? '确认主机身份' : `确认 ${n} 台主机的身份`),
-    trustLead:
-      '这是首次连接。请与主机自身显示的指纹核对（`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`）。接受之后，如果密钥改变，将拒绝连接。',
-    host: '主机',
-    address: '地址',
-    fingerprint: '指纹',
-    accept: '接受',
-    acceptAll: (n) => `全部接受（${n}）`,
-    decline: '拒绝',
-    promptsTitle: (host) => `${host} 要求输入`,
-    answer: '提交',
   },
 });

@@ -3,7 +3,7 @@ import { useEffect, useState, type SubmitEvent } from 'react';
 import type { Question } from '../../shared/contract/hosts.ts';
 import { useWords } from '../locales/language.tsx';
 import { shared } from '../locales/shared.ts';
-import { shell } from '../locales/shell.ts';
+import { questionWords } from '../locales/questions.ts';
 import { useCluster } from '../store/use-cluster.tsx';
 import { useLongList } from '../components/long-list.tsx';
 import { Prose } from '../components/prose.tsx';
@@ -50,7 +50,7 @@ function useStillConnecting(questions: readonly Trust[]): number {
 }
 
 function Fingerprints({ asked }: { readonly asked: readonly Trust[] }) {
-  const words = useWords(shell);
+  const words = useWords(questionWords);
   const answerOne = useAnswer();
   // the status and a run may ask about the same key
   const keyOf = ({ host, ask }: Trust): string => JSON.stringify([host, ask]);
@@ -113,7 +113,7 @@ function Fingerprints({ asked }: { readonly asked: readonly Trust[] }) {
 }
 
 function Login({ question }: { readonly question: Prompts }) {
-  const words = useWords(shell);
+  const words = useWords(questionWords);
   const common = useWords(shared);
   const answer = useAnswer();
   const { instruction, prompts } = question.ask;

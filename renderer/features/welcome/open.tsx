@@ -7,14 +7,14 @@ import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { shared } from '../../locales/shared.ts';
-import { welcome } from '../../locales/welcome.ts';
 import { hashOf, welcome as first } from '../../router/route.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { whereLeft } from './recent-clusters.tsx';
+import { startWords } from './words.ts';
 
 /** Opens a workspace that is not in the list: from another computer, or from the command line. */
 export function Open() {
-  const words = useWords(welcome);
+  const words = useWords(startWords);
   const common = useWords(shared);
   const form = useId();
   const [path, setPath] = useState('');

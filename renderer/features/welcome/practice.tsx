@@ -11,6 +11,7 @@ import { shared } from '../../locales/shared.ts';
 import { welcome } from '../../locales/welcome.ts';
 import { hashOf, welcome as first } from '../../router/route.ts';
 import { goTo } from '../../router/use-route.tsx';
+import { startWords } from './words.ts';
 
 const workerCounts = ['0', '1', '2', '3', '5', '10', '30', '97'];
 type Speed = '1' | '10' | '50';
@@ -26,7 +27,8 @@ const drawn = (role: 'master' | 'worker', count: string): DrawnNode[] =>
 
 /** Starts simulated nodes in the engine's process, and opens the same steps as for real ones. */
 export function Practice() {
-  const words = useWords(welcome);
+  const words = useWords(startWords);
+  const { practiseDo } = useWords(welcome);
   const common = useWords(shared);
   const [masters, setMasters] = useState('3');
   const [workers, setWorkers] = useState('2');
@@ -48,7 +50,7 @@ export function Practice() {
             {common.back}
           </Button>
           <Button onClick={() => start.run()} loading={start.busy}>
-            {words.practiseDo}
+            {practiseDo}
           </Button>
         </>
       }

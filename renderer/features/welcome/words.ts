@@ -1,0 +1,47 @@
+import { dictionary } from '../../locales/dictionary.ts';
+
+/** The pages that start a practice and open a cluster, which are not in the first load. */
+export const startWords = dictionary({
+  en: {
+    practiceTitle: 'Practice mode',
+    practiceLead: 'Simulated servers inside this program. You see every screen of a deployment, and can inject faults.',
+    masters: 'Masters',
+    mastersHint: '3 masters survive the loss of one, 5 the loss of two',
+    workers: 'Workers',
+    speed: 'Speed',
+    speeds: { '1': 'As long as a real cluster takes', '10': 'Ten times as fast', '50': 'Fifty times as fast' },
+    from: 'It takes a few minutes.',
+    openTitle: 'Open a cluster',
+    openIntro: 'Each cluster has a folder, its workspace, with the settings, the certificates and all runs.',
+    openWays: [
+      [
+        'If somebody gave you the cluster',
+        'Copy its whole folder to this computer, and choose it above. If its vault has a passphrase, you need that too.',
+      ],
+      [
+        'If the folder is lost',
+        'Begin a new cluster on the first page, and enter one master on the page “Nodes”. “Recover the workspace…” then makes it anew from what the masters know.',
+      ],
+    ],
+    openDo: 'Open',
+    openFolder: 'Folder of the cluster',
+  },
+  zh: {
+    practiceTitle: '演练模式',
+    practiceLead: '使用本程序模拟的服务器。您可以完整体验部署的每一步，也可以主动注入故障。',
+    masters: 'master 数量',
+    mastersHint: '3 台可容忍 1 台故障，5 台可容忍 2 台故障',
+    workers: 'worker 数量',
+    speed: '速度',
+    speeds: { '1': '与真实集群相同', '10': '10 倍速', '50': '50 倍速' },
+    from: '从开始到生成报告只需几分钟。',
+    openTitle: '打开集群',
+    openIntro: '一个集群对应一个文件夹（工作区），其中保存配置、证书和每次运行的记录。',
+    openWays: [
+      ['接手他人部署的集群', '把集群的整个文件夹复制到本机，然后在上方选择。如果凭据库设有口令，还需要该口令。'],
+      ['文件夹已丢失', '在首页新建集群，在“节点”页面填写一台 master，点击“恢复工作区…”，即可根据 master 上的信息重建工作区。'],
+    ],
+    openDo: '打开',
+    openFolder: '集群的文件夹',
+  },
+});
