@@ -18,15 +18,13 @@ test('every problem that a check can report has a sample', () => {
   expect(Object.keys(checkProblems).filter((code) => (samples.get(code) ?? []).length === 0)).toEqual([]);
 });
 
-/**
- * Facts about a host in which every queried item is present, or none. It records what is queried, and only supports `includes`.
- */
-const found = (all: boolean, asked: Set<string>): string[] =>
+/** A list in a host's facts that contains either every item or none. It records what is queried, and supports only `includes`. */
+const recordingList = (all: boolean, queried: Set<string>): string[] =>
   new Proxy<string[]>([], {
     get: (_, key) => {
       if (key === 'length') return 1;
-      if (key === 'includes') return (one: string) => asked.add(one).has(one) && all;
-      throw new Error(`a check asks by ${String(key)}: what it looks for cannot be seen`);
+      if (key === 'includes') return (one: string) => queried.add(one).has(one) && all;
+      throw new Error(`a check uses ${String(key)}, so its query cannot be recorded`);
     },
   });
 
@@ -45,7 +43,7 @@ test.each(checks.map((check) => [check.id, check] as const))('%s queries only wh
   fc.assert(
     fc.property(anySite, ({ all, version, time, cluster }) => {
       const [paths, programs] = [new Set<string>(), new Set<string>()];
-      const host = { cluster, present: found(all, paths), programs: found(all, programs) };
+      const host = { cluster, present: recordingList(all, paths), programs: recordingList(all, programs) };
       run(siteWith({ spec: { kubernetes: { version }, time }, facts: { m1: host, m2: host, m3: host, w1: host } }));
       expect(needs?.paths ?? []).toEqual(expect.arrayContaining([...paths]));
       expect(needs?.programs ?? []).toEqual(expect.arrayContaining([...programs]));

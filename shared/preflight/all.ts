@@ -87,7 +87,7 @@ export const hostChecks: readonly HostCheck[] = [
   programs,
   applicationPrograms,
 ];
-/** All of them, in the order in which they are told. */
+/** All checks, in the order in which their findings are reported. */
 export const checks: readonly Check[] = [
   bundle,
   podSubnet,

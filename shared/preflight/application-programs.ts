@@ -4,14 +4,14 @@ import { problem } from '../problems/problem.ts';
 import { systemOf } from '../catalog/systems/all.ts';
 import { blocker, type HostCheck } from './check.ts';
 
-/** Every program that an application needs of the hosts is there, or in the requested OS packages. */
+/** Every binary that an add-on needs is on the hosts, or in the requested OS packages. */
 export const applicationPrograms: HostCheck = {
   id: 'application-programs',
   name: { en: 'Programs that add-ons require', zh: '附加组件必需的程序' },
   needs: { programs: ['mount.nfs'] },
   appliesTo: ({ spec }) => spec.applications.some((one) => applicationOf(one).hostPrograms !== undefined),
   run: ({ spec, nodes }) => {
-    const wanted = spec.applications.flatMap((one) =>
+    const required = spec.applications.flatMap((one) =>
       Object.entries(applicationOf(one).hostPrograms ?? {}).map(([program, packages]) => ({
         program,
         packages,
@@ -19,10 +19,10 @@ export const applicationPrograms: HostCheck = {
       })),
     );
     return nodes.flatMap(({ name: host, facts }) => {
-      const brought = new Set(packagesFor(spec.packages, systemOf(facts)));
-      return wanted
-        .filter(({ program, packages }) => !facts.programs.includes(program) && !packages.some((name) => brought.has(name)))
-        .map((lacking) => blocker(problem('check.application-program', lacking, { host })));
+      const requested = new Set(packagesFor(spec.packages, systemOf(facts)));
+      return required
+        .filter(({ program, packages }) => !facts.programs.includes(program) && !packages.some((name) => requested.has(name)))
+        .map((missing) => blocker(problem('check.application-program', missing, { host })));
     });
   },
 };

@@ -6,16 +6,16 @@ import { siteOf } from '../cluster/site.ts';
 import { auditSpace } from './audit-log.ts';
 
 const mounts = (freeBytes: number) => ({ mounts: [{ path: '/var', type: 'ext4', sizeBytes: 1e11, freeBytes }] });
-const found = (hardening: string, was?: 'standard' | 'strict') => {
+const found = (hardening: string, deployedHardening?: 'standard' | 'strict') => {
   const spec = clusterSpec.parse({ ...specOf(), hardening });
   const facts = factsOfAll(spec, { m1: mounts(19e9), m2: mounts(21e9), w1: mounts(1) });
-  const record = was && recordFor({ ...spec, hardening: was });
+  const record = deployedHardening && recordFor({ ...spec, hardening: deployedHardening });
   return auditSpace
     .run(siteOf(spec, clusterUid, facts, bundleOf(spec), { record }))
     .map(({ problem: { host, params } }) => [host, params]);
 };
 
-test('a master needs room for its audit log, if there is to be one', () => {
+test('warns of too little disk space on a master when audit logging is turned on', () => {
   expect(found('strict')).toEqual([['m1', { path: '/var', free: 19, needed: 20 }]]);
   expect(found('strict', 'standard')).toHaveLength(1);
   expect(found('strict', 'strict')).toEqual([]);

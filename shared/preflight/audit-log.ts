@@ -6,7 +6,7 @@ import { type Check, warning } from './check.ts';
 const gb = 1e9;
 const needed = (auditLog.files * auditLog.megabytes) / 1000;
 
-/** On a full disk an API server goes on without its audit log, and everything else on that disk stops. */
+/** On a full disk an API server continues without its audit log, and everything else on that disk stops. */
 export const auditSpace: Check = {
   id: 'audit-log',
   name: { en: 'Room for the audit log', zh: '审计日志的磁盘空间' },

@@ -4,13 +4,13 @@ import { specOf } from '../../test/fixtures/site.ts';
 import { networkSchema } from '../components/chosen.ts';
 import { bundle } from './bundle.ts';
 
-test('a bundle for another version is reported as that, not part by part', () => {
+test('a bundle for another Kubernetes version is one finding, not one per missing part', () => {
   expect(found(bundle, { bundle: (b) => ({ ...b, kubernetes: '1.35.4', parts: [] }) })).toEqual([
     'blocker - bundle.version-missing',
   ]);
 });
 
-test('each part is reported that is missing, or there only for another architecture', () => {
+test('reports each part that is missing or only there for another architecture', () => {
   const change: Change = {
     bundle: (b) => ({
       ...b,
@@ -23,7 +23,7 @@ test('each part is reported that is missing, or there only for another architect
   expect(params(bundle, change).map((p) => p['part'])).toEqual(['kubelet', 'registry.k8s.io/coredns/coredns']);
 });
 
-test('stacked etcd needs the image, external etcd the program', () => {
+test('stacked etcd needs the image, external etcd the binary', () => {
   const without = (name: RegExp): Change => ({
     bundle: (b) => ({ ...b, parts: b.parts.filter((part) => !name.test(part.name)) }),
   });
@@ -32,7 +32,7 @@ test('stacked etcd needs the image, external etcd the program', () => {
   expect(found(bundle, { topology: 'external', ...without(/^etcd$/) })).toHaveLength(1);
 });
 
-describe('a pod network whose manifest comes with the bundle', () => {
+describe('a CNI whose manifest is in the bundle', () => {
   const withNetwork = (settings: object, ...rest: readonly Pick<Change, 'bundle'>[]): Change => {
     const { network } = specOf();
     return { spec: { network: { ...network, plugin: networkSchema.parse(settings) } }, ...rest[0] };
@@ -46,13 +46,13 @@ describe('a pod network whose manifest comes with the bundle', () => {
     expect(found(bundle, withNetwork({ kind: 'calico' }, without(/calico-vxlan/)))).toEqual([
       'blocker - bundle.manifest-lacking',
     ]);
-    const lacking = withNetwork({ kind: 'calico' }, without(/calico\/node/));
-    expect(found(bundle, lacking)).toEqual(['blocker - bundle.part-missing']);
-    expect(params(bundle, lacking)[0]?.['part']).toMatch(/^quay.io\/calico\/node:v/);
+    const withoutImage = withNetwork({ kind: 'calico' }, without(/calico\/node/));
+    expect(found(bundle, withoutImage)).toEqual(['blocker - bundle.part-missing']);
+    expect(params(bundle, withoutImage)[0]?.['part']).toMatch(/^quay.io\/calico\/node:v/);
   });
 
-  test('has its pods where the tests look for them', () => {
-    const own = (namespace: string): Change =>
+  test('must have its pods in the namespace that the spec names', () => {
+    const withNamespace = (namespace: string): Change =>
       withNetwork(
         { kind: 'manifest', file: 'canal.yaml', configuration: '10-canal.conflist', namespace },
         {
@@ -64,18 +64,18 @@ describe('a pod network whose manifest comes with the bundle', () => {
           }),
         },
       );
-    expect(found(bundle, own('net'))).toEqual([]);
-    expect(found(bundle, own('kube-system'))).toEqual(['blocker - check.network-namespace']);
+    expect(found(bundle, withNamespace('net'))).toEqual([]);
+    expect(found(bundle, withNamespace('kube-system'))).toEqual(['blocker - check.network-namespace']);
   });
 });
 
-test('a node that joins needs the pod network in the version that runs, and no images of others', () => {
+test('a joining node needs the running version of the CNI images, but not third-party images', () => {
   const flannel = 'ghcr.io/flannel-io/flannel:v0.1';
   const findings = bundle.run({ ...siteWith(), running: ['harbor.corp/net/multus:v4', flannel] });
   expect(findings.map(({ problem }) => problem.params['part'])).toEqual([flannel]);
 });
 
-test('an application that is changed needs the images of its new manifest, whatever runs', () => {
+test('a changed add-on needs the images of its new manifest, not those that are running', () => {
   const image = 'docker.io/corp/page:v2';
   const page = { kind: 'chart', chart: 'page', namespace: 'default', values: {}, images: [image] } as const;
   const chart = {
@@ -86,7 +86,7 @@ test('an application that is changed needs the images of its new manifest, whate
     digest: `sha256:${'0'.repeat(64)}`,
     size: 1,
   } as const;
-  const site = siteWith({ bundle: (held) => ({ ...held, parts: [...held.parts, chart] }) });
+  const site = siteWith({ bundle: (manifest) => ({ ...manifest, parts: [...manifest.parts, chart] }) });
   const findings = bundle.run({
     ...site,
     spec: { ...site.spec, applications: [{ ...page, images: [image] }] },

@@ -11,39 +11,41 @@ import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { archOf } from '../bundle/resources.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 
-/** The bundle was made for this Kubernetes version and has everything that the spec needs, for the architecture of each host. */
+/** The bundle was built for this Kubernetes version and has everything that the spec needs, for each host's architecture. */
 export const bundle: Check = {
   id: 'bundle',
   name: { en: 'Bundle', zh: '离线包' },
-  run: ({ spec, bundle: held, nodes, running }) => {
-    const faults = manifestProblems(held, spec);
-    const wanted = wantedOf(spec, faults.length === 0 ? podImages(spec, held, running) : undefined);
-    const brought = [...new Set(held.parts.filter((part) => part.kind === 'binary').map(({ arch }) => arch))];
-    // one finding for such a host, and not one for each part
-    const isForeign = (node: SiteNode) => brought.length > 0 && !brought.includes(archOf(node));
-    const arches = [...new Set(nodes.filter((node) => !isForeign(node)).map(archOf))];
-    const lacking = arches.flatMap((arch) => requirements(held, { ...wanted, arch }));
+  run: ({ spec, bundle: manifest, nodes, running }) => {
+    const faults = manifestProblems(manifest, spec);
+    const wanted = wantedOf(spec, faults.length === 0 ? podImages(spec, manifest, running) : undefined);
+    const bundledArches = [...new Set(manifest.parts.filter((part) => part.kind === 'binary').map(({ arch }) => arch))];
+    // a host of another architecture gets one finding, not one per part
+    const isUnsupported = (node: SiteNode) => bundledArches.length > 0 && !bundledArches.includes(archOf(node));
+    const arches = [...new Set(nodes.filter((node) => !isUnsupported(node)).map(archOf))];
+    const missing = arches.flatMap((arch) => requirements(manifest, { ...wanted, arch }));
     return [
       ...faults,
-      ...(held.kubernetes === wanted.kubernetes ? lacking : requirements(held, wanted)),
+      ...(manifest.kubernetes === wanted.kubernetes ? missing : requirements(manifest, wanted)),
       ...nodes
-        .filter(isForeign)
-        .map(({ name: host, facts }) => problem('check.arch', { found: facts.arch, expected: brought.join(', ') }, { host })),
+        .filter(isUnsupported)
+        .map(({ name: host, facts }) =>
+          problem('check.arch', { found: facts.arch, expected: bundledArches.join(', ') }, { host }),
+        ),
       ...(arches.length > 1 && spec.registry?.kind === 'cluster' ? [problem('check.registry-arch', { arches })] : []),
       ...lackingPackages(
-        held,
+        manifest,
         spec.packages,
         nodes.map(({ facts }) => facts),
       ),
-      ...modulesOfOtherKernels(held, spec, nodes),
+      ...findMissingModulePackages(manifest, spec, nodes),
     ].map(refusal);
   },
 };
 
-/** Hosts that lack modules, where the bundle has the package only for another kernel. */
-const modulesOfOtherKernels = (held: BundleManifest, spec: ClusterSpec, nodes: readonly SiteNode[]): Problem[] =>
+/** Reports hosts with missing kernel modules whose package the bundle has only for another kernel. */
+const findMissingModulePackages = (manifest: BundleManifest, spec: ClusterSpec, nodes: readonly SiteNode[]): Problem[] =>
   nodes.flatMap(({ name: host, facts }) => {
     const needed = modulesFromPackage(spec, facts);
-    if (needed === undefined || requestedOf(held, spec.packages, facts).includes(needed)) return [];
-    return lackingPackages(held, [needed], [facts]).map((lacking) => ({ ...lacking, host }));
+    if (needed === undefined || requestedOf(manifest, spec.packages, facts).includes(needed)) return [];
+    return lackingPackages(manifest, [needed], [facts]).map((missing) => ({ ...missing, host }));
   });

@@ -6,7 +6,7 @@ import { certificates } from './certificates.ts';
 const found = (authorities: number, leaves: number) =>
   params(certificates, { spec: { certificates: { ...specOf().certificates, validity: { authorities, leaves } } } });
 
-describe('how long certificates are valid', () => {
+describe('certificate validity', () => {
   test('the defaults cause no finding', () => {
     expect(params(certificates)).toEqual([]);
   });

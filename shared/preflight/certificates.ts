@@ -1,37 +1,37 @@
 import { problem } from '../problems/problem.ts';
 import { termOf } from '../cluster/certificates/validity.ts';
-import type { ValidityFault } from './problems/certificates.ts';
+import type { ValidityFault } from './problems/security.ts';
 import { type Check, warning } from './check.ts';
 
 /**
- * In days. When a CA expires the cluster stops working, since nothing replaces it; leaf certificates are renewed from 30 days
- * before they expire.
+ * When a CA expires the cluster stops working, since nothing replaces it. Leaf certificates are renewed from 30 days before they
+ * expire.
  */
-const long = 3650;
-const shortAuthority = 365;
-const shortLeaf = 30;
+const maxDays = 3650;
+const minCaDays = 365;
+const minLeafDays = 30;
 
 /**
- * The validity that the spec sets for certificates. Unusual values are used, but a typing error should be noticed before anything
- * is signed. What the wizard offers was explained there, and is no typing error.
+ * Warns of unusual certificate lifetimes, so that a typo is noticed before anything is signed. The wizard's presets are explained
+ * there and cause no warning.
  */
 export const certificates: Check = {
   id: 'certificates',
   name: { en: 'Certificates', zh: '证书' },
-  run: ({ spec: { certificates: wanted } }) => {
-    if (termOf(wanted.validity) !== undefined) return [];
-    const { authorities, leaves } = wanted.validity;
-    const found = (key: 'authorities' | 'leaves', days: number, fault: ValidityFault) =>
+  run: ({ spec: { certificates: settings } }) => {
+    if (termOf(settings.validity) !== undefined) return [];
+    const { authorities, leaves } = settings.validity;
+    const warn = (key: 'authorities' | 'leaves', days: number, fault: ValidityFault) =>
       warning(problem('pki.validity', { path: `certificates.validity.${key}`, days, fault }));
     return [
-      ...(authorities > long ? [found('authorities', authorities, 'authority-long')] : []),
-      ...(authorities < shortAuthority ? [found('authorities', authorities, 'authority-short')] : []),
+      ...(authorities > maxDays ? [warn('authorities', authorities, 'authority-long')] : []),
+      ...(authorities < minCaDays ? [warn('authorities', authorities, 'authority-short')] : []),
       ...(leaves > authorities
-        ? [found('leaves', leaves, 'outlives')]
-        : leaves > long
-          ? [found('leaves', leaves, 'leaf-long')]
+        ? [warn('leaves', leaves, 'outlives')]
+        : leaves > maxDays
+          ? [warn('leaves', leaves, 'leaf-long')]
           : []),
-      ...(leaves < shortLeaf ? [found('leaves', leaves, 'leaf-short')] : []),
+      ...(leaves < minLeafDays ? [warn('leaves', leaves, 'leaf-short')] : []),
     ];
   },
 };

@@ -9,11 +9,11 @@ import type { Site, SiteNode, SurveyedSite } from '../cluster/site.ts';
 /** A blocker stops the run before anything is changed; a warning is only shown. */
 export type Severity = 'warning' | 'blocker';
 
-/** Something wrong that a check found. */
+/** A problem that a check found. */
 export interface Finding {
   readonly check: string;
   readonly severity: Severity;
-  /** Whether the operator may continue in spite of it. Never true where that would lose data or certainly fail. */
+  /** Whether the operator may continue anyway. Never true if that would lose data or certainly fail. */
   readonly acceptable: boolean;
   readonly problem: Problem;
 }
@@ -29,7 +29,7 @@ export interface DraftFix {
   readonly change: (draft: Draft) => Draft;
 }
 
-/** Something about a host that a deployment corrects by itself. */
+/** A host setting that the deployment corrects automatically. */
 export interface AutoFix {
   readonly what: 'swap' | 'hostname' | 'time' | 'firewall' | 'resolver';
   readonly host: string;
@@ -37,21 +37,21 @@ export interface AutoFix {
   readonly to: string;
 }
 
-/** One check of the site. It uses only facts that are known already, and may offer ways to resolve what it finds. */
+/** A preflight check. It uses only facts that were already probed, and may offer fixes for its findings. */
 export interface Check<Known extends SurveyedSite = Site> {
   readonly id: string;
-  /** What the checks screen calls it. */
+  /** The label on the checks screen. */
   readonly name: Words;
-  /** What it looks up in `present`, `programs` and `answering` of the facts. */
+  /** The paths, binaries and addresses to probe for; the results are `present`, `programs` and `answering` in the facts. */
   readonly needs?: Needs;
-  /** Whether there is anything to check at this site; by default there is. A report must not say that it passed otherwise. */
+  /** Whether the check applies to this site (default: yes). Reports must not list a check that does not apply as passed. */
   readonly appliesTo?: (site: Known) => boolean;
   readonly run: (site: Known) => readonly Omit<Finding, 'check'>[];
   /** Commands that resolve the problem on its host. The operator reviews them and runs them as root. None may lose data. */
   readonly remedy?: (problem: Problem) => readonly string[];
   /** Changes to the draft that resolve the problems. Decisions that only a person can make are not among them. */
   readonly fix?: (problems: readonly Problem[], draft: Draft, facts: ReadonlyMap<string, HostFacts>) => readonly DraftFix[];
-  /** What a deployment corrects on a node by itself before anything depends on it, so that it is no finding. */
+  /** The correction that the deployment makes on a node before anything depends on it. It is not reported as a finding. */
   readonly byItself?: (node: SiteNode, spec: Pick<ClusterSpec, 'time' | 'firewall'>) => AutoFix | undefined;
 }
 

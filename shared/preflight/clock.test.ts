@@ -3,12 +3,12 @@ import { found, params, siteWith } from '../../test/fixtures/findings.ts';
 import { clock } from './clock.ts';
 
 const hour = 3_600_000;
-const all = (skewMs: number) => Object.fromEntries(['m1', 'm2', 'm3', 'w1'].map((name) => [name, { skewMs }]));
+const skewOnAllHosts = (skewMs: number) => Object.fromEntries(['m1', 'm2', 'm3', 'w1'].map((name) => [name, { skewMs }]));
 
 describe('clocks', () => {
   test("if all hosts agree and differ by an hour from the operator's clock, the operator's clock is reported once", () => {
-    expect(found(clock, { facts: all(hour) })).toEqual(['blocker - check.operator-clock']);
-    expect(params(clock, { facts: all(-hour) })).toEqual([{ seconds: -3600, limit: 60, hosts: 4 }]);
+    expect(found(clock, { facts: skewOnAllHosts(hour) })).toEqual(['blocker - check.operator-clock']);
+    expect(params(clock, { facts: skewOnAllHosts(-hour) })).toEqual([{ seconds: -3600, limit: 60, hosts: 4 }]);
   });
 
   test('if one host differs by an hour, that host is reported', () => {
@@ -16,12 +16,12 @@ describe('clocks', () => {
   });
 
   test("a host is compared with the other hosts, not with the operator's clock", () => {
-    const facts = { ...all(hour), w1: { skewMs: 0 } };
+    const facts = { ...skewOnAllHosts(hour), w1: { skewMs: 0 } };
     expect(found(clock, { facts })).toEqual(['blocker - check.operator-clock', 'blocker w1 check.clock']);
     expect(params(clock, { facts })[1]).toMatchObject({ seconds: -3600 });
   });
 
-  test('nobody can accept a difference with which no node could join', () => {
+  test('a skew with which no node could join cannot be accepted', () => {
     const isAcceptable = (skewMs: number) =>
       clock.run(siteWith({ facts: { m2: { skewMs } } })).map((finding) => finding.acceptable);
     expect([hour / 6, hour / 3, -hour, -24 * hour].map(isAcceptable)).toEqual([[true], [false], [true], [false]]);

@@ -5,14 +5,14 @@ import { blocker, type Finding, refusal, warning, type HostCheck } from './check
 /** With a larger difference, new certificates may not be valid yet on a host, or tokens may have expired there. */
 const blockerMs = 60_000;
 /**
- * Beyond this, the credentials of joining nodes have expired on the hosts (they are valid for 20 minutes), or no certificate is valid there yet
- * (they begin a day before): nobody can accept that.
+ * Beyond this skew, join credentials have expired on the hosts (they are valid for 20 minutes), or no certificate is valid there
+ * yet (they are backdated by a day). Such a finding cannot be accepted.
  */
-const isHopeless = (ms: number): boolean => ms > 15 * 60_000 || ms < -23 * 3_600_000;
+const isFatalSkew = (ms: number): boolean => ms > 15 * 60_000 || ms < -23 * 3_600_000;
 /** etcd warns about a difference of one second between members. */
 const warningMs = 1_000;
 
-const seconds = (ms: number) => Math.round(ms / 100) / 10;
+const toSeconds = (ms: number) => Math.round(ms / 100) / 10;
 
 /**
  * Clocks: if all hosts agree with each other and differ from the operator's machine, that machine's clock is wrong. A single host
@@ -24,24 +24,24 @@ export const clock: HostCheck = {
   run: ({ spec, nodes }) => {
     // existing nodes need no credentials, and a deployment may set the clocks itself
     const needsClock = ({ identity }: SiteNode) => identity === undefined && spec.time.source === 'host';
-    const skews = nodes.map((n) => n.facts.skewMs).sort((a, b) => a - b);
+    const skews = nodes.map((node) => node.facts.skewMs).sort((a, b) => a - b);
     const median = skews[Math.floor((skews.length - 1) / 2)] ?? 0;
-    const operator =
+    const operatorFindings =
       Math.abs(median) >= blockerMs
         ? [
-            (isHopeless(median) && nodes.some(needsClock) ? refusal : blocker)(
-              problem('check.operator-clock', { seconds: seconds(median), limit: blockerMs / 1000, hosts: nodes.length }),
+            (isFatalSkew(median) && nodes.some(needsClock) ? refusal : blocker)(
+              problem('check.operator-clock', { seconds: toSeconds(median), limit: blockerMs / 1000, hosts: nodes.length }),
             ),
           ]
         : [];
-    const hosts = nodes.flatMap((n): Omit<Finding, 'check'>[] => {
-      const off = n.facts.skewMs - median;
-      if (Math.abs(off) < warningMs) return [];
-      const found = problem('check.clock', { seconds: seconds(off), limit: blockerMs / 1000 }, { host: n.name });
-      if (isHopeless(n.facts.skewMs) && needsClock(n)) return [refusal(found)];
-      return [Math.abs(off) >= blockerMs ? blocker(found) : warning(found)];
+    const hostFindings = nodes.flatMap((node): Omit<Finding, 'check'>[] => {
+      const offsetMs = node.facts.skewMs - median;
+      if (Math.abs(offsetMs) < warningMs) return [];
+      const skewProblem = problem('check.clock', { seconds: toSeconds(offsetMs), limit: blockerMs / 1000 }, { host: node.name });
+      if (isFatalSkew(node.facts.skewMs) && needsClock(node)) return [refusal(skewProblem)];
+      return [Math.abs(offsetMs) >= blockerMs ? blocker(skewProblem) : warning(skewProblem)];
     });
-    return [...operator, ...hosts];
+    return [...operatorFindings, ...hostFindings];
   },
   remedy: ({ code }) => (code === 'check.clock' ? ['timedatectl set-ntp true', 'timedatectl status'] : []),
 };

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { found, params } from '../../test/fixtures/findings.ts';
 import { clones } from './clones.ts';
 
-test('of hosts with the same machine-id, all but the first are reported', () => {
+test('reports all but the first of the hosts that share a machine-id', () => {
   const facts = { m1: { machineId: 'x' }, m2: { machineId: 'x' }, w1: { machineId: 'x' } };
   expect(found(clones, { facts })).toEqual(['blocker m2 check.machine-id-duplicate', 'blocker w1 check.machine-id-duplicate']);
   expect(params(clones, { facts })[0]).toEqual({ machineId: 'x', nodes: ['m1', 'm2', 'w1'] });

@@ -13,11 +13,11 @@ export const clones: HostCheck = {
   name: { en: 'Cloned machines', zh: '克隆的主机' },
   run: (site) => {
     const renewed = newMachineIds(site);
-    return [...duplicatesBy(site.nodes, (n) => renewed.get(n.name) ?? n.facts.machineId)].flatMap(([id, same]) =>
-      same
+    return [...duplicatesBy(site.nodes, (node) => renewed.get(node.name) ?? node.facts.machineId)].flatMap(([id, group]) =>
+      group
         .slice(1)
-        .map((n) =>
-          blocker(problem('check.machine-id-duplicate', { machineId: id, nodes: same.map((s) => s.name) }, { host: n.name })),
+        .map((node) =>
+          blocker(problem('check.machine-id-duplicate', { machineId: id, nodes: group.map((s) => s.name) }, { host: node.name })),
         ),
     );
   },
@@ -25,13 +25,13 @@ export const clones: HostCheck = {
 };
 
 /**
- * The machine-ids that clones get if the spec asks for it, by node. Nodes of the cluster keep theirs; where none has the id, the first host
- * does. They follow from the cluster's random uid, so the plan and the record agree.
+ * New machine-ids for clones, by node name, if the spec requests them. Existing nodes keep theirs; in a group without an existing
+ * node, the first host does. They are derived from the cluster's random uid, so the plan and the record agree.
  */
 export function newMachineIds({ spec, cluster, nodes }: SurveyedSite): ReadonlyMap<string, string> {
   if (spec.clones !== 'renew') return new Map();
-  const renewed = [...duplicatesBy(nodes, ({ facts }) => facts.machineId).values()].flatMap((same) =>
-    same.some(({ identity }) => identity) ? same.filter(({ identity }) => !identity) : same.slice(1),
+  const renewed = [...duplicatesBy(nodes, ({ facts }) => facts.machineId).values()].flatMap((group) =>
+    group.some(({ identity }) => identity) ? group.filter(({ identity }) => !identity) : group.slice(1),
   );
   return new Map(
     renewed.map(({ name, nodeAddress, facts }) => [

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { params } from '../../test/fixtures/findings.ts';
 import { cloudSetup } from './cloud-setup.ts';
 
-test('names the unit that is enabled', () => {
+test('reports the nm-cloud-setup unit that is enabled', () => {
   const present = ['/etc/systemd/system/timers.target.wants/nm-cloud-setup.timer'];
   expect(params(cloudSetup, { facts: { w1: { present } } })).toEqual([{ units: ['nm-cloud-setup.timer'] }]);
 });

@@ -1,7 +1,7 @@
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, warning } from './check.ts';
 
-/** The links that enable its units. */
+/** The symlinks that enable nm-cloud-setup's units. */
 const links = [
   '/etc/systemd/system/NetworkManager.service.wants/nm-cloud-setup.service',
   '/etc/systemd/system/timers.target.wants/nm-cloud-setup.timer',

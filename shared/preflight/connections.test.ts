@@ -3,13 +3,13 @@ import { found, params } from '../../test/fixtures/findings.ts';
 import type { Missed } from '../model/neighbours.ts';
 import { connections } from './connections.ts';
 
-const one = (flow: string, to: string, outcome: Missed['outcome'] = 'failed'): Missed => ({ flow, to, outcome });
-const tried = (...missed: Missed[]) => ({ neighbours: { as: '', missed } });
+const miss = (flow: string, to: string, outcome: Missed['outcome'] = 'failed'): Missed => ({ flow, to, outcome });
+const withMisses = (...missed: Missed[]) => ({ neighbours: { as: '', missed } });
 
-test('what does not get through is one finding for each flow, with all pairs', () => {
+test('failed connections are one finding per port or protocol, listing all pairs of nodes', () => {
   const facts = {
-    m1: tried(one('TCP 2379', 'm2'), one('TCP 2379', 'm3')),
-    m2: tried(one('TCP 2379', 'm3'), one('VRRP', 'm1'), { ...one('name', 'w1'), found: '10.9.9.9' }),
+    m1: withMisses(miss('TCP 2379', 'm2'), miss('TCP 2379', 'm3')),
+    m2: withMisses(miss('TCP 2379', 'm3'), miss('VRRP', 'm1'), { ...miss('name', 'w1'), found: '10.9.9.9' }),
   };
   expect(found(connections, { facts })).toEqual([
     'blocker - check.connections',
@@ -23,13 +23,13 @@ test('what does not get through is one finding for each flow, with all pairs', (
   ]);
 });
 
-test('a port behind a firewall that the deployment opens was not tried', () => {
-  const facts = { m1: tried(one('TCP 10250', 'm2'), one('MTU 9000', 'm2')), m2: { firewalls: ['ufw'] } };
+test('a port behind a firewall that the deployment will open counts as untested', () => {
+  const facts = { m1: withMisses(miss('TCP 10250', 'm2'), miss('MTU 9000', 'm2')), m2: { firewalls: ['ufw'] } };
   expect(found(connections, { facts })).toEqual(['warning - check.large-packets', 'warning - check.connections-not-tried']);
   expect(found(connections, { facts, spec: { firewall: 'leave' } })).toContain('blocker - check.connections');
 });
 
-test('what was not tried is a warning, unless a program listens there', () => {
-  const facts = { m2: tried(one('UDP 123', 'm1', 'listens'), one('VRRP', 'm3', 'time')) };
+test('an untested connection is a warning, unless a process listens on the port', () => {
+  const facts = { m2: withMisses(miss('UDP 123', 'm1', 'listens'), miss('VRRP', 'm3', 'time')) };
   expect(params(connections, { facts })).toEqual([{ why: 'time', flows: ['VRRP'], between: ['m2 → m3'] }]);
 });

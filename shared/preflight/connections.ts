@@ -3,27 +3,28 @@ import { problem } from '../problems/problem.ts';
 import { type Gap, gapsOf } from './connectivity/check.ts';
 import { blocker, type Check, warning } from './check.ts';
 
-/** The most pairs that a finding names. */
-const most = 50;
+const maxPairs = 50;
 
-const flowsOf = (gaps: readonly Gap[]) => [...new Set(gaps.map(({ flow }) => flow))];
+const listFlows = (gaps: readonly Gap[]) => [...new Set(gaps.map(({ flow }) => flow))];
 
-function pairsOf(gaps: readonly Gap[]): string[] {
+function formatPairs(gaps: readonly Gap[]): string[] {
   const all = [
     ...new Set(gaps.flatMap(({ from, to, found }) => to.map((one) => `${from} → ${one}${found ? ` (${found})` : ''}`))),
   ];
-  return all.length > most ? [...all.slice(0, most), `… (+${all.length - most})`] : all;
+  return all.length > maxPairs ? [...all.slice(0, maxPairs), `… (+${all.length - maxPairs})`] : all;
 }
 
-function failure(flow: string, between: readonly string[]) {
+function failureFinding(flow: string, between: readonly string[]) {
   const [kind, size] = flow.split(' ');
   if (kind === 'name') return warning(problem('check.name-elsewhere', { between }));
   if (kind === 'MTU') return warning(problem('check.large-packets', { bytes: Number(size), between }));
-  // the others are answered by ICMP, which some networks keep back
+  // the other protocols are answered by ICMP, which some networks drop
   return (kind === 'TCP' ? blocker : warning)(problem('check.connections', { flow, between }));
 }
 
-/** Every node reaches every other one by all that the cluster needs. What could not be tried is said too. */
+/**
+ * Every node reaches every other one on all ports and protocols that the cluster needs. Untested connections are reported too.
+ */
 export const connections: Check = {
   id: 'connections',
   name: { en: 'Connections between nodes', zh: '节点之间的连接' },
@@ -31,12 +32,14 @@ export const connections: Check = {
     const gaps = gapsOf(site);
     const failed = gaps.filter(({ outcome }) => outcome === 'failed');
     return [
-      ...flowsOf(failed).map((flow) => failure(flow, pairsOf(failed.filter((gap) => gap.flow === flow)))),
-      ...whyNotTried.flatMap((why) => {
-        const left = gaps.filter(({ outcome }) => outcome === why);
-        // every node of a sound cluster listens, so only the matrix shows that
-        if (left.length === 0 || why === 'listens') return [];
-        return warning(problem('check.connections-not-tried', { why, flows: flowsOf(left), between: pairsOf(left) }));
+      ...listFlows(failed).map((flow) => failureFinding(flow, formatPairs(failed.filter((gap) => gap.flow === flow)))),
+      ...whyNotTried.flatMap((reason) => {
+        const untested = gaps.filter(({ outcome }) => outcome === reason);
+        // every node of a healthy cluster listens, so only the matrix shows this reason
+        if (untested.length === 0 || reason === 'listens') return [];
+        return warning(
+          problem('check.connections-not-tried', { why: reason, flows: listFlows(untested), between: formatPairs(untested) }),
+        );
       }),
     ];
   },

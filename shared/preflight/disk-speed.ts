@@ -1,10 +1,13 @@
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, warning } from './check.ts';
 
-/** etcd wants 99 % of its syncs within this time. A second of measuring tells only the mean, so a disk that passes may still be too slow. */
+/**
+ * etcd needs 99 % of its syncs within this time. A second of measuring gives only the mean, so a disk that passes may still be
+ * too slow.
+ */
 const mostMs = 10;
 
-/** The disk for etcd on a new master is not plainly too slow. */
+/** Warns if etcd's disk on a new master is clearly too slow. */
 export const diskSpeed: HostCheck = {
   id: 'disk-speed',
   name: { en: "Speed of etcd's disk", zh: 'etcd 磁盘速度' },

@@ -5,7 +5,7 @@ import { disks } from './disks.ts';
 
 const mount = (path: string, freeBytes: number, type = 'ext4') => ({ path, type, sizeBytes: 2 * freeBytes, freeBytes });
 
-test("free space is that of the file system with containerd's data", () => {
+test("free space is measured on the file system with containerd's data", () => {
   const mounts = [mount('/', 4.99e9), mount('/var/lib/barque', 9e10)];
   expect(found(disks, { facts: { m1: { mounts } } })).toEqual([]);
   expect(params(disks, { facts: { m1: { mounts: mounts.slice(0, 1) } } })).toEqual([
@@ -18,7 +18,7 @@ test("free space is that of the file system with containerd's data", () => {
   ).toEqual(['blocker m1 check.space']);
 });
 
-test("etcd and the kubelet need space on file systems of their own; a worker has no etcd's data", () => {
+test('etcd and the kubelet need space on their own file systems; etcd only on masters', () => {
   const mounts = [mount('/', 8e10), mount('/etcd', 1e7), mount('/kubelet', 1e7)];
   const spec = { storage: { etcd: '/etcd', kubelet: '/kubelet/data' } };
   expect(params(disks, { spec, facts: { m1: { mounts }, w1: { mounts } } })).toEqual([
@@ -28,7 +28,7 @@ test("etcd and the kubelet need space on file systems of their own; a worker has
   ]);
 });
 
-test('the kubelet ends pods where little is free, so a large disk needs more, unless the site has other limits', () => {
+test("the kubelet's eviction thresholds add to the required space, unless the spec overrides them", () => {
   const mounts = [{ ...mount('/', 1.2e10), sizeBytes: 1e11 }];
   expect(params(disks, { facts: { w1: { mounts } } })).toEqual([
     { path: '/var/lib/barque/containerd', freeGb: 12, expectedGb: 20 },
@@ -52,12 +52,12 @@ test('free space is not checked on a node that has its images already', () => {
   expect(found(disks, { facts: { m1: { cluster: clusterUid, mounts: [mount('/', 1e9)] } } })).toEqual([]);
 });
 
-test("etcd's data are on no other machine", () => {
+test("etcd's data on a network file system is a blocker", () => {
   const mounts = [mount('/', 8e10), mount('/var/lib/etcd', 8e10, 'nfs4')];
   expect(found(disks, { facts: { m1: { mounts }, w1: { mounts } } })).toEqual(['blocker m1 check.etcd-disk']);
 });
 
-test('images are on no XFS without file types', () => {
+test('images on XFS with ftype=0 are a blocker', () => {
   const mounts = [mount('/', 8e10), { ...mount('/var', 8e10, 'xfs'), fileTypes: false as const }];
   expect(found(disks, { facts: { w1: { mounts } } })).toEqual(['blocker w1 check.file-types']);
 });
@@ -67,12 +67,12 @@ test('little space can be accepted, a full disk cannot', () => {
   expect(disks.run(site).map(({ acceptable }) => acceptable)).toEqual([true, false]);
 });
 
-test('noexec is a blocker for the programs only, and a read-only file system for the data too', () => {
+test('noexec is a blocker only for the binaries, a read-only mount for the data too', () => {
   const mount = (path: string, ...options: string[]) => ({ path, type: 'xfs', sizeBytes: 1e11, freeBytes: 9e10, options });
-  const on = (...mounts: ReturnType<typeof mount>[]) =>
+  const findingsWith = (...mounts: ReturnType<typeof mount>[]) =>
     params(disks, { facts: { w1: { mounts: [mount('/', 'rw'), ...mounts] } } });
-  expect(on(mount('/opt', 'noexec'))).toEqual([{ path: '/opt/barque/bin', mount: '/opt', option: 'noexec' }]);
-  expect(on(mount('/opt', 'noexec'), mount('/opt/barque', 'rw'))).toMatchObject([{ path: '/opt/cni/bin' }]);
-  expect(on(mount('/var', 'noexec'))).toEqual([]);
-  expect(on(mount('/var', 'ro'))).toMatchObject([{ mount: '/var', option: 'ro' }]);
+  expect(findingsWith(mount('/opt', 'noexec'))).toEqual([{ path: '/opt/barque/bin', mount: '/opt', option: 'noexec' }]);
+  expect(findingsWith(mount('/opt', 'noexec'), mount('/opt/barque', 'rw'))).toMatchObject([{ path: '/opt/cni/bin' }]);
+  expect(findingsWith(mount('/var', 'noexec'))).toEqual([]);
+  expect(findingsWith(mount('/var', 'ro'))).toMatchObject([{ mount: '/var', option: 'ro' }]);
 });

@@ -4,17 +4,17 @@ import { drift } from './drift.ts';
 import { recordFor } from '../../test/fixtures/cluster.ts';
 import { clusterUid, specOf } from '../../test/fixtures/site.ts';
 
-const sound = { cluster: clusterUid, present: [...(drift.needs?.paths ?? [])], switchedOff: [] };
-const present = sound.present.filter((path) => !path.endsWith('/runc'));
-const facts = { m1: sound, w1: { ...sound, present, swapBytes: 1e9, switchedOff: ['net.ipv4.ip_forward'] } };
+const healthy = { cluster: clusterUid, present: [...(drift.needs?.paths ?? [])], switchedOff: [] };
+const present = healthy.present.filter((path) => !path.endsWith('/runc'));
+const facts = { m1: healthy, w1: { ...healthy, present, swapBytes: 1e9, switchedOff: ['net.ipv4.ip_forward'] } };
 
-test('names what was undone on a node', () => {
+test('reports reverted settings and deleted binaries on an existing node', () => {
   expect(params(drift, { facts, known: { record: recordFor(specOf()) } })).toEqual([
     { settings: ['net.ipv4.ip_forward', 'swap'] },
     { paths: ['/opt/barque/bin/runc'] },
   ]);
 });
 
-test('says nothing of a host that the deployment will still prepare', () => {
+test('ignores a host that is not deployed yet', () => {
   expect(params(drift, { facts })).toEqual([]);
 });

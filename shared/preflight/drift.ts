@@ -4,21 +4,21 @@ import { isJoined, kubeletConf } from './joined.ts';
 import { kubernetesPrograms, runtimePrograms } from '../catalog/programs.ts';
 import { layout } from '../model/layout.ts';
 
-const programs = [...runtimePrograms, ...kubernetesPrograms].map((name) => `${layout.bin}/${name}`);
+const binaries = [...runtimePrograms, ...kubernetesPrograms].map((name) => `${layout.bin}/${name}`);
 
-/** What configuration management and security agents undo on their next round, while the node stays Ready. */
+/** Detects settings and binaries that configuration management or a security agent has reverted while the node stays Ready. */
 export const drift: HostCheck = {
   id: 'drift',
   name: { en: 'Changes since the deployment', zh: '部署后的变更' },
-  needs: { paths: [kubeletConf, ...programs] },
+  needs: { paths: [kubeletConf, ...binaries] },
   appliesTo: ({ nodes }) => nodes.some(({ identity }) => identity !== undefined),
   run: ({ spec, cluster, nodes }) =>
     nodes.flatMap(({ name: host, identity, facts }) => {
-      // facts without `switchedOff` come from a probe that did not look for the programs either
+      // facts without `switchedOff` come from a probe that did not look for the binaries either
       if (identity === undefined || facts.switchedOff === undefined || !isJoined(facts, cluster)) return [];
-      const swaps = facts.swapBytes > 0 && spec.merge.kubeadm.kubelet['failSwapOn'] !== false;
-      const settings = [...facts.switchedOff, ...(swaps ? ['swap'] : [])];
-      const paths = programs.filter((path) => !facts.present.includes(path));
+      const hasSwap = facts.swapBytes > 0 && spec.merge.kubeadm.kubelet['failSwapOn'] !== false;
+      const settings = [...facts.switchedOff, ...(hasSwap ? ['swap'] : [])];
+      const paths = binaries.filter((path) => !facts.present.includes(path));
       return [
         ...(settings.length > 0 ? [problem('check.settings-undone', { settings }, { host })] : []),
         ...(paths.length > 0 ? [problem('check.programs-gone', { paths }, { host })] : []),

@@ -4,10 +4,10 @@ import { clusterUid } from '../../test/fixtures/site.ts';
 import { endpoint } from './endpoint.ts';
 
 const vip = '10.0.0.5';
-const holding = { name: 'eth0', mac: '02:00:00:00:00:01', mtu: 1500, up: true };
+const nic = { name: 'eth0', mac: '02:00:00:00:00:01', mtu: 1500, up: true };
 const withVip = (own: string) => [
   {
-    ...holding,
+    ...nic,
     addresses: [
       { address: own, prefix: 24 },
       { address: vip, prefix: 24 },
@@ -17,45 +17,45 @@ const withVip = (own: string) => [
 const answers = [{ address: vip, answers: true, mac: '02:aa:00:00:00:01' }];
 
 describe('the VIP', () => {
-  test('another machine has it: reported once, with the MAC, though every host sees it', () => {
+  test('is reported once, with the MAC, if another machine has it', () => {
     const facts = { m1: { answering: answers }, m2: { answering: answers } };
     expect(found(endpoint, { facts })).toEqual(['blocker m1 check.vip-taken']);
     expect(params(endpoint, { facts })).toEqual([{ address: vip, mac: '02:aa:00:00:00:01' }]);
   });
 
-  test('no machine has it: no finding', () => {
+  test('is not reported if no machine has it', () => {
     expect(found(endpoint, { facts: { m1: { answering: [{ address: vip, answers: false }] } } })).toEqual([]);
   });
 
-  test('a host that had it until now is remembered by others: no finding', () => {
+  test('is not reported for a stale ARP entry of a host that no longer has it', () => {
     const facts = {
-      m1: { cards: [{ ...holding, addresses: [] }] },
-      m2: { answering: answers.map((one) => ({ ...one, mac: holding.mac, onlyArp: true as const })) },
+      m1: { cards: [{ ...nic, addresses: [] }] },
+      m2: { answering: answers.map((one) => ({ ...one, mac: nic.mac, onlyArp: true as const })) },
     };
     expect(found(endpoint, { facts })).toEqual([]);
   });
 
-  test('a container on a host answers at it with the MAC of that host', () => {
+  test("is reported if a container on one of the hosts answers with that host's MAC", () => {
     const facts = {
-      m1: { cards: [{ ...holding, addresses: [] }] },
-      m2: { answering: answers.map((one) => ({ ...one, mac: holding.mac })) },
+      m1: { cards: [{ ...nic, addresses: [] }] },
+      m2: { answering: answers.map((one) => ({ ...one, mac: nic.mac })) },
     };
     expect(found(endpoint, { facts })).toEqual(['blocker m2 check.vip-taken']);
   });
 
-  test('a host of no cluster, or of another cluster, has it', () => {
+  test('is reported on a host that does not belong to this cluster', () => {
     expect(found(endpoint, { facts: { w1: { cards: withVip('10.1.0.2') } } })).toEqual(['blocker w1 check.vip-on-node']);
     expect(found(endpoint, { facts: { m2: { cluster: 'other', cards: withVip('10.0.0.12') } } })).toEqual([
       'blocker m2 check.vip-on-node',
     ]);
   });
 
-  test('a master of this cluster has it: no finding', () => {
+  test('is not reported if a master of this cluster has it', () => {
     const facts = { m2: { cluster: clusterUid, cards: withVip('10.0.0.12') }, m1: { cluster: clusterUid, answering: answers } };
     expect(found(endpoint, { facts })).toEqual([]);
   });
 
-  test("it must be in the network of every master's card, but not of a worker's", () => {
+  test("must be in the subnet of every master's NIC, but not of a worker's", () => {
     const nodes = { m3: { nodeAddress: '10.9.0.13' } };
     const facts = { m3: { cards: [card('eth1', '10.9.0.13')] } };
     expect(found(endpoint, { nodes, facts })).toEqual(['blocker m3 check.vip-outside']);
@@ -66,7 +66,7 @@ describe('the VIP', () => {
     ['10.0.0.0', 'network'],
     ['10.0.0.255', 'broadcast'],
     ['10.0.0.1', 'gateway'],
-  ])('%s is the %s address: reported once', (address, why) => {
+  ])('is reported once if %s is the %s address', (address, why) => {
     const spec = { endpoint: { kind: 'keepalived', address, port: 6443, virtualRouterId: 51, balancer: 'none' } } as const;
     const facts = {
       m1: { defaultRoute: { card: 'eth0', gateway: '10.0.0.1' } },
@@ -76,7 +76,7 @@ describe('the VIP', () => {
     expect(params(endpoint, { spec, facts })).toEqual([{ address, network: '10.0.0.0/24', why }]);
   });
 
-  test('an external load balancer is not checked', () => {
+  test('is not checked with an external load balancer', () => {
     const spec = { endpoint: { kind: 'external', address: vip, port: 6443 } } as const;
     expect(found(endpoint, { spec, facts: { m1: { answering: answers, cards: withVip('10.0.0.11') } } })).toEqual([]);
   });

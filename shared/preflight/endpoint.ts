@@ -26,36 +26,39 @@ export function vipFindings(
   nodes: readonly SiteNode[],
   candidates: readonly SiteNode[],
 ): Omit<Finding, 'check'>[] {
-  const holders = nodes.filter((n) => n.facts.cards.some((c) => c.addresses.some((a) => a.address === vip)));
-  const strangers = holders.filter((n) => n.facts.cluster !== cluster);
-  const held = strangers.map((n) => refusal(problem('check.vip-on-node', { address: vip }, { host: n.name })));
-  // for a while ARP remembers who had the address: one of these hosts, which says itself that it has it no more
-  const own = new Set(nodes.flatMap((n) => n.facts.cards.map(({ mac }) => mac)));
-  const answers = (a: SiteNode['facts']['answering'][number]) =>
-    a.address === vip && a.answers && !(a.onlyArp && a.mac !== undefined && own.has(a.mac));
-  const seen =
+  const holders = nodes.filter((node) => node.facts.cards.some((nic) => nic.addresses.some((entry) => entry.address === vip)));
+  const foreignHolders = holders.filter((node) => node.facts.cluster !== cluster);
+  const onForeignHosts = foreignHolders.map((node) =>
+    refusal(problem('check.vip-on-node', { address: vip }, { host: node.name })),
+  );
+  // ignore a stale ARP entry with the MAC of one of these hosts, which no longer has the address
+  const ownMacs = new Set(nodes.flatMap((node) => node.facts.cards.map(({ mac }) => mac)));
+  const isConflict = (entry: SiteNode['facts']['answering'][number]) =>
+    entry.address === vip && entry.answers && !(entry.onlyArp && entry.mac !== undefined && ownMacs.has(entry.mac));
+  const taken =
     holders.length > 0
       ? []
       : nodes
-          .flatMap((n) => n.facts.answering.filter(answers).map((a) => ({ n, a })))
+          .flatMap((node) => node.facts.answering.filter(isConflict).map((entry) => ({ node, entry })))
           .slice(0, 1)
-          .map(({ n, a }) => refusal(problem('check.vip-taken', { address: vip, mac: a.mac ?? '?' }, { host: n.name })));
+          .map(({ node, entry }) =>
+            refusal(problem('check.vip-taken', { address: vip, mac: entry.mac ?? '?' }, { host: node.name })),
+          );
   const outside = candidates.flatMap(({ name: host, card, nodeAddress, prefix }) => {
     const network = networkAround(`${nodeAddress}/${prefix}`);
     if (card === undefined || contains(network, vip)) return [];
     return [blocker(problem('check.vip-outside', { address: vip, network, card: card.name }, { host }))];
   });
-  const reserved = candidates.flatMap((host) => reservedAt(host, vip)).slice(0, 1);
-  return [...reserved, ...held, ...seen, ...outside];
+  const reserved = candidates.flatMap((host) => checkReserved(host, vip)).slice(0, 1);
+  return [...reserved, ...onForeignHosts, ...taken, ...outside];
 }
 
 /**
- * Addresses of a host's network that no host can have, or that its router has. A router that is silent or off cannot be
- * detected otherwise.
+ * Refuses the network, broadcast and gateway addresses. A gateway that is off or does not answer cannot be detected otherwise.
  */
-function reservedAt({ name: host, card, nodeAddress, prefix, facts }: SiteNode, vip: string): Omit<Finding, 'check'>[] {
+function checkReserved({ name: host, card, nodeAddress, prefix, facts }: SiteNode, vip: string): Omit<Finding, 'check'>[] {
   const network = networkAround(`${nodeAddress}/${prefix}`);
-  const why =
+  const specialAddress =
     card === undefined || prefix > 30
       ? undefined
       : network.startsWith(`${vip}/`)
@@ -63,6 +66,6 @@ function reservedAt({ name: host, card, nodeAddress, prefix, facts }: SiteNode, 
         : broadcastOf(network) === vip
           ? 'broadcast'
           : undefined;
-  const found = why ?? (facts.defaultRoute?.gateway === vip ? 'gateway' : undefined);
-  return found === undefined ? [] : [refusal(problem('check.vip-reserved', { address: vip, network, why: found }, { host }))];
+  const reason = specialAddress ?? (facts.defaultRoute?.gateway === vip ? 'gateway' : undefined);
+  return reason === undefined ? [] : [refusal(problem('check.vip-reserved', { address: vip, network, why: reason }, { host }))];
 }

@@ -9,13 +9,13 @@ import { runHostChecks } from './run.ts';
 
 const facts = { m2: { firewalls: ['ufw'] } };
 
-test('a running firewall is opened by the deployment, which is no finding', () => {
+test('a running firewall is no finding, because the deployment opens it', () => {
   expect(found(firewall, { facts })).toEqual([]);
   const { spec, nodes } = siteWith({ facts });
   expect(autoFixesOf(spec, nodes)).toEqual([{ what: 'firewall', host: 'm2', found: 'ufw', to: 'manage' }]);
 });
 
-test('one that the spec leaves to others is a warning, and a change of the setting resolves it', () => {
+test('a firewall with `firewall: leave` is a warning, whose fix is `manage`', () => {
   const site = siteWith({ spec: { firewall: 'leave' }, facts });
   const findings = runHostChecks(site);
   expect(findings.map(({ severity, problem }) => [severity, problem.code, problem.host])).toEqual([
@@ -23,12 +23,12 @@ test('one that the spec leaves to others is a warning, and a change of the setti
   ]);
   expect(autoFixesOf(site.spec, site.nodes)).toEqual([]);
   const draft = { ...emptyDraft('prod'), firewall: 'leave' as const };
-  const mended = applyFixes(draft, fixesOf(findings, draft, new Map()));
-  expect(mended).toMatchObject({ firewall: 'manage' });
-  expect('problems' in specOfDraft(mended)).toBe(true);
+  const fixed = applyFixes(draft, fixesOf(findings, draft, new Map()));
+  expect(fixed).toMatchObject({ firewall: 'manage' });
+  expect('problems' in specOfDraft(fixed)).toBe(true);
 });
 
-test('with kube-proxy in IPVS mode pods would reach no service through it', () => {
+test('with kube-proxy in IPVS mode, any firewall but firewalld is a blocker', () => {
   const { merge } = specOf();
   const spec = { merge: { ...merge, kubeadm: { ...merge.kubeadm, kubeProxy: { mode: 'ipvs' } } } };
   expect(found(firewall, { spec, facts })).toEqual(['blocker m2 check.firewall-ipvs']);

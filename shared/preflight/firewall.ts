@@ -6,28 +6,28 @@ import type { SiteNode } from '../cluster/site.ts';
 import { blocker, type HostCheck, warning } from './check.ts';
 
 /**
- * With IPVS, addresses of services are the host's own: what pods send there is checked as traffic to the host, and dropped. firewalld lets
- * pods reach the host.
+ * With IPVS, Service addresses are local to the host, so traffic from pods to them is filtered as input and dropped. Only
+ * firewalld lets pods reach the host.
  */
-const endsServices = ({ merge }: ClusterSpec, { facts, identity }: SiteNode): boolean =>
-  // a node that works is not checked again
+const blocksIpvsServices = ({ merge }: ClusterSpec, { facts, identity }: SiteNode): boolean =>
+  // existing nodes are not checked again
   identity === undefined && merge.kubeadm.kubeProxy['mode'] === 'ipvs' && facts.firewalls.some((one) => one !== 'firewalld');
 
-/** A firewall that somebody else is to open; otherwise a deployment opens it. */
+/** Warns of a firewall that the spec leaves unmanaged. The deployment opens a managed one. */
 export const firewall: HostCheck = {
   id: 'firewall',
   name: { en: 'Firewalls', zh: '防火墙' },
   run: ({ spec, nodes }) =>
     spec.firewall === 'manage'
       ? nodes
-          .filter((node) => endsServices(spec, node))
+          .filter((node) => blocksIpvsServices(spec, node))
           .map(({ name, facts }) => blocker(problem('check.firewall-ipvs', { services: facts.firewalls }, { host: name })))
       : nodes
           .filter(({ facts }) => facts.firewalls.length > 0)
           .map(({ name, facts }) => warning(problem('check.firewall', { services: facts.firewalls }, { host: name }))),
-  fix: (_, held) => {
+  fix: (_, current) => {
     const field = formField('firewall');
-    const from = textOf(held, field) || field.usual;
+    const from = textOf(current, field) || field.usual;
     return [{ what: 'firewall', from, to: 'manage', change: (draft) => withValue(draft, field, 'manage') }];
   },
   byItself: ({ name: host, facts: { firewalls } }, spec) =>

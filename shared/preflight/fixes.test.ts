@@ -24,7 +24,7 @@ test('an overlapping network is replaced by one that overlaps neither a NIC nor 
   expect(applyFixes(draft, fixes).network.podSubnet).toBe('10.233.64.0/18');
 });
 
-test('a host with an invalid name gets that of its node, unless another host has it', () => {
+test('an invalid host name is replaced by the node name, unless another host has it', () => {
   const invalid = refusal(problem('check.hostname-invalid', { hostname: 'localhost' }, { host: 'm1' }));
   const fixes = fixesOf(found('hostnames', invalid), draft, facts);
   expect(fixes).toMatchObject([{ what: 'hostname', host: 'm1', from: 'localhost', to: 'm1' }]);
@@ -34,7 +34,7 @@ test('a host with an invalid name gets that of its node, unless another host has
   ).toEqual([]);
 });
 
-test('decisions that a person has to make are not made', () => {
+test('no fix is offered for too little disk space', () => {
   const space = blocker(problem('check.space', { path: '/var/lib/etcd', freeGb: 1, expectedGb: 5 }, { host: 'm1' }));
   expect(fixesOf(found('system', space), draft, facts)).toEqual([]);
 });

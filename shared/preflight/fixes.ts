@@ -14,9 +14,9 @@ export const fixesOf = (findings: readonly Finding[], draft: Draft, facts: Reado
 
 /** Applies the changes to the draft. */
 export const applyFixes = (draft: Draft, fixes: readonly DraftFix[]): Draft =>
-  fixes.reduce((so, { change }) => change(so), draft);
+  fixes.reduce((current, { change }) => change(current), draft);
 
-/** What a deployment will correct on the known hosts by itself. */
+/** The corrections that the deployment will make automatically on the probed hosts. */
 export const autoFixesOf = (spec: Pick<ClusterSpec, 'time' | 'firewall'>, nodes: readonly SiteNode[]): AutoFix[] =>
   nodes.flatMap((node) => checks.flatMap(({ byItself }) => byItself?.(node, spec) ?? []));
 

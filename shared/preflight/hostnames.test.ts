@@ -4,7 +4,7 @@ import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { hostnames } from './hostnames.ts';
 
 describe('host names', () => {
-  test('of two hosts with the same name the second is reported, with both named; upper and lower case are the same', () => {
+  test('the second of two hosts with the same name is reported, ignoring case', () => {
     const change = { facts: { m1: { hostname: 'debian' }, w1: { hostname: 'Debian' } } };
     expect(found(hostnames, change)).toEqual(['blocker w1 check.hostname-duplicate']);
     expect(params(hostnames, change)).toEqual([{ hostname: 'debian', nodes: ['m1', 'w1'] }]);
@@ -50,19 +50,19 @@ describe('host names', () => {
     expect(params(hostnames, { spec, facts })).toEqual([{ hostname: hostname.toLowerCase(), by }]);
   });
 
-  test('a node may have the name of its own row, and a master may be among the SANs', () => {
+  test("a host name may equal the node's own name, and a master's may be among the SANs", () => {
     const { apiServer } = siteWith().spec;
     const spec: Partial<ClusterSpec> = {
       apiServer: { ...apiServer, extraSans: ['db7'] },
       time: { source: 'servers', servers: ['m2', 'clock'] },
     };
     expect(found(hostnames, { spec, facts: { m1: { hostname: 'db7' }, m2: { hostname: 'm2' } } })).toEqual([]);
-    const given = siteWith({ nodes: { w1: { hostname: 'clock' } } });
-    expect(hostnames.run({ ...given, spec: { ...given.spec, time: { source: 'servers', servers: ['clock'] } } })).toEqual([]);
+    const renamed = siteWith({ nodes: { w1: { hostname: 'clock' } } });
+    expect(hostnames.run({ ...renamed, spec: { ...renamed.spec, time: { source: 'servers', servers: ['clock'] } } })).toEqual([]);
     expect(found(hostnames, { spec, facts: { m1: { hostname: 'clock' } } })).toEqual(['blocker m1 check.hostname-taken']);
   });
 
-  test('a joining node may not have the name of a node that is offline', () => {
+  test('a joining node may not have the name of an unreachable node', () => {
     const site = siteWith({ facts: { w1: { hostname: 'db7' } } });
     const [m3] = site.nodes.filter(({ name }) => name === 'm3');
     const unreachable = [{ ...(m3 ?? expect.unreachable()), hostname: 'db7' }];

@@ -14,40 +14,42 @@ import { takenBy } from './taken-names.ts';
 export const hostnames: HostCheck = {
   id: 'hostnames',
   name: { en: 'Host names', zh: '主机名' },
-  // the plan keeps the cluster's names in them
+  // the plan adds the cluster's names to these files
   needs: { paths: hostsTemplates },
   run: (site) => {
     const { nodes } = site;
-    const shared = [...duplicatesBy(nodes, (n) => n.hostname)];
-    const others = new Set(shared.flatMap(([, same]) => same));
+    const duplicates = [...duplicatesBy(nodes, (node) => node.hostname)];
+    const duplicateNodes = new Set(duplicates.flatMap(([, group]) => group));
     return [
-      ...shared.flatMap(([name, same]) =>
-        same
+      ...duplicates.flatMap(([name, group]) =>
+        group
           .slice(1)
-          .map((n) =>
-            refusal(problem('check.hostname-duplicate', { hostname: name, nodes: same.map((s) => s.name) }, { host: n.name })),
+          .map((node) =>
+            refusal(
+              problem('check.hostname-duplicate', { hostname: name, nodes: group.map((s) => s.name) }, { host: node.name }),
+            ),
           ),
       ),
       ...nodes
-        .filter((n) => !isName(n.hostname))
-        .map((n) => refusal(problem('check.hostname-invalid', { hostname: n.hostname }, { host: n.name }))),
+        .filter((node) => !isValidHostname(node.hostname))
+        .map((node) => refusal(problem('check.hostname-invalid', { hostname: node.hostname }, { host: node.name }))),
       ...nodes
-        .filter((n) => n.identity === undefined && isName(n.hostname) && !others.has(n))
-        .flatMap((n) => {
-          const by = takenBy(site, n);
+        .filter((node) => node.identity === undefined && isValidHostname(node.hostname) && !duplicateNodes.has(node))
+        .flatMap((node) => {
+          const by = takenBy(site, node);
           return by === undefined
             ? []
-            : [refusal(problem('check.hostname-taken', { hostname: n.hostname, by }, { host: n.name }))];
+            : [refusal(problem('check.hostname-taken', { hostname: node.hostname, by }, { host: node.name }))];
         }),
     ];
   },
-  fix: (problems, draft, facts) => problems.flatMap((one) => namedAsItsNode(one, draft, facts)),
+  fix: (problems, draft, facts) => problems.flatMap((one) => renameToNodeName(one, draft, facts)),
   byItself: ({ name: host, hostname: to, facts: { hostname: found } }) =>
     to === found.toLowerCase() ? undefined : { what: 'hostname', host, found, to },
 };
 
-/** The host gets the name of its node, unless another host has it. */
-function namedAsItsNode({ host }: Problem, { nodes }: Draft, facts: ReadonlyMap<string, HostFacts>): DraftFix[] {
+/** Sets the host name to the node's name, unless another host has it. */
+function renameToNodeName({ host }: Problem, { nodes }: Draft, facts: ReadonlyMap<string, HostFacts>): DraftFix[] {
   const taken = [...facts].some(([name, fact]) => name !== host && fact.hostname.toLowerCase() === host);
   if (host === undefined || taken || !nodes.some(({ name }) => name === host)) return [];
   const change = (draft: Draft): Draft => ({
@@ -57,4 +59,4 @@ function namedAsItsNode({ host }: Problem, { nodes }: Draft, facts: ReadonlyMap<
   return [{ what: 'hostname', host, from: facts.get(host)?.hostname ?? '', to: host, change }];
 }
 
-const isName = (name: string): boolean => hostname.safeParse(name).success && name !== 'localhost';
+const isValidHostname = (name: string): boolean => hostname.safeParse(name).success && name !== 'localhost';

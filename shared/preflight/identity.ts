@@ -2,24 +2,23 @@ import { problem } from '../problems/problem.ts';
 import { blocker, type HostCheck, refusal } from './check.ts';
 
 /**
- * An existing node must still be the machine that was recorded, with the same host name. To change the name it has to leave and
- * join again.
+ * An existing node must still be the recorded machine, with the same host name. To be renamed it must be removed and join again.
  */
 export const identity: HostCheck = {
   id: 'identity',
   name: { en: 'Identity of the nodes', zh: '节点身份' },
   appliesTo: ({ nodes }) => nodes.some(({ identity }) => identity !== undefined),
   run: ({ nodes }) =>
-    nodes.flatMap(({ name: host, identity: known, facts }) => {
-      if (known === undefined) return [];
+    nodes.flatMap(({ name: host, identity: recorded, facts }) => {
+      if (recorded === undefined) return [];
       const found = facts.hostname.trim().toLowerCase();
       return [
-        ...(found === known.hostname
+        ...(found === recorded.hostname
           ? []
-          : [refusal(problem('cluster.host-renamed', { found: found.slice(0, 100), expected: known.hostname }, { host }))]),
-        ...(known.machineId === undefined || known.machineId === facts.machineId
+          : [refusal(problem('cluster.host-renamed', { found: found.slice(0, 100), expected: recorded.hostname }, { host }))]),
+        ...(recorded.machineId === undefined || recorded.machineId === facts.machineId
           ? []
-          : [blocker(problem('cluster.host-replaced', { found: facts.machineId, expected: known.machineId }, { host }))]),
+          : [blocker(problem('cluster.host-replaced', { found: facts.machineId, expected: recorded.machineId }, { host }))]),
       ];
     }),
 };

@@ -7,6 +7,6 @@ test.each([
   ['1.8.2', 'legacy', 0, []],
   ['1.8.2', 'nft', 0, ['warning w1 check.iptables-old']],
   ['1.8.9', 'nft', 1, ['warning w1 check.iptables-mixed']],
-] as const)('%s with %s and %i rules that drop in the other back end', (version, backEnd, hiddenDrops, expected) => {
+] as const)('checks iptables %s (%s) with %i DROP rules in the other back end', (version, backEnd, hiddenDrops, expected) => {
   expect(found(iptables, { facts: { w1: { iptables: { version, backEnd, hiddenDrops } } } })).toEqual(expected);
 });

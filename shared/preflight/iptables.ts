@@ -1,7 +1,9 @@
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, warning } from './check.ts';
 
-/** Either back end will do, since kube-proxy follows the host. But not both at once, and not the first versions of nft (kubernetes#82361). */
+/**
+ * Either back end works, since kube-proxy follows the host, but not both at once, and not early nft versions (kubernetes#82361).
+ */
 export const iptables: HostCheck = {
   id: 'iptables',
   name: { en: 'Back end of iptables', zh: 'iptables 后端' },

@@ -2,12 +2,12 @@ import type { HostFacts } from '../model/facts.ts';
 import type { SiteNode, SurveyedSite } from '../cluster/site.ts';
 import { ignoresVerification } from '../spec/system-verification.ts';
 
-/** Files that kubeadm leaves on every node. */
+/** kubeadm writes this file on every node. */
 export const kubeletConf = '/etc/kubernetes/kubelet.conf';
 
 /** Whether a host is a node of this cluster already, so that kubeadm's preflight checks will not run on it again. */
-export const isJoined = ({ cluster, present }: Pick<HostFacts, 'cluster' | 'present'>, own: string): boolean =>
-  cluster === own && present.includes(kubeletConf);
+export const isJoined = ({ cluster, present }: Pick<HostFacts, 'cluster' | 'present'>, clusterUid: string): boolean =>
+  cluster === clusterUid && present.includes(kubeletConf);
 
 /** Whether the spec ignores SystemVerification in the kubeadm command that this node will run. */
 export const isUnverified = ({ spec, cluster, masters }: SurveyedSite, node: SiteNode): boolean =>

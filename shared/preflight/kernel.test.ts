@@ -16,7 +16,7 @@ test('a kernel that this version of kubeadm refuses is a blocker that cannot be 
   ]);
 });
 
-test('where kubeadm only warns, so does Barque', () => {
+test('an old kernel is only a warning if kubeadm only warns', () => {
   expect(found(kernel, { facts: { m1: { kernel: el8 } } })).toEqual(['warning m1 check.kernel']);
 });
 

@@ -21,19 +21,21 @@ export const kernel: HostCheck = {
     const rule = releaseOf(kubernetes)?.kernel;
     const hosts = nodes.map(({ name, facts }) => ({ name, kernel: facts.kernel, cgroup: facts.cgroup }));
     const newest = newestFor(runnersOf(spec, hosts)).version ?? '-';
-    const ofVersion = (node: SiteNode) => {
+    const checkVersion = (node: SiteNode) => {
       const found = node.facts.kernel;
       if (rule === undefined || !older(found, rule.least)) return [];
       const below = isUnverified(site, node) ? 'warned' : rule.below;
-      const what = problem('check.kernel', { found, needs: rule.least, kubernetes, newest, below }, { host: node.name });
-      return [below === 'refused' ? refusal(what) : warning(what)];
+      const kernelProblem = problem('check.kernel', { found, needs: rule.least, kubernetes, newest, below }, { host: node.name });
+      return [below === 'refused' ? refusal(kernelProblem) : warning(kernelProblem)];
     };
-    const ofOptions = (node: SiteNode) => {
+    const checkOptions = (node: SiteNode) => {
       const { kernel, missingKernelOptions: missing = [] } = node.facts;
       if (missing.length === 0) return [];
-      const what = problem('check.kernel-options', { kernel, missing }, { host: node.name });
-      return [isUnverified(site, node) ? warning(what) : blocker(what)];
+      const kernelProblem = problem('check.kernel-options', { kernel, missing }, { host: node.name });
+      return [isUnverified(site, node) ? warning(kernelProblem) : blocker(kernelProblem)];
     };
-    return nodes.filter(({ facts }) => !isJoined(facts, cluster)).flatMap((node) => [...ofVersion(node), ...ofOptions(node)]);
+    return nodes
+      .filter(({ facts }) => !isJoined(facts, cluster))
+      .flatMap((node) => [...checkVersion(node), ...checkOptions(node)]);
   },
 };

@@ -1,7 +1,10 @@
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, warning } from './check.ts';
 
-/** Arguments that the kubelet will get besides Barque's: those of an earlier version may be unknown today, and it does not start then. */
+/**
+ * Warns of KUBELET_EXTRA_ARGS on a new host: the kubelet does not start with flags that were removed since an earlier
+ * installation.
+ */
 export const kubeletArguments: HostCheck = {
   id: 'kubelet-arguments',
   name: { en: 'Arguments of the kubelet', zh: 'kubelet 参数' },

@@ -11,7 +11,7 @@ test('files of another installation are reported by their paths, and nothing els
   expect(params(leftovers, { facts: { m1: { present } } })).toEqual([{ paths: present.slice(0, 2) }]);
 });
 
-test("the spec's own directories are looked at too", () => {
+test("the spec's storage directories are checked too", () => {
   const spec = { storage: { root: '/data' } };
   const old = ['/data/etcd/member', '/data/kubelet/pki'];
   expect(params(leftovers, { spec, facts: { m1: { present: old } } })).toEqual([{ paths: old }]);
@@ -39,12 +39,12 @@ test('a directory that the kubelet would empty must be empty already', () => {
   expect(params(leftovers, options)).toEqual([{ path: '/srv/logs' }]);
 });
 
-test("the keys of a site's own etcd are not replaced on a master, and do not matter on a worker", () => {
+test('keys of another etcd are a blocker on a master, and ignored on a worker', () => {
   const host = { present: ['/etc/etcd/pki/server.key'] };
   expect(found(leftovers, { facts: { m1: host, w1: host } })).toEqual(['blocker m1 check.leftovers']);
 });
 
-test('a host that was removed while it was off is a blocker when it comes back, with each path once', () => {
+test('a host that was removed while unreachable is a blocker when it is added again', () => {
   const facts = { w1: { cluster: clusterUid, present } };
   const removed = { facts, known: { record: recordFor(specOf({ workers: 0 })) } };
   expect(found(leftovers, removed)).toEqual(['blocker w1 cluster.left-before']);

@@ -14,7 +14,7 @@ test('a kernel without a module that the cluster needs is refused', () => {
   expect(params(modules, { facts })).toEqual([{ missing: ['vxlan'], kernel: '6.1.0', packages }]);
 });
 
-test('the package that has it is named as the system calls it', () => {
+test("names the distribution's package with the missing module", () => {
   const os = { id: 'rocky', version: '10.0', name: 'Rocky Linux 10.0 (Red Quartz)' };
   expect(params(modules, { facts: { m1: { os, missingModules: ['br_netfilter'] } } })).toEqual([
     {
@@ -26,7 +26,7 @@ test('the package that has it is named as the system calls it', () => {
   ]);
 });
 
-test('routes need no VXLAN', () => {
+test('the host-gw backend does not need the vxlan module', () => {
   const { network } = specOf();
   const spec = { network: { ...network, plugin: { kind: 'flannel', backend: 'host-gw' } as const } };
   expect(found(modules, { spec, facts: { m1: { missingModules: ['vxlan'] } } })).toEqual([]);
@@ -43,10 +43,10 @@ describe('modules from the bundle', () => {
   const site = (...versions: string[]): Change => ({
     spec: { packages: ['rocky10/kernel-modules-extra'] },
     facts: { m1: host(older), w1: host(newer) },
-    bundle: (held) => ({
-      ...held,
+    bundle: (manifest) => ({
+      ...manifest,
       parts: [
-        ...held.parts,
+        ...manifest.parts,
         ...versions.flatMap((one) => [rpm('kernel-modules', one), rpm('kernel-modules-extra', one, 'kernel-modules')]),
       ],
     }),
@@ -60,13 +60,13 @@ describe('modules from the bundle', () => {
     ]);
   });
 
-  test("count if they are for the host's kernel", () => {
+  test("are accepted only for the host's kernel", () => {
     expect([...found(modules, site(older, newer)), ...found(bundle, site(older, newer))]).toEqual([]);
     expect(found(bundle, site(newer))).toEqual(['blocker m1 doctor.package-missing']);
     expect(params(bundle, site(newer))).toMatchObject([{ package: `kernel-modules-extra-${older}.x86_64` }]);
   });
 
-  test('may be for another kernel where the host lacks none', () => {
+  test('may be for another kernel if no module is missing on the host', () => {
     expect(found(bundle, { ...site(newer), facts: { m1: { ...host(older), missingModules: [] } } })).toEqual([]);
   });
 

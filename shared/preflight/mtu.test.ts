@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { card, found, params } from '../../test/fixtures/findings.ts';
 import { mtu } from './mtu.ts';
 
-test('NICs for frames of different sizes are one warning for all nodes', () => {
+test('different MTUs are one warning for all nodes', () => {
   const facts = { w1: { cards: [{ ...card('eth0', '10.1.0.2'), mtu: 9000 }] } };
   expect(found(mtu)).toEqual([]);
   expect(found(mtu, { facts })).toEqual(['warning - check.mtu']);

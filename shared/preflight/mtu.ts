@@ -1,7 +1,7 @@
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, warning } from './check.ts';
 
-/** The NICs with the nodes' addresses take frames of the same size. Otherwise large answers get lost between some of them, and small ones do not. */
+/** All node NICs have the same MTU. Otherwise large packets get lost between some nodes while small ones arrive. */
 export const mtu: HostCheck = {
   id: 'mtu',
   name: { en: 'MTU', zh: 'MTU' },

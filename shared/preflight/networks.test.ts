@@ -6,8 +6,8 @@ import { networks } from './networks.ts';
 const eth0 = card('eth0', '10.0.0.11');
 const { network } = specOf();
 
-describe("the cluster's networks and those of the hosts", () => {
-  test("a pod network that contains a node's own", () => {
+describe("overlaps with the hosts' networks", () => {
+  test("reports a pod subnet that contains a node's subnet", () => {
     const spec = { network: { ...network, podSubnet: '10.0.0.0/8' } };
     expect(found(networks, { workers: 0, masters: 1, spec })).toEqual(['blocker m1 check.network-overlap']);
     expect(params(networks, { workers: 0, masters: 1, spec })).toEqual([
@@ -15,17 +15,22 @@ describe("the cluster's networks and those of the hosts", () => {
     ]);
   });
 
-  test('a service network that contains a second NIC', () => {
+  test('reports a service subnet that contains the subnet of a second NIC', () => {
     const facts = { w1: { cards: [card('eth0', '10.1.0.2'), card('eth1', '10.100.3.4')] } };
     expect(params(networks, { facts })).toEqual([
       { which: 'serviceSubnet', network: '10.96.0.0/12', card: 'eth1', address: '10.100.3.0/24' },
     ]);
   });
 
-  test('networks that this cluster made on its nodes are no conflict; others are', () => {
-    const made = [eth0, card('cni0', '10.244.0.1'), card('flannel.1', '10.244.0.0', 32), card('kube-ipvs0', '10.96.0.1', 32)];
-    expect(found(networks, { facts: { m1: { cluster: clusterUid, cards: made } } })).toEqual([]);
-    expect(found(networks, { facts: { m1: { cards: made } } })).toHaveLength(3);
+  test('ignores only the interfaces that this cluster created on its nodes', () => {
+    const clusterNics = [
+      eth0,
+      card('cni0', '10.244.0.1'),
+      card('flannel.1', '10.244.0.0', 32),
+      card('kube-ipvs0', '10.96.0.1', 32),
+    ];
+    expect(found(networks, { facts: { m1: { cluster: clusterUid, cards: clusterNics } } })).toEqual([]);
+    expect(found(networks, { facts: { m1: { cards: clusterNics } } })).toHaveLength(3);
     // a physical NIC is a conflict on an existing node, too
     expect(found(networks, { facts: { m1: { cluster: clusterUid, cards: [eth0, card('eth1', '10.244.9.9')] } } })).toHaveLength(
       1,

@@ -11,7 +11,7 @@ const candidates = {
   serviceSubnet: ['10.96.0.0/12', '10.233.0.0/18', '172.29.0.0/16', '10.112.0.0/16', '192.168.64.0/18', '100.65.0.0/16'],
 } as const;
 
-/** Where a network of the cluster overlaps one that a host is on. The finding is the same for all hosts on that network. */
+/** Finds overlaps between the cluster's subnets and a host's. The finding is the same for all hosts in a subnet. */
 export const networkOverlaps = (
   network: { readonly podSubnet: string; readonly serviceSubnet: string },
   host: string,
@@ -32,7 +32,7 @@ export const networkOverlaps = (
   );
 
 /** Network interfaces that the cluster itself creates: those of the pod network, kube-proxy and pods. */
-const own = ['kube-ipvs', 'veth', ...networkChoices.flatMap(({ cards }) => cards)];
+const clusterNicPrefixes = ['kube-ipvs', 'veth', ...networkChoices.flatMap(({ cards }) => cards)];
 
 /** The pod and service networks must not overlap a network that a node is on: either pods or nodes would be unreachable. */
 export const networks: HostCheck = {
@@ -43,8 +43,10 @@ export const networks: HostCheck = {
       networkOverlaps(
         spec.network,
         name,
-        // interfaces that the cluster made on its own nodes are no conflict
-        facts.cards.filter((nic) => facts.cluster !== cluster || !own.some((begin) => nic.name.startsWith(begin))),
+        // interfaces that the cluster created on its own nodes are no conflict
+        facts.cards.filter(
+          (nic) => facts.cluster !== cluster || !clusterNicPrefixes.some((prefix) => nic.name.startsWith(prefix)),
+        ),
       ).map(blocker),
     ),
   fix: (problems, { network }, facts) => {

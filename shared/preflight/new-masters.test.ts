@@ -10,13 +10,13 @@ function joinedBy(...joining: string[]): Change {
   return { known: { record: recordFor(specOf()), scope: followOf({ joining: new Set(joining) }) } };
 }
 
-test('a second master is reported with its disadvantage; more masters have none', () => {
+test('warns when a single-master cluster gets more masters', () => {
   expect(found(newMasters, joinedBy('m2', 'm3'))).toEqual(['warning - check.second-master']);
   expect(found(newMasters, joinedBy('m3'))).toEqual([]);
   expect(found(newMasters, joinedBy('w1'))).toEqual([]);
 });
 
-test('the customer must add the new masters to an external load balancer; their addresses are shown', () => {
+test('lists the new masters that must be added to an external load balancer', () => {
   const balanced: Change = { ...joinedBy('m3'), spec: { endpoint: { kind: 'external', address: '10.0.0.99', port: 6443 } } };
   expect(found(newMasters, balanced)).toEqual(['warning - check.balancer-to-tell']);
   expect(params(newMasters, balanced)).toEqual([{ masters: ['10.0.0.13'], balancer: '10.0.0.99' }]);

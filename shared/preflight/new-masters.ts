@@ -2,20 +2,20 @@ import { endpointOf } from '../components/chosen.ts';
 import { problem } from '../problems/problem.ts';
 import { type Check, warning } from './check.ts';
 
-/** The consequences of new masters, and what the customer has to do. */
+/** Warns when masters join: of etcd's two-member phase, and that an external load balancer must be updated. */
 export const newMasters: Check = {
   id: 'new-masters',
   name: { en: 'Masters that join', zh: '新加入的 master' },
   appliesTo: ({ scope, masters }) => scope.kind === 'follow' && masters.some(({ name }) => scope.joining.has(name)),
   run: ({ spec, scope, masters }) => {
     const { balancer } = endpointOf(spec.endpoint);
-    const coming = masters.filter(({ name }) => scope.kind === 'follow' && scope.joining.has(name));
-    if (coming.length === 0) return [];
+    const joining = masters.filter(({ name }) => scope.kind === 'follow' && scope.joining.has(name));
+    if (joining.length === 0) return [];
     return [
-      ...(masters.length - coming.length === 1 ? [warning(problem('check.second-master', {}))] : []),
+      ...(masters.length - joining.length === 1 ? [warning(problem('check.second-master', {}))] : []),
       ...(balancer === undefined
         ? []
-        : [warning(problem('check.balancer-to-tell', { masters: coming.map(({ nodeAddress }) => nodeAddress), balancer }))]),
+        : [warning(problem('check.balancer-to-tell', { masters: joining.map(({ nodeAddress }) => nodeAddress), balancer }))]),
     ];
   },
 };

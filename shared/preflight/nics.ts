@@ -7,17 +7,17 @@ export const nics: HostCheck = {
   name: { en: 'NICs', zh: '网卡' },
   run: ({ nodes }) =>
     nodes
-      .filter((n) => n.card === undefined || (n.interface !== undefined && n.card.name !== n.interface))
-      .map((n) =>
+      .filter((node) => node.card === undefined || (node.interface !== undefined && node.card.name !== node.interface))
+      .map((node) =>
         refusal(
           problem(
             'check.node-address',
             {
-              address: n.nodeAddress,
-              card: n.interface ?? '',
-              cards: n.facts.cards.flatMap((c) => c.addresses.map((a) => `${c.name} ${a.address}/${a.prefix}`)),
+              address: node.nodeAddress,
+              card: node.interface ?? '',
+              cards: node.facts.cards.flatMap((nic) => nic.addresses.map((a) => `${nic.name} ${a.address}/${a.prefix}`)),
             },
-            { host: n.name },
+            { host: node.name },
           ),
         ),
       ),

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { params } from '../../test/fixtures/findings.ts';
 import { passwords } from './passwords.ts';
 
-test('names each user with less than two weeks left', () => {
+test('reports each user whose password expires within two weeks', () => {
   const expiring = [
     { user: 'ops', days: 13 },
     { user: 'root', days: 14 },

@@ -3,7 +3,7 @@ import { type HostCheck, warning } from './check.ts';
 
 const leastDays = 14;
 
-/** Neither the login nor root expires while the cluster is being delivered. */
+/** Warns if the password of the SSH user or of root is about to expire. */
 export const passwords: HostCheck = {
   id: 'passwords',
   name: { en: 'Expiry of passwords', zh: '密码有效期' },

@@ -4,14 +4,14 @@ import { problem } from '../problems/problem.ts';
 import { blocker, type HostCheck } from './check.ts';
 import { isJoined, kubeletConf } from './joined.ts';
 
-/** Nothing of an earlier pod network gets in the way: neither a configuration that containerd would take first, nor a bridge. */
+/** No earlier CNI has left a bridge, or a configuration that containerd would load first. */
 export const podNetwork: HostCheck = {
   id: 'pod-network',
   name: { en: 'Earlier pod networks', zh: '以前的 Pod 网络' },
   needs: { paths: [kubeletConf] },
   run: ({ spec, cluster, nodes }) => {
     const { configuration, traces } = networkOf(spec.network.plugin);
-    const bridges = traces.flatMap(({ what, of }) => (what === 'cards' ? of : []));
+    const bridges = traces.flatMap(({ what, of: names }) => (what === 'cards' ? names : []));
     return nodes
       .filter(({ facts }) => !isJoined(facts, cluster))
       .flatMap(({ name: host, facts }) => {
@@ -27,10 +27,10 @@ export const podNetwork: HostCheck = {
       });
   },
   remedy: ({ params: { cards, files } }) => [
-    ...plainOnes(cards).map((nic) => `ip link delete ${nic}`),
-    ...plainOnes(files).map((file) => `mv /etc/cni/net.d/${file} /root/`),
+    ...shellSafeNames(cards).map((nic) => `ip link delete ${nic}`),
+    ...shellSafeNames(files).map((file) => `mv /etc/cni/net.d/${file} /root/`),
   ],
 };
 
-const plainOnes = (names: ProblemParams[string] | undefined): readonly string[] =>
+const shellSafeNames = (names: ProblemParams[string] | undefined): readonly string[] =>
   typeof names === 'object' ? names.filter((name) => /^[A-Za-z0-9][A-Za-z0-9._-]{0,100}$/.test(name)) : [];

@@ -6,19 +6,19 @@ import { podRoutes } from './pod-routes.ts';
 const { network } = specOf();
 const flannel = (backend: 'vxlan' | 'host-gw') => ({ network: { ...network, plugin: { kind: 'flannel' as const, backend } } });
 
-test('with routes between pods all nodes are in one network; VXLAN crosses them', () => {
+test('host-gw needs all nodes in one subnet; VXLAN does not', () => {
   expect(found(podRoutes, { spec: flannel('host-gw'), workers: 0 })).toEqual([]);
   // the worker is in another network
   expect(found(podRoutes, { spec: flannel('host-gw') })).toEqual(['blocker - check.pods-beyond-networks']);
   expect(found(podRoutes, { spec: flannel('vxlan') })).toEqual([]);
 });
 
-test('two prefix lengths are one network if each node is in that of the other', () => {
+test('nodes with different prefix lengths are in one subnet if each is in that of the other', () => {
   const facts = { m2: { cards: [card('eth0', '10.0.0.12', 16)] } };
   expect(found(podRoutes, { spec: flannel('host-gw'), workers: 0, facts })).toEqual([]);
 });
 
-test('firewalld rejects what hosts send to pods by routes, if Barque leaves it alone', () => {
+test('warns that an unmanaged firewalld rejects routed traffic from hosts to pods', () => {
   const facts = { m1: { firewalls: ['firewalld'] }, m2: { firewalls: ['ufw'] } };
   const reported = (backend: 'host-gw' | 'vxlan', firewall: 'leave' | 'manage') =>
     found(podRoutes, { spec: { ...flannel(backend), firewall }, workers: 0, facts });

@@ -4,12 +4,12 @@ import { problem } from '../problems/problem.ts';
 import type { SiteNode } from '../cluster/site.ts';
 import { type HostCheck, refusal, warning } from './check.ts';
 
-type Placed = Pick<SiteNode, 'nodeAddress' | 'prefix'>;
-const networkOfNode = ({ nodeAddress, prefix }: Placed): string => networkAround(`${nodeAddress}/${prefix}`);
-/** Whether a node is in the network of another, which then asks for it there instead of a router. */
-const reaches = (from: Placed, to: Placed): boolean => contains(networkOfNode(from), to.nodeAddress);
+type NodeAddress = Pick<SiteNode, 'nodeAddress' | 'prefix'>;
+const nodeSubnet = ({ nodeAddress, prefix }: NodeAddress): string => networkAround(`${nodeAddress}/${prefix}`);
+/** Whether `to` is in the subnet of `from`, which then reaches it without a router. */
+const isOnLink = (from: NodeAddress, to: NodeAddress): boolean => contains(nodeSubnet(from), to.nodeAddress);
 
-/** Where packets of pods travel by routes, every node is a neighbour, and firewalls let them through. */
+/** With a routed CNI (no overlay), all nodes must be in one subnet, and firewalls must let pod traffic through. */
 export const podRoutes: HostCheck = {
   id: 'pod-routes',
   name: { en: 'Routes between pods', zh: 'Pod 之间的路由' },
@@ -17,17 +17,17 @@ export const podRoutes: HostCheck = {
   run: ({ spec, nodes }) => {
     const { routed } = networkOf(spec.network.plugin);
     if (routed === undefined) return [];
-    // a cluster that works is not checked again
+    // an existing cluster without new nodes is not checked again
     if (nodes.every(({ identity }) => identity !== undefined)) return [];
-    const [one, ...others] = nodes.filter(({ card }) => card !== undefined);
-    const isApart = one !== undefined && others.some((other) => !reaches(one, other) || !reaches(other, one));
-    // it rejects what a host, and not one of its pods, sends to the pods of another (firewalld 1.0 and later), unless Barque opens it
+    const [first, ...others] = nodes.filter(({ card }) => card !== undefined);
+    const spansSubnets = first !== undefined && others.some((other) => !isOnLink(first, other) || !isOnLink(other, first));
+    // unless Barque opens it, firewalld 1.0 and later rejects traffic from a host (not its pods) to pods on another node
     const rejecting = nodes.filter(({ facts }) => spec.firewall === 'leave' && facts.firewalls.includes('firewalld'));
     return [
-      ...(routed === 'always' && isApart
+      ...(routed === 'always' && spansSubnets
         ? [
             refusal(
-              problem('check.pods-beyond-networks', { networks: [...new Set([one, ...others].map(networkOfNode))].slice(0, 10) }),
+              problem('check.pods-beyond-networks', { networks: [...new Set([first, ...others].map(nodeSubnet))].slice(0, 10) }),
             ),
           ]
         : []),

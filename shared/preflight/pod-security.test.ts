@@ -16,6 +16,6 @@ test('names the namespaces whose pods strict hardening would refuse, but not tho
   expect(found(['kube-system', 'storage'].map(warning).join(''))).toEqual([{ namespaces: ['storage'] }]);
 });
 
-test('does not take silence for a good answer', () => {
+test('reports a blocker when the API server cannot be queried', () => {
   expect(found('Unable to connect to the server', 1)).toEqual([{ namespaces: [] }]);
 });

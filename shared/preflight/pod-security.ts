@@ -2,7 +2,9 @@ import { networkOf } from '../components/chosen.ts';
 import { problem } from '../problems/problem.ts';
 import { blocker, type Check } from './check.ts';
 
-/** Strict hardening leaves running pods alone. That it refuses their successors would show only weeks later, when a node is drained. */
+/**
+ * Pod Security admission leaves running pods alone. That it rejects their replacements would show only weeks later, on a drain.
+ */
 export const podSecurity: Check = {
   id: 'pod-security',
   name: { en: 'Pods that need privileges', zh: '需要特权的 Pod' },

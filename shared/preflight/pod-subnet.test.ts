@@ -13,7 +13,7 @@ const spec = clusterSpec.parse({
 
 function findings(text: string, change: Change = {}): string[] {
   const part = { kind: 'file', name: 'own.yaml', arch: 'any', digest: 'sha256:0', size: 1, text } as const;
-  return runChecks(siteWith({ spec, bundle: (held) => ({ ...held, parts: [...held.parts, part] }), ...change }))
+  return runChecks(siteWith({ spec, bundle: (manifest) => ({ ...manifest, parts: [...manifest.parts, part] }), ...change }))
     .filter(({ problem }) => problem.code === 'check.manifest-pod-subnet')
     .map(({ severity, acceptable }) => (acceptable ? severity : 'refusal'));
 }
@@ -27,7 +27,7 @@ test.each([
   ['172.30.0.0/20', ['blocker']],
   ['172.16.0.0/12', ['warning']],
   ['172.30.0.0/16', []],
-])("Flannel's network %s for the pod subnet 172.30.0.0/16", (network, expected) => {
+])("compares Flannel's network %s with the pod subnet 172.30.0.0/16", (network, expected) => {
   expect(findings(flannel(network))).toEqual(expected);
 });
 
@@ -41,10 +41,13 @@ test.each([
   expect(findings(text)).toEqual(expected);
 });
 
-test.each([settings('{'), settings('null'), flannel('{{ pods }}'), 'a: ['])('what names no range is not compared: %j', (text) => {
-  expect(findings(text)).toEqual([]);
-});
+test.each([settings('{'), settings('null'), flannel('{{ pods }}'), 'a: ['])(
+  'a manifest without a readable CIDR is ignored: %j',
+  (text) => {
+    expect(findings(text)).toEqual([]);
+  },
+);
 
-test('an existing cluster is not checked by a manifest that it does not get', () => {
+test('the manifest is not checked for an existing cluster, which does not get it again', () => {
   expect(findings(flannel('10.244.0.0/16'), { known: { record: recordFor(spec) } })).toEqual([]);
 });

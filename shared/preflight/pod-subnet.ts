@@ -17,15 +17,15 @@ export const podSubnet: Check = {
     // an existing cluster does not get the manifest again
     if (plugin.kind !== 'manifest' || deployed !== undefined) return [];
     const { file } = plugin;
-    // the check of the bundle reports these
+    // the bundle check reports these
     if (manifestFaults({ bundle }, { file, changes: () => [] }).length > 0) return [];
     return podRangesIn(objectsOf(bundle, file)).flatMap(({ at, cidr, use }): ReturnType<Check['run']> => {
-      const found = problem('check.manifest-pod-subnet', { file, at, found: cidr, podSubnet: subnet });
-      if (use === 'pool') return covers(subnet, cidr) ? [] : [blocker(found)];
+      const mismatch = problem('check.manifest-pod-subnet', { file, at, found: cidr, podSubnet: subnet });
+      if (use === 'pool') return covers(subnet, cidr) ? [] : [blocker(mismatch)];
       // flanneld exits on a node whose range is outside its network
-      if (!overlaps(cidr, subnet)) return [refusal(found)];
-      if (!covers(cidr, subnet)) return [blocker(found)];
-      return covers(subnet, cidr) ? [] : [warning(found)];
+      if (!overlaps(cidr, subnet)) return [refusal(mismatch)];
+      if (!covers(cidr, subnet)) return [blocker(mismatch)];
+      return covers(subnet, cidr) ? [] : [warning(mismatch)];
     });
   },
 };

@@ -8,7 +8,7 @@ const listens = (port: number, protocol: 'tcp' | 'udp' = 'tcp', address = '127.0
 });
 
 describe('ports', () => {
-  test("a program that listens on a component's port is reported with the component", () => {
+  test('a port in use is reported with the component that needs it', () => {
     expect(found(ports, { facts: { w1: listens(10250) } })).toEqual(['blocker w1 check.port-taken']);
     expect(params(ports, { facts: { w1: listens(10250) } })).toEqual([{ port: 10250, protocol: 'tcp', component: 'kubelet' }]);
   });

@@ -7,15 +7,19 @@ export const ports: HostCheck = {
   id: 'ports',
   name: { en: 'Ports', zh: '端口' },
   run: ({ spec, cluster, nodes }) => {
-    const [ofMasters, ofWorkers] = [portsOf('master', spec), portsOf('worker', spec)];
+    const [masterPorts, workerPorts] = [portsOf('master', spec), portsOf('worker', spec)];
     return nodes
-      .filter((n) => n.facts.cluster !== cluster)
-      .flatMap((n) =>
-        (n.master ? ofMasters : ofWorkers)
-          .filter((p) => n.facts.listeners.some((l) => l.port === p.port && l.protocol === p.protocol))
-          .map((p) =>
+      .filter((node) => node.facts.cluster !== cluster)
+      .flatMap((node) =>
+        (node.master ? masterPorts : workerPorts)
+          .filter((needed) => node.facts.listeners.some((l) => l.port === needed.port && l.protocol === needed.protocol))
+          .map((needed) =>
             refusal(
-              problem('check.port-taken', { port: p.port, protocol: p.protocol, component: p.component }, { host: n.name }),
+              problem(
+                'check.port-taken',
+                { port: needed.port, protocol: needed.protocol, component: needed.component },
+                { host: node.name },
+              ),
             ),
           ),
       );

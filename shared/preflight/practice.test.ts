@@ -18,13 +18,13 @@ const found = (bundle: BundleManifest, kernel: { readonly [host: string]: string
     .map(({ severity, acceptable, problem: p }) => [severity, acceptable, p.host, p.params]);
 };
 
-describe('practice', () => {
-  it('hosts need a practice bundle, and real hosts a real one', () => {
+describe('practice mode', () => {
+  it('accepts a practice bundle on practice hosts, and a real bundle on real hosts', () => {
     expect(found(real, {})).toEqual([]);
     expect(found(forPractice, { m1: practiceKernel, w1: practiceKernel })).toEqual([]);
   });
 
-  it('a single practice program does not make a real bundle a practice bundle', () => {
+  it('does not take a real bundle with one practice binary for a practice bundle', () => {
     const [dummy] = forPractice.parts.filter(({ kind }) => kind === 'binary');
     const mixed = { ...real, parts: [...real.parts, ...(dummy === undefined ? [] : [dummy])] };
     expect(dummy).toBeDefined();
@@ -33,7 +33,7 @@ describe('practice', () => {
     expect(isPracticeBundle({ parts: [] })).toBe(false);
   });
 
-  it('mixing practice and real hosts and bundles is refused', () => {
+  it('refuses a mix of practice and real hosts and bundles', () => {
     expect(found(forPractice, { m1: practiceKernel })).toEqual([['blocker', false, 'w1', { bundle: 'practice' }]]);
     expect(found(real, { m1: practiceKernel })).toEqual([['blocker', false, 'm1', { bundle: 'real' }]]);
   });

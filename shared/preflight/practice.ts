@@ -2,14 +2,14 @@ import { isPracticeBundle, isPracticeHost } from '../bundle/practice/practice.ts
 import { problem } from '../problems/problem.ts';
 import { refusal, type Check } from './check.ts';
 
-/** Practice hosts accept only a practice bundle, and real hosts never do: its programs are empty. */
+/** Practice hosts accept only a practice bundle, and real hosts never do: its binaries are empty. */
 export const practice: Check = {
   id: 'practice',
   name: { en: 'Practice and real hosts', zh: '演练与真实主机' },
   run: ({ bundle, nodes, endpointHosts = [] }) => {
     const isPractice = isPracticeBundle(bundle);
     return [...nodes, ...endpointHosts]
-      .filter((n) => isPracticeHost(n.facts) !== isPractice)
-      .map((n) => refusal(problem('check.practice', { bundle: isPractice ? 'practice' : 'real' }, { host: n.name })));
+      .filter((node) => isPracticeHost(node.facts) !== isPractice)
+      .map((node) => refusal(problem('check.practice', { bundle: isPractice ? 'practice' : 'real' }, { host: node.name })));
   },
 };

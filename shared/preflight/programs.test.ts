@@ -7,7 +7,7 @@ import { programs } from './programs.ts';
 const without = (...missing: string[]) => ({ programs: kubeadmPrograms.filter((one) => !missing.includes(one)) });
 const kubernetes = (version: string) => ({ kubernetes: { version } });
 
-test('a missing program that this version of kubeadm needs is reported with its packages', () => {
+test('a missing binary that this version of kubeadm needs is reported with its packages', () => {
   const facts = { m1: without('conntrack'), w1: without('losetup', 'conntrack') };
   expect(found(programs, { facts })).toEqual(['blocker w1 check.program']);
   expect(params(programs, { facts })).toEqual([
@@ -19,11 +19,11 @@ test('a missing program that this version of kubeadm needs is reported with its 
   ]);
 });
 
-test('it cannot be accepted: kubeadm would certainly fail', () => {
+test('a missing binary cannot be accepted: kubeadm would certainly fail', () => {
   expect(programs.run(siteWith({ facts: { m1: without('mount') } })).map(({ acceptable }) => acceptable)).toEqual([false]);
 });
 
-test('it is no finding where the requested OS packages contain the program', () => {
+test('a missing binary is not reported if the requested OS packages contain it', () => {
   const facts = { m1: without('conntrack'), w1: { ...without('conntrack'), os: { id: 'rocky', version: '9.4', name: 'Rocky' } } };
   const spec = kubernetes('1.31.14');
   expect(found(programs, { facts, spec: { ...spec, packages: ['conntrack'] } })).toEqual([]);
@@ -33,7 +33,7 @@ test('it is no finding where the requested OS packages contain the program', () 
   expect(found(programs, { facts, spec: { ...spec, packages: ['chrony'] } })).toHaveLength(2);
 });
 
-test('an existing node is past kubeadm’s preflight; one whose join was only begun is not', () => {
+test('a joined node is not checked again, but a partly joined one is', () => {
   const present = ['/etc/kubernetes/kubelet.conf'];
   expect(found(programs, { facts: { m1: { ...without('mount'), cluster: clusterUid, present } } })).toEqual([]);
   expect(found(programs, { facts: { m1: { ...without('mount'), cluster: clusterUid } } })).toEqual(['blocker m1 check.program']);

@@ -6,7 +6,7 @@ import { type HostCheck, refusal } from './check.ts';
 import { isJoined, kubeletConf } from './joined.ts';
 
 /**
- * Every program that kubeadm's preflight needs is on the host or in the requested OS packages. (The check `bundle` makes sure
+ * Every binary that kubeadm's preflight needs is on the host or in the requested OS packages. (The check `bundle` makes sure
  * that the bundle has those.) Facts without any program come from an older probe, which did not look for them.
  */
 export const programs: HostCheck = {
@@ -17,11 +17,11 @@ export const programs: HostCheck = {
     nodes
       .filter(({ facts }) => facts.programs.length > 0 && !isJoined(facts, cluster))
       .flatMap(({ name: host, facts }) => {
-        const brought = new Set(packagesFor(spec.packages, systemOf(facts)));
+        const requested = new Set(packagesFor(spec.packages, systemOf(facts)));
         return programsOfKubeadm(spec.kubernetes.version)
           .filter((program) => !facts.programs.includes(program))
           .map((program) => ({ program, packages: packagesWith[program] ?? [] }))
-          .filter(({ packages }) => !packages.some((name) => brought.has(name)))
+          .filter(({ packages }) => !packages.some((name) => requested.has(name)))
           .map(({ program, packages }) =>
             refusal(problem('check.program', { program, packages, kubernetes: spec.kubernetes.version }, { host })),
           );

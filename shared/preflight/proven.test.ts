@@ -3,7 +3,7 @@ import { found } from '../../test/fixtures/findings.ts';
 import { clusterUid } from '../../test/fixtures/site.ts';
 import { proven } from './proven.ts';
 
-test('a system on which nothing was deployed yet is a warning, until the host is part of the cluster', () => {
+test('an untested operating system is a warning, until the host is part of the cluster', () => {
   const os = { id: 'kylin', version: 'V10', name: 'Kylin Linux Advanced Server V10 (Lance)' };
   expect(found(proven, { facts: { m1: { os }, m2: { os, cluster: clusterUid } } })).toEqual(['warning m1 check.unproven']);
 });

@@ -2,7 +2,7 @@ import { problem } from '../problems/problem.ts';
 import { systemOf, systems } from '../catalog/systems/all.ts';
 import { type HostCheck, warning } from './check.ts';
 
-/** Whoever deploys to a system that nobody has tried should know that before. */
+/** Warns of an operating system on which Barque has not been tested. */
 export const proven: HostCheck = {
   id: 'proven',
   name: { en: 'Operating system', zh: '操作系统' },

@@ -5,11 +5,11 @@ import { shown } from '../model/content.ts';
 import { planSite } from '../operations/planner/plan.ts';
 import { proxy } from './proxy.ts';
 
-const ofSystemd = { source: 'systemd', variable: 'HTTPS_PROXY', address: 'proxy.example:3128' } as const;
-const ofLogin = { source: 'login', variable: 'all_proxy', address: '' } as const;
+const systemdProxy = { source: 'systemd', variable: 'HTTPS_PROXY', address: 'proxy.example:3128' } as const;
+const loginProxy = { source: 'login', variable: 'all_proxy', address: '' } as const;
 
 test('a proxy on a new host is a warning that says where it is set', () => {
-  const facts = { m1: { proxies: [ofSystemd, ofLogin] }, m2: { proxies: [] } };
+  const facts = { m1: { proxies: [systemdProxy, loginProxy] }, m2: { proxies: [] } };
   expect(found(proxy, { facts })).toEqual(['warning m1 check.proxy']);
   expect(params(proxy, { facts })).toMatchObject([{ systemd: ['HTTPS_PROXY=proxy.example:3128'], login: ['all_proxy'] }]);
 });
@@ -17,14 +17,14 @@ test('a proxy on a new host is a warning that says where it is set', () => {
 test("an existing node is reported only if its services inherit systemd's proxy", () => {
   const joined = (...more: string[]) => ({ cluster: clusterUid, present: ['/etc/kubernetes/kubelet.conf', ...more] });
   const facts = {
-    m1: { ...joined(), proxies: [ofSystemd] },
-    m2: { ...joined(), proxies: [ofLogin] },
-    m3: { ...joined('/etc/systemd/system/kubelet.service.d/00-barque-no-proxy.conf'), proxies: [ofSystemd] },
+    m1: { ...joined(), proxies: [systemdProxy] },
+    m2: { ...joined(), proxies: [loginProxy] },
+    m3: { ...joined('/etc/systemd/system/kubelet.service.d/00-barque-no-proxy.conf'), proxies: [systemdProxy] },
   };
   expect(found(proxy, { facts })).toEqual(['warning m1 check.proxy-inherited']);
 });
 
-test('the kubelet, containerd and etcd get empty proxy variables, by a file whose change restarts nothing', () => {
+test('the kubelet, containerd and etcd get empty proxy variables from a drop-in that triggers no restart', () => {
   const resources = planSite(siteWith({ topology: 'external' }))
     .steps.filter(({ host }) => host === 'm1')
     .flatMap((step) => step.resources);

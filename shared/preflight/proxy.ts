@@ -6,18 +6,18 @@ import { isJoined, kubeletConf } from './joined.ts';
 
 const dropIn = noProxyDropIn(layout.kubeletUnit).path;
 
-/** A proxy on a host. A new node does not use it; one that an earlier release deployed inherits that of systemd. */
+/** Warns of an HTTP proxy on a host. A new node does not use it; a node that an earlier release deployed inherits systemd's. */
 export const proxy: HostCheck = {
   id: 'proxy',
   name: { en: 'HTTP proxy', zh: 'HTTP 代理' },
   needs: { paths: [kubeletConf, dropIn] },
   run: ({ spec: { endpoint, network }, cluster, nodes }) =>
     nodes.flatMap(({ name: host, nodeAddress, prefix, facts }) => {
-      const setIn = (source: 'systemd' | 'login') =>
+      const variablesFrom = (source: 'systemd' | 'login') =>
         (facts.proxies ?? [])
           .filter((one) => one.source === source)
           .map(({ variable, address }) => (address === '' ? variable : `${variable}=${address}`));
-      const [systemd, login] = [setIn('systemd'), setIn('login')];
+      const [systemd, login] = [variablesFrom('systemd'), variablesFrom('login')];
       const direct = [
         'localhost',
         '127.0.0.1',

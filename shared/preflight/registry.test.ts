@@ -10,18 +10,18 @@ import { registry } from './registry.ts';
 
 const found = (
   answer: RegistryAnswer | undefined,
-  wanted: object | undefined = { kind: 'external', address: 'harbor.corp', project: 'k8s' },
+  settings: object | undefined = { kind: 'external', address: 'harbor.corp', project: 'k8s' },
   scope?: Scope,
 ) => {
-  const spec = clusterSpec.parse({ ...specOf(), registry: wanted });
+  const spec = clusterSpec.parse({ ...specOf(), registry: settings });
   const facts = factsOfAll(spec, { m2: { registry: answer } });
   return registry.run(siteOf(spec, clusterUid, facts, bundleOf(spec), scope && { scope }));
 };
-const of = (outcome: RegistryAnswer['outcome']): RegistryAnswer => ({ outcome, detail: 'HTTP 404' });
+const answerWith = (outcome: RegistryAnswer['outcome']): RegistryAnswer => ({ outcome, detail: 'HTTP 404' });
 
-describe('the customer’s registry', () => {
-  test('that does not answer is reported for the host, with the error', () => {
-    expect(found(of('project'))).toMatchObject([
+describe('an external registry', () => {
+  test('that fails the test is reported for the host, with the error', () => {
+    expect(found(answerWith('project'))).toMatchObject([
       {
         severity: 'blocker',
         acceptable: true,
@@ -31,22 +31,23 @@ describe('the customer’s registry', () => {
   });
 
   test('that nobody may push to, or that could not be tested, causes a warning', () => {
-    for (const outcome of ['denied', 'not-asked'] as const) expect(found(of(outcome))).toMatchObject([{ severity: 'warning' }]);
+    for (const outcome of ['denied', 'not-asked'] as const)
+      expect(found(answerWith(outcome))).toMatchObject([{ severity: 'warning' }]);
   });
 
   test('causes no finding if it works, was not tested, or belongs to the cluster', () => {
-    expect(found(of('served'))).toEqual([]);
+    expect(found(answerWith('served'))).toEqual([]);
     expect(found(undefined)).toEqual([]);
-    expect(found(of('login'), { kind: 'cluster' })).toEqual([]);
+    expect(found(answerWith('login'), { kind: 'cluster' })).toEqual([]);
   });
 
   test('with a missing password is a blocker that cannot be accepted', () => {
-    expect(found(of('no-secret'))).toMatchObject([{ severity: 'blocker', acceptable: false }]);
+    expect(found(answerWith('no-secret'))).toMatchObject([{ severity: 'blocker', acceptable: false }]);
   });
 
-  test('that fails later does not hold up a cluster that exists, unless its settings change', () => {
+  test('that fails is only a warning for an existing cluster, unless its settings change', () => {
     const severities = (outcome: RegistryAnswer['outcome'], ...settings: Followed[]) =>
-      found(of(outcome), undefined, followOf({ settings: new Set(settings) })).map(({ severity }) => severity);
+      found(answerWith(outcome), undefined, followOf({ settings: new Set(settings) })).map(({ severity }) => severity);
     expect(severities('unreachable')).toEqual(['warning']);
     expect(severities('unreachable', 'registry')).toEqual(['blocker']);
     expect(severities('no-secret')).toEqual(['blocker']);
@@ -54,6 +55,6 @@ describe('the customer’s registry', () => {
 
   test('has a finding for every possible result', () => {
     for (const outcome of registryAnswer.shape.outcome.options)
-      expect(found(of(outcome))).toHaveLength(outcome === 'served' ? 0 : 1);
+      expect(found(answerWith(outcome))).toHaveLength(outcome === 'served' ? 0 : 1);
   });
 });

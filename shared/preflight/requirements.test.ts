@@ -66,7 +66,7 @@ describe('an existing cluster', () => {
   });
 });
 
-test('doctor reports the same before the visit', () => {
+test('`barque doctor` reports the same findings without connecting to hosts', () => {
   const spec = specWith('1.30.14', 'canal');
   const host = { name: 'm1', arch: 'amd64', os: { id: 'centos', version: '7' }, kernel: '3.10.0', cgroup: 'v1' } as const;
   expect(diagnose(bundleOf(spec), spec, [host]).map(({ code }) => code)).toEqual(
@@ -74,7 +74,7 @@ test('doctor reports the same before the visit', () => {
   );
 });
 
-test('a range includes every patch of both its ends, and an add-on can have requirements of hosts', () => {
+test('a version range includes all patches of both ends, and an add-on can require a kernel version', () => {
   const requires = { kubernetes: { min: '1.31', max: '1.33', outside: 'fails' }, kernel: '5.4' } as const;
   const addOn: Chosen = { group: 'add-on', id: 'some', requires };
   const versions = ['1.30.14', '1.31', '1.31.0', '1.33.13', '1.34.0'];

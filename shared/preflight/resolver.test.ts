@@ -5,7 +5,7 @@ import { autoFixesOf } from './fixes.ts';
 
 const resolver = (...servers: string[]) => ({ resolver: { path: '/etc/resolv.conf' as const, servers } });
 
-test('a host without nameservers gives its pods a file that names one', () => {
+test('pods on a host without nameservers get a resolv.conf that names one', () => {
   const { spec, nodes, first } = siteWith({ facts: { m1: resolver(), m2: resolver('10.0.0.2') } });
   expect(autoFixesOf(spec, nodes)).toEqual([
     { what: 'resolver', host: 'm1', found: '/etc/resolv.conf', to: '/etc/barque/resolv.conf' },
@@ -13,7 +13,7 @@ test('a host without nameservers gives its pods a file that names one', () => {
   expect(resolverOf(first)).toEqual({ path: '/etc/barque/resolv.conf', own: 'nameserver 10.0.0.11\n' });
 });
 
-test('a nameserver on the host itself is left out: inside a pod its address is the pod', () => {
+test('a loopback nameserver is left out, because pods cannot reach it', () => {
   const facts = {
     path: '/etc/resolv.conf',
     servers: ['10.0.0.2', '10.0.0.3'],
@@ -29,7 +29,7 @@ test('a nameserver on the host itself is left out: inside a pod its address is t
   });
 });
 
-test('others keep the file that they have', () => {
+test('a host with usable nameservers keeps its resolv.conf', () => {
   const path = '/run/systemd/resolve/resolv.conf';
   const { first } = siteWith({ facts: { m1: { resolver: { path, servers: ['10.0.0.2'] } } } });
   expect(resolverOf(first)).toEqual({ path });

@@ -1,7 +1,10 @@
 import { resolverOf, suitsPods } from '../templates/resolver.ts';
 import type { HostCheck } from './check.ts';
 
-/** CoreDNS does not start on a host without nameservers that a pod can ask. A deployment gives such a host's pods a file of their own. */
+/**
+ * CoreDNS does not start on a host without nameservers that pods can reach. The deployment writes a separate resolv.conf for pods
+ * there.
+ */
 export const resolver: HostCheck = {
   id: 'resolver',
   name: { en: 'Nameservers', zh: 'DNS 服务器' },

@@ -2,7 +2,7 @@ import { problem } from '../problems/problem.ts';
 import { type HostCheck, warning } from './check.ts';
 import { layout } from '../model/layout.ts';
 
-/** What an agent allows is set on its server and cannot be seen from a host, so this is only a warning. */
+/** A security agent's policy is set on its server and cannot be read from a host, so this is only a warning. */
 export const securityAgents: HostCheck = {
   id: 'security-agents',
   name: { en: 'Security agents', zh: '主机安全软件' },

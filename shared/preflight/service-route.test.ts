@@ -4,8 +4,8 @@ import { specOf } from '../../test/fixtures/site.ts';
 import { kubeletArguments } from './kubelet-arguments.ts';
 import { serviceRoute } from './service-route.ts';
 
-test('a host without any route to the service network is told of, unless kube-proxy uses IPVS', () => {
-  const routes = (...of: string[]) => ({ m1: { routes: of } });
+test('warns of a host without a route to the service subnet, unless kube-proxy uses IPVS', () => {
+  const routes = (...cidrs: string[]) => ({ m1: { routes: cidrs } });
   const warning = ['warning m1 check.service-route'];
   expect(found(serviceRoute, { facts: routes('10.0.0.0/24') })).toEqual(warning);
   expect(found(serviceRoute, { facts: routes('10.0.0.0/24', '0.0.0.0/0') })).toEqual([]);
@@ -15,7 +15,7 @@ test('a host without any route to the service network is told of, unless kube-pr
   expect(found(serviceRoute, { spec, facts: routes('10.0.0.0/24') })).toEqual([]);
 });
 
-test('arguments that an earlier cluster left for the kubelet are told of', () => {
+test('warns of kubelet arguments that an earlier cluster left', () => {
   const facts = { w1: { kubeletArguments: '--network-plugin=cni' } };
   expect(found(kubeletArguments, { facts })).toEqual(['warning w1 check.kubelet-arguments']);
   expect(found(kubeletArguments)).toEqual([]);

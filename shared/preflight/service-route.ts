@@ -3,7 +3,7 @@ import { problem } from '../problems/problem.ts';
 import { type HostCheck, warning } from './check.ts';
 
 /**
- * Without any route to the service network, not even a default route, a program on the host cannot connect to a service: the kernel looks for the
+ * Without any route to the service network, not even a default route, a process on the host cannot connect to a Service: the kernel looks for the
  * route before kube-proxy's rules apply.
  */
 export const serviceRoute: HostCheck = {
@@ -15,9 +15,9 @@ export const serviceRoute: HostCheck = {
     merge.kubeadm.kubeProxy['mode'] === 'ipvs'
       ? []
       : nodes
-          .filter(({ identity, facts }) => identity === undefined && hasNone(facts.routes, network.serviceSubnet))
+          .filter(({ identity, facts }) => identity === undefined && hasNoRoute(facts.routes, network.serviceSubnet))
           .map(({ name: host }) => warning(problem('check.service-route', { network: network.serviceSubnet }, { host }))),
 };
 
-const hasNone = (routes: readonly string[] | undefined, network: string): boolean =>
+const hasNoRoute = (routes: readonly string[] | undefined, network: string): boolean =>
   routes !== undefined && !routes.some((route) => overlaps(route, network));

@@ -5,7 +5,7 @@ import type { Site } from '../cluster/site.ts';
 import { type Check, refusal, warning } from './check.ts';
 
 /** Settings that restart the API servers. */
-const ofApiServer: readonly Followed[] = [
+const apiServerSettings: readonly Followed[] = [
   'network.nodePorts',
   'apiServer.extraSans',
   'etcd.extraSans',
@@ -13,7 +13,7 @@ const ofApiServer: readonly Followed[] = [
   'merge.kubeadm.cluster.apiServer',
 ];
 
-/** What a change of settings costs an existing cluster, and what it leaves to do. */
+/** Warns of the downtime and follow-up work that changed settings cause on an existing cluster. */
 export const settings: Check = {
   id: 'settings',
   name: { en: 'Changed settings', zh: '更改的设置' },
@@ -23,18 +23,18 @@ export const settings: Check = {
     const changed = scope.kind === 'follow' ? scope.settings : new Set<Followed>();
     const { leaves } = spec.certificates.validity;
     return [
-      ...(masters.length === 1 && ofApiServer.some((setting) => changed.has(setting))
+      ...(masters.length === 1 && apiServerSettings.some((setting) => changed.has(setting))
         ? [warning(problem('check.only-master-restarts', {}))]
         : []),
       ...(changed.has('network.plugin.backend') ? [warning(problem('check.pods-apart', {}))] : []),
-      ...(changed.has('network.plugin.port') ? ofVxlanPort(site) : []),
+      ...(changed.has('network.plugin.port') ? checkVxlanPort(site) : []),
       ...(changed.has('certificates.validity.leaves') ? [warning(problem('check.validity-later', { days: leaves }))] : []),
     ];
   },
 };
 
-/** The pod network deletes its device before it makes the new one, so a taken port would cut the node's pods off. */
-function ofVxlanPort({ spec, nodes, formerly }: Site): ReturnType<Check['run']> {
+/** The CNI deletes its VXLAN device before it creates the new one, so a port in use would disconnect the node's pods. */
+function checkVxlanPort({ spec, nodes, formerly }: Site): ReturnType<Check['run']> {
   const { vxlanPort: port } = networkOf(spec.network.plugin);
   if (port === undefined) return [];
   const isOwn = formerly.some(({ network }) => networkOf(network.plugin).vxlanPort === port);

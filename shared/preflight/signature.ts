@@ -2,7 +2,7 @@ import type { Words } from '../model/language.ts';
 import type { Problem } from '../problems/problem.ts';
 import { blocker, type Finding } from './check.ts';
 
-/** The check of who signed a bundle. Only the engine can make it, because the trusted keys are in a file. */
+/** The bundle signature check. Only the engine can run it, because the trusted keys are in a file. */
 export const signatureCheck: { readonly id: string; readonly name: Words } = {
   id: 'bundle-signature',
   name: { en: 'Signature of the bundle', zh: '离线包签名' },

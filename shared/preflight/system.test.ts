@@ -7,13 +7,13 @@ import { problem } from '../problems/problem.ts';
 import type { HostFacts } from '../model/facts.ts';
 import { system } from './system.ts';
 
-describe('the host itself', () => {
+describe('system and hardware', () => {
   const faults: readonly (readonly [string, Partial<HostFacts>, string])[] = [
     ['no systemd', { systemd: false }, 'blocker m1 check.no-systemd'],
     ['another architecture', { arch: 'loongarch64' }, 'blocker m1 check.arch'],
-    ['SELinux that enforces', { selinux: 'enforcing' }, 'warning m1 check.selinux'],
+    ['enforcing SELinux', { selinux: 'enforcing' }, 'warning m1 check.selinux'],
   ];
-  test.each(faults)('%s', (_, facts, expected) => {
+  test.each(faults)('reports %s', (_, facts, expected) => {
     expect(found(system, { facts: { m1: facts } })).toEqual([expected]);
   });
 
@@ -44,12 +44,15 @@ describe('the fix for cgroup v1', () => {
     return fix?.change(draft) ?? draft;
   };
 
-  test.each(['', '# nothing yet', 'hardening: strict # by request', '{ hardening: strict }'])('allows it beside "%s"', (more) => {
-    expect(documentOf(fixed(more)).document).toEqual({
-      ...documentOf({ ...emptyDraft('prod'), more }).document,
-      merge: { kubeadm: { kubelet: { failCgroupV1: false } } },
-    });
-  });
+  test.each(['', '# nothing yet', 'hardening: strict # by request', '{ hardening: strict }'])(
+    'sets failCgroupV1 and keeps the extra YAML "%s"',
+    (more) => {
+      expect(documentOf(fixed(more)).document).toEqual({
+        ...documentOf({ ...emptyDraft('prod'), more }).document,
+        merge: { kubeadm: { kubelet: { failCgroupV1: false } } },
+      });
+    },
+  );
 
   test('keeps the other settings of the kubelet, and comment lines', () => {
     const draft = fixed('merge:\n  kubeadm:\n    # by request\n    kubelet: { maxPods: 200, clusterDNS: null }\n');

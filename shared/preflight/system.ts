@@ -8,10 +8,10 @@ import { arch } from '../model/scalars.ts';
 
 const mib = 1024 ** 2;
 /** kubeadm's preflight for a control plane: 2 CPUs and 1700 MB, by which it means MiB. */
-const leastMaster = { cpus: 2, memoryBytes: 1700 * mib };
+const masterMinimum = { cpus: 2, memoryBytes: 1700 * mib };
 
 /**
- * The host itself: systemd, a known architecture, CPUs, memory, cgroups, and no SELinux that blocks the cluster.
+ * The host has systemd, a supported architecture, enough CPUs and memory, usable cgroups, and no SELinux that blocks the cluster.
  */
 export const system: HostCheck = {
   id: 'system',
@@ -19,33 +19,37 @@ export const system: HostCheck = {
   needs: { paths: [kubeletConf] },
   run: (site) => {
     const { spec, cluster, nodes } = site;
-    return nodes.flatMap((n) => {
-      const at = { host: n.name };
-      const { facts } = n;
+    return nodes.flatMap((node) => {
+      const context = { host: node.name };
+      const { facts } = node;
       const findings = [];
-      if (!facts.systemd) findings.push(refusal(problem('check.no-systemd', { os: facts.os.name }, at)));
+      if (!facts.systemd) findings.push(refusal(problem('check.no-systemd', { os: facts.os.name }, context)));
       if (!arch.safeParse(facts.arch).success)
-        findings.push(refusal(problem('check.arch', { found: facts.arch, expected: arch.options.join(', ') }, at)));
-      if (n.master && facts.cpus < leastMaster.cpus)
-        findings.push(refusal(problem('check.cpus', { found: facts.cpus, expected: leastMaster.cpus }, at)));
-      if (n.master && facts.memoryBytes < leastMaster.memoryBytes)
+        findings.push(refusal(problem('check.arch', { found: facts.arch, expected: arch.options.join(', ') }, context)));
+      if (node.master && facts.cpus < masterMinimum.cpus)
+        findings.push(refusal(problem('check.cpus', { found: facts.cpus, expected: masterMinimum.cpus }, context)));
+      if (node.master && facts.memoryBytes < masterMinimum.memoryBytes)
         findings.push(
           refusal(
             problem(
               'check.memory',
-              { foundMb: Math.floor(facts.memoryBytes / mib), expectedMb: leastMaster.memoryBytes / mib },
-              at,
+              { foundMb: Math.floor(facts.memoryBytes / mib), expectedMb: masterMinimum.memoryBytes / mib },
+              context,
             ),
           ),
         );
       if (facts.selinux === 'enforcing' && spec.selinux === 'keep')
-        findings.push(warning(problem('check.selinux', { mode: 'enforcing' }, at)));
+        findings.push(warning(problem('check.selinux', { mode: 'enforcing' }, context)));
       if (refusesCgroup(spec, facts))
-        findings.push(refusal(problem('check.cgroup-v1', { version: spec.kubernetes.version }, at)));
+        findings.push(refusal(problem('check.cgroup-v1', { version: spec.kubernetes.version }, context)));
       const missing = missingControllers(facts);
       if (missing.length > 0 && !isJoined(facts, cluster)) {
-        const what = problem('check.cgroup-controllers', { missing, cgroup: facts.cgroup === 'v2' ? 'v2' : 'v1' }, at);
-        findings.push(isUnverified(site, n) ? blocker(what) : refusal(what));
+        const controllersProblem = problem(
+          'check.cgroup-controllers',
+          { missing, cgroup: facts.cgroup === 'v2' ? 'v2' : 'v1' },
+          context,
+        );
+        findings.push(isUnverified(site, node) ? blocker(controllersProblem) : refusal(controllersProblem));
       }
       return findings;
     });
@@ -60,7 +64,7 @@ const cgroupV1Allowed = { merge: { kubeadm: { kubelet: { failCgroupV1: false } }
 
 /** The controllers that kubeadm requires. In cgroup v2, `devices` and `freezer` are not controllers and `cpuacct` is part of `cpu`. */
 const controllers = ['cpu', 'cpuset', 'memory', 'pids'];
-const controllersOfV1 = [...controllers, 'cpuacct', 'devices', 'freezer'];
+const v1Controllers = [...controllers, 'cpuacct', 'devices', 'freezer'];
 
 const missingControllers = ({ cgroup, cgroupControllers: found }: HostFacts): string[] =>
-  found === undefined ? [] : (cgroup === 'v2' ? controllers : controllersOfV1).filter((name) => !found.includes(name));
+  found === undefined ? [] : (cgroup === 'v2' ? controllers : v1Controllers).filter((name) => !found.includes(name));

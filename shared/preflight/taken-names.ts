@@ -3,42 +3,45 @@ import { repositories } from '../catalog/repositories.ts';
 import type { SiteNode, SurveyedSite } from '../cluster/site.ts';
 
 /** Names that every host uses for itself. */
-const local = /^(localhost|ip6-(localhost|loopback|allnodes|allrouters|localnet|mcastprefix))(\.|$)|\.localhost$/;
-const kubernetes = new Set(['kubernetes', 'kubernetes.default']);
+const loopbackName = /^(localhost|ip6-(localhost|loopback|allnodes|allrouters|localnet|mcastprefix))(\.|$)|\.localhost$/;
+const kubernetesNames = new Set(['kubernetes', 'kubernetes.default']);
 /** A name whose last part is a number is read as an address (RFC 3696, 2). */
-const address = /(^|\.)\d+$/;
+const numericName = /(^|\.)\d+$/;
 const registries = new Set(Object.values(repositories).map((repository) => repository.slice(0, repository.indexOf('/'))));
 
 /**
- * What already has the name that a node would get: a path in the spec or a word; undefined if the name is free. A node's name
- * goes into /etc/hosts of every node and into certificates, so a host must not be able to choose a name and receive traffic for
- * something else. A name that the operator gave to the node itself may be used elsewhere in the spec.
+ * Returns what already uses a node's host name (a path in the spec, or a description), or undefined if it is free. The name goes
+ * into every node's /etc/hosts and into certificates, so a host must not be able to pick a name and receive traffic for something
+ * else. A name that the operator gave the node explicitly may be used elsewhere in the spec.
  */
 export function takenBy(site: SurveyedSite, node: SiteNode): string | undefined {
   const name = node.hostname;
   const { dnsDomain } = site.spec.network;
-  if (local.test(name)) return 'localhost';
-  if (address.test(name)) return 'an address';
-  if (kubernetes.has(name) || name === dnsDomain) return 'Kubernetes';
+  if (loopbackName.test(name)) return 'localhost';
+  if (numericName.test(name)) return 'an address';
+  if (kubernetesNames.has(name) || name === dnsDomain) return 'Kubernetes';
   if (['svc', `svc.${dnsDomain}`, `pod.${dnsDomain}`].some((zone) => name === zone || name.endsWith(`.${zone}`)))
     return 'Kubernetes';
   if (registries.has(name)) return 'an image registry';
-  const isGiven = node.name === name || site.spec.nodes.find((one) => one.name === node.name)?.hostname === name;
-  return [...nodesNames(site, node), ...(isGiven ? [] : othersNames(site, node))].find(
+  const isExplicit = node.name === name || site.spec.nodes.find((one) => one.name === node.name)?.hostname === name;
+  return [...otherNodeNames(site, node), ...(isExplicit ? [] : nonNodeNames(site, node))].find(
     ([, taken]) => taken.toLowerCase() === name,
   )?.[0];
 }
 
-type Named = readonly [path: string, name: string];
+type UsedName = readonly [path: string, name: string];
 
-/** The other nodes that may have a node's host name, also those that are offline. Names in a spec are unique and in lower case. */
-const nodesNames = ({ spec, away }: SurveyedSite, { name: own, hostname: wanted }: SiteNode): Named[] => [
-  ...(wanted === own ? [] : spec.nodes.filter(({ name }) => name === wanted)).map(({ name }): Named => [`nodes.${name}`, name]),
-  ...away.map(({ name, hostname }): Named => [`nodes.${name}`, hostname]),
+/** The other nodes that may have a node's host name, including unreachable ones. Names in a spec are unique and in lower case. */
+const otherNodeNames = ({ spec, away }: SurveyedSite, { name: nodeName, hostname: nodeHostname }: SiteNode): UsedName[] => [
+  ...(nodeHostname === nodeName ? [] : spec.nodes.filter(({ name }) => name === nodeHostname)).map(({ name }): UsedName => [
+    `nodes.${name}`,
+    name,
+  ]),
+  ...away.map(({ name, hostname }): UsedName => [`nodes.${name}`, hostname]),
 ];
 
-/** The names that the spec uses for anything but nodes. A master's own name may also be one that it serves under. */
-function othersNames({ spec }: SurveyedSite, { master }: SiteNode): Named[] {
+/** The names that the spec uses for anything but nodes. A master's host name may also be an extra SAN. */
+function nonNodeNames({ spec }: SurveyedSite, { master }: SiteNode): UsedName[] {
   const { endpoint, registry, time, apiServer, etcd } = spec;
   return [
     ['endpoint.address', endpoint.address],

@@ -3,10 +3,10 @@ import { chosenPackages } from '../bundle/os-packages.ts';
 import { chronyd, chronyOf, timePaths, timesyncd } from '../components/preparation/time/definition.ts';
 import { type Check, refusal } from './check.ts';
 
-/** The packages that contain the programs, by their names on Debian and Red Hat. */
-const packageOf: Readonly<Record<string, string>> = { [timesyncd]: 'systemd-timesyncd', [chronyd]: 'chrony' };
+/** The packages that contain the time daemons, by their names on Debian and Red Hat. */
+const packageNames: Readonly<Record<string, string>> = { [timesyncd]: 'systemd-timesyncd', [chronyd]: 'chrony' };
 
-/** If the spec sets a time source, the hosts have the programs for it or get them from the bundle as OS packages. */
+/** If the spec sets a time source, the hosts have a time daemon for it or get one from the bundle. */
 export const time: Check = {
   id: 'time',
   name: { en: 'Time service', zh: '时间服务' },
@@ -17,19 +17,21 @@ export const time: Check = {
     const { source } = spec.time;
     return (
       nodes
-        .map((n) => ({ n, program: source === 'first-master' && n.name === founder.name ? chronyd : timesyncd }))
-        .filter(({ n, program }) => !n.facts.present.includes(program))
-        // chronyd asks for the time there
+        .map((node) => ({ node, program: source === 'first-master' && node.name === founder.name ? chronyd : timesyncd }))
+        .filter(({ node, program }) => !node.facts.present.includes(program))
+        // a configured chronyd is an NTP client too
         .filter(
-          ({ n, program }) => program !== timesyncd || !n.facts.present.includes(chronyd) || chronyOf(n.facts) === undefined,
+          ({ node, program }) =>
+            program !== timesyncd || !node.facts.present.includes(chronyd) || chronyOf(node.facts) === undefined,
         )
-        .filter(({ n, program }) => {
-          const brought = chosenPackages(bundle, spec.packages, n.facts);
+        .filter(({ node, program }) => {
+          const requested = chosenPackages(bundle, spec.packages, node.facts);
           // Debian has only one of the two on a host, and no package is removed for another
-          const replaces = program === chronyd && /^(debian|ubuntu)$/.test(n.facts.os.id) && n.facts.present.includes(timesyncd);
-          return replaces || !brought.some(({ name }) => name === packageOf[program]);
+          const replaces =
+            program === chronyd && /^(debian|ubuntu)$/.test(node.facts.os.id) && node.facts.present.includes(timesyncd);
+          return replaces || !requested.some(({ name }) => name === packageNames[program]);
         })
-        .map(({ n, program }) => refusal(problem('check.time-program', { program, source }, { host: n.name })))
+        .map(({ node, program }) => refusal(problem('check.time-program', { program, source }, { host: node.name })))
     );
   },
   fix: (_, { time: { source } }) => [

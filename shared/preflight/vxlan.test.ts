@@ -17,19 +17,19 @@ const site = (w1: Partial<HostFacts>, plugin: object = { kind: 'flannel' }): Cha
 });
 
 describe('NSX', () => {
-  const own = { kind: 'manifest', file: 'own.yaml', configuration: '10-own.conflist' };
-  test.each([{ kind: 'flannel' }, { kind: 'canal' }, { ...own, ports: 'udp/8472' }])('is warned of with %o', (plugin) => {
+  const customCni = { kind: 'manifest', file: 'own.yaml', configuration: '10-own.conflist' };
+  test.each([{ kind: 'flannel' }, { kind: 'canal' }, { ...customCni, ports: 'udp/8472' }])('is a warning with %o', (plugin) => {
     expect(found(vxlan, site(withEthtool, plugin))).toEqual(['warning - check.vxlan-nsx']);
   });
 
-  test.each([{ kind: 'flannel', port: 4790 }, { kind: 'flannel', backend: 'host-gw' }, { kind: 'calico' }, own])(
+  test.each([{ kind: 'flannel', port: 4790 }, { kind: 'flannel', backend: 'host-gw' }, { kind: 'calico' }, customCni])(
     'does not matter with %o',
     (plugin) => {
       expect(found(vxlan, site(withEthtool, plugin))).toEqual([]);
     },
   );
 
-  test("is warned of by VMware's MAC address too, and not on other hypervisors", () => {
+  test('is a warning for a VMware MAC address too, but not on other hypervisors', () => {
     expect(found(vxlan, site({ cards: [{ ...nic('e1000e'), mac: '00:50:56:8a:01:02' }] }))).toEqual([
       'warning - check.vxlan-nsx',
     ]);
@@ -37,13 +37,13 @@ describe('NSX', () => {
   });
 });
 
-test('a cluster that works is not warned', () => {
+test('an existing cluster gets no VXLAN warning', () => {
   expect(found(vxlan, { ...site({}), known: { record: recordFor(specOf()) } })).toEqual([]);
 });
 
 describe('checksum offload', () => {
-  const moved = { kind: 'flannel', port: 4790 };
-  const filesOf = (change: Change) =>
+  const customPort = { kind: 'flannel', port: 4790 };
+  const plannedFiles = (change: Change) =>
     planSite(siteWith(change)).steps.flatMap(({ id, resources }) =>
       resources.flatMap((one) => (one.kind === 'file' && one.path.includes('vxlan') ? [{ id, content: one.content }] : [])),
     );
@@ -54,7 +54,7 @@ describe('checksum offload', () => {
     [{ kind: 'canal' }, 'flannel.1'],
     [{ kind: 'calico' }, 'vxlan.calico'],
   ])('is turned off by udev for %o, on the host with vmxnet3 alone', (plugin, device) => {
-    expect(filesOf(site({}, plugin))).toEqual([
+    expect(plannedFiles(site({}, plugin))).toEqual([
       { id: 'prepare/w1', content: `[Match]\nOriginalName=${device}\n\n[Link]\nTransmitChecksumOffload=false\n` },
       {
         id: 'prepare/w1',
@@ -64,15 +64,15 @@ describe('checksum offload', () => {
   });
 
   test('is turned off where vmxnet3 may be below a bond, and stays on where another NIC has the node address', () => {
-    expect(filesOf(site({ cards: [card('bond0', address), spare('vmxnet3')] }))).toHaveLength(2);
-    expect(filesOf(site({ cards: [nic('mlx5_core'), spare('vmxnet3')] }))).toEqual([]);
+    expect(plannedFiles(site({ cards: [card('bond0', address), spare('vmxnet3')] }))).toHaveLength(2);
+    expect(plannedFiles(site({ cards: [nic('mlx5_core'), spare('vmxnet3')] }))).toEqual([]);
   });
 
-  test('is warned of only where the host has neither ethtool nor a systemd that can do it', () => {
-    const bare = site({}, moved);
+  test('is a warning only if the host has neither ethtool nor a systemd that can turn it off', () => {
+    const bare = site({}, customPort);
     expect(found(vxlan, bare)).toEqual(['warning w1 check.vxlan-offload']);
-    expect(found(vxlan, site(withEthtool, moved))).toEqual([]);
-    expect(found(vxlan, site({ present: ['/lib/systemd/system/systemd-journald@.service'] }, moved))).toEqual([]);
+    expect(found(vxlan, site(withEthtool, customPort))).toEqual([]);
+    expect(found(vxlan, site({ present: ['/lib/systemd/system/systemd-journald@.service'] }, customPort))).toEqual([]);
     expect(found(vxlan, { ...bare, spec: { ...bare.spec, packages: ['ethtool'] } })).toEqual([]);
   });
 });

@@ -17,13 +17,13 @@ export const vxlan: HostCheck = {
   run: ({ spec, nodes }) => {
     const { vxlanPort } = networkOf(spec.network.plugin);
     if (vxlanPort === undefined) return [];
-    const coming = nodes.filter(({ identity }) => identity === undefined);
+    const newNodes = nodes.filter(({ identity }) => identity === undefined);
     const { kind: network } = spec.network.plugin;
     return [
-      ...(vxlanPort === nsxPort && spec.nodes.length > 1 && coming.some(isOnVmware)
+      ...(vxlanPort === nsxPort && spec.nodes.length > 1 && newNodes.some(isOnVmware)
         ? [warning(problem('check.vxlan-nsx', { network }))]
         : []),
-      ...coming
+      ...newNodes
         .filter((node) => usesVmxnet3(node) && !offloadTools.some((path) => node.facts.present.includes(path)))
         .filter(({ facts }) => !packagesFor(spec.packages, systemOf(facts)).includes('ethtool'))
         .map(({ name: host }) => warning(problem('check.vxlan-offload', {}, { host }))),

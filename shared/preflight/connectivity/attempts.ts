@@ -3,7 +3,7 @@ import { type Flow, flowsTo } from '../../needs/flows.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { SiteNode, SurveyedSite } from '../../cluster/site.ts';
 
-/** Something that one node tries with another. */
+/** One connectivity test from a node to another. */
 export interface Attempt {
   readonly kind: Flow['protocol'] | 'mtu' | 'name';
   /** The port, the size or the name; empty for an IP protocol. */
@@ -11,33 +11,35 @@ export interface Attempt {
   readonly to: SiteNode;
 }
 
-/** An attempt as people call it: `TCP 2379`. */
+/** The label of an attempt, such as `TCP 2379`. */
 export const flowOf = ({ kind, what }: Attempt): string => (kind === 'name' ? kind : `${kind.toUpperCase()} ${what}`.trim());
 
 /** Whether no deployment has begun on a host. */
 export const isNew = ({ facts }: SiteNode): boolean => facts.cluster === undefined;
 
-const receivedBy = (spec: ClusterSpec, { master, port }: SiteNode) => flowsTo(master ? 'master' : 'worker', spec, port);
+const inboundFlows = (spec: ClusterSpec, { master, port }: SiteNode) => flowsTo(master ? 'master' : 'worker', spec, port);
 
-/** All of a node that decides what is tried. Results hold only while it stays the same. */
+/** Everything about a node that determines its tests. Results are valid only while this key stays the same. */
 export const triedAs = (spec: ClusterSpec, node: SiteNode): string =>
-  [node.nodeAddress, node.hostname, ...receivedBy(spec, node).map(({ protocol, port }) => `${protocol}${port ?? ''}`)].join(' ');
+  [node.nodeAddress, node.hostname, ...inboundFlows(spec, node).map(({ protocol, port }) => `${protocol}${port ?? ''}`)].join(
+    ' ',
+  );
 
 /**
- * What each node is to try with the others: all that it will send there, packets as large as its NIC takes, and the name. Two nodes that are both in
- * the cluster try nothing.
+ * Lists a node's tests against the others: every flow that it will send, packets of its NIC's MTU, and host name resolution. Two
+ * nodes that are both in the cluster already do not test each other.
  */
 export function attemptsOf({ spec, nodes }: Pick<SurveyedSite, 'spec' | 'nodes'>): (from: SiteNode) => Attempt[] {
-  // other names are findings of the check of host names
+  // invalid and duplicate names are reported by the host name check
   const hasOwnName = (node: SiteNode) =>
     hostname.safeParse(node.hostname).success &&
     !node.hostname.startsWith('localhost') &&
     !nodes.some((other) => other !== node && other.hostname === node.hostname);
-  const targets = nodes.map((to) => ({ to, flows: receivedBy(spec, to), named: hasOwnName(to) }));
+  const targets = nodes.map((to) => ({ to, flows: inboundFlows(spec, to), named: hasOwnName(to) }));
   return (from) =>
     targets
       .filter(({ to }) => to !== from && (isNew(from) || isNew(to)))
-      .flatMap(({ to, flows, named }): Attempt[] => [
+      .flatMap(({ to, flows, named: hasUniqueName }): Attempt[] => [
         ...flows
           .filter(
             ({ clients: { who } }) =>
@@ -45,11 +47,11 @@ export function attemptsOf({ spec, nodes }: Pick<SurveyedSite, 'spec' | 'nodes'>
           )
           .map(({ protocol, port }) => ({ kind: protocol, what: `${port ?? ''}`, to })),
         ...(from.card ? [{ kind: 'mtu', what: `${from.card.mtu}`, to } as const] : []),
-        ...(named ? [{ kind: 'name', what: to.hostname, to } as const] : []),
+        ...(hasUniqueName ? [{ kind: 'name', what: to.hostname, to } as const] : []),
       ]);
 }
 
-/** Whether it is known beforehand that a program takes the packet and says nothing. */
+/** Whether a process on the target is known to receive the packet without replying. */
 export const isSwallowed = ({ kind, what, to }: Attempt): boolean =>
   kind === 'udp'
     ? to.facts.listeners.some(({ protocol, port }) => protocol === 'udp' && `${port}` === what)

@@ -14,7 +14,7 @@ const en = {
   notTried: (why: string) => `not tried: ${why}`,
 };
 
-/** The texts of the matrix, on the screen and in the report. */
+/** The labels of the connectivity matrix, in the UI and in the report. */
 export const connectivityWords: Readonly<Record<Language, typeof en>> = {
   en,
   zh: {

@@ -15,7 +15,7 @@ const found = (reached: readonly EndpointHost[], spec = lvsSpec(3, 4), deployed?
     );
 const answering = [{ address: '10.0.0.5', answers: true }];
 
-test('two suitable hosts, new or running: no finding', () => {
+test('two suitable directors, new or running, cause no finding', () => {
   expect(found([newDirector(3), runningDirector(4)])).toEqual([]);
 });
 
@@ -31,11 +31,11 @@ test.each<[string, EndpointHost]>([
   ['check.node-address', newDirector(4, { cards: [card('eth0', '10.0.0.44')] })],
   ['check.vip-outside', newDirector(4, { cards: [card('eth0', '10.0.0.4', 32)] })],
   ['check.vip-taken', newDirector(4, { answering })],
-])('%s', (finding, director) => {
+])('an unsuitable director is refused with %s', (finding, director) => {
   expect(found([newDirector(3), director])).toEqual([`blocker lvs-10-0-0-4 ${finding}`]);
 });
 
-test('a single director, and one that is removed while it is not reached, are warnings', () => {
+test('warns of a single director, and of one that is removed while unreachable', () => {
   expect(found([runningDirector(3)], lvsSpec(3), lvsSpec(3, 4))).toEqual([
     'warning - check.one-director',
     'warning lvs-10-0-0-4 check.director-not-cleaned',
@@ -52,6 +52,6 @@ test('a former director can be a node once it was cleaned, even if the record st
   ]);
 });
 
-test('the VIP may be with a director that does not answer SSH', () => {
+test('the VIP may be held by a director that is unreachable over SSH', () => {
   expect(found([newDirector(3, { answering })], lvsSpec(3, 4), lvsSpec(3, 4))).toEqual([]);
 });

@@ -17,25 +17,25 @@ import { nics } from '../nics.ts';
 import { directors, directorUnit } from '../../components/endpoint/lvs/hosts.ts';
 import { ipvsServices } from '../../components/endpoint/lvs/ipvs.ts';
 
-/** Each director is a host of its own that can run LVS, in the network of a VIP that nobody else has. */
+/** Each director is a dedicated host that can run LVS, in the subnet of an otherwise unused VIP. */
 export const lvsCheck: Check = {
   id: 'directors',
   name: directors.words.plural,
   appliesTo: ({ spec, endpointHosts = [] }) => spec.endpoint.kind === 'lvs' && endpointHosts.length > 0,
   run: (site) => {
-    const { spec, cluster, nodes, endpointHosts: reached } = site;
-    if (spec.endpoint.kind !== 'lvs' || reached === undefined) return [];
+    const { spec, cluster, nodes, endpointHosts: reachable } = site;
+    if (spec.endpoint.kind !== 'lvs' || reachable === undefined) return [];
     const wanted = wantedEndpointHosts(site);
-    const ofVip = vipFindings(spec.endpoint.address, cluster, [...nodes, ...reached], wanted);
-    // one that does not answer SSH may hold the VIP all the same
+    const vipResults = vipFindings(spec.endpoint.address, cluster, [...nodes, ...reachable], wanted);
+    // a director that is unreachable over SSH may still hold the VIP
     const mayBeOurs = ({ code }: Problem): boolean =>
       code === 'check.vip-taken' && unreachedEndpointHosts(site).length > 0 && site.deployed !== undefined;
     return [
-      ...[...wanted, ...leavingEndpointHosts(site)].flatMap((one) => inUse(site, one)).map(refusal),
-      ...wanted.flatMap(lacking).map(refusal),
+      ...[...wanted, ...leavingEndpointHosts(site)].flatMap((one) => checkUnused(site, one)).map(refusal),
+      ...wanted.flatMap(checkRequirements).map(refusal),
       ...nics.run({ ...site, nodes: wanted }),
       ...(spec.firewall === 'leave' ? firewall.run({ ...site, nodes: wanted }) : []),
-      ...ofVip.filter((finding) => !mayBeOurs(finding.problem)),
+      ...vipResults.filter((finding) => !mayBeOurs(finding.problem)),
       ...(listedEndpointHosts(spec).length === 1 ? [warning(directors.problems.single())] : []),
       ...lostEndpointHosts(site).map(({ name }) =>
         warning(problem('check.director-not-cleaned', { unit: directorUnit }, { host: name })),
@@ -44,25 +44,25 @@ export const lvsCheck: Check = {
   },
 };
 
-function inUse({ cluster, nodes, away }: Site, director: EndpointHost): Problem[] {
+function checkUnused({ cluster, nodes, away }: Site, director: EndpointHost): Problem[] {
   const { facts, probeOutput: table = '', name: host } = director;
   if (facts.cluster !== undefined && facts.cluster !== cluster)
     return [problem('check.other-cluster', { found: facts.cluster, expected: cluster }, { host })];
-  const own = new Set(facts.cards.flatMap(({ addresses }) => addresses.map(({ address }) => address)));
+  const ownAddresses = new Set(facts.cards.flatMap(({ addresses }) => addresses.map(({ address }) => address)));
   const isNode =
-    [...nodes, ...away].some(({ nodeAddress }) => own.has(nodeAddress)) ||
+    [...nodes, ...away].some(({ nodeAddress }) => ownAddresses.has(nodeAddress)) ||
     leftoverPaths.some((path) => facts.present.includes(path));
   if (isNode) return [problem('check.director-in-use', { by: 'kubernetes' }, { host })];
-  const hasOthers = !isInstalled(director, cluster) && ipvsServices(table).size > 0;
-  return hasOthers ? [problem('check.director-in-use', { by: 'ipvs' }, { host })] : [];
+  const hasOtherServices = !isInstalled(director, cluster) && ipvsServices(table).size > 0;
+  return hasOtherServices ? [problem('check.director-in-use', { by: 'ipvs' }, { host })] : [];
 }
 
-function lacking({ facts: { programs, systemd }, probeOutput, name: host }: EndpointHost): Problem[] {
-  const has: readonly (readonly [DirectorNeed, boolean])[] = [
+function checkRequirements({ facts: { programs, systemd }, probeOutput, name: host }: EndpointHost): Problem[] {
+  const requirements: readonly (readonly [DirectorNeed, boolean])[] = [
     ['systemd', systemd],
     ['ip_vs', probeOutput !== undefined],
     ['tar', programs.includes('tar') && programs.includes('gzip')],
     ['nat', programs.includes('iptables') || programs.includes('nft')],
   ];
-  return has.filter(([, is]) => !is).map(([need]) => problem('check.director-lacks', { need }, { host }));
+  return requirements.filter(([, isMet]) => !isMet).map(([need]) => problem('check.director-lacks', { need }, { host }));
 }

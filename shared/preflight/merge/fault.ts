@@ -4,16 +4,16 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { Peer } from '../../spec/resolve.ts';
 import { written } from '../../spec/shape.ts';
 
-/** Something wrong below `merge`. Its problem names keys and never a value, which may be a secret. */
+/** A faulty setting below the spec's `merge`. Its problem names keys and never a value, which may be a secret. */
 export interface Fault {
   readonly problem: Problem;
   /** Whether it is sure to break the cluster or Barque's operations. Otherwise it is a warning. */
   readonly refuses: boolean;
-  /** What the spec says there, to tell a changed setting from one that the cluster runs with. */
+  /** The value in the spec, to distinguish a changed setting from one that the cluster already runs with. */
   readonly value?: Json;
 }
 
-/** A spec, and what its hosts decide. */
+/** The input of the `merge` checks: a spec, and the values that depend on its hosts. */
 export interface Subject {
   readonly spec: ClusterSpec;
   /** The master on which `kubeadm init` runs. */

@@ -1,5 +1,5 @@
-// The fields of kubeadm's, the kubelet's and kube-proxy's configuration, with the types that their decoders insist on.
-// Facts: https://kubernetes.io/docs/reference/config-api/. They are complete up to Kubernetes 1.34.
+// The fields of kubeadm's, the kubelet's and kube-proxy's configuration, with the types that their decoders require.
+// Source: https://kubernetes.io/docs/reference/config-api/. They are complete up to Kubernetes 1.34.
 
 export type Scalar = 'string' | 'boolean' | 'integer' | 'number' | 'duration' | 'arguments' | 'proxy-mode' | 'any';
 /** A list has the shape of its items; `*` stands for the keys of a map. */
@@ -8,21 +8,21 @@ export interface Fields {
   readonly [name: string]: Shape;
 }
 
-const all = (shape: Shape, names: string): Fields =>
+const fieldsOfType = (shape: Shape, names: string): Fields =>
   Object.fromEntries(
     names
       .trim()
       .split(/\s+/)
       .map((name) => [name, shape]),
   );
-const strings = (names: string): Fields => all('string', names);
+const strings = (names: string): Fields => fieldsOfType('string', names);
 
 const taints: Shape = [strings('key value effect timeAdded')];
 const featureGates: Shape = { '*': 'boolean' };
 const extraEnvs: Shape = [{ ...strings('name value'), valueFrom: 'any' }];
 const image = strings('imageRepository imageTag');
 const localAPIEndpoint: Shape = { advertiseAddress: 'string', bindPort: 'integer' };
-const logging: Shape = { format: 'string', verbosity: 'integer', ...all('any', 'flushFrequency vmodule options') };
+const logging: Shape = { format: 'string', verbosity: 'integer', ...fieldsOfType('any', 'flushFrequency vmodule options') };
 
 const component: Fields = {
   extraArgs: 'arguments',
@@ -41,7 +41,7 @@ const node: Fields = {
   },
   skipPhases: ['string'],
   patches: { directory: 'string' },
-  timeouts: all(
+  timeouts: fieldsOfType(
     'duration',
     'controlPlaneComponentHealthCheck kubeletHealthCheck kubernetesAPICall etcdAPICall tlsBootstrap discovery upgradeManifests',
   ),
@@ -49,7 +49,7 @@ const node: Fields = {
 
 const init: Fields = {
   ...node,
-  bootstrapTokens: [{ ...strings('token description expires'), ttl: 'duration', ...all(['string'], 'usages groups') }],
+  bootstrapTokens: [{ ...strings('token description expires'), ttl: 'duration', ...fieldsOfType(['string'], 'usages groups') }],
   localAPIEndpoint,
   certificateKey: 'string',
 };
@@ -68,10 +68,16 @@ const join: Fields = {
 
 const cluster: Fields = {
   ...strings('kubernetesVersion controlPlaneEndpoint certificatesDir imageRepository clusterName encryptionAlgorithm'),
-  ...all('duration', 'certificateValidityPeriod caCertificateValidityPeriod'),
+  ...fieldsOfType('duration', 'certificateValidityPeriod caCertificateValidityPeriod'),
   etcd: {
-    local: { ...image, dataDir: 'string', extraArgs: 'arguments', extraEnvs, ...all(['string'], 'serverCertSANs peerCertSANs') },
-    external: { ...all(['string'], 'endpoints httpEndpoints'), ...strings('caFile certFile keyFile') },
+    local: {
+      ...image,
+      dataDir: 'string',
+      extraArgs: 'arguments',
+      extraEnvs,
+      ...fieldsOfType(['string'], 'serverCertSANs peerCertSANs'),
+    },
+    external: { ...fieldsOfType(['string'], 'endpoints httpEndpoints'), ...strings('caFile certFile keyFile') },
   },
   networking: strings('serviceSubnet podSubnet dnsDomain'),
   apiServer: { ...component, certSANs: ['string'], timeoutForControlPlane: 'duration' },
@@ -88,31 +94,31 @@ const kubelet: Fields = {
     memoryManagerPolicy topologyManagerPolicy topologyManagerScope hairpinMode podCIDR resolvConf contentType containerLogMaxSize
     configMapAndSecretChangeDetectionStrategy reservedSystemCPUs showHiddenMetricsForVersion systemReservedCgroup kubeReservedCgroup
     volumePluginDir providerID containerRuntimeEndpoint imageServiceEndpoint memoryReservationPolicy`),
-  ...all(
+  ...fieldsOfType(
     'boolean',
     `enableServer rotateCertificates serverTLSBootstrap enableDebuggingHandlers enableContentionProfiling cgroupsPerQOS
     singleProcessOOMKill runOnce cpuCFSQuota serializeImagePulls mergeDefaultEvictionSettings enableControllerAttachDetach
     protectKernelDefaults makeIPTablesUtilChains failSwapOn kernelMemcgNotification enableSystemLogHandler enableSystemLogQuery
     enableProfilingHandler enableDebugFlagsHandler seccompDefault registerNode localStorageCapacityIsolation failCgroupV1`,
   ),
-  ...all(
+  ...fieldsOfType(
     'integer',
     `port readOnlyPort registryPullQPS registryBurst eventRecordQPS eventBurst healthzPort oomScoreAdj nodeLeaseDurationSeconds
     imageGCHighThresholdPercent imageGCLowThresholdPercent maxPods podPidsLimit nodeStatusMaxImages maxOpenFiles kubeAPIQPS
     kubeAPIBurst maxParallelImagePulls evictionMaxPodGracePeriod podsPerCore iptablesMasqueradeBit iptablesDropBit
     containerLogMaxFiles containerLogMaxWorkers`,
   ),
-  ...all(
+  ...fieldsOfType(
     'duration',
     `syncFrequency fileCheckFrequency httpCheckFrequency streamingConnectionIdleTimeout nodeStatusUpdateFrequency
     nodeStatusReportFrequency imageMinimumGCAge imageMaximumGCAge volumeStatsAggPeriod cpuManagerReconcilePeriod runtimeRequestTimeout
     cpuCFSQuotaPeriod evictionPressureTransitionPeriod containerLogMonitorInterval shutdownGracePeriod shutdownGracePeriodCriticalPods`,
   ),
-  ...all(
+  ...fieldsOfType(
     ['string'],
     'tlsCipherSuites preloadedImagesVerificationAllowlist clusterDNS enforceNodeAllocatable allowedUnsafeSysctls',
   ),
-  ...all(
+  ...fieldsOfType(
     { '*': 'string' },
     `cpuManagerPolicyOptions topologyManagerPolicyOptions qosReserved evictionHard evictionSoft evictionSoftGracePeriod
     evictionMinimumReclaim systemReserved kubeReserved`,
@@ -123,11 +129,11 @@ const kubelet: Fields = {
     webhook: { enabled: 'boolean', cacheTTL: 'duration' },
     anonymous: { enabled: 'boolean' },
   },
-  authorization: { mode: 'string', webhook: all('duration', 'cacheAuthorizedTTL cacheUnauthorizedTTL') },
+  authorization: { mode: 'string', webhook: fieldsOfType('duration', 'cacheAuthorizedTTL cacheUnauthorizedTTL') },
   featureGates,
   memorySwap: { swapBehavior: 'string' },
   logging,
-  shutdownGracePeriodByPodPriority: [all('integer', 'priority shutdownGracePeriodSeconds')],
+  shutdownGracePeriodByPodPriority: [fieldsOfType('integer', 'priority shutdownGracePeriodSeconds')],
   crashLoopBackOff: { maxContainerRestartPeriod: 'duration' },
   reservedMemory: [{ numaNode: 'integer', limits: { '*': 'any' } }],
   memoryThrottlingFactor: 'number',
@@ -136,13 +142,13 @@ const kubelet: Fields = {
   userNamespaces: { idsPerPod: 'integer' },
 };
 
-const periods = all('duration', 'syncPeriod minSyncPeriod');
+const periods = fieldsOfType('duration', 'syncPeriod minSyncPeriod');
 const masquerading: Fields = { ...periods, masqueradeBit: 'integer', masqueradeAll: 'boolean' };
 
 const kubeProxy: Fields = {
   ...strings(`hostnameOverride bindAddress healthzBindAddress metricsBindAddress showHiddenMetricsForVersion detectLocalMode
     clusterCIDR portRange`),
-  ...all('boolean', 'bindAddressHardFail enableProfiling windowsRunAsService'),
+  ...fieldsOfType('boolean', 'bindAddressHardFail enableProfiling windowsRunAsService'),
   featureGates,
   mode: 'proxy-mode',
   clientConnection: { ...strings('kubeconfig acceptContentTypes contentType'), qps: 'number', burst: 'integer' },
@@ -150,7 +156,7 @@ const kubeProxy: Fields = {
   iptables: { ...masquerading, localhostNodePorts: 'boolean' },
   ipvs: {
     ...periods,
-    ...all('duration', 'tcpTimeout tcpFinTimeout udpTimeout'),
+    ...fieldsOfType('duration', 'tcpTimeout tcpFinTimeout udpTimeout'),
     scheduler: 'string',
     excludeCIDRs: ['string'],
     strictARP: 'boolean',
@@ -161,14 +167,14 @@ const kubeProxy: Fields = {
   nodePortAddresses: ['string'],
   oomScoreAdj: 'integer',
   conntrack: {
-    ...all('integer', 'maxPerCore min'),
-    ...all('duration', 'tcpEstablishedTimeout tcpCloseWaitTimeout udpTimeout udpStreamTimeout'),
+    ...fieldsOfType('integer', 'maxPerCore min'),
+    ...fieldsOfType('duration', 'tcpEstablishedTimeout tcpCloseWaitTimeout udpTimeout udpStreamTimeout'),
     tcpBeLiberal: 'boolean',
   },
   configSyncPeriod: 'duration',
 };
 
-/** By their keys below `merge.kubeadm`. */
+/** The shape of each document, by its key below `merge.kubeadm`. */
 export const documents = { init, cluster, join, kubelet, kubeProxy } as const;
 
 export const kinds: Readonly<Record<string, string>> = {

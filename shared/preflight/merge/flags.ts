@@ -10,8 +10,8 @@ import { argumentsAsMaps } from '../../templates/arguments.ts';
 import { minor } from '../../templates/kubeadm.ts';
 import type { Fault, Subject } from './fault.ts';
 
-/** Where each program gets its flags, below `merge.kubeadm`. */
-const programs: readonly (readonly [place: string, program: Program])[] = [
+/** Where each component's flags are, below `merge.kubeadm`. */
+const flagPaths: readonly (readonly [place: string, program: Program])[] = [
   ['cluster.apiServer.extraArgs', 'kube-apiserver'],
   ['cluster.controllerManager.extraArgs', 'kube-controller-manager'],
   ['cluster.scheduler.extraArgs', 'kube-scheduler'],
@@ -19,7 +19,7 @@ const programs: readonly (readonly [place: string, program: Program])[] = [
   ['join.nodeRegistration.kubeletExtraArgs', 'kubelet'],
 ];
 
-/** What took the place of the names that older guides use most. The insecure ports have no successor: they are closed. */
+/** Replacements for the removed names that older guides use most. The insecure ports have none: they are closed. */
 const successors: ReadonlyMap<string, string> = new Map([
   ['address', 'bind-address'],
   ['experimental-cluster-signing-duration', 'certificates.validity.leaves'],
@@ -41,60 +41,64 @@ export function entriesAt({ merge }: ClusterSpec, place: string): Entry[] {
   return Object.entries(map).flatMap(([name, values]) =>
     (Array.isArray(values) ? values : [values])
       .filter((value) => value !== null)
-      // Kubernetes' programs read an underscore in the name of a flag as a dash
+      // Kubernetes components read an underscore in the name of a flag as a dash
       .map((value): Entry => [name.replaceAll('_', '-'), typeof value === 'string' ? value : JSON.stringify(value)]),
   );
 }
 
-/** A name that the spec gives to a program. */
-interface Use {
+/** A flag, feature gate or admission plugin that the spec passes to a component. */
+interface OptionUse {
   readonly kind: Exclude<MergeOption, 'locked-gate'>;
   readonly name: string;
-  /** Of a feature gate. */
+  /** Only for a feature gate. */
   readonly value?: string;
   /** The names of its kind in an entry of the catalogue. */
-  readonly among: (entry: Pick<Removal, 'gates' | 'admissionPlugins' | 'flags'> & Partial<Removal>) => readonly string[];
+  readonly namesIn: (entry: Pick<Removal, 'gates' | 'admissionPlugins' | 'flags'> & Partial<Removal>) => readonly string[];
 }
 
-const gatesOf = (entries: readonly Entry[]): Use[] =>
-  // of a gate that is given twice, the last value counts
-  [...new Map(entries)].map(([name, value]) => ({ kind: 'gate', name, value, among: ({ gates }) => gates }));
+const gateUses = (entries: readonly Entry[]): OptionUse[] =>
+  // if a gate is set twice, the last value wins
+  [...new Map(entries)].map(([name, value]) => ({ kind: 'gate', name, value, namesIn: ({ gates }) => gates }));
 
-function usesIn(flags: readonly Entry[], program: Program): Use[] {
-  const itemsOf = (pattern: RegExp): string[] =>
+function parseUses(flags: readonly Entry[], program: Program): OptionUse[] {
+  const splitValues = (pattern: RegExp): string[] =>
     flags
       .flatMap(([name, value]) => (pattern.test(name) ? value.split(',') : []))
       .map((item) => item.trim())
       .filter((item) => item !== '');
-  const gates = itemsOf(/^feature-gates$/).map((item): Entry => {
+  const gates = splitValues(/^feature-gates$/).map((item): Entry => {
     const [name = '', value = ''] = item.replace(/^kube:/, '').split('=');
     return [name.trim(), value.trim()];
   });
-  const plugins = new Set(itemsOf(/^((enable|disable)-admission-plugins|admission-control)$/));
-  // a name with dashes before it is refused as such
+  const plugins = new Set(splitValues(/^((enable|disable)-admission-plugins|admission-control)$/));
+  // a name with leading dashes is refused by the type check
   const names = [...new Map(flags).keys()].filter((name) => !name.startsWith('-'));
   return [
-    ...names.map((name): Use => ({ kind: 'flag', name, among: ({ flags: of }) => of[program] })),
-    ...gatesOf(gates),
-    ...[...plugins].map((name): Use => ({ kind: 'admission-plugin', name, among: ({ admissionPlugins }) => admissionPlugins })),
+    ...names.map((name): OptionUse => ({ kind: 'flag', name, namesIn: ({ flags: byProgram }) => byProgram[program] })),
+    ...gateUses(gates),
+    ...[...plugins].map((name): OptionUse => ({
+      kind: 'admission-plugin',
+      name,
+      namesIn: ({ admissionPlugins }) => admissionPlugins,
+    })),
   ];
 }
 
 /** Flags, feature gates and admission plugins that the spec's version of Kubernetes has removed, or may not have. */
 export function flagFaults({ spec }: Subject): Fault[] {
   const version = minor(spec);
-  const ofPrograms = programs.flatMap(([place, program]) => {
+  const flagResults = flagPaths.flatMap(([place, program]) => {
     const flags = entriesAt(spec, place);
     // a component that emulates an older version accepts that version's gates
     const emulates = flags.some(([name]) => name === 'emulated-version');
-    return usesIn(flags, program).flatMap((use) =>
-      faultsOf(use, place, version).map((fault) => (emulates && use.kind === 'gate' ? { ...fault, refuses: false } : fault)),
+    return parseUses(flags, program).flatMap((use) =>
+      checkUse(use, place, version).map((fault) => (emulates && use.kind === 'gate' ? { ...fault, refuses: false } : fault)),
     );
   });
-  const ofDocuments = ['kubelet.featureGates', 'kubeProxy.featureGates'].flatMap((place) =>
-    gatesOf(entriesAt(spec, place)).flatMap((use) => faultsOf(use, place, version)),
+  const gateResults = ['kubelet.featureGates', 'kubeProxy.featureGates'].flatMap((place) =>
+    gateUses(entriesAt(spec, place)).flatMap((use) => checkUse(use, place, version)),
   );
-  return [...ofPrograms, ...ofDocuments, ...kubeadmGateFaults(spec)];
+  return [...flagResults, ...gateResults, ...kubeadmGateFaults(spec)];
 }
 
 const history: readonly Removal[] = [earlyRemovals, ...removals];
@@ -109,32 +113,32 @@ function unknown(kind: MergeOption, name: string, place: string, version: number
   return { problem: problem('check.merge-unknown', found), refuses: false };
 }
 
-function faultsOf({ kind, name, value = '', among }: Use, place: string, version: number): Fault[] {
+function checkUse({ kind, name, value = '', namesIn }: OptionUse, place: string, version: number): Fault[] {
   const past = history.filter((entry) => entry.minor <= version);
-  const gone = past.find((entry) => among(entry).includes(name));
-  if (gone) return [removed(kind, name, place, gone.minor)];
+  const removal = past.find((entry) => namesIn(entry).includes(name));
+  if (removal) return [removed(kind, name, place, removal.minor)];
   const opposite = /^(true|t|1)$/i.test(value) ? 'false' : /^(false|f|0)$/i.test(value) ? 'true' : undefined;
   const lock = opposite && past.find(({ lockedGates }) => lockedGates[opposite].includes(name));
   if (lock) return [removed('locked-gate', name, place, lock.minor)];
-  const added = additions.find((entry) => among(entry).includes(name));
+  const added = additions.find((entry) => namesIn(entry).includes(name));
   // the help lists no gate that is generally available, and the additions may end before the removals
   const isMentioned = history.some((entry) =>
-    [...among(entry), ...entry.lockedGates.true, ...entry.lockedGates.false].includes(name),
+    [...namesIn(entry), ...entry.lockedGates.true, ...entry.lockedGates.false].includes(name),
   );
   if (added ? added.minor <= Math.max(version, earlyRemovals.minor) : isMentioned) return [];
-  const similar = added ? undefined : nearest(name, additions.flatMap(among));
+  const similar = added ? undefined : nearest(name, additions.flatMap(namesIn));
   return [unknown(kind, name, place, version, similar)];
 }
 
-/** kubeadm has gates of its own, and stops at those of Kubernetes, which older guides put there. */
+/** kubeadm has its own feature gates, and fails on those of Kubernetes, which older guides put there. */
 function kubeadmGateFaults(spec: ClusterSpec): Fault[] {
   const place = 'cluster.featureGates';
   const isOwn = (name: string): boolean =>
     name === 'RootlessControlPlane' || history.some(({ kubeadmGates }) => kubeadmGates.includes(name));
   const isForeign = (name: string): boolean => [...history, ...additions].some(({ gates }) => gates.includes(name));
   return entriesAt(spec, place).flatMap(([name]): Fault[] => {
-    const gone = history.find((entry) => entry.minor <= minor(spec) && entry.kubeadmGates.includes(name));
-    if (gone) return [removed('gate', name, place, gone.minor)];
+    const removal = history.find((entry) => entry.minor <= minor(spec) && entry.kubeadmGates.includes(name));
+    if (removal) return [removed('gate', name, place, removal.minor)];
     if (isOwn(name)) return [];
     if (!isForeign(name)) return [unknown('gate', name, place, minor(spec))];
     return [{ problem: problem('check.merge-foreign-gate', { path: `merge.kubeadm.${place}`, name }), refuses: true }];

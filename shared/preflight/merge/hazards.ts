@@ -9,10 +9,10 @@ import { minor, volumesOf } from '../../templates/kubeadm.ts';
 import type { Fault, Subject } from './fault.ts';
 import { entriesAt } from './flags.ts';
 
-/** Valid settings that do harm later. */
+/** Valid settings that cause failures later. */
 export const hazards = ({ spec }: Subject): Fault[] =>
   [eviction, servingCertificates, maxPods, unmountedFiles]
-    .flatMap((of) => of(spec))
+    .flatMap((check) => check(spec))
     .map((found) => ({ problem: found, refuses: false }));
 
 /** Every place where the spec gives the kubelet a setting: its field, and its flag. */
@@ -35,11 +35,11 @@ const thresholds = {
 function eviction(spec: ClusterSpec): Problem[] {
   const merges = minor(spec) >= 33 && spec.merge.kubeadm.kubelet['mergeDefaultEvictionSettings'] === true;
   return kubeletSetting(spec, 'evictionHard', 'eviction-hard').flatMap(({ path, value }) => {
-    const ofFlag = typeof value === 'string' ? value.split(',').map((one) => one.replace(/<.*/, '').trim()) : [];
-    const named = isObject(value) ? Object.keys(value).filter((signal) => value[signal] !== null) : ofFlag;
-    const off = Object.entries(thresholds).filter(([signal]) => !named.includes(signal));
-    if (named.length === 0 || off.length === 0 || (merges && isObject(value))) return [];
-    return [problem('check.merge-eviction', { path, defaults: off.map(([signal, limit]) => `${signal}: ${limit}`) })];
+    const flagSignals = typeof value === 'string' ? value.split(',').map((one) => one.replace(/<.*/, '').trim()) : [];
+    const signals = isObject(value) ? Object.keys(value).filter((signal) => value[signal] !== null) : flagSignals;
+    const disabled = Object.entries(thresholds).filter(([signal]) => !signals.includes(signal));
+    if (signals.length === 0 || disabled.length === 0 || (merges && isObject(value))) return [];
+    return [problem('check.merge-eviction', { path, defaults: disabled.map(([signal, limit]) => `${signal}: ${limit}`) })];
   });
 }
 
@@ -53,7 +53,7 @@ function maxPods(spec: ClusterSpec): Problem[] {
   if (spec.network.plugin.kind === 'calico') return [];
   const flags = new Map(entriesAt(spec, 'cluster.controllerManager.extraArgs'));
   const prefix = Number(flags.get('node-cidr-mask-size-ipv4') ?? flags.get('node-cidr-mask-size') ?? 24);
-  // less the network's own address, the gateway and the broadcast address
+  // minus the network address, the gateway and the broadcast address
   const addresses = 2 ** (32 - prefix) - 3;
   return kubeletSetting(spec, 'maxPods', 'max-pods')
     .filter(({ value }) => typeof value !== 'object' && Number(value) > addresses)
@@ -71,18 +71,18 @@ const certificateDirectories = [
 ];
 
 function unmountedFiles(spec: ClusterSpec): Problem[] {
-  const ofEtcd = spec.etcd.topology === 'external' ? [etcdFiles(spec).directory] : [];
+  const etcdDirectories = spec.etcd.topology === 'external' ? [etcdFiles(spec).directory] : [];
   const mounted = {
-    apiServer: [...certificateDirectories, ...ofEtcd, ...volumesOf(spec).map(({ mountPath }) => mountPath)],
+    apiServer: [...certificateDirectories, ...etcdDirectories, ...volumesOf(spec).map(({ mountPath }) => mountPath)],
     controllerManager: [...certificateDirectories, '/etc/kubernetes/controller-manager.conf'],
     scheduler: ['/etc/kubernetes/scheduler.conf'],
   };
-  return Object.entries(mounted).flatMap(([component, usual]) => {
-    const own = valueAt(spec.merge.kubeadm.cluster, [component, 'extraVolumes']);
+  return Object.entries(mounted).flatMap(([component, defaults]) => {
+    const extraVolumes = valueAt(spec.merge.kubeadm.cluster, [component, 'extraVolumes']);
     const mounts = [
-      ...usual,
+      ...defaults,
       '/dev',
-      ...(Array.isArray(own) ? own : []).map((volume: unknown) => valueAt(volume, ['mountPath'])),
+      ...(Array.isArray(extraVolumes) ? extraVolumes : []).map((volume: unknown) => valueAt(volume, ['mountPath'])),
     ];
     const isMounted = (file: string): boolean =>
       mounts.some((mount) => typeof mount === 'string' && `${file}/`.startsWith(`${mount.replace(/\/$/, '')}/`));

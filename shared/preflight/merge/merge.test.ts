@@ -10,12 +10,12 @@ import { clusterSpec, type ClusterSpec } from '../../spec/cluster-spec.ts';
 import { runChecks } from '../run.ts';
 import { merge } from './merge.ts';
 
-const usual = specOf();
-const stacked = { etcd: { ...usual.etcd, topology: 'stacked' } } as const;
-const on = (version: string): Partial<ClusterSpec> => ({ kubernetes: { ...usual.kubernetes, version } });
+const baseSpec = specOf();
+const stacked = { etcd: { ...baseSpec.etcd, topology: 'stacked' } } as const;
+const withVersion = (version: string): Partial<ClusterSpec> => ({ kubernetes: { ...baseSpec.kubernetes, version } });
 
 /** `merge` from YAML with kubeadm's documents and `containerd` side by side. */
-function mergeOf(text: string): ClusterSpec['merge'] {
+function parseMerge(text: string): ClusterSpec['merge'] {
   const { containerd, ...kubeadm } = { containerd: {}, ...(load(`{ ${text} }`) as object) };
   return clusterSpec.shape.merge.parse({ containerd, kubeadm });
 }
@@ -23,7 +23,7 @@ function mergeOf(text: string): ClusterSpec['merge'] {
 /** One line for each finding: what happens, its code, and its parameters. */
 const findings = (text: string, spec: Partial<ClusterSpec> = {}, change: Change = {}): string[] =>
   merge
-    .run(siteWith({ ...change, spec: { ...on('1.34.4'), ...spec, merge: mergeOf(text) } }))
+    .run(siteWith({ ...change, spec: { ...withVersion('1.34.4'), ...spec, merge: parseMerge(text) } }))
     .map(({ acceptable, problem: { code, params } }) =>
       [acceptable ? 'warns' : 'refuses', code.replace('check.merge-', ''), ...Object.values(params).flat()]
         .join(' ')
@@ -36,13 +36,13 @@ const plugin = (name: string, settings: string): string => `containerd: { plugin
 const cgroupfs = plugin('cri.v1.runtime', 'containerd: { runtimes: { runc: { options: { SystemdCgroup: false } } } }');
 type Case = [merge: string, finding: string, spec?: Partial<ClusterSpec>];
 
-const each = (cases: Case[]): void =>
-  test.each(cases)('%s', (...[text, finding, spec]) => {
+const testFindings = (cases: Case[]): void =>
+  test.each(cases)('reports %s', (...[text, finding, spec]) => {
     expect(findings(text, spec)).toEqual([expect.stringContaining(finding)]);
   });
 
-describe('what Barque owns is refused, with the setting to use', () =>
-  each([
+describe('keys that Barque manages are refused, with the setting to use instead', () =>
+  testFindings([
     ['cluster: { imageRepository: hub.corp/k8s }', 'refuses owned cluster.imageRepository registry'],
     ['cluster: { dns: { imageTag: v1.8.6 } }', 'refuses owned cluster.dns.imageTag kubernetes.version'],
     ['cluster: { certificatesDir: /srv/pki }', 'refuses owned cluster.certificatesDir'],
@@ -65,15 +65,15 @@ describe('what Barque owns is refused, with the setting to use', () =>
     ['join: { controlPlane: {} }', 'refuses owned join.controlPlane nodes[].roles'],
     ['kubelet: { clusterDNS: [10.233.0.3] }', 'refuses owned kubelet.clusterDNS network.serviceSubnet'],
     ['kubelet: { cgroupDriver: cgroupfs }', 'refuses cgroup-driver kubelet.cgroupDriver'],
-    [cgroupfs, 'refuses cgroup-driver containerd.plugins', on('1.30.14')],
+    [cgroupfs, 'refuses cgroup-driver containerd.plugins', withVersion('1.30.14')],
     ['containerd: { root: /data/containerd }', 'refuses owned containerd.root storage.containerd'],
     ['containerd: { version: 2 }', 'refuses owned containerd.version'],
     ['containerd: { disabled_plugins: [cri] }', 'refuses owned containerd.disabled_plugins'],
     [plugin('cri.v1.images', 'pinned_images: { sandbox: "hub.corp/pause:3.6" }'), 'refuses owned containerd.plugins'],
   ]));
 
-describe('another value that may work is a warning', () =>
-  each([
+describe('an override that may work is a warning', () =>
+  testFindings([
     ['kubelet: { clusterDNS: [169.254.25.10] }', 'warns owned kubelet.clusterDNS'],
     ['cluster: { dns: { disabled: true } }, kubelet: { clusterDNS: [10.96.0.53] }', 'warns owned kubelet.clusterDNS'],
     ['cluster: { etcd: { external: { endpoints: ["https://10.0.0.12:2379"] } } }', 'warns owned cluster.etcd.external.endpoints'],
@@ -81,15 +81,15 @@ describe('another value that may work is a warning', () =>
     [apiServer('{ emulated-version: "1.33", feature-gates: NodeSwap=false }'), 'warns removed'],
   ]));
 
-describe('what the version does not have', () =>
-  each([
+describe('flags, feature gates and admission plugins that the Kubernetes version does not have', () =>
+  testFindings([
     [apiServer('{ insecure-port: "0" }'), 'refuses removed cluster.apiServer.extraArgs flag insecure-port 1.30'],
     ['cluster: { controllerManager: { extraArgs: [{ name: address, value: 0.0.0.0 }] } }', 'flag address 1.30 bind-address'],
     ['join: { nodeRegistration: { kubeletExtraArgs: { network_plugin: cni } } }', 'refuses removed join.nodeRegistration'],
     [
       'init: { nodeRegistration: { kubeletExtraArgs: { event-storage-age-limit: a } } }',
       'flag event-storage-age-limit 1.37',
-      on('1.37.3'),
+      withVersion('1.37.3'),
     ],
     [apiServer('{ cloud-provider: external }'), 'refuses removed cluster.apiServer.extraArgs flag cloud-provider 1.33'],
     [apiServer('{ feature-gates: "RemoveSelfLink=false," }'), 'refuses removed cluster.apiServer.extraArgs gate RemoveSelfLink'],
@@ -108,12 +108,12 @@ describe('what the version does not have', () =>
     [
       'kubelet: { featureGates: { ImageVolume: true } }',
       'warns unknown kubelet.featureGates gate ImageVolume 1.30',
-      on('1.30.14'),
+      withVersion('1.30.14'),
     ],
   ]));
 
-describe('fields and types', () =>
-  each([
+describe('unknown fields and wrong types', () =>
+  testFindings([
     ['kubelet: { imagefs.available: 5% }', 'warns field kubelet.imagefs.available 1.34 kubelet.evictionHard.imagefs.available'],
     ['kubelet: { max-pods: 200 }', 'warns field kubelet.max-pods 1.34 kubelet.maxPods'],
     ['kubelet: { failSwappOn: false }', 'warns field kubelet.failSwappOn 1.34 kubelet.failSwapOn'],
@@ -121,7 +121,7 @@ describe('fields and types', () =>
     ['cluster: { maxPods: 200 }', 'warns field cluster.maxPods 1.34 kubelet.maxPods'],
     ['cluster: { apiServer: { event-ttl: 2h } }', '1.34 cluster.apiServer.extraArgs.event-ttl'],
     ['cluster: { apiServer: { timeoutForControlPlane: 4m } }', '1.34 init.timeouts.controlPlaneComponentHealthCheck'],
-    ['init: { timeouts: { discovery: 4m } }', 'warns field init.timeouts 1.30', on('1.30.14')],
+    ['init: { timeouts: { discovery: 4m } }', 'warns field init.timeouts 1.30', withVersion('1.30.14')],
     ['cluster: { kind: KubeProxyConfiguration, mode: ipvs }', 'warns document cluster KubeProxyConfiguration kubeProxy'],
     ['kubelet: { maxPods: "200" }', 'refuses type kubelet.maxPods integer'],
     ['kubeProxy: { mode: userspace }', 'refuses type kubeProxy.mode proxy-mode'],
@@ -137,8 +137,8 @@ describe('fields and types', () =>
     [apiServer('{ --event-ttl: 2h }'), 'refuses type cluster.apiServer.extraArgs arguments'],
   ]));
 
-describe('keys of containerd 1 are told, with their place', () =>
-  each([
+describe('keys of containerd 1 are a warning that names their new path', () =>
+  testFindings([
     [
       plugin('grpc.v1.cri', 'sandbox_image: pause'),
       'warns containerd containerd.plugins.io.containerd.grpc.v1.cri.sandbox_image',
@@ -150,8 +150,8 @@ describe('keys of containerd 1 are told, with their place', () =>
     ['containerd: { SystemdCgroup: true }', 'warns containerd containerd.SystemdCgroup'],
   ]));
 
-describe('what hurts later is a warning', () =>
-  each([
+describe('settings that cause failures later are a warning', () =>
+  testFindings([
     [
       'kubelet: { evictionHard: { nodefs.available: 5%, nodefs.inodesFree: 5% } }',
       'warns eviction kubelet.evictionHard memory.available: 100Mi imagefs.available: 15%',
@@ -180,14 +180,14 @@ test.each<[merge: string, spec?: Partial<ClusterSpec>]>([
     'kubelet: { clusterDNS: [10.96.0.10], cgroupDriver: systemd, containerRuntimeEndpoint: "", syncFrequency: 1m0s, maxPods: 253 }',
   ],
   ['kubelet: { clusterDNS: null, nonsense: null, featureGates: { CPUManager: null, NodeSwap: true } }'],
-  ['kubelet: { featureGates: { CPUManager: true } }', on('1.32.4')],
+  ['kubelet: { featureGates: { CPUManager: true } }', withVersion('1.32.4')],
   ['kubelet: { evictionHard: { memory.available: 1Gi }, mergeDefaultEvictionSettings: true }'],
   ['kubelet: { maxPods: 500 }, cluster: { controllerManager: { extraArgs: { node-cidr-mask-size: "23" } } }'],
   ['kubelet: { address: 0.0.0.0 }, join: { nodeRegistration: { kubeletExtraArgs: { port: "10250", v: 2 } } }'],
   [`kubelet: { cgroupDriver: cgroupfs }, ${cgroupfs}`],
   [cgroupfs],
   ['cluster: { etcd: { local: { extraArgs: { listen-metrics-urls: "http://0.0.0.0:2381" } } } }', stacked],
-  ['cluster: { apiServer: { timeoutForControlPlane: 4m0s } }', on('1.30.14')],
+  ['cluster: { apiServer: { timeoutForControlPlane: 4m0s } }', withVersion('1.30.14')],
   [apiServer('{ audit-log-path: "-", oidc-ca-file: /etc/kubernetes/pki/oidc.crt, enable-admission-plugins: AlwaysPullImages }')],
   [apiServer('{ audit-log-path: /var/log/kubernetes/audit/all.log }'), { hardening: 'strict' }],
   [
@@ -203,39 +203,41 @@ test.each<[merge: string, spec?: Partial<ClusterSpec>]>([
 
 describe('on an existing cluster', () => {
   const text = 'kubelet: { clusterDNS: [10.233.0.3] }';
-  const record = recordFor({ ...usual, ...on('1.34.4'), merge: mergeOf(text) });
-  const standing: Change = { known: { record, scope: followOf({}) } };
+  const record = recordFor({ ...baseSpec, ...withVersion('1.34.4'), merge: parseMerge(text) });
+  const existingCluster: Change = { known: { record, scope: followOf({}) } };
 
-  test('what it runs with is a warning', () => {
-    expect(findings(text, {}, standing)).toEqual(['warns owned kubelet.clusterDNS network.serviceSubnet yes']);
+  test('a setting that the cluster already runs with is only a warning', () => {
+    expect(findings(text, {}, existingCluster)).toEqual(['warns owned kubelet.clusterDNS network.serviceSubnet yes']);
   });
 
   test('a changed value and an added key are refused', () => {
-    expect(findings('kubelet: { clusterDNS: [10.233.0.4] }', {}, standing)).toEqual([expect.stringMatching(/^refuses owned/)]);
-    expect(findings('kubelet: { clusterDNS: [10.233.0.3], maxPods: many }', {}, standing)).toEqual([
+    expect(findings('kubelet: { clusterDNS: [10.233.0.4] }', {}, existingCluster)).toEqual([
+      expect.stringMatching(/^refuses owned/),
+    ]);
+    expect(findings('kubelet: { clusterDNS: [10.233.0.3], maxPods: many }', {}, existingCluster)).toEqual([
       expect.stringMatching(/^warns owned/),
       expect.stringMatching(/^refuses type/),
     ]);
   });
 
-  test('a cluster that is made anew may have what a backup of its minor version needs', () => {
-    const site = siteWith({ spec: { ...on('1.34.4'), merge: mergeOf(text) } });
+  test('a rebuilt cluster may keep the settings of a backup of the same minor version', () => {
+    const site = siteWith({ spec: { ...withVersion('1.34.4'), merge: parseMerge(text) } });
     const isAccepted = (version: string) =>
-      merge.run({ ...site, backedUp: [{ ...record.spec, ...on(version) }] }).every(({ acceptable }) => acceptable);
+      merge.run({ ...site, backedUp: [{ ...record.spec, ...withVersion(version) }] }).every(({ acceptable }) => acceptable);
     expect([isAccepted('1.34.1'), isAccepted('1.33.4')]).toEqual([true, false]);
   });
 
-  test('the same spec is refused for a cluster that is made anew', () => {
+  test('the same spec is refused when the cluster is rebuilt', () => {
     expect(findings(text, {}, { known: { record } })).toEqual([expect.stringMatching(/^refuses owned/)]);
   });
 });
 
-test('a refusal is among the preflight checks, and nobody can accept it', () => {
-  const site = siteWith({ spec: { merge: mergeOf('cluster: { imageRepository: hub.corp }') } });
+test('a refused setting is a preflight blocker that cannot be accepted', () => {
+  const site = siteWith({ spec: { merge: parseMerge('cluster: { imageRepository: hub.corp }') } });
   expect(runChecks(site)[0]).toMatchObject({ check: 'merge', severity: 'blocker', acceptable: false });
 });
 
-test('any settings are judged without an exception, and no value is shown', () => {
+test('arbitrary settings never throw, and findings never show a value', () => {
   const key = fc.constantFrom(
     ...'apiServer extraArgs extraVolumes nodeRegistration kubeletExtraArgs name etcd local plugins cri featureGates'.split(' '),
     ...'evictionHard maxPods kind clusterDNS cgroupDriver containerd imageRepository config constructor toString *'.split(' '),

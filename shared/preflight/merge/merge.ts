@@ -12,25 +12,28 @@ import { hazards } from './hazards.ts';
 import { ownedFaults } from './owned.ts';
 import { shapeFaults } from './shapes.ts';
 
-const faultsOf = (subject: Subject): Fault[] =>
-  [ownedFaults, flagFaults, shapeFaults, containerdFaults, hazards].flatMap((of) => of(subject));
+const findFaults = (input: Subject): Fault[] =>
+  [ownedFaults, flagFaults, shapeFaults, containerdFaults, hazards].flatMap((check) => check(input));
 
-/** What can be said of a spec's `merge` without its hosts. */
+/** The problems in a spec's `merge` that can be found without probing hosts. */
 export const mergeProblems = (spec: ClusterSpec): Problem[] =>
   masters(spec)
     .slice(0, 1)
-    .flatMap((first) => faultsOf({ spec, first: withHostname(first, first.name), cgroupDrivers: ['systemd'] }))
+    .flatMap((first) => findFaults({ spec, first: withHostname(first, first.name), cgroupDrivers: ['systemd'] }))
     .map((fault) => fault.problem);
 
-const identityOf = ({ problem: { code, params }, value }: Fault): string => JSON.stringify([code, params, value]);
+const faultKey = ({ problem: { code, params }, value }: Fault): string => JSON.stringify([code, params, value]);
 
-const subjectOf = ({ spec, first, nodes }: Site): Subject => ({
+const buildInput = ({ spec, first, nodes }: Site): Subject => ({
   spec,
   first,
   cgroupDrivers: [...new Set(nodes.map(({ facts }) => systems[systemOf(facts)]?.cgroupDriver ?? 'systemd'))],
 });
 
-/** The site's own settings, against the version of Kubernetes and against what Barque owns. What a cluster runs or ran with is never refused. */
+/**
+ * Checks the overrides in `merge` against the Kubernetes version and the keys that Barque manages. A setting that the cluster
+ * runs or ran with is never refused.
+ */
 export const merge: Check = {
   id: 'merge',
   name: { en: 'Settings below merge', zh: 'merge 中的设置' },
@@ -38,13 +41,13 @@ export const merge: Check = {
     [spec.merge.containerd, ...Object.values(spec.merge.kubeadm)].some((map) => Object.keys(map).length > 0),
   run: (site) => {
     const { spec, scope, formerly, backedUp = [] } = site;
-    const subject = subjectOf(site);
+    const input = buildInput(site);
     const applied = scope.kind === 'follow' || scope.founded ? formerly.slice(0, 1) : [];
     const toRestore = backedUp.filter(({ kubernetes }) => minorOf(kubernetes.version) === minorOf(spec.kubernetes.version));
-    const inUse = new Set([...applied, ...toRestore].flatMap((one) => faultsOf({ ...subject, spec: one })).map(identityOf));
-    return faultsOf(subject).map((fault) => {
+    const inUse = new Set([...applied, ...toRestore].flatMap((one) => findFaults({ ...input, spec: one })).map(faultKey));
+    return findFaults(input).map((fault) => {
       if (!fault.refuses) return warning(fault.problem);
-      if (!inUse.has(identityOf(fault))) return refusal(fault.problem);
+      if (!inUse.has(faultKey(fault))) return refusal(fault.problem);
       return warning({ ...fault.problem, params: { ...fault.problem.params, applied: 'yes' } });
     });
   },

@@ -11,26 +11,31 @@ import { clusterDns, patchDirectory } from '../../templates/kubeadm.ts';
 import { imagesPlugin, runtimePlugin } from './containerd.ts';
 import { type Fault, pathOf, type Subject } from './fault.ts';
 
-/** A key whose value Barque decides. */
-interface Owned {
+/** A key whose value Barque manages. */
+interface OwnedKey {
   readonly keys: readonly string[];
-  /** The settings of the spec that it follows; none if it is fixed. */
+  /** The spec settings that determine it; none if it is fixed. */
   readonly settings: readonly string[];
-  /** The values that say what Barque says. */
-  readonly same: readonly (string | number | boolean | undefined)[];
+  /** The values that are equivalent to Barque's own. */
+  readonly equivalents: readonly (string | number | boolean | undefined)[];
   /** Whether a cluster may work with another value, which is then only a warning. */
   readonly mayWork?: boolean | ((value: Json) => boolean);
-  /** Whether deleting it with null does harm too. */
+  /** Whether deleting it with null is a fault too. */
   readonly required?: boolean;
 }
 
-const kubeadm = (path: string, settings: string, same: Owned['same'], more: Partial<Owned> = {}): Owned => ({
+const kubeadm = (
+  path: string,
+  settings: string,
+  equivalents: OwnedKey['equivalents'],
+  options: Partial<OwnedKey> = {},
+): OwnedKey => ({
   keys: ['kubeadm', ...path.split('.')],
   settings: settings.split(' ').filter((one) => one !== ''),
-  same,
-  ...more,
+  equivalents,
+  ...options,
 });
-const containerd = (keys: readonly string[], ...rest: [string, Owned['same'], Partial<Owned>?]): Owned => ({
+const containerd = (keys: readonly string[], ...rest: [string, OwnedKey['equivalents'], Partial<OwnedKey>?]): OwnedKey => ({
   ...kubeadm('', ...rest),
   keys: ['containerd', ...keys],
 });
@@ -41,11 +46,11 @@ const anyAddress = ['0.0.0.0', '::'];
 const registry = 'registry.k8s.io';
 
 /** The value that these nodes have in common; none if they differ, since `merge` is for all of them. */
-const shared = (values: readonly string[]): string[] => (new Set(values).size === 1 ? values.slice(0, 1) : []);
-const directoryOf = (spec: ClusterSpec, part: 'kubelet' | 'containerd' | 'logs'): string[] =>
-  shared(spec.nodes.map((node) => resolveStorage(spec, node)[part]));
+const commonValue = (values: readonly string[]): string[] => (new Set(values).size === 1 ? values.slice(0, 1) : []);
+const commonDirectory = (spec: ClusterSpec, part: 'kubelet' | 'containerd' | 'logs'): string[] =>
+  commonValue(spec.nodes.map((node) => resolveStorage(spec, node)[part]));
 
-function images({ spec }: Subject): Owned[] {
+function images({ spec }: Subject): OwnedKey[] {
   const release = releaseOf(spec.kubernetes.version);
   const tags = release && kubeadmTags(release);
   const pause = [`${registry}/pause:${tags?.pause}`];
@@ -64,48 +69,48 @@ function images({ spec }: Subject): Owned[] {
   ];
 }
 
-function etcd({ spec }: Subject): Owned[] {
+function etcd({ spec }: Subject): OwnedKey[] {
   if (spec.etcd.topology === 'stacked') {
-    const ofMember = 'name initial-cluster initial-advertise-peer-urls advertise-client-urls'.split(' ');
-    const ofOnly = { mayWork: masters(spec).length === 1 };
+    const memberFlags = 'name initial-cluster initial-advertise-peer-urls advertise-client-urls'.split(' ');
+    const ifSingleMaster = { mayWork: masters(spec).length === 1 };
     return [
       kubeadm('cluster.etcd.external', 'etcd.topology', []),
       kubeadm('cluster.etcd.local.dataDir', 'storage.etcd', [resolveStorage(spec).etcd]),
       kubeadm('cluster.etcd.local.extraArgs.data-dir', 'storage.etcd', [resolveStorage(spec).etcd]),
-      ...ofMember.map((flag) => kubeadm(`cluster.etcd.local.extraArgs.${flag}`, 'nodes', [], ofOnly)),
+      ...memberFlags.map((flag) => kubeadm(`cluster.etcd.local.extraArgs.${flag}`, 'nodes', [], ifSingleMaster)),
       ...['server', 'peer'].map((use) => kubeadm(`cluster.etcd.local.${use}CertSANs`, 'etcd.extraSans', [], mayWork)),
-      kubeadm('cluster.apiServer.extraArgs.etcd-servers', 'etcd.topology', localEtcd, ofMasters(spec)),
+      kubeadm('cluster.apiServer.extraArgs.etcd-servers', 'etcd.topology', localEtcd, allowOwnMembers(spec)),
     ];
   }
   const { ca, client } = etcdFiles(spec);
   return [
     kubeadm('cluster.etcd.local', 'etcd.topology storage.etcd', []),
-    kubeadm('cluster.etcd.external.endpoints', 'etcd.topology', localEtcd, { ...ofMasters(spec), ...required }),
+    kubeadm('cluster.etcd.external.endpoints', 'etcd.topology', localEtcd, { ...allowOwnMembers(spec), ...required }),
     kubeadm('cluster.etcd.external.caFile', 'etcd.files', [ca], required),
     kubeadm('cluster.etcd.external.certFile', 'etcd.files', [client.certificate], required),
     kubeadm('cluster.etcd.external.keyFile', 'etcd.files', [client.key], required),
-    kubeadm('cluster.apiServer.extraArgs.etcd-servers', 'etcd.topology', localEtcd, ofMasters(spec)),
+    kubeadm('cluster.apiServer.extraArgs.etcd-servers', 'etcd.topology', localEtcd, allowOwnMembers(spec)),
   ];
 }
 
 const localEtcd = ['https://127.0.0.1:2379'];
 
 /** The cluster's own members work as endpoints, with a slower failover. Any others are another cluster's data. */
-function ofMasters(spec: ClusterSpec): Partial<Owned> {
+function allowOwnMembers(spec: ClusterSpec): Partial<OwnedKey> {
   const own = [...localEtcd, ...masters(spec).map(({ nodeAddress }) => `https://${nodeAddress}:2379`)];
-  return { mayWork: (value) => itemsOf(value).every((url) => own.includes(url)) };
+  return { mayWork: (value) => splitItems(value).every((url) => own.includes(url)) };
 }
 
-const textOf = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
-const itemsOf = (value: Json): string[] => (Array.isArray(value) ? value : [value]).flatMap((one) => textOf(one).split(','));
+const toText = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
+const splitItems = (value: Json): string[] => (Array.isArray(value) ? value : [value]).flatMap((one) => toText(one).split(','));
 
-function controlPlane({ spec }: Subject): Owned[] {
+function controlPlane({ spec }: Subject): OwnedKey[] {
   const { network, certificates } = spec;
-  const addresses = shared(masters(spec).map(({ nodeAddress }) => nodeAddress));
+  const addresses = commonValue(masters(spec).map(({ nodeAddress }) => nodeAddress));
   const hours = (days: number): string[] => [`${days * 24}h`, `${days * 24}h0m0s`];
   return [
     kubeadm('cluster.certificatesDir', '', [layout.kubernetesPki]),
-    // Barque issues the certificates and the kubeconfigs, so kubeadm's settings for them do less than they say
+    // Barque issues the certificates and the kubeconfigs, so kubeadm's settings for them have little effect
     kubeadm('cluster.clusterName', 'name', [spec.name], mayWork),
     kubeadm('cluster.encryptionAlgorithm', 'certificates.algorithm', [certificates.algorithm.toUpperCase()], mayWork),
     kubeadm('cluster.certificateValidityPeriod', 'certificates.validity.leaves', hours(certificates.validity.leaves), mayWork),
@@ -126,17 +131,17 @@ function controlPlane({ spec }: Subject): Owned[] {
 }
 
 /** A node-local cache has a link-local address, and a site that turns CoreDNS off brings its own DNS. */
-function dnsAddress({ network, merge }: ClusterSpec): [string, Owned['same'], Partial<Owned>] {
+function dnsAddress({ network, merge }: ClusterSpec): [string, OwnedKey['equivalents'], Partial<OwnedKey>] {
   const address = clusterDns(network.serviceSubnet);
   const { cluster, init } = merge.kubeadm;
   const isOff =
     (isObject(cluster['dns']) && cluster['dns']['disabled'] === true) ||
-    /addon(\/coredns)?"/.test(textOf(init['skipPhases'] ?? ''));
-  const works = (value: Json): boolean => isOff || itemsOf(value).some((one) => one === address || one.startsWith('169.254.'));
+    /addon(\/coredns)?"/.test(toText(init['skipPhases'] ?? ''));
+  const works = (value: Json): boolean => isOff || splitItems(value).some((one) => one === address || one.startsWith('169.254.'));
   return ['network.serviceSubnet', [address], { mayWork: works }];
 }
 
-function registration({ spec, first }: Subject, command: 'init' | 'join'): Owned[] {
+function registration({ spec, first }: Subject, command: 'init' | 'join'): OwnedKey[] {
   const [names, addresses] = command === 'init' ? [[first.hostname], [first.nodeAddress]] : [[], []];
   const [node, flags] = [`${command}.nodeRegistration`, `${command}.nodeRegistration.kubeletExtraArgs`];
   const hasLabels = spec.nodes.some(({ labels }) => Object.keys(labels).length > 0);
@@ -149,7 +154,7 @@ function registration({ spec, first }: Subject, command: 'init' | 'join'): Owned
     kubeadm(
       `${flags}.root-dir`,
       'storage.kubelet',
-      command === 'init' ? [resolveStorage(spec).kubelet] : directoryOf(spec, 'kubelet'),
+      command === 'init' ? [resolveStorage(spec).kubelet] : commonDirectory(spec, 'kubelet'),
     ),
     kubeadm(`${flags}.container-runtime-endpoint`, 'runtime', sockets),
     kubeadm(`${flags}.pod-manifest-path`, '', [layout.staticPods]),
@@ -162,12 +167,12 @@ function registration({ spec, first }: Subject, command: 'init' | 'join'): Owned
   ];
 }
 
-function nodes(subject: Subject): Owned[] {
-  const { spec, first } = subject;
+function nodes(input: Subject): OwnedKey[] {
+  const { spec, first } = input;
   const ca = `${layout.kubernetesPki}/ca.crt`;
   return [
-    ...registration(subject, 'init'),
-    ...registration(subject, 'join'),
+    ...registration(input, 'init'),
+    ...registration(input, 'join'),
     kubeadm('init.localAPIEndpoint.advertiseAddress', 'nodes[].nodeAddress', [first.nodeAddress]),
     kubeadm('init.localAPIEndpoint.bindPort', 'endpoint.port', [apiPort(spec)]),
     // it would make a master of every node
@@ -178,7 +183,7 @@ function nodes(subject: Subject): Owned[] {
     kubeadm('kubelet.clusterDNS', ...dnsAddress(spec)),
     kubeadm('kubelet.staticPodPath', '', [layout.staticPods]),
     kubeadm('kubelet.containerRuntimeEndpoint', 'runtime', sockets),
-    kubeadm('kubelet.podLogsDir', 'storage.logs', directoryOf(spec, 'logs')),
+    kubeadm('kubelet.podLogsDir', 'storage.logs', commonDirectory(spec, 'logs')),
     kubeadm('kubelet.authentication.x509.clientCAFile', '', [ca], mayWork),
     kubeadm('kubelet.address', 'nodes[].nodeAddress', anyAddress, { mayWork: spec.nodes.length === 1 }),
     kubeadm('kubelet.port', '', [10_250, 0], mayWork),
@@ -187,10 +192,10 @@ function nodes(subject: Subject): Owned[] {
   ];
 }
 
-const runtime = ({ spec }: Subject): Owned[] => [
+const runtime = ({ spec }: Subject): OwnedKey[] => [
   // Barque's keys are those of version 3
   containerd(['version'], '', [3], { ...required, mayWork: (value) => typeof value === 'number' && value > 3 }),
-  containerd(['root'], 'storage.containerd', directoryOf(spec, 'containerd'), required),
+  containerd(['root'], 'storage.containerd', commonDirectory(spec, 'containerd'), required),
   containerd(['state'], '', [`${layout.run}/containerd`], required),
   containerd(['grpc', 'address'], '', [layout.containerdSocket], required),
   containerd(['plugins', runtimePlugin, 'cni', 'conf_dir'], 'network.plugin', ['/etc/cni/net.d'], mayWork),
@@ -200,20 +205,20 @@ const runtime = ({ spec }: Subject): Owned[] => [
 ];
 
 /** The value at a path, or a null above it, which deletes it. */
-function settingAt(inside: Json, keys: readonly string[], depth = 0): { value: Json; depth: number } | undefined {
+function settingAt(parent: Json, keys: readonly string[], depth = 0): { value: Json; depth: number } | undefined {
   const key = keys[depth];
-  if (key === undefined || inside === null) return { value: inside, depth };
-  const next = isObject(inside) && Object.hasOwn(inside, key) ? inside[key] : undefined;
+  if (key === undefined || parent === null) return { value: parent, depth };
+  const next = isObject(parent) && Object.hasOwn(parent, key) ? parent[key] : undefined;
   return next === undefined ? undefined : settingAt(next, keys, depth + 1);
 }
 
-/** Keys that contradict what Barque builds: its images, sockets, directories, and each node's identity. */
-export function ownedFaults(subject: Subject): Fault[] {
-  const site = argumentsAsMaps(subject.spec.merge);
+/** Finds overrides of what Barque manages: images, sockets, directories, and each node's identity. */
+export function ownedFaults(input: Subject): Fault[] {
+  const overrides = argumentsAsMaps(input.spec.merge);
   const faults = new Map<string, Fault>();
-  for (const owned of [images, etcd, controlPlane, nodes, runtime].flatMap((of) => of(subject))) {
-    const found = settingAt(site, owned.keys);
-    if (found === undefined || saysTheSame(found.value, owned)) continue;
+  for (const owned of [images, etcd, controlPlane, nodes, runtime].flatMap((listKeys) => listKeys(input))) {
+    const found = settingAt(overrides, owned.keys);
+    if (found === undefined || matchesManagedValue(found.value, owned)) continue;
     const { value, depth } = found;
     const path = pathOf(owned.keys.slice(0, depth));
     const refuses = !(typeof owned.mayWork === 'function' ? owned.mayWork(value) : owned.mayWork === true);
@@ -223,9 +228,9 @@ export function ownedFaults(subject: Subject): Fault[] {
   return [...faults.values()];
 }
 
-function saysTheSame(value: Json, { same, required: isRequired }: Owned): boolean {
+function matchesManagedValue(value: Json, { equivalents, required: isRequired }: OwnedKey): boolean {
   // printed defaults have empty values, which kubeadm fills in
-  if (value === null || value === '' || textOf(value) === '[]') return isRequired !== true;
-  const texts = same.map(String);
-  return itemsOf(value).every((item) => texts.includes(item.replace(/(?<=.)\/$/, '')));
+  if (value === null || value === '' || toText(value) === '[]') return isRequired !== true;
+  const texts = equivalents.map(String);
+  return splitItems(value).every((item) => texts.includes(item.replace(/(?<=.)\/$/, '')));
 }

@@ -14,8 +14,8 @@ export const notTriedWords: Readonly<Record<WhyNotTried, Words>> = {
   time: { en: 'the time ran out', zh: '测试时间已用完' },
 };
 
-/** What does not get from one node to another. */
-export const connections = {
+/** Connectivity problems between nodes. */
+export const connectionProblems = {
   'check.connections': kind<{ flow: string; between: readonly string[] }>({
     retry: true,
     en: (p) => ({
@@ -24,9 +24,9 @@ export const connections = {
       expected: 'an answer, even if nothing listens there yet',
       remedies: [
         {
-          cli: 'Have whoever looks after the network let it through: `barque ports` lists all connections that the cluster needs',
+          cli: 'Ask the network administrator to allow it: `barque ports` lists all connections that the cluster needs',
           window:
-            'Have whoever looks after the network let it through: the page “Cluster settings” lists all connections that the cluster needs',
+            'Ask the network administrator to allow it: the page “Cluster settings” lists all connections that the cluster needs',
         },
       ],
     }),
@@ -49,7 +49,7 @@ export const connections = {
       found: `${list(p.flows)}: ${list(p.between)}`,
       expected: 'a network that lets them through; if it does not, that shows only during the deployment',
       remedies: [
-        'If there is a firewall or a security group between the nodes, have whoever looks after it confirm these connections',
+        'If there is a firewall or a security group between the nodes, ask its administrator to confirm these connections',
       ],
     }),
     zh: (p) => ({
@@ -81,7 +81,7 @@ export const connections = {
     en: (p) => ({
       what: 'Large packets get lost between some nodes, while small ones arrive',
       found: `${p.bytes} bytes: ${list(p.between)}`,
-      expected: "packets as large as the NICs' MTU; otherwise connections stall as soon as they carry much",
+      expected: "packets as large as the NICs' MTU; otherwise connections stall as soon as they send large packets",
       remedies: ['Set an MTU on the nodes that everything between them supports, or correct that of the switches'],
     }),
     zh: (p) => ({

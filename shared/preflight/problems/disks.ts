@@ -1,14 +1,14 @@
 import { binarySizeText, sizeText } from '../../model/text/size.ts';
 import { kind } from '../../problems/define.ts';
 
-/** File systems that are too full, or unfit for etcd. */
-export const disks = {
+/** File systems that are too full, too slow or unsuitable. */
+export const diskProblems = {
   'check.space': kind<{ path: string; freeGb: number; expectedGb: number }>({
     retry: false,
     en: (p) => ({
       what: 'Too little disk space',
       found: `${p.freeGb} GB free for ${p.path}`,
-      expected: `${p.expectedGb} GB or more: the kubelet ends pods where less than 15 % is free`,
+      expected: `${p.expectedGb} GB or more: the kubelet evicts pods when less than 15 % is free`,
       remedies: ['Free some space', 'Or store the data on a larger file system (`storage.root`)'],
     }),
     zh: (p) => ({
@@ -36,9 +36,9 @@ export const disks = {
   'check.etcd-disk': kind<{ path: string; type: string }>({
     retry: false,
     en: (p) => ({
-      what: "etcd's data would be on a file system of another machine",
+      what: "etcd's data would be on a network file system",
       found: `${p.path} is on ${p.type}`,
-      expected: 'a disk of the host itself, best an SSD: etcd loses data or its leader if writing is late or not certain',
+      expected: 'a local disk, ideally an SSD: etcd loses data or its leader if writes are slow or unreliable',
       remedies: ["Store etcd's data on a local disk (`storage.etcd`)"],
     }),
     zh: (p) => ({
@@ -51,9 +51,9 @@ export const disks = {
   'check.image-disk': kind<{ path: string; type: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Images would be on a file system of another machine',
+      what: 'Images would be on a network file system',
       found: `${p.path} is on ${p.type}`,
-      expected: 'a disk of the host itself: the overlay file system of containers does not work on a network share',
+      expected: 'a local disk: the overlay file system of containers does not work on a network share',
       remedies: ['Store the data on a local disk (`storage.root`)'],
     }),
     zh: (p) => ({
@@ -95,7 +95,7 @@ export const disks = {
         'an XFS with ftype=1, or ext4: containers need an overlay file system, which needs the types of files in directories',
       remedies: [
         'Store the data on another file system (`storage.root`)',
-        `Or make this one anew, after saving what is on it: \`mkfs.xfs -n ftype=1\` erases all its files`,
+        `Or recreate it, after saving what is on it: \`mkfs.xfs -n ftype=1\` erases all its files`,
       ],
     }),
     zh: (p) => ({
@@ -106,6 +106,36 @@ export const disks = {
         '将数据放到其他文件系统（`storage.root`）',
         '或先备份其中的数据，再重新创建该文件系统：`mkfs.xfs -n ftype=1` 会清除全部文件',
       ],
+    }),
+  }),
+  'check.slow-disk': kind<{ path: string; ms: number; mostMs: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The disk is too slow for etcd',
+      found: `a synced write for ${p.path} took ${p.ms} ms on average`,
+      expected: `${p.mostMs} ms or less: on slower disks etcd loses its leader under load`,
+      remedies: ["Store etcd's data on an SSD (`storage.etcd`)", 'If the disk was only busy, check again'],
+    }),
+    zh: (p) => ({
+      what: '磁盘速度达不到 etcd 的要求',
+      found: `${p.path} 所在磁盘的同步写入平均耗时 ${p.ms} ms`,
+      expected: `不超过 ${p.mostMs} ms：磁盘过慢时，etcd 在高负载下会频繁换主`,
+      remedies: ['将 etcd 数据放到 SSD 上（`storage.etcd`）', '如果磁盘只是暂时繁忙，请重新检查'],
+    }),
+  }),
+  'check.audit-space': kind<{ path: string; free: number; needed: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The audit log may fill the disk',
+      found: `${p.free} GB free on ${p.path}`,
+      expected: `${p.needed} GB for the audit log of an API server`,
+      remedies: ['Free some space, or mount a disk on /var/log/kubernetes', 'Or choose the standard `hardening`'],
+    }),
+    zh: (p) => ({
+      what: '审计日志可能占满磁盘',
+      found: `${p.path} 剩余 ${p.free} GB`,
+      expected: `API server 的审计日志需要 ${p.needed} GB`,
+      remedies: ['清理磁盘空间，或在 /var/log/kubernetes 挂载磁盘', '或选择标准的 `hardening`'],
     }),
   }),
 };

@@ -45,8 +45,8 @@ const types = {
   },
 };
 
-/** What is wrong with the site's own settings. */
-export const merge = {
+/** Problems with the overrides in the spec's `merge`. */
+export const mergeSettingProblems = {
   'check.merge-owned': kind<Refusable & { settings: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -75,7 +75,7 @@ export const merge = {
   'check.merge-cgroup-driver': kind<Refusable & { other: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The kubelet and containerd are given different cgroup drivers',
+      what: 'The kubelet and containerd have different cgroup drivers',
       found: p.path,
       expected: 'the same driver for both; Barque chooses it for each node’s system',
       remedies: [`Remove \`${p.path}\``, `Or set \`${p.other}\` to match`, ...ifApplied.en(p)],
@@ -257,7 +257,7 @@ export const merge = {
   'check.merge-max-pods': kind<{ path: string; pods: number; prefix: number; addresses: number }>({
     retry: false,
     en: (p) => ({
-      what: 'A node may be given more pods than it has addresses for',
+      what: 'A node may get more pods than it has addresses for',
       found: `${p.path} is ${p.pods}, and a node’s /${p.prefix} has addresses for ${p.addresses} pods`,
       expected: 'an address for each pod: the others are scheduled, and never start',
       remedies: [

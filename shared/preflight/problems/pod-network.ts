@@ -1,7 +1,7 @@
 import { kind, list } from '../../problems/define.ts';
 
-/** What an earlier pod network has left on a host. */
-export const podNetwork = {
+/** Problems that keep the CNI from working. */
+export const podNetworkProblems = {
   'check.cni-configuration': kind<{ files: readonly string[]; own: string }>({
     retry: true,
     en: (p) => ({
@@ -63,6 +63,101 @@ export const podNetwork = {
       found: `${p.file}：${list(p.found, '、')}`,
       expected: `只有 ${list([...new Set(['kube-system', p.named])], '、')}，因为测试只查看这些命名空间`,
       remedies: ['将 `network.plugin.namespace` 设为清单中的命名空间'],
+    }),
+  }),
+  'check.pods-beyond-networks': kind<{ networks: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Pods would not reach those in another network',
+      found: `nodes in ${list(p.networks)}, and a pod network that uses routes`,
+      expected: 'all nodes in one network, since no router between networks knows the addresses of pods',
+      remedies: ['Use VXLAN instead (`network.plugin.backend`)'],
+    }),
+    zh: (p) => ({
+      what: '不同网段的节点上的 Pod 无法互通',
+      found: `节点位于 ${list(p.networks, '、')}，而 Pod 网络使用路由方式`,
+      expected: '所有节点在同一网段：网段之间的路由器不知道 Pod 的地址',
+      remedies: ['改用 VXLAN（`network.plugin.backend`）'],
+    }),
+  }),
+  'check.pods-behind-firewalld': kind({
+    retry: false,
+    en: () => ({
+      what: 'firewalld will reject what other hosts send to the pods here',
+      found: 'firewalld runs, and the pod network uses routes instead of VXLAN',
+      expected: 'VXLAN: without it, API servers do not reach webhooks and metrics on other hosts, though pods reach each other',
+      remedies: [
+        'Use VXLAN between all nodes',
+        'Or let Barque open it: set `firewall` to `manage`',
+        'Or stop firewalld on all nodes: `systemctl disable --now firewalld`',
+      ],
+    }),
+    zh: () => ({
+      what: 'firewalld 会拒绝其他主机发往此处 Pod 的流量',
+      found: 'firewalld 正在运行，而 Pod 网络使用路由而非 VXLAN',
+      expected: '使用 VXLAN：否则尽管 Pod 之间可以互通，API server 无法访问其他主机上的 webhook 和监控指标',
+      remedies: [
+        '所有节点之间使用 VXLAN',
+        '或由 Barque 放行：将 `firewall` 设为 `manage`',
+        '或在所有节点上停用 firewalld：`systemctl disable --now firewalld`',
+      ],
+    }),
+  }),
+  'check.vxlan-nsx': kind<{ network: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'If this VMware site uses NSX, pods on different nodes may not reach each other',
+      found: 'VMware virtual machines, and VXLAN on UDP 8472, which NSX may drop',
+      expected: 'another port, or no NSX',
+      remedies: [
+        p.network === 'manifest'
+          ? 'Set another VXLAN port in the manifest, such as 4790, and name it in `network.plugin.ports`'
+          : 'Set `network.plugin.port` to another port, such as 4790',
+        ...(p.network === 'flannel' ? ['Or, if all nodes are in one subnet, set `network.plugin.backend` to host-gw'] : []),
+        'Without NSX, there is nothing to do',
+      ],
+    }),
+    zh: (p) => ({
+      what: '如果此 VMware 环境使用 NSX，不同节点上的 Pod 可能无法互通',
+      found: '节点是 VMware 虚拟机，且 VXLAN 使用 UDP 8472，NSX 可能丢弃这些数据包',
+      expected: '使用其他端口，或未使用 NSX',
+      remedies: [
+        p.network === 'manifest'
+          ? '在清单中改用其他 VXLAN 端口（例如 4790），并写入 `network.plugin.ports`'
+          : '将 `network.plugin.port` 设为其他端口，例如 4790',
+        ...(p.network === 'flannel' ? ['或者，如果所有节点在同一网段，将 `network.plugin.backend` 设为 host-gw'] : []),
+        '未使用 NSX 时无需处理',
+      ],
+    }),
+  }),
+  'check.vxlan-offload': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'Checksum offload cannot be turned off for VXLAN, so pods on this host may not reach other nodes',
+      found: 'a vmxnet3 NIC, systemd older than 245, and no ethtool',
+      expected: 'ethtool, or systemd 245 or newer',
+      remedies: ['Install ethtool before the deployment, by hand or by listing it in `packages`'],
+    }),
+    zh: () => ({
+      what: '无法关闭 VXLAN 的校验和卸载，此主机上的 Pod 可能无法访问其他节点',
+      found: '网卡为 vmxnet3，systemd 低于 245，且没有 ethtool',
+      expected: '已安装 ethtool，或 systemd 为 245 或更高版本',
+      remedies: ['部署之前安装 ethtool：手动安装，或写入 `packages`'],
+    }),
+  }),
+  'check.cloud-setup': kind<{ units: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: "nm-cloud-setup may route the pods' traffic past the pod network",
+      found: `enabled: ${list(p.units)}`,
+      expected: 'disabled: its routing rules come before the routes to pods',
+      remedies: ['Disable it and restart the host, unless the host gets additional addresses from it'],
+    }),
+    zh: (p) => ({
+      what: 'nm-cloud-setup 可能使 Pod 流量绕过 Pod 网络',
+      found: `已启用：${list(p.units, '、')}`,
+      expected: '已禁用：它添加的策略路由优先于到 Pod 的路由',
+      remedies: ['如果主机不依赖它配置辅助 IP，请将其禁用并重启主机'],
     }),
   }),
 };

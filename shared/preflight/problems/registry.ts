@@ -1,6 +1,6 @@
 import { kind } from '../../problems/define.ts';
 
-const registrySaid = {
+const registryOutcomes = {
   en: {
     unreachable: 'nothing answers at this address',
     untrusted: 'its certificate is not trusted',
@@ -52,18 +52,18 @@ const registryRemedies = {
 } as const;
 
 /** Problems with the registry in the spec. */
-export const registry = {
-  'check.registry': kind<{ outcome: keyof typeof registrySaid.en; registry: string; project: string }>({
+export const registryProblems = {
+  'check.registry': kind<{ outcome: keyof typeof registryOutcomes.en; registry: string; project: string }>({
     retry: true,
     en: (p) => ({
       what: `The image registry ${p.registry} cannot be used`,
-      found: registrySaid.en[p.outcome],
+      found: registryOutcomes.en[p.outcome],
       expected: `a test image can be pushed to the project ${p.project} and pulled again`,
       remedies: registryRemedies.en[p.outcome],
     }),
     zh: (p) => ({
       what: `无法使用镜像仓库 ${p.registry}`,
-      found: registrySaid.zh[p.outcome],
+      found: registryOutcomes.zh[p.outcome],
       expected: `能向项目 ${p.project} 推送镜像并拉取回来`,
       remedies: registryRemedies.zh[p.outcome],
     }),

@@ -1,7 +1,15 @@
 import { kind, list } from '../../problems/define.ts';
 
-/** Missing resources of a host, and software that conflicts with the cluster. */
-export const system = {
+/** Whether the version that all hosts support is another minor version than the spec's. */
+const hasOtherMinor = ({ kubernetes, newest }: { kubernetes: string; newest: string }): boolean =>
+  newest !== '-' && newest.split('.')[1] !== kubernetes.split('.')[1];
+
+type Range = { found: string; needs: string; max?: string };
+const formatRange = ({ needs, max }: Range): string => (max === undefined ? `${needs} or newer` : `${needs} to ${max}`);
+const formatRangeZh = ({ needs, max }: Range): string => (max === undefined ? `${needs} 或更高版本` : `${needs} 至 ${max}`);
+
+/** Problems with a host: hardware, operating system, kernel, binaries and clock. */
+export const systemProblems = {
   'check.no-systemd': kind<{ os: string }>({
     retry: false,
     en: (p) => ({
@@ -102,7 +110,7 @@ export const system = {
       found: 'cgroup v1, the default of Kylin V10, openEuler, RHEL 8 and Ubuntu 20.04',
       expected: 'cgroup v2, or a spec that allows cgroup v1',
       remedies: [
-        'Allow cgroup v1, which is deprecated but works: set merge.kubeadm.kubelet.failCgroupV1: false in the spec, or choose "Fix what can be fixed" in the window. The host needs no change',
+        'Allow cgroup v1, which is deprecated but works: set merge.kubeadm.kubelet.failCgroupV1: false in the spec, or choose "Fix what can be fixed" in the UI. The host needs no change',
         'Or, with kernel 5.8 or later, add systemd.unified_cgroup_hierarchy=1 to the kernel command line and reboot',
         'Or use Kubernetes 1.34 or earlier',
       ],
@@ -138,6 +146,277 @@ export const system = {
         `从内核参数中删除 cgroup_disable=（见 /proc/cmdline）${p.missing.includes('memory') ? '，添加 cgroup_enable=memory' : ''}，然后重启`,
         '如果当前内核编译时未包含它们，改用发行版的标准内核',
         '如果主机是容器，将这些控制器委派给它',
+      ],
+    }),
+  }),
+  'check.unproven': kind<{ os: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Support for this operating system is experimental',
+      found: p.os,
+      expected: 'Debian 12 or 13, on which Barque is tested',
+      remedies: ['Deploy to a few spare hosts with the same system first'],
+    }),
+    zh: (p) => ({
+      what: '对该操作系统的支持是实验性的',
+      found: p.os,
+      expected: 'Debian 12 或 13：Barque 在这些系统上经过测试',
+      remedies: ['先在几台使用相同系统的备用主机上部署'],
+    }),
+  }),
+  'check.kernel': kind<{ found: string; needs: string; kubernetes: string; newest: string; below: 'refused' | 'warned' }>({
+    retry: false,
+    en: (p) => ({
+      what:
+        p.below === 'refused'
+          ? `The kernel is too old for Kubernetes ${p.kubernetes}: kubeadm refuses it`
+          : `Kubernetes ${p.kubernetes} is not tested on a kernel this old`,
+      found: `kernel ${p.found === '' ? 'unknown' : p.found}`,
+      expected: `kernel ${p.needs} or later`,
+      remedies: [
+        'Install a newer kernel on the host',
+        ...(hasOtherMinor(p) ? [`Or use the newest Kubernetes that all hosts support: ${p.newest}`] : []),
+        ...(p.below === 'warned' ? ['Or go on: kubeadm only warns about it'] : []),
+      ],
+    }),
+    zh: (p) => ({
+      what:
+        p.below === 'refused'
+          ? `内核版本过低，kubeadm 不允许安装 Kubernetes ${p.kubernetes}`
+          : `Kubernetes ${p.kubernetes} 未在如此旧的内核上测试过`,
+      found: `内核 ${p.found === '' ? '版本未知' : p.found}`,
+      expected: `内核 ${p.needs} 或更高`,
+      remedies: [
+        '在主机上安装更新的内核',
+        ...(hasOtherMinor(p) ? [`或使用所有主机均可运行的最新 Kubernetes 版本：${p.newest}`] : []),
+        ...(p.below === 'warned' ? ['或继续部署：kubeadm 对此只给出警告'] : []),
+      ],
+    }),
+  }),
+  'check.kernel-options': kind<{ kernel: string; missing: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The kernel was built without features that kubeadm requires',
+      found: `Linux ${p.kernel} without ${list(p.missing)}`,
+      expected: 'these options, built in or as modules',
+      remedies: ["Install the distribution's standard kernel and reboot"],
+    }),
+    zh: (p) => ({
+      what: '内核编译时未包含 kubeadm 要求的功能',
+      found: `Linux ${p.kernel}，缺少 ${list(p.missing, '、')}`,
+      expected: '这些选项已内置或编译为模块',
+      remedies: ['安装发行版的标准内核并重启'],
+    }),
+  }),
+  'check.modules': kind<{ missing: readonly string[]; kernel: string; packages: readonly string[]; choice?: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The kernel lacks modules that the cluster needs',
+      found: `Linux ${p.kernel} without ${list(p.missing)}`,
+      expected: 'these modules, built in or as files below /lib/modules',
+      remedies: [
+        `Install the package with more modules for this kernel: ${p.packages.join(' or ')}`,
+        ...(p.choice === undefined ? [] : [`Or add ${p.choice} to \`packages\`, and build the bundle with it`]),
+        'If only vxlan is missing and all nodes are in one network: choose routes instead of VXLAN for the pod network',
+      ],
+    }),
+    zh: (p) => ({
+      what: '内核缺少集群所需的模块',
+      found: `Linux ${p.kernel}，缺少 ${list(p.missing, '、')}`,
+      expected: '内核内置这些模块，或 /lib/modules 中有相应文件',
+      remedies: [
+        `安装该内核的附加模块包：${p.packages.join(' 或 ')}`,
+        ...(p.choice === undefined ? [] : [`或将 ${p.choice} 加入 \`packages\`，并制作包含它的离线包`]),
+        '如果只缺 vxlan，且所有节点在同一网段：Pod 网络改用路由而不用 VXLAN',
+      ],
+    }),
+  }),
+  'check.page-size': kind<{ kib: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Some images do not run with the memory pages of this kernel',
+      found: `pages of ${p.kib} KiB`,
+      expected: '4 KiB: programs with a jemalloc built for that end with "Unsupported system page size"',
+      remedies: ['Try the images of your applications on this host', 'Or boot a kernel with pages of 4 KiB'],
+    }),
+    zh: (p) => ({
+      what: '部分镜像无法在此内核的内存页大小下运行',
+      found: `页大小为 ${p.kib} KiB`,
+      expected: '4 KiB：按 4 KiB 编译的 jemalloc 会报“Unsupported system page size”并退出',
+      remedies: ['在此主机上试运行业务镜像', '或换用 4 KiB 页的内核'],
+    }),
+  }),
+  'check.application-program': kind<{ program: string; packages: readonly string[]; application: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `The host lacks a program that the add-on ${p.application} requires: ${p.program}`,
+      found: `no ${p.program} in the PATH`,
+      expected: `${p.program} is installed; without it, pods that use the add-on do not start on this host`,
+      remedies: [
+        `Install it from the distribution; the package is called ${list(p.packages)}`,
+        'Or let Barque install it: list the package in `packages`, and use a bundle that has it',
+      ],
+    }),
+    zh: (p) => ({
+      what: `主机缺少附加组件 ${p.application} 必需的程序：${p.program}`,
+      found: `PATH 中没有 ${p.program}`,
+      expected: `已安装 ${p.program}；否则使用该组件的 Pod 无法在此主机上启动`,
+      remedies: [
+        `从发行版安装（软件包名因系统而异）：${list(p.packages, '、')}`,
+        '或由 Barque 安装：在 `packages` 中写明该软件包，并使用包含它的离线包',
+      ],
+    }),
+  }),
+  'check.program': kind<{ program: string; packages: readonly string[]; kubernetes: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `The host lacks a program that kubeadm requires: ${p.program}`,
+      found: `no ${p.program} in the PATH`,
+      expected: `${p.program} is installed; kubeadm ${p.kubernetes} refuses the host without it`,
+      remedies: [
+        `Install it from the distribution; the package is called ${list(p.packages)}`,
+        'Or let Barque install it: list the package in `packages`, and use a bundle that has it',
+      ],
+    }),
+    zh: (p) => ({
+      what: `主机缺少 kubeadm 必需的程序：${p.program}`,
+      found: `PATH 中没有 ${p.program}`,
+      expected: `已安装 ${p.program}；没有它，kubeadm ${p.kubernetes} 会拒绝该主机`,
+      remedies: [
+        `从发行版安装（软件包名因系统而异）：${list(p.packages, '、')}`,
+        '或由 Barque 安装：在 `packages` 中写明该软件包，并使用包含它的离线包',
+      ],
+    }),
+  }),
+  'check.network-version': kind<Range & { network: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `The pod network ${p.network} does not run on this version of Kubernetes`,
+      found: p.found,
+      expected: formatRange(p),
+      remedies: ['Use such a version of Kubernetes', 'Or choose Flannel, which runs on all versions'],
+    }),
+    zh: (p) => ({
+      what: `Pod 网络 ${p.network} 无法在此版本的 Kubernetes 上运行`,
+      found: p.found,
+      expected: formatRangeZh(p),
+      remedies: ['改用符合要求的 Kubernetes 版本', '或改用 Flannel，它支持所有版本'],
+    }),
+  }),
+  'check.application-version': kind<Range & { application: string; outside?: 'fails' | 'unsupported' }>({
+    retry: false,
+    en: (p) => ({
+      what: `The add-on ${p.application} does not ${p.outside === 'unsupported' ? 'support' : 'run on'} this version of Kubernetes`,
+      found: p.found,
+      expected: formatRange(p),
+      remedies: ['Use such a version of Kubernetes, or leave the add-on out'],
+    }),
+    zh: (p) => ({
+      what: `附加组件 ${p.application} ${p.outside === 'unsupported' ? '不支持此版本的 Kubernetes' : '无法在此版本的 Kubernetes 上运行'}`,
+      found: p.found,
+      expected: formatRangeZh(p),
+      remedies: ['改用符合要求的 Kubernetes 版本，或不使用该组件'],
+    }),
+  }),
+  'check.network-kernel': kind<{ found: string; needs: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The pod network does not run on this kernel',
+      found: p.found,
+      expected: `${p.needs} or newer`,
+      remedies: ['Choose Flannel, which runs on it', 'Or update the operating system'],
+    }),
+    zh: (p) => ({
+      what: '该 Pod 网络无法在此内核上运行',
+      found: p.found,
+      expected: `${p.needs} 或更高版本`,
+      remedies: ['改用 Flannel，它可以在此内核上运行', '或升级操作系统'],
+    }),
+  }),
+  'check.application-kernel': kind<{ application: string; found: string; needs: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `The add-on ${p.application} does not run on this kernel`,
+      found: p.found,
+      expected: `${p.needs} or newer`,
+      remedies: ['Update the operating system, or leave the add-on out'],
+    }),
+    zh: (p) => ({
+      what: `附加组件 ${p.application} 无法在此内核上运行`,
+      found: p.found,
+      expected: `${p.needs} 或更高版本`,
+      remedies: ['升级操作系统，或不使用该组件'],
+    }),
+  }),
+  'check.component-cpu': kind<{ group: 'network' | 'add-on'; component: string; found: number; needs: number }>({
+    retry: false,
+    en: (p) => ({
+      what: `The images of ${p.component} do not run on this processor`,
+      found: `x86-64-v${p.found}`,
+      expected: `x86-64-v${p.needs} or higher`,
+      remedies: [
+        'On a virtual machine, pass the CPU model of the hypervisor through (KVM: host-passthrough, Proxmox: host, VMware: a newer EVC mode), then power the machine off and on',
+        p.group === 'network' ? 'Or choose Flannel, which runs on every x86-64 processor' : 'Or leave the add-on out',
+      ],
+    }),
+    zh: (p) => ({
+      what: `${p.component} 的镜像无法在此 CPU 上运行`,
+      found: `x86-64-v${p.found}`,
+      expected: `x86-64-v${p.needs} 或更高`,
+      remedies: [
+        '如果是虚拟机，请透传宿主机的 CPU 型号（KVM：host-passthrough；Proxmox：host；VMware：更高的 EVC 模式），然后关机再开机',
+        p.group === 'network' ? '或改用 Flannel，它可以在任何 x86-64 CPU 上运行' : '或不使用该组件',
+      ],
+    }),
+  }),
+  'check.operator-clock': kind<{ seconds: number; limit: number; hosts: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The clock of this computer disagrees with the hosts',
+      found: `the hosts (${p.hosts}) are ${Math.abs(p.seconds)} s ${p.seconds > 0 ? 'ahead of' : 'behind'} this computer`,
+      expected: `a difference below ${p.limit} s, since certificates issued here must be valid there`,
+      remedies: ["Set this computer's clock and time zone, then try again"],
+    }),
+    zh: (p) => ({
+      what: '本机时钟与主机不一致',
+      found: `${p.hosts} 台主机的时间比本机${p.seconds > 0 ? '快' : '慢'} ${Math.abs(p.seconds)} 秒`,
+      expected: `相差小于 ${p.limit} 秒，否则在本机签发的证书在主机上可能无效`,
+      remedies: ['校正本机的时钟和时区后重试'],
+    }),
+  }),
+  'check.clock': kind<{ seconds: number; limit: number }>({
+    retry: false,
+    en: (p) => ({
+      what: "The host's clock differs from the other hosts",
+      found: `${Math.abs(p.seconds)} s ${p.seconds > 0 ? 'ahead' : 'behind'}`,
+      expected: `below 1 s for etcd; from ${p.limit} s on, certificates fail`,
+      remedies: ['Synchronise the clocks with NTP servers or with the first master (`time.source`)', "Or set the host's clock"],
+    }),
+    zh: (p) => ({
+      what: '该主机的时钟与其他主机不一致',
+      found: `${p.seconds > 0 ? '快' : '慢'} ${Math.abs(p.seconds)} 秒`,
+      expected: `etcd 要求小于 1 秒；达到 ${p.limit} 秒证书会失效`,
+      remedies: ['由 NTP 服务器校时，或以第一台 master 为准（`time.source`）', '或校正该主机的时钟'],
+    }),
+  }),
+  'check.time-program': kind<{ program: string; source: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The host lacks the program that `time.source` needs',
+      found: `no ${p.program}`,
+      expected: `it is installed, for time.source: ${p.source}`,
+      remedies: [
+        'Install it from the distribution (chrony or systemd-timesyncd; the first master needs chrony to serve the time)',
+        'Or do not let Barque set the clocks (`time.source`)',
+      ],
+    }),
+    zh: (p) => ({
+      what: '主机缺少配置中 time 所需的程序',
+      found: `没有 ${p.program}`,
+      expected: `time.source: ${p.source} 需要它`,
+      remedies: [
+        '从发行版安装（chrony 或 systemd-timesyncd；第一台 master 提供时间服务时需要 chrony）',
+        '或由主机沿用自己的时钟（`time.source`）',
       ],
     }),
   }),

@@ -1,0 +1,156 @@
+import { kind, list } from '../../problems/define.ts';
+
+/** Warnings about the number of masters and about changes to an existing cluster. */
+export const clusterChangeProblems = {
+  'check.quorum': kind<{ members: number; survives: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This number of masters is not good for etcd',
+      found: `${p.members}, of which ${p.survives === 0 ? 'none' : p.survives} may be lost`,
+      expected: '3 (survives the loss of 1) or 5 (survives the loss of 2)',
+      remedies: ['Use three masters'],
+    }),
+    zh: (p) => ({
+      what: 'master 的数量不适合 etcd',
+      found: `${p.members} 台：可容忍 ${p.survives} 台故障`,
+      expected: '3 台（容忍 1 台故障）或 5 台（容忍 2 台故障）',
+      remedies: ['使用三台 master'],
+    }),
+  }),
+  'check.second-master': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'With a second master, etcd needs both members for a short time',
+      found: 'until the third member has its vote, writes wait whenever one of the two does not answer; no data is at risk',
+      expected: 'a time when writes may wait for up to 3 s',
+      remedies: ['Add two masters at once: with three members the cluster survives the loss of one'],
+    }),
+    zh: () => ({
+      what: '单 master 集群加入其他 master，etcd 会短暂处于两个成员缺一不可的状态',
+      found: '在第三个成员获得投票权之前，只要两个成员之一没有应答，写入就会等待；数据没有风险',
+      expected: '在允许写入最多等待 3 秒的时段进行',
+      remedies: ['一次加入两台 master：有三个成员时，集群可容忍一台故障'],
+    }),
+  }),
+  'check.balancer-to-tell': kind<{ masters: readonly string[]; balancer: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The new masters must be added to your load balancer',
+      found: `to be added behind ${p.balancer}: ${list(p.masters)}`,
+      expected: 'every master behind the endpoint; until then the new ones get no requests through it',
+      remedies: ['Add them after they have joined'],
+    }),
+    zh: (p) => ({
+      what: '您的负载均衡器还不知道新的 master',
+      found: `需要加入 ${p.balancer} 的后端：${list(p.masters, '、')}`,
+      expected: '所有 master 都在负载均衡后端中；在此之前，新 master 不会通过 API 地址提供服务',
+      remedies: ['在它们加入集群后，将其添加到负载均衡器'],
+    }),
+  }),
+  'check.only-master-restarts': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'The Kubernetes API does not answer while its only master gets the new settings',
+      found: 'one master; its API server starts again, which takes about half a minute',
+      expected: 'a maintenance window. Pods keep running',
+      remedies: ['With three masters the API stays available'],
+    }),
+    zh: () => ({
+      what: '唯一的 master 应用新设置期间，Kubernetes API 没有应答',
+      found: '只有一台 master，其 API server 会重新启动，约需半分钟',
+      expected: '在业务空闲时进行。Pod 会继续运行',
+      remedies: ['有三台 master 时，API 始终可用'],
+    }),
+  }),
+  'check.pods-apart': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'Pods on different nodes cannot reach each other for some seconds',
+      found: 'all nodes change the CNI backend at the same time, since nodes with different backends cannot reach each other',
+      expected: 'a maintenance window',
+      remedies: ['Afterwards restart pods that send large packets: they keep the MTU of the old backend until then'],
+    }),
+    zh: () => ({
+      what: '不同节点上的 Pod 会有几秒钟无法互相访问',
+      found: '所有节点同时切换节点间 Pod 通信方式，因为方式不同的节点之间不通',
+      expected: '在业务空闲时进行',
+      remedies: ['之后请重启需要发送大数据包的 Pod：在重启之前，它们仍使用原方式的数据包大小'],
+    }),
+  }),
+  'check.vxlan-port-changes': kind<{ port: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Pods on different nodes cannot reach each other until all nodes have the new VXLAN port',
+      found: 'Flannel changes all nodes at once, in some seconds; Calico and Canal change one node after the other',
+      expected: 'a maintenance window',
+      remedies: [`First allow UDP ${p.port} between all nodes in firewalls and security groups that Barque does not manage`],
+    }),
+    zh: (p) => ({
+      what: '在所有节点改用新的 VXLAN 端口之前，不同节点上的 Pod 无法互相访问',
+      found: 'Flannel 同时切换所有节点，需要几秒钟；Calico 和 Canal 逐个节点切换',
+      expected: '在业务空闲时进行',
+      remedies: [`请先在不由 Barque 管理的防火墙和安全组中放行所有节点之间的 UDP ${p.port}`],
+    }),
+  }),
+  'check.validity-later': kind<{ days: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The new validity is for certificates that are issued from now on',
+      found: `${p.days} days; existing certificates stay as they are`,
+      expected: 'a renewal, if the existing certificates should have it too',
+      remedies: [
+        {
+          cli: '`barque certs renew` replaces them, one master after the other',
+          window: 'Renew the certificates on the page “Certificates”: that replaces them, one master after the other',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '新的有效期只用于今后签发的证书',
+      found: `${p.days} 天；现有证书不变`,
+      expected: '如果现有证书也要采用，请续期',
+      remedies: [{ cli: '`barque certs renew` 会逐台 master 更换证书', window: '在“证书”页面续期证书：会逐台 master 更换' }],
+    }),
+  }),
+  'check.settings-undone': kind<{ settings: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Settings of this node were changed after the deployment',
+      found: list(p.settings),
+      expected: "forwarding and bridge filtering on, for the pods' traffic; swap off, for the kubelet's next start",
+      remedies: [
+        'Find what changed them, such as configuration management or a hardening script, and exempt this host',
+        'Remove lines that turn them off from /etc/sysctl.conf: tuned and `sysctl -p` apply it last',
+        'Then restore them: `modprobe br_netfilter; sysctl -p /etc/sysctl.d/99-zz-barque.conf; swapoff -a`',
+      ],
+    }),
+    zh: (p) => ({
+      what: '此节点的设置在部署后被更改',
+      found: list(p.settings, '、'),
+      expected: '开启转发和网桥过滤（Pod 通信需要）；关闭 swap（kubelet 下次启动需要）',
+      remedies: [
+        '找出更改的来源（如配置管理工具或加固脚本），并将此主机排除',
+        '从 /etc/sysctl.conf 中删除关闭它们的行：tuned 和 `sysctl -p` 最后应用该文件',
+        '然后恢复：`modprobe br_netfilter; sysctl -p /etc/sysctl.d/99-zz-barque.conf; swapoff -a`',
+      ],
+    }),
+  }),
+  'check.programs-gone': kind<{ paths: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Programs of this node were removed after the deployment',
+      found: `missing: ${list(p.paths)}`,
+      expected: 'all in place: what runs now cannot start again without them',
+      remedies: [
+        'If a security agent has put them in quarantine, have them restored and allowed',
+        'Or copy them from another node of the same architecture',
+      ],
+    }),
+    zh: (p) => ({
+      what: '此节点的程序在部署后被删除',
+      found: `缺少：${list(p.paths, '、')}`,
+      expected: '程序齐全：否则正在运行的服务无法再次启动',
+      remedies: ['如果被主机安全软件隔离，请恢复并加入白名单', '或从相同架构的其他节点复制'],
+    }),
+  }),
+};

@@ -1,0 +1,298 @@
+import { layout, unitPath } from '../../model/layout.ts';
+import { kind, list } from '../../problems/define.ts';
+
+const subnetLabel = (which: string) => (which === 'podSubnet' ? 'pods' : 'services');
+const subnetLabelZh = (which: string) => (which === 'podSubnet' ? 'Pod' : 'Service');
+
+const dropIn = `${unitPath(layout.containerdUnit)}.d/proxy.conf`;
+
+/** Problems with a host's network: NICs, subnets, routes, the VIP, ports, firewalls and proxies. */
+export const networkProblems = {
+  'check.node-address': kind<{ address: string; card: string; cards: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'No NIC of the host has the node address',
+      found: list(p.cards) || 'no NIC with an address',
+      expected: p.card === '' ? p.address : `${p.address} on ${p.card}`,
+      remedies: [
+        'Give the address that the cluster is to use on this host (`nodeAddress`); behind NAT it differs from the SSH address',
+      ],
+    }),
+    zh: (p) => ({
+      what: '主机的网卡上没有节点地址',
+      found: list(p.cards, '、') || '没有带地址的网卡',
+      expected: p.card === '' ? p.address : `${p.card} 上有 ${p.address}`,
+      remedies: ['填写集群在该主机上使用的地址（`nodeAddress`）；经过 NAT 时与 SSH 地址不同'],
+    }),
+  }),
+  'check.mtu': kind<{ sizes: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: "The nodes' NICs have different MTUs",
+      found: p.sizes.join('; '),
+      expected: 'the same on all; otherwise large packets may get lost between nodes, while small ones arrive',
+      remedies: ['Set the same MTU on all nodes, one that the switches between them support'],
+    }),
+    zh: (p) => ({
+      what: '各节点网卡的 MTU 不一致',
+      found: p.sizes.join('；'),
+      expected: '全部一致；否则节点之间的大包可能丢失，而小包正常',
+      remedies: ['将所有节点设为相同且交换机支持的 MTU'],
+    }),
+  }),
+  'check.network-overlap': kind<{ which: string; network: string; card: string; address: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `The network of ${subnetLabel(p.which)} overlaps a network of the host`,
+      found: `${p.network} and ${p.card} ${p.address}`,
+      expected: 'networks that do not overlap',
+      remedies: [`Choose another network (\`network.${p.which}\`); it cannot be changed after the deployment`],
+    }),
+    zh: (p) => ({
+      what: `${subnetLabelZh(p.which)} 网段与主机所在网段重叠`,
+      found: `${p.network} 与 ${p.card} ${p.address}`,
+      expected: '两个网段没有相同的地址',
+      remedies: [`另选网段（\`network.${p.which}\`）；集群部署后不能再改`],
+    }),
+  }),
+  'check.service-route': kind<{ network: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Programs on this host will not reach the services of the cluster',
+      found: `no route to ${p.network}, and no default route`,
+      expected:
+        'any route: the rules of kube-proxy only apply to what the kernel would send. Pods with their own network are not affected',
+      remedies: [
+        'Add a default route, to any address in the network of the host: nothing has to answer there',
+        `Or a route to the service network alone: \`ip route add ${p.network} dev NIC\`, and the same in the network settings of the host`,
+      ],
+    }),
+    zh: (p) => ({
+      what: '此主机上的程序将无法访问集群中的 Service',
+      found: `没有到 ${p.network} 的路由，也没有默认路由`,
+      expected: '存在任意一条路由：kube-proxy 的规则只对内核准备发送的流量生效。使用独立网络的 Pod 不受影响',
+      remedies: [
+        '添加默认路由，指向主机所在网段的任一地址即可，该地址无需应答',
+        `或只为 Service 网络添加路由：\`ip route add ${p.network} dev 网卡\`，并写入主机的网络配置`,
+      ],
+    }),
+  }),
+  'check.vip-taken': kind<{ address: string; mac: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The VIP of the endpoint is in use',
+      found: `${p.address} answers (MAC ${p.mac})`,
+      expected: 'an unused address',
+      remedies: [
+        'Choose another address for the endpoint (`endpoint.address`)',
+        'Or free the address: find the device by its MAC',
+      ],
+    }),
+    zh: (p) => ({
+      what: '虚拟 IP 已被占用',
+      found: `${p.address} 有应答（MAC ${p.mac}）`,
+      expected: '未被使用的地址',
+      remedies: ['为 API 地址另选地址（`endpoint.address`）', '或按 MAC 找到占用的设备并释放该地址'],
+    }),
+  }),
+  'check.vip-on-node': kind<{ address: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The VIP of the endpoint is already on this host',
+      found: `${p.address} on a NIC of the host`,
+      expected: 'an address that no host has',
+      remedies: ['Choose another address for the endpoint (`endpoint.address`)', 'Or remove the address from the host'],
+    }),
+    zh: (p) => ({
+      what: '虚拟 IP 已经在该主机上',
+      found: `该主机的网卡上有 ${p.address}`,
+      expected: '没有主机使用的地址',
+      remedies: ['为 API 地址另选地址（`endpoint.address`）', '或从该主机删除此地址'],
+    }),
+  }),
+  'check.vip-reserved': kind<{ address: string; network: string; why: 'network' | 'broadcast' | 'gateway' }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The VIP of the endpoint cannot be a host’s',
+      found: {
+        network: `${p.address} is the address of the network ${p.network} itself`,
+        broadcast: `${p.address} means all hosts of ${p.network}`,
+        gateway: `${p.address} is the default gateway of the host`,
+      }[p.why],
+      expected: `a free address of ${p.network}`,
+      remedies: ['Choose another address for the endpoint (`endpoint.address`)'],
+    }),
+    zh: (p) => ({
+      what: '虚拟 IP 不能用作主机地址',
+      found: {
+        network: `${p.address} 是网段 ${p.network} 的网络地址`,
+        broadcast: `${p.address} 是网段 ${p.network} 的广播地址`,
+        gateway: `${p.address} 是该主机的默认网关`,
+      }[p.why],
+      expected: `${p.network} 中的空闲地址`,
+      remedies: ['为 API 地址另选地址（`endpoint.address`）'],
+    }),
+  }),
+  'check.vip-outside': kind<{ address: string; network: string; card: string }>({
+    retry: false,
+    en: (p) => ({
+      what: "The VIP is not in the network of the host's NIC",
+      found: `${p.address}, and ${p.card} is in ${p.network}`,
+      expected: 'an address in that network: Keepalived moves it between hosts of one network',
+      remedies: [
+        'Choose an address of that network for the endpoint (`endpoint.address`)',
+        'Or give the hosts that hold it their addresses in the network of the VIP (`nodeAddress`)',
+      ],
+    }),
+    zh: (p) => ({
+      what: '虚拟 IP 不在该主机网卡所在的网络',
+      found: `${p.address}，而 ${p.card} 属于 ${p.network}`,
+      expected: '该网络中的地址：Keepalived 只能在同一网络的网卡之间漂移',
+      remedies: [
+        '为 API 地址选择该网络中的地址（`endpoint.address`）',
+        '或为持有虚拟 IP 的各主机填写其在 VIP 所在网络中的地址（`nodeAddress`）',
+      ],
+    }),
+  }),
+  'check.port-taken': kind<{ port: number; protocol: string; component: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A port that the cluster needs is in use',
+      found: `something listens on ${p.port}/${p.protocol}`,
+      expected: `free for ${p.component}`,
+      remedies: [`Find out what it is (\`ss -lnp 'sport = :${p.port}'\`) and stop or move it; Barque does not do that`],
+    }),
+    zh: (p) => ({
+      what: '集群需要的端口已被占用',
+      found: `${p.port}/${p.protocol} 已有程序监听`,
+      expected: `空闲，供 ${p.component} 使用`,
+      remedies: [`查看占用者：\`ss -lnp 'sport = :${p.port}'\`；请自行迁移或停止，Barque 不会动它`],
+    }),
+  }),
+  'check.firewall': kind<{ services: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A firewall runs on the host, and the spec says to leave it as it is',
+      found: list(p.services),
+      expected: 'a firewall that lets the traffic of the cluster through; otherwise the deployment fails',
+      remedies: [
+        {
+          cli: 'Have it opened: `barque ports` lists what is needed',
+          window: 'Have it opened: the page “Cluster settings” lists what is needed',
+        },
+        'Or let Barque open it, for these connections only: `firewall: manage`',
+      ],
+    }),
+    zh: (p) => ({
+      what: '主机上运行着防火墙，而配置要求不改动它',
+      found: list(p.services, '、'),
+      expected: '防火墙已放行集群所需的流量，否则部署会失败',
+      remedies: [
+        {
+          cli: '请相关人员放行：`barque ports` 可列出所需的端口',
+          window: '请相关人员放行：“集群配置”页面可列出所需的端口',
+        },
+        '或由 Barque 放行，且仅限这些连接：`firewall: manage`',
+      ],
+    }),
+  }),
+  'check.firewall-ipvs': kind<{ services: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Pods would reach no service: the firewall drops what kube-proxy needs in IPVS mode',
+      found: `${list(p.services)}, and \`merge.kubeadm.kubeProxy.mode\` is \`ipvs\``,
+      expected: 'the default mode, in which services work behind every firewall; or firewalld',
+      remedies: [
+        'Remove `merge.kubeadm.kubeProxy.mode`',
+        'Or accept this if the firewall lets pods reach the addresses of services',
+      ],
+    }),
+    zh: (p) => ({
+      what: 'Pod 将无法访问任何 Service：防火墙会丢弃 IPVS 模式所需的流量',
+      found: `${list(p.services, '、')}，且 \`merge.kubeadm.kubeProxy.mode\` 为 \`ipvs\``,
+      expected: '使用默认模式（Service 在任何防火墙下均可用），或使用 firewalld',
+      remedies: ['删除 `merge.kubeadm.kubeProxy.mode`', '如果防火墙已允许 Pod 访问 Service 地址，也可接受此项'],
+    }),
+  }),
+  'check.iptables-mixed': kind<{ used: string; other: string; drops: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Packets are dropped by rules that iptables does not show',
+      found: `iptables uses ${p.used}; rules or policies of ${p.other} that drop: ${p.drops}`,
+      expected: 'rules in one back end: the kernel applies both, and what one drops the other cannot allow',
+      remedies: [`Read them with \`iptables-${p.other}-save\`, then move or remove them`],
+    }),
+    zh: (p) => ({
+      what: '存在 iptables 不显示的丢包规则',
+      found: `iptables 使用 ${p.used} 后端；${p.other} 后端中有 ${p.drops} 条丢包规则或策略`,
+      expected: '规则只在一个后端中：内核会同时执行两者，一方丢弃的包另一方无法放行',
+      remedies: [`用 \`iptables-${p.other}-save\` 查看这些规则，然后迁移或删除`],
+    }),
+  }),
+  'check.iptables-old': kind<{ version: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'This iptables has bugs in its nft back end',
+      found: `iptables ${p.version} (nf_tables)`,
+      expected: '1.8.3 or newer: older ones do not find existing rules, so Kubernetes adds them over and over',
+      remedies: ['Update the package iptables'],
+    }),
+    zh: (p) => ({
+      what: '此版本 iptables 的 nft 后端存在缺陷',
+      found: `iptables ${p.version} (nf_tables)`,
+      expected: '1.8.3 或更高：更早的版本查不到已有规则，Kubernetes 会反复添加',
+      remedies: ['升级 iptables 软件包'],
+    }),
+  }),
+  'check.proxy': kind<{ systemd: readonly string[]; login: readonly string[]; noProxy: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The host has a proxy, which the cluster will not use',
+      found: [
+        ...(p.systemd.length > 0 ? [`in systemd's environment: ${list(p.systemd)}`] : []),
+        ...(p.login.length > 0 ? [`in the login's environment: ${list(p.login)}`] : []),
+      ].join('; '),
+      expected:
+        'direct connections between the nodes: the kubelet, containerd, etcd and the commands of Barque run without these variables',
+      remedies: [
+        'Continue: the deployment needs no proxy',
+        ...(p.login.length > 0 ? [`To use kubectl in a shell on this host, set no_proxy=${p.noProxy}`] : []),
+        `If containerd must pull images through the proxy, set HTTPS_PROXY and NO_PROXY=${p.noProxy} in ${dropIn}`,
+      ],
+    }),
+    zh: (p) => ({
+      what: '主机配置了代理，集群不会使用它',
+      found: [
+        ...(p.systemd.length > 0 ? [`systemd 环境：${list(p.systemd, '、')}`] : []),
+        ...(p.login.length > 0 ? [`登录环境：${list(p.login, '、')}`] : []),
+      ].join('；'),
+      expected: '节点之间直接连接：kubelet、containerd、etcd 和 Barque 执行的命令都不使用这些变量',
+      remedies: [
+        '继续部署：部署不需要代理',
+        ...(p.login.length > 0 ? [`如需在此主机的 shell 中使用 kubectl，请设置 no_proxy=${p.noProxy}`] : []),
+        `如果 containerd 必须通过代理拉取镜像，请在 ${dropIn} 中设置 HTTPS_PROXY 和 NO_PROXY=${p.noProxy}`,
+      ],
+    }),
+  }),
+  'check.proxy-inherited': kind<{ systemd: readonly string[]; noProxy: string }>({
+    retry: true,
+    en: (p) => ({
+      what: "The services of this node inherit systemd's proxy",
+      found: list(p.systemd),
+      expected: 'the kubelet, containerd and etcd reach the cluster directly',
+      remedies: [
+        'Remove the proxy from DefaultEnvironment= in /etc/systemd/system.conf and system.conf.d, and with `systemctl unset-environment`',
+        `Or make sure that NO_PROXY there covers all nodes and ${p.noProxy}`,
+      ],
+    }),
+    zh: (p) => ({
+      what: '此节点的服务会继承 systemd 的代理',
+      found: list(p.systemd, '、'),
+      expected: 'kubelet、containerd 和 etcd 直接访问集群',
+      remedies: [
+        '从 /etc/systemd/system.conf 和 system.conf.d 的 DefaultEnvironment= 中删除代理，并执行 `systemctl unset-environment`',
+        `或确保其中的 NO_PROXY 包含所有节点和 ${p.noProxy}`,
+      ],
+    }),
+  }),
+};
