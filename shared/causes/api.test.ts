@@ -95,7 +95,7 @@ testCauses([
   },
   {
     id: 'no-answer-in-time',
-    title: 'is only used if no other cause is known',
+    title: 'is recognised by an exceeded deadline, not by a cancellation',
     matches: [
       [
         'Failed to get etcd status for https://10.0.0.13:2379: failed to dial endpoint https://10.0.0.13:2379 with maintenance client: context deadline exceeded',

@@ -10,7 +10,7 @@ export const certificateForOthers: KnownCause = {
       what: `The certificate of the server does not name ${address}`,
       todo: [
         `If clients are to use ${address}, add it to the names of the certificate (\`extraSans\`) and renew it`,
-        'Otherwise somebody else answers at this address: see who',
+        'Otherwise another server answers at this address: find out which',
       ],
     }),
     zh: (address = '') => ({
@@ -20,7 +20,7 @@ export const certificateForOthers: KnownCause = {
   },
 };
 
-/** The certificate is of another authority: files of two clusters have been mixed. kubernetes/kubernetes#48282, labring/sealos#26. */
+/** The certificate is signed by another CA: files of two clusters were mixed. kubernetes/kubernetes#48282, labring/sealos#26. */
 export const otherAuthority: KnownCause = {
   id: 'other-authority',
   of: 'TLS',
@@ -66,7 +66,7 @@ export const webhookUnreachable: KnownCause = {
   },
 };
 
-/** No node has as much processor time or memory left as a pod asks for (kube-scheduler). */
+/** No node has as much CPU or memory left as a pod requests (kube-scheduler). */
 export const noRoomForPod: KnownCause = {
   id: 'no-room-for-pod',
   of: 'Kubernetes',
@@ -99,14 +99,14 @@ export const storageClassMissing: KnownCause = {
   },
 };
 
-/** A cluster of kubeadm has no StorageClass, and most charts expect a default one. */
+/** A kubeadm cluster has no StorageClass, and most charts expect a default one. */
 export const claimUnbound: KnownCause = {
   id: 'claim-unbound',
   of: 'Kubernetes',
   line: /pod has unbound (?:immediate )?PersistentVolumeClaims|PersistentVolumeClaim is not bound|no persistent volumes available for this claim|didn't find available persistent volumes to bind/,
   words: {
     en: () => ({
-      what: 'A pod waits: its PersistentVolumeClaim has no volume',
+      what: 'A pod is Pending: its PersistentVolumeClaim has no volume',
       todo: [
         'Give the cluster a default StorageClass: add `local-path` or `nfs` to `applications`',
         'If it has one, the events of the claim say why it gets no volume: `kubectl describe pvc --all-namespaces`',
@@ -122,14 +122,14 @@ export const claimUnbound: KnownCause = {
   },
 };
 
-/** A container ends again and again. The reason is in its own log. coredns/coredns#3662. */
+/** CrashLoopBackOff. The reason is in its own log. coredns/coredns#3662. */
 export const containerCrashes: KnownCause = {
   id: 'container-crashes',
   of: 'kubelet',
   line: /restarting failed container=([\w.-]{1,63}) pod=(\w[\w.-]{0,252})_/,
   words: {
     en: (container = '', pod = '') => ({
-      what: `The container ${container} ends again and again`,
+      what: `The container ${container} keeps crashing`,
       todo: [`Look at what it printed last, in the log of the pod ${pod}`],
     }),
     zh: (container = '', pod = '') => ({ what: `容器 ${container} 反复退出`, todo: [`在 Pod ${pod} 的日志中查看其最后的输出`] }),
@@ -144,7 +144,7 @@ export const noNodeForPod: KnownCause = {
   line: /untolerated taint \{node\.kubernetes\.io\/(not-ready|unreachable|disk-pressure|memory-pressure|network-unavailable)|nodes are available: \d{1,5} node\(s\) had untolerated taint\(s\)\./,
   words: {
     en: (taint = '') => ({
-      what: `Pods wait: no node takes them${taint && ` (${taint})`}`,
+      what: `Pods are Pending: no node is schedulable${taint && ` (${taint})`}`,
       todo: [
         {
           cli: 'See why the nodes are not Ready: `barque status`',
@@ -167,8 +167,11 @@ export const noWayToHost: KnownCause = {
   line: /^(?!.*(?:proxyconnect|socks connect)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): connect: no route to host)/,
   words: {
     en: (address = '', port = '') => ({
-      what: `${address} is not reached on port ${port}: it is off, or a firewall rejects it`,
-      todo: [`See whether ${address} runs`, `Let the hosts reach each other on port ${port}; firewalld answers in just this way`],
+      what: `${address} is unreachable on port ${port}: it is off, or a firewall rejects it`,
+      todo: [
+        `Check whether ${address} runs`,
+        `Let the hosts reach each other on port ${port}; firewalld rejects connections with this error`,
+      ],
     }),
     zh: (address = '', port = '') => ({
       what: `无法访问 ${address} 的端口 ${port}：主机关机，或被防火墙拒绝`,
@@ -196,7 +199,7 @@ export const hostSilent: KnownCause = {
   },
 };
 
-/** A host answers, but no program listens on the port. microsoft/pai#5648. */
+/** A host answers, but no process listens on the port. microsoft/pai#5648. */
 export const nothingListens: KnownCause = {
   id: 'nothing-listens',
   of: 'TCP',
@@ -204,8 +207,8 @@ export const nothingListens: KnownCause = {
   line: /^(?!.*(?:proxyconnect|socks connect|check failed at)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): connect: connection refused)/,
   words: {
     en: (address = '', port = '') => ({
-      what: `Nothing runs at ${address}, port ${port}`,
-      todo: ['See why the program that belongs there does not: 6443 is the API, 2379 etcd, 10248 the kubelet'],
+      what: `Nothing listens at ${address}, port ${port}`,
+      todo: ['Find out why that component is not running: 6443 is the API, 2379 etcd, 10248 the kubelet'],
     }),
     zh: (address = '', port = '') => ({
       what: `${address} 的端口 ${port} 上没有程序在运行`,
@@ -214,15 +217,15 @@ export const nothingListens: KnownCause = {
   },
 };
 
-/** Something did not answer in time. Another line may say what. etcd-io/etcd#12368. */
+/** A request timed out. Another line may say which. etcd-io/etcd#12368. */
 export const noAnswerInTime: KnownCause = {
   id: 'no-answer-in-time',
   of: 'TCP',
   line: /context deadline exceeded|Client\.Timeout exceeded/,
   words: {
     en: () => ({
-      what: 'An answer did not come in time',
-      todo: ['Look in the lines before it for what was asked, and whether that runs and is reached'],
+      what: 'A request timed out',
+      todo: ['Find the target of the request in the preceding lines, and check that it is running and reachable'],
     }),
     zh: () => ({ what: '未能及时收到应答', todo: ['在其之前的输出中查看请求的对象，以及它是否在运行、能否访问'] }),
   },

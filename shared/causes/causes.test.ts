@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { knownCauses } from './causes.ts';
 import { causesIn, hasKnownCause } from './recognise.ts';
 
-test('every cause has its own name', () => {
+test('every cause has a unique id', () => {
   expect(new Set(knownCauses.map(({ id }) => id)).size).toBe(knownCauses.length);
 });
 
-test('causes that follow from others come after them', () => {
+test('root causes are listed before their symptoms', () => {
   const log = [
     'Error: context deadline exceeded',
     'dial tcp 10.0.0.11:2379: connect: connection refused',
@@ -33,10 +33,10 @@ test('a log without a known cause has none', () => {
 });
 
 describe('for any output of a host', () => {
-  // words of the expressions themselves match the longest parts
-  const words = knownCauses.flatMap(({ line }) => line.source.split(/[^\w ]+/).filter((word) => word.length > 2));
+  // words from the patterns themselves produce the longest partial matches
+  const patternWords = knownCauses.flatMap(({ line }) => line.source.split(/[^\w ]+/).filter((word) => word.length > 2));
   const pieces = [
-    ...words,
+    ...patternWords,
     ' ',
     '"',
     '\\"',
@@ -67,7 +67,7 @@ describe('for any output of a host', () => {
     );
   });
 
-  test('no repetition contains another, because that could take very long', () => {
+  test('no pattern has nested quantifiers, which could backtrack catastrophically', () => {
     for (const { id, line } of knownCauses)
       expect([id, line.source]).toEqual([id, expect.not.stringMatching(/[*+}][^()]*\)[*+{]/)]);
   });
@@ -75,9 +75,12 @@ describe('for any output of a host', () => {
   test.each([
     ['one long word', 'x'.repeat(1_000_000)],
     ['one long row of spaces', ' '.repeat(1_000_000)],
-    ['beginnings without an end', 'rejected connection error execution phase plugin/kubernetes: dial tcp '.repeat(20_000)],
-    ['an address without an end', '1.'.repeat(500_000)],
-  ])('matching %s ends', (_, line) => {
+    [
+      'repeated prefixes of known messages',
+      'rejected connection error execution phase plugin/kubernetes: dial tcp '.repeat(20_000),
+    ],
+    ['an endless IP address', '1.'.repeat(500_000)],
+  ])('matching terminates on %s', (_, line) => {
     expect(hasKnownCause(line)).toBe(false);
   });
 });

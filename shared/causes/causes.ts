@@ -10,9 +10,9 @@ import * as kubelet from './kubelet.ts';
 import * as network from './network.ts';
 import * as packages from './packages.ts';
 
-/** All known causes. Causes that lead to others come first: the first one that a log contains is shown. */
+/** All known causes. Root causes come before their symptoms: the first one that a log contains is shown. */
 export const knownCauses: readonly KnownCause[] = [
-  // what the host lacks or refuses
+  // limits and restrictions of the host
   host.inotifyLimit,
   host.diskFull,
   host.readOnly,
@@ -99,7 +99,7 @@ export const knownCauses: readonly KnownCause[] = [
   helm.notOfRelease,
   api.noRoomForPod,
   api.storageClassMissing,
-  // what follows from other causes
+  // symptoms of other causes
   kubelet.imagesNotFreed,
   kubelet.diskPressure,
   kubelet.memoryPressure,

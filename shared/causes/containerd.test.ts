@@ -3,7 +3,7 @@ import { testCauses } from './recognised.fixture.ts';
 testCauses([
   {
     id: 'cri-off',
-    title: 'is recognised for both versions of the service',
+    title: 'is recognised by the missing CRI service',
     matches: [
       [
         '[ERROR CRI]: container runtime is not running: output: time="2025-04-03T22:58:14+08:00" level=fatal msg="validate service connection: validate CRI v1 runtime API for endpoint \\"unix:///var/run/containerd/containerd.sock\\": rpc error: code = Unimplemented desc = unknown service runtime.v1.RuntimeService"',
@@ -25,7 +25,7 @@ testCauses([
   },
   {
     id: 'cgroup-path',
-    title: "is recognised by runc's error about a path of the other kind",
+    title: "is recognised by runc's error about a cgroupfs path",
     matches: [
       [
         'level=error msg="RunPodSandbox for &PodSandboxMetadata{Name:etcd-m1,} failed, error" error="failed to create containerd task: OCI runtime create failed: expected cgroupsPath to be of format \\"slice:prefix:name\\" for systemd cgroups, got \\"/kubepods/burstable/pod89f4\\" instead: unknown"',
@@ -56,7 +56,7 @@ testCauses([
   },
   {
     id: 'registry-plain-http',
-    title: 'is only about registries',
+    title: 'is not recognised in other TLS errors',
     matches: [
       [
         'failed to resolve reference "registry.local:5000/app:latest": failed to do request: Head https://registry.local:5000/v2/app/manifests/latest: http: server gave HTTP response to HTTPS client',

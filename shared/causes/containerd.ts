@@ -13,7 +13,7 @@ export const criOff: KnownCause = {
       what: 'containerd runs without its Kubernetes plugin (CRI)',
       todo: [
         'Look in the log of containerd for why `io.containerd.grpc.v1.cri` was not loaded',
-        'Where another containerd of the host answers: take `cri` out of `disabled_plugins` in `/etc/containerd/config.toml`',
+        'If another containerd on the host answers: remove `cri` from `disabled_plugins` in `/etc/containerd/config.toml`',
       ],
     }),
     zh: () => ({
@@ -34,10 +34,10 @@ export const diskWithoutTypes: KnownCause = {
   line: /does not support d_type|upper fs needs to support d_type/,
   words: {
     en: () => ({
-      what: 'The file system below containerd was made without `ftype=1` and cannot hold images',
+      what: 'The file system of containerd was created without `ftype=1` and cannot hold images',
       todo: [
         'Put the data on another file system (`storage.root`)',
-        'Or make this one anew: `mkfs.xfs -n ftype=1`; all that is on it is lost',
+        'Or recreate it: `mkfs.xfs -n ftype=1`; this erases all its files',
       ],
     }),
     zh: () => ({
@@ -92,7 +92,7 @@ export const containerdDataDamaged: KnownCause = {
     en: () => ({
       what: 'A database was damaged, most likely by a loss of power',
       todo: [
-        'If it is that of containerd: stop `barque-containerd`, move `/var/lib/barque/containerd` (or your `storage.containerd`) away, and resume the run, which brings the images again',
+        'If it is that of containerd: stop `barque-containerd`, move `/var/lib/barque/containerd` (or your `storage.containerd`) away, and resume the run, which imports the images again',
         'If it is that of etcd: remove this master from the cluster and let it join again, while the others are healthy',
       ],
     }),
@@ -114,7 +114,7 @@ export const registryPlainHttp: KnownCause = {
   words: {
     en: () => ({
       what: 'The registry answers without TLS',
-      todo: ['Say so in the settings (`registry.plainHttp`), or give the registry a certificate'],
+      todo: ['Allow plain HTTP in the settings (`registry.plainHttp`), or give the registry a certificate'],
     }),
     zh: () => ({ what: '镜像仓库未使用 TLS', todo: ['在配置中注明（`registry.plainHttp`），或为镜像仓库配置证书'] }),
   },
@@ -127,10 +127,10 @@ export const registryRefuses: KnownCause = {
   line: /pull access denied|insufficient_scope: authorization failed|failed to authorize: .{0,300}401 Unauthorized/,
   words: {
     en: () => ({
-      what: 'The registry does not give the image: it has none of that name, or refuses the login',
+      what: 'The registry denies the pull: the image does not exist, or the login is refused',
       todo: [
-        'See whether the image is in the registry, in the project that the settings name (`registry.project`)',
-        'See whether the login may read there (`registry.login`)',
+        'Check whether the image is in the registry, in the project that the settings name (`registry.project`)',
+        'Check whether the login may read there (`registry.login`)',
       ],
     }),
     zh: () => ({
@@ -153,7 +153,7 @@ export const sandboxImageMissing: KnownCause = {
   words: {
     en: (image = '') => ({
       what: `The image ${image} is not on the host`,
-      todo: ['Resume the run: it brings missing images again', 'If it happens again, see what removes images from the host'],
+      todo: ['Resume the run: it imports missing images again', 'If it happens again, see what removes images from the host'],
     }),
     zh: (image = '') => ({
       what: `主机上没有镜像 ${image}`,
@@ -172,8 +172,8 @@ export const imageMissing: KnownCause = {
       what: `The image ${image} is not on the node and cannot be pulled`,
       todo: [
         {
-          cli: 'See whether the bundle has it (`barque doctor`), and resume the run, which brings missing images again',
-          window: 'See whether the bundle has it, and resume the run, which brings missing images again',
+          cli: 'Check whether the bundle has it (`barque doctor`), and resume the run, which brings missing images again',
+          window: 'Check whether the bundle has it, and resume the run, which brings missing images again',
         },
         'If it comes from a registry, see whether the node reaches that',
       ],
@@ -191,7 +191,7 @@ export const imageMissing: KnownCause = {
   },
 };
 
-/** containerd does not run, or a program asks at the wrong place. kubernetes/kubeadm#1495. */
+/** containerd does not run, or a client uses the wrong socket. kubernetes/kubeadm#1495. */
 export const runtimeSilent: KnownCause = {
   id: 'runtime-silent',
   of: 'containerd',
@@ -202,7 +202,7 @@ export const runtimeSilent: KnownCause = {
       what: `containerd does not answer at ${socket}`,
       todo: [
         'See in its log why it does not run',
-        'If it runs, the program asks at the wrong place: that of Barque is at `/run/barque/containerd/containerd.sock`',
+        'If it runs, the client uses the wrong socket: Barque’s is `/run/barque/containerd/containerd.sock`',
       ],
     }),
     zh: (socket = '') => ({

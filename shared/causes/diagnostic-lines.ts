@@ -2,20 +2,20 @@ import { likelyLine } from './likely-line.ts';
 import { causesIn, hasKnownCause } from './recognise.ts';
 
 /** The maximum number of lines with known causes that are kept in addition to the last lines. */
-const MOST = 10;
+const MAX_CAUSE_LINES = 10;
 
 /**
  * The lines of a log that are stored: the last ones, and before them one line of each known cause, or else the line that
  * most likely explains the failure. Each line once, in the original order.
  */
 export function diagnosticLines(lines: readonly string[], last: number): string[] {
-  const end = lines.slice(-last);
-  const before = [...new Set(lines.slice(0, -last))].filter((line) => !end.includes(line));
-  // one line of each cause: what follows from it is repeated every second
-  const found = causesIn(before)
-    .slice(0, MOST)
+  const tail = lines.slice(-last);
+  const before = [...new Set(lines.slice(0, -last))].filter((line) => !tail.includes(line));
+  // only one line per cause: symptoms are logged every second
+  const latestPerCause = causesIn(before)
+    .slice(0, MAX_CAUSE_LINES)
     .map(({ line }) => line);
-  const telling = before.filter((line) => found.includes(line));
-  const likely = telling.length > 0 || end.some(hasKnownCause) ? undefined : likelyLine([...before, ...end]);
-  return [...telling, ...(likely === undefined || end.includes(likely) ? [] : [likely]), ...end];
+  const causeLines = before.filter((line) => latestPerCause.includes(line));
+  const likely = causeLines.length > 0 || tail.some(hasKnownCause) ? undefined : likelyLine([...before, ...tail]);
+  return [...causeLines, ...(likely === undefined || tail.includes(likely) ? [] : [likely]), ...tail];
 }

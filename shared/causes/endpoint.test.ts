@@ -14,7 +14,7 @@ testCauses([
   },
   {
     id: 'card-missing',
-    title: 'names the card',
+    title: 'names the NIC',
     matches: [
       [
         "(Line 12) WARNING - interface ens256 for vrrp_instance VI_1 doesn't exist\nNon-existent interface specified in configuration",

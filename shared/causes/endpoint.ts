@@ -7,9 +7,9 @@ export const routerIdTaken: KnownCause = {
   line: /ip address associated with VRID (\d{1,3}) not present in MASTER advert/,
   words: {
     en: (id = '') => ({
-      what: `Others in this network use the virtual router ID ${id} too`,
+      what: `Another VRRP group in this network uses the virtual router ID ${id} too`,
       todo: [
-        'Have the others in this network use another ID: the cluster keeps its own from the time when its first master is made',
+        'Change the ID of the other group: the cluster’s ID is fixed once its first master is deployed',
         {
           cli: 'If there is no data in the cluster yet, delete it (`barque reset --all`), choose another `endpoint.virtualRouterId`, one that nobody in this network has, and deploy again',
           window:
@@ -54,14 +54,14 @@ export const balancerCannotListen: KnownCause = {
   of: 'HAProxy',
   line: /cannot bind socket(?: \([\w ]{1,40}\) for)? \[([\d.:]{3,40})\]/,
   words: {
-    en: (where = '') => ({
-      what: `HAProxy cannot listen on ${where}`,
+    en: (address = '') => ({
+      what: `HAProxy cannot listen on ${address}`,
       todo: [
-        'See whether another program has the port, and whether the host may listen on an address that it does not hold (`net.ipv4.ip_nonlocal_bind`)',
+        'Check whether another program has the port, and whether the host may listen on an address that it does not hold (`net.ipv4.ip_nonlocal_bind`)',
       ],
     }),
-    zh: (where = '') => ({
-      what: `HAProxy 无法监听 ${where}`,
+    zh: (address = '') => ({
+      what: `HAProxy 无法监听 ${address}`,
       todo: ['检查端口是否被其他程序占用，以及主机能否监听不属于自己的地址（`net.ipv4.ip_nonlocal_bind`）'],
     }),
   },

@@ -68,7 +68,7 @@ testCauses([
   },
   {
     id: 'etcd-older',
-    title: 'is the refusal to start, not an update of the version',
+    title: 'is recognised by the refusal to start, not by a version update',
     matches: [
       ['membership: cluster cannot be downgraded (current version: 3.0.17 is lower than determined cluster version: 3.1).'],
     ],

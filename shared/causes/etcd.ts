@@ -13,7 +13,7 @@ export const etcdFull: KnownCause = {
       what: 'The database of etcd has reached its limit and refuses writes',
       todo: [
         { cli: 'Defragment etcd: barque etcd defrag', window: 'Defragment etcd on the page “Overview”' },
-        'Find out what fills it: often events, or objects that an operator makes without end',
+        'Find out what fills it: often events, or objects that an operator keeps creating',
       ],
     }),
     zh: () => ({
@@ -83,14 +83,14 @@ export const etcdDataGone: KnownCause = {
   commands: () => ['findmnt --target /var/lib/etcd', 'ls -la /var/lib/etcd'],
 };
 
-/** Members of two clusters speak to each other. etcd-io/etcd#13453 and #6998. */
+/** Members of two clusters connect to each other. etcd-io/etcd#13453 and #6998. */
 export const etcdOtherCluster: KnownCause = {
   id: 'etcd-other-cluster',
   of: 'etcd',
   line: /cluster ID mismatch/,
   words: {
     en: () => ({
-      what: 'Members of two different etcd clusters speak to each other',
+      what: 'Members of two different etcd clusters connect to each other',
       todo: [
         {
           cli: 'One of the masters has data of another cluster: compare `barque status` of each',
@@ -112,20 +112,20 @@ export const etcdOtherCluster: KnownCause = {
   },
 };
 
-/** A member was told of other members than the cluster has. etcd-io/etcd#10002, apecloud/kubeblocks#9941. */
+/** A member's `initial-cluster` differs from the cluster's member list. etcd-io/etcd#10002, apecloud/kubeblocks#9941. */
 export const etcdMembersDiffer: KnownCause = {
   id: 'etcd-members-differ',
   of: 'etcd',
   line: /error validating peerURLs|member count is unequal/,
   words: {
     en: () => ({
-      what: 'This etcd member was told of other members than the cluster has',
+      what: 'This etcd member’s member list differs from the cluster’s',
       todo: [
         {
           cli: 'See which members the cluster lists (`barque status`); remove those that no longer exist',
           window: 'See which members the cluster lists on the page “Overview”; remove those that no longer exist',
         },
-        'Then resume the run: it tells the member anew',
+        'Then resume the run: it rewrites the member’s configuration',
       ],
     }),
     zh: () => ({
@@ -149,7 +149,7 @@ export const etcdMemberRemoved: KnownCause = {
   words: {
     en: () => ({
       what: 'This master was removed from etcd, and its old data is still there',
-      todo: ['Remove the master from the cluster in full, so that its data goes, and let it join again'],
+      todo: ['Remove the master from the cluster completely, which deletes its data, and let it join again'],
     }),
     zh: () => ({
       what: '此 master 已从 etcd 移除，但旧数据仍在',
@@ -172,22 +172,22 @@ export const etcdOlder: KnownCause = {
   },
 };
 
-/** A peer or client refuses the certificate that this member shows. etcd-io/etcd#11770. */
+/** A peer or client refuses the certificate that this member presents. etcd-io/etcd#11770. */
 export const etcdCertificateRefused: KnownCause = {
   id: 'etcd-certificate-refused',
   of: 'etcd',
-  // any web server says it of clients that it does not trust, and of any port scanner
+  // any web server logs this for untrusted clients and port scanners
   line: /^(?!.*http: TLS handshake error).*(?:rejected connection.{1,300}|(?:etcd|:23(?:79|80)|authentication handshake failed).{0,600}remote error: )tls: (?:bad certificate|unknown certificate authority)/,
   words: {
     en: () => ({
       what: 'Members of etcd refuse each other’s certificates',
       todo: [
         {
-          cli: 'Compare the certificates of the masters (`barque certs list`): all are to be of one authority and name the present addresses',
+          cli: 'Compare the certificates of the masters (`barque certs list`): all must be signed by the same CA and name the current addresses',
           window:
-            'Compare the certificates of the masters on the page “Certificates”: all are to be of one CA and name the present addresses',
+            'Compare the certificates of the masters on the page “Certificates”: all must be signed by the same CA and name the current addresses',
         },
-        'See whether the clocks of the masters agree',
+        'Check whether the clocks of the masters agree',
       ],
     }),
     zh: () => ({
@@ -203,7 +203,7 @@ export const etcdCertificateRefused: KnownCause = {
   },
 };
 
-/** The disk is too slow for etcd, so the leader changes again and again. etcd-io/etcd#7312 and #13169. */
+/** The disk is too slow for etcd, so the leader keeps changing. etcd-io/etcd#7312 and #13169. */
 export const etcdSlowDisk: KnownCause = {
   id: 'etcd-slow-disk',
   of: 'etcd',
@@ -212,7 +212,7 @@ export const etcdSlowDisk: KnownCause = {
     en: () => ({
       what: 'The disk of etcd is too slow',
       todo: [
-        'Put etcd on a disk of its own, best an SSD; writes are to take less than 10 ms',
+        'Put etcd on a dedicated disk, ideally an SSD; writes should take less than 10 ms',
         'See what else keeps the disk busy',
       ],
     }),
@@ -224,7 +224,7 @@ export const etcdSlowDisk: KnownCause = {
   commands: () => ['iostat -x 1 5'],
 };
 
-/** Too few members are available for a majority. k3s-io/k3s#7428. */
+/** Too few members are available for a quorum. k3s-io/k3s#7428. */
 export const etcdNoQuorum: KnownCause = {
   id: 'etcd-no-quorum',
   of: 'etcd',
@@ -233,7 +233,7 @@ export const etcdNoQuorum: KnownCause = {
     en: () => ({
       what: 'etcd has no quorum',
       todo: [
-        'Start the masters that are away, and see that they reach each other on port 2380',
+        'Start the unreachable masters, and check that they reach each other on port 2380',
         'Do not empty the data of any member',
       ],
     }),

@@ -3,7 +3,7 @@ import { testCauses } from './recognised.fixture.ts';
 testCauses([
   {
     id: 'release-pending',
-    title: 'recognises a release whose last change was cut off',
+    title: 'recognises a release whose last change was interrupted',
     matches: [['Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress']],
   },
   {

@@ -1,13 +1,13 @@
 import type { KnownCause } from './known-cause.ts';
 
-/** Helm was cut off in the middle, for example by a power cut, and lets nobody touch the release. helm/helm#8987. */
+/** Helm was interrupted, for example by a power cut, and left the release locked. helm/helm#8987. */
 export const releasePending: KnownCause = {
   id: 'release-pending',
   of: 'Helm',
   line: /another operation \(install\/upgrade\/rollback\) is in progress/,
   words: {
     en: () => ({
-      what: 'Helm still counts an earlier change of this release as running, perhaps because it was cut off',
+      what: 'Helm still counts an earlier change of this release as running, perhaps because it was interrupted',
       todo: [
         'If nobody else is working on it, undo that change with `helm rollback`, or a first installation with `helm uninstall`',
         'Then continue the run',

@@ -31,7 +31,7 @@ testCauses([
   },
   {
     id: 'disk-fails',
-    title: 'is an input/output error of a disk, not of a NIC',
+    title: 'is recognised by an I/O error of a disk, not of a NIC',
     matches: [['panic: read /var/lib/etcd/member/snap/db: input/output error']],
     ignores: ['eth0: RX errors 0 dropped 0'],
   },
@@ -54,7 +54,7 @@ testCauses([
   },
   {
     id: 'not-allowed-to-run',
-    title: 'names the program',
+    title: 'names the binary',
     matches: [
       [
         "containerd.service: Unable to locate executable '/usr/local/bin/containerd': Permission denied\ncontainerd.service: Failed at step EXEC spawning /usr/local/bin/containerd: Permission denied\ncontainerd.service: Main process exited, code=exited, status=203/EXEC",
@@ -91,7 +91,7 @@ testCauses([
   },
   {
     id: 'old-processor',
-    title: 'is not a line that only resembles it',
+    title: 'ignores a line that only resembles it',
     ignores: ['  x86-64-v2 (supported, searched)'],
   },
   {
@@ -108,7 +108,7 @@ testCauses([
   },
   {
     id: 'cgroup-controller-missing',
-    title: 'is not an optional controller, or a pod that has ended',
+    title: 'ignores optional controllers and the cgroups of deleted pods',
     ignores: [
       '\t[WARNING SystemVerification]: missing optional cgroups: hugetlb',
       'CGROUPS_BLKIO: missing',
@@ -180,7 +180,7 @@ testCauses([
   },
   {
     id: 'proxy-in-the-way',
-    title: 'is not a refusal by the server itself',
+    title: 'ignores a refusal by the server itself',
     ignores: [
       'Error from server (Forbidden): nodes is forbidden: User "x" cannot list resource "nodes"',
       'unexpected status from HEAD request to https://10.0.0.9/v2/pause/manifests/3.10: 403 Forbidden',
@@ -246,7 +246,7 @@ testCauses([
   },
   {
     id: 'container-memory',
-    title: "is recognised in the kernel's log, and not taken for a full host",
+    title: "is recognised in the kernel's log, and distinguished from a host that is out of memory",
     matches: [['Memory cgroup out of memory: Killed process 28438 (java) total-vm:4000000kB', 'java']],
   },
 ]);

@@ -37,7 +37,7 @@ export const diskFull: KnownCause = {
 export const readOnly: KnownCause = {
   id: 'read-only',
   of: 'Linux',
-  // not what is read-only inside a container
+  // ignores mounts that are read-only inside a container
   line: /^(?!.*(?: \/(?:proc|sys|tmp)\/|rootfs)).*?(?:Remounting filesystem read-only|: read-only file system)/i,
   words: {
     en: () => ({
@@ -56,15 +56,12 @@ export const readOnly: KnownCause = {
 export const diskFails: KnownCause = {
   id: 'disk-fails',
   of: 'Linux',
-  // not a terminal or a file of the kernel
+  // ignores terminals, /proc and /sys
   line: /^(?!.*(?: \/(?:proc|sys)\/|\/dev\/(?:ptmx|pts|tty))).*?(?:: input\/output error|blk_update_request: I\/O error|Buffer I\/O error on dev)/i,
   words: {
     en: () => ({
       what: 'A disk of the host fails',
-      todo: [
-        'Look in the kernel log for the disk, and replace it',
-        'On a virtual machine, ask whoever runs the storage below it',
-      ],
+      todo: ['Look in the kernel log for the disk, and replace it', 'On a virtual machine, ask the storage administrator'],
     }),
     zh: () => ({ what: '主机磁盘发生故障', todo: ['在内核日志中找出该磁盘并更换', '如果是虚拟机，请联系底层存储的管理员'] }),
   },
@@ -79,7 +76,7 @@ export const outOfMemory: KnownCause = {
   words: {
     en: (name = '') => ({
       what: `The host ran out of memory (${name})`,
-      todo: ['See what uses the memory, and end what does not belong here', 'Or give the host more memory'],
+      todo: ['See what uses the memory, and stop what does not belong there', 'Or give the host more memory'],
     }),
     zh: (name = '') => ({
       what: `主机内存耗尽（${name}）`,
@@ -96,12 +93,12 @@ export const outOfMemory: KnownCause = {
 export const killed: KnownCause = {
   id: 'killed',
   of: 'Linux',
-  // not a program that was stopped at a time limit
+  // ignores a process that was killed after a timeout
   line: /^(?!.*(?:context (?:deadline|canceled)|timed out)).*?(?:exit(?:ed with)? status 137\b|signal: killed|status=9\/KILL)/,
   words: {
     en: () => ({
-      what: 'The program was killed, most likely for want of memory',
-      todo: ['Look in the kernel log for “Out of memory”', 'Give the host more memory, or end what does not belong there'],
+      what: 'The program was killed, most likely for lack of memory',
+      todo: ['Look in the kernel log for “Out of memory”', 'Give the host more memory, or stop what does not belong there'],
     }),
     zh: () => ({
       what: '程序被强制终止，很可能是内存不足',
@@ -112,7 +109,7 @@ export const killed: KnownCause = {
 };
 
 /**
- * The system does not allow a program to start: SELinux, fapolicyd, or a file system mounted with noexec.
+ * The system does not allow a binary to run: SELinux, fapolicyd, or a file system mounted with noexec.
  * containerd/containerd#11814, kubernetes/minikube#5660.
  */
 export const notAllowedToRun: KnownCause = {
@@ -123,8 +120,8 @@ export const notAllowedToRun: KnownCause = {
     en: (path = '') => ({
       what: `The host forbids starting ${path}`,
       todo: [
-        'See whether SELinux or fapolicyd denied it, and allow it there',
-        'See whether the file system is mounted with `noexec`, and mount it without',
+        'Check whether SELinux or fapolicyd denied it, and allow it there',
+        'Check whether the file system is mounted with `noexec`, and mount it without',
       ],
     }),
     zh: (path = '') => ({
@@ -136,7 +133,7 @@ export const notAllowedToRun: KnownCause = {
 };
 
 /**
- * The program of a unit does not exist, for example because security software removed it.
+ * The binary of a unit does not exist, for example because security software removed it.
  * kelseyhightower/kubernetes-the-hard-way#833.
  */
 export const programMissing: KnownCause = {
@@ -147,7 +144,7 @@ export const programMissing: KnownCause = {
     en: (path = '') => ({
       what: `A program is gone from the host: ${path}`,
       todo: [
-        'Find out what removed it (a virus scanner, configuration management), and except it there',
+        'Find out what removed it (a virus scanner, configuration management), and add an exception there',
         'Resume the run: Barque puts it in place again',
       ],
     }),
@@ -158,11 +155,11 @@ export const programMissing: KnownCause = {
   },
 };
 
-/** The program was built for another processor (ENOEXEC in errno(3)). openshift/installer#1816 shows it for a kernel module. */
+/** The binary was built for another architecture (ENOEXEC in errno(3)). openshift/installer#1816 shows it for a kernel module. */
 export const otherArchitecture: KnownCause = {
   id: 'other-architecture',
   of: 'Linux',
-  // not a module of another kernel
+  // ignores a module that was built for another kernel
   line: /^(?!.*(?:could not insert)).*?(?:exec format error|no match for platform in manifest)/i,
   words: {
     en: () => ({
@@ -287,7 +284,7 @@ export const bridgeFilterOff: KnownCause = {
   words: {
     en: () => ({
       what: 'The kernel module `br_netfilter` is not loaded',
-      todo: ['Load it, and see that nothing unloads it or forbids it (`/etc/modprobe.d`)'],
+      todo: ['Load it, and check that nothing unloads or blacklists it (`/etc/modprobe.d`)'],
     }),
     zh: () => ({
       what: '内核模块 `br_netfilter` 未加载',
@@ -315,7 +312,7 @@ export const connectionsFull: KnownCause = {
   commands: () => ['sysctl net.netfilter.nf_conntrack_count net.netfilter.nf_conntrack_max'],
 };
 
-/** A proxy's variables have reached a program. Go reports a refused CONNECT by the status text alone. kubernetes/kubeadm#2370. */
+/** A process has inherited HTTP proxy variables. Go reports a refused CONNECT by the status text alone. kubernetes/kubeadm#2370. */
 export const proxyInTheWay: KnownCause = {
   id: 'proxy-in-the-way',
   of: 'TCP',
@@ -354,7 +351,7 @@ export const clockBehind: KnownCause = {
       what: 'The clock of the host is behind',
       todo: [
         'Let all hosts take their time from the same servers (`time.servers`)',
-        'See on the host whether its clock is synchronised',
+        'Check on the host whether its clock is synchronised',
       ],
     }),
     zh: () => ({
@@ -374,7 +371,7 @@ export const certificateExpired: KnownCause = {
     en: (day = '') => ({
       what: `A certificate has expired on ${day}`,
       todo: [
-        'See first whether the clock of the host is right',
+        'Check whether the clock of the host is right',
         {
           cli: 'Then renew the certificates: `barque certs renew`',
           window: 'Then renew the certificates on the page “Certificates”',
@@ -397,7 +394,7 @@ export const portInUse: KnownCause = {
   words: {
     en: (port = '') => ({
       what: `Port ${port} is taken by another program`,
-      todo: ['See who has it, and end that program or have it use another port'],
+      todo: ['Find that program, and stop it or move it to another port'],
     }),
     zh: (port = '') => ({ what: `端口 ${port} 已被其他程序占用`, todo: ['查看占用者，停止该程序或让其使用其他端口'] }),
   },

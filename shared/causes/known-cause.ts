@@ -1,7 +1,7 @@
 import type { Language } from '../model/language.ts';
 import type { Sentence } from '../model/sentence.ts';
 
-/** Who says it: a program, or what lies below all of them. The names are the same in every language. */
+/** The program or layer that logs a message. The names are the same in every language. */
 export type LogSource =
   | 'APT'
   | 'CNI'
@@ -21,23 +21,24 @@ export type LogSource =
   | 'TCP'
   | 'TLS';
 
-/** A cause in words. Commands, files and settings stand between backticks, as in a problem's remedies. */
+/** The explanation of a cause. Commands, files and settings are in backticks, as in a problem's remedies. */
 export interface CauseText {
   /** What is wrong, in one sentence without a full stop. */
   readonly what: string;
+  /** The remedies. */
   readonly todo: readonly Sentence[];
 }
 
-/** A cause of failures that people report often, known by a line that says it. */
+/** A commonly reported cause of failures, recognised by a log line. */
 export interface KnownCause {
   readonly id: string;
   readonly of: LogSource;
   /**
-   * The line that says it, and in its groups what the texts name. A group takes a bounded number of harmless characters, since it comes from
-   * a host; nothing that is repeated holds a repetition, so that no line takes long.
+   * Matches the log line; its groups capture the values for the messages. They come from a host, so a group matches a bounded
+   * number of harmless characters. There are no nested quantifiers, so that no line causes catastrophic backtracking.
    */
   readonly line: RegExp;
-  readonly words: Readonly<Record<Language, (...named: readonly string[]) => CauseText>>;
-  /** Commands that show more of it or put it right, to be looked over and run on the host as root; none that lose data. */
-  readonly commands?: (...named: readonly string[]) => readonly string[];
+  readonly words: Readonly<Record<Language, (...captures: readonly string[]) => CauseText>>;
+  /** Commands that diagnose or fix it. The operator reviews them and runs them on the host as root. None may lose data. */
+  readonly commands?: (...captures: readonly string[]) => readonly string[];
 }

@@ -47,7 +47,7 @@ testCauses([
   },
   {
     id: 'etcd-learner-stuck',
-    title: 'is the error with which kubeadm ends',
+    title: "is recognised by kubeadm's final error",
     matches: [
       [
         'error execution phase control-plane-join/etcd: error creating local etcd static pod manifest file: etcdserver: can only promote a learner member which is in sync with leader',
@@ -59,7 +59,7 @@ testCauses([
   },
   {
     id: 'etcd-learner-stuck',
-    title: 'is not the warning of a join that goes on',
+    title: 'ignores the warnings of a join that continues',
     ignores: [
       '{"level":"warn","logger":"etcd-client","msg":"retrying of unary invoker failed","error":"rpc error: code = FailedPrecondition desc = etcdserver: can only promote a learner member which is in sync with leader"}',
     ],

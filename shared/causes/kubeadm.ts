@@ -1,7 +1,7 @@
 import type { KnownCause } from './known-cause.ts';
 
 /** Settings with which a component does not start come from `merge` or from files on the host, often from a guide for an older version. */
-const whereToLook = {
+const mergeRemedies = {
   en: [
     'Look for it below `merge` in the spec, and remove or correct it',
     'For the kubelet, look also at `KUBELET_EXTRA_ARGS` in `/etc/default/kubelet` and `/etc/sysconfig/kubelet`',
@@ -12,20 +12,20 @@ const whereToLook = {
   ],
 };
 
-const search = (name = ''): string[] => [
+const grepCommands = (name = ''): string[] => [
   `grep -rsn -e '${name}' /etc/default/kubelet /etc/sysconfig/kubelet /etc/systemd/system/kubelet.service.d /var/lib/kubelet/kubeadm-flags.env /var/lib/kubelet/config.yaml /etc/kubernetes/manifests`,
 ];
 
-/** The second wording is etcd's. */
+/** A component does not know one of its flags. The second alternative is etcd's wording. */
 export const unknownFlag: KnownCause = {
   id: 'unknown-flag',
   of: 'Kubernetes',
   line: /(?:unknown flag: --|flag provided but not defined: --?)(\w[\w-]{0,80})/,
   words: {
-    en: (flag = '') => ({ what: `This version of the component has no flag --${flag}`, todo: whereToLook.en }),
-    zh: (flag = '') => ({ what: `该版本的组件没有 --${flag} 参数`, todo: whereToLook.zh }),
+    en: (flag = '') => ({ what: `This version of the component has no flag --${flag}`, todo: mergeRemedies.en }),
+    zh: (flag = '') => ({ what: `该版本的组件没有 --${flag} 参数`, todo: mergeRemedies.zh }),
   },
-  commands: (flag = '') => search(`--${flag}`),
+  commands: (flag = '') => grepCommands(`--${flag}`),
 };
 
 export const unknownGate: KnownCause = {
@@ -33,10 +33,10 @@ export const unknownGate: KnownCause = {
   of: 'Kubernetes',
   line: /(?:unrecognized feature(?: gate|-gate key)|feature.gates.{0,20}unrecognized key): \\?"?(\w{1,80})|\b(\w{1,80}) is not a valid feature name/,
   words: {
-    en: (gate = '') => ({ what: `This version of Kubernetes has no feature gate ${gate}`, todo: whereToLook.en }),
-    zh: (gate = '') => ({ what: `该版本的 Kubernetes 没有特性门控 ${gate}`, todo: whereToLook.zh }),
+    en: (gate = '') => ({ what: `This version of Kubernetes has no feature gate ${gate}`, todo: mergeRemedies.en }),
+    zh: (gate = '') => ({ what: `该版本的 Kubernetes 没有特性门控 ${gate}`, todo: mergeRemedies.zh }),
   },
-  commands: search,
+  commands: grepCommands,
 };
 
 export const lockedGate: KnownCause = {
@@ -46,11 +46,11 @@ export const lockedGate: KnownCause = {
   words: {
     en: (gate = '', value = '') => ({
       what: `In this version of Kubernetes the feature gate ${gate} is locked to ${value}`,
-      todo: whereToLook.en,
+      todo: mergeRemedies.en,
     }),
-    zh: (gate = '', value = '') => ({ what: `该版本的 Kubernetes 已将特性门控 ${gate} 锁定为 ${value}`, todo: whereToLook.zh }),
+    zh: (gate = '', value = '') => ({ what: `该版本的 Kubernetes 已将特性门控 ${gate} 锁定为 ${value}`, todo: mergeRemedies.zh }),
   },
-  commands: search,
+  commands: grepCommands,
 };
 
 export const unknownAdmissionPlugin: KnownCause = {
@@ -78,12 +78,12 @@ export const tooSmall: KnownCause = {
   of: 'kubeadm',
   line: /\[ERROR (?:NumCPU|Mem)\]: the (?:number of available CPUs|system RAM) .{1,60} is less than the (?:required|minimum) (\d{1,6}(?: MB)?)/,
   words: {
-    en: (least = '') => ({
-      what: `The host is too small for a master: at least ${least} needed`,
+    en: (minimum = '') => ({
+      what: `The host is too small for a master: at least ${minimum} needed`,
       todo: ['Give the host more processors or memory, or make another one a master'],
     }),
-    zh: (least = '') => ({
-      what: `主机配置过低，不能作为 master：至少需要 ${least}`,
+    zh: (minimum = '') => ({
+      what: `主机配置过低，不能作为 master：至少需要 ${minimum}`,
       todo: ['增加主机的 CPU 或内存，或改用其他主机作为 master'],
     }),
   },
@@ -176,7 +176,7 @@ export const etcdMemberDead: KnownCause = {
     en: (address = '') => ({
       what: `A member of etcd is dead${address ? `: ${address}` : ''}`,
       todo: [
-        'Start the master that is away, or remove its node from the cluster',
+        'Start the unreachable master, or remove its node from the cluster',
         'Then resume the run: no master joins before all members are healthy',
       ],
     }),
@@ -210,7 +210,7 @@ export const controlPlaneSilent: KnownCause = {
   words: {
     en: (component = '') => ({
       what: `${component || 'A component of the control plane'} does not come up`,
-      todo: ['See how its container ended, and what it printed last'],
+      todo: ['See how its container exited, and what it printed last'],
     }),
     zh: (component = '') => ({ what: `${component || '控制平面组件'} 未能启动`, todo: ['查看其容器如何退出，以及最后的输出'] }),
   },

@@ -3,7 +3,7 @@ import { testCauses } from './recognised.fixture.ts';
 testCauses([
   {
     id: 'swap-on',
-    title: 'is the error of the kubelet, not the warning of kubeadm',
+    title: "is recognised by the kubelet's error, not by kubeadm's warning",
     matches: [
       [
         'E0205 10:58:14.917245 12704 run.go:72] "command failed" err="failed to run Kubelet: running with swap on is not supported, please disable swap or set --fail-swap-on flag to false"',
@@ -27,7 +27,7 @@ testCauses([
   },
   {
     id: 'cgroup-v1',
-    title: 'is the refusal to start, not the earlier warning',
+    title: 'is recognised by the refusal to start, not by the earlier warning',
     matches: [
       [
         'E0316 10:00:00.000000 1 run.go:72] "command failed" err="failed to run Kubelet: kubelet is configured to not run on a host using cgroup v1"',
@@ -42,7 +42,7 @@ testCauses([
   },
   {
     id: 'mount-table-unreadable',
-    title: 'is not a line that only resembles it',
+    title: 'ignores a line that only resembles it',
     ignores: ['record on line 2: wrong number of fields'],
   },
   {
@@ -73,7 +73,7 @@ testCauses([
   },
   {
     id: 'checkpoint-damaged',
-    title: 'is not a changed policy',
+    title: 'ignores a changed CPU manager policy',
     ignores: [
       'could not restore state from checkpoint: configured policy "none" differs from state checkpoint policy "static", please drain this node',
     ],

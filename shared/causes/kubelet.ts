@@ -7,7 +7,7 @@ const repair = {
   zh: (effect: string): Sentence => ({ cli: `运行 \`barque repair\`：${effect}`, window: `点击“修复”：${effect}` }),
 };
 
-/** Every kubelet says this until kubeadm has run, so the line does not tell whether the node has joined. */
+/** Every kubelet logs this until kubeadm has run, so the line does not show whether the node has joined. */
 export const configMissing: KnownCause = {
   id: 'config-missing',
   of: 'kubelet',
@@ -290,7 +290,7 @@ export const checkpointDamaged: KnownCause = {
     en: (path = '') => ({
       what: `A state file of the kubelet is damaged${path && `: ${path}`}`,
       todo: [
-        'Move the file that its log names away, and restart the kubelet, which writes it anew',
+        'Move the file that its log names away, and restart the kubelet, which recreates it',
         'If pods on this node have exclusive CPUs or memory, drain it first',
       ],
     }),
@@ -309,7 +309,7 @@ export const imagesNotFreed: KnownCause = {
   line: /failed to garbage collect required amount of images|Insufficient free disk space on the node's image filesystem|Failed to free sufficient space by deleting unused images/i,
   words: {
     en: () => ({
-      what: 'The disk of the images is nearly full, and not of unused images',
+      what: 'The image file system is nearly full, and deleting unused images did not help',
       todo: [
         'Find what else fills it, such as logs, volumes or other files, and free space; or enlarge the disk',
         'Do so soon: the kubelet deletes every image that is not in use, and without a registry it cannot pull them again',
@@ -333,7 +333,7 @@ export const diskPressure: KnownCause = {
   line: /The node was low on resource: (ephemeral-storage|nodefs|imagefs|inodes)|node (?:has|had) conditions?: \[DiskPressure\]|KubeletHasDiskPressure/,
   words: {
     en: () => ({
-      what: 'The disk of the node is nearly full: pods are removed from it',
+      what: 'The disk of the node is nearly full: pods are being evicted',
       todo: ['Free space where `/var/lib/kubelet` and `/var/lib/barque/containerd` are; the kubelet wants 10 to 15 % free'],
     }),
     zh: () => ({
@@ -351,7 +351,7 @@ export const memoryPressure: KnownCause = {
   line: /The node was low on resource: memory|node (?:has|had) conditions?: \[MemoryPressure\]|KubeletHasInsufficientMemory/,
   words: {
     en: () => ({
-      what: 'The node has hardly any memory left: pods are removed from it',
+      what: 'The node has hardly any memory left: pods are being evicted',
       todo: ['See what uses the memory, or give the node more'],
     }),
     zh: () => ({ what: '节点内存几乎耗尽：Pod 正被驱逐', todo: ['查看内存被什么占用，或为节点增加内存'] }),
@@ -363,12 +363,15 @@ export const memoryPressure: KnownCause = {
 export const runtimeHangs: KnownCause = {
   id: 'runtime-hangs',
   of: 'kubelet',
-  // after each start it says that the PLEG "has yet to be successful"
+  // after each start it logs that the PLEG "has yet to be successful"
   line: /PLEG is not healthy: pleg was last seen active/,
   words: {
     en: () => ({
       what: 'The container runtime of the node hangs',
-      todo: ['See whether the host is overloaded or its disk slow', 'Restart the container runtime; running containers go on'],
+      todo: [
+        'Check whether the host is overloaded or its disk slow',
+        'Restart the container runtime; running containers are not affected',
+      ],
     }),
     zh: () => ({
       what: '节点的容器运行时无响应',
@@ -388,8 +391,8 @@ export const nodeSilent: KnownCause = {
   line: /Kubelet stopped posting node status/,
   words: {
     en: () => ({
-      what: 'The node has stopped reporting: it is off, cut off, or its kubelet does not run',
-      todo: ['See whether the host runs and is reached', 'See on it whether the kubelet runs'],
+      what: 'The node has stopped reporting: it is off, disconnected, or its kubelet does not run',
+      todo: ['Check whether the host is running and reachable', 'Check on the host whether the kubelet runs'],
     }),
     zh: () => ({
       what: '节点已停止上报：主机关机、断网，或 kubelet 未运行',

@@ -12,14 +12,14 @@ it('an error of the operating system is more likely the reason than an error rep
   expect(likelyLine([...noise, watcher, ...noise])).toBe(watcher);
 });
 
-it('the last line of a fatal error is the cause', () => {
+it('the last fatal line is preferred to error lines', () => {
   const last = '{"level":"fatal","caller":"etcdmain/etcd.go:204","msg":"discovery failed","error":"member count is unequal"}';
   expect(likelyLine(['{"level":"fatal","msg":"earlier"}', '{"level":"error","msg":"x"}', last, '{"level":"info"}'])).toBe(last);
   const kubelet = 'E1130 08:00:00.000000 1 run.go:72] "command failed" err="failed to run Kubelet: misconfiguration"';
   expect(likelyLine(['I1130 08:00:00.0 1 server.go] ok', kubelet, 'E1130 08:00:01.0 1 x.go] y'])).toBe(kubelet);
 });
 
-it('a log without such a line has no reason', () => {
+it('a log without error lines has no likely line', () => {
   expect(likelyLine(['started', 'ready'])).toBeUndefined();
   expect(likelyLine([])).toBeUndefined();
 });

@@ -17,7 +17,7 @@ testCauses([
   },
   {
     id: 'cni-program-missing',
-    title: 'names the program',
+    title: 'names the plugin',
     matches: [
       [
         'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "e9ba9a": plugin type="loopback" failed (add): failed to find plugin "loopback" in path [/opt/cni/bin]',
@@ -49,7 +49,7 @@ testCauses([
   },
   {
     id: 'flannel-other-network',
-    title: 'is not a line that only resembles it',
+    title: 'ignores a line that only resembles it',
     ignores: ['Error registering network: failed to acquire lease: node "w1" pod cidr not assigned'],
   },
   {
@@ -136,7 +136,7 @@ testCauses([
   },
   {
     id: 'services-unreachable',
-    title: 'is recognised in the log of a CoreDNS without the API',
+    title: 'is recognised in the log of a CoreDNS that cannot reach the API server',
     matches: [
       ['[INFO] plugin/ready: Still waiting on: "kubernetes"'],
       ['[INFO] plugin/ready: Plugins not ready: "kubernetes"'],

@@ -6,12 +6,12 @@ export const bridgeAddress: KnownCause = {
   of: 'CNI',
   line: /\\{0,3}"(cni0|cbr0|kube-bridge)\\{0,3}" already has an IP address different from ([\d.]{7,15}\/\d{1,2})/,
   words: {
-    en: (bridge = '', wanted = '') => ({
-      what: `The bridge ${bridge} has the address of an earlier pod network, and not ${wanted}`,
-      todo: ['Remove the bridge: it is made again with the next pod of the node'],
+    en: (bridge = '', expected = '') => ({
+      what: `The bridge ${bridge} has the address of an earlier pod network, and not ${expected}`,
+      todo: ['Remove the bridge: it is recreated with the next pod of the node'],
     }),
-    zh: (bridge = '', wanted = '') => ({
-      what: `网桥 ${bridge} 仍使用先前 Pod 网络的地址，而不是 ${wanted}`,
+    zh: (bridge = '', expected = '') => ({
+      what: `网桥 ${bridge} 仍使用先前 Pod 网络的地址，而不是 ${expected}`,
       todo: ['删除该网桥：节点上的下一个 Pod 会重新创建它'],
     }),
   },
@@ -25,7 +25,7 @@ export const cniProgramMissing: KnownCause = {
   line: /failed to find plugin \\{0,3}"([\w.-]{1,64})\\{0,3}" in path/,
   words: {
     en: (name = '') => ({
-      what: `The network program ${name} is missing on the node`,
+      what: `The CNI plugin ${name} is missing on the node`,
       todo: [
         'Resume the run: it brings what is missing in `/opt/cni/bin`',
         'If the network is your own, install its program there',
@@ -39,7 +39,7 @@ export const cniProgramMissing: KnownCause = {
   commands: () => ['ls /opt/cni/bin'],
 };
 
-/** The pod network has no free subnet for another node. flannel-io/flannel#1688. */
+/** The pod subnet has no free range for another node. flannel-io/flannel#1688. */
 export const podNetworksUsedUp: KnownCause = {
   id: 'pod-networks-used-up',
   of: 'Kubernetes',
@@ -48,7 +48,7 @@ export const podNetworksUsedUp: KnownCause = {
     en: () => ({
       what: 'The pod network is too small for so many nodes',
       todo: [
-        'Each node takes a /24 of it. `network.podSubnet` cannot change in a deployed cluster: use fewer nodes, or make the cluster anew with a larger one',
+        'Each node takes a /24 of it. `network.podSubnet` cannot change in a deployed cluster: use fewer nodes, or recreate the cluster with a larger one',
       ],
     }),
     zh: () => ({
@@ -84,10 +84,10 @@ export const nodeWithoutPodNetwork: KnownCause = {
   line: /node \\{0,3}"([\w.-]{1,253})\\{0,3}" pod cidr not assigned/,
   words: {
     en: (node = '') => ({
-      what: `The node ${node} has got no part of the pod network`,
+      what: `The node ${node} has no pod CIDR`,
       todo: [
-        'See whether `kube-controller-manager` runs on the masters: it gives the parts',
-        'See whether the pod network has room for one more node (`network.podSubnet`)',
+        'Check whether `kube-controller-manager` runs on the masters: it assigns the pod CIDRs',
+        'Check whether the pod subnet has a free range for one more node (`network.podSubnet`)',
       ],
     }),
     zh: (node = '') => ({
@@ -135,7 +135,7 @@ export const podAddressesUsedUp: KnownCause = {
     en: (range = '') => ({
       what: `The node has no pod address left in ${range}`,
       todo: [
-        'Addresses of pods that are gone were not given back: drain the node, remove the files in `/var/lib/cni/networks`, and restart it',
+        'Addresses of deleted pods were not released: drain the node, remove the files in `/var/lib/cni/networks`, and restart it',
       ],
     }),
     zh: (range = '') => ({
@@ -180,7 +180,7 @@ export const dnsLoop: KnownCause = {
   line: /plugin\/loop: (?:Loop \(.{1,100}\) detected|Seen .{1,200} more than twice, loop detected)/,
   words: {
     en: () => ({
-      what: 'The DNS of the cluster asks itself: the host names itself as its DNS server',
+      what: 'CoreDNS forwards queries to itself: the host names itself as its DNS server',
       todo: [
         'Name a real DNS server in `/etc/resolv.conf` of the host, or in the file that the kubelet gives to pods (`resolvConf`)',
         'Without any DNS server, name the address of the node itself there, never 127.0.0.1: CoreDNS does not start with an empty file',
@@ -199,7 +199,7 @@ export const dnsLoop: KnownCause = {
 
 /**
  * Pods cannot reach the API at the address of its service, the first of its network, which kube-proxy sets up on each node.
- * CoreDNS often only says that it waits. coredns/coredns#5072 and #4714.
+ * CoreDNS often only logs that it waits. coredns/coredns#5072 and #4714.
  */
 export const servicesUnreachable: KnownCause = {
   id: 'services-unreachable',
@@ -209,8 +209,8 @@ export const servicesUnreachable: KnownCause = {
     en: (address = '') => ({
       what: `Pods of this node do not reach the API at its service address${address && ` (${address})`}`,
       todo: [
-        'See whether `kube-proxy` runs on the node and what it logs: it sets up that address. On an overloaded host it may get no processor time',
-        'See whether a firewall of the host drops traffic of the pod network: firewalld, or rules for FORWARD',
+        'Check whether `kube-proxy` runs on the node and what it logs: it sets up that address. On an overloaded host it may get no processor time',
+        'Check whether a firewall of the host drops traffic of the pod network: firewalld, or rules for FORWARD',
       ],
     }),
     zh: (address = '') => ({
@@ -251,13 +251,13 @@ export const flannelNotRunning: KnownCause = {
 export const podNetworkMissing: KnownCause = {
   id: 'pod-network-missing',
   of: 'kubelet',
-  // containerd says it at every start before there is a network
+  // containerd logs this at every start until a CNI is installed
   line: /^(?!.*failed to load cni during init).*(?:cni plugin not initialized|cni config uninitialized|no network config found in \/etc\/cni\/net\.d)/i,
   words: {
     en: () => ({
       what: 'The pod network is not set up on the node',
       todo: [
-        'See whether the pods of the pod network run there, and why not',
+        'Check whether the pods of the pod network run there, and why not',
         'If the network is your own, install it now: the node is Ready once it is there',
       ],
     }),

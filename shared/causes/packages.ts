@@ -28,8 +28,8 @@ export const packagesHalfDone: KnownCause = {
   line: /dpkg was interrupted, you must manually run/,
   words: {
     en: () => ({
-      what: 'An earlier installation of packages was cut off on the host',
-      todo: ['Have it finished, and resume the run'],
+      what: 'An earlier installation of packages was interrupted on the host',
+      todo: ['Complete it, and resume the run'],
     }),
     zh: () => ({ what: '主机上先前的软件包安装被中断', todo: ['先完成该安装，然后继续运行'] }),
   },

@@ -3,7 +3,7 @@ import { causesIn } from './recognise.ts';
 import { recognised } from './recognised.fixture.ts';
 
 it.each([
-  // said at every start of a kubelet or containerd, or by any busy cluster
+  // logged at every start of a kubelet or containerd, or by any busy cluster
   [
     'Skipping pod synchronization err="[container runtime status check may not have completed yet, PLEG is not healthy: pleg has yet to be successful]"',
     [],
@@ -14,7 +14,7 @@ it.each([
     [],
   ],
   ['http: TLS handshake error from 127.0.0.1:54950: remote error: tls: bad certificate', []],
-  // in the words of other versions
+  // the wording of other versions
   [
     'part of the existing bootstrap client certificate in /etc/kubernetes/kubelet.conf is expired: 2024-09-12 06:00:00 +0000 UTC',
     ['client-certificate-expired', '2024-09-12'],
@@ -47,7 +47,7 @@ it.each([
     ['control-plane-silent', 'kube-controller-manager'],
   ],
   ['error execution phase wait-control-plane: failed while waiting for the kubelet to start: no answer', ['kubelet-unhealthy']],
-])('what programs really say is taken for what it means: %s', (line, causes) => {
+])('classifies a real log line: %s', (line, causes) => {
   expect(recognised(line)).toEqual(causes);
 });
 
@@ -86,6 +86,6 @@ it.each([
   ['etcd-data-damaged', '{"level":"info","msg":"No snapshot found. Recovering WAL from scratch!"}'],
   ['etcd-certificate-refused', 'Head "https://registry.site/v2/pause/manifests/3.10": remote error: tls: bad certificate'],
   ['control-plane-silent', 'error execution phase kubelet-start: error uploading crisocket: timed out waiting for the condition'],
-])('%s is not taken from a line that only resembles it: %s', (id, line) => {
+])('%s is not recognised in a line that only resembles it: %s', (id, line) => {
   expect(causesIn([line]).map(({ cause }) => cause.id)).not.toContain(id);
 });

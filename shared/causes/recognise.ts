@@ -2,32 +2,32 @@ import { knownCauses } from './causes.ts';
 import type { KnownCause } from './known-cause.ts';
 
 /** How many characters of a line are searched; all known messages are within them. */
-const LONGEST = 2000;
+const MAX_LINE_LENGTH = 2000;
 
 /** A known cause, and the line that contains it. */
 export interface Recognised {
   readonly cause: KnownCause;
   readonly line: string;
-  /** The values in the line, as parameters for the cause's texts. */
+  /** The values that the pattern captured, as arguments for the cause's messages. */
   readonly named: readonly string[];
 }
 
-/** The known causes in a log, each once with its latest line. Causes that lead to others come first. */
+/** The known causes in a log, each once with its latest line. Root causes come first. */
 export const causesIn = (lines: readonly string[]): Recognised[] =>
   knownCauses.flatMap((cause) => {
-    const line = lines.findLast((one) => says(cause, one) !== null);
+    const line = lines.findLast((one) => matchCause(cause, one) !== null);
     if (line === undefined) return [];
     // an expression may have alternatives with their own groups; only the groups of one alternative have values
     const named =
-      says(cause, line)
+      matchCause(cause, line)
         ?.slice(1)
         .flatMap((group: string | undefined) => group ?? []) ?? [];
     return [{ cause, line, named }];
   });
 
 /** Whether a line contains a known cause. */
-export const hasKnownCause = (line: string): boolean => knownCauses.some((cause) => says(cause, line) !== null);
+export const hasKnownCause = (line: string): boolean => knownCauses.some((cause) => matchCause(cause, line) !== null);
 
 // a log that was copied from a web page or a chat has no-break spaces
-const says = ({ line }: KnownCause, text: string): RegExpExecArray | null =>
-  line.exec(text.slice(0, LONGEST).replaceAll('\u00a0', ' '));
+const matchCause = ({ line }: KnownCause, text: string): RegExpExecArray | null =>
+  line.exec(text.slice(0, MAX_LINE_LENGTH).replaceAll('\u00a0', ' '));

@@ -105,7 +105,7 @@ it.each<[string, string[]]>([
     'storageclass.storage.k8s.io "fast" not found\npod has unbound immediate PersistentVolumeClaims',
     ['storage-class-missing', 'fast'],
   ],
-])('%s', (log, cause) => {
+])('recognises %s', (log, cause) => {
   expect(recognised(log)).toEqual(cause);
 });
 
@@ -117,11 +117,11 @@ it.each([
   'open /var/lib/barque/containerd/io.containerd.grpc.v1.cri/sandboxes/ab12/resolv.conf: no such file or directory',
   'lookup db on 10.96.0.10:53: read udp 10.244.1.9:4000->10.96.0.10:53: i/o timeout',
   'waiting for first consumer to be created before binding',
-])('no cause: %s', (line) => {
+])('finds no cause in %s', (line) => {
   expect(recognised(line)).toEqual([]);
 });
 
-it.each(lostFiles)('the cure is a repair: %s', (log) => {
+it.each(lostFiles)('recommends `barque repair` for %s', (log) => {
   const [{ cause, named } = expect.unreachable()] = causesIn(log.split('\n'));
   const [en, zh] = [cause.words.en(...named), cause.words.zh(...named)];
   expect(sentencesFor('cli', en.todo).join()).toContain('`barque repair`');

@@ -2,13 +2,13 @@ import { isObject } from '../model/merge.ts';
 import type { Json } from '../model/scalars.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
-/** What kubeadm installs last. The site's settings may leave it out, for example where the pod network replaces kube-proxy. */
+/** The add-ons that kubeadm installs. The spec's `merge` may skip them, for example if the CNI replaces kube-proxy. */
 export function addOnsOf({ merge }: Pick<ClusterSpec, 'merge'>): string[] {
   const { init, cluster } = merge.kubeadm;
   const skipped = Array.isArray(init['skipPhases']) ? init['skipPhases'] : [];
-  const isOff = (section: Json | undefined) => isObject(section) && section['disabled'] === true;
+  const isDisabled = (section: Json | undefined) => isObject(section) && section['disabled'] === true;
   return [
-    ...(isOff(cluster['proxy']) || skipped.includes('addon/kube-proxy') ? [] : ['daemonset/kube-proxy']),
-    ...(isOff(cluster['dns']) || skipped.includes('addon/coredns') ? [] : ['deployment/coredns']),
+    ...(isDisabled(cluster['proxy']) || skipped.includes('addon/kube-proxy') ? [] : ['daemonset/kube-proxy']),
+    ...(isDisabled(cluster['dns']) || skipped.includes('addon/coredns') ? [] : ['deployment/coredns']),
   ].filter(() => !skipped.includes('addon'));
 }

@@ -7,22 +7,22 @@ export type Arguments = Record<string, string | string[]>;
 const fields = new Set(['extraArgs', 'kubeletExtraArgs']);
 
 /**
- * Takes extra arguments in either of kubeadm's two forms (a map in v1beta3, a list of name and value in v1beta4) into a map,
- * at every depth, so that a site's arguments merge with the rendered ones by name instead of replacing them all.
+ * Converts extra arguments from either of kubeadm's two forms (a map in v1beta3, a list of name and value in v1beta4) to a map,
+ * at every depth, so that the spec's arguments merge with the rendered ones by name instead of replacing them all.
  */
-export const argumentsAsMaps = (value: JsonObject): JsonObject => deep(value, toMap);
+export const argumentsAsMaps = (value: JsonObject): JsonObject => mapArguments(value, toMap);
 
 /** The reverse, for v1beta4. */
-export const argumentsAsLists = (value: JsonObject): JsonObject => deep(value, toList);
+export const argumentsAsLists = (value: JsonObject): JsonObject => mapArguments(value, toList);
 
 /** For v1beta3, whose maps take only strings: `v: 2` becomes `v: '2'`. */
-export const argumentsAsTexts = (value: JsonObject): JsonObject => deep(value, toTexts);
+export const argumentsAsTexts = (value: JsonObject): JsonObject => mapArguments(value, toStrings);
 
-function deep(value: JsonObject, change: (list: Json) => Json): JsonObject {
+function mapArguments(value: JsonObject, convert: (list: Json) => Json): JsonObject {
   return Object.fromEntries(
     Object.entries(value).map(([key, v]) => {
-      if (fields.has(key)) return [key, change(v)];
-      return [key, isObject(v) ? deep(v, change) : v];
+      if (fields.has(key)) return [key, convert(v)];
+      return [key, isObject(v) ? mapArguments(v, convert) : v];
     }),
   );
 }
@@ -47,7 +47,7 @@ function toList(map: Json): Json {
   );
 }
 
-const toTexts = (map: Json): Json =>
+const toStrings = (map: Json): Json =>
   isObject(map)
     ? Object.fromEntries(Object.entries(map).map(([name, value]) => [name, typeof value === 'object' ? value : String(value)]))
     : map;

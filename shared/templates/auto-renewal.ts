@@ -10,34 +10,37 @@ import { commandLine, quoted } from '../model/text/shell-words.ts';
 import { noProxyEnvironment, pathEnvironment } from '../model/text/unit.ts';
 import { yaml } from '../model/text/yaml.ts';
 
-// Facts: `kubeadm certs renew` takes subject, names and purposes from the certificate that it replaces, and `--rootfs` makes it work
+// Sources: `kubeadm certs renew` takes subject, names and purposes from the certificate that it replaces, and `--rootfs` makes it work
 // in another root (cmd/kubeadm/app/phases/certs/renewal/manager.go). etcd reads its certificates for each new connection
 // (client/pkg/transport/listener.go). `etcdctl lock NAME COMMAND` ends with the command's status.
 
 const directory = `${layout.config}/renewal`;
 
-/** What renews a master's certificates without the operator. */
+/** The files and units that renew a master's certificates automatically. */
 export const autoRenewal = {
   directory,
   script: `${directory}/renew`,
   kubeadmConfig: `${directory}/kubeadm.yaml`,
-  /** Only with external etcd; kubeadm's own has the key beside the certificate. */
+  /** Only with external etcd; with stacked etcd the key is beside the CA certificate. */
   etcdAuthorityKey: `${directory}/pki/etcd-ca.key`,
-  /** Exists from the first changed file until the programs run with all of them. */
+  /** A marker that exists from the first replaced file until the components run with all new certificates. */
   begun: `${layout.state}/renewal-begun`,
   service: 'barque-renewal.service',
   timer: 'barque-renewal.timer',
-  /** The condition of a master's Node object that tells whether the latest try failed. */
+  /** The condition of a master's Node object that reports whether the latest attempt failed. */
   condition: 'CertificateRenewalFailed',
 } as const;
 
 /**
- * A renewal as the holder of its node's lease (node/helper/lease.sh). Scripts of earlier versions take none, and work in another directory. For
- * them the helper makes one up while their unit runs, whose run is not `turn`.
+ * The owner and run id with which a renewal holds its node's lease (node/helper/lease.sh). Scripts of earlier versions take no
+ * lease and use another directory; while their unit runs, the helper reports a lease with another run id.
  */
 export const renewalLease = { owner: 'renewal', turn: 'turn' } as const;
 
-/** Tells kubeadm how to make certificates. The rest keeps it from looking at a host that it does not see in its root. */
+/**
+ * kubeadm's configuration for renewing certificates. The InitConfiguration keeps it from inspecting the host, which it cannot see
+ * from its `--rootfs`.
+ */
 export const renewalDocuments = ({ certificates, kubernetes }: ClusterSpec, { hostname, nodeAddress }: NamedNode): string =>
   yaml(
     {
@@ -56,7 +59,7 @@ export const renewalDocuments = ({ certificates, kubernetes }: ClusterSpec, { ho
   );
 
 /** The certificate and the key of a CA on a master. */
-function authorityOf(spec: ClusterSpec, signer: Signer): string[] {
+function caFiles(spec: ClusterSpec, signer: Signer): string[] {
   if (signer === 'etcd' && spec.etcd.topology === 'external') return [etcdFiles(spec).ca, autoRenewal.etcdAuthorityKey];
   const stem = { kubernetes: 'ca', etcd: 'etcd/ca', 'front-proxy': 'front-proxy-ca' }[signer];
   return [`${layout.kubernetesPki}/${stem}.crt`, `${layout.kubernetesPki}/${stem}.key`];
@@ -66,33 +69,34 @@ function authorityOf(spec: ClusterSpec, signer: Signer): string[] {
 const leafLines = (cluster: LeafCluster, node: NamedNode): string[] =>
   leavesOf(cluster).flatMap((leaf) => {
     if (leaf.on?.host !== node.name || !isAutoRenewed(cluster.spec, leaf)) return [];
-    const { lies } = leaf.on;
-    const files = lies.as === 'pair' ? [lies.certificate, lies.key] : [lies.path];
-    return [`  "$1" ${commandLine([...authorityOf(cluster.spec, leaf.signer), ...files])}`];
+    const { lies: location } = leaf.on;
+    const files = location.as === 'pair' ? [location.certificate, location.key] : [location.path];
+    return [`  "$1" ${commandLine([...caFiles(cluster.spec, leaf.signer), ...files])}`];
   });
 
-/** The lines that move the VIP to another master, and that let it come back; none if the endpoint has no such address. */
-function releaseVipLines({ endpoint }: ClusterSpec): readonly [go: string, back: string] {
+/** The shell lines that move the VIP to another master, and that allow it back. No-ops if the endpoint has no VIP. */
+function releaseVipLines({ endpoint }: ClusterSpec): readonly [release: string, allow: string] {
   const healthCheck = endpointOf(endpoint).aside?.proof;
   if (healthCheck?.name !== 'stands-aside') return [':', ':'];
-  const marks = commandLine([healthCheck.until, healthCheck.marker]);
+  const markers = commandLine([healthCheck.until, healthCheck.marker]);
   return [
     `echo $(($(date +%s) + ${healthCheck.seconds})) >${quoted(healthCheck.until)}
   touch ${quoted(healthCheck.marker)}
   within 60 without_address ${quoted(`${healthCheck.address}/32`)} || fail "the VIP did not move to another master"`,
-    `rm -f ${marks}`,
+    `rm -f ${markers}`,
   ];
 }
 
 const DAY = 86_400;
 
 /**
- * Renews the certificates of a master once one of them has less than a third of its time left. Masters take turns by a lock in etcd, and none
- * begins while another one is not well or a run has its lease. New certificates are made apart from the cluster, so a failure until then changes nothing.
+ * Renews a master's certificates once one of them has less than a third of its lifetime left. An etcd lock serialises the
+ * masters, and none starts while another is unhealthy or a run holds its lease. New certificates are staged separately, so a
+ * failure until then changes nothing.
  */
 export function renewalScript(cluster: LeafCluster, node: NamedNode, pki: EtcdClientPki): string {
   const { spec } = cluster;
-  const [aside, back] = releaseVipLines(spec);
+  const [releaseVip, allowVip] = releaseVipLines(spec);
   const server = (address: string) => `https://${address}:${apiPort(spec)}`;
   return `#!/bin/sh
 # Renews the certificates of this master (Barque). ${autoRenewal.timer} starts this every night and after a boot.
@@ -221,9 +225,9 @@ take_turn() {
   fi
   each use
   sync
-  trap ${quoted(back)} EXIT
+  trap ${quoted(allowVip)} EXIT
   if [ "$(masters)" != ${node.nodeAddress} ]; then
-  ${aside}
+  ${releaseVip}
   fi
   for program in kube-apiserver kube-controller-manager kube-scheduler; do restart "$program"; done
   ${registryOf(spec.registry).serves ? `systemctl try-restart ${layout.registryUnit}` : ':'}

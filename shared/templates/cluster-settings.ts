@@ -5,14 +5,14 @@ import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Cluster } from '../spec/resolve.ts';
 import { clusterDocument, kubeletDocument, kubeProxyDocument } from './kubeadm.ts';
 
-// Facts: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-reconfigure/ and kubeadm's
+// Sources: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-reconfigure/ and kubeadm's
 // cmd/kubeadm/app/componentconfigs (what it adds to the configuration of kube-proxy).
 
-const inSystem = (name: string) => ({ name, namespace: 'kube-system' });
+const inKubeSystem = (name: string) => ({ name, namespace: 'kube-system' });
 const configMap = (name: string, key: string, content: JsonObject) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
-  metadata: inSystem(name),
+  metadata: inKubeSystem(name),
   data: { [key]: yaml(content) },
 });
 
@@ -20,7 +20,7 @@ const configMap = (name: string, key: string, content: JsonObject) => ({
 export const kubeadmSettings = (cluster: Cluster): string =>
   yaml(configMap('kubeadm-config', 'ClusterConfiguration', clusterDocument(cluster)));
 
-/** The ConfigMap that kubeadm makes the configuration of each kubelet from. */
+/** The ConfigMap that kubeadm generates each kubelet's configuration from. */
 export const kubeletSettings = (spec: ClusterSpec): string => yaml(configMap('kubelet-config', 'kubelet', kubeletDocument(spec)));
 
 /**
@@ -36,7 +36,7 @@ export function kubeProxySettings(spec: ClusterSpec): string {
   return yaml(configMap('kube-proxy', 'config.conf', config), {
     apiVersion: 'apps/v1',
     kind: 'DaemonSet',
-    metadata: inSystem('kube-proxy'),
+    metadata: inKubeSystem('kube-proxy'),
     spec: { template: { metadata: { annotations: { 'barque/settings': revisionOf(yaml(config)) } } } },
   });
 }

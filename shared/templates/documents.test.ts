@@ -10,42 +10,42 @@ import { sample } from './sample.fixture.ts';
 import { sysctlFile } from './sysctl.ts';
 
 const golden = (name: string) => `golden/${name}.golden`;
-const s = sample();
+const cluster = sample();
 
 describe('kubelet', () => {
-  test('unit and drop-in', async () => {
-    await expect(kubeletUnit(s.spec, s.first)).toMatchFileSnapshot(golden('kubelet.service'));
-    await expect(kubeletDropIn(s.spec)).toMatchFileSnapshot(golden('10-kubeadm.conf'));
+  test("renders the unit and kubeadm's drop-in", async () => {
+    await expect(kubeletUnit(cluster.spec, cluster.first)).toMatchFileSnapshot(golden('kubelet.service'));
+    await expect(kubeletDropIn(cluster.spec)).toMatchFileSnapshot(golden('10-kubeadm.conf'));
   });
 });
 
 describe('etcd', () => {
-  test('settings and unit', async () => {
-    await expect(etcdEnvironment(s, s.first, '3.6.5')).toMatchFileSnapshot(golden('etcd.env'));
-    await expect(etcdUnit(s, s.first)).toMatchFileSnapshot(golden('etcd.service'));
+  test('renders the environment file and the unit', async () => {
+    await expect(etcdEnvironment(cluster, cluster.first, '3.6.5')).toMatchFileSnapshot(golden('etcd.env'));
+    await expect(etcdUnit(cluster, cluster.first)).toMatchFileSnapshot(golden('etcd.service'));
   });
-  test('a member that waits for the others does not keep its host from having booted', () => {
-    // systemd has booted once it has no job left, and the start of a unit that tells when it is ready is one until then
-    expect(etcdUnit(s, s.first)).toContain('\nType=simple\n');
+  test("a member that waits for quorum does not block the host's boot", () => {
+    // with Type=notify, the start job would stay pending until etcd is ready, and systemd would not finish booting
+    expect(etcdUnit(cluster, cluster.first)).toContain('\nType=simple\n');
   });
-  test('with the classic names: PEM files below /etc/kubernetes/pki/etcd, and /etc/etcd.env with PEER_NAME and PRIVATE_IP', async () => {
+  test('`files: classic` uses PEM files in /etc/kubernetes/pki/etcd, and /etc/etcd.env with PEER_NAME and PRIVATE_IP', async () => {
     const classic = sample({ etcd: { files: 'classic' } });
     await expect(etcdEnvironment(classic, classic.first, '3.6.5')).toMatchFileSnapshot(golden('etcd-classic.env'));
     expect(etcdUnit(classic, classic.first)).toContain('\nEnvironmentFile=/etc/etcd.env\n');
   });
-  test('every member is told of the same cluster', () => {
-    const common = (member: (typeof s.masters)[number]) =>
-      shown(etcdEnvironment(s, member, '3.6.5'))
+  test('every member gets the same initial cluster', () => {
+    const common = (member: (typeof cluster.masters)[number]) =>
+      shown(etcdEnvironment(cluster, member, '3.6.5'))
         .split('\n')
         .filter((line) => line.startsWith('ETCD_INITIAL_CLUSTER'));
-    expect(new Set(s.masters.map((m) => common(m).join('\n'))).size).toBe(1);
-    expect(common(s.first)[0]).toBe(
+    expect(new Set(cluster.masters.map((m) => common(m).join('\n'))).size).toBe(1);
+    expect(common(cluster.first)[0]).toBe(
       'ETCD_INITIAL_CLUSTER=m1.site=https://10.0.0.11:2380,m2.site=https://10.0.0.12:2380,m3.site=https://10.0.0.13:2380',
     );
   });
   test('etcd before 3.6 has the corruption check under its old name', () => {
-    expect(etcdEnvironment(s, s.first, 'v3.5.21')).toContain('ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK=true\n');
-    expect(etcdEnvironment(s, s.first, 'v3.5.21')).not.toContain('ETCD_FEATURE_GATES');
+    expect(etcdEnvironment(cluster, cluster.first, 'v3.5.21')).toContain('ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK=true\n');
+    expect(etcdEnvironment(cluster, cluster.first, 'v3.5.21')).not.toContain('ETCD_FEATURE_GATES');
   });
 });
 
@@ -58,20 +58,20 @@ describe('the host', () => {
       timeout: 10,
     });
   });
-  test('kernel settings and modules', () => {
+  test('renders sysctls and modules, and never lowers a limit', () => {
     const network = 'net.ipv4.ip_forward = 1\nnet.bridge.bridge-nf-call-iptables = 1\nnet.bridge.bridge-nf-call-ip6tables = 1\n';
     expect(sysctlFile({}).content).toBe(network);
     const limits = { inotifyInstances: 128, inotifyWatches: 1_000_000, files: Number.MAX_SAFE_INTEGER };
     const raised = `${network}fs.inotify.max_user_instances = 8192\n`;
     expect(sysctlFile({ limits }).content).toBe(raised);
-    // once raised, the file stays the same; what an administrator has raised further is in no file of Barque's
+    // once raised, the file stays the same; a limit that an administrator raised further is left out
     expect(sysctlFile({ limits: { ...limits, inotifyInstances: 8192 } }).content).toBe(raised);
     expect(sysctlFile({ limits: { ...limits, inotifyInstances: 8193 } }).content).toBe(network);
     expect(modulesFile.content).toBe('overlay\nbr_netfilter\nnf_conntrack\n');
   });
-  test('its names: every node by its cluster address, and the endpoint if it has a name', () => {
+  test('/etc/hosts has every node by its node address, and the endpoint if it has a name', () => {
     const lines = ['127.0.0.1 localhost', '10.0.0.11 m1.site', '10.0.0.12 m2.site', '10.0.0.13 m3.site', '10.0.0.21 w1.site'];
-    expect(hostLines(s.spec, s.nodes)).toEqual(lines);
+    expect(hostLines(cluster.spec, cluster.nodes)).toEqual(lines);
     const named = sample({ endpoint: { name: 'api.site' } });
     expect(hostLines(named.spec, named.nodes)).toEqual([...lines, '10.0.0.5 api.site']);
   });

@@ -9,7 +9,7 @@ import { quotaFlags } from '../spec/etcd-quota.ts';
 import type { NamedNode, Peer } from '../spec/resolve.ts';
 import { pathEnvironment, requiresMounts, unitValue } from '../model/text/unit.ts';
 
-// Facts: https://etcd.io/docs/v3.6/op-guide/configuration/ and .../op-guide/security/; every flag has an environment variable.
+// Sources: https://etcd.io/docs/v3.6/op-guide/configuration/ and .../op-guide/security/; every flag has an environment variable.
 
 /** The settings that all members share. */
 export interface EtcdCluster {
@@ -22,7 +22,7 @@ export interface EtcdCluster {
 /**
  * The settings of one member, for this version of etcd (such as 3.6.5). Heartbeat and election timeout keep etcd's defaults of
  * 100 ms and 1000 ms: an election takes 1 to 2 s, and with shorter times a slow disk would cause elections.
- * @param joins whether the member joins existing ones, which are then listed when the file is sent. Otherwise it founds an etcd
+ * @param joins whether the member joins existing ones, which are then listed when the file is sent. Otherwise it bootstraps etcd
  * with the other masters. Both are only read at the first start, so existing members need no change when others join or leave.
  */
 export function etcdEnvironment(etcd: EtcdCluster, node: NamedNode, version: string, joins = false): Content {
@@ -48,24 +48,24 @@ export function etcdEnvironment(etcd: EtcdCluster, node: NamedNode, version: str
     ETCD_PEER_TRUSTED_CA_FILE: ca,
     ETCD_PEER_CERT_FILE: peer.certificate,
     ETCD_PEER_KEY_FILE: peer.key,
-    ...asKubeadmSets(version),
-    ...variables({ ...hardeningOf(etcd.spec.hardening)?.etcd, ...quotaFlags(etcd.spec) }),
+    ...kubeadmDefaults(version),
+    ...flagsToEnvironment({ ...hardeningOf(etcd.spec.hardening)?.etcd, ...quotaFlags(etcd.spec) }),
   };
   return document`${Object.entries(settings).flatMap(([name, value]) => [`${name}=`, value, '\n'])}`;
 }
 
 /** Flags as etcd reads them from its environment. */
-const variables = (flags: Readonly<Record<string, string>>): Record<string, string> =>
+const flagsToEnvironment = (flags: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(Object.entries(flags).map(([name, value]) => [`ETCD_${name.toUpperCase().replaceAll('-', '_')}`, value]));
 
-/** A master as etcd knows it. */
+/** The etcd member name and address of a master. */
 export const memberName = ({ hostname, nodeAddress }: Pick<Peer, 'hostname' | 'nodeAddress'>): EtcdMemberName => ({
   name: hostname,
   address: nodeAddress,
 });
 
 /** Two settings that kubeadm also uses: a member with damaged data does not join, and watches report progress every 5 s. */
-function asKubeadmSets(version: string): Record<string, string> {
+function kubeadmDefaults(version: string): Record<string, string> {
   const [major = 0, minor = 0] = version.replace(/^v/, '').split('.').map(Number);
   return major > 3 || (major === 3 && minor >= 6)
     ? { ETCD_FEATURE_GATES: 'InitialCorruptCheck=true', ETCD_WATCH_PROGRESS_NOTIFY_INTERVAL: '5s' }
@@ -73,14 +73,14 @@ function asKubeadmSets(version: string): Record<string, string> {
 }
 
 /**
- * etcd's systemd unit. A member may wait for a majority for a long time: at the first start of a cluster, or after a reboot until
+ * etcd's systemd unit. A member may wait for quorum for a long time: at the first start of a cluster, or after a reboot until
  * the others are back. With Type=notify, which etcd supports, systemd would be starting it all that time, and the host would
- * never finish booting. So the unit is active once its process runs, and a separate test shows whether the member works. The OOM
+ * never finish booting. So the unit is active once its process runs, and a separate health check shows whether the member works. The OOM
  * score is that of the kubelet's etcd pods (-997), if the system allows it.
  *
  * A member without its data (a new disk, or one that is not mounted) does not start. Under its old id it would have forgotten its
- * votes, and if the others start later it could found an empty cluster with them. It may only start without data while the
- * cluster is being founded.
+ * votes, and if the others start later it could bootstrap an empty cluster with them. It may only start without data while the
+ * cluster is being bootstrapped.
  */
 export const etcdUnit = ({ spec }: Pick<EtcdCluster, 'spec'>, { storage }: Pick<NamedNode, 'storage'>): string => `[Unit]
 Description=etcd for Kubernetes (Barque)

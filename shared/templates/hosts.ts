@@ -2,12 +2,12 @@ import { endpointOf } from '../components/chosen.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Peer } from '../spec/resolve.ts';
 
-/** From these cloud-init makes /etc/hosts anew with every boot, if its `manage_etc_hosts` is set. */
+/** The templates from which cloud-init regenerates /etc/hosts at every boot, if `manage_etc_hosts` is set. */
 export const hostsTemplates = ['debian', 'redhat', 'suse'].map((family) => `/etc/cloud/templates/hosts.${family}.tmpl`);
 
 /**
  * The lines for /etc/hosts: every node by its cluster address, and the endpoint where the nodes know it by a name. Some hosts have no line for
- * localhost; then a lookup asks a nameserver that does not know it either, and health checks fail.
+ * localhost; then a lookup goes to a nameserver that does not know it either, and health checks fail.
  */
 export function hostLines(
   { endpoint }: Pick<ClusterSpec, 'endpoint'>,

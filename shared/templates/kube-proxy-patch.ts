@@ -4,7 +4,7 @@ import { yaml } from '../model/text/yaml.ts';
 import { minor, patchDirectory } from './kubeadm.ts';
 
 /**
- * A CPU request for kube-proxy. kubeadm gives it none, so on a busy node it gets almost no processor time, and no service works there.
+ * A CPU request for kube-proxy. kubeadm gives it none, so on a busy node it gets almost no CPU time, and no Service works there.
  * kubeadm takes patches for its DaemonSet from 1.37 on.
  */
 export function kubeProxyPatches(spec: ClusterSpec): { readonly path: string; readonly content: string }[] {
@@ -18,6 +18,6 @@ export function kubeProxyPatches(spec: ClusterSpec): { readonly path: string; re
   ];
 }
 
-/** What that patch adds to the container. */
+/** The fields that the patch adds to kube-proxy's container. */
 export const kubeProxyResources = (spec: ClusterSpec): JsonObject =>
   minor(spec) < 37 ? {} : { resources: { requests: { cpu: '100m' } } };

@@ -5,28 +5,28 @@ import { sample } from './sample.fixture.ts';
 import { startupProbePatches } from './startup-probes.ts';
 
 const cluster = sample();
-const at = (version: string) => ({ ...cluster.spec, kubernetes: { ...cluster.spec.kubernetes, version } });
+const withVersion = (version: string) => ({ ...cluster.spec, kubernetes: { ...cluster.spec.kubernetes, version } });
 
-test("a factor multiplies kubeadm's limits and the startup probes", () => {
-  const slow = { ...cluster, spec: withKubeadmTimeouts(at('1.35.4'), 3) };
+test("a factor multiplies kubeadm's timeouts and the startup probes", () => {
+  const slow = { ...cluster, spec: withKubeadmTimeouts(withVersion('1.35.4'), 3) };
   expect(kubeadmInit(slow, cluster.first)).toContain('controlPlaneComponentHealthCheck: 12m0s');
   expect(kubeadmJoin(slow, cluster.second)).toContain('tlsBootstrap: 15m0s');
   expect(startupProbePatches(cluster.spec, 3)[0]?.content).toContain('failureThreshold: 375');
 });
 
 test('before 1.31 the older names are used', () => {
-  const init = kubeadmInit({ ...cluster, spec: withKubeadmTimeouts(at('1.30.2'), 3) }, cluster.first);
+  const init = kubeadmInit({ ...cluster, spec: withKubeadmTimeouts(withVersion('1.30.2'), 3) }, cluster.first);
   expect(init).toContain('timeoutForControlPlane: 12m0s');
   expect(init).not.toContain('timeouts:');
 });
 
-test('a limit that the site has set stays', () => {
-  const spec = at('1.35.4');
+test('a timeout that the spec sets is kept', () => {
+  const spec = withVersion('1.35.4');
   const kubeadm = { ...spec.merge.kubeadm, init: { timeouts: { etcdAPICall: '7m' } } };
   const { init } = withKubeadmTimeouts({ ...spec, merge: { ...spec.merge, kubeadm } }, 2).merge.kubeadm;
   expect(init['timeouts']).toMatchObject({ etcdAPICall: '7m', kubernetesAPICall: '8m0s' });
 });
 
 test("init's first request waits for the API server as long as its health check does", () => {
-  expect(kubeadmInit({ ...cluster, spec: at('1.37.3') }, cluster.first)).toContain('kubernetesAPICall: 4m0s');
+  expect(kubeadmInit({ ...cluster, spec: withVersion('1.37.3') }, cluster.first)).toContain('kubernetesAPICall: 4m0s');
 });

@@ -12,20 +12,23 @@ const defaults = {
   discovery: 5,
 };
 
-/** The spec with kubeadm's own time limits multiplied. Those that the site has set stay as they are. */
+/** Returns the spec with kubeadm's timeouts multiplied. Timeouts that the spec sets in `merge` are kept. */
 export function withKubeadmTimeouts(spec: ClusterSpec, factor = 1): ClusterSpec {
   if (factor === 1) return spec;
   const duration = (minutes: number): string => `${minutes * factor}m0s`;
   const timeouts = Object.fromEntries(Object.entries(defaults).map(([name, minutes]) => [name, duration(minutes)]));
   // v1beta3 has only these two
-  const older = {
+  const v1beta3 = {
     cluster: { apiServer: { timeoutForControlPlane: duration(defaults.controlPlaneComponentHealthCheck) } },
     join: { discovery: { timeout: duration(defaults.discovery) } },
   };
-  const ours: Partial<Record<'init' | 'cluster' | 'join', JsonObject>> =
-    minor(spec) >= 31 ? { init: { timeouts }, join: { timeouts } } : older;
-  const site = spec.merge.kubeadm;
-  const of = (document: keyof typeof ours): JsonObject =>
-    ours[document] === undefined ? site[document] : merge(ours[document], site[document]);
-  return { ...spec, merge: { ...spec.merge, kubeadm: { ...site, init: of('init'), cluster: of('cluster'), join: of('join') } } };
+  const scaled: Partial<Record<'init' | 'cluster' | 'join', JsonObject>> =
+    minor(spec) >= 31 ? { init: { timeouts }, join: { timeouts } } : v1beta3;
+  const overrides = spec.merge.kubeadm;
+  const merged = (document: keyof typeof scaled): JsonObject =>
+    scaled[document] === undefined ? overrides[document] : merge(scaled[document], overrides[document]);
+  return {
+    ...spec,
+    merge: { ...spec.merge, kubeadm: { ...overrides, init: merged('init'), cluster: merged('cluster'), join: merged('join') } },
+  };
 }

@@ -12,12 +12,12 @@ function pick(stream: string, kind: string): JsonObject {
   return isObject(found) ? found : expect.unreachable(kind);
 }
 
-describe('documents', () => {
+describe("kubeadm's configuration", () => {
   test.each([
     ['1.34.4', 'external'],
     ['1.35.4', 'stacked'],
     ['1.30.1', 'external'],
-  ])('of %s with %s etcd', async (version, topology) => {
+  ])('is rendered for Kubernetes %s with %s etcd', async (version, topology) => {
     const s = sample({ kubernetes: { version }, etcd: { topology } });
     await expect(kubeadmInit(s, s.first)).toMatchFileSnapshot(golden(`kubeadm-init-${version}-${topology}`));
     await expect(kubeadmJoin(s, s.second)).toMatchFileSnapshot(golden(`kubeadm-join-master-${version}-${topology}`));
@@ -50,14 +50,14 @@ describe('documents', () => {
     expect([version('1.30.14'), version('1.31.0')]).toEqual(['kubeadm.k8s.io/v1beta3', 'kubeadm.k8s.io/v1beta4']);
   });
 
-  test("each API server has its own machine's etcd and no other", () => {
+  test('each API server uses only its local etcd member', () => {
     const s = sample();
     expect(pick(kubeadmInit(s, s.first), 'ClusterConfiguration')).toMatchObject({
       etcd: { external: { endpoints: ['https://127.0.0.1:2379'] } },
     });
   });
 
-  test('the certificate is good for the endpoint, every master by name and address, and what the site adds, each once', () => {
+  test("the API server's SANs are the endpoint, every master's name and address, and the extra SANs, each once", () => {
     const s = sample({ endpoint: { name: 'api.site' }, apiServer: { extraSans: ['k8s.example.com', '10.0.0.11'] } });
     expect(pick(kubeadmInit(s, s.first), 'ClusterConfiguration')).toMatchObject({
       apiServer: {
@@ -69,31 +69,34 @@ describe('documents', () => {
     });
   });
 
-  test('what kubeadm makes itself has the same kind of key and lasts as long; by default as kubeadm does', () => {
-    const of = (over: JsonObject) => {
-      const s = sample(over);
+  test("kubeadm gets the spec's key algorithm and certificate validity, unless they are its defaults", () => {
+    const render = (overrides: JsonObject) => {
+      const s = sample(overrides);
       const { encryptionAlgorithm, certificateValidityPeriod } = pick(kubeadmInit(s, s.first), 'ClusterConfiguration');
       return [encryptionAlgorithm, certificateValidityPeriod];
     };
-    expect(of({})).toEqual([undefined, undefined]);
-    expect(of({ certificates: { algorithm: 'ecdsa-p384', validity: { leaves: 90 } } })).toEqual(['ECDSA-P384', '2160h0m0s']);
+    expect(render({})).toEqual([undefined, undefined]);
+    expect(render({ certificates: { algorithm: 'ecdsa-p384', validity: { leaves: 90 } } })).toEqual(['ECDSA-P384', '2160h0m0s']);
     // v1beta3 knows neither
-    expect(of({ kubernetes: { version: '1.30.1' }, certificates: { validity: { leaves: 90 } } })).toEqual([undefined, undefined]);
+    expect(render({ kubernetes: { version: '1.30.1' }, certificates: { validity: { leaves: 90 } } })).toEqual([
+      undefined,
+      undefined,
+    ]);
   });
 
   test('the controller manager signs the kubelets’ certificates for as long as all others are valid', () => {
-    const of = (over: JsonObject) => {
-      const s = sample(over);
+    const render = (overrides: JsonObject) => {
+      const s = sample(overrides);
       return pick(kubeadmInit(s, s.first), 'ClusterConfiguration')['controllerManager'];
     };
     const years100 = { certificates: { validity: { authorities: 36_500, leaves: 36_500 } } };
     const flag = { 'cluster-signing-duration': '876000h0m0s' };
-    expect(of({})).toBeUndefined();
-    expect(of({ ...years100, kubernetes: { version: '1.30.1' } })).toEqual({ extraArgs: flag });
-    expect(of(years100)).toEqual({ extraArgs: [{ name: 'cluster-signing-duration', value: '876000h0m0s' }] });
+    expect(render({})).toBeUndefined();
+    expect(render({ ...years100, kubernetes: { version: '1.30.1' } })).toEqual({ extraArgs: flag });
+    expect(render(years100)).toEqual({ extraArgs: [{ name: 'cluster-signing-duration', value: '876000h0m0s' }] });
   });
 
-  test("below a company's authority pods get the cluster's own self-signed one", () => {
+  test("with a parent CA, pods get a self-signed copy of the cluster's CA", () => {
     const certificate = '-----BEGIN CERTIFICATE-----\nTUlJ\n-----END CERTIFICATE-----\n';
     const s = sample({ certificates: { parent: { certificate, secret: 'company-ca' } } });
     expect(pick(kubeadmInit(s, s.first), 'ClusterConfiguration')).toMatchObject({
@@ -101,7 +104,7 @@ describe('documents', () => {
     });
   });
 
-  test("the API servers find etcd's classic names", () => {
+  test("the API servers use etcd's classic file names", () => {
     const s = sample({ etcd: { files: 'classic' } });
     const pki = '/etc/kubernetes/pki/etcd';
     expect(pick(kubeadmInit(s, s.first), 'ClusterConfiguration')).toMatchObject({
@@ -109,7 +112,7 @@ describe('documents', () => {
     });
   });
 
-  test("etcd's other names are kubeadm's to sign where kubeadm runs etcd", () => {
+  test('stacked etcd gets the extra SANs through kubeadm', () => {
     const s = sample({ etcd: { topology: 'stacked', extraSans: ['etcd.site'] } });
     expect(pick(kubeadmInit(s, s.first), 'ClusterConfiguration')).toMatchObject({
       etcd: { local: { serverCertSANs: ['etcd.site'], peerCertSANs: ['etcd.site'] } },
@@ -117,13 +120,13 @@ describe('documents', () => {
   });
 
   test('the API servers listen on the port of a Keepalived endpoint, and on 6443 behind a load balancer', () => {
-    const of = (endpoint: JsonObject) => {
+    const render = (endpoint: JsonObject) => {
       const s = sample({ endpoint });
       const init = kubeadmInit(s, s.first);
       return [pick(init, 'InitConfiguration')['localAPIEndpoint'], pick(init, 'ClusterConfiguration')['controlPlaneEndpoint']];
     };
-    expect(of({ port: 8443 })).toEqual([{ advertiseAddress: '10.0.0.11', bindPort: 8443 }, '10.0.0.5:8443']);
-    expect(of({ kind: 'external', address: 'lb.site', port: 443 })).toEqual([
+    expect(render({ port: 8443 })).toEqual([{ advertiseAddress: '10.0.0.11', bindPort: 8443 }, '10.0.0.5:8443']);
+    expect(render({ kind: 'external', address: 'lb.site', port: 443 })).toEqual([
       { advertiseAddress: '10.0.0.11', bindPort: 6443 },
       'lb.site:443',
     ]);
@@ -136,7 +139,7 @@ describe('documents', () => {
   });
 });
 
-describe('a node', () => {
+describe('node registration', () => {
   const registration = (node: JsonObject, version = '1.34.4') => {
     const other = { name: 'm2', address: '10.0.0.12', roles: ['master'] };
     const s = sample({
@@ -151,15 +154,15 @@ describe('a node', () => {
     expect(registration({})).not.toHaveProperty('taints');
     expect(registration({ roles: ['master', 'worker'] })).toMatchObject({ taints: [] });
   });
-  test('taints of its own come to it, not instead of it', () => {
-    const own = { key: 'node-role.kubernetes.io/control-plane', value: '', effect: 'NoSchedule' };
-    expect(registration({ taints: [taint] })).toMatchObject({ taints: [own, taint] });
+  test("a node's taints are added to the control plane taint", () => {
+    const controlPlaneTaint = { key: 'node-role.kubernetes.io/control-plane', value: '', effect: 'NoSchedule' };
+    expect(registration({ taints: [taint] })).toMatchObject({ taints: [controlPlaneTaint, taint] });
     expect(registration({ taints: [taint] }, '1.23.5')).toMatchObject({
-      taints: [{ ...own, key: 'node-role.kubernetes.io/master' }, taint],
+      taints: [{ ...controlPlaneTaint, key: 'node-role.kubernetes.io/master' }, taint],
     });
     expect(registration({ taints: [taint], roles: ['master', 'worker'] })).toMatchObject({ taints: [taint] });
   });
-  test('labels and a kubelet directory of its own become arguments', () => {
+  test('labels and a custom kubelet directory become kubelet flags', () => {
     const node = { labels: { disk: 'ssd', 'example.com/rack': '7' }, storage: { kubelet: '/data/kubelet' } };
     expect(registration(node)).toMatchObject({
       kubeletExtraArgs: [
@@ -171,15 +174,15 @@ describe('a node', () => {
   });
 });
 
-describe('logs elsewhere', () => {
+describe('a custom pod log directory', () => {
   const resolvConf = '/etc/resolv.conf';
   const nameservers = `resolvConf: ${resolvConf}\n`;
-  test('on all nodes: in the configuration that all share', () => {
+  test('for all nodes is set in the shared KubeletConfiguration', () => {
     const s = sample({ storage: { root: '/data' } });
     expect(pick(kubeadmInit(s, s.first), 'KubeletConfiguration')).toMatchObject({ podLogsDir: '/data/log/pods' });
     expect(kubeletPatch(s.spec, s.first, { resolvConf })).toBe(nameservers);
   });
-  test('on one node: in a patch of its own', () => {
+  test("for one node is set in that node's patch", () => {
     const worker = { name: 'w1', address: '10.0.0.21', roles: ['worker'], storage: { logs: '/logs' } };
     const s = sample({
       nodes: [...['m1', 'm2'].map((name, i) => ({ name, address: `10.0.0.1${i}`, roles: ['master'] })), worker],
@@ -187,7 +190,7 @@ describe('logs elsewhere', () => {
     expect(kubeletPatch(s.spec, s.worker, { resolvConf })).toBe(`${nameservers}podLogsDir: /logs\n`);
     expect(pick(kubeadmJoin(s, s.worker), 'JoinConfiguration')).toMatchObject({ patches: { directory: '/etc/barque/patches' } });
   });
-  test('on one node back at the usual place', () => {
+  test('can be reset to the default for one node', () => {
     const worker = { name: 'w1', address: '10.0.0.21', roles: ['worker'], storage: { logs: '/var/log/pods' } };
     const masters = ['m1', 'm2'].map((name, i) => ({ name, address: `10.0.0.1${i}`, roles: ['master'] }));
     const s = sample({ storage: { root: '/data' }, nodes: [...masters, worker] });
@@ -195,12 +198,12 @@ describe('logs elsewhere', () => {
   });
 });
 
-describe('site settings', () => {
-  test('of the kubelet are not undone by what a node has of its own', () => {
+describe('overrides in `merge`', () => {
+  test("take precedence over a node's kubelet patch", () => {
     const s = sample({ merge: { kubeadm: { kubelet: { resolvConf: '/etc/pods/resolv.conf' } } } });
     expect(kubeletPatch(s.spec, s.first, { resolvConf: '/etc/resolv.conf' })).toBe('resolvConf: /etc/pods/resolv.conf\n');
   });
-  test('come last, each into its own document', () => {
+  test('are merged last, each into its own document', () => {
     const s = sample({
       merge: {
         kubeadm: {
@@ -240,7 +243,7 @@ describe('site settings', () => {
   test.each([
     ['a list', lists],
     ['a map', { v: '4', 'feature-gates': ['A=true', 'B=true'] }],
-  ])('arguments given as %s join the rendered ones', (_, extraArgs) => {
+  ])('arguments given as %s are merged with the rendered ones', (_, extraArgs) => {
     const merged = {
       kubeadm: { cluster: { apiServer: { extraArgs } }, join: { nodeRegistration: { kubeletExtraArgs: { v: '2' } } } },
     };
@@ -264,7 +267,7 @@ describe('site settings', () => {
       apiServer: { extraArgs: { ...Object.fromEntries(rendered), v: '4' } },
     });
   });
-  test('null takes a rendered argument away', () => {
+  test('null removes a rendered argument', () => {
     const extraArgs = Object.fromEntries(rendered.map(([name]) => [name, null]));
     const merge = clusterSpec.shape.merge.parse({ kubeadm: { cluster: { apiServer: { extraArgs } } } });
     const s = sample();
@@ -278,11 +281,11 @@ test.each([
   ['10.96.0.0/12', '10.96.0.10'],
   ['192.168.255.240/28', '192.168.255.250'],
   ['172.20.0.0/16', '172.20.0.10'],
-])('the DNS service of %s has %s', (subnet, address) => {
+])('the DNS Service in %s gets %s', (subnet, address) => {
   expect(clusterDns(subnet)).toBe(address);
 });
 
-describe('what an attempt that was cut off leaves', () => {
+describe('preflight errors that are ignored on a retry', () => {
   const s = sample();
   const stacked = sample({ etcd: { topology: 'stacked' }, endpoint: { port: 8443 }, storage: { root: '/data' } });
   const controlPlane = ['apiserver', 'controller-manager', 'scheduler'].map(
@@ -290,16 +293,16 @@ describe('what an attempt that was cut off leaves', () => {
   );
   const joined = ['FileAvailable--etc-kubernetes-kubelet.conf', 'FileAvailable--etc-kubernetes-bootstrap-kubelet.conf'];
 
-  test('an init', () => {
+  test('cover the leftovers of an interrupted init', () => {
     expect(ignoredOnRetry('init', s, s.first)).toEqual(['Port-10250', 'Port-6443', 'Port-10257', 'Port-10259', ...controlPlane]);
   });
-  test("a master's join, with stacked etcd", () => {
+  test("cover the leftovers of a master's interrupted join, with stacked etcd", () => {
     expect(ignoredOnRetry('join-master', stacked, stacked.second)).toEqual([
       ...['Port-10250', ...joined, 'Port-8443', 'Port-10257', 'Port-10259', ...controlPlane, 'Port-2379', 'Port-2380'],
       ...['FileAvailable--etc-kubernetes-manifests-etcd.yaml', 'DirAvailable--data-etcd'],
     ]);
   });
-  test("a worker's join", () => {
+  test("cover the leftovers of a worker's interrupted join", () => {
     expect(ignoredOnRetry('join-worker', s, s.worker)).toEqual([
       ...['Port-10250', ...joined, 'FileAvailable--etc-kubernetes-pki-ca.crt'],
     ]);

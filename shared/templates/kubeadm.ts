@@ -11,7 +11,7 @@ import { argumentsAsLists, argumentsAsMaps, argumentsAsTexts } from './arguments
 import { isObject, merge, type JsonObject } from '../model/merge.ts';
 import { yaml } from '../model/text/yaml.ts';
 
-// Facts: https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/ and .../kubeadm-config.v1beta3/,
+// Sources: https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/ and .../kubeadm-config.v1beta3/,
 // https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/ and .../kube-proxy-config.v1alpha1/.
 
 /** Where the patch of a node's kubelet configuration is (`kubeletPatch`). */
@@ -27,10 +27,10 @@ const apiVersion = (spec: ClusterSpec): 'v1beta3' | 'v1beta4' => (minor(spec) >=
 /** Pasted settings often have the header of another API version, which would not fit the rest of the document. */
 const withoutHeader = ({ apiVersion: _version, kind: _kind, ...settings }: JsonObject): JsonObject => settings;
 
-/** A kubeadm document with the site settings merged last, and extra arguments in the format of the version. */
-function kubeadmDocument(spec: ClusterSpec, kind: string, rendered: JsonObject, site: JsonObject): JsonObject {
+/** A kubeadm document with the spec's overrides merged last, and extra arguments in the format of the version. */
+function kubeadmDocument(spec: ClusterSpec, kind: string, rendered: JsonObject, overrides: JsonObject): JsonObject {
   const version = apiVersion(spec);
-  const merged = merge(argumentsAsMaps(rendered), argumentsAsMaps(withoutHeader(site)));
+  const merged = merge(argumentsAsMaps(rendered), argumentsAsMaps(withoutHeader(overrides)));
   return {
     apiVersion: `kubeadm.k8s.io/${version}`,
     kind,
@@ -44,7 +44,7 @@ function kubeadmDocument(spec: ClusterSpec, kind: string, rendered: JsonObject, 
  */
 export function kubeadmInit(cluster: Cluster, node: NamedNode): string {
   const { spec } = cluster;
-  const { kubeadm: site } = spec.merge;
+  const { kubeadm: overrides } = spec.merge;
   const init: JsonObject = {
     // No node joins by token (see kubeadmJoin), but kubeadm always creates one, so it is valid for a short time only.
     bootstrapTokens: [{ ttl: '1m0s' }],
@@ -55,25 +55,27 @@ export function kubeadmInit(cluster: Cluster, node: NamedNode): string {
     ...patches,
   };
   return yaml(
-    kubeadmDocument(spec, 'InitConfiguration', init, site.init),
+    kubeadmDocument(spec, 'InitConfiguration', init, overrides.init),
     clusterDocument(cluster),
     kubeletDocument(spec),
     kubeProxyDocument(spec),
   );
 }
 
-/** What the whole cluster has in common, as kubeadm stores it in the ConfigMap `kubeadm-config`. */
+/** The ClusterConfiguration, as kubeadm stores it in the ConfigMap `kubeadm-config`. */
 export const clusterDocument = (cluster: Cluster): JsonObject =>
   kubeadmDocument(cluster.spec, 'ClusterConfiguration', clusterConfiguration(cluster), withVolumes(cluster.spec));
 
-/** The site's settings. Its list of volumes replaces Barque's, so it gets those that the API server does not start without. */
+/** The spec's overrides. Their `extraVolumes` would replace Barque's, so the volumes that the API server needs are added. */
 function withVolumes(spec: ClusterSpec): JsonObject {
-  const site = spec.merge.kubeadm.cluster;
-  const apiServer = isObject(site['apiServer']) ? site['apiServer'] : {};
-  const own = apiServer['extraVolumes'];
-  if (!Array.isArray(own)) return site;
-  const lacking = volumesOf(spec).filter(({ mountPath }) => !own.some((one) => isObject(one) && one['mountPath'] === mountPath));
-  return { ...site, apiServer: { ...apiServer, extraVolumes: [...lacking, ...own] } };
+  const overrides = spec.merge.kubeadm.cluster;
+  const apiServer = isObject(overrides['apiServer']) ? overrides['apiServer'] : {};
+  const custom = apiServer['extraVolumes'];
+  if (!Array.isArray(custom)) return overrides;
+  const missing = volumesOf(spec).filter(
+    ({ mountPath }) => !custom.some((one) => isObject(one) && one['mountPath'] === mountPath),
+  );
+  return { ...overrides, apiServer: { ...apiServer, extraVolumes: [...missing, ...custom] } };
 }
 
 /** The volumes that Barque gives the API server. */
@@ -87,7 +89,7 @@ export const volumesOf = (spec: ClusterSpec) =>
 export const kubeletDocument = (spec: ClusterSpec): JsonObject =>
   merge(kubeletConfiguration(spec), withoutHeader(spec.merge.kubeadm.kubelet));
 
-/** @param defaults what the site's settings are merged over, beside the mode */
+/** @param defaults the values that the spec's overrides are merged over, besides the mode */
 export const kubeProxyDocument = ({ merge: { kubeadm } }: ClusterSpec, defaults: JsonObject = {}): JsonObject =>
   merge(
     { apiVersion: 'kubeproxy.config.k8s.io/v1alpha1', kind: 'KubeProxyConfiguration', mode: 'iptables', ...defaults },
@@ -97,28 +99,28 @@ export const kubeProxyDocument = ({ merge: { kubeadm } }: ClusterSpec, defaults:
 /** The documents for `kubeadm init phase control-plane` on any master of an existing cluster. */
 export function controlPlaneDocuments(cluster: Cluster, node: NamedNode): string {
   const { spec } = cluster;
-  const { patches: own } = spec.merge.kubeadm.init;
+  const { patches: custom } = spec.merge.kubeadm.init;
   const local: JsonObject = {
     nodeRegistration: { name: node.hostname, criSocket: `unix://${runtimeOf(spec.runtime).socket}` },
     localAPIEndpoint: { advertiseAddress: node.nodeAddress, bindPort: apiPort(spec) },
     ...patches,
   };
   return yaml(
-    kubeadmDocument(spec, 'InitConfiguration', local, own === undefined ? {} : { patches: own }),
+    kubeadmDocument(spec, 'InitConfiguration', local, custom === undefined ? {} : { patches: custom }),
     clusterDocument(cluster),
   );
 }
 
 /** The same spec with more settings for kubeadm's ClusterConfiguration. */
-export function withClusterSettings(spec: ClusterSpec, more: JsonObject): ClusterSpec {
-  const cluster = merge(argumentsAsMaps(spec.merge.kubeadm.cluster), more);
+export function withClusterSettings(spec: ClusterSpec, settings: JsonObject): ClusterSpec {
+  const cluster = merge(argumentsAsMaps(spec.merge.kubeadm.cluster), settings);
   return { ...spec, merge: { ...spec.merge, kubeadm: { ...spec.merge.kubeadm, cluster } } };
 }
 
 /** The flags of a component that the spec sets, such as `--service-node-port-range=30000-32767`; kubeadm adds its own. */
 export function flagsOf(cluster: Cluster, component: 'apiServer' | 'controllerManager' | 'scheduler'): string[] {
-  const { cluster: site } = cluster.spec.merge.kubeadm;
-  const part = merge(argumentsAsMaps(clusterConfiguration(cluster)), argumentsAsMaps(site))[component];
+  const { cluster: overrides } = cluster.spec.merge.kubeadm;
+  const part = merge(argumentsAsMaps(clusterConfiguration(cluster)), argumentsAsMaps(overrides))[component];
   const flags = isObject(part) ? part['extraArgs'] : undefined;
   if (!isObject(flags)) return [];
   return Object.entries(flags).flatMap(([name, values]) =>
@@ -147,8 +149,9 @@ export function kubeadmJoin({ spec }: Pick<Cluster, 'spec'>, node: NamedNode): s
 }
 
 /**
- * Labels that a kubelet sets whenever it starts, if it has a value for them (updateDefaultLabels in pkg/kubelet/kubelet_node_status.go): one that was
- * changed since would be as before. So no kubelet is told of them, only the API.
+ * Labels that a kubelet resets at every start if it has a value for them (updateDefaultLabels in
+ * pkg/kubelet/kubelet_node_status.go), which would undo later changes. So they are set only through the API, never as kubelet
+ * flags.
  */
 export const isSetByKubelet = (label: string): boolean =>
   /^(topology\.kubernetes\.io|failure-domain\.beta\.kubernetes\.io)\/|^(node|beta)\.kubernetes\.io\/instance-type$/.test(label);
@@ -171,17 +174,17 @@ export function nodeRegistration(spec: ClusterSpec, node: NamedNode): JsonObject
 /** The taints that a node gets when it joins. */
 export function taintsOf(spec: ClusterSpec, { taints, master, worker }: NamedNode): Taint[] {
   const name = minor(spec) >= 24 ? 'control-plane' : 'master';
-  const ofMasters = { key: `node-role.kubernetes.io/${name}`, value: '', effect: 'NoSchedule' };
-  return master && !worker ? [ofMasters, ...taints] : [...taints];
+  const controlPlaneTaint = { key: `node-role.kubernetes.io/${name}`, value: '', effect: 'NoSchedule' };
+  return master && !worker ? [controlPlaneTaint, ...taints] : [...taints];
 }
 
-/** A list of taints replaces kubeadm's own, which is left alone where it is right. */
+/** A list of taints replaces kubeadm's default, so it is set only if the default is wrong. */
 const taints = (spec: ClusterSpec, node: NamedNode): JsonObject =>
   node.taints.length === 0 && !(node.master && node.worker)
     ? {}
     : { taints: taintsOf(spec, node).map((taint) => ({ ...taint })) };
 
-/** What a level of hardening is told of a cluster. */
+/** The input of a hardening level. */
 export const hardenedBy = (spec: ClusterSpec): Hardened => ({
   minor: minor(spec),
   namespaces: ['kube-system', ...networkOf(spec.network.plugin).namespaces],
@@ -201,14 +204,14 @@ function clusterConfiguration({ spec, masters }: Cluster): JsonObject {
   ];
   const { algorithm, validity, parent } = spec.certificates;
   const period = validity.leaves === 365 ? undefined : `${validity.leaves * 24}h0m0s`;
-  const hardened = hardeningOf(spec.hardening);
+  const hardening = hardeningOf(spec.hardening);
   const extraVolumes = volumesOf(spec);
   const controllerManager = extraArgs({
-    // what pods get as ca.crt: not all their programs take an authority that is not self-signed for an anchor
+    // the ca.crt of pods: some clients accept only a self-signed CA as a trust anchor
     ...(parent && { 'root-ca-file': layout.kubernetesAnchor }),
     // the kubelets' client certificates, also when they renew them
     ...(period !== undefined && { 'cluster-signing-duration': period }),
-    ...hardened?.controllerManager,
+    ...hardening?.controllerManager,
   });
   return {
     ...(algorithm === 'rsa-2048' ? {} : { encryptionAlgorithm: algorithm.toUpperCase() }),
@@ -221,15 +224,15 @@ function clusterConfiguration({ spec, masters }: Cluster): JsonObject {
       certSANs: [...new Set(sans)],
       extraArgs: {
         'service-node-port-range': network.nodePorts,
-        // without it an API server that is told to end waits for its watchers until it is killed
+        // without it an API server that is terminated waits for open watches until it is killed
         'shutdown-watch-termination-grace-period': '5s',
         ...endpointOf(endpoint).apiServerFlags,
-        ...hardened?.apiServer(hardenedBy(spec)),
+        ...hardening?.apiServer(hardenedBy(spec)),
       },
       ...(extraVolumes.length > 0 && { extraVolumes }),
     },
     ...(Object.keys(controllerManager).length > 0 && { controllerManager }),
-    ...(hardened && { scheduler: extraArgs({ ...hardened.scheduler }) }),
+    ...(hardening && { scheduler: extraArgs({ ...hardening.scheduler }) }),
     etcd: etcd(spec),
   };
 }
@@ -237,7 +240,7 @@ function clusterConfiguration({ spec, masters }: Cluster): JsonObject {
 /**
  * External: each API server talks to the etcd of its own machine and to no other. With all three endpoints, its etcd client keeps a
  * dead one for up to 40 s (keep-alive 30 s and 10 s), which was measured as failing writes until 14 s after a power cut. A master
- * whose etcd is gone fails its health check, and the API's address leaves it.
+ * whose etcd is gone fails its health check, and the endpoint fails over to another.
  */
 function etcd(spec: ClusterSpec): JsonObject {
   const { topology, extraSans } = spec.etcd;
@@ -270,8 +273,8 @@ function kubeletConfiguration(spec: ClusterSpec): JsonObject {
   };
 }
 
-const podLogs = (storage: NodeStorage, unless: NodeStorage): JsonObject =>
-  storage.logs === unless.logs ? {} : { podLogsDir: storage.logs };
+const podLogs = (storage: NodeStorage, defaults: NodeStorage): JsonObject =>
+  storage.logs === defaults.logs ? {} : { podLogsDir: storage.logs };
 
 /** The DNS service's address: the tenth of the service network, where kubeadm puts it. */
 export function clusterDns(serviceSubnet: string): string {
@@ -281,15 +284,15 @@ export function clusterDns(serviceSubnet: string): string {
 }
 
 /**
- * What a node has otherwise than the KubeletConfiguration that all nodes share, for `kubeletPatchFile`: where its logs lie, which file has
- * its nameservers (kubeadm would give all nodes the file of the first master, which others may not have), and the cgroup driver of its system.
- * What the site has set itself stays.
+ * A node's differences from the shared KubeletConfiguration, for `kubeletPatchFile`: its log directory, its resolv.conf (kubeadm
+ * would give all nodes the first master's path, which others may not have), and its system's cgroup driver. The spec's overrides
+ * take precedence.
  * https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/control-plane-flags/#patches
  */
 export function kubeletPatchOf(spec: ClusterSpec, node: NamedNode, host: KubeletHost): JsonObject {
-  const site = spec.merge.kubeadm.kubelet;
+  const overrides = spec.merge.kubeadm.kubelet;
   const patch = { ...host, ...podLogs(node.storage, resolveStorage(spec)) };
-  return Object.fromEntries(Object.entries(patch).map(([key, value]) => [key, site[key] ?? value]));
+  return Object.fromEntries(Object.entries(patch).map(([key, value]) => [key, overrides[key] ?? value]));
 }
 
 export type KubeletHost = { readonly resolvConf: string; readonly cgroupDriver?: string };
@@ -301,18 +304,21 @@ const patches: JsonObject = { patches: { directory: patchDirectory } };
 
 export type Attempt = 'init' | 'join-master' | 'join-worker';
 
-const unavailable = (kind: 'FileAvailable' | 'DirAvailable', path: string) => `${kind}-${path.replaceAll('/', '-')}`;
-
-/** What kubeadm is to overlook at the first attempt: a file system of its own for etcd's data is never empty, since it has `lost+found`. */
-export const ignoredAtFirst = ({ etcd }: ClusterSpec, { storage }: NamedNode, mountPoints: readonly string[]): string[] =>
-  etcd.topology === 'stacked' && mountPoints.includes(storage.etcd) ? [unavailable('DirAvailable', storage.etcd)] : [];
+const preflightError = (kind: 'FileAvailable' | 'DirAvailable', path: string) => `${kind}-${path.replaceAll('/', '-')}`;
 
 /**
- * What `--ignore-preflight-errors` names when an attempt that was cut off is run again: exactly the errors that its own leftovers
+ * The preflight errors to ignore on the first attempt: a dedicated file system for etcd is never empty, since it has
+ * `lost+found`.
+ */
+export const ignoredAtFirst = ({ etcd }: ClusterSpec, { storage }: NamedNode, mountPoints: readonly string[]): string[] =>
+  etcd.topology === 'stacked' && mountPoints.includes(storage.etcd) ? [preflightError('DirAvailable', storage.etcd)] : [];
+
+/**
+ * The `--ignore-preflight-errors` for retrying an interrupted attempt: exactly the errors that its own leftovers
  * cause, and no other (kubeadm's preflight/checks.go: InitNodeChecks, JoinNodeChecks, addCommonChecks).
  */
 export function ignoredOnRetry(attempt: Attempt, { spec }: Pick<Cluster, 'spec'>, node: NamedNode): readonly string[] {
-  const file = (path: string) => unavailable('FileAvailable', path);
+  const file = (path: string) => preflightError('FileAvailable', path);
   const manifest = (component: string) => file(`${layout.staticPods}/${component}.yaml`);
 
   const kubelet = ['Port-10250'];
@@ -327,7 +333,7 @@ export function ignoredOnRetry(attempt: Attempt, { spec }: Pick<Cluster, 'spec'>
   ];
   const stacked =
     spec.etcd.topology === 'stacked'
-      ? ['Port-2379', 'Port-2380', manifest('etcd'), unavailable('DirAvailable', node.storage.etcd)]
+      ? ['Port-2379', 'Port-2380', manifest('etcd'), preflightError('DirAvailable', node.storage.etcd)]
       : [];
   return [...kubelet, ...(attempt === 'join-master' ? joined : []), ...controlPlane, ...stacked];
 }

@@ -6,7 +6,7 @@ import { minor } from './kubeadm.ts';
 import { yaml } from '../model/text/yaml.ts';
 import { pathEnvironment, requiresMounts } from '../model/text/unit.ts';
 
-// Facts: the kubelet's unit and kubeadm's drop-in as https://github.com/kubernetes/release packages them
+// Sources: the kubelet's unit and kubeadm's drop-in as https://github.com/kubernetes/release packages them
 // (cmd/krel/templates/latest), and https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/kubelet-integration/.
 
 /** The kubelet's unit. Before kubeadm has written its configuration it fails and is started again, as in the packages. */
@@ -34,15 +34,16 @@ WantedBy=multi-user.target
 `;
 
 /**
- * Has a kubelet notice after 15 s that the master at the other end of its connection was cut off. Without a VIP nothing ends that
- * connection; by default it takes 45 s, and after 50 s Kubernetes gives the node up (readIdleTimeoutSeconds and pingTimeoutSeconds in
- * k8s.io/apimachinery/pkg/util/net/http.go). After a reboot a worker may be connected to a master directly, since its balancer starts later.
+ * Makes a kubelet detect a dead API server connection after 15 s. Without a VIP nothing resets that connection; the default is 45
+ * s, and after 50 s the node is marked NotReady (readIdleTimeoutSeconds and pingTimeoutSeconds in
+ * k8s.io/apimachinery/pkg/util/net/http.go). After a reboot a worker may be connected to a master directly, since its balancer
+ * starts later.
  */
-const noticesSooner = 'Environment=HTTP2_READ_IDLE_TIMEOUT_SECONDS=10 HTTP2_PING_TIMEOUT_SECONDS=5\n';
+const http2KeepAlive = 'Environment=HTTP2_READ_IDLE_TIMEOUT_SECONDS=10 HTTP2_PING_TIMEOUT_SECONDS=5\n';
 
 /** kubeadm's drop-in: the flags that kubeadm writes at run time, then the site's own KUBELET_EXTRA_ARGS. */
 export const kubeletDropIn = ({ endpoint }: Pick<ClusterSpec, 'endpoint'>): string => `[Service]
-${endpointOf(endpoint).onNodesOnly ? noticesSooner : ''}\
+${endpointOf(endpoint).onNodesOnly ? http2KeepAlive : ''}\
 Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"
 Environment="KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml"
 # Written by kubeadm init and join.

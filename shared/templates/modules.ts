@@ -1,6 +1,6 @@
 /**
  * Kernel modules: `overlay` for containerd's snapshots, `br_netfilter` for the bridge settings in sysctl.ts, `nf_conntrack` for kube-proxy,
- * which ends where it cannot set how many connections are followed.
+ * which exits if it cannot set the size of the conntrack table.
  * https://kubernetes.io/docs/setup/production-environment/container-runtimes/
  */
 export const modules = ['overlay', 'br_netfilter', 'nf_conntrack'] as const;

@@ -8,17 +8,17 @@ export const suitsPods = ({ resolver }: Facts): boolean =>
   resolver === undefined || (resolver.servers.length > 0 && resolver.loopback !== true);
 
 /**
- * The file from which a node's pods take their nameservers. CoreDNS does not start without one, and stops if it finds itself there: a
- * loopback address, such as that of a host's dnsmasq, is the pod's own inside a pod. So some hosts get a file of their own. It has the other
- * nameservers or, where there are none, as at many sites without internet, the node: it refuses at once, and names of the cluster work all
- * the same.
+ * The resolv.conf for a node's pods. CoreDNS does not start without a nameserver, and exits on a forwarding loop: inside a pod, a
+ * loopback address (such as that of the host's dnsmasq) is the pod itself. So such hosts get a separate file, whose content is
+ * `own`. It has the other nameservers or, if there are none (as at many air-gapped sites), the node's address: that refuses
+ * queries at once, and cluster names still resolve.
  */
 export const resolverOf = ({ facts, nodeAddress }: { readonly facts: Facts; readonly nodeAddress: string }) =>
   suitsPods(facts)
     ? { path: facts.resolver?.path ?? '/etc/resolv.conf' }
-    : { path: `${layout.config}/resolv.conf`, own: forPods(facts, nodeAddress) };
+    : { path: `${layout.config}/resolv.conf`, own: renderResolvConf(facts, nodeAddress) };
 
-function forPods({ resolver }: Facts, nodeAddress: string): string {
+function renderResolvConf({ resolver }: Facts, nodeAddress: string): string {
   const { servers = [], search = [] } = resolver ?? {};
   // without a server, search domains would only make every answer slower
   if (servers.length === 0) return `nameserver ${nodeAddress}\n`;

@@ -5,7 +5,7 @@ import { merge, type JsonObject } from '../model/merge.ts';
 
 type SampleNode = NamedNode & ComponentNode;
 
-/** A cluster for the templates' tests: three masters and a worker, on two NICs each, with what `over` changes of the spec. */
+/** A cluster for the templates' tests: three masters and a worker, on two NICs each, with optional overrides of the spec. */
 export interface Sample extends Cluster {
   readonly spec: ClusterSpec;
   readonly cluster: string;
@@ -16,11 +16,11 @@ export interface Sample extends Cluster {
   readonly worker: SampleNode;
 }
 
-export function sample(over: JsonObject = {}): Sample {
+export function sample(overrides: JsonObject = {}): Sample {
   const node = (name: string, last: number, role: string) => {
     return { name, address: `192.168.2.${last}`, nodeAddress: `10.0.0.${last}`, roles: [role] };
   };
-  const small: JsonObject = {
+  const minimal: JsonObject = {
     apiVersion: 'barque/v1',
     kind: 'Cluster',
     kubernetes: { version: '1.34.4' },
@@ -28,14 +28,14 @@ export function sample(over: JsonObject = {}): Sample {
     access: { auth: { kind: 'agent' } },
     nodes: [node('m1', 11, 'master'), node('m2', 12, 'master'), node('m3', 13, 'master'), node('w1', 21, 'worker')],
   };
-  const spec = clusterSpec.parse(merge(small, over));
-  const nodes = spec.nodes.map((n) => ({
-    ...withHostname(resolveNode(spec, n), `${n.name}.site`),
+  const spec = clusterSpec.parse(merge(minimal, overrides));
+  const nodes = spec.nodes.map((nodeSpec) => ({
+    ...withHostname(resolveNode(spec, nodeSpec), `${nodeSpec.name}.site`),
     card: { name: 'eth1' },
     prefix: 24,
     facts: { arch: spec.arch, kernel: '6.1.0', os: { id: 'debian', version: '12' } },
   }));
-  const masters = nodes.filter((n) => n.master);
+  const masters = nodes.filter((nodeSpec) => nodeSpec.master);
   const [first, second] = masters;
   const worker = nodes.at(-1);
   if (!first || !second || !worker) throw new Error('the sample has two masters and a worker at least');

@@ -6,10 +6,10 @@ import { hoursBetween } from '../spec/backup-interval.ts';
 import { commandLine } from '../model/text/shell-words.ts';
 import { noProxyEnvironment, pathEnvironment } from '../model/text/unit.ts';
 
-// Facts: `etcdctl endpoint status -w fields` prints MemberID, DBSize, Leader and IsLearner of each member in this order (etcd 3.5 to 3.7,
+// Sources: `etcdctl endpoint status -w fields` prints MemberID, DBSize, Leader and IsLearner of each member in this order (etcd 3.5 to 3.7,
 // etcdctl/ctlv3/command/printer_fields.go); OnCalendar= as in systemd.time(7).
 
-/** What makes a master's scheduled backups. */
+/** The script and units of a master's scheduled backups. */
 export const scheduledBackups = {
   script: `${layout.config}/backup-etcd`,
   service: 'barque-backup.service',
@@ -17,7 +17,7 @@ export const scheduledBackups = {
 } as const;
 
 /**
- * Saves a snapshot of etcd. It runs on all masters at the same time, and one of them acts: those that do not lead take turns, so that the
+ * Saves an etcd snapshot. It runs on all masters at the same time, and one of them acts: the followers rotate, so that the
  * snapshots are on more than one disk.
  */
 export const backupScript = (backup: BackupSpec, pki: EtcdClientPki): string => `#!/bin/sh
@@ -52,7 +52,7 @@ etcd snapshot save "$keep/$new"
 ls "$keep" | grep '\\.db$' | sort -r | sed -n "/^$new/,\\$p" | tail -n +${backup.retention + 1} | while read -r old; do rm -f "$keep/$old"; done
 `;
 
-/** With the least priority: the cluster comes first. */
+/** Runs at the lowest CPU and I/O priority, so that the cluster is not slowed down. */
 export const backupService = `[Unit]
 Description=Snapshot of etcd (Barque)
 
@@ -67,8 +67,8 @@ TimeoutStartSec=3600
 `;
 
 /**
- * At the same times on all masters, whatever their time zones are; but for systemd 219, which knows no time zones.
- * @param system the host's, such as centos7 or rhel7
+ * Fires at the same UTC times on all masters, except with systemd 219, which does not support time zones.
+ * @param system the host's operating system, such as centos7 or rhel7
  */
 export const backupTimer = (backup: BackupSpec, system: string | undefined): string => `[Unit]
 Description=Snapshots of etcd (Barque)

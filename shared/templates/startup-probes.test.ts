@@ -6,7 +6,7 @@ import { startupProbePatches } from './startup-probes.ts';
 test.each([
   ['external', ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']],
   ['stacked', ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd']],
-])('with %s etcd, each static pod of kubeadm is asked from its start, and has as long as kubeadm gives it', (topology, pods) => {
+])("with %s etcd, each static pod is probed from its start, with kubeadm's total timeout", (topology, pods) => {
   const patches = startupProbePatches(sample({ etcd: { topology } }).spec);
   // kubeadm finds the pod by the name of the file, and a strategic merge finds the container by its name
   expect(patches.map(({ path, content }) => [path, load(content)])).toMatchObject(
@@ -21,6 +21,6 @@ test.each([
   { init: { timeouts: { controlPlaneComponentHealthCheck: '20m' } } },
   { join: { timeouts: { controlPlaneComponentHealthCheck: '20m' } } },
   { cluster: { apiServer: { timeoutForControlPlane: '20m' } } },
-])('a site that sets its own time limit keeps the probe that kubeadm makes from it: %j', (kubeadm) => {
+])("a spec with its own timeout keeps kubeadm's startup probe: %j", (kubeadm) => {
   expect(startupProbePatches(sample({ merge: { kubeadm } }).spec)).toEqual([]);
 });

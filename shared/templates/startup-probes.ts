@@ -4,19 +4,20 @@ import { yaml } from '../model/text/yaml.ts';
 import { patchDirectory } from './kubeadm.ts';
 
 /**
- * kubeadm's probe first asks after 10 s and then every 10 s, 24 times (StartupProbe in cmd/kubeadm/app/util/staticpod). So a component that
- * works is not Ready for up to 10 s, and every master's turn waits for that. This one gives a component the same 250 s.
+ * kubeadm's startup probe starts after 10 s and repeats every 10 s, 24 times (StartupProbe in cmd/kubeadm/app/util/staticpod). So
+ * a working component is not Ready for up to 10 s, which delays a rolling update at every master. This probe allows the same 250
+ * s.
  */
 const startupProbe = { initialDelaySeconds: 0, periodSeconds: 2, timeoutSeconds: 4, failureThreshold: 125 };
 
-/** Whether the site says itself how long components may take; kubeadm makes its probe from that. */
+/** Whether the spec sets its own timeouts, from which kubeadm derives its probe. */
 function hasOwnTimeouts({ init, join, cluster }: ClusterSpec['merge']['kubeadm']): boolean {
   const { apiServer } = cluster;
   return 'timeouts' in init || 'timeouts' in join || (isObject(apiServer) && 'timeoutForControlPlane' in apiServer);
 }
 
 /**
- * Patches for the static pods that kubeadm makes on a master, which let them become Ready as soon as they work.
+ * Patches for the static pods that kubeadm creates on a master, which let them become Ready as soon as they work.
  * https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/control-plane-flags/#patches
  */
 export function startupProbePatches(

@@ -11,11 +11,10 @@ export const sysctls = [
 ] as const;
 
 /**
- * What containerd, the kubelet and pods need at least, each of a setting's own unit. containerd's CRI plugin does not load without inotify
- * instances, of which the kernel gives a user 128; watches are used by whatever follows logs; the kubelet may open 1,000,000 files
- * (`maxOpenFiles`).
+ * The minimum limits for containerd, the kubelet and pods. containerd's CRI plugin does not load without inotify instances (128
+ * per user by default); log followers use watches; the kubelet may open 1,000,000 files (`maxOpenFiles`).
  */
-const least = { inotifyInstances: 8192, inotifyWatches: 524_288, files: 1_000_000 } as const;
+const minimums = { inotifyInstances: 8192, inotifyWatches: 524_288, files: 1_000_000 } as const;
 const keys = {
   inotifyInstances: 'fs.inotify.max_user_instances',
   inotifyWatches: 'fs.inotify.max_user_watches',
@@ -24,19 +23,21 @@ const keys = {
 const limits = ['inotifyInstances', 'inotifyWatches', 'files'] as const;
 
 /**
- * The limits of a host that are to be raised, or are just what they were raised to: one that is higher is an administrator's or the
- * system's, and is left alone, also in the file that sets them with each start.
+ * The limits that are at or below the minimum, so that the file stays the same once they were raised. A higher limit was set by
+ * an administrator or the system, and is left alone.
  */
-export const raisedLimits = ({ limits: found }: Pick<HostFacts, 'limits'>): readonly { key: string; value: string }[] =>
-  found === undefined
+export const raisedLimits = ({ limits: current }: Pick<HostFacts, 'limits'>): readonly { key: string; value: string }[] =>
+  current === undefined
     ? []
-    : limits.filter((name) => found[name] <= least[name]).map((name) => ({ key: keys[name], value: String(least[name]) }));
+    : limits
+        .filter((name) => current[name] <= minimums[name])
+        .map((name) => ({ key: keys[name], value: String(minimums[name]) }));
 
-/** Kernels before 4.x may have this setting, from that of CentOS 7.4 on. */
+/** Kernels before 4.x may have this setting, from CentOS 7.4 on. */
 export const mayDetachMounts = '/proc/sys/fs/may_detach_mounts';
 
 /**
- * Without it, containerd cannot remove a container whose mounts another process still has, and pods stay in Terminating.
+ * Without `fs.may_detach_mounts`, containerd cannot remove a container whose mounts another process still has, and pods stay in Terminating.
  */
 export const ofOldKernels = ({ present = [] }: Partial<Pick<HostFacts, 'present'>>): readonly { key: string; value: string }[] =>
   present.includes(mayDetachMounts) ? [{ key: 'fs.may_detach_mounts', value: '1' }] : [];
@@ -52,14 +53,14 @@ export const laterSysctlFiles = ({ sysctlFiles = [] }: Pick<HostFacts, 'sysctlFi
   '/etc/sysctl.conf',
 ];
 
-/** The file that keeps them over a reboot. Its name comes after 99-sysctl.conf (/etc/sysctl.conf), where a hardened host forbids forwarding. */
+/** The file that persists the sysctls. Its name comes after 99-sysctl.conf (/etc/sysctl.conf), where a hardened host forbids forwarding. */
 export const sysctlFile = (
   host: Pick<HostFacts, 'limits'> & Partial<Pick<HostFacts, 'present'>>,
-  more: readonly { readonly key: string; readonly value: string }[] = [],
+  extra: readonly { readonly key: string; readonly value: string }[] = [],
 ) =>
   ({
     path: `/etc/sysctl.d/${ownFile}`,
-    content: [...sysctls, ...ofOldKernels(host), ...raisedLimits(host), ...more]
+    content: [...sysctls, ...ofOldKernels(host), ...raisedLimits(host), ...extra]
       .map(({ key, value }) => `${key} = ${value}\n`)
       .join(''),
   }) as const;

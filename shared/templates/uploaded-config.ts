@@ -4,7 +4,7 @@ import { said } from '../model/said.ts';
 import type { Cluster, NamedNode } from '../spec/resolve.ts';
 import { kubeadmInit } from './kubeadm.ts';
 
-/** What kubectl prints of a cluster's own configuration, which kubeadm keeps in it. */
+/** The kubectl arguments that print the ClusterConfiguration which kubeadm uploaded to the cluster. */
 export const uploadedQuery = [
   ...['get', 'configmap', 'kubeadm-config', '-n', 'kube-system'],
   ...['-o', 'jsonpath={.data.ClusterConfiguration}'],
@@ -20,23 +20,23 @@ const configuration = z.object({
 });
 
 /** The settings that a cluster cannot change, by their paths in the spec. */
-function settingsIn(text: string): Readonly<Record<string, string>> | undefined {
-  const documents = documentsIn(text).map((document) => configuration.safeParse(document));
-  const found = documents.find(({ success }) => success)?.data;
-  if (found === undefined) return undefined;
-  const { podSubnet, serviceSubnet, dnsDomain } = found.networking;
+function parseImmutableSettings(text: string): Readonly<Record<string, string>> | undefined {
+  const documents = parseDocuments(text).map((document) => configuration.safeParse(document));
+  const actual = documents.find(({ success }) => success)?.data;
+  if (actual === undefined) return undefined;
+  const { podSubnet, serviceSubnet, dnsDomain } = actual.networking;
   return {
-    name: found.clusterName ?? 'kubernetes',
-    'kubernetes.version': found.kubernetesVersion,
-    endpoint: found.controlPlaneEndpoint,
+    name: actual.clusterName ?? 'kubernetes',
+    'kubernetes.version': actual.kubernetesVersion,
+    endpoint: actual.controlPlaneEndpoint,
     'network.podSubnet': podSubnet,
     'network.serviceSubnet': serviceSubnet,
     'network.dnsDomain': dnsDomain,
-    'etcd.topology': 'external' in found.etcd ? 'external' : 'stacked',
+    'etcd.topology': 'external' in actual.etcd ? 'external' : 'stacked',
   };
 }
 
-function documentsIn(text: string): unknown[] {
+function parseDocuments(text: string): unknown[] {
   try {
     return loadAll(text);
   } catch {
@@ -45,14 +45,14 @@ function documentsIn(text: string): unknown[] {
 }
 
 /**
- * Where a spec says something else than the cluster's own configuration: `PATH: FOUND != WANTED`. Undefined if that could not be read.
- * @param uploaded the answer to `uploadedQuery`
+ * Differences between the uploaded configuration and the spec, as `PATH: ACTUAL != DESIRED`. Undefined if that could not be read.
+ * @param uploaded the output of `uploadedQuery`
  */
 export function otherThanUploaded(cluster: Cluster, first: NamedNode, uploaded: string): string[] | undefined {
-  const found = settingsIn(uploaded);
-  if (found === undefined) return undefined;
-  const wanted = settingsIn(kubeadmInit(cluster, first)) ?? {};
-  return Object.entries(wanted).flatMap(([path, value]) =>
-    found[path] === value ? [] : [`${path}: ${found[path] ?? '-'} != ${value}`],
+  const actual = parseImmutableSettings(uploaded);
+  if (actual === undefined) return undefined;
+  const desired = parseImmutableSettings(kubeadmInit(cluster, first)) ?? {};
+  return Object.entries(desired).flatMap(([path, value]) =>
+    actual[path] === value ? [] : [`${path}: ${actual[path] ?? '-'} != ${value}`],
   );
 }
