@@ -17,7 +17,7 @@ export interface ApiRequest {
 /**
  * Sends a request to the Kubernetes API and returns its result. Uses a new connection each time, unless connections are reused.
  */
-export type Send = (one: ApiRequest) => Promise<Pick<Probe, 'sent' | 'done' | 'ok' | 'why'>>;
+export type Send = (request: ApiRequest) => Promise<Pick<Probe, 'sent' | 'done' | 'ok' | 'why'>>;
 
 /** From a monotonic clock that other processes share. */
 export const now = (): number => performance.timeOrigin + performance.now();
@@ -42,16 +42,16 @@ export async function apiClient(kubeconfig: string, { reuse = false }: { readonl
         resolve({ sent, done: now(), ok, why });
       };
       const headers = body === undefined ? {} : { 'content-type': contentType };
-      const out = request({ host: hostname, port, path, method, headers, agent }, (answer) => {
-        answer.resume();
-        answer.once('end', () => end((answer.statusCode ?? 500) < 300, `status ${answer.statusCode ?? 0}`));
-        answer.once('error', (error) => end(false, error.message));
+      const outgoing = request({ host: hostname, port, path, method, headers, agent }, (response) => {
+        response.resume();
+        response.once('end', () => end((response.statusCode ?? 500) < 300, `status ${response.statusCode ?? 0}`));
+        response.once('error', (error) => end(false, error.message));
       });
       const timer = setTimeout(() => {
         end(false, 'no answer in time');
-        out.destroy();
+        outgoing.destroy();
       }, timeoutMs);
-      out.once('error', (error) => end(false, error.message));
-      out.end(body);
+      outgoing.once('error', (error) => end(false, error.message));
+      outgoing.end(body);
     });
 }

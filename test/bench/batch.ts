@@ -19,14 +19,14 @@ export const batchFiles = Array.from({ length: 29 }, (_, i) => ({ path: `${direc
 export const services = ['ssh', 'dbus', 'systemd-journald', 'systemd-logind'].map((name) => `${name}.service`);
 
 /**
- * Sixty resources: a directory with 29 files of a kilobyte, 26 kernel settings with their present values in `found`, and four
+ * Sixty resources: a directory with 29 files of a kilobyte, 26 kernel settings with their `currentValues`, and four
  * services.
  */
-export function batch(found: readonly (string | undefined)[]): Resource[] {
+export function batch(currentValues: readonly (string | undefined)[]): Resource[] {
   return [
     { kind: 'directory', path: directory, mode: 0o755 },
     ...batchFiles.map((file) => ({ kind: 'file' as const, mode: 0o644, ...file })),
-    ...sysctlKeys.map((key, i) => ({ kind: 'sysctl' as const, key, value: found[i] ?? '' })),
+    ...sysctlKeys.map((key, i) => ({ kind: 'sysctl' as const, key, value: currentValues[i] ?? '' })),
     ...services.map((unit) => ({ kind: 'service' as const, unit, started: true, watch: [] })),
   ];
 }

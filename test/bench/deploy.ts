@@ -38,14 +38,14 @@ export const deploy =
   async (stage: Stage): Promise<void> => {
     const runs: Run[] = [];
     for (let time = 1; time <= times; time++)
-      for (const act of [byScript, byBarque])
+      for (const deployWith of [byScript, byBarque])
         runs.push(
-          await stage.step(`${act === byScript ? 'straight-line' : 'barque'}, run ${time}`, async () => {
+          await stage.step(`${deployWith === byScript ? 'straight-line' : 'barque'}, run ${time}`, async () => {
             const nodes = await up(stage.lab, { ...size, signal: stage.signal });
             try {
-              const run = await act(stage, nodes);
+              const run = await deployWith(stage, nodes);
               stage.say(
-                `        ready after ${seconds(endOf(run))} (own word ${seconds(run.own)}, from outside ${seconds(run.ready)})`,
+                `        ready after ${seconds(endOf(run))} (self-reported ${seconds(run.own)}, from outside ${seconds(run.ready)})`,
               );
               return run;
             } finally {
@@ -53,7 +53,7 @@ export const deploy =
             }
           }),
         );
-    stage.say(`\n${report(runs, times)}`);
+    stage.say(`\n${formatReport(runs, times)}`);
   };
 
 const clock = (): number => performance.timeOrigin + performance.now();
@@ -63,43 +63,44 @@ export async function byScript(stage: Stage, nodes: readonly LabNode[]): Promise
   const spec = labSpec(nodes, { as: 'root', kubernetes: version });
   const offlineFiles = await pack(stage, version, await bundle(lab, version, stage.say, signal), spec);
   const script = join(import.meta.dirname, 'straight-line');
-  const named = (role: LabNode['role']) =>
+  const nodeArgs = (role: LabNode['role']) =>
     nodes.filter((node) => node.role === role).map((node) => `${node.name}=${node.addresses[0] ?? ''}`);
-  const args = ['external', version, virtualAddress(1), ...named('master'), '--', ...named('worker')];
-  const ready = readyAt(stage, lab);
-  // after a failure nobody waits for it
+  const args = ['external', version, virtualAddress(1), ...nodeArgs('master'), '--', ...nodeArgs('worker')];
+  const ready = waitUntilReady(stage, lab);
+  // it is not awaited if the deployment fails
   ready.catch(() => undefined);
   const from = clock();
   const env = { ...process.env, NET: lab.net, KEY: files.key(lab), OFFLINE_FILES: offlineFiles };
   const child = spawn(script, args, { env, stdio: ['ignore', 'pipe', 'pipe'], signal });
-  let said = '';
-  child.stderr.setEncoding('utf8').on('data', (text: string) => (said += text));
+  let stderr = '';
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
   const spans: Span[] = [];
   createInterface({ input: child.stdout }).on('line', (line) => {
     const [, at = '', what = line] = /^\S+ +([\d.]+) s +(.*)$/.exec(line) ?? [];
     spans.push({ what, from: spans.at(-1)?.to ?? 0, to: Number(at) });
   });
   const status = await new Promise((resolve, reject) => child.once('error', reject).once('close', resolve));
-  if (status !== 0) throw new Error(`straight-line: exit status ${String(status)} after '${spans.at(-1)?.what ?? ''}'\n${said}`);
+  if (status !== 0)
+    throw new Error(`straight-line: exit status ${String(status)} after '${spans.at(-1)?.what ?? ''}'\n${stderr}`);
   const own = (clock() - from) / 1000;
   return { who: 'straight-line', own, whole: own, ready: ((await ready) - from) / 1000, spans };
 }
 
 export async function byBarque(stage: Stage, nodes: readonly LabNode[]): Promise<Run & { readonly operator: Operator }> {
   const operator = await newOperator(stage, version, labSpec(nodes, { as: 'root', kubernetes: version }));
-  const ready = readyAt(stage, stage.lab);
+  const ready = waitUntilReady(stage, stage.lab);
   ready.catch(() => undefined);
   const from = clock();
-  const ended = await operator.run('apply');
-  if (ended.status !== 0) throw new Error(lastWords(ended));
+  const result = await operator.run('apply');
+  if (result.status !== 0) throw new Error(lastWords(result));
   const isHealthCheck = (event: RunEvent) => event.type === 'step-finished' && event.step.startsWith('system-pods-ready/');
-  const proven = ended.events.find(isHealthCheck)?.at;
-  if (proven === undefined) throw new Error('the proof of the pods did not run');
-  const spans = spansOf(ended.events, from);
+  const verifiedAt = result.events.find(isHealthCheck)?.at;
+  if (verifiedAt === undefined) throw new Error('the health check of the system pods did not run');
+  const spans = spansOf(result.events, from);
   return {
     who: 'barque',
-    own: (proven - from) / 1000,
-    whole: ended.seconds,
+    own: (verifiedAt - from) / 1000,
+    whole: result.seconds,
     ready: ((await ready) - from) / 1000,
     spans,
     operator,
@@ -107,8 +108,8 @@ export async function byBarque(stage: Stage, nodes: readonly LabNode[]): Promise
 }
 
 /** When the cluster was ready from outside (ms since the epoch). Measuring starts before the deployment. */
-async function readyAt({ signal }: Stage, lab: Lab): Promise<number> {
-  // kubeadm's administrator kubeconfig, read from this machine's disk, so that the node has no additional work
+async function waitUntilReady({ signal }: Stage, lab: Lab): Promise<number> {
+  // kubeadm's administrator kubeconfig, read from the local disk, to add no load on the node
   const kubeconfig = join(files.node(lab, 'm1'), 'upper/etc/kubernetes/admin.conf');
   const script = join(import.meta.dirname, 'ready-watch.ts');
   const { masters, workers } = size;
@@ -116,31 +117,33 @@ async function readyAt({ signal }: Stage, lab: Lab): Promise<number> {
   return Number(await inLab(lab, argv, { signal }));
 }
 
-function report(runs: readonly Run[], times: number): string {
-  const of = (who: Run['who']) => runs.filter((run) => run.who === who);
-  const heads = Array.from({ length: times }, (_, i) => `run ${i + 1}`);
+function formatReport(runs: readonly Run[], times: number): string {
+  const runsBy = (who: Run['who']) => runs.filter((run) => run.who === who);
+  const headers = Array.from({ length: times }, (_, i) => `run ${i + 1}`);
   const line = (what: string, who: Run['who'], figure: (run: Run) => number) => {
-    const figures = of(who).map(figure);
+    const figures = runsBy(who).map(figure);
     return row(what, ...figures.map(seconds), seconds(median(figures)));
   };
   const rows = [
-    row('', ...heads, 'median'),
+    row('', ...headers, 'median'),
     line('straight-line', 'straight-line', endOf),
     line('barque', 'barque', endOf),
-    line('barque with its whole proof', 'barque', (run) => run.whole),
+    line('barque with all health checks', 'barque', (run) => run.whole),
   ];
-  const ratio = median(of('barque').map(endOf)) / median(of('straight-line').map(endOf));
-  const typical = [...of('barque')].sort((a, b) => endOf(a) - endOf(b))[Math.floor((times - 1) / 2)];
-  return [table(rows), `ratio of the medians: ${ratio.toFixed(2)} (goal: 0.45 or less)\n`, typical ? where(typical) : ''].join(
-    '\n',
-  );
+  const ratio = median(runsBy('barque').map(endOf)) / median(runsBy('straight-line').map(endOf));
+  const medianRun = [...runsBy('barque')].sort((a, b) => endOf(a) - endOf(b))[Math.floor((times - 1) / 2)];
+  return [
+    table(rows),
+    `ratio of the medians: ${ratio.toFixed(2)} (goal: 0.45 or less)\n`,
+    medianRun ? formatStepTimes(medianRun) : '',
+  ].join('\n');
 }
 
-/** Where the time of a run was spent: the duration of each step, and the chain of steps that determined the total. */
-function where({ spans }: Run): string {
-  const chain = new Set(chainOf(spans, 'system-pods-ready/'));
+/** Where the time of a run was spent: the duration of each step, and the critical path. */
+function formatStepTimes({ spans }: Run): string {
+  const criticalPath = new Set(chainOf(spans, 'system-pods-ready/'));
   const rows = spans.map((span) =>
-    row(`${chain.has(span) ? '*' : ' '} ${span.what}`, seconds(span.from), seconds(span.to), seconds(span.to - span.from)),
+    row(`${criticalPath.has(span) ? '*' : ' '} ${span.what}`, seconds(span.from), seconds(span.to), seconds(span.to - span.from)),
   );
-  return `barque, the median run (* : what the end waited for)\n${table([row('', 'from', 'to', 'took'), ...rows])}`;
+  return `barque, the median run (* : on the critical path)\n${table([row('', 'from', 'to', 'took'), ...rows])}`;
 }

@@ -1,6 +1,5 @@
-// chain|direct SPEC SECRETS BLOBS KNOWN_HOSTS: sends the files of a directory to all nodes of a spec through a chain, or directly
-// to the
-// first one, with Barque's own code. Prints the number of seconds, without the time for connecting.
+// chain|direct SPEC SECRETS BLOBS KNOWN_HOSTS: sends the files of a directory to all nodes of a spec through a relay chain, or
+// directly to the first node, with Barque's own code. Prints the duration in seconds, without the time for connecting.
 import { readFileSync } from 'node:fs';
 import { open, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -15,10 +14,10 @@ import { siteOf } from '../../shared/cluster/site.ts';
 import { labFleet, specOfFile } from './lab-fleet.ts';
 
 letHeapGrow();
-const [way = '', specFile = '', secretsFile = '', directory = '', knownHosts = ''] = process.argv.slice(2);
+const [mode = '', specFile = '', secretsFile = '', directory = '', knownHosts = ''] = process.argv.slice(2);
 const { signal } = new AbortController();
-const whole = await specOfFile(specFile);
-const spec = way === 'chain' ? whole : { ...whole, nodes: whole.nodes.slice(0, 1) };
+const fullSpec = await specOfFile(specFile);
+const spec = mode === 'chain' ? fullSpec : { ...fullSpec, nodes: fullSpec.nodes.slice(0, 1) };
 
 const digestOf = (name: string): string => `sha256:${name}`;
 const names = await readdir(directory);
@@ -31,7 +30,7 @@ const blobs = {
   size: (digest: string) => sizes.get(digest) ?? 0,
   async *open(digest: string): AsyncGenerator<Buffer, void> {
     const file = await open(fileOf(digest));
-    const read = async (into: Buffer, from: number) => (await file.read(into, 0, into.length, from)).bytesRead;
+    const read = async (buffer: Buffer, from: number) => (await file.read(buffer, 0, buffer.length, from)).bytesRead;
     yield* readAhead({ size: blobs.size(digest), read });
     await file.close();
   },
@@ -43,20 +42,20 @@ try {
   const facts = await survey(spec, fleet, signal);
   const { nodes } = siteOf(spec, 'bench', facts, bundleOf(spec));
   const from = performance.now();
-  if (way === 'chain') {
+  if (mode === 'chain') {
     const wants = new Map(nodes.map(({ name }) => [name, digests]));
     const supply = await startSupply({ nodes, fleet, blobs, wants, distribution: 'chain' }, signal);
-    if (!supply) throw new Error('no host can hand on to another');
+    if (!supply) throw new Error('no host can relay to another');
     const sources = await Promise.all(nodes.map(({ name }) => supply.arrived(name, digests, signal)));
-    for (const source of sources) if (source.from !== 'store') throw new Error(`not by a chain: ${source.why ?? ''}`);
+    for (const source of sources) if (source.from !== 'store') throw new Error(`not relayed: ${source.why ?? ''}`);
     await supply.close();
   } else {
     const node = fleet.nodes.get(spec.nodes[0]?.name ?? '');
-    // programs are sent separately; the small parts of images are sent together in an archive
+    // binaries are sent separately; the small parts of images are sent together in an archive
     const [large, small] = [digests.filter((digest) => isLarge(digest)), digests.filter((digest) => !isLarge(digest))];
-    const asks = large.map((digest) => blob(digest, 'none', { size: blobs.size(digest), open: () => blobs.open(digest) }));
+    const requests = large.map((digest) => blob(digest, 'none', { size: blobs.size(digest), open: () => blobs.open(digest) }));
     const archive = Buffer.concat(small.map((digest) => readFileSync(fileOf(digest))));
-    if (node) await askInLanes(node, [put('/var/lib/barque/archive', 0o600, archive, 'own'), ...asks], signal);
+    if (node) await askInLanes(node, [put('/var/lib/barque/archive', 0o600, archive, 'own'), ...requests], signal);
   }
   process.stdout.write(`${(performance.now() - from) / 1000}\n`);
 } finally {

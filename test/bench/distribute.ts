@@ -8,7 +8,7 @@ import type { Stage } from '../lab/scenarios/stage.ts';
 import { median, row, seconds, table } from './figures.ts';
 
 /** Sizes in bytes and numbers of files, similar to a bundle with 400 MB: many small files and a few large ones. */
-const contents: readonly (readonly [size: number, count: number])[] = [
+const blobSizes: readonly (readonly [size: number, count: number])[] = [
   [2_000, 30],
   [5_000_000, 8],
   [20_000_000, 6],
@@ -17,54 +17,54 @@ const contents: readonly (readonly [size: number, count: number])[] = [
 export const line = { rate: '200mbit' };
 
 /**
- * Compares the time for distributing 400 MB with scp. Goals: eight nodes behind a line of 200 Mbit/s take at most 1.3 times as
- * long as a single copy; a single node on a fast line reaches at least 0.9 of scp's rate.
+ * Compares the time for distributing 400 MB with scp. Goals: eight nodes behind a 200 Mbit/s link take at most 1.3 times as
+ * long as a single copy; a single node on a fast link reaches at least 0.9 of scp's rate.
  */
 export const distribute =
   (times: number) =>
   async (stage: Stage): Promise<void> => {
     const { lab, signal, step, say } = stage;
     const nodes = await step('eight nodes', () => up(lab, { masters: 3, workers: 5, signal }));
-    const operator = await provisions(stage, nodes);
+    const inputs = await provisions(stage, nodes);
     try {
       // alternately, so that other load on the machine affects both
-      const compare = async (where: string, works: readonly (readonly [string, () => Promise<number>])[]) => {
-        const rows = works.map(([what]) => ({ what: `${where}: ${what}`, took: new Array<number>() }));
+      const compare = async (where: string, contenders: readonly (readonly [string, () => Promise<number>])[]) => {
+        const rows = contenders.map(([what]) => ({ what: `${where}: ${what}`, took: new Array<number>() }));
         for (let time = 1; time <= times; time++)
-          for (const [i, [what, work]] of works.entries()) {
+          for (const [i, [what, work]] of contenders.entries()) {
             await clear(stage, nodes);
             const took = await step(`${where}: ${what}, run ${time}`, work);
-            say(`        ${seconds(took)}, ${(operator.bytes / took / 1e6).toFixed(0)} MB/s`);
+            say(`        ${seconds(took)}, ${(inputs.bytes / took / 1e6).toFixed(0)} MB/s`);
             rows[i]?.took.push(took);
           }
         return rows;
       };
       const [first] = nodes;
       if (!first) throw new Error('a lab without nodes');
-      const copy = () => scp(stage, first, operator);
+      const copy = () => scp(stage, first, inputs);
       const fast = await compare('not shaped', [
         ['one node, scp', copy],
-        ['one node, barque', () => barque(stage, operator, 'direct')],
+        ['one node, barque', () => barque(stage, inputs, 'direct')],
       ]);
       await shapeOperator(lab, line);
       const slow = await compare('200 Mbit/s', [
         ['one node, scp', copy],
-        ['eight nodes, barque', () => barque(stage, operator, 'chain')],
+        ['eight nodes, barque', () => barque(stage, inputs, 'chain')],
       ]);
-      report(stage, operator.bytes, [...fast, ...slow]);
-      const [one = NaN, oneBarque = NaN] = fast.map(({ took }) => median(took));
-      const [copied = NaN, chained = NaN] = slow.map(({ took }) => median(took));
-      const [rate, ratio] = [one / oneBarque, chained / copied];
-      await stage.check(`rate to one node: ${rate.toFixed(2)} of scp's (goal: 0.90 or more)`, () => meets(rate >= 0.9));
-      await stage.check(`eight nodes: ${ratio.toFixed(2)} times one copy (goal: 1.30 or less)`, () => meets(ratio <= 1.3));
+      printReport(stage, inputs.bytes, [...fast, ...slow]);
+      const [scpSeconds = NaN, barqueSeconds = NaN] = fast.map(({ took }) => median(took));
+      const [singleCopySeconds = NaN, chainSeconds = NaN] = slow.map(({ took }) => median(took));
+      const [rate, ratio] = [scpSeconds / barqueSeconds, chainSeconds / singleCopySeconds];
+      await stage.check(`rate to one node: ${rate.toFixed(2)} of scp's (goal: 0.90 or more)`, () => expectGoal(rate >= 0.9));
+      await stage.check(`eight nodes: ${ratio.toFixed(2)} times one copy (goal: 1.30 or less)`, () => expectGoal(ratio <= 1.3));
     } finally {
       await down(lab);
     }
   };
 
-const meets = (met: boolean): Promise<void> => (met ? Promise.resolve() : Promise.reject(new Error('the goal is not met')));
+const expectGoal = (met: boolean): Promise<void> => (met ? Promise.resolve() : Promise.reject(new Error('the goal is not met')));
 
-function report(stage: Stage, bytes: number, rows: readonly { what: string; took: readonly number[] }[]): void {
+function printReport(stage: Stage, bytes: number, rows: readonly { what: string; took: readonly number[] }[]): void {
   const times = rows[0]?.took.map((_, i) => `run ${i + 1}`) ?? [];
   const lines = rows.map(({ what, took }) =>
     row(what, ...took.map(seconds), seconds(median(took)), `${(bytes / median(took) / 1e6).toFixed(0)} MB/s`),
@@ -72,6 +72,7 @@ function report(stage: Stage, bytes: number, rows: readonly { what: string; took
   stage.say(`\n${(bytes / 1e6).toFixed(0)} MB\n${table([row('', ...times, 'median', ''), ...lines])}`);
 }
 
+/** The files on the operator's machine that a distribution needs. */
 export interface Provisions {
   readonly spec: string;
   readonly secrets: string;
@@ -86,7 +87,7 @@ export async function provisions({ lab, directory }: Stage, nodes: readonly LabN
   await writeFile(spec, dump(labSpec(nodes, { as: 'root' })));
   await mkdir(blobs);
   let bytes = 0;
-  for (const [size, count] of contents)
+  for (const [size, count] of blobSizes)
     for (let i = 0; i < count; i++) {
       const content = randomBytes(size);
       await writeFile(join(blobs, createHash('sha256').update(content).digest('hex')), content);
@@ -103,10 +104,17 @@ export async function clear({ lab }: Stage, nodes: readonly LabNode[]): Promise<
 
 export async function scp({ lab, signal }: Stage, node: LabNode, { blobs }: Provisions): Promise<number> {
   const from = performance.now();
-  const known = ['-o', `UserKnownHostsFile=${files.knownHosts(lab)}`, '-o', 'StrictHostKeyChecking=yes', '-o', 'LogLevel=ERROR'];
+  const hostKeyArgs = [
+    '-o',
+    `UserKnownHostsFile=${files.knownHosts(lab)}`,
+    '-o',
+    'StrictHostKeyChecking=yes',
+    '-o',
+    'LogLevel=ERROR',
+  ];
   await inLab(
     lab,
-    ['scp', '-q', '-r', '-i', files.key(lab), ...known, `${blobs}/`, `root@${node.addresses[0] ?? ''}:/var/tmp/copy`],
+    ['scp', '-q', '-r', '-i', files.key(lab), ...hostKeyArgs, `${blobs}/`, `root@${node.addresses[0] ?? ''}:/var/tmp/copy`],
     {
       signal,
     },
@@ -115,17 +123,17 @@ export async function scp({ lab, signal }: Stage, node: LabNode, { blobs }: Prov
 }
 
 /** Sends all files with Barque's own code: directly to the first node, or to all of them through a chain. In seconds. */
-export async function barque({ lab, signal }: Stage, operator: Provisions, way: 'chain' | 'direct'): Promise<number> {
+export async function barque({ lab, signal }: Stage, inputs: Provisions, mode: 'chain' | 'direct'): Promise<number> {
   const script = join(import.meta.dirname, 'distribute-once.ts');
   const argv = [
     process.execPath,
     '--import',
     'tsx',
     script,
-    way,
-    operator.spec,
-    operator.secrets,
-    operator.blobs,
+    mode,
+    inputs.spec,
+    inputs.secrets,
+    inputs.blobs,
     files.knownHosts(lab),
   ];
   return Number(await inLab(lab, argv, { signal }));

@@ -1,4 +1,4 @@
-// What is done while frames are measured. Elements are found by CSS: a search by role would itself be the page's longest task.
+// The user actions during which frames are measured. Elements are found by CSS: a search by role would itself be the page's longest task.
 import type { Page } from 'playwright';
 import { hashOf, type ScreenName } from '../../renderer/router/route.ts';
 import { openFace } from '../e2e/face.ts';
@@ -9,15 +9,15 @@ export const nodes = 500;
 /** Measures a page during `act`, under a name. */
 export type Measure = (name: string, page: Page, act: () => Promise<unknown>) => Promise<void>;
 
-/** For the engine's work on all nodes, in ms. */
+/** The timeout for the engine's work on all nodes, in ms. */
 export const patience = 600_000;
 const body = '.screen > .body';
 
-const shown = (page: Page, selector: string) => page.locator(selector).first().waitFor();
+const waitForElement = (page: Page, selector: string) => page.locator(selector).first().waitFor();
 
-async function open(page: Page, dir: string, step: ScreenName | undefined, settled: string): Promise<void> {
+async function open(page: Page, dir: string, step: ScreenName | undefined, readySelector: string): Promise<void> {
   await page.evaluate(`location.hash = ${JSON.stringify(hashOf({ page: 'cluster', dir, ...(step && { step }) }))}`);
-  await shown(page, settled);
+  await waitForElement(page, readySelector);
 }
 
 /** Types at the pace of a fast person. */
@@ -27,9 +27,9 @@ async function type(page: Page, selector: string, text: string): Promise<void> {
 }
 
 /** Shows all rows of the first long table, scrolls through them, and filters them. */
-async function readTable(page: Page): Promise<void> {
+async function browseTable(page: Page): Promise<void> {
   await page.locator('.panel > .more button').first().click();
-  await shown(page, `tbody tr:nth-child(${nodes})`);
+  await waitForElement(page, `tbody tr:nth-child(${nodes})`);
   await scroll(page, body, 2000);
   await type(page, '.panel .filter input', '49');
 }
@@ -42,7 +42,7 @@ export async function beforeDeployment(executable: string, measure: Measure): Pr
   try {
     const { dir } = await api['practice.start']({ masters: 3, workers: nodes - 3, speed: 1000 }, signal);
     const draft = await api['clusters.draft']({ dir }, signal);
-    // a network with room for all, and keys that are made fast
+    // a pod CIDR that is large enough for all nodes, and keys that are fast to generate
     const network = { ...draft.network, podSubnet: '10.128.0.0/12' };
     const certificates = { algorithm: 'ecdsa-p256', authorities: '', leaves: '' } as const;
     await api['clusters.saveDraft']({ dir, draft: { ...draft, network, certificates } }, signal);
@@ -52,19 +52,19 @@ export async function beforeDeployment(executable: string, measure: Measure): Pr
     for (const fault of faults) await api['practice.inject'](fault, signal);
     await open(page, dir, 'package', '.rail a[href$="/package"][data-state=done]');
     await measure('Nodes: opened', page, () => open(page, dir, 'nodes', '[role=gridcell]'));
-    await measure('Nodes: all are connected', page, () => shown(page, '.rail a[href$="/nodes"][data-state=done]'));
+    await measure('Nodes: all are connected', page, () => waitForElement(page, '.rail a[href$="/nodes"][data-state=done]'));
     await measure('Nodes: scrolled, searched, edited', page, async () => {
       await scroll(page, '.node-grid', 2000);
       await type(page, '.filter input', 'worker-49\n');
       await page.locator('.grid-tools [type=checkbox]').check();
       await page.locator('[role=grid]').press('End');
       await type(page, '[role=grid]', 'a=b:NoSchedule\n');
-      await shown(page, '.saving[data-state=saved]');
+      await waitForElement(page, '.saving[data-state=saved]');
     });
     await measure('Checks: opened', page, () => open(page, dir, 'checks', '.problem'));
     await measure('Checks: by host, scrolled, filtered', page, async () => {
       await page.locator('.heading input[value=host] + label').click();
-      await readTable(page);
+      await browseTable(page);
       await type(page, '.filter input', 'worker-2');
     });
     for (const fault of faults) await api['practice.mend'](fault, signal);
@@ -80,7 +80,7 @@ export async function beforeDeployment(executable: string, measure: Measure): Pr
   }
 }
 
-/** The matrix and the pages of a deployed cluster, with the simulated engine at `url`. */
+/** The progress matrix and the pages of a deployed cluster, with the simulated engine at `url`. */
 export async function afterDeployment(page: Page, url: string, measure: Measure): Promise<void> {
   const dir = '/srv/barque/demo';
   await page.goto(`${url}?nodes=${nodes}&steps=1&rate=10000&begin`);
@@ -88,7 +88,7 @@ export async function afterDeployment(page: Page, url: string, measure: Measure)
   await measure('Overview: opened', page, () => open(page, dir, undefined, '.topology'));
   await measure('Overview: followed, scrolled', page, () => scroll(page, body, 5000));
   await measure('live Nodes: opened', page, () => open(page, dir, 'node-status', '.panel > .more'));
-  await measure('live Nodes: followed, scrolled, filtered', page, () => readTable(page));
+  await measure('live Nodes: followed, scrolled, filtered', page, () => browseTable(page));
   await page.goto(`${url}?nodes=${nodes}&steps=60&rate=1000&begin`);
   await open(page, dir, 'deploy', '.matrix .cell');
   await measure('Deploy: 60 steps each, 1000 events/s, scrolled', page, () => scroll(page, '.matrix', 10_000));

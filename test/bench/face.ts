@@ -11,7 +11,7 @@ import { type Frames, framesOf, scroll } from './frames.ts';
 const goals = { load: mostFirstLoad, paint: 1500, frame: 50, memory: 400 };
 
 /**
- * Measures the interface: the size of the initial JavaScript, the first paint, and frames and memory of every page that grows with the
+ * Measures the UI: the size of the initial JavaScript, the first paint, and frames and memory of every page that grows with the
  * number of nodes. An empty page shows the delays of the machine itself. The results are medians.
  * @returns whether all goals are met
  */
@@ -22,9 +22,9 @@ export async function face(runs = 5): Promise<boolean> {
   const stage = await serveStage();
   const paints: number[] = [];
   const load: string[] = [];
-  const scenes = new Map<string, readonly Frames[]>();
+  const framesByScenario = new Map<string, readonly Frames[]>();
   const measure: Measure = async (name, page, act) => {
-    scenes.set(name, [...(scenes.get(name) ?? []), await framesOf(page, act)]);
+    framesByScenario.set(name, [...(framesByScenario.get(name) ?? []), await framesOf(page, act)]);
   };
   try {
     for (let run = 0; run < runs; run++) {
@@ -32,7 +32,7 @@ export async function face(runs = 5): Promise<boolean> {
       try {
         const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
         page.setDefaultTimeout(patience);
-        // the start of the page's process is no delay of the machine
+        // warm up, so that the start of the page's process is not measured
         await scroll(page, 'body', 1000);
         await measure('an empty page', page, () => scroll(page, 'body', 2000));
         await page.goto(stage.url);
@@ -49,28 +49,28 @@ export async function face(runs = 5): Promise<boolean> {
     await stage.close();
   }
   let missed = 0;
-  const judged = (found: readonly number[], goal: number, unit: string): string => {
-    const figure = Math.round(median(found));
+  const checkGoal = (values: readonly number[], goal: number, unit: string): string => {
+    const figure = Math.round(median(values));
     if (figure <= goal) return `${figure} ${unit}`;
     missed++;
     return `MISSED ${figure} ${unit}`;
   };
-  const start = table([
+  const startupTable = table([
     row('figure', 'goal', 'found'),
-    row('first-load JavaScript, gzipped', `${goals.load} KB`, judged([size / 1000], goals.load, 'KB')),
-    row('first contentful paint', `${goals.paint} ms`, judged(paints, goals.paint, 'ms')),
+    row('first-load JavaScript, gzipped', `${goals.load} KB`, checkGoal([size / 1000], goals.load, 'KB')),
+    row('first contentful paint', `${goals.paint} ms`, checkGoal(paints, goals.paint, 'ms')),
     row('load of the machine', '', load.join(', ')),
   ]);
   const pages = table([
     row(`${nodes} nodes`, 'longest frame', 'longest task (processor)', 'memory'),
     row('goal', `${goals.frame} ms`, `${goals.frame} ms`, `${goals.memory} MB`),
-    ...[...scenes].map(([name, all]) => {
-      const of = (figure: keyof Frames, unit = 1) => all.map((one) => one[figure] / unit);
-      const [frame, task] = [judged(of('frame'), goals.frame, 'ms'), judged(of('task'), goals.frame, 'ms')];
-      return row(name, frame, task, judged(of('memory', 1e6), goals.memory, 'MB'));
+    ...[...framesByScenario].map(([name, all]) => {
+      const samples = (figure: keyof Frames, unit = 1) => all.map((one) => one[figure] / unit);
+      const [frame, task] = [checkGoal(samples('frame'), goals.frame, 'ms'), checkGoal(samples('task'), goals.frame, 'ms')];
+      return row(name, frame, task, checkGoal(samples('memory', 1e6), goals.memory, 'MB'));
     }),
   ]);
-  process.stdout.write(`${start}\n${pages}`);
+  process.stdout.write(`${startupTable}\n${pages}`);
   return missed === 0;
 }
 

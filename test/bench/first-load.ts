@@ -18,8 +18,8 @@ export async function firstLoad(): Promise<number> {
       if (sizes.has(name)) return;
       const text = await readFile(join(out, name));
       sizes.set(name, gzipSync(text).length);
-      for (const [, part] of text.toString('utf8').matchAll(/(?:from|import)"\.\/([^"]+\.js)"/g))
-        if (part !== undefined) await load(part);
+      for (const [, chunk] of text.toString('utf8').matchAll(/(?:from|import)"\.\/([^"]+\.js)"/g))
+        if (chunk !== undefined) await load(chunk);
     };
     if (entry !== undefined) await load(entry);
     return [...sizes.values()].reduce((sum, bytes) => sum + bytes, 0);

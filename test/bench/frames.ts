@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { Browser, Page } from 'playwright';
 import { z } from 'zod';
 
-/** How smooth a page was while something was done on it. */
+/** The rendering performance of a page during a user action. */
 export interface Frames {
   /** The longest frame, in ms. */
   readonly frame: number;
@@ -16,14 +16,14 @@ export interface Frames {
 export async function framesOf(page: Page, act: () => Promise<unknown>): Promise<Frames> {
   const browser = page.context().browser();
   if (browser === null) throw new Error('the page has no browser');
-  const traceEnd = await trace(browser);
-  await page.evaluate(watch);
+  const stopTrace = await startTrace(browser);
+  await page.evaluate(frameWatcher);
   await act();
   const frame = await page.evaluate<number>('longestFrame()');
-  return { frame, task: await traceEnd(), memory: await memoryOf(browser) };
+  return { frame, task: await stopTrace(), memory: await readRendererMemory(browser) };
 }
 
-const watch = `new Promise((begun) => {
+const frameWatcher = `new Promise((begun) => {
   let last, worst = 0, end;
   const frame = (now) => {
     worst = Math.max(worst, now - (last ?? now));
@@ -50,7 +50,7 @@ export const scroll = (page: Page, selector: string, ms: number): Promise<void> 
     requestAnimationFrame(frame);
   })`);
 
-const traced = z.array(
+const traceEvents = z.array(
   z.object({
     ph: z.string(),
     name: z.string(),
@@ -61,17 +61,17 @@ const traced = z.array(
     args: z.object({ name: z.unknown() }).partial(),
   }),
 );
-type TraceEvent = z.infer<typeof traced>[number];
+type TraceEvent = z.infer<typeof traceEvents>[number];
 
 /**
  * Starts tracing. Returns a function that stops it and gives the longest task of a page's main thread, in ms of processor time:
  * what it would take on an idle machine.
  */
-async function trace(browser: Browser): Promise<() => Promise<number>> {
+async function startTrace(browser: Browser): Promise<() => Promise<number>> {
   const session = await browser.newBrowserCDPSession();
   const events: TraceEvent[] = [];
   session.on('Tracing.dataCollected', ({ value }) => {
-    for (const event of traced.parse(value)) events.push(event);
+    for (const event of traceEvents.parse(value)) events.push(event);
   });
   await session.send('Tracing.start', { transferMode: 'ReportEvents', traceConfig: { includedCategories: ['toplevel'] } });
   return async () => {
@@ -79,14 +79,16 @@ async function trace(browser: Browser): Promise<() => Promise<number>> {
     await session.send('Tracing.end');
     await complete;
     const threadOf = ({ pid, tid }: TraceEvent) => `${pid} ${tid}`;
-    const mains = new Set(events.filter(({ args }) => args.name === 'CrRendererMain').map(threadOf));
-    const tasks = events.filter((event) => event.ph === 'X' && event.name.endsWith('RunTask') && mains.has(threadOf(event)));
+    const mainThreads = new Set(events.filter(({ args }) => args.name === 'CrRendererMain').map(threadOf));
+    const tasks = events.filter(
+      (event) => event.ph === 'X' && event.name.endsWith('RunTask') && mainThreads.has(threadOf(event)),
+    );
     return tasks.reduce((longest, { tdur = 0 }) => Math.max(longest, tdur / 1000), 0);
   };
 }
 
 /** The memory of the browser's largest renderer process in bytes: resident, including shared memory. */
-async function memoryOf(browser: Browser): Promise<number> {
+async function readRendererMemory(browser: Browser): Promise<number> {
   const session = await browser.newBrowserCDPSession();
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');
   const pids = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);

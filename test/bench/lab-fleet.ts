@@ -10,12 +10,12 @@ export const specOfFile = async (file: string): Promise<ClusterSpec> => specIn(a
 /** Connects to the nodes of a spec, from a process in the lab's network. */
 export async function labFleet(spec: ClusterSpec, knownHosts: string, secretsFile: string, signal: AbortSignal): Promise<Fleet> {
   const secrets = await readSecrets(secretsFile, signal);
-  const reach = {
+  const connectOptions = {
     secrets: (name: string) => Promise.resolve(secrets.get(name) ?? ''),
     hostKeys: await openHostKeys(knownHosts),
     local: undefined,
     onFirstContact: () => false,
-    ask: () => Promise.reject(new Error('nobody is there to be asked')),
+    ask: () => Promise.reject(new Error('cannot prompt in a benchmark')),
   };
-  return await openFleet(spec, reach, signal);
+  return await openFleet(spec, connectOptions, signal);
 }

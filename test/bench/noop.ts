@@ -12,19 +12,19 @@ export const noop =
   async (stage: Stage): Promise<void> =>
     measureNoop(stage, await deploy(stage, { as: 'root' }), runs);
 
-/** Runs on a finished cluster. */
+/** Needs a deployed cluster. */
 export async function measureNoop(stage: Stage, { operator, nodes }: Cluster, runs: number): Promise<void> {
   const applies: number[] = [];
   for (let run = 0; run < runs; run++) applies.push(await applyAgain(stage, operator));
-  const batches = await stage.step('60 satisfied resources on each node, looked at', async () => {
+  const batches = await stage.step('observe 60 unchanged resources on each node', async () => {
     const script = join(import.meta.dirname, 'observe-batch.ts');
     const files = [operator.specFile, join(operator.workspace, 'known_hosts'), operator.secrets];
-    const node = [process.execPath, '--import', 'tsx', script, ...files, String(runs)];
-    return z.array(z.number()).parse(JSON.parse(await inLab(stage.lab, node, { signal: stage.signal })));
+    const argv = [process.execPath, '--import', 'tsx', script, ...files, String(runs)];
+    return z.array(z.number()).parse(JSON.parse(await inLab(stage.lab, argv, { signal: stage.signal })));
   });
-  const heads = Array.from({ length: runs }, (_, i) => `run ${i + 1}`);
+  const headers = Array.from({ length: runs }, (_, i) => `run ${i + 1}`);
   const rows = [
-    row('', ...heads, 'median'),
+    row('', ...headers, 'median'),
     row('applied again', ...applies.map(seconds), seconds(median(applies))),
     row(`${nodes.length} x 60 resources`, ...batches.map(milliseconds), milliseconds(median(batches))),
   ];

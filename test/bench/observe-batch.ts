@@ -1,6 +1,5 @@
-// Measures, in the lab's network, how long the engine takes to check 60 unchanged resources on each node of a spec, in parallel
-// over
-// open connections: observe-batch.ts SPEC KNOWN_HOSTS SECRETS RUNS. Prints the milliseconds of each run as JSON.
+// Measures, in the lab's network, how long the engine takes to observe 60 unchanged resources on each node of a spec, in parallel
+// over open connections: observe-batch.ts SPEC KNOWN_HOSTS SECRETS RUNS. Prints the milliseconds of each run as JSON.
 import type { Resource } from '../../shared/plan/resources/resource.ts';
 import type { Fleet } from '../../electron/engine/hosts/fleet.ts';
 import type { Node } from '../../electron/engine/node/node.ts';
@@ -24,29 +23,29 @@ try {
 async function measure({ nodes }: Fleet, times: number): Promise<number[]> {
   const work = await Promise.all(
     [...nodes.values()].map(async (node) => {
-      const [found] = await node.ask([sysctls(sysctlKeys)], signal);
-      const resources: readonly Resource[] = batch(found);
-      const context = contextOf(node);
+      const [currentValues] = await node.ask([sysctls(sysctlKeys)], signal);
+      const resources: readonly Resource[] = batch(currentValues);
+      const context = buildContext(node);
       await reconcile(resources, context);
       return { resources, context };
     }),
   );
-  const took: number[] = [];
+  const durations: number[] = [];
   for (let run = 0; run < times; run++) {
     const from = performance.now();
-    const judged = await Promise.all(work.map(({ resources, context }) => observeAll(resources, context)));
-    took.push(performance.now() - from);
-    const unsatisfied = judged.flat().filter((one) => one.state !== 'satisfied');
+    const diffs = await Promise.all(work.map(({ resources, context }) => observeAll(resources, context)));
+    durations.push(performance.now() - from);
+    const unsatisfied = diffs.flat().filter((one) => one.state !== 'satisfied');
     if (unsatisfied.length > 0) throw new Error(`not satisfied: ${JSON.stringify(unsatisfied[0])}`);
   }
-  return took;
+  return durations;
 }
 
-function contextOf(node: Node): ResourceContext {
-  const unwanted = () => Promise.reject(new Error('none of these resources needs it'));
+function buildContext(node: Node): ResourceContext {
+  const unexpected = () => Promise.reject(new Error('none of these resources needs it'));
   return {
     node,
-    resolve: unwanted,
+    resolve: unexpected,
     blobs: {
       open: () => {
         throw new Error('none of these resources has a blob');
@@ -55,7 +54,7 @@ function contextOf(node: Node): ResourceContext {
     },
     cluster: '0'.repeat(32),
     emit: () => undefined,
-    prove: unwanted,
+    prove: unexpected,
     signal,
   };
 }

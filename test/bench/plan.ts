@@ -18,10 +18,10 @@ const runs = 5;
 export function plan(): void {
   const rows = sizes.flatMap((size) => {
     const nodes = size.masters + size.workers;
-    return [timed(`a new cluster, ${nodes} nodes`, creating(size)), timed(`a worker joins, ${nodes} nodes`, joining(size))];
+    return [timeRow(`a new cluster, ${nodes} nodes`, creating(size)), timeRow(`a worker joins, ${nodes} nodes`, joining(size))];
   });
-  const heads = Array.from({ length: runs }, (_, i) => `run ${i + 1}`);
-  process.stdout.write(table([row('', '', ...heads, 'median'), ...rows]));
+  const headers = Array.from({ length: runs }, (_, i) => `run ${i + 1}`);
+  process.stdout.write(table([row('', '', ...headers, 'median'), ...rows]));
 }
 
 /** Plans a new cluster; returns the number of steps. */
@@ -49,13 +49,13 @@ export function joining(size: (typeof sizes)[number]): () => number {
   };
 }
 
-function timed(what: string, work: () => number) {
-  const took: number[] = [];
+function timeRow(what: string, work: () => number) {
+  const durations: number[] = [];
   let steps = 0;
   for (let run = 0; run < runs; run++) {
     const from = performance.now();
     steps = work();
-    took.push(performance.now() - from);
+    durations.push(performance.now() - from);
   }
-  return row(what, `${steps} steps`, ...took.map(milliseconds), milliseconds(median(took)));
+  return row(what, `${steps} steps`, ...durations.map(milliseconds), milliseconds(median(durations)));
 }

@@ -21,7 +21,7 @@ describe('outage', () => {
     expect(outage(probes, 'read', 0, 1000).awayMs).toBe(1000 - 155 - 50);
   });
 
-  it('considers only one kind of request and one period of time', () => {
+  it('counts only requests of the given kind in the given time range', () => {
     const probes = [probeAt(100, false, 'write'), ...every50(0, 500), probeAt(600, false)];
     expect(outage(probes, 'read', 0, 500).failed).toBe(0);
     expect(outage(probes, 'write', 0, 500).failed).toBe(1);

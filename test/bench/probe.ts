@@ -28,14 +28,14 @@ export interface Outage {
 }
 
 /**
- * The outage of one kind of request, among those sent between `from` and `until`. Without any success it lasted the whole time.
+ * The outage of one kind of request, among those sent between `from` and `to`. Without any success it lasted the whole time.
  */
 export function outage(probes: readonly Probe[], kind: Kind, from: number, to: number): Outage {
-  const own = probes.filter((one) => one.kind === kind && one.sent >= from && one.sent < to);
-  const successes = own.filter((one) => one.ok).map((one) => one.done);
+  const selected = probes.filter((one) => one.kind === kind && one.sent >= from && one.sent < to);
+  const successes = selected.filter((one) => one.ok).map((one) => one.done);
   // including requests in progress at the beginning and at the end
   const times = [from, ...successes.sort((a, b) => a - b), Math.max(to, ...successes)];
   const gaps = times.slice(1).map((time, i) => ({ since: times[i] ?? time, ms: time - (times[i] ?? time) }));
-  const { since, ms } = gaps.reduce((most, gap) => (gap.ms > most.ms ? gap : most), { since: from, ms: 0 });
-  return { awayMs: Math.max(0, ms - periodMs), since, failed: own.filter((one) => !one.ok).length, sent: own.length };
+  const { since, ms } = gaps.reduce((longest, gap) => (gap.ms > longest.ms ? gap : longest), { since: from, ms: 0 });
+  return { awayMs: Math.max(0, ms - periodMs), since, failed: selected.filter((one) => !one.ok).length, sent: selected.length };
 }

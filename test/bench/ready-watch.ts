@@ -1,6 +1,5 @@
-// Waits, in the lab's network, until a cluster is ready: it has the expected number of nodes and of pods in kube-system, and all
-// are
-// Ready. ready-watch.ts KUBECONFIG MASTERS NODES; the kubeconfig may appear later. Prints the time (ms since the epoch) and ends.
+// Waits, in the lab's network, until a cluster has the expected number of nodes and of pods in kube-system, and all are Ready.
+// ready-watch.ts KUBECONFIG MASTERS NODES; the kubeconfig may appear later. Prints the time (ms since the epoch) and exits.
 // It only needs one open connection to the cluster.
 import { readFile } from 'node:fs/promises';
 import { Agent, get } from 'node:https';
@@ -10,7 +9,7 @@ import { z } from 'zod';
 import { type Entry, readKubeconfig } from './kubeconfig.ts';
 
 const [path = '', masters = '', nodes = ''] = process.argv.slice(2);
-const pauseMs = 250;
+const pollMs = 250;
 const agent = new Agent({ keepAlive: true, maxSockets: 1 });
 
 const list = z.object({
@@ -20,15 +19,15 @@ const list = z.object({
 });
 
 /** The number of objects, and whether all of them are Ready. */
-async function look({ server, ...credentials }: Entry, resource: string): Promise<{ count: number; ready: boolean }> {
-  const answer = await new Promise<string>((resolve, reject) => {
+async function queryReadiness({ server, ...credentials }: Entry, resource: string): Promise<{ count: number; ready: boolean }> {
+  const body = await new Promise<string>((resolve, reject) => {
     const request = get(new URL(resource, server), { ...credentials, agent, timeout: 2000 }, (response) => {
       if (response.statusCode === 200) text(response).then(resolve, reject);
       else reject(new Error(`status ${response.statusCode ?? 0}`));
     });
     request.once('timeout', () => request.destroy(new Error('no answer'))).once('error', reject);
   });
-  const { items } = list.parse(JSON.parse(answer));
+  const { items } = list.parse(JSON.parse(body));
   const ready = items.every(({ status }) => status.conditions.some((one) => one.type === 'Ready' && one.status === 'True'));
   return { count: items.length, ready };
 }
@@ -37,13 +36,13 @@ async function look({ server, ...credentials }: Entry, resource: string): Promis
 const pods = 3 * Number(masters) + Number(nodes) + 2;
 
 async function isReady(): Promise<boolean> {
-  const entry = readKubeconfig(await readFile(path, 'utf8'));
-  const found = await look(entry, '/api/v1/nodes');
-  if (found.count < Number(nodes) || !found.ready) return false;
-  const system = await look(entry, '/api/v1/namespaces/kube-system/pods');
-  return system.count >= pods && system.ready;
+  const credentials = readKubeconfig(await readFile(path, 'utf8'));
+  const nodeList = await queryReadiness(credentials, '/api/v1/nodes');
+  if (nodeList.count < Number(nodes) || !nodeList.ready) return false;
+  const systemPods = await queryReadiness(credentials, '/api/v1/namespaces/kube-system/pods');
+  return systemPods.count >= pods && systemPods.ready;
 }
 
-while (!(await isReady().catch(() => false))) await sleep(pauseMs);
+while (!(await isReady().catch(() => false))) await sleep(pollMs);
 process.stdout.write(`${performance.timeOrigin + performance.now()}\n`);
 process.exit();

@@ -1,4 +1,4 @@
-// npm run bench -- NAME [--runs N]: measurements.
+// npm run bench -- NAME [--runs N]: runs a benchmark.
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { hostileCases } from '../fixtures/cases.ts';
@@ -15,12 +15,12 @@ import { measureTable } from './table/measure.ts';
 import { upgrade } from './upgrade.ts';
 
 const usage = `npm run bench -- NAME [--runs N] [--keep]
-  table [PART...]  measures docs/performance.md anew, or these parts of it; the page lists them (1 deployment each)
+  table [PART...]  regenerates docs/performance.md, or these parts of it; the page lists them (1 deployment each)
   deploy      the same cluster by a plain script and by barque apply, in alternation on fresh nodes (3 runs each)
   upgrade     one minor version and three, by barque upgrade and by a script with kubeadm's procedure (1 run each)
-  noop        applying again to a finished cluster, and looking at 60 resources on each of four nodes (5 runs)
+  noop        a repeated apply on a deployed cluster, and observing 60 resources on each of four nodes (5 runs)
   status      barque status of six nodes, in alternation with the last release's (7 runs each)
-  distribute  400 MB to eight nodes over a line of 200 Mbit/s, and to one over a fast line, each against scp (3 runs each)
+  distribute  400 MB to eight nodes over a 200 Mbit/s link, and to one over a fast link, each against scp (3 runs each)
   hostile     the tests with hostile hosts, workspaces and bundles, with N times as many cases; needs no lab (10)
   plan        planning a thousand nodes; needs no lab
   status-scale  the work of a status for each node, with 10, 100 and 1,000 simulated nodes; needs no lab
@@ -29,9 +29,14 @@ const usage = `npm run bench -- NAME [--runs N] [--keep]
 
 const benches: Readonly<Record<string, (runs: number | undefined) => Scenario>> = {
   deploy: (runs = 3) => ({ name: 'deploy', shows: 'straight-line against barque apply', minutes: 15 * runs, run: deploy(runs) }),
-  noop: (runs = 5) => ({ name: 'noop', shows: 'nothing to do', minutes: 20, run: noop(runs) }),
+  noop: (runs = 5) => ({ name: 'noop', shows: 'an apply without changes', minutes: 20, run: noop(runs) }),
   status: (runs = 7) => ({ name: 'status', shows: 'the health check', minutes: 20, run: status(runs) }),
-  distribute: (runs = 3) => ({ name: 'distribute', shows: 'from node to node', minutes: 10 + 5 * runs, run: distribute(runs) }),
+  distribute: (runs = 3) => ({
+    name: 'distribute',
+    shows: 'relaying blobs between nodes',
+    minutes: 10 + 5 * runs,
+    run: distribute(runs),
+  }),
   upgrade: () => ({ name: 'upgrade', shows: "barque upgrade against kubeadm's procedure", minutes: 120, run: upgrade }),
 };
 
@@ -40,7 +45,7 @@ async function main(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   const [name = '', ...more] = positionals;
   const { runs, keep = false } = values;
-  if (runs !== undefined && !/^[1-9]\d?$/.test(runs)) throw new TypeError(`--runs: '${runs}' is no number from 1 to 99`);
+  if (runs !== undefined && !/^[1-9]\d?$/.test(runs)) throw new TypeError(`--runs: '${runs}' is not a number from 1 to 99`);
   if (name === 'hostile') {
     const env = { ...process.env, BARQUE_CASES: String(hostileCases.numRuns * Number(runs ?? 10)) };
     return spawnSync('npx', ['vitest', 'run', '--testTimeout=0', 'hostile'], { env, stdio: 'inherit' }).status ?? 1;
@@ -56,11 +61,11 @@ async function main(args: readonly string[]): Promise<number> {
   }
   if (name === 'face') return (await face(runs === undefined ? undefined : Number(runs))) ? 0 : 1;
   const bench = Object.hasOwn(benches, name) && more.length === 0 ? benches[name] : undefined;
-  if (!bench) throw new TypeError(name ? `no bench '${positionals.join(' ')}'` : 'which?');
+  if (!bench) throw new TypeError(name ? `no bench '${positionals.join(' ')}'` : 'name a benchmark');
   const signal = untilEnded();
-  const why = await lacking(signal);
-  for (const what of why) say(`cannot run: this machine has no ${what}`);
-  if (why.length > 0) return 1;
+  const missing = await lacking(signal);
+  for (const prerequisite of missing) say(`cannot run: this machine has no ${prerequisite}`);
+  if (missing.length > 0) return 1;
   const lab = labFromEnvironment();
   if ((await list(lab).catch(() => [])).length > 0) throw new TypeError(`a lab is up in ${lab.root}: npm run lab -- down`);
   const { passed } = await play(bench(runs === undefined ? undefined : Number(runs)), { keep, signal });

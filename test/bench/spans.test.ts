@@ -4,8 +4,8 @@ import { chainOf, type Span, spansOf } from './spans.ts';
 
 const span = (what: string, from: number, to: number): Span => ({ what, from, to });
 
-describe('spansOf', () => {
-  it('gives each step its time from the start of the process, and a span for the time before the first', () => {
+describe('the time spans of a run', () => {
+  it('times each step from the start of the process, and adds a span for the time before the first step', () => {
     const events: RunEvent[] = [
       { at: 2000, type: 'run-started', run: 'r', cluster: 'c', steps: [] },
       { at: 2500, type: 'step-started', step: 'prepare/m1' },
@@ -15,7 +15,7 @@ describe('spansOf', () => {
   });
 });
 
-describe('chainOf', () => {
+describe('the critical path', () => {
   it('follows the step that ended last before each one started', () => {
     const first = span('prepare/m1', 0, 2);
     const slow = span('images/m1', 2, 9);
@@ -24,7 +24,7 @@ describe('chainOf', () => {
     expect(chainOf([first, quick, slow, end], 'proof/')).toEqual([first, slow, end]);
   });
 
-  it('is empty without the given last step', () => {
+  it('is empty if the given last step did not run', () => {
     expect(chainOf([span('prepare/m1', 0, 2)], 'proof/')).toEqual([]);
   });
 });

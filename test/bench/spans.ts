@@ -20,17 +20,17 @@ export function spansOf(events: readonly RunEvent[], from: number): Span[] {
   return spans.sort((a, b) => a.from - b.from || a.to - b.to);
 }
 
-/** How many seconds later than its predecessor a step may start. */
-const slack = 0.05;
+/** By how many seconds a step may overlap its predecessor. */
+const overlapSeconds = 0.05;
 
-/** From the first span whose name begins with `last` back to the start: always the one that ended last before. */
+/** The critical path to the first span whose name begins with `last`. A span's predecessor is the last one to end before it starts. */
 export function chainOf(spans: readonly Span[], last: string): Span[] {
   const chain: Span[] = [];
   let at = spans.find((span) => span.what.startsWith(last));
   while (at !== undefined) {
     chain.unshift(at);
     const { from } = at;
-    const before = spans.filter((span) => !chain.includes(span) && span.to <= from + slack && span.from < from);
+    const before = spans.filter((span) => !chain.includes(span) && span.to <= from + overlapSeconds && span.from < from);
     at = before.sort((a, b) => b.to - a.to)[0];
   }
   return chain;

@@ -11,24 +11,24 @@ import { median, milliseconds, row, seconds, table } from './figures.ts';
 export const status =
   (runs: number) =>
   async (stage: Stage): Promise<void> => {
-    const earlier = await builtAt(stage, releases.third);
+    const releasedBinary = await builtAt(stage, releases.third);
     const { operator } = await prepare(stage, { workers: 3 });
     // the release cannot open a workspace with later runs
     const released = operator.with({ workspace: `${operator.workspace}.released` });
     await stage.step(`six nodes, deployed by ${releases.third}`, async () => {
-      await succeeded(released.run('apply', { program: earlier }));
+      await succeeded(released.run('apply', { program: releasedBinary }));
       await inLab(stage.lab, ['cp', '-a', released.workspace, operator.workspace]);
     });
     await stage.step('an apply records the baseline', () => succeeded(operator.run('apply')));
-    const timed = async (file: string, workspace: string): Promise<number> => {
+    const timeStatus = async (file: string, workspace: string): Promise<number> => {
       const from = performance.now();
       await inLab(stage.lab, [process.execPath, file, 'status', '-w', workspace, '--secrets', operator.secrets]);
       return (performance.now() - from) / 1000;
     };
     const [before, now]: [number[], number[]] = [[], []];
     for (let run = 0; run < runs; run++) {
-      before.push(await timed(earlier, released.workspace));
-      now.push(await timed(program, operator.workspace));
+      before.push(await timeStatus(releasedBinary, released.workspace));
+      now.push(await timeStatus(program, operator.workspace));
     }
     const rows = [
       row('', ...before.map((_, at) => `run ${at + 1}`), 'median'),
@@ -40,7 +40,7 @@ export const status =
     );
   };
 
-/** Measures what a status costs for each worker. The processor time includes that of the simulated hosts. Goal: it does not grow. */
+/** Measures what a status costs for each worker. The processor time includes that of the simulated hosts. Goal: a constant cost per node. */
 export async function statusAtScale(): Promise<void> {
   const rows = [row('nodes', 'verdict', 'round trips', 'requests', 'bytes', 'processor time per node')];
   for (const nodes of [10, 100, 1000]) {

@@ -10,7 +10,7 @@ import { files } from '../lab/settings.ts';
 import { row, seconds, table } from './figures.ts';
 import { spansOf } from './spans.ts';
 
-// conda-forge's builds: somebody else's work, and no hour of compiling
+// conda-forge's builds are independent of Barque, and save an hour of compiling
 const from = condaForge.kubernetes;
 const minors = [condaForgePath[0], condaForgePath[1], condaForgePath[2]] as const;
 const options = { masters: 3, workers: 2, etcd: 'stacked', as: 'root' } as const;
@@ -23,26 +23,26 @@ const cases = [
 export async function upgrade(stage: Stage): Promise<void> {
   const onNewCluster = async <T>(to: string, work: (cluster: Upgradable) => Promise<T>): Promise<T> =>
     work(await upgradable(stage, from, to, options)).finally(() => down(stage.lab));
-  const ofScript = await onNewCluster(minors[2], async ({ nodes }) => {
+  const scriptSeconds = await onNewCluster(minors[2], async ({ nodes }) => {
     const times: number[] = [];
-    for (const version of minors) times.push(await byScript(stage, nodes, version));
+    for (const version of minors) times.push(await upgradeByScript(stage, nodes, version));
     return times;
   });
   const rows = [row('', 'barque', 'script', 'ratio', 'goal')];
   for (const { what, count, to, goal } of cases) {
-    const ended = await onNewCluster(to, ({ operator, path }) =>
+    const result = await onNewCluster(to, ({ operator, path }) =>
       stage.step(`barque, ${what}`, () => succeeded(operator.operate(['upgrade', '-b', path]).ended)),
     );
-    const slow = spansOf(ended.events, ended.events[0]?.at ?? 0).filter((span) => span.to - span.from > 2);
+    const slow = spansOf(result.events, result.events[0]?.at ?? 0).filter((span) => span.to - span.from > 2);
     stage.say(table(slow.map((span) => row(span.what, seconds(span.from), seconds(span.to - span.from)))));
-    const script = ofScript.slice(0, count).reduce((sum, time) => sum + time, 0);
-    rows.push(row(what, seconds(ended.seconds), seconds(script), (ended.seconds / script).toFixed(2), goal.toFixed(2)));
+    const script = scriptSeconds.slice(0, count).reduce((sum, time) => sum + time, 0);
+    rows.push(row(what, seconds(result.seconds), seconds(script), (result.seconds / script).toFixed(2), goal.toFixed(2)));
   }
   stage.say(`\n${table(rows)}`);
 }
 
 /** Returns the seconds. */
-async function byScript(stage: Stage, nodes: readonly LabNode[], version: string): Promise<number> {
+async function upgradeByScript(stage: Stage, nodes: readonly LabNode[], version: string): Promise<number> {
   const { lab, signal, say } = stage;
   const offlineFiles = await pack(
     stage,
@@ -50,17 +50,17 @@ async function byScript(stage: Stage, nodes: readonly LabNode[], version: string
     await bundle(lab, version, say, signal),
     labSpec(nodes, { kubernetes: version }),
   );
-  const named = (role: LabNode['role']) =>
+  const nodeArgs = (role: LabNode['role']) =>
     nodes.filter((node) => node.role === role).map((node) => `${node.name}=${node.addresses[0] ?? ''}`);
   const env = { NET: lab.net, KEY: files.key(lab), OFFLINE_FILES: offlineFiles };
   return stage.step(`script, to ${version}`, async () => {
-    const begun = performance.now();
+    const startedAt = performance.now();
     say(
-      await run(join(import.meta.dirname, 'kubeadm-upgrade'), [version, ...named('master'), '--', ...named('worker')], {
+      await run(join(import.meta.dirname, 'kubeadm-upgrade'), [version, ...nodeArgs('master'), '--', ...nodeArgs('worker')], {
         env,
         signal,
       }),
     );
-    return (performance.now() - begun) / 1000;
+    return (performance.now() - startedAt) / 1000;
   });
 }

@@ -9,31 +9,31 @@ import { brokenFields } from './fields.ts';
 import { readInterface, releaseNames, wordsOf } from './interface.ts';
 import { presentInterface, withBuilt } from './present.ts';
 
-const present = presentInterface();
+const current = presentInterface();
 const records = await Promise.all((await releaseNames()).map(async (name) => [name, await readInterface(name)] as const));
 
-/** The options that a command gets from a call. @throws {WrongCall} */
-function valuesOf(call: string): Readonly<Record<string, unknown>> {
-  const asked = readCommandLine(wordsOf(call), 'en');
-  return 'given' in asked ? asked.given.values : expect.unreachable(call);
+/** Parses the options of a command line. @throws {WrongCall} */
+function parseOptions(call: string): Readonly<Record<string, unknown>> {
+  const parsed = readCommandLine(wordsOf(call), 'en');
+  return 'given' in parsed ? parsed.given.values : expect.unreachable(call);
 }
 
-describe.each(records)('a program that was written for %s', (_, released) => {
-  test('finds its commands and exit codes', () => {
-    expect(present.bin).toMatchObject(released.bin);
-    expect(present.exitCodes).toMatchObject(released.exitCodes);
+describe.each(records)('a client written for release %s', (_, released) => {
+  test('still finds the same executables and exit codes', () => {
+    expect(current.bin).toMatchObject(released.bin);
+    expect(current.exitCodes).toMatchObject(released.exitCodes);
   });
 
-  test('has its flags read', () => {
+  test('can still pass all flags of that release', () => {
     for (const [call, flags] of Object.entries(released.commands)) {
       const names = wordsOf(flags).flatMap((flag) => /^--([\w-]+)/.exec(flag)?.[1] ?? []);
-      expect(Object.keys(valuesOf(`${call} ${flags}`)), call).toEqual(expect.arrayContaining(names));
+      expect(Object.keys(parseOptions(`${call} ${flags}`)), call).toEqual(expect.arrayContaining(names));
     }
   });
 
-  test('may still give flags that were ignored', () => {
+  test('can still pass flags that the release ignored', () => {
     for (const [call, flags] of Object.entries(released.ignoredFlags))
-      expect(() => valuesOf(`${call} ${flags}`), call).not.toThrow();
+      expect(() => parseOptions(`${call} ${flags}`), call).not.toThrow();
   });
 
   test.each([
@@ -41,25 +41,25 @@ describe.each(records)('a program that was written for %s', (_, released) => {
     ['spec', 'writes'],
     ['requests', 'writes'],
     ['answers', 'reads'],
-  ] as const)('finds every field that it knows: %s', (section, program) => {
+  ] as const)('still finds every field of the section "%s"', (section, clientAccess) => {
     const broken = Object.entries(released[section]).flatMap(([name, fields]) => {
-      const now = present[section][name];
+      const now = current[section][name];
       if (now === undefined) return [`${name} is gone`];
-      return brokenFields(wordsOf(fields), wordsOf(now), program).map((fault) => `${name}: ${fault}`);
+      return brokenFields(wordsOf(fields), wordsOf(now), clientAccess).map((fault) => `${name}: ${fault}`);
     });
     expect(broken).toEqual([]);
   });
 
-  test('finds every problem code with its parameters, and its problems are still explained', () => {
+  test('still finds every problem code with its parameters and an error message', () => {
     const broken = Object.entries(released.problems).flatMap(([code, params]) => {
       if (!isProblemCode(code)) return [`${code} is gone`];
       const names = new Set(problemSamples[code].flatMap((sample) => Object.keys(sample)));
-      const gone = Object.keys(params).flatMap((name) => (names.has(name) ? [] : [`${code}: ${name} is gone`]));
+      const removed = Object.keys(params).flatMap((name) => (names.has(name) ? [] : [`${code}: ${name} is gone`]));
       try {
         const texts = (['en', 'zh'] as const).map((language) => JSON.stringify(explain({ code, params }, language)));
-        return [...gone, ...texts.flatMap((text) => (/undefined|NaN/.test(text) ? [`${code}: ${text}`] : []))];
+        return [...removed, ...texts.flatMap((text) => (/undefined|NaN/.test(text) ? [`${code}: ${text}`] : []))];
       } catch (error) {
-        return [...gone, `${code}: ${String(error)}`];
+        return [...removed, `${code}: ${String(error)}`];
       }
     });
     expect(broken).toEqual([]);
@@ -83,6 +83,6 @@ test.each([
   ['a a.kind=x a.b', 'a a<x> a<x>.b a<y>', 'writes', []],
   ['a a.kind=x', 'a a<y>', 'writes', ['a.kind is gone']],
   ['a', 'a? b? b.c a<new> a<new>.d', 'writes', []],
-] as const)('fields `%s` that become `%s`, for a program that %s them', (before, now, program, broken) => {
-  expect(brokenFields(wordsOf(before), wordsOf(now), program)).toEqual(broken);
+] as const)('detects whether changing fields `%s` to `%s` breaks a client that %s them', (before, now, clientAccess, broken) => {
+  expect(brokenFields(wordsOf(before), wordsOf(now), clientAccess)).toEqual(broken);
 });

@@ -3,36 +3,36 @@ import { join } from 'node:path';
 import { dump, load } from 'js-yaml';
 import { z } from 'zod';
 
-/** Words with spaces between them. */
-const words = z.record(z.string(), z.string()).default({});
+/** Each value is a space-separated list. */
+const listsByName = z.record(z.string(), z.string()).default({});
 
 const released = z.strictObject({
-  /** Files that can be started, and the commands that npm installs for them. */
+  /** The entry points, and the commands that npm installs for them. */
   entryFiles: z.array(z.string()).default([]),
-  bin: words,
+  bin: listsByName,
   exitCodes: z.record(z.string(), z.int()).default({}),
-  /** The shortest call of each command, and the flags that it reads. */
-  commands: words,
+  /** The shortest invocation of each command, and the flags that it reads. */
+  commands: listsByName,
   /** Flags that a command accepted without reading them. */
-  ignoredFlags: words,
+  ignoredFlags: listsByName,
   /** The fields of each type of line that `--json` prints (see `fieldsOf`). */
-  json: words,
+  json: listsByName,
   /** The keys of the spec. */
-  spec: words,
+  spec: listsByName,
   /** The fields of each call and stream of the contract. */
-  requests: words,
-  answers: words,
+  requests: listsByName,
+  answers: listsByName,
   /** Each problem code with an example of its parameters, as a journal has them. */
   problems: z
     .record(z.string(), z.record(z.string(), z.union([z.string(), z.number(), z.array(z.string()).readonly()])))
     .default({}),
 });
-/** What programs can rely on. A release's record leaves out entries that an earlier record has unchanged. */
+/** The public interface that clients can rely on. A release's record leaves out entries that an earlier record has unchanged. */
 export type Interface = z.infer<typeof released>;
 
 export const wordsOf = (text = ''): string[] => text.split(/\s+/).filter((word) => word !== '');
 
-/** Has a folder for each release, with `interface.yaml` and `workspace`. */
+/** Contains a folder for each release, with `interface.yaml` and `workspace`. */
 export const releasesFolder = join(import.meta.dirname, 'releases');
 
 export const releaseNames = (): Promise<string[]> => readdir(releasesFolder);
@@ -40,14 +40,14 @@ export const releaseNames = (): Promise<string[]> => readdir(releasesFolder);
 export const readInterface = async (release: string): Promise<Interface> =>
   released.parse(load(await readFile(join(releasesFolder, release, 'interface.yaml'), 'utf8')));
 
-/** The record of a release, without the entries that the records of earlier ones have. */
-export function interfaceText(present: Interface, earlier: readonly Interface[]): string {
+/** Formats a release's interface.yaml, without the entries that earlier releases have recorded. */
+export function interfaceText(current: Interface, earlier: readonly Interface[]): string {
   const entries = (section: object): string[] => Object.entries(section).map((entry) => JSON.stringify(entry));
   const sections = released.keyof().options.flatMap((name) => {
     const known = new Set(earlier.flatMap((one) => entries(one[name])));
-    const added = Object.entries(present[name]).filter((entry) => !known.has(JSON.stringify(entry)));
+    const added = Object.entries(current[name]).filter((entry) => !known.has(JSON.stringify(entry)));
     if (added.length === 0) return [];
-    const content = name === 'entryFiles' ? present.entryFiles : Object.fromEntries(added);
+    const content = name === 'entryFiles' ? current.entryFiles : Object.fromEntries(added);
     return [dump({ [name]: content }, name === 'problems' ? { flowLevel: 2, lineWidth: -1, noRefs: true } : { lineWidth: 130 })];
   });
   return sections.join('\n');

@@ -18,42 +18,44 @@ import { clusterSpec } from '../../shared/spec/cluster-spec.ts';
 import { fieldsOf } from './fields.ts';
 import type { Interface } from './interface.ts';
 
-const each = <T, R>(all: Readonly<Record<string, T>>, made: (one: T) => R): Record<string, R> =>
-  Object.fromEntries(Object.entries(all).map(([name, one]) => [name, made(one)]));
+const mapValues = <T, R>(all: Readonly<Record<string, T>>, transform: (one: T) => R): Record<string, R> =>
+  Object.fromEntries(Object.entries(all).map(([name, one]) => [name, transform(one)]));
 
-const apart: readonly z.ZodType[] = [problem, runEvent, clusterSpec, draft];
-const fields = (schema: z.ZodType): string =>
+const recordedSeparately: readonly z.ZodType[] = [problem, runEvent, clusterSpec, draft];
+const formatFields = (schema: z.ZodType): string =>
   fieldsOf(
     schema,
-    apart.filter((one) => one !== schema),
+    recordedSeparately.filter((one) => one !== schema),
   ).join(' ');
 
-/** The interface of this tree, except for its entry files. */
+/** The public interface of the working tree, except for its entry files. */
 export const presentInterface = (): Omit<Interface, 'entryFiles'> => ({
   bin: manifest.bin,
   exitCodes: exit,
-  commands: Object.fromEntries(definitions.map((one) => [shortestCall(one), optionsOf(one).flatMap(flagsOf).join(' ')])),
+  commands: Object.fromEntries(
+    definitions.map((one) => [buildShortestInvocation(one), optionsOf(one).flatMap(formatFlags).join(' ')]),
+  ),
   ignoredFlags: {},
-  json: each({ ...jsonLines, 'an event of a run': runEvent, 'a problem': problem }, fields),
-  spec: { 'cluster.yaml': fields(clusterSpec) },
-  requests: each(contract, ({ input }) => fields(input)),
-  answers: each(contract, ({ output }) => fields(output)),
-  problems: each<readonly ProblemParams[], ProblemParams>(problemSamples, ([first = {}]) => first),
+  json: mapValues({ ...jsonLines, 'an event of a run': runEvent, 'a problem': problem }, formatFields),
+  spec: { 'cluster.yaml': formatFields(clusterSpec) },
+  requests: mapValues(contract, ({ input }) => formatFields(input)),
+  answers: mapValues(contract, ({ output }) => formatFields(output)),
+  problems: mapValues<readonly ProblemParams[], ProblemParams>(problemSamples, ([first = {}]) => first),
 });
 
-function shortestCall(definition: CommandDefinition): string {
+function buildShortestInvocation(definition: CommandDefinition): string {
   const { words, operand, operandOptional, oneOf = [], required = [] } = definition;
   const flags = [...oneOf.slice(-1), ...required].map((name) => `--${name}=x`);
   return [words, ...(operand && !operandOptional ? ['x'] : []), ...flags].join(' ');
 }
 
-function flagsOf({ name, short, value, strict, completes }: NamedOption): string[] {
+function formatFlags({ name, short, value, strict, completes }: NamedOption): string[] {
   const example = (strict && typeof completes === 'object' ? completes[0] : undefined) ?? 'x';
   const long = value === undefined ? `--${name}` : `--${name}=${example}`;
   return short === undefined ? [long] : [long, value === undefined ? `-${short}` : `-${short} ${example}`];
 }
 
-/** Builds the programs, and gives their folder to `use` together with the files in it that can be started. */
+/** Builds the executables, and calls `use` with their entry points and their folder. */
 export async function withBuilt<T>(use: (entryFiles: string[], folder: string) => Promise<T>): Promise<T> {
   const folder = await mkdtemp(join(tmpdir(), 'barque-entries-'));
   try {

@@ -1,4 +1,4 @@
-// Records this tree as a release: `npx tsx test/compatibility/record.ts NAME`.
+// Records the working tree's interface and workspace as those of a release: `npx tsx test/compatibility/record.ts NAME`.
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { interfaceText, readInterface, releaseNames, releasesFolder } from './interface.ts';
@@ -10,7 +10,7 @@ if (name === undefined) throw new Error('the name of the release is missing');
 const earlier = await Promise.all((await releaseNames()).map(readInterface));
 const entryFiles = await withBuilt((files) => Promise.resolve(files));
 const folder = join(releasesFolder, name);
-// fails for a release that is recorded: its record never changes
+// fails if the release is already recorded, because a record must never change
 await mkdir(folder);
 await writeFile(join(folder, 'interface.yaml'), interfaceText({ ...presentInterface(), entryFiles }, earlier));
 await writeWorkspace(join(folder, 'workspace'));

@@ -17,17 +17,17 @@ import { stored } from './write-workspace.ts';
 
 const { signal } = new AbortController();
 const nodes = ['master-1', 'worker-1'];
-/** The first release kept no record of its cluster, and made no backups. */
-const first = 'd10c1bf';
+/** The first release stored no cluster record and had no backups. */
+const firstRelease = 'd10c1bf';
 
-describe.each(await releaseNames())('the workspace that %s wrote', (release) => {
+describe.each(await releaseNames())('a workspace written by release %s', (release) => {
   let folder: string;
   let workspace: Workspace;
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'barque-release-'));
     const dir = join(folder, 'workspace');
     await cp(join(releasesFolder, release, 'workspace'), dir, { recursive: true });
-    // git keeps no modes
+    // git does not store these file modes
     for (const name of ['.', ...(await readdir(dir, { recursive: true }))]) await chmod(join(dir, name), 0o700);
     await chmod(join(dir, 'vault.json'), 0o600);
     workspace = await openWorkspace(dir);
@@ -43,34 +43,38 @@ describe.each(await releaseNames())('the workspace that %s wrote', (release) => 
     expect(await workspace.vault.get('pki.kubernetes-ca.key')).toContain('PRIVATE KEY');
   });
 
-  test('has a spec, and a draft that means the same', async () => {
+  test('has a spec and an equivalent draft', async () => {
     const spec = specIn(await workspace.readSpec());
     expect(spec.nodes.map(({ name }) => name)).toEqual(nodes);
     expect(specOf((await workspace.readDraft()) ?? expect.unreachable())).toMatchObject({ spec });
     expect(await isBegun(workspace.dir)).toBe(true);
   });
 
-  test('has runs with their orders, and the problem of the failed one is explained', async () => {
+  test('has readable runs with their requests, and an error message for the failed run', async () => {
     const runs = await workspace.runs();
     const [failed, resumed] = await Promise.all(runs.map((run) => runState(workspace, run, signal)));
     expect([failed?.status, resumed?.status]).toEqual(['failed', 'success']);
     const problem = failed?.problems[0] ?? expect.unreachable();
     expect(problem.host).toBe('worker-1');
     expect(explain(problem, 'en').found).toContain('exit status 1');
-    const orders = await Promise.all(runs.map((run) => readRunRequest(workspace, run)));
-    expect(orders.map((order) => order?.operation)).toEqual(['deploy', 'deploy', ...(release === first ? [] : ['back-up'])]);
+    const requests = await Promise.all(runs.map((run) => readRunRequest(workspace, run)));
+    expect(requests.map((request) => request?.operation)).toEqual([
+      'deploy',
+      'deploy',
+      ...(release === firstRelease ? [] : ['back-up']),
+    ]);
     expect(await latestDeployRequest(workspace)).toMatchObject({ spec: await workspace.readSpec() });
   });
 
-  test('is a finished cluster in the window', async () => {
+  test('opens as a deployed cluster in the UI', async () => {
     const engine = openEngine({ home: join(folder, 'home'), config: join(folder, 'config'), host: 'web', version: '0' });
     onTestFinished(() => engine.close());
     expect(await engine.api['clusters.open']({ dir: workspace.dir }, signal)).toMatchObject({ stage: 'finished' });
   });
 
-  if (release === first) return;
+  if (release === firstRelease) return;
 
-  test('has the record of its cluster', async () => {
+  test('has a readable cluster record', async () => {
     const record = await readRecord(workspace.dir);
     expect(record).toMatchObject({ stage: 'standing', founder: 'master-1', nodes: nodes.map((name) => ({ name })) });
     expect(record?.spec.certificates.algorithm).toBe('ecdsa-p256');

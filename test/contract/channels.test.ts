@@ -12,7 +12,7 @@ import { shellTransport } from './shell-transport.ts';
 const isRoot = process.getuid?.() === 0;
 const { signal } = new AbortController();
 
-describe.skipIf(!isRoot)('the channels of a host (needs root)', () => {
+describe.skipIf(!isRoot)('the pool of shell channels to a host (needs root)', () => {
   let directory: string;
   let node: Node;
   let transport: ReturnType<typeof shellTransport>;
@@ -29,12 +29,12 @@ describe.skipIf(!isRoot)('the channels of a host (needs root)', () => {
     await rm(directory, { recursive: true, force: true });
   });
 
-  /** Writes its name when it runs, and ends when the file `go` exists. */
-  const held = (name: string, long = false): Ask<string> => {
-    const ask = run(30, ['sh', '-c', 'touch "$0/$1"; until [ -e "$0/go" ]; do sleep 0.02; done; echo "$1"', directory, name]);
-    return { ...ask, long, read: (answer) => ask.read(answer).output };
+  /** A command that creates a file with its name when it starts, and exits when the file `go` exists. */
+  const blockedCommand = (name: string, long = false): Ask<string> => {
+    const request = run(30, ['sh', '-c', 'touch "$0/$1"; until [ -e "$0/go" ]; do sleep 0.02; done; echo "$1"', directory, name]);
+    return { ...request, long, read: (answer) => request.read(answer).output };
   };
-  const runs = (name: string) =>
+  const waitForStart = (name: string) =>
     expect
       .poll(
         () =>
@@ -45,48 +45,48 @@ describe.skipIf(!isRoot)('the channels of a host (needs root)', () => {
         { timeout: 20_000 },
       )
       .toBe(true);
-  const go = () => node.ask([put(`${directory}/go`, 0o644, Buffer.from(''), 'own')], signal);
+  const unblock = () => node.ask([put(`${directory}/go`, 0o644, Buffer.from(''), 'own')], signal);
 
-  it('are opened when they are needed, at most three', async () => {
+  it('opens channels on demand, at most three', async () => {
     open();
     await node.ask([run(5, ['true'])], signal);
     expect(transport.open()).toBe(1);
-    const calls = ['a', 'b'].map((name) => node.ask([held(name)], signal));
-    await Promise.all(['a', 'b'].map(runs));
-    await go();
+    const calls = ['a', 'b'].map((name) => node.ask([blockedCommand(name)], signal));
+    await Promise.all(['a', 'b'].map(waitForStart));
+    await unblock();
     expect(await Promise.all(calls)).toEqual([['a\n'], ['b\n']]);
     expect(transport.open()).toBe(3);
   });
 
-  it('keep one free for quick requests while long ones wait', async () => {
+  it('keeps one channel free for quick requests while long ones wait', async () => {
     open();
-    const calls = ['a', 'b', 'c', 'd'].map((name) => node.ask([held(name, true)], signal));
-    await runs('a');
-    await runs('b');
+    const calls = ['a', 'b', 'c', 'd'].map((name) => node.ask([blockedCommand(name, true)], signal));
+    await waitForStart('a');
+    await waitForStart('b');
     expect(await node.ask([run(5, ['echo', 'quick'])], signal)).toMatchObject([{ output: 'quick\n' }]);
     expect(await node.ask([read(`${directory}/c`, 1)], signal)).toEqual([undefined]);
-    await go();
+    await unblock();
     expect((await Promise.all(calls)).flat()).toEqual(['a\n', 'b\n', 'c\n', 'd\n']);
   });
 
-  it('are limited by the host, and requests wait for them', async () => {
+  it('queues requests when the host limits the number of sessions', async () => {
     open(1);
-    await go();
-    const calls = Array.from({ length: 6 }, (_, i) => node.ask([held(String(i), i % 2 === 0)], signal));
+    await unblock();
+    const calls = Array.from({ length: 6 }, (_, i) => node.ask([blockedCommand(String(i), i % 2 === 0)], signal));
     expect((await Promise.all(calls)).flat()).toEqual(Array.from({ length: 6 }, (_, i) => `${i}\n`));
     expect(transport.open()).toBe(1);
   });
 
-  it('make a request fail if the host allows none', async () => {
+  it('fails a request if the host allows no session', async () => {
     open(0);
     await expect(node.ask([run(5, ['true'])], signal)).rejects.toThrow('ssh.no-more-sessions');
   });
 
-  it('are replaced after an error', async () => {
+  it('replaces a channel after an error', async () => {
     const streams: RootStream[] = [];
     const plain = shellTransport('sh');
     transport = plain;
-    const watched = {
+    const spyTransport = {
       ...plain,
       startRoot: async (...args: Parameters<typeof plain.startRoot>) => {
         const stream = await plain.startRoot(...args);
@@ -94,9 +94,9 @@ describe.skipIf(!isRoot)('the channels of a host (needs root)', () => {
         return stream;
       },
     };
-    node = openNode(watched, { state: `${directory}/state`, run: `${directory}/run` });
-    const call = node.ask([held('a')], signal);
-    await runs('a');
+    node = openNode(spyTransport, { state: `${directory}/state`, run: `${directory}/run` });
+    const call = node.ask([blockedCommand('a')], signal);
+    await waitForStart('a');
     streams[0]?.destroy();
     await expect(call).rejects.toThrow('root.shell-ended');
     expect(await node.ask([run(5, ['echo', 'new'])], signal)).toMatchObject([{ output: 'new\n' }]);
@@ -105,18 +105,18 @@ describe.skipIf(!isRoot)('the channels of a host (needs root)', () => {
     expect(await node.ask([run(5, ['echo', 'newer'])], signal)).toMatchObject([{ output: 'newer\n' }]);
   });
 
-  it('are closed if the host does not answer in time', async () => {
+  it('closes a channel when a request times out', async () => {
     open();
-    await expect(node.ask([{ ...held('a'), seconds: 0.2 }], signal)).rejects.toThrow('node.no-answer');
+    await expect(node.ask([{ ...blockedCommand('a'), seconds: 0.2 }], signal)).rejects.toThrow('node.no-answer');
     expect(await node.ask([run(5, ['echo', 'on'])], signal)).toMatchObject([{ output: 'on\n' }]);
   });
 
-  it('do not keep a request that was cancelled while it waited', async () => {
+  it('drops a request that was cancelled in the queue', async () => {
     open(1);
-    const first = node.ask([held('a')], signal);
-    await runs('a');
+    const first = node.ask([blockedCommand('a')], signal);
+    await waitForStart('a');
     const abort = new AbortController();
-    const second = node.ask([held('b')], abort.signal);
+    const second = node.ask([blockedCommand('b')], abort.signal);
     abort.abort(new Error('enough'));
     await expect(second).rejects.toThrow('enough');
     await writeFile(join(directory, 'go'), '');
@@ -124,11 +124,11 @@ describe.skipIf(!isRoot)('the channels of a host (needs root)', () => {
     expect(await node.ask([read(`${directory}/b`, 1)], signal)).toEqual([undefined]);
   });
 
-  it('end waiting requests when the node is closed', async () => {
+  it('rejects pending requests when it is closed', async () => {
     open(1);
-    const first = node.ask([held('a')], signal);
-    await runs('a');
-    const second = node.ask([held('b')], signal);
+    const first = node.ask([blockedCommand('a')], signal);
+    await waitForStart('a');
+    const second = node.ask([blockedCommand('b')], signal);
     node.close();
     await expect(first).rejects.toThrow('root.shell-ended');
     await expect(second).rejects.toThrow('root.shell-ended');

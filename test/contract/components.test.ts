@@ -1,5 +1,5 @@
-// What every endpoint, pod network, runtime and firewall must do. A new one is tested here without a line of its own, unless it has a
-// setting without a default. On practice hosts this is a rehearsal; the lab's scenarios `matrix-…` are the evidence.
+// The life cycle that every endpoint, CNI, runtime and firewall must support. A new component is picked up automatically, unless it has
+// a setting without a default. These hosts are simulated; the lab's scenarios `matrix-…` test real nodes.
 import { afterEach, describe, expect, test } from 'vitest';
 import { type Practice, practise } from '../../electron/engine/simulator/practise.fixture.ts';
 import { endpointChoices, networkChoices, runtimeChoices } from '../../shared/components/chosen.ts';
@@ -9,33 +9,36 @@ import * as firewalls from '../../shared/components/firewalls.ts';
 import { type ClusterSpec, clusterSpec } from '../../shared/spec/cluster-spec.ts';
 
 /** The settings that have no default, by the name of their component. */
-const required = ({ endpoint }: ClusterSpec): Readonly<Record<string, object>> => ({
+const requiredSettings = ({ endpoint }: ClusterSpec): Readonly<Record<string, object>> => ({
   keepalived: { address: endpoint.address },
   external: { address: endpoint.address },
   manifest: { file: 'calico-vxlan.yaml', configuration: '10-calico.conflist' },
 });
 
-/** A cluster with one choice that may not be the usual one. */
+/** A cluster that differs from the defaults in at most one component. */
 interface Case {
   readonly title: string;
   readonly change?: (spec: ClusterSpec) => object;
   readonly firewall?: string;
 }
 
-const casesOf = (group: string, all: readonly Component[], into: (spec: ClusterSpec, settings: object) => object): Case[] =>
-  all.map(({ id }) => ({ title: `${group} ${id}`, change: (spec) => into(spec, { kind: id, ...required(spec)[id] }) }));
+const buildCases = (group: string, all: readonly Component[], applyTo: (spec: ClusterSpec, settings: object) => object): Case[] =>
+  all.map(({ id }) => ({
+    title: `${group} ${id}`,
+    change: (spec) => applyTo(spec, { kind: id, ...requiredSettings(spec)[id] }),
+  }));
 
 /** The simulator has no directors. The lab's `lvs-members` takes a cluster with LVS through the same changes. */
 const simulatedEndpoints = endpointChoices.filter(({ extraHosts }) => extraHosts === undefined);
 
 const cases: readonly Case[] = [
-  ...casesOf('the endpoint', simulatedEndpoints, (_, endpoint) => ({ endpoint })),
+  ...buildCases('the endpoint', simulatedEndpoints, (_, endpoint) => ({ endpoint })),
   ...Object.keys(balancers).map((balancer): Case => ({
     title: `the load balancer ${balancer}`,
     change: ({ endpoint }) => ({ endpoint: { ...endpoint, balancer } }),
   })),
-  ...casesOf('the pod network', networkChoices, ({ network }, plugin) => ({ network: { ...network, plugin } })),
-  ...casesOf('the runtime', runtimeChoices, (_, runtime) => ({ runtime })),
+  ...buildCases('the pod network', networkChoices, ({ network }, plugin) => ({ network: { ...network, plugin } })),
+  ...buildCases('the runtime', runtimeChoices, (_, runtime) => ({ runtime })),
   ...Object.values(firewalls).map(({ id }) => ({ title: `the firewall ${id}`, firewall: id })),
 ];
 
@@ -45,7 +48,7 @@ describe('a cluster', () => {
   const success = { outcome: 'success', problems: [] };
 
   test.each(cases)(
-    'with $title is deployed, grows, restarts, shrinks, and leaves nothing behind',
+    'with $title can be deployed, scaled up, rebooted, scaled down and reset without leftovers',
     async ({ change, firewall }) => {
       practice = await practise(3, 2, 1000, 'memory');
       const hosts = practice.hosts.all.map(({ name }) => practice.harm(name));

@@ -30,10 +30,10 @@ else {
 
   engineContract("over Electron's IPC", async (folders) => {
     const desktop = await startApplication(program, { display, ...folders });
-    const face = async () => connectEngine(await pagePort(desktop.page));
+    const connectClient = async () => connectEngine(await pagePort(desktop.page));
     return {
-      engine: await face(),
-      again: face,
+      engine: await connectClient(),
+      again: connectClient,
       close: async () => {
         desktop.kill();
         await desktop.ended;
@@ -42,11 +42,11 @@ else {
   });
 
   describe('the desktop application', () => {
-    const started = (name: string) =>
+    const launch = (name: string) =>
       startApplication(program, { display, home: join(folder, name, 'home'), config: join(folder, name, 'config') });
 
     test('blocks navigation and gives the page only the channel to the engine', async () => {
-      const { page, kill } = await started('confined');
+      const { page, kill } = await launch('confined');
       try {
         const found = await page.evaluate(`(async () => {
           const refused = await fetch('https://example.org').then(() => false, () => true);
@@ -64,15 +64,15 @@ else {
       }
     });
 
-    test('reconnects to its engine after a reload, and a second start only activates the first', async () => {
-      const first = await started('again');
+    test('reconnects to its engine after a reload, and a second instance only activates the first', async () => {
+      const first = await launch('again');
       try {
-        const never = new AbortController().signal;
-        const { dir } = await connectEngine(await pagePort(first.page))['clusters.create']({ name: 'kept' }, never);
+        const signal = new AbortController().signal;
+        const { dir } = await connectEngine(await pagePort(first.page))['clusters.create']({ name: 'kept' }, signal);
         await first.page.reload();
-        const names = await connectEngine(await pagePort(first.page))['secrets.names']({ dir }, never);
+        const names = await connectEngine(await pagePort(first.page))['secrets.names']({ dir }, signal);
         expect(names).toEqual([]);
-        await expect(started('again')).rejects.toThrow();
+        await expect(launch('again')).rejects.toThrow();
         expect(first.page.context().pages()).toHaveLength(1);
         await first.page.close();
         expect(await first.ended).toBe(0);
@@ -81,23 +81,23 @@ else {
       }
     });
 
-    test('shows an interrupted run after it was killed, and can continue it', async () => {
-      const never = new AbortController().signal;
-      const first = await started('killed');
+    test('shows an interrupted run after it was killed, and can resume it', async () => {
+      const signal = new AbortController().signal;
+      const first = await launch('killed');
       const before = connectEngine(await pagePort(first.page));
-      const { dir } = await before['practice.start']({ masters: 3, workers: 0, speed: 100 }, never);
-      const { run } = await before['runs.start']({ dir, spec: await specIn(before, dir), accepted: [] }, never);
-      for await (const item of before['runs.follow']({ dir, run }, never)) {
-        if (item.type === 'question') await before['questions.answer']({ id: item.question.id, answers: [] }, never);
+      const { dir } = await before['practice.start']({ masters: 3, workers: 0, speed: 100 }, signal);
+      const { run } = await before['runs.start']({ dir, spec: await specIn(before, dir), accepted: [] }, signal);
+      for await (const item of before['runs.follow']({ dir, run }, signal)) {
+        if (item.type === 'question') await before['questions.answer']({ id: item.question.id, answers: [] }, signal);
         if (item.type === 'events' && item.events.some((event) => event.type === 'resource-changed')) break;
       }
       first.kill();
       await first.ended;
-      const second = await started('killed');
+      const second = await launch('killed');
       try {
         const engine = connectEngine(await pagePort(second.page));
-        expect((await engine['clusters.list']({}, never)).clusters.map(({ stage }) => stage)).toEqual(['interrupted']);
-        const resumed = await engine['runs.resume']({ dir }, never);
+        expect((await engine['clusters.list']({}, signal)).clusters.map(({ stage }) => stage)).toEqual(['interrupted']);
+        const resumed = await engine['runs.resume']({ dir }, signal);
         expect((await followed(engine, dir, resumed.run)).state).toMatchObject({ status: 'success', problems: [] });
       } finally {
         second.kill();

@@ -9,18 +9,20 @@ import { type Engine, openEngine } from '../../electron/engine/api/engine.ts';
 import { faultsIn } from '../../shared/cluster/health-report.ts';
 import { followed, specIn } from './engine-contract.ts';
 
-const never = new AbortController().signal;
+const signal = new AbortController().signal;
 const timeout = 3 * 60_000;
 let folder: string;
 let engine: Engine;
 let dir: string;
-const outcomeOf = async (begun: Promise<{ run: string }>) => (await followed(engine.api, dir, (await begun).run)).state.status;
-const apply = async () => outcomeOf(engine.api['runs.start']({ dir, spec: await specIn(engine.api, dir), accepted: [] }, never));
-const repair = () => outcomeOf(engine.api['repair.begin']({ dir, discardEdits: false }, never));
+const waitForOutcome = async (started: Promise<{ run: string }>) =>
+  (await followed(engine.api, dir, (await started).run)).state.status;
+const apply = async () =>
+  waitForOutcome(engine.api['runs.start']({ dir, spec: await specIn(engine.api, dir), accepted: [] }, signal));
+const repair = () => waitForOutcome(engine.api['repair.begin']({ dir, discardEdits: false }, signal));
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'barque-health-'));
   engine = openEngine({ home: join(folder, 'home'), config: join(folder, 'config'), host: 'web', version: '0' });
-  dir = (await engine.api['practice.start']({ masters: 3, workers: 1, speed: 1000 }, never)).dir;
+  dir = (await engine.api['practice.start']({ masters: 3, workers: 1, speed: 1000 }, signal)).dir;
   expect(await apply()).toBe('success');
 }, timeout);
 afterEach(() => void vi.useRealTimers());
@@ -30,18 +32,18 @@ afterAll(async () => {
 });
 
 async function status() {
-  for await (const item of engine.api['status.look']({ dir }, never)) if (item.type === 'status') return item.status;
-  throw new Error('it said nothing');
+  for await (const item of engine.api['status.look']({ dir }, signal)) if (item.type === 'status') return item.status;
+  throw new Error('the stream ended without a result');
 }
-const damage = () => engine.api['practice.damage']({ dir, masters: ['master-2', 'master-3'], host: 'worker-1' }, never);
-const lastKnown = async () => (await engine.api['clusters.open']({ dir }, never)).health;
-const written = () => readFile(join(dir, 'exports', 'report.en.md'), 'utf8');
+const injectDrift = () => engine.api['practice.damage']({ dir, masters: ['master-2', 'master-3'], host: 'worker-1' }, signal);
+const lastHealthCheck = async () => (await engine.api['clusters.open']({ dir }, signal)).health;
+const readExportedReport = () => readFile(join(dir, 'exports', 'report.en.md'), 'utf8');
 const firstPage = (report: string): string => report.slice(0, report.indexOf('\n## '));
-const sectionOf = (report: string, title: string) => report.split('\n## ').find((section) => section.startsWith(title)) ?? '';
-const report = async () => (await engine.api['handOver.summary']({ dir }, never)).report;
+const findSection = (report: string, title: string) => report.split('\n## ').find((section) => section.startsWith(title)) ?? '';
+const report = async () => (await engine.api['handOver.summary']({ dir }, signal)).report;
 
 async function documentText(): Promise<string> {
-  const { path } = await engine.api['handOver.document']({ dir, language: 'en' }, never);
+  const { path } = await engine.api['handOver.document']({ dir, language: 'en' }, signal);
   return (
     new PizZip(await readFile(path))
       .file('word/document.xml')
@@ -50,73 +52,81 @@ async function documentText(): Promise<string> {
   );
 }
 
-async function reportIn(archive: string): Promise<string> {
+async function readReportFromZip(archive: string): Promise<string> {
   const entries = await new ZipReader(new Uint8ArrayReader(await readFile(archive))).getEntries();
   const entry = entries.find(({ filename }) => filename === 'report.en.md');
   return entry?.directory === false ? entry.getData(new TextWriter()) : '';
 }
 
 test('a deployment ends with a health check, for its report and for the list of clusters', async () => {
-  expect(firstPage(await written())).toMatch(/Health check at .*: healthy\.[^]*Nodes Ready: 4 of 4/);
-  expect(await lastKnown()).toMatchObject({ verdict: 'healthy', nodes: { ready: 4, all: 4 }, isBeforeRun: false });
+  expect(firstPage(await readExportedReport())).toMatch(/Health check at .*: healthy\.[^]*Nodes Ready: 4 of 4/);
+  expect(await lastHealthCheck()).toMatchObject({ verdict: 'healthy', nodes: { ready: 4, all: 4 }, isBeforeRun: false });
 });
 
-test('the same result is not stored again, and one that cannot be stored is still a status', async () => {
+test('an unchanged health result is not saved again, and status works even if the result cannot be saved', async () => {
   const file = join(dir, 'health.json');
   const before = await readFile(file, 'utf8');
   await status();
   expect(await readFile(file, 'utf8')).toBe(before);
   await rm(file);
   await mkdir(file);
-  expect([(await status()).health?.verdict, await lastKnown()]).toEqual(['healthy', undefined]);
+  expect([(await status()).health?.verdict, await lastHealthCheck()]).toEqual(['healthy', undefined]);
   await rm(file, { recursive: true });
   await writeFile(file, '{', { mode: 0o600 });
   await status();
-  expect(await lastKnown()).toMatchObject({ verdict: 'healthy' });
+  expect(await lastHealthCheck()).toMatchObject({ verdict: 'healthy' });
 });
 
-test('the report, the document and the archive each state a fault that no run has seen', { timeout }, async () => {
-  await damage();
-  const { path } = await engine.api['handOver.export']({ dir, keys: false }, never);
-  for (const text of [await reportIn(path), await report(), await documentText()]) {
-    expect(text).toMatch(/Health check at [\d :-]+: at risk\./);
-    expect(text).toMatch(/Open points[^]*master-2, master-3[^]*keepalived\.yaml[^]*Renewal dates/);
-    expect(text).toContain('not confirmed by the present health check');
-  }
-  expect(await lastKnown()).toMatchObject({ verdict: 'at-risk' });
-});
+test(
+  'the report, the Word document and the exported archive all show a fault that occurred after the last run',
+  { timeout },
+  async () => {
+    await injectDrift();
+    const { path } = await engine.api['handOver.export']({ dir, keys: false }, signal);
+    for (const text of [await readReportFromZip(path), await report(), await documentText()]) {
+      expect(text).toMatch(/Health check at [\d :-]+: at risk\./);
+      expect(text).toMatch(/Open points[^]*master-2, master-3[^]*keepalived\.yaml[^]*Renewal dates/);
+      expect(text).toContain('not confirmed by the present health check');
+    }
+    expect(await lastHealthCheck()).toMatchObject({ verdict: 'at-risk' });
+  },
+);
 
-test('a repair is previewed and run; a check from before it is known to be outdated', { timeout }, async () => {
+test('a repair is previewed and run; the health check from before it is marked as outdated', { timeout }, async () => {
   const hosts = new Set<string>();
-  for await (const item of engine.api['repair.preview']({ dir, discardEdits: false }, never))
+  for await (const item of engine.api['repair.preview']({ dir, discardEdits: false }, signal))
     if (item.type === 'plan')
       for (const { host, risk, satisfied } of item.steps) if (!satisfied && risk !== 'read-only') hosts.add(host);
   expect([...hosts].sort()).toEqual(['master-2', 'master-3', 'worker-1']);
   expect(await repair()).toBe('success');
-  expect(await lastKnown()).toMatchObject({ isBeforeRun: true });
+  expect(await lastHealthCheck()).toMatchObject({ isBeforeRun: true });
   await status();
-  expect(await lastKnown()).toMatchObject({ verdict: 'healthy', isBeforeRun: false });
+  expect(await lastHealthCheck()).toMatchObject({ verdict: 'healthy', isBeforeRun: false });
 });
 
-test("an apply that was only a repair, and a failed run, leave the deployment's tests in the report", { timeout }, async () => {
-  const records = (text: string) => [sectionOf(text, 'Verification'), sectionOf(text, 'Preflight checks')];
-  const before = records(await report());
-  expect(before[0]).toContain('4/4 Ready');
-  await damage();
-  expect(await apply()).toBe('success');
-  expect(firstPage(await written())).toContain(': healthy.');
-  expect(records(await written())).toEqual(before);
+test(
+  "the report keeps the deployment's test results after an apply that only repairs, and after a failed run",
+  { timeout },
+  async () => {
+    const records = (text: string) => [findSection(text, 'Verification'), findSection(text, 'Preflight checks')];
+    const before = records(await report());
+    expect(before[0]).toContain('4/4 Ready');
+    await injectDrift();
+    expect(await apply()).toBe('success');
+    expect(firstPage(await readExportedReport())).toContain(': healthy.');
+    expect(records(await readExportedReport())).toEqual(before);
 
-  const fault = { dir, host: 'worker-1', fault: 'disk-full' } as const;
-  await engine.api['practice.inject'](fault, never);
-  expect(await repair()).toBe('failed');
-  await engine.api['practice.mend'](fault, never);
-  const after = await report();
-  expect(firstPage(after)).toContain('The latest run (Repair): failed.');
-  expect(records(after)).toEqual(before);
-});
+    const fault = { dir, host: 'worker-1', fault: 'disk-full' } as const;
+    await engine.api['practice.inject'](fault, signal);
+    expect(await repair()).toBe('failed');
+    await engine.api['practice.mend'](fault, signal);
+    const after = await report();
+    expect(firstPage(after)).toContain('The latest run (Repair): failed.');
+    expect(records(after)).toEqual(before);
+  },
+);
 
-test('with unknown host keys the command line exports all the same, and trusts none, even with --yes', { timeout }, async () => {
+test('`barque export` succeeds with unknown host keys and trusts none of them, even with --yes', { timeout }, async () => {
   const keys = join(dir, 'known_hosts');
   const to = join(folder, 'out.zip');
   await rename(keys, `${keys}.kept`);
@@ -127,10 +137,10 @@ test('with unknown host keys the command line exports all the same, and trusts n
   const pinned = await readFile(keys, 'utf8').catch(() => '');
   await rename(`${keys}.kept`, keys);
   expect([exit, pinned]).toEqual([0, '']);
-  expect(firstPage(await reportIn(to))).toMatch(/could not be checked at[^]*No host was reached/);
+  expect(firstPage(await readReportFromZip(to))).toMatch(/could not be checked at[^]*No host was reached/);
 });
 
-test('a practice cluster makes its scheduled backups, so that it is still healthy days later', async () => {
+test('a practice cluster takes its scheduled backups, so that it is still healthy days later', async () => {
   expect((await status()).scheduled).toEqual({ overdue: false });
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 5 * 86_400_000, shouldAdvanceTime: true });
   const { scheduled, health } = await status();
@@ -138,10 +148,14 @@ test('a practice cluster makes its scheduled backups, so that it is still health
   expect(health && faultsIn(health)).toEqual([]);
 });
 
-test('with a locked vault the document is made, and says why the cluster was not checked', { timeout }, async () => {
-  await engine.api['vault.protect']({ dir, passphrase: 'a long enough passphrase' }, never);
-  await engine.api['vault.lock']({ dir }, never);
-  const text = await documentText();
-  expect(text).toMatch(/could not be checked at [^]*locked[^]*The cluster/i);
-  expect(text).not.toContain('None.');
-});
+test(
+  'with a locked vault the handover document is still created, and says why the cluster was not checked',
+  { timeout },
+  async () => {
+    await engine.api['vault.protect']({ dir, passphrase: 'a long enough passphrase' }, signal);
+    await engine.api['vault.lock']({ dir }, signal);
+    const text = await documentText();
+    expect(text).toMatch(/could not be checked at [^]*locked[^]*The cluster/i);
+    expect(text).not.toContain('None.');
+  },
+);

@@ -6,10 +6,10 @@ import { engineContract } from './engine-contract.ts';
 
 engineContract('in this process, behind a port', async (folders) => {
   const engine = openEngine({ ...folders, host: 'web', version: '0.0.0' });
-  const face = () => {
-    const [near, far] = portPair();
-    serve(engine.api, far);
-    return Promise.resolve(connectEngine(near));
+  const connectClient = () => {
+    const [clientPort, enginePort] = portPair();
+    serve(engine.api, enginePort);
+    return Promise.resolve(connectEngine(clientPort));
   };
-  return { engine: await face(), again: face, close: engine.close };
+  return { engine: await connectClient(), again: connectClient, close: engine.close };
 });

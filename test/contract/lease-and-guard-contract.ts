@@ -8,9 +8,9 @@ import { codeOf, type ContractHost } from './node-contract.ts';
 
 const { signal } = new AbortController();
 
-/** Tests of what separates two runs on a host, and of what prevents a command from being started. */
+/** Tests the lease, which excludes concurrent runs on a host, and guards, which are preconditions of commands. */
 export function describeLeaseAndGuard(name: string, openHost: () => Promise<ContractHost>): void {
-  describe(`lease and guard: ${name}`, () => {
+  describe(`host leases and command guards: ${name}`, () => {
     let host: ContractHost;
     let node: Node;
     const directories = () => ({ state: `${host.directory}/state`, run: `${host.directory}/run` });
@@ -23,7 +23,7 @@ export function describeLeaseAndGuard(name: string, openHost: () => Promise<Cont
       await host.close();
     });
 
-    it('only one run at a time can hold a host, until it returns it', async () => {
+    it('only one run at a time can hold a host’s lease, until it releases it', async () => {
       const second = openNode(host.other, directories());
       await takeLease(node, 'ws-1', 'run-1', 'ann@laptop  "1"\nsince noon', signal);
       await takeLease(node, 'ws-1', 'run-1', 'ann', signal);
@@ -42,30 +42,30 @@ export function describeLeaseAndGuard(name: string, openHost: () => Promise<Cont
       second.close();
     });
 
-    it('only the run that holds a host can return it, not even another one of the same workspace', async () => {
+    it('only the holder can release a lease, not another run of the same workspace', async () => {
       const second = openNode(host.other, directories());
       await takeLease(node, 'ws-1', 'run-1', 'ann', signal);
-      const [, held] = await second.ask([dropLease('ws-1', 'run-2'), showLease()], signal);
-      expect(held).toMatchObject({ owner: 'ws-1', run: 'run-1', life: 'alive' });
+      const [, lease] = await second.ask([dropLease('ws-1', 'run-2'), showLease()], signal);
+      expect(lease).toMatchObject({ owner: 'ws-1', run: 'run-1', life: 'alive' });
       await node.ask([dropLease('ws-1', 'run-1')], signal);
       second.close();
     });
 
     it('a command is not started if its guard fails: a path exists, or a query prints something or fails', async () => {
-      const at = (path: string) => `${host.directory}/${path}`;
-      await node.ask([verbs.put(at('completed'), 0o600, Buffer.from(''), 'own')], signal);
-      const guarded = (guard: Guard) => start('contract-guarded', 'c', ['true'], guard);
+      const testPath = (path: string) => `${host.directory}/${path}`;
+      await node.ask([verbs.put(testPath('completed'), 0o600, Buffer.from(''), 'own')], signal);
+      const startGuarded = (guard: Guard) => start('contract-guarded', 'c', ['true'], guard);
       const answers = await node.ask(
         [
-          guarded({ absent: at('completed') }),
-          guarded({ absent: at('never'), silent: ['printf', '%s %s', 'a  key', '$(id)'] }),
-          guarded({ absent: at('never'), silent: ['no-such-program'] }),
+          startGuarded({ absent: testPath('completed') }),
+          startGuarded({ absent: testPath('never'), silent: ['printf', '%s %s', 'a  key', '$(id)'] }),
+          startGuarded({ absent: testPath('never'), silent: ['no-such-program'] }),
           look('contract-guarded'),
         ],
         signal,
       );
       expect(answers).toEqual([
-        { guarded: at('completed') },
+        { guarded: testPath('completed') },
         { guarded: 'a  key $(id)' },
         { guarded: 'exit status 127' },
         { state: 'none' },

@@ -2,13 +2,13 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-const cleaning = readFileSync('electron/engine/node/helper/clean.sh', 'utf8');
+const cleanScript = readFileSync('electron/engine/node/helper/clean.sh', 'utf8');
 
-// like the kernel's list of tables, /proc/version has a content and the size 0
+// like /proc/net/ip_tables_names, /proc/version has content but reports the size 0
 test.runIf(process.platform === 'linux').each([
   ['/proc/version', true],
   ['/dev/null', false],
-])('with %s as the list of its tables, legacy iptables is cleaned: %s', (list, isCleaned) => {
-  const input = `${cleaning.replace('/proc/net/${version}_tables_names', list)}\ncommand() { echo "$2"; }\nfirewalls`;
+])('cleans legacy iptables only if the kernel lists tables (list: %s, cleaned: %s)', (list, isCleaned) => {
+  const input = `${cleanScript.replace('/proc/net/${version}_tables_names', list)}\ncommand() { echo "$2"; }\nfirewalls`;
   expect(spawnSync('sh', { input, encoding: 'utf8' }).stdout.includes('iptables-legacy-save')).toBe(isCleaned);
 });

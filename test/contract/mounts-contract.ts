@@ -9,11 +9,11 @@ const { signal } = new AbortController();
 const mayMount = spawnSync('unshare', ['-m', 'true']).status === 0;
 
 /**
- * The customer's data may be mounted below a directory that will be deleted. This machine uses real mounts; practice hosts have
- * none.
+ * The customer's data may be mounted below a directory that will be deleted. These tests need real mounts, which simulated
+ * hosts do not have.
  */
 export function describeMounts(name: string, openHost: () => Promise<ContractHost>): void {
-  describe.skipIf(!mayMount)(`mounts below a directory: ${name}`, () => {
+  describe.skipIf(!mayMount)(`mounts below a directory that is cleaned up: ${name}`, () => {
     let host: ContractHost;
     let node: Node;
     let data: string;
@@ -28,7 +28,7 @@ export function describeMounts(name: string, openHost: () => Promise<ContractHos
       [data, pods] = [`${host.directory}/data`, `${host.directory}/kubelet/pods`];
       mkdirSync(data);
       writeFileSync(`${data}/orders`, 'precious');
-      // in the same file system, so only the table of mounts shows it
+      // in the same file system, so only the mount table shows it
       mount(data, `${pods}/a volume`);
       mount(data, `${pods}/deep/below`);
       writeFileSync(`${pods}/deep/state`, '');
@@ -45,27 +45,27 @@ export function describeMounts(name: string, openHost: () => Promise<ContractHos
       expect([readdirSync(pods).sort(), readdirSync(`${pods}/deep`)]).toEqual([['a volume', 'deep'], ['below']]);
     });
 
-    it('are unmounted where a pod has its network, before the pod is ended', async () => {
+    it('are unmounted before a pod is stopped if they are its network namespace', async () => {
       const runtime = `${host.directory}/containerd`;
       const [pod, network] = [`${runtime}/io.containerd.runtime.v2.task/k8s.io/pod`, `${host.directory}/netns/cni-1`];
       for (const directory of [pod, `${host.directory}/netns`]) mkdirSync(directory, { recursive: true });
       writeFileSync(`${pod}/config.json`, JSON.stringify({ namespaces: [{ type: 'network', path: network }] }));
       writeFileSync(network, '');
       expect(spawnSync('mount', ['--bind', network, network]).status).toBe(0);
-      // there is no containerd that could end the pod itself
+      // there is no containerd that could stop the pod itself
       await expect(node.ask([clear('pods', [`${runtime}/containerd.sock`])], signal)).rejects.toThrow();
       expect(readdirSync(`${host.directory}/netns`)).toEqual([]);
     });
 
-    it('are unmounted, the latest first, and then the directory can be deleted', async () => {
+    it('are unmounted, in reverse order, and then the directory can be deleted', async () => {
       const [found] = await node.ask([left('mounts', [`${host.directory}/kubelet`])], signal);
       expect(found).toHaveLength(2);
       const tree = [`${host.directory}/kubelet`];
-      const [, none, , gone] = await node.ask(
+      const [, mountsLeft, , filesLeft] = await node.ask(
         [clear('mounts', tree), left('mounts', tree), clear('tree', tree), left('tree', tree)],
         signal,
       );
-      expect([none, gone]).toEqual([[], []]);
+      expect([mountsLeft, filesLeft]).toEqual([[], []]);
       expect(readFileSync(`${data}/orders`, 'utf8')).toBe('precious');
       expect(readdirSync(host.directory)).not.toContain('kubelet');
     });

@@ -37,22 +37,22 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
   describe(`node helper: ${name}`, () => {
     let host: ContractHost;
     let node: Node;
-    let at: (name: string) => string;
+    let testPath: (name: string) => string;
     beforeAll(async () => {
       host = await openHost();
       node = openNode(host.transport, directories());
-      at = (path) => `${host.directory}/${path}`;
+      testPath = (path) => `${host.directory}/${path}`;
     });
     afterAll(async () => {
       node.close();
       await host.close();
     });
     const directories = () => ({ state: `${host.directory}/state`, run: `${host.directory}/run` });
-    const one = async <T>(ask: Ask<T>): Promise<T> => (await node.ask([ask], signal))[0];
-    const content = async (path: string) => (await one(verbs.read(path, 1e6)))?.toString('utf8');
+    const query = async <T>(request: Ask<T>): Promise<T> => (await node.ask([request], signal))[0];
+    const readText = async (path: string) => (await query(verbs.read(path, 1e6)))?.toString('utf8');
 
     it('passes every argument unchanged, whatever characters it has', async () => {
-      const words = fc.array(
+      const argumentLists = fc.array(
         fc.oneof(
           fc.string({ unit: 'binary', maxLength: 40 }).map((s) => s.replaceAll('\0', '')),
           fc.constantFrom(
@@ -79,25 +79,25 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
         { maxLength: 6 },
       );
       await fc.assert(
-        fc.asyncProperty(words, async (args) => {
-          const ran = await one(verbs.run(10, ['printf', '%s\\0', 'first', ...args]));
-          expect(ran).toEqual({ status: 0, output: ['first', ...args].map((arg) => `${arg}\0`).join(''), errors: '' });
+        fc.asyncProperty(argumentLists, async (args) => {
+          const result = await query(verbs.run(10, ['printf', '%s\\0', 'first', ...args]));
+          expect(result).toEqual({ status: 0, output: ['first', ...args].map((arg) => `${arg}\0`).join(''), errors: '' });
         }),
         { numRuns: 60 },
       );
     });
 
-    it('keeps output and errors separate, and supports binary data', async () => {
+    it('keeps stdout and stderr separate, and supports binary data', async () => {
       const script = 'printf "\\000\\377\\n.. - \\n"; printf "bad\\n\\n" >&2; exit 7';
-      const ask: Ask<unknown> = { ...verbs.run(10, ['sh', '-c', script]), read: (answer) => answer };
-      expect(await one(ask)).toMatchObject({
+      const request: Ask<unknown> = { ...verbs.run(10, ['sh', '-c', script]), read: (answer) => answer };
+      expect(await query(request)).toMatchObject({
         status: 7,
         output: Buffer.from([0, 255, ...Buffer.from('\n.. - \n')]),
         errors: Buffer.from('bad\n\n'),
       });
     });
 
-    it('gives commands neither its input nor its output', async () => {
+    it('does not let commands inherit its stdin or its protocol descriptors', async () => {
       const [read, fds, after] = await node.ask(
         [verbs.run(10, ['cat']), verbs.run(10, ['sh', '-c', 'echo x >&3; echo x >&4']), verbs.run(10, ['echo', 'still here'])],
         signal,
@@ -107,7 +107,7 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
       expect(after.output).toBe('still here\n');
     });
 
-    it('ends a command after its time limit, and reports a missing program', async () => {
+    it('kills a command after its timeout, and reports a missing binary', async () => {
       const [slow, none] = await node.ask([verbs.run(1, ['sleep', '60']), verbs.run(5, ['no-such-program'])], signal);
       expect(slow.status === 124 || slow.status === 143).toBe(true);
       expect(none.status).toBe(127);
@@ -115,42 +115,42 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
 
     it('writes files with their mode, creates directories, and reports them correctly', async () => {
       const big = randomBytes(200_001);
-      const asks = [
-        verbs.put(at('a/b/empty'), 0o600, Buffer.alloc(0), 'own'),
-        verbs.put(at('a/b/big'), 0o4755, big, 'own'),
-        verbs.mkdir(at('a/dir'), 0o750),
-        verbs.link(at('a/link'), 'b/big', 'own'),
+      const requests = [
+        verbs.put(testPath('a/b/empty'), 0o600, Buffer.alloc(0), 'own'),
+        verbs.put(testPath('a/b/big'), 0o4755, big, 'own'),
+        verbs.mkdir(testPath('a/dir'), 0o750),
+        verbs.link(testPath('a/link'), 'b/big', 'own'),
         verbs.paths([
-          at('a/b/empty'),
-          at('none'),
-          at('a/b/big'),
-          at('a/dir'),
-          at('a/link'),
-          at('a/link/.'),
-          at('a/b'),
+          testPath('a/b/empty'),
+          testPath('none'),
+          testPath('a/b/big'),
+          testPath('a/dir'),
+          testPath('a/link'),
+          testPath('a/link/.'),
+          testPath('a/b'),
           '/dev/null',
         ]),
       ] as const;
-      const [, , , , found] = await node.ask(asks, signal);
-      const mine = { uid: 0, gid: 0 };
+      const [, , , , found] = await node.ask(requests, signal);
+      const ownedByRoot = { uid: 0, gid: 0 };
       expect(found).toMatchObject([
-        { type: 'file', mode: 0o600, size: 0, digest: sha256(''), ...mine },
+        { type: 'file', mode: 0o600, size: 0, digest: sha256(''), ...ownedByRoot },
         { type: 'missing' },
-        { type: 'file', mode: 0o4755, size: 200_001, digest: sha256(big), ...mine },
-        { type: 'directory', mode: 0o750, ...mine },
+        { type: 'file', mode: 0o4755, size: 200_001, digest: sha256(big), ...ownedByRoot },
+        { type: 'directory', mode: 0o750, ...ownedByRoot },
         { type: 'link', to: 'b/big' },
         { type: 'missing' },
-        { type: 'directory', mode: 0o755, ...mine },
+        { type: 'directory', mode: 0o755, ...ownedByRoot },
         { type: 'other' },
       ]);
     });
 
-    it('treats hostile names only as names', async () => {
+    it('treats shell metacharacters in file names literally', async () => {
       const name = fc
         .string({ unit: 'grapheme', minLength: 1, maxLength: 30 })
         .map((s) => s.replace(/[\0\n/]/g, ''))
         .filter((s) => s !== '' && s !== '.' && s !== '..' && Buffer.byteLength(s) < 200);
-      const odd = fc.constantFrom(
+      const specialNames = fc.constantFrom(
         '-rf',
         ' ',
         '$(touch pwned)',
@@ -169,9 +169,9 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
         '[0-9]*',
       );
       await fc.assert(
-        fc.asyncProperty(fc.oneof(name, odd), fc.uint8Array({ maxLength: 300 }), async (file, bytes) => {
-          const path = at(`names/${file}`);
-          const [, found, back, , gone] = await node.ask(
+        fc.asyncProperty(fc.oneof(name, specialNames), fc.uint8Array({ maxLength: 300 }), async (file, bytes) => {
+          const path = testPath(`names/${file}`);
+          const [, found, readBack, , afterRemoval] = await node.ask(
             [
               verbs.put(path, 0o644, Buffer.from(bytes), 'keep'),
               verbs.paths([path]),
@@ -182,112 +182,123 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
             signal,
           );
           expect(found).toMatchObject([{ type: 'file', mode: 0o644, digest: sha256(Buffer.from(bytes)) }]);
-          expect(back).toEqual(Buffer.from(bytes));
-          expect(gone).toEqual([{ type: 'missing' }]);
+          expect(readBack).toEqual(Buffer.from(bytes));
+          expect(afterRemoval).toEqual([{ type: 'missing' }]);
         }),
         { numRuns: 40 },
       );
     });
 
     it('backs up a file before the first change, and records if there was none', async () => {
-      await one(verbs.run(5, ['sh', '-c', 'mkdir -p "$0" && printf old >"$0/theirs" && chmod 640 "$0/theirs"', at('before')]));
+      await query(
+        verbs.run(5, ['sh', '-c', 'mkdir -p "$0" && printf old >"$0/theirs" && chmod 640 "$0/theirs"', testPath('before')]),
+      );
       for (const text of ['first', 'second'])
         await node.ask(
           [
-            verbs.put(at('before/theirs'), 0o600, Buffer.from(text), 'keep'),
-            verbs.put(at('before/ours'), 0o600, Buffer.from(text), 'keep'),
+            verbs.put(testPath('before/theirs'), 0o600, Buffer.from(text), 'keep'),
+            verbs.put(testPath('before/ours'), 0o600, Buffer.from(text), 'keep'),
           ],
           signal,
         );
-      const kept = `${host.directory}/state/before/kept${at('before/theirs')}`;
-      const [image, ours, none, directory] = await one(
+      const backupPath = `${host.directory}/state/before/kept${testPath('before/theirs')}`;
+      const [backup, ours, none, directory] = await query(
         verbs.paths([
-          kept,
-          `${host.directory}/state/before/kept${at('before/ours')}`,
-          `${host.directory}/state/before/none${at('before/ours')}`,
+          backupPath,
+          `${host.directory}/state/before/kept${testPath('before/ours')}`,
+          `${host.directory}/state/before/none${testPath('before/ours')}`,
           `${host.directory}/state/before`,
         ]),
       );
-      expect(image).toMatchObject({ type: 'file', mode: 0o640, digest: sha256('old') });
+      expect(backup).toMatchObject({ type: 'file', mode: 0o640, digest: sha256('old') });
       expect([ours?.type, none?.type]).toEqual(['missing', 'file']);
       expect(directory).toMatchObject({ mode: 0o700 });
     });
 
     it('makes no backup of files that may contain private keys', async () => {
-      const path = at('keys/pki/ca.key');
+      const path = testPath('keys/pki/ca.key');
       await node.ask(
         [verbs.put(path, 0o600, Buffer.from('first'), 'secret'), verbs.put(path, 0o600, Buffer.from('second'), 'secret')],
         signal,
       );
-      expect(await content(path)).toBe('second');
+      expect(await readText(path)).toBe('second');
       await node.ask(
         [verbs.remove(path, 'secret'), verbs.link(path, '/dev/null', 'secret'), verbs.remove(path, 'secret')],
         signal,
       );
       const before = (which: string) => `${host.directory}/state/before/${which}${path}`;
-      expect(await one(verbs.paths([path, before('kept'), before('none')]))).toEqual(Array(3).fill({ type: 'missing' }));
+      expect(await query(verbs.paths([path, before('kept'), before('none')]))).toEqual(Array(3).fill({ type: 'missing' }));
     });
 
-    it('replaces a file only if it is the expected one', async () => {
-      const path = at('expected');
-      await one(verbs.put(path, 0o644, Buffer.from('one'), 'own'));
-      await one(verbs.put(path, 0o644, Buffer.from('two'), 'own', sha256('one')));
-      expect(await codeOf(one(verbs.put(path, 0o644, Buffer.from('three'), 'own', sha256('one'))))).toContain('node.verb-failed');
-      expect(await content(path)).toBe('two');
+    it('replaces a file only if it has the expected digest', async () => {
+      const path = testPath('expected');
+      await query(verbs.put(path, 0o644, Buffer.from('one'), 'own'));
+      await query(verbs.put(path, 0o644, Buffer.from('two'), 'own', sha256('one')));
+      expect(await codeOf(query(verbs.put(path, 0o644, Buffer.from('three'), 'own', sha256('one'))))).toContain(
+        'node.verb-failed',
+      );
+      expect(await readText(path)).toBe('two');
     });
 
-    it('stores nothing that arrived incomplete, and continues on another channel', async () => {
-      const path = at('whole');
-      await one(verbs.put(path, 0o644, Buffer.from('old'), 'own'));
+    it('discards a truncated upload, and continues on another channel', async () => {
+      const path = testPath('whole');
+      await query(verbs.put(path, 0o644, Buffer.from('old'), 'own'));
       const short = { ...verbs.put(path, 0o644, Buffer.from('new'), 'own'), payload: { ...payload(Buffer.from('ne')), size: 3 } };
-      await expect(one(short)).rejects.toThrow(RangeError);
-      expect(await content(path)).toBe('old');
-      expect((await one(verbs.run(5, ['ls', '-A', host.directory]))).output).not.toContain('.barque');
+      await expect(query(short)).rejects.toThrow(RangeError);
+      expect(await readText(path)).toBe('old');
+      expect((await query(verbs.run(5, ['ls', '-A', host.directory]))).output).not.toContain('.barque');
     });
 
     it('refuses to replace a directory with a file or a link', async () => {
-      await one(verbs.mkdir(at('solid'), 0o755));
-      expect(await codeOf(one(verbs.put(at('solid'), 0o644, Buffer.from('x'), 'own')))).toContain('node.verb-failed');
-      expect(await codeOf(one(verbs.link(at('solid'), '/x', 'own')))).toContain('node.verb-failed');
-      expect(await one(verbs.paths([at('solid')]))).toMatchObject([{ type: 'directory' }]);
+      await query(verbs.mkdir(testPath('solid'), 0o755));
+      expect(await codeOf(query(verbs.put(testPath('solid'), 0o644, Buffer.from('x'), 'own')))).toContain('node.verb-failed');
+      expect(await codeOf(query(verbs.link(testPath('solid'), '/x', 'own')))).toContain('node.verb-failed');
+      expect(await query(verbs.paths([testPath('solid')]))).toMatchObject([{ type: 'directory' }]);
     });
 
     it('accepts a large payload in chunks of any size, followed by more requests', async () => {
       const large = randomBytes(3_000_017);
       let sent = 0;
       const progress = (bytes: number) => (sent = bytes);
-      const [, , back] = await node.ask(
+      const [, , readBack] = await node.ask(
         [
           verbs.blob(sha256(large), 'none', { ...payload(large, 77_777), progress }),
-          verbs.install(at('bin/program'), sha256(large), 'own'),
-          verbs.paths([at('bin/program'), `${host.directory}/state/blobs/${sha256(large).slice(7)}`]),
+          verbs.install(testPath('bin/program'), sha256(large), 'own'),
+          verbs.paths([testPath('bin/program'), `${host.directory}/state/blobs/${sha256(large).slice(7)}`]),
         ],
         signal,
       );
       expect(sent).toBe(large.length);
-      expect(back).toMatchObject([
+      expect(readBack).toMatchObject([
         { type: 'file', mode: 0o755, digest: sha256(large) },
         { type: 'file', digest: sha256(large) },
       ]);
     });
 
-    it('keeps a file in another store, also one that is made of a file in the usual store, and installs it from there', async () => {
+    it('stores uploaded and unpacked blobs in a custom directory, and installs them from there', async () => {
       const [sent, delivered] = [randomBytes(1000), randomBytes(1000)];
       const packed = gzipSync(delivered);
-      const store = at('programs/store');
+      const store = testPath('programs/store');
       await node.ask(
         [
           verbs.blob(sha256(sent), 'none', payload(sent), store),
           verbs.blob(sha256(packed), 'none', payload(packed)),
           verbs.unpack(sha256(packed), 'gzip', sha256(delivered), store),
-          verbs.install(at('programs/bin/sent'), sha256(sent), 'own', 0o755, store),
-          verbs.install(at('programs/bin/delivered'), sha256(delivered), 'own', 0o755, store),
+          verbs.install(testPath('programs/bin/sent'), sha256(sent), 'own', 0o755, store),
+          verbs.install(testPath('programs/bin/delivered'), sha256(delivered), 'own', 0o755, store),
         ],
         signal,
       );
-      const usual = at(`state/blobs/${sha256(sent).slice(7)}`);
+      const defaultStorePath = testPath(`state/blobs/${sha256(sent).slice(7)}`);
       expect(
-        await one(verbs.paths([at('programs/bin/sent'), at('programs/bin/delivered'), at('programs'), usual])),
+        await query(
+          verbs.paths([
+            testPath('programs/bin/sent'),
+            testPath('programs/bin/delivered'),
+            testPath('programs'),
+            defaultStorePath,
+          ]),
+        ),
       ).toMatchObject([
         { digest: sha256(sent) },
         { digest: sha256(delivered) },
@@ -296,10 +307,10 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
       ]);
     });
 
-    it('reads a file in pieces, and installs one with the given mode', async () => {
+    it('reads a file in chunks, and installs one with the given mode', async () => {
       const large = randomBytes(200_003);
-      const path = at('snapshots/one');
-      const [, , state, ...pieces] = await node.ask(
+      const path = testPath('snapshots/one');
+      const [, , state, ...chunks] = await node.ask(
         [
           verbs.blob(sha256(large), 'none', payload(large)),
           verbs.install(path, sha256(large), 'own', 0o600),
@@ -308,63 +319,79 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
           verbs.read(path, 100_000, 100_000),
           verbs.read(path, 100_000, 200_000),
           verbs.read(path, 100_000, 300_000),
-          verbs.read(at('snapshots/none'), 1, 0),
+          verbs.read(testPath('snapshots/none'), 1, 0),
         ],
         signal,
       );
       expect(state).toMatchObject([{ mode: 0o600 }]);
-      expect(pieces.map((piece) => piece?.length)).toEqual([100_000, 100_000, 3, 0, undefined]);
-      expect(Buffer.concat(pieces.filter((piece) => piece !== undefined)).equals(large)).toBe(true);
+      expect(chunks.map((chunk) => chunk?.length)).toEqual([100_000, 100_000, 3, 0, undefined]);
+      expect(Buffer.concat(chunks.filter((chunk) => chunk !== undefined)).equals(large)).toBe(true);
     });
 
-    it('moves a file or directory to a free name', async () => {
-      await one(verbs.put(at('moving/from/file'), 0o600, Buffer.from('one'), 'own'));
-      await one(verbs.move(at('moving/from'), at('moving/to')));
-      expect(await content(at('moving/to/file'))).toBe('one');
-      await one(verbs.put(at('moving/from'), 0o600, Buffer.from('two'), 'own'));
-      expect(await codeOf(one(verbs.move(at('moving/from'), at('moving/to'))))).toContain('node.verb-failed');
-      expect(await codeOf(one(verbs.move(at('moving/none'), at('moving/new'))))).toContain('node.verb-failed');
-      expect([await content(at('moving/from')), await content(at('moving/to/file'))]).toEqual(['two', 'one']);
+    it('moves a file or directory, but never over an existing one', async () => {
+      await query(verbs.put(testPath('moving/from/file'), 0o600, Buffer.from('one'), 'own'));
+      await query(verbs.move(testPath('moving/from'), testPath('moving/to')));
+      expect(await readText(testPath('moving/to/file'))).toBe('one');
+      await query(verbs.put(testPath('moving/from'), 0o600, Buffer.from('two'), 'own'));
+      expect(await codeOf(query(verbs.move(testPath('moving/from'), testPath('moving/to'))))).toContain('node.verb-failed');
+      expect(await codeOf(query(verbs.move(testPath('moving/none'), testPath('moving/new'))))).toContain('node.verb-failed');
+      expect([await readText(testPath('moving/from')), await readText(testPath('moving/to/file'))]).toEqual(['two', 'one']);
     });
 
     it('decompresses a file, and verifies the digest of its content before renaming it', async () => {
       const plain = Buffer.alloc(500_000, 'barque');
       await node.ask(
-        [verbs.blob(sha256(plain), 'gzip', payload(gzipSync(plain))), verbs.install(at('bin/unpacked'), sha256(plain), 'own')],
+        [
+          verbs.blob(sha256(plain), 'gzip', payload(gzipSync(plain))),
+          verbs.install(testPath('bin/unpacked'), sha256(plain), 'own'),
+        ],
         signal,
       );
-      expect(await one(verbs.paths([at('bin/unpacked')]))).toMatchObject([{ digest: sha256(plain), size: 500_000 }]);
+      expect(await query(verbs.paths([testPath('bin/unpacked')]))).toMatchObject([{ digest: sha256(plain), size: 500_000 }]);
       const wrong = sha256('something else');
-      expect(await codeOf(one(verbs.blob(wrong, 'gzip', payload(gzipSync(plain)))))).toContain('node.verb-failed');
-      expect(await codeOf(one(verbs.blob(wrong, 'gzip', payload(randomBytes(100_000)))))).toContain('node.verb-failed');
-      const [, left] = await node.ask([verbs.paths(['/']), verbs.run(5, ['ls', '-A', `${host.directory}/state/blobs`])], signal);
-      expect(left.output.split('\n').filter((n) => n.startsWith('.') || n === wrong.slice(7))).toEqual([]);
+      expect(await codeOf(query(verbs.blob(wrong, 'gzip', payload(gzipSync(plain)))))).toContain('node.verb-failed');
+      expect(await codeOf(query(verbs.blob(wrong, 'gzip', payload(randomBytes(100_000)))))).toContain('node.verb-failed');
+      const [, listing] = await node.ask(
+        [verbs.paths(['/']), verbs.run(5, ['ls', '-A', `${host.directory}/state/blobs`])],
+        signal,
+      );
+      expect(listing.output.split('\n').filter((n) => n.startsWith('.') || n === wrong.slice(7))).toEqual([]);
     });
 
-    it('notices that a large file has changed, although it remembers digests', async () => {
+    it('notices that a large file has changed, although it caches digests', async () => {
       const large = randomBytes(1_500_000);
       await node.ask(
-        [verbs.blob(sha256(large), 'none', payload(large)), verbs.install(at('bin/drifts'), sha256(large), 'own')],
+        [verbs.blob(sha256(large), 'none', payload(large)), verbs.install(testPath('bin/drifts'), sha256(large), 'own')],
         signal,
       );
-      await one(verbs.run(5, ['sh', '-c', 'printf x >>"$0"', at('bin/drifts')]));
-      expect(await one(verbs.paths([at('bin/drifts')]))).toMatchObject([
+      await query(verbs.run(5, ['sh', '-c', 'printf x >>"$0"', testPath('bin/drifts')]));
+      expect(await query(verbs.paths([testPath('bin/drifts')]))).toMatchObject([
         { digest: sha256(Buffer.concat([large, Buffer.from('x')])) },
       ]);
     });
 
     it('removes files, and directories only below its own state directory', async () => {
       await node.ask(
-        [verbs.put(at('state/blobs/x'), 0o600, Buffer.from('x'), 'own'), verbs.put(at('gone'), 0o600, Buffer.from('x'), 'own')],
+        [
+          verbs.put(testPath('state/blobs/x'), 0o600, Buffer.from('x'), 'own'),
+          verbs.put(testPath('gone'), 0o600, Buffer.from('x'), 'own'),
+        ],
         signal,
       );
       await node.ask(
-        [verbs.remove(at('state/blobs'), 'own'), verbs.remove(at('gone'), 'own'), verbs.remove(at('never-there'), 'own')],
+        [
+          verbs.remove(testPath('state/blobs'), 'own'),
+          verbs.remove(testPath('gone'), 'own'),
+          verbs.remove(testPath('never-there'), 'own'),
+        ],
         signal,
       );
-      expect(await one(verbs.paths([at('state/blobs'), at('gone')]))).toEqual([{ type: 'missing' }, { type: 'missing' }]);
-      await one(verbs.mkdir(at('theirs'), 0o755));
-      expect(await codeOf(one(verbs.remove(at('theirs'), 'own')))).toContain('node.verb-failed');
+      expect(await query(verbs.paths([testPath('state/blobs'), testPath('gone')]))).toEqual([
+        { type: 'missing' },
+        { type: 'missing' },
+      ]);
+      await query(verbs.mkdir(testPath('theirs'), 0o755));
+      expect(await codeOf(query(verbs.remove(testPath('theirs'), 'own')))).toContain('node.verb-failed');
     });
 
     it('reads kernel settings and modules', async () => {
@@ -381,23 +408,23 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
       expect(() => verbs.sysctls(['../../etc/passwd'])).toThrow(TypeError);
     });
 
-    it('knows no command that was never started', async () => {
-      expect(await one(look('never-started'))).toEqual({ state: 'none' });
+    it('reports no state for a command that was never started', async () => {
+      expect(await query(look('never-started'))).toEqual({ state: 'none' });
     });
 
     it('answers an unknown request with an error and continues', async () => {
       const unknown: Ask<Buffer> = { verb: 'rm', args: ['-rf', host.directory], seconds: 5, read: okay };
-      expect(await codeOf(one(unknown))).toContain('node.verb-failed');
-      expect((await one(verbs.run(5, ['echo', 'on']))).output).toBe('on\n');
+      expect(await codeOf(query(unknown))).toContain('node.verb-failed');
+      expect((await query(verbs.run(5, ['echo', 'on']))).output).toBe('on\n');
     });
 
     it('closes the channel when a request is aborted, and answers the next one', async () => {
       const abort = new AbortController();
-      const sleeping = node.ask([verbs.run(50, ['sh', '-c', 'echo $$ >"$0"; sleep 50', at('sleeper')])], abort.signal);
-      await expect.poll(() => content(at('sleeper')), { timeout: 20_000 }).toMatch(/^\d+\n$/);
+      const sleeping = node.ask([verbs.run(50, ['sh', '-c', 'echo $$ >"$0"; sleep 50', testPath('sleeper')])], abort.signal);
+      await expect.poll(() => readText(testPath('sleeper')), { timeout: 20_000 }).toMatch(/^\d+\n$/);
       abort.abort(new Error('enough'));
       await expect(sleeping).rejects.toThrow('enough');
-      expect((await one(verbs.run(5, ['echo', 'on']))).output).toBe('on\n');
+      expect((await query(verbs.run(5, ['echo', 'on']))).output).toBe('on\n');
     });
   });
 }

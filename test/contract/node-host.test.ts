@@ -21,7 +21,7 @@ async function openHost(): Promise<ContractHost> {
     bastions: new Bastions(),
     hostKeys: await openHostKeys(join(mkdtempSync(join(tmpdir(), 'barque-keys-')), 'known_hosts')),
     onFirstContact: () => Promise.resolve(true),
-    ask: () => Promise.reject(new Error('nobody to ask')),
+    ask: () => Promise.reject(new Error('unexpected prompt')),
   };
   const target = {
     name: 'contract',

@@ -15,8 +15,8 @@ const shells = process.env['BARQUE_SHELLS']?.split(' ') ?? ['dash', 'bash', 'bus
 
 for (const shell of shells) {
   const missing = spawnSync(shell, ['-c', ':'], { argv0: 'sh' }).status !== 0;
-  const why = missing ? 'not installed' : process.getuid?.() === 0 ? undefined : 'needs root';
-  if (why) describe(`node helper: ${shell}`, () => it.skip(why, () => undefined));
+  const skipReason = missing ? 'not installed' : process.getuid?.() === 0 ? undefined : 'needs root';
+  if (skipReason) describe(`node helper: ${shell}`, () => it.skip(skipReason, () => undefined));
   else {
     const open = async () => {
       const directory = await mkdtemp(join(tmpdir(), 'barque-node-'));

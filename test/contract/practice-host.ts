@@ -59,9 +59,9 @@ const scripts: Readonly<Record<string, (call: Call, args: readonly string[]) => 
 
 const sh: Program = (call) => {
   const [, , script = '', ...args] = call.argv;
-  const act = scripts[script];
-  if (!act) throw new Error(`the practice host does not know what this script does: ${script}`);
-  return act(call, args);
+  const simulate = scripts[script];
+  if (!simulate) throw new Error(`the practice host does not know what this script does: ${script}`);
+  return simulate(call, args);
 };
 
 function newHost() {
@@ -99,7 +99,7 @@ export async function openPracticeHost(): Promise<ContractHost> {
     bastions: new Bastions(),
     hostKeys: { check: () => 'known', types: () => [], pin: () => Promise.resolve(), inTurn: (_, work) => work() },
     onFirstContact: () => true,
-    ask: () => Promise.reject(new Error('nobody to ask')),
+    ask: () => Promise.reject(new Error('unexpected prompt')),
   };
   const target = {
     name: 'contract',

@@ -4,19 +4,20 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
-// A relay lets the host before it log in by one line in a user's file of keys. That user chooses what is in the way.
+// A relay host lets the previous host of the chain log in through one line in a user's authorized_keys. That user controls the path
+// to the file, so root must not follow symlinks in it.
 const nobody = 65_534;
 const parts = ['protocol', 'relay'].map((part) => join(import.meta.dirname, `../../electron/engine/node/helper/${part}.sh`));
-const own = 'ssh-ed25519 AAAA mine\n';
+const userKey = 'ssh-ed25519 AAAA mine\n';
 
 for (const shell of ['dash', 'bash', 'busybox']) {
   const missing = spawnSync(shell, ['-c', ':'], { argv0: 'sh' }).status !== 0;
-  const why = missing ? 'not installed' : process.getuid?.() === 0 ? undefined : 'needs root';
-  if (why) describe(`keys of a relay: ${shell}`, () => it.skip(why, () => undefined));
-  else describe(`keys of a relay: ${shell}`, () => behaves(shell));
+  const skipReason = missing ? 'not installed' : process.getuid?.() === 0 ? undefined : 'needs root';
+  if (skipReason) describe(`temporary SSH keys for relaying blobs: ${shell}`, () => it.skip(skipReason, () => undefined));
+  else describe(`temporary SSH keys for relaying blobs: ${shell}`, () => defineTests(shell));
 }
 
-function behaves(shell: string): void {
+function defineTests(shell: string): void {
   let directory: string;
   let [home, roots] = ['', ''];
   beforeEach(async () => {
@@ -31,53 +32,53 @@ function behaves(shell: string): void {
   afterEach(() => rm(directory, { recursive: true }));
 
   /** Runs a script with the helper's functions, on a host whose user `ops` has this home. */
-  const helper = async (script: string) => {
+  const runHelper = async (script: string) => {
     const text = (await Promise.all(parts.map((part) => readFile(part, 'utf8')))).join('');
     const host = 'getent() { echo "ops:x:$user:$user::$home:/bin/sh"; }\nsshd() { :; }\nkeys_of ops\ntoken=ab feed=/run/feed\n';
     const env = { PATH: process.env['PATH'] ?? '', home, user: String(nobody), roots };
     const { stderr } = spawnSync(shell, ['-c', `set -f\n${text}${host}${script}`], { argv0: 'sh', env, encoding: 'utf8' });
     return stderr;
   };
-  const keys = () => readFile(join(home, '.ssh/authorized_keys'), 'utf8');
-  const withKeys = async () => {
+  const readAuthorizedKeys = () => readFile(join(home, '.ssh/authorized_keys'), 'utf8');
+  const createAuthorizedKeys = async () => {
     await mkdir(join(home, '.ssh'), { mode: 0o700 });
-    await writeFile(join(home, '.ssh/authorized_keys'), own, { mode: 0o600 });
+    await writeFile(join(home, '.ssh/authorized_keys'), userKey, { mode: 0o600 });
     for (const path of ['.ssh', '.ssh/authorized_keys']) await chown(join(home, path), nobody, nobody);
   };
 
-  it('are added beside the user’s own, and taken back', async () => {
-    await withKeys();
-    expect(await helper('trust 10.0.0.1 "ssh-ed25519 BBBB"')).toBe('');
-    expect(await keys()).toMatch(
+  it('are appended to the user’s authorized_keys, and removed again', async () => {
+    await createAuthorizedKeys();
+    expect(await runHelper('trust 10.0.0.1 "ssh-ed25519 BBBB"')).toBe('');
+    expect(await readAuthorizedKeys()).toMatch(
       /^ssh-ed25519 AAAA mine\nrestrict,from="10\.0\.0\.1"(,expiry-time="\d{12}")?,command="exec cat >\/run\/feed" ssh-ed25519 BBBB barque-relay-ab\n$/,
     );
-    expect(await helper('untrust "[0-9a-f]*"')).toBe('');
-    expect(await keys()).toBe(own);
+    expect(await runHelper('untrust "[0-9a-f]*"')).toBe('');
+    expect(await readAuthorizedKeys()).toBe(userKey);
     expect(await stat(join(home, '.ssh/authorized_keys'))).toMatchObject({ uid: nobody, mode: 0o100600 });
   });
 
-  it('are in a file of the user’s where there was none, which goes with them, as does its directory', async () => {
-    await helper('trust 10.0.0.1 "ssh-ed25519 BBBB"');
-    expect(await keys()).toMatch(/ barque-relay-ab-made-both\n$/);
+  it('create authorized_keys and .ssh if these are missing, and remove them again', async () => {
+    await runHelper('trust 10.0.0.1 "ssh-ed25519 BBBB"');
+    expect(await readAuthorizedKeys()).toMatch(/ barque-relay-ab-made-both\n$/);
     expect(await stat(join(home, '.ssh/authorized_keys'))).toMatchObject({ uid: nobody, mode: 0o100600 });
-    await helper('untrust ab');
+    await runHelper('untrust ab');
     expect(await readdir(home)).toEqual([]);
 
     await mkdir(join(home, '.ssh'), { mode: 0o700 });
     await chown(join(home, '.ssh'), nobody, nobody);
-    await helper('trust 10.0.0.1 "ssh-ed25519 BBBB"');
-    expect(await keys()).toMatch(/ barque-relay-ab-made\n$/);
-    await helper('untrust "[0-9a-f]*"');
+    await runHelper('trust 10.0.0.1 "ssh-ed25519 BBBB"');
+    expect(await readAuthorizedKeys()).toMatch(/ barque-relay-ab-made\n$/);
+    await runHelper('untrust "[0-9a-f]*"');
     expect(await readdir(join(home, '.ssh'))).toEqual([]);
   });
 
-  it('give the user no file of root’s by planted links', async () => {
-    await withKeys();
+  it('do not expose root’s files through symlinks that the user planted', async () => {
+    await createAuthorizedKeys();
     const before = await stat(join(roots, 'secret'));
-    await helper('trust 10.0.0.1 "ssh-ed25519 BBBB"\nln -s "$roots/secret" "$keys.barque.$$"\nuntrust ab');
+    await runHelper('trust 10.0.0.1 "ssh-ed25519 BBBB"\nln -s "$roots/secret" "$keys.barque.$$"\nuntrust ab');
     await rm(join(home, '.ssh'), { recursive: true });
     await symlink(roots, join(home, '.ssh'));
-    await helper('trust 10.0.0.1 "ssh-ed25519 BBBB"\nuntrust ab');
+    await runHelper('trust 10.0.0.1 "ssh-ed25519 BBBB"\nuntrust ab');
     expect(await readdir(roots)).toEqual(['secret']);
     expect(await readFile(join(roots, 'secret'), 'utf8')).toBe('root only');
     const after = await stat(join(roots, 'secret'));

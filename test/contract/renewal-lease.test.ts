@@ -47,42 +47,42 @@ function describeRenewalLease(shell: string): void {
     await rm(master.dir, { recursive: true });
   });
 
-  const take = () => takeLease(node, 'ws-1', 'run-1', 'ann', signal);
+  const acquireLease = () => takeLease(node, 'ws-1', 'run-1', 'ann', signal);
   const renewing = { problems: [{ code: 'node.renewing' }] };
-  const envOf = (more: object = {}) => ({ PATH: `${master.dir}/bin:/usr/bin:/bin`, LEFT: '86400', ...more });
-  /** Runs a renewal that is due, and returns what it tells its Node. */
+  const buildEnv = (more: object = {}) => ({ PATH: `${master.dir}/bin:/usr/bin:/bin`, LEFT: '86400', ...more });
+  /** Runs a renewal that is due, and returns the message of the Node condition that it sets. */
   const renew = async (): Promise<string> => {
-    spawnSync('sh', [join(master.dir, autoRenewal.script)], { env: envOf() });
+    spawnSync('sh', [join(master.dir, autoRenewal.script)], { env: buildEnv() });
     return /"message":"([^"]*)"/.exec(await readFile(join(master.dir, 'told'), 'utf8'))?.[1] ?? '';
   };
 
-  it('a run is refused from the moment when a renewal waits for the other masters until it has ended', async () => {
+  it('a run is refused while a renewal is in progress, including its wait for the other masters', async () => {
     const script = spawn('sh', [join(master.dir, autoRenewal.script)], {
-      env: envOf({ PAUSES: 'yes' }),
+      env: buildEnv({ PAUSES: 'yes' }),
       stdio: ['pipe', 'ignore', 'ignore', 'pipe'],
     });
     const ended = once(script, 'exit');
     try {
       await once(script.stdio[3] ?? expect.unreachable(), 'data');
-      await expect(take()).rejects.toMatchObject(renewing);
+      await expect(acquireLease()).rejects.toMatchObject(renewing);
     } finally {
       script.stdin?.end();
     }
     expect(await ended).toEqual([0, null]);
     expect(await node.ask([showLease()], signal)).toEqual([undefined]);
-    await take();
+    await acquireLease();
     expect(await node.ask([showLease()], signal)).toMatchObject([{ who: 'ann' }]);
   });
 
-  it('a renewal does not begin while a run has the lease, and leaves it to that run', async () => {
-    await take();
+  it('a renewal does not start while a run holds the lease, and does not remove that lease', async () => {
+    await acquireLease();
     expect(await renew()).toBe('Barque is changing this master');
     expect(await node.ask([showLease(), dropLease('ws-1', 'run-1')], signal)).toMatchObject([{ who: 'ann' }, undefined]);
     expect(await renew()).toBe('no certificate is due');
   });
 
-  it('nor while a command of a run goes on without its connection', async () => {
-    // the process is another one with the same id
+  it('a renewal does not start while a command of a disconnected run is still running', async () => {
+    // the lease's PID was reused by another process
     await master.put('run/barque/leases/7', `ws-1\nrun-1\nann\n${process.pid}\n1\n`);
     await master.put('var/lib/barque/commands/kubeadm/argv', '');
     await master.program('systemctl', '[ "$*" = "-q is-active barque-kubeadm.service" ]');
@@ -91,21 +91,21 @@ function describeRenewalLease(shell: string): void {
     expect(await renew()).toBe('no certificate is due');
   });
 
-  it('a run waits for the unit of an earlier script, which takes no lease, and is refused if it goes on', async () => {
+  it('a run waits for the renewal unit of an earlier release, which takes no lease, and is refused if it stays active', async () => {
     await master.put('run/barque/renewal/reason', '');
     await master.program('systemctl', '[ "$*" = "is-active barque-renewal.service" ] && echo activating');
-    await expect(take()).rejects.toMatchObject(renewing);
-    const asked = join(master.dir, 'asked');
-    await master.program('systemctl', `[ -e ${asked} ] && echo inactive || { touch ${asked}; echo activating; }`);
-    await take();
+    await expect(acquireLease()).rejects.toMatchObject(renewing);
+    const queriedMarker = join(master.dir, 'asked');
+    await master.program('systemctl', `[ -e ${queriedMarker} ] && echo inactive || { touch ${queriedMarker}; echo activating; }`);
+    await acquireLease();
   });
 }
 
 for (const shell of shells) {
   const missing = spawnSync(shell, ['-c', ':'], { argv0: 'sh' }).status !== 0;
-  const why = missing ? 'not installed' : process.getuid?.() === 0 ? undefined : 'needs root';
-  describe(`a master's own renewal and the lease: ${shell}`, () => {
-    if (why) it.skip(why, () => undefined);
+  const skipReason = missing ? 'not installed' : process.getuid?.() === 0 ? undefined : 'needs root';
+  describe(`automatic certificate renewal and the host lease: ${shell}`, () => {
+    if (skipReason) it.skip(skipReason, () => undefined);
     else describeRenewalLease(shell);
   });
 }

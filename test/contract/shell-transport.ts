@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { problem, ProblemError } from '../../shared/problems/problem.ts';
 import type { ExitStatus, RootScript, RootStream, Transport } from '../../electron/engine/ssh/transport.ts';
 
-/** Runs a shell on this machine as the user who runs the tests. Whatever the program, it is called as `sh`. */
+/** Runs a shell on this machine as the user who runs the tests. Its argv[0] is always `sh`. */
 export function shellTransport(shell: string, limit = Infinity): Transport & { readonly open: () => number } {
   const streams = new Set<RootStream>();
   return {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
-// The helper leaves out slow commands where it knows that they would do nothing. These tests show when it does, and when it must not.
+// The node helper skips slow commands that would have no effect. These tests show when it does, and when it must not.
 const helper = join(import.meta.dirname, '../../electron/engine/node/helper');
 const parts = ['protocol', 'facts', 'system'].map((part) => join(helper, `${part}.sh`));
 
@@ -27,9 +27,9 @@ async function call(verb: string, ...args: string[]) {
 }
 
 describe.skipIf(process.platform !== 'linux')('starting a unit', () => {
-  /** What systemd says of a new service on a node that has not joined yet. */
+  /** systemd's state of a new service on a node that has not joined yet. */
   const fresh = { before: 'disabled', kubelet: 'inactive', wantedBy: 'multi-user.target' };
-  const shown = {
+  const unitProperties = {
     LoadState: 'loaded',
     ActiveState: 'inactive',
     UnitFileState: 'enabled',
@@ -37,9 +37,9 @@ describe.skipIf(process.platform !== 'linux')('starting a unit', () => {
     NeedDaemonReload: 'no',
   };
 
-  /** The commands for systemd that reload or start something, in their order. */
-  async function start(other: Partial<typeof fresh & typeof shown>): Promise<string[]> {
-    const { before, kubelet, wantedBy, ...properties } = { ...fresh, ...shown, ...other };
+  /** Starts the unit, and returns the systemctl subcommands that reloaded or restarted something, in order. */
+  async function start(overrides: Partial<typeof fresh & typeof unitProperties>): Promise<string[]> {
+    const { before, kubelet, wantedBy, ...properties } = { ...fresh, ...unitProperties, ...overrides };
     const lines = Object.entries(properties).map(([key, value]) => `${key}=${value}`);
     await install(
       'systemctl',
@@ -56,7 +56,7 @@ describe.skipIf(process.platform !== 'linux')('starting a unit', () => {
     return stdout.trim().split('\n');
   }
 
-  it('leaves the reload to kubeadm for a new service that systemd has read', async () => {
+  it('skips daemon-reload for a new service that systemd has loaded, since kubeadm reloads later', async () => {
     expect(await start({})).toEqual(['restart']);
   });
 
@@ -71,27 +71,28 @@ describe.skipIf(process.platform !== 'linux')('starting a unit', () => {
     { UnitFileState: 'disabled' },
     { FragmentPath: '/usr/lib/systemd/system/etcd.service' },
     { NeedDaemonReload: 'yes' },
-  ])('reloads first with %o', async (other) => {
-    expect(await start(other)).toEqual(['daemon-reload', 'restart']);
+  ])('runs daemon-reload first with %o', async (overrides) => {
+    expect(await start(overrides)).toEqual(['daemon-reload', 'restart']);
   });
 });
 
 describe.skipIf(process.platform !== 'linux')('kubectl with a kubeconfig', () => {
-  const ask = () => call('run', '5', join(directory, 'kubectl'), '--kubeconfig', join(directory, 'admin.conf'), 'get', 'nodes');
+  const runKubectl = () =>
+    call('run', '5', join(directory, 'kubectl'), '--kubeconfig', join(directory, 'admin.conf'), 'get', 'nodes');
 
-  it('is run if the file exists', async () => {
+  it('is run if the kubeconfig exists', async () => {
     await install('kubectl', 'echo "$3 $4"');
     await writeFile(join(directory, 'admin.conf'), '');
-    expect(await ask()).toEqual({ status: 0, stdout: 'get nodes\n', stderr: '' });
+    expect(await runKubectl()).toEqual({ status: 0, stdout: 'get nodes\n', stderr: '' });
   });
 
-  it('is not started if the file is missing, and fails as kubectl would', async () => {
+  it('is not started if the kubeconfig is missing, and fails as kubectl would', async () => {
     await install('kubectl', 'echo started');
     const stderr = `error: stat ${join(directory, 'admin.conf')}: no such file or directory\n`;
-    expect(await ask()).toEqual({ status: 1, stdout: '', stderr });
+    expect(await runKubectl()).toEqual({ status: 1, stdout: '', stderr });
   });
 
   it('is reported as missing if it is not installed yet', async () => {
-    expect(await ask()).toMatchObject({ status: 127 });
+    expect(await runKubectl()).toMatchObject({ status: 127 });
   });
 });

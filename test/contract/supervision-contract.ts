@@ -24,84 +24,84 @@ export function describeSupervision(name: string, openHost: () => Promise<Contra
       node.close();
       await host.close();
     });
-    const one = async <T>(ask: Ask<T>): Promise<T> => (await node.ask([ask], signal))[0];
-    const untilItsEnd = async (unit: string) => {
+    const query = async <T>(request: Ask<T>): Promise<T> => (await node.ask([request], signal))[0];
+    const waitForExit = async (unit: string) => {
       let output = '';
       for (;;) {
-        const state: CommandState = await one(wait(unit, Buffer.byteLength(output), 5));
+        const state: CommandState = await query(wait(unit, Buffer.byteLength(output), 5));
         if ('output' in state) output += state.output.toString();
         if (state.state !== 'running' && (state.state === 'none' || state.output.length === 0)) return { ...state, output };
       }
     };
 
-    it('runs a command to its end and keeps its status and its output, whatever its arguments contain', async () => {
-      const odd = ['$HOME', '%n %i', '${x}', '"', "'", '\\', 'a\nb', '', '-n', '漢'];
-      const argv = ['sh', '-c', 'printf "[%s]" "$@"; echo; echo bad >&2; exit 3', 'name', ...odd];
-      expect(await one(start('contract-odd', 'cluster-1', argv))).toBe('started');
-      expect(await untilItsEnd('contract-odd')).toMatchObject({
+    it('runs a command to completion and stores its exit status and output, whatever its arguments contain', async () => {
+      const specialArgs = ['$HOME', '%n %i', '${x}', '"', "'", '\\', 'a\nb', '', '-n', '漢'];
+      const argv = ['sh', '-c', 'printf "[%s]" "$@"; echo; echo bad >&2; exit 3', 'name', ...specialArgs];
+      expect(await query(start('contract-odd', 'cluster-1', argv))).toBe('started');
+      expect(await waitForExit('contract-odd')).toMatchObject({
         state: 'finished',
         status: 3,
         cluster: 'cluster-1',
-        output: `${odd.map((arg) => `[${arg}]`).join('')}\nbad\n`,
+        output: `${specialArgs.map((arg) => `[${arg}]`).join('')}\nbad\n`,
       });
     });
 
-    it('waits for the end without polling, and returns output in parts', async () => {
-      await one(start('contract-long', 'c', ['sh', '-c', 'head -c 200000 /dev/zero | tr "\\0" x; sleep 1']));
-      const { output, state } = await untilItsEnd('contract-long');
+    it('waits for completion without polling, and returns output in chunks', async () => {
+      await query(start('contract-long', 'c', ['sh', '-c', 'head -c 200000 /dev/zero | tr "\\0" x; sleep 1']));
+      const { output, state } = await waitForExit('contract-long');
       expect([state, output.length]).toEqual(['finished', 200_000]);
     });
 
     it('starts a command only once, and reports a stopped one as lost', async () => {
-      expect(await one(start('contract-stopped', 'c', ['sleep', '1000']))).toBe('started');
-      expect(await one(start('contract-stopped', 'c', ['sleep', '1000']))).toBe('running');
-      expect(await one(look('contract-stopped'))).toMatchObject({ state: 'running' });
-      await one(stop('contract-stopped'));
-      expect(await one(look('contract-stopped'))).toMatchObject({ state: 'lost', cluster: 'c' });
-      expect(await one(start('contract-stopped', 'c', ['true']))).toBe('started');
-      expect(await untilItsEnd('contract-stopped')).toMatchObject({ state: 'finished', status: 0 });
+      expect(await query(start('contract-stopped', 'c', ['sleep', '1000']))).toBe('started');
+      expect(await query(start('contract-stopped', 'c', ['sleep', '1000']))).toBe('running');
+      expect(await query(look('contract-stopped'))).toMatchObject({ state: 'running' });
+      await query(stop('contract-stopped'));
+      expect(await query(look('contract-stopped'))).toMatchObject({ state: 'lost', cluster: 'c' });
+      expect(await query(start('contract-stopped', 'c', ['true']))).toBe('started');
+      expect(await waitForExit('contract-stopped')).toMatchObject({ state: 'finished', status: 0 });
     });
 
     it('keeps a command running after its connection has ended', async () => {
       const other = openNode(host.other, directories());
       await other.ask([start('contract-outlives', 'c', ['sh', '-c', 'sleep 1; echo done'])], signal);
       other.close();
-      expect(await untilItsEnd('contract-outlives')).toMatchObject({ state: 'finished', status: 0, output: 'done\n' });
+      expect(await waitForExit('contract-outlives')).toMatchObject({ state: 'finished', status: 0, output: 'done\n' });
     });
 
-    it('keeps the lease while commands of a lost connection are running, and gives it to the same workspace', async () => {
+    it('keeps the lease while commands of a lost connection are running, but lets the same workspace take it over', async () => {
       const other = openNode(host.other, directories());
       await takeLease(other, 'ws-1', 'run-1', 'ann', signal);
       await other.ask([start('contract-lease', 'c', ['sleep', '1000'])], signal);
       other.close();
       await host.other.close();
-      await expect.poll(() => one(showLease()), { timeout: 20_000 }).toMatchObject({ life: 'busy' });
+      await expect.poll(() => query(showLease()), { timeout: 20_000 }).toMatchObject({ life: 'busy' });
       await expect(takeLease(node, 'ws-2', 'run-2', 'bob', signal)).rejects.toThrow('node.held');
       await takeLease(node, 'ws-1', 'run-3', 'ann', signal);
       await node.ask([stop('contract-lease'), dropLease('ws-1', 'run-3')], signal);
       await takeLease(node, 'ws-2', 'run-2', 'bob', signal);
-      await one(dropLease('ws-2', 'run-2'));
+      await query(dropLease('ws-2', 'run-2'));
     });
 
-    it('starts a service, remembers its settings, and reloads a changed unit', async () => {
+    it('starts a service, records a stamp of its configuration, and reloads a changed unit', async () => {
       const unit = 'barque-contract.service';
       const text = (seconds: number) => `[Service]\nExecStart=/bin/sleep ${seconds}\n[Install]\nWantedBy=multi-user.target\n`;
       const path = `/etc/systemd/system/${unit}`;
       const put = (seconds: number) => verbs.put(path, 0o644, Buffer.from(text(seconds)), 'own');
-      expect(await one(verbs.units([unit]))).toMatchObject([{ load: 'not-found', active: 'inactive', stamp: undefined }]);
+      expect(await query(verbs.units([unit]))).toMatchObject([{ load: 'not-found', active: 'inactive', stamp: undefined }]);
       /** The states of the unit, after systemd has finished its jobs. */
-      const settled = async (name: string) => {
-        await expect.poll(async () => (await one(verbs.units([name])))[0]?.job, { timeout: 20_000 }).toBe(false);
-        return one(verbs.units([name]));
+      const waitForJobs = async (name: string) => {
+        await expect.poll(async () => (await query(verbs.units([name])))[0]?.job, { timeout: 20_000 }).toBe(false);
+        return query(verbs.units([name]));
       };
       await node.ask([put(1000), verbs.service(unit, 'start', 'stamp-1')], signal);
-      await settled(unit);
-      const [before] = await one(verbs.units([unit, 'no-such.service']));
+      await waitForJobs(unit);
+      const [before] = await query(verbs.units([unit, 'no-such.service']));
       expect(before).toMatchObject({ load: 'loaded', active: 'active', sub: 'running', enabled: 'enabled', stamp: 'stamp-1' });
       expect(Math.abs((before?.since ?? 0) - Date.now() / 1000)).toBeLessThan(60);
       await node.ask([put(2000), verbs.service(unit, 'start', 'stamp-2')], signal);
-      await settled(unit);
-      const ps = await one(verbs.run(5, ['systemctl', 'show', '-p', 'ExecStart', unit]));
+      await waitForJobs(unit);
+      const ps = await query(verbs.run(5, ['systemctl', 'show', '-p', 'ExecStart', unit]));
       expect(ps.output).toContain('sleep 2000');
       const failing = verbs.put(
         path,
@@ -110,12 +110,12 @@ export function describeSupervision(name: string, openHost: () => Promise<Contra
         'own',
       );
       await node.ask([failing, verbs.service(unit, 'start', 'stamp-3')], signal);
-      expect(await settled(unit)).toMatchObject([{ active: 'failed', stamp: 'stamp-3' }]);
-      const journal = await one(verbs.run(5, ['journalctl', '--unit', unit, '--lines', '20', '--no-pager', '--output', 'cat']));
+      expect(await waitForJobs(unit)).toMatchObject([{ active: 'failed', stamp: 'stamp-3' }]);
+      const journal = await query(verbs.run(5, ['journalctl', '--unit', unit, '--lines', '20', '--no-pager', '--output', 'cat']));
       expect(journal.output.split('\n')).toContain('because');
-      await one(verbs.removeService(unit));
-      expect(await one(verbs.units([unit]))).toMatchObject([{ load: 'not-found', active: 'inactive', stamp: undefined }]);
-      expect(await one(verbs.paths([path]))).toEqual([{ type: 'missing' }]);
+      await query(verbs.removeService(unit));
+      expect(await query(verbs.units([unit]))).toMatchObject([{ load: 'not-found', active: 'inactive', stamp: undefined }]);
+      expect(await query(verbs.paths([path]))).toEqual([{ type: 'missing' }]);
     });
 
     it('stops a service and removes it completely, whether or not its unit file still exists', async () => {
@@ -124,19 +124,21 @@ export function describeSupervision(name: string, openHost: () => Promise<Contra
       const text = Buffer.from('[Service]\nExecStart=/bin/sleep 1000\n[Install]\nWantedBy=multi-user.target\n');
       for (const before of [[], [verbs.remove(path, 'own')]]) {
         await node.ask([verbs.put(path, 0o644, text, 'own'), verbs.service(unit, 'start', 'stamp'), ...before], signal);
-        await expect.poll(() => one(verbs.units([unit])), { timeout: 20_000 }).toMatchObject([{ active: 'active', job: false }]);
-        await one(verbs.removeService(unit));
-        expect(await one(verbs.units([unit]))).toMatchObject([{ load: 'not-found', active: 'inactive', stamp: undefined }]);
+        await expect
+          .poll(() => query(verbs.units([unit])), { timeout: 20_000 })
+          .toMatchObject([{ active: 'active', job: false }]);
+        await query(verbs.removeService(unit));
+        expect(await query(verbs.units([unit]))).toMatchObject([{ load: 'not-found', active: 'inactive', stamp: undefined }]);
       }
     });
 
     it('reports the facts of the host', async () => {
-      const query = {
+      const factsQuery = {
         programs: ['systemctl', 'no-such-program'],
         paths: ['/etc', '/no/such'],
         addresses: ['127.0.0.1', '203.0.113.1'],
       };
-      const facts = await probe(node, query, signal);
+      const facts = await probe(node, factsQuery, signal);
       expect(facts).toMatchObject({
         systemd: true,
         programs: ['systemctl'],

@@ -10,7 +10,7 @@ import { connectEngine } from '../../renderer/api/client.ts';
 import { engineWith } from '../fixtures/engine.ts';
 import { engineContract } from './engine-contract.ts';
 
-const face = new Map([
+const assets = new Map([
   ['index.html', Buffer.from('<!doctype html>')],
   ['face-ABC.js', Buffer.from('void 0')],
   ['secrets.key', Buffer.from('no')],
@@ -31,13 +31,13 @@ function open(
   });
 }
 
-async function connected(web: WebHost) {
+async function connectClient(web: WebHost) {
   const socket = await open(web);
   if (typeof socket === 'string') throw new Error(socket);
   return connectEngine(
     jsonPort({
       send: (text) => socket.send(text),
-      onText: (take) => void socket.on('message', (data) => take(Buffer.isBuffer(data) ? data.toString('utf8') : '')),
+      onText: (listener) => void socket.on('message', (data) => listener(Buffer.isBuffer(data) ? data.toString('utf8') : '')),
       onClose: (ended) => void socket.on('close', ended),
       close: () => socket.close(),
     }),
@@ -46,10 +46,10 @@ async function connected(web: WebHost) {
 
 engineContract('over a WebSocket', async (folders) => {
   const engine = openEngine({ ...folders, host: 'web', version: '0.0.0' });
-  const web = await serveWeb(engine.api, { face, port: 0 });
+  const web = await serveWeb(engine.api, { face: assets, port: 0 });
   return {
-    engine: await connected(web),
-    again: () => connected(web),
+    engine: await connectClient(web),
+    again: () => connectClient(web),
     close: async () => {
       await engine.close();
       await web.close();
@@ -57,12 +57,12 @@ engineContract('over a WebSocket', async (folders) => {
   };
 });
 
-test('on a port that was chosen, each launch has a name that no page had before', async () => {
-  const free = await serveWeb(engineWith({}), { face, port: 0 });
+test('on a fixed port, each launch of the web server uses a new .localhost host name', async () => {
+  const free = await serveWeb(engineWith({}), { face: assets, port: 0 });
   await free.close();
   const names = [];
   for (let launch = 1; launch <= 2; launch++) {
-    const web = await serveWeb(engineWith({}), { face, port: free.port });
+    const web = await serveWeb(engineWith({}), { face: assets, port: free.port });
     const { host, hostname, origin } = new URL(web.address);
     names.push(hostname);
     const socket = await open(web, { host, origin });
@@ -73,10 +73,10 @@ test('on a port that was chosen, each launch has a name that no page had before'
   expect(names[0]).not.toBe(names[1]);
 });
 
-describe('the web server refuses', () => {
+describe('the web server', () => {
   let web: WebHost;
   beforeAll(async () => {
-    web = await serveWeb(engineWith({}), { face, port: 0 });
+    web = await serveWeb(engineWith({}), { face: assets, port: 0 });
   });
   afterAll(async () => {
     await web.close();
@@ -91,12 +91,12 @@ describe('the web server refuses', () => {
         .end();
     });
 
-  test('a WebSocket without exactly the token of this launch', async () => {
+  test('refuses a WebSocket without exactly the token of this launch', async () => {
     for (const token of ['none', `${tokenOf(web)}x`, tokenOf(web).slice(1), 'a'.repeat(43)])
       expect(await open(web, { token })).toMatch(/403/);
   });
 
-  test('a WebSocket from another page, or without an origin', async () => {
+  test('refuses a WebSocket from another origin, or without an origin', async () => {
     for (const origin of [
       'https://evil.example',
       `http://127.0.0.1:${web.port + 1}`,
@@ -107,14 +107,14 @@ describe('the web server refuses', () => {
       expect(await open(web, { origin })).toMatch(/403/);
   });
 
-  test('a foreign host name that resolves to this address', async () => {
+  test('refuses a foreign host name that resolves to this address', async () => {
     const host = `evil.example:${web.port}`;
     expect(await open(web, { host, origin: `http://${host}` })).toMatch(/403/);
     expect((await get('/', { headers: { Host: host } })).status).toBe(403);
     expect((await get('/', { headers: { Host: '127.0.0.1' } })).status).toBe(403);
   });
 
-  test('requests from other pages, other methods, and paths that are no file of the interface', async () => {
+  test('refuses cross-origin requests, other methods, and paths that are not UI assets', async () => {
     expect((await get('/', { headers: { Origin: 'https://evil.example' } })).status).toBe(403);
     expect((await get('/', { method: 'POST' })).status).toBe(405);
     for (const path of [
@@ -129,20 +129,20 @@ describe('the web server refuses', () => {
       expect((await get(path)).status).toBe(404);
   });
 
-  test('a WebSocket whose client resets the connection, and goes on serving', async () => {
-    const asks = `GET /engine HTTP/1.1\r\nHost: 127.0.0.1:${web.port}\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n`;
+  test('keeps serving after WebSocket clients reset their connections', async () => {
+    const upgradeRequest = `GET /engine HTTP/1.1\r\nHost: 127.0.0.1:${web.port}\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n`;
     await Promise.all(
       Array.from({ length: 20 }, async () => {
         const socket = connect(web.port, '127.0.0.1');
         await once(socket, 'connect');
-        socket.write(asks);
+        socket.write(upgradeRequest);
         socket.resetAndDestroy();
       }),
     );
     expect((await get('/')).status).toBe(200);
   });
 
-  test('but serves the interface, with a policy that allows no other content', async () => {
+  test('serves the UI with a Content-Security-Policy that allows no other content', async () => {
     const { status, headers } = await get('/');
     expect(status).toBe(200);
     expect(headers['content-security-policy']).toContain("default-src 'none'");

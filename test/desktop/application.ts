@@ -5,9 +5,9 @@ import { chromium, type Page } from 'playwright';
 
 /** The directory of an Electron runtime on this machine: the given one, or else the installed one; undefined if there is none. */
 export function electronRuntime(): string | undefined {
-  const named = process.env['ELECTRON_OVERRIDE_DIST_PATH'];
+  const override = process.env['ELECTRON_OVERRIDE_DIST_PATH'];
   const installed = join(dirname(import.meta.dirname), '..', 'node_modules', 'electron', 'dist');
-  return [named, installed].find((folder) => folder && existsSync(join(folder, 'version')));
+  return [override, installed].find((folder) => folder && existsSync(join(folder, 'version')));
 }
 
 /** The running desktop application. */
@@ -18,7 +18,7 @@ export interface Desktop {
   readonly kill: () => void;
 }
 
-/** Starts the packaged application on a screen, with its own directories, and attaches to its window like a debugger. */
+/** Starts the packaged application on an X display, with its own directories, and attaches to its window over the DevTools protocol. */
 export async function startApplication(
   program: string,
   { display, home, config }: { readonly display: string; readonly home: string; readonly config: string },
@@ -29,16 +29,16 @@ export async function startApplication(
     stdio: ['ignore', 'ignore', 'pipe'],
   });
   const ended = new Promise<number | null>((resolve) => application.once('exit', resolve));
-  const debugger_ = await new Promise<string>((resolve, reject) => {
-    let said = '';
+  const devToolsUrl = await new Promise<string>((resolve, reject) => {
+    let stderr = '';
     application.stderr.on('data', (data) => {
-      said += String(data);
-      const address = /DevTools listening on (ws:\S+)/.exec(said)?.[1];
+      stderr += String(data);
+      const address = /DevTools listening on (ws:\S+)/.exec(stderr)?.[1];
       if (address !== undefined) resolve(address);
     });
-    void ended.then((code) => reject(new Error(`the application ended with ${code}: ${said}`)));
+    void ended.then((code) => reject(new Error(`the application ended with ${code}: ${stderr}`)));
   });
-  const browser = await chromium.connectOverCDP(debugger_);
+  const browser = await chromium.connectOverCDP(devToolsUrl);
   const [context] = browser.contexts();
   const page = context?.pages()[0] ?? (await context?.waitForEvent('page'));
   if (page === undefined) throw new Error('the application has no window');

@@ -2,7 +2,7 @@ import type { Page } from 'playwright';
 import { jsonPort } from '../../shared/contract/json-port.ts';
 import type { Port } from '../../shared/contract/wire.ts';
 
-/** What the relay adds to the page. */
+/** The script that forwards messages between the test and the page's MessagePort. */
 const relay = `new Promise((resolve) => {
   addEventListener('message', function take({ data, ports }) {
     if (data !== 'barque-engine') return;
@@ -20,9 +20,9 @@ let relays = 0;
 /** A channel to the engine through a page of the desktop application, like the page's own. */
 export async function pagePort(page: Page): Promise<Port> {
   const name = `relay${relays++}`;
-  const takes: ((text: string) => void)[] = [];
+  const listeners: ((text: string) => void)[] = [];
   await page.exposeFunction(name, (text: string) => {
-    for (const take of takes) take(text);
+    for (const listener of listeners) listener(text);
   });
   await page.evaluate(relay.replaceAll('NAME', name));
   // one after the other, to keep the order
@@ -31,7 +31,7 @@ export async function pagePort(page: Page): Promise<Port> {
     send: (text) => {
       sent = sent.then(() => page.evaluate(`window.${name}_send(${JSON.stringify(text)})`)).catch(() => undefined);
     },
-    onText: (take) => void takes.push(take),
+    onText: (listener) => void listeners.push(listener),
     onClose: (ended) => void page.once('close', ended),
     close: () => undefined,
   });

@@ -19,7 +19,7 @@ export interface Start {
 }
 
 const args = [...(process.getuid?.() === 0 ? ['--no-sandbox'] : []), '--lang=en-GB'];
-const environmentOf = ({ display, home, config, env }: Start) => ({
+const buildEnv = ({ display, home, config, env }: Start) => ({
   ...Object.fromEntries(Object.entries(process.env).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]]))),
   DISPLAY: display,
   BARQUE_HOME: home,
@@ -46,15 +46,15 @@ export class DesktopWindow {
     const application = await _electron.launch({
       executablePath: start.program,
       args: [...args, ...(start.file === undefined ? [] : [start.file])],
-      env: environmentOf(start),
+      env: buildEnv(start),
     });
     return new DesktopWindow(start, application);
   }
 
-  /** The present page, or the next one. */
+  /** The page of the open window, or of the next one to open. */
   async page(): Promise<Page> {
     const page = await this.#application.firstWindow();
-    // also on a busy machine
+    // long enough for a busy machine
     page.setDefaultTimeout(120_000);
     await page.waitForURL(/^app:\/\/barque\//);
     return page;
@@ -66,10 +66,10 @@ export class DesktopWindow {
    */
   async closeWindow(page: Page, answer: 'background' | 'stop' | 'stay'): Promise<string> {
     const response = ['background', 'stop', 'stay'].indexOf(answer);
-    const asked = await this.#application.evaluateHandle(({ dialog }, chosen) => {
+    const prompt = await this.#application.evaluateHandle(({ dialog }, chosen) => {
       const question = new Promise<string>((resolve) => {
-        dialog.showMessageBox = (of: BaseWindow | MessageBoxOptions, options?: MessageBoxOptions) => {
-          resolve(options?.message ?? ('message' in of ? of.message : ''));
+        dialog.showMessageBox = (windowOrOptions: BaseWindow | MessageBoxOptions, options?: MessageBoxOptions) => {
+          resolve(options?.message ?? ('message' in windowOrOptions ? windowOrOptions.message : ''));
           return Promise.resolve({ response: chosen, checkboxChecked: false });
         };
       });
@@ -80,15 +80,15 @@ export class DesktopWindow {
       for (const window of BrowserWindow.getAllWindows()) window.close();
     });
     await closed;
-    return answer === 'stop' ? '' : await asked.evaluate(async ({ question }) => question);
+    return answer === 'stop' ? '' : await prompt.evaluate(async ({ question }) => question);
   }
 
   /** Starts the application again; the first one is notified and opens a window if it has none. */
   async startAgain(): Promise<Page> {
     const opened = this.#application.waitForEvent('window');
-    spawn(this.#start.program, args, { env: environmentOf(this.#start), stdio: 'ignore' });
+    spawn(this.#start.program, args, { env: buildEnv(this.#start), stdio: 'ignore' });
     const page = await opened;
-    // also on a busy machine
+    // long enough for a busy machine
     page.setDefaultTimeout(120_000);
     await page.waitForURL(/^app:\/\/barque\//);
     return page;
@@ -96,7 +96,7 @@ export class DesktopWindow {
 
   /** Opens a file with the running application, as a double click on it does. */
   openFile(file: string): void {
-    spawn(this.#start.program, [...args, file], { env: environmentOf(this.#start), stdio: 'ignore' });
+    spawn(this.#start.program, [...args, file], { env: buildEnv(this.#start), stdio: 'ignore' });
   }
 
   /** Kills the engine's process; the window stays. */
@@ -109,23 +109,23 @@ export class DesktopWindow {
     );
     if (pid === undefined) throw new Error('the application has no engine');
     process.kill(pid, 'SIGKILL');
-    await gone(pid);
+    await waitForExit(pid);
   }
 
-  /** What the page saves after a click; no dialog asks for the path. */
+  /** Returns the file that the page downloads after a click, without showing the save dialog. */
   async saved(click: () => Promise<void>): Promise<{ name: string; content: Buffer }> {
     const folder = await mkdtemp(join(this.#start.home, 'saved-'));
-    const saving = await this.#application.evaluateHandle(({ session }, into) => {
+    const downloadHandle = await this.#application.evaluateHandle(({ session }, directory) => {
       const name = new Promise<string>((resolve) => {
         session.defaultSession.once('will-download', (_event, item) => {
-          item.setSavePath(`${into}/${item.getFilename()}`);
+          item.setSavePath(`${directory}/${item.getFilename()}`);
           item.once('done', () => resolve(item.getFilename()));
         });
       });
       return { name };
     }, folder);
     await click();
-    const name = await saving.evaluate(async (kept) => kept.name);
+    const name = await downloadHandle.evaluate(async (download) => download.name);
     return { name, content: await readFile(join(folder, name)) };
   }
 
@@ -134,12 +134,12 @@ export class DesktopWindow {
     const processes = await this.#application.evaluate(({ app }) => app.getAppMetrics().map(({ pid }) => pid)).catch(() => []);
     this.#process.kill('SIGKILL');
     await this.ended;
-    for (const pid of processes) await gone(pid);
+    for (const pid of processes) await waitForExit(pid);
   }
 }
 
 /** Waits for the end of a process that is not a child of this one. */
-async function gone(pid: number): Promise<void> {
+async function waitForExit(pid: number): Promise<void> {
   for (;;) {
     try {
       process.kill(pid, 0);

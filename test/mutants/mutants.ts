@@ -1,4 +1,4 @@
-/** A typical mistake, and the tests that must find it. */
+/** A mutation that introduces a typical bug, and the tests that must detect it. */
 export interface Mutant {
   readonly name: string;
   readonly file: string;
@@ -18,7 +18,7 @@ const lease: readonly Mutant[] = [
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },
   {
-    name: 'lease-taken-for-nothing',
+    name: 'lease-taken-without-changes',
     file: 'electron/engine/operations/execute-plan.ts',
     text: 'const lease = changes.length > 0 || changesRecord(recording, deferredForUnreachable(site));',
     instead: 'const lease = true;',
@@ -32,35 +32,35 @@ const lease: readonly Mutant[] = [
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },
   {
-    name: 'lease-not-given-back',
+    name: 'lease-not-released',
     file: 'electron/engine/operations/execute-plan.ts',
     text: '    if (lease) await drop();\n    await journal.close();',
     instead: '    await journal.close();',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },
   {
-    name: 'lease-not-given-back-where-nothing-begins',
+    name: 'lease-not-released-when-start-fails',
     file: 'electron/engine/operations/execute-plan.ts',
     text: '    if (lease) await drop();\n    throw error;',
     instead: '    throw error;',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },
   {
-    name: 'cluster-not-looked-at-again',
+    name: 'cluster-not-observed-again-under-lease',
     file: 'electron/engine/operations/execute-plan.ts',
     text: '      await deployment.confirm(again);\n',
     instead: '',
     killers: ['electron/engine/simulator/existing-cluster.test.ts'],
   },
   {
-    name: 'lease-of-one-run-given-back-by-another',
+    name: 'lease-released-by-another-run',
     file: 'electron/engine/node/helper/lease.sh',
     text: '[ "$owner $holder" != "$2 $3" ] || {',
     instead: '[ "$owner" != "$2" ] || {',
     killers: ['test/contract/node-shells.test.ts'],
   },
   {
-    name: 'lease-taken-from-who-is-there',
+    name: 'lease-taken-from-live-holder',
     file: 'electron/engine/node/helper/lease.sh',
     text: 'alive) [ "$owner $holder" != "$1 $2" ] ;;',
     instead: 'alive) return 1 ;;',
@@ -91,14 +91,14 @@ const init: readonly Mutant[] = [
     killers: ['electron/engine/resources/command.test.ts', 'electron/engine/operations/execute-plan.test.ts'],
   },
   {
-    name: 'guard-not-asked-by-the-host',
+    name: 'guard-query-not-run-on-host',
     file: 'electron/engine/node/helper/commands.sh',
     text: 'if [ -n "$guard" ]; then',
     instead: 'if false; then',
     killers: ['test/contract/node-shells.test.ts'],
   },
   {
-    name: 'guard-path-not-looked-at-by-the-host',
+    name: 'guard-path-not-checked-on-host',
     file: 'electron/engine/node/helper/commands.sh',
     text: 'if [ "$3" != - ] && [ -e "$3" ]; then',
     instead: 'if false; then',
@@ -112,14 +112,14 @@ const init: readonly Mutant[] = [
     killers: ['electron/engine/resources/command.test.ts'],
   },
   {
-    name: 'founding-not-recorded-before-init',
+    name: 'bootstrap-not-recorded-before-init',
     file: 'electron/engine/operations/execute-plan.ts',
     text: "      await store.keep({ ...deployment.recording.atBegin, stage: 'founding' });\n",
     instead: '      await Promise.resolve();\n',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },
   {
-    name: 'standing-though-the-hand-over-failed',
+    name: 'recorded-as-running-after-failed-handover',
     file: 'electron/engine/operations/execute-plan.ts',
     text: 'result = { ...result, ...ended };',
     instead: '',
@@ -127,16 +127,16 @@ const init: readonly Mutant[] = [
   },
 ];
 
-const order: readonly Mutant[] = [
+const ordering: readonly Mutant[] = [
   {
-    name: 'stacked-members-join-side-by-side',
+    name: 'stacked-members-join-in-parallel',
     file: 'shared/operations/planner/control-plane.ts',
     text: "const inTurns = !external || site.scope.kind === 'follow';",
     instead: "const inTurns = site.scope.kind === 'follow';",
     killers: ['shared/operations/planner/plan.test.ts'],
   },
   {
-    name: 'masters-join-a-cluster-in-use-side-by-side',
+    name: 'masters-join-running-cluster-in-parallel',
     file: 'shared/operations/planner/control-plane.ts',
     text: "const inTurns = !external || site.scope.kind === 'follow';",
     instead: 'const inTurns = !external;',
@@ -150,7 +150,7 @@ const order: readonly Mutant[] = [
     killers: ['shared/operations/planner/plan.test.ts'],
   },
   {
-    name: 'quorum-proven-without-the-members',
+    name: 'quorum-checked-before-members-start',
     file: 'shared/operations/planner/etcd.ts',
     text: 'needs: site.masters.map((m) => stepId(core.etcd, m)),',
     instead: 'needs: [],',
@@ -164,7 +164,7 @@ const order: readonly Mutant[] = [
     killers: ['shared/operations/planner/plan.test.ts'],
   },
   {
-    name: 'masters-renewed-side-by-side',
+    name: 'masters-renewed-in-parallel',
     file: 'shared/operations/planner/rolling-update.ts',
     text: 'batches[i - 1]?.map((previous) => stepId(last, previous)) ?? update.needs',
     instead: '[]',
@@ -178,21 +178,21 @@ const order: readonly Mutant[] = [
     killers: ['shared/operations/renew/renew.test.ts'],
   },
   {
-    name: 'master-takes-part-before-it-is-ready',
+    name: 'master-serves-before-it-is-ready',
     file: 'shared/operations/planner/rolling-update.ts',
     text: '...(aside?.back ?? []), ready([node], after ? 360 : 120)',
     instead: '...(aside?.back ?? [])',
     killers: ['shared/operations/renew/renew.test.ts'],
   },
   {
-    name: 'services-started-again-side-by-side',
+    name: 'services-restarted-in-parallel',
     file: 'shared/operations/planner/scope.ts',
     text: 'const steps = inTurns(afterOthers(onceKnown(kept, joining)), joining);',
     instead: 'const steps = afterOthers(onceKnown(kept, joining));',
     killers: ['shared/operations/planner/scope.test.ts'],
   },
   {
-    name: 'masters-changed-side-by-side',
+    name: 'masters-reconfigured-in-parallel',
     file: 'shared/operations/planner/rolling-update.ts',
     text: 'batches[i - 1]?.map((previous) => stepId(last, previous)) ?? update.needs',
     instead: 'update.needs',
@@ -206,7 +206,7 @@ const order: readonly Mutant[] = [
     killers: ['electron/engine/simulator/reconfigure.test.ts'],
   },
   {
-    name: 'disturbed-step-not-performed',
+    name: 'step-skipped-after-dependency-changed',
     file: 'electron/engine/operations/execute-plan.ts',
     text: 'const disturbed = step.needs.some((need) => touched.has(need));',
     instead: 'const disturbed = false;',
@@ -221,9 +221,9 @@ const order: readonly Mutant[] = [
   },
 ];
 
-const gates: readonly Mutant[] = [
+const safetyChecks: readonly Mutant[] = [
   {
-    name: 'changes-refuse-nothing',
+    name: 'unsupported-changes-not-refused',
     file: 'shared/cluster/changes.ts',
     text: 'export function changesBetween(situation: Situation): Changes {',
     instead:
@@ -259,49 +259,49 @@ const gates: readonly Mutant[] = [
     killers: ['electron/engine/operations/deployment.test.ts'],
   },
   {
-    name: 'accepted-for-any-bundle',
+    name: 'accepted-findings-apply-to-any-bundle',
     file: 'electron/engine/operations/apply/plan.ts',
     text: 'const accepted = acceptedFor(bundle.digest, options.accepted);',
     instead: 'const { accepted } = options;',
     killers: ['electron/engine/operations/deployment.test.ts'],
   },
   {
-    name: 'unreached-host-told-as-empty',
+    name: 'unreachable-host-reported-as-empty',
     file: 'electron/engine/cluster/observe.ts',
     text: 'reached: false, signs: []',
     instead: 'reached: true, signs: []',
     killers: ['electron/engine/operations/deployment.test.ts'],
   },
   {
-    name: 'cluster-of-unreached-hosts-absent',
+    name: 'unreachable-cluster-reported-as-absent',
     file: 'shared/cluster/state.ts',
     text: 'const allReached = known.every((host) => host.reached);',
     instead: 'const allReached = true;',
     killers: ['shared/cluster/state.test.ts'],
   },
   {
-    name: 'missing-hosts-not-told',
+    name: 'unreachable-hosts-not-reported',
     file: 'electron/engine/operations/apply/plan.ts',
     text: '  throwAll(unreachableFrom(fleet, scope));\n',
     instead: '',
     killers: ['electron/engine/operations/deployment.test.ts'],
   },
   {
-    name: 'fleet-left-open',
+    name: 'connections-left-open',
     file: 'electron/engine/hosts/fleet.ts',
     text: '    await close();\n    throw error;',
     instead: '    throw error;',
     killers: ['electron/engine/hosts/fleet.test.ts'],
   },
   {
-    name: 'abort-taken-for-a-host-that-is-away',
+    name: 'abort-treated-as-unreachable-host',
     file: 'electron/engine/hosts/fleet.ts',
     text: "if (wanted === 'all' || !(error instanceof ProblemError)) throw error;",
     instead: "if (wanted === 'all') throw error;\n      if (!(error instanceof ProblemError)) return [];",
     killers: ['electron/engine/hosts/fleet.test.ts'],
   },
   {
-    name: 'refused-password-tried-again',
+    name: 'refused-password-retried',
     file: 'electron/engine/ssh/credential-gate.ts',
     text: "      if (typeof this.#state === 'object') throw refused(this.#state.refusedBy);\n",
     instead: '',
@@ -309,4 +309,4 @@ const gates: readonly Mutant[] = [
   },
 ];
 
-export const mutants: readonly Mutant[] = [...lease, ...init, ...order, ...gates];
+export const mutants: readonly Mutant[] = [...lease, ...init, ...ordering, ...safetyChecks];

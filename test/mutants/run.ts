@@ -1,5 +1,5 @@
-// npm run mutants [-- NAME...]: makes small mistakes in a copy of the repository, one at a time; the tests must find each of
-// them.
+// npm run mutants [-- NAME...]: mutation testing. Introduces one bug at a time in a copy of the repository;
+// the tests must detect each.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cp, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
@@ -11,7 +11,7 @@ import { type Mutant, mutants } from './mutants.ts';
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 /** Directories that the copy does not need, or that are linked into it. */
-const leftOut = ['.git', 'node_modules', 'dist', 'coverage'];
+const excluded = ['.git', 'node_modules', 'dist', 'coverage'];
 
 const vitestReport = z.object({
   numPassedTests: z.number(),
@@ -19,22 +19,22 @@ const vitestReport = z.object({
   testResults: z.array(z.object({ assertionResults: z.array(z.object({ status: z.string(), fullName: z.string() })) })),
 });
 /** The result of a test file: the number of passed tests, and the first failure. A file that cannot be loaded has neither. */
-interface Tested {
+interface TestResult {
   readonly passed: number;
   readonly failed: string | undefined;
 }
 
-const say = (line: string) => process.stdout.write(`${line}\n`);
+const print = (line: string) => process.stdout.write(`${line}\n`);
 
-async function copyOf(): Promise<string> {
+async function copyRepository(): Promise<string> {
   const copy = await mkdtemp(join(tmpdir(), 'barque-mutants-'));
-  await cp(root, copy, { recursive: true, filter: (path) => !leftOut.includes(relative(root, path)) });
+  await cp(root, copy, { recursive: true, filter: (path) => !excluded.includes(relative(root, path)) });
   await symlink(join(root, 'node_modules'), join(copy, 'node_modules'), 'dir');
   return copy;
 }
 
 /** Runs a test file in the copy until its first failure. */
-async function test(copy: string, file: string): Promise<Tested> {
+async function runTestFile(copy: string, file: string): Promise<TestResult> {
   const report = join(copy, 'mutants-report.json');
   await rm(report, { force: true });
   const program = join(root, 'node_modules', 'vitest', 'vitest.mjs');
@@ -49,41 +49,41 @@ async function test(copy: string, file: string): Promise<Tested> {
   return { passed, failed: failed?.fullName };
 }
 
-/** Problems with the tests themselves: one that fails without a mistake, or does not run on this machine, proves nothing. */
-async function ailing(copy: string, files: Iterable<string>): Promise<string[]> {
-  const found: string[] = [];
+/** Checks the tests themselves: one that fails without a mutation, or does not run on this machine, proves nothing. */
+async function checkTestsPass(copy: string, files: Iterable<string>): Promise<string[]> {
+  const errors: string[] = [];
   for (const file of files) {
-    const { passed, failed } = await test(copy, file);
-    if (failed !== undefined) found.push(`${file} fails without any fault: ${failed}`);
-    else if (passed === 0) found.push(`${file} runs no test on this machine`);
+    const { passed, failed } = await runTestFile(copy, file);
+    if (failed !== undefined) errors.push(`${file} fails without a mutation: ${failed}`);
+    else if (passed === 0) errors.push(`${file} runs no test on this machine`);
   }
-  return found;
+  return errors;
 }
 
-/** Makes a mistake in the copy and runs its tests; returns what is wrong, or undefined if all of them found it. */
-async function tried(copy: string, { name, file, text, instead, killers }: Mutant): Promise<string[]> {
+/** Applies a mutant to the copy and runs its tests. Returns an error for each test file that does not detect it. */
+async function tryMutant(copy: string, { name, file, text, instead, killers }: Mutant): Promise<string[]> {
   const path = join(copy, file);
   const before = await readFile(path, 'utf8');
   const times = before.split(text).length - 1;
-  if (times !== 1) return [`${name}: its text is ${times} times in ${file}, and not once`];
+  if (times !== 1) return [`${name}: its text occurs ${times} times in ${file}, and not once`];
   await writeFile(
     path,
     before.replace(text, () => instead),
   );
   try {
-    const wrong: string[] = [];
+    const errors: string[] = [];
     for (const killer of killers) {
-      const { passed, failed } = await test(copy, killer);
-      if (failed !== undefined) say(`${name} dies: ${killer}: ${failed}`);
-      else wrong.push(`${name} ${passed > 0 ? 'survives' : 'is no program'}: ${killer}`);
+      const { passed, failed } = await runTestFile(copy, killer);
+      if (failed !== undefined) print(`${name} killed by ${killer}: ${failed}`);
+      else errors.push(`${name} ${passed > 0 ? 'survives' : 'does not load'}: ${killer}`);
     }
-    return wrong;
+    return errors;
   } finally {
     await writeFile(path, before);
   }
 }
 
-function chosen(names: readonly string[]): readonly Mutant[] {
+function selectMutants(names: readonly string[]): readonly Mutant[] {
   const unknown = names.filter((name) => !mutants.some((mutant) => mutant.name === name));
   if (unknown.length > 0)
     throw new TypeError(`no mutant '${unknown.join(', ')}'; there are: ${mutants.map((m) => m.name).join(', ')}`);
@@ -91,14 +91,14 @@ function chosen(names: readonly string[]): readonly Mutant[] {
 }
 
 async function main(names: readonly string[]): Promise<number> {
-  const wanted = chosen(names);
-  const copy = await copyOf();
+  const selected = selectMutants(names);
+  const copy = await copyRepository();
   try {
-    const wrong = await ailing(copy, new Set(wanted.flatMap(({ killers }) => killers)));
-    if (wrong.length === 0) for (const mutant of wanted) wrong.push(...(await tried(copy, mutant)));
-    for (const line of wrong) say(`WRONG: ${line}`);
-    say(wrong.length === 0 ? `all ${wanted.length} mutants die` : `${wrong.length} things are wrong`);
-    return wrong.length === 0 ? 0 : 1;
+    const errors = await checkTestsPass(copy, new Set(selected.flatMap(({ killers }) => killers)));
+    if (errors.length === 0) for (const mutant of selected) errors.push(...(await tryMutant(copy, mutant)));
+    for (const line of errors) print(`ERROR: ${line}`);
+    print(errors.length === 0 ? `all ${selected.length} mutants killed` : `${errors.length} errors`);
+    return errors.length === 0 ? 0 : 1;
   } finally {
     await rm(copy, { recursive: true, force: true });
   }

@@ -7,21 +7,21 @@ import { promisify } from 'node:util';
 
 const run = promisify(execFile);
 
-/** A Debian with nothing but its essential packages, in a directory of this machine. */
+/** A Debian chroot with only the essential packages. */
 export interface MinimalDebian {
   readonly folder: string;
-  /** Installs packages, by name or as files there, with what they depend on. @throws with apt's output */
+  /** Installs packages, by name or from files in the chroot, with their dependencies. @throws with apt's output */
   readonly install: (...packages: readonly string[]) => Promise<void>;
   /** Runs a command as root, and returns its output. @throws with its errors */
-  readonly asRoot: (...words: readonly string[]) => Promise<string>;
-  /** Copies a file into it, and returns its path there. */
+  readonly asRoot: (...command: readonly string[]) => Promise<string>;
+  /** Copies a file into the chroot, and returns its path there. */
   readonly take: (file: string) => Promise<string>;
   /** Starts a program as an ordinary user, without this machine's environment. */
   readonly start: (
-    words: readonly [string, ...string[]],
+    command: readonly [string, ...string[]],
     env?: Readonly<Record<string, string>>,
   ) => ChildProcessByStdio<null, Readable, Readable>;
-  /** A program on this machine that starts one there, for tools that take only a path. */
+  /** Writes a wrapper script that starts a binary in the chroot, for tools that take only a path. */
   readonly launcher: (program: string) => Promise<string>;
   readonly close: () => Promise<void>;
 }
@@ -29,7 +29,7 @@ export interface MinimalDebian {
 const user = 'ops';
 const mounts = ['proc', 'dev', 'tmp/.X11-unix'];
 
-/** Makes one; needs root and mmdebstrap. */
+/** Creates the chroot; needs root and mmdebstrap. */
 export async function minimalDebian(): Promise<MinimalDebian> {
   const folder = await mkdtemp(join(tmpdir(), 'barque-debian-'));
   await run('mmdebstrap', ['--quiet', '--variant=minbase', 'bookworm', folder], { maxBuffer: 2 ** 26 });
@@ -37,12 +37,12 @@ export async function minimalDebian(): Promise<MinimalDebian> {
   for (const path of mounts) {
     await mkdir(join(folder, path), { recursive: true });
     await mkdir(join('/', path), { recursive: true });
-    // as a slave: otherwise unmounting what is below it would also unmount the machine's own
+    // as a slave: otherwise unmounting its submounts would also unmount those of the host
     await run('mount', ['--rbind', '--make-rslave', join('/', path), join(folder, path)]);
   }
-  const inside = (words: readonly string[]) => run('chroot', [folder, ...words], { maxBuffer: 2 ** 26 });
-  await inside(['useradd', '--create-home', user]);
-  const argv = (env: Readonly<Record<string, string>>, words: readonly string[]) => [
+  const runInChroot = (command: readonly string[]) => run('chroot', [folder, ...command], { maxBuffer: 2 ** 26 });
+  await runInChroot(['useradd', '--create-home', user]);
+  const argv = (env: Readonly<Record<string, string>>, command: readonly string[]) => [
     `--userspec=${user}:${user}`,
     folder,
     'env',
@@ -50,27 +50,27 @@ export async function minimalDebian(): Promise<MinimalDebian> {
     `HOME=/home/${user}`,
     'PATH=/usr/bin:/bin',
     ...Object.entries(env).map(([name, value]) => `${name}=${value}`),
-    ...words,
+    ...command,
   ];
-  const take = async (file: string) => {
+  const copyIn = async (file: string) => {
     const path = join('/var/tmp', basename(file));
     await copyFile(file, join(folder, path));
     return path;
   };
   return {
     folder,
-    take,
+    take: copyIn,
     install: async (...packages) => {
-      await inside(['apt-get', 'update', '-q']);
-      await inside(['apt-get', 'install', '-y', '-q', '--no-install-recommends', ...packages]);
+      await runInChroot(['apt-get', 'update', '-q']);
+      await runInChroot(['apt-get', 'install', '-y', '-q', '--no-install-recommends', ...packages]);
     },
-    asRoot: async (...words) => (await inside(words)).stdout,
-    start: (words, env = {}) => spawn('chroot', argv(env, words), { stdio: ['ignore', 'pipe', 'pipe'] }),
+    asRoot: async (...command) => (await runInChroot(command)).stdout,
+    start: (command, env = {}) => spawn('chroot', argv(env, command), { stdio: ['ignore', 'pipe', 'pipe'] }),
     launcher: async (program) => {
       const path = join(folder, 'launcher');
-      // the screen is this machine's
-      const words = argv({ DISPLAY: '$DISPLAY' }, [program]).map((word) => `"${word}"`);
-      await writeFile(path, `#!/bin/sh\nexec chroot ${words.join(' ')} "$@"\n`, { mode: 0o755 });
+      // uses the host's X display
+      const command = argv({ DISPLAY: '$DISPLAY' }, [program]).map((word) => `"${word}"`);
+      await writeFile(path, `#!/bin/sh\nexec chroot ${command.join(' ')} "$@"\n`, { mode: 0o755 });
       return path;
     },
     close: async () => {

@@ -26,7 +26,7 @@ let scratch: string;
 let clone: string;
 let tarball: string;
 
-// a repository with the files of the working tree, so that what is not committed yet is tested too
+// a repository with the files of the working tree, so that uncommitted changes are tested too
 beforeAll(async () => {
   scratch = await mkdtemp(join(tmpdir(), 'barque-npm-'));
   clone = join(scratch, 'clone');
@@ -39,7 +39,7 @@ beforeAll(async () => {
 }, timeout);
 afterAll(() => rm(scratch, { recursive: true, force: true }), timeout);
 
-test('npm pack in a fresh clone builds, and packs the programs and their licences only', async () => {
+test('npm pack in a fresh clone builds, and packs only the executables and their licences', async () => {
   const files = (await run(scratch, 'tar', '-tzf', tarball)).trim().replaceAll('package/', '').split('\n');
   expect(files.filter((file) => !/^dist\/(part-\w+\.mjs|(face|desktop|helper)\/.*)$/.test(file)).sort()).toEqual([
     'LICENSE',
@@ -113,7 +113,7 @@ describe.each([
     await openHandbook(page);
   });
 
-  test('barque-desktop serves the wizard where there is no screen', async () => {
+  test('barque-desktop falls back to the web UI if there is no display', async () => {
     const web = await start('barque-desktop', '--no-browser');
     await web.end('SIGTERM');
     expect(web.address).toMatch(/^http:\/\/127\.0\.0\.1:/);

@@ -1,4 +1,4 @@
-// `npm run test:packages`: what `npm run dist` made is installed on a minimal Debian, and deploys a practice cluster there.
+// `npm run test:packages`: installs the artifacts of `npm run dist` in a minimal Debian, and deploys a practice cluster there.
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
@@ -27,10 +27,10 @@ beforeAll(async () => {
 }, 5 * minute);
 afterAll(() => debian.close(), minute);
 
-/** The file that `npm run dist` made. @throws if there is none */
-async function made(pattern: RegExp): Promise<string> {
+/** The file that `npm run dist` built. @throws if there is none */
+async function findArtifact(pattern: RegExp): Promise<string> {
   const name = (await readdir(folder).catch(() => [])).find((file) => pattern.test(file));
-  if (name === undefined) throw new Error(`no ${String(pattern)} in ${folder}: npm run dist makes it`);
+  if (name === undefined) throw new Error(`no ${String(pattern)} in ${folder}: npm run dist builds it`);
   return join(folder, name);
 }
 
@@ -38,15 +38,15 @@ test(
   'the executables need nothing newer than glibc 2.17, which CentOS 7 has, and are 60 MB at most',
   async () => {
     for (const arch of ['x64', 'arm64']) {
-      const archive = await made(new RegExp(`^barque-[\\d.]+-linux-${arch}\\.tar\\.gz$`));
+      const archive = await findArtifact(new RegExp(`^barque-[\\d.]+-linux-${arch}\\.tar\\.gz$`));
       const { stdout } = await promisify(execFile)('tar', ['-xzOf', archive, '--wildcards', '*/barque'], {
         encoding: 'latin1',
         maxBuffer: 2 ** 28,
       });
       const versions = [...stdout.matchAll(/GLIBC_2\.(\d+)(?:\.\d+)?\0/g)].map(([, minor]) => Number(minor));
       expect(Math.max(...versions)).toBe(17);
-      const ofCpp = [...stdout.matchAll(/GLIBCXX_3\.4\.(\d+)\0/g)].map(([, patch]) => Number(patch));
-      expect(Math.max(...ofCpp)).toBeLessThanOrEqual(19);
+      const glibcxxVersions = [...stdout.matchAll(/GLIBCXX_3\.4\.(\d+)\0/g)].map(([, patch]) => Number(patch));
+      expect(Math.max(...glibcxxVersions)).toBeLessThanOrEqual(19);
       expect((await stat(archive)).size).toBeLessThanOrEqual(60e6);
     }
   },
@@ -57,7 +57,13 @@ test(
 async function unpack(pattern: RegExp, name: string): Promise<string> {
   const path = `/opt/${name}`;
   await mkdir(join(debian.folder, path), { recursive: true });
-  await promisify(execFile)('tar', ['-xzf', await made(pattern), '--strip-components=1', '-C', join(debian.folder, path)]);
+  await promisify(execFile)('tar', [
+    '-xzf',
+    await findArtifact(pattern),
+    '--strip-components=1',
+    '-C',
+    join(debian.folder, path),
+  ]);
   return path;
 }
 const read = (...path: string[]) => readFile(join(debian.folder, ...path), 'utf8');
@@ -65,8 +71,8 @@ const read = (...path: string[]) => readFile(join(debian.folder, ...path), 'utf8
 /** Deploys practice hosts of this process by `barque apply`, without a browser. */
 async function deployByCommand(name: string, program: readonly [string, ...string[]]): Promise<void> {
   const site = `/home/ops/${name}`;
-  const order = { dir: join(debian.folder, site, 'hosts'), masters: 3, workers: 1, speed: 1000 };
-  const hosts = await startPracticeHosts(order, new AbortController().signal);
+  const options = { dir: join(debian.folder, site, 'hosts'), masters: 3, workers: 1, speed: 1000 };
+  const hosts = await startPracticeHosts(options, new AbortController().signal);
   onTestFinished(() => hosts.close());
   const { secret, password } = hosts.credentials;
   await writeFile(join(debian.folder, site, 'cluster.yaml'), hosts.specYaml);
@@ -94,7 +100,7 @@ async function deployInPractice(page: Page): Promise<void> {
 }
 
 test(
-  'the executable needs nothing else: it serves the interface, and a practice cluster is deployed',
+  'the standalone executable serves the UI and deploys a practice cluster',
   async () => {
     const web = await serving(debian.start([`${await unpack(executable, 'x64')}/barque`, 'web', '--no-browser']));
     const browser = await launch((await provideBrowser()) ?? '');
@@ -131,7 +137,7 @@ test(
   15 * minute,
 );
 
-async function deployInWindow(program: string): Promise<void> {
+async function deployInDesktopApp(program: string): Promise<void> {
   const screen = await openScreen();
   if (screen === undefined) throw new Error('neither a screen nor Xvfb here');
   onTestFinished(() => screen.close());
@@ -148,7 +154,7 @@ async function deployInWindow(program: string): Promise<void> {
 }
 
 /** Electron's fuses in their order: https://www.electronjs.org/docs/latest/tutorial/fuses */
-async function fusesOf(program: string) {
+async function readFuses(program: string) {
   const bytes = await readFile(join(debian.folder, program));
   const sentinel = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX';
   // after it come a version and a length
@@ -168,48 +174,49 @@ async function expectInstalled(): Promise<void> {
   );
   expect(await read('opt/Barque/sbom.json')).toContain('pkg:npm/electron@');
   const hardened = { runAsNode: '0', nodeOptions: '0', inspect: '0', integrity: '1', onlyFromArchive: '1' };
-  expect(await fusesOf('opt/Barque/barque-desktop')).toEqual(hardened);
+  expect(await readFuses('opt/Barque/barque-desktop')).toEqual(hardened);
 }
 
-const leftOver = () => debian.asRoot('find', '/opt', '/usr/bin', '/usr/share', '-iname', 'barque*', '-not', '-path', '/opt/*/*');
+const findLeftovers = () =>
+  debian.asRoot('find', '/opt', '/usr/bin', '/usr/share', '-iname', 'barque*', '-not', '-path', '/opt/*/*');
 
 test(
-  'the Debian package installs with what it needs, a practice cluster is deployed in its window, and it can be removed',
+  'the Debian package installs with its dependencies, deploys a practice cluster from the UI, and can be removed',
   async () => {
-    await debian.install(await debian.take(await made(/_amd64\.deb$/)));
+    await debian.install(await debian.take(await findArtifact(/_amd64\.deb$/)));
     await expectInstalled();
-    await deployInWindow('/usr/bin/barque-desktop');
+    await deployInDesktopApp('/usr/bin/barque-desktop');
     await debian.asRoot('dpkg', '--purge', 'barque');
-    expect(await leftOver()).toBe('');
+    expect(await findLeftovers()).toBe('');
   },
   10 * minute,
 );
 
 /** The libraries that the desktop application needs, by the Debian package's list. */
 async function libraries(): Promise<string[]> {
-  const { stdout } = await promisify(execFile)('dpkg-deb', ['--field', await made(/_amd64\.deb$/), 'Depends']);
+  const { stdout } = await promisify(execFile)('dpkg-deb', ['--field', await findArtifact(/_amd64\.deb$/), 'Depends']);
   return stdout.trim().split(', ');
 }
 
 test(
-  'the RPM package does the same',
+  'the RPM package installs, deploys a practice cluster from the UI, and can be removed',
   async () => {
     await debian.install('rpm', ...(await libraries()));
-    const file = await debian.take(await made(/\.x86_64\.rpm$/));
+    const file = await debian.take(await findArtifact(/\.x86_64\.rpm$/));
     await debian.asRoot('rpm', '--install', '--nodeps', file);
     await expectInstalled();
-    await deployInWindow('/usr/bin/barque-desktop');
+    await deployInDesktopApp('/usr/bin/barque-desktop');
     await debian.asRoot('rpm', '--erase', 'barque');
-    expect(await leftOver()).toBe('');
+    expect(await findLeftovers()).toBe('');
   },
   10 * minute,
 );
 
 test(
-  'a practice cluster is deployed in the window of the unpacked desktop application',
+  'the desktop application from the tarball deploys a practice cluster from the UI',
   async () => {
     await debian.install(...(await libraries()));
-    await deployInWindow(`${await unpack(/^barque-desktop-.*\.tar\.gz$/, 'desktop')}/barque-desktop`);
+    await deployInDesktopApp(`${await unpack(/^barque-desktop-.*\.tar\.gz$/, 'desktop')}/barque-desktop`);
   },
   10 * minute,
 );

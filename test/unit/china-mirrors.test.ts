@@ -12,7 +12,7 @@ import { repositoryUrl } from '../../shared/catalog/systems/repository.ts';
 
 const china = readMirrors(['china']);
 
-test('everything that a build downloads comes from a mirror in China', () => {
+test('with the China preset, every download of a bundle build comes from a mirror in China', () => {
   const repositories = Object.values(systems).flatMap((system) => system.repositories);
   const images = [
     ...releases.flatMap((release) =>
@@ -43,14 +43,14 @@ test.each([
     repositoryUrl('https://vault.centos.org/7.9.2009/os/{arch}', 'arm64'),
     'https://mirrors.aliyun.com/centos-vault/altarch/7.9.2009/os/aarch64',
   ],
-])('%s is at %s', (url, mirrored) => {
+])('%s is mirrored at %s', (url, mirrored) => {
   expect(placeOfUrl(url, china).href).toBe(mirrored);
 });
 
-test('the rules of the user come first, and nothing is added twice', () => {
-  const own = ['docker.io=hub.example.com', 'download.rockylinux.org=rocky.example.com'];
-  const mirrors = readMirrors(['china', ...own]);
+test('the user’s mirror rules take precedence over the China preset, which is added only once', () => {
+  const userRules = ['docker.io=hub.example.com', 'download.rockylinux.org=rocky.example.com'];
+  const mirrors = readMirrors(['china', ...userRules]);
   expect(placeOfUrl('https://docker.io/a', mirrors).host).toBe('hub.example.com');
   expect(placeOfUrl('https://download.rockylinux.org/pub/rocky/9', mirrors).host).toBe('rocky.example.com');
-  expect(withChinaMirrors(withChinaMirrors(own))).toEqual(withChinaMirrors(own));
+  expect(withChinaMirrors(withChinaMirrors(userRules))).toEqual(withChinaMirrors(userRules));
 });

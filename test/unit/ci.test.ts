@@ -6,14 +6,14 @@ import config from '../../vitest.config.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 
-test('.ci/run runs every test project once, except that of the packages', () => {
+test('.ci/run runs every test project once, except the packaging tests', () => {
   const projects = z.array(z.object({ test: z.object({ name: z.string() }) })).parse(config.test?.projects);
   const commands = read('.ci/run').replace(/^stage npm test$/m, manifest.scripts.test);
   const run = [...commands.matchAll(/--project=(\S+)/g)].map(([, name]) => name);
   expect([...run, 'packages'].sort()).toEqual(projects.map(({ test: { name } }) => name).sort());
 });
 
-test('.ci/run gives the lab the rest of 40 minutes, last, and records nothing', () => {
+test('.ci/run runs the lab last, for the remainder of 40 minutes, and records no results', () => {
   const last = read('.ci/run').trimEnd().split('\n').at(-1);
   expect(last).toBe('stage npm run -s test:lab -- --skip-unable --within "$((SECONDS < 2400 ? 2400 - SECONDS : 0))"');
 });

@@ -10,31 +10,31 @@ export interface Ended {
   readonly state: 'passed' | 'failed' | 'skipped' | 'pending';
 }
 
-const countsOf = (words: readonly string[]): string =>
-  [...new Set(words)].map((word) => `${words.filter((one) => one === word).length} ${word}`).join(', ');
+const formatCounts = (labels: readonly string[]): string =>
+  [...new Set(labels)].map((label) => `${labels.filter((one) => one === label).length} ${label}`).join(', ');
 
-/** What a skipped test lacks, if its name says so; or else where it is. */
-function lackOf({ name, file }: Ended): string {
+/** The missing prerequisite of a skipped test, if its name states one; otherwise its file. */
+function formatSkipReason({ name, file }: Ended): string {
   const need = /\(needs ([^)]+)\)|no (Electron runtime) here/.exec(name);
   return need ? `without ${need[1] ?? need[2] ?? ''}` : `in ${basename(file)}`;
 }
 
-/** What ran, and what this machine could not run. */
-export function closingLine(tests: readonly Ended[], seconds: number, isSound: boolean): string {
+/** A one-line summary of the tests that ran and of those that this machine could not run. */
+export function closingLine(tests: readonly Ended[], seconds: number, isRunOk: boolean): string {
   const ran = tests.filter(({ state }) => state === 'passed' || state === 'failed');
   const failed = ran.filter(({ state }) => state === 'failed').length;
   const skipped = tests.filter(({ state }) => state === 'skipped');
   const time = seconds < 120 ? `${Math.round(seconds)} s` : `${Math.round(seconds / 60)} min`;
-  const outcome = failed > 0 ? `${failed} failed` : isSound ? 'all passed' : 'the run failed outside of them';
+  const outcome = failed > 0 ? `${failed} failed` : isRunOk ? 'all passed' : 'the run failed outside of them';
   return [
-    `Ran ${ran.length} tests in ${time} (${countsOf(ran.map(({ project }) => project))}): ${outcome}.`,
-    skipped.length === 0 ? 'None was skipped.' : `Not run on this machine: ${countsOf(skipped.map(lackOf))}.`,
+    `Ran ${ran.length} tests in ${time} (${formatCounts(ran.map(({ project }) => project))}): ${outcome}.`,
+    skipped.length === 0 ? 'None was skipped.' : `Not run on this machine: ${formatCounts(skipped.map(formatSkipReason))}.`,
     ...(tests.every(({ project }) => project === 'quick') ? ['All other tests are run by `npm run test:full`.'] : []),
     'Real nodes are tested by `npm run test:lab`.',
   ].join(' ');
 }
 
-/** Prints the closing line after Vitest's own summary. */
+/** Prints the one-line summary after Vitest's own summary. */
 export default class ClosingLine implements Reporter {
   #from = 0;
 
@@ -45,18 +45,18 @@ export default class ClosingLine implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], errors: readonly unknown[], reason: string): void {
     const tests = modules.flatMap((module) => {
       const { name: project, globalConfig } = module.project;
-      // Vitest also calls tests skipped that `-t` left out, or whose hook failed; these lack nothing
-      const chosen = [...module.children.allTests()].filter(
+      // Vitest also reports tests as skipped if `-t` excluded them or their hook failed; no prerequisite is missing for these
+      const selected = [...module.children.allTests()].filter(
         (test) => globalConfig.testNamePattern?.test(test.fullName.replaceAll(' > ', ' ')) ?? true,
       );
-      return chosen.map((test) => ({
+      return selected.map((test) => ({
         project,
         file: module.moduleId,
         name: module.ok() ? test.fullName : '',
         state: test.result().state,
       }));
     });
-    const isSound = reason === 'passed' && errors.length === 0;
-    process.stdout.write(`${closingLine(tests, (performance.now() - this.#from) / 1000, isSound)}\n`);
+    const isRunOk = reason === 'passed' && errors.length === 0;
+    process.stdout.write(`${closingLine(tests, (performance.now() - this.#from) / 1000, isRunOk)}\n`);
   }
 }

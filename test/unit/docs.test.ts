@@ -13,10 +13,10 @@ const documents = [
 ];
 
 /** A document without its code blocks. */
-const proseOf = (document: string): string => readFileSync(document, 'utf8').replace(/^```[^]*?^```$/gm, '');
+const readProse = (document: string): string => readFileSync(document, 'utf8').replace(/^```[^]*?^```$/gm, '');
 
-const matchesIn = (document: string, pattern: RegExp): string[] =>
-  [...proseOf(document).matchAll(pattern)].map(([, found = '']) => found);
+const findMatches = (document: string, pattern: RegExp): string[] =>
+  [...readProse(document).matchAll(pattern)].map(([, found = '']) => found);
 
 function isBroken(document: string, link: string): boolean {
   const [path = '', anchor] = link.split('#');
@@ -24,15 +24,17 @@ function isBroken(document: string, link: string): boolean {
   return (
     !existsSync(target) ||
     (anchor !== undefined &&
-      !matchesIn(target, /^#+ (.*)/gm)
+      !findMatches(target, /^#+ (.*)/gm)
         .map(anchorOf)
         .includes(anchor))
   );
 }
 
-test('every link leads to a file, and to its heading if it names one', () => {
+test('every link in the docs points to an existing file and heading', () => {
   const broken = documents.flatMap((document) =>
-    matchesIn(document, /\]\((?!https?:)([^()\s]+)/g).flatMap((link) => (isBroken(document, link) ? `${document}: ${link}` : [])),
+    findMatches(document, /\]\((?!https?:)([^()\s]+)/g).flatMap((link) =>
+      isBroken(document, link) ? `${document}: ${link}` : [],
+    ),
   );
   expect(broken).toEqual([]);
 });
@@ -41,7 +43,7 @@ test('every source path that a document cites exists', () => {
   // its examples name files that the reader is to create
   const citing = documents.filter((document) => document !== join('docs', 'adding.md'));
   const missing = citing.flatMap((document) =>
-    matchesIn(document, /`((?:shared|electron|renderer|build|test)\/[\w./-]*)`/g).flatMap((path) =>
+    findMatches(document, /`((?:shared|electron|renderer|build|test)\/[\w./-]*)`/g).flatMap((path) =>
       existsSync(path) ? [] : `${document}: ${path}`,
     ),
   );

@@ -21,7 +21,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(dir, { recursive: true }));
 
-async function fileWith(content: string | Buffer): Promise<string> {
+async function writeInput(content: string | Buffer): Promise<string> {
   const path = join(dir, 'given');
   await writeFile(path, content);
   return path;
@@ -30,7 +30,7 @@ async function fileWith(content: string | Buffer): Promise<string> {
 const hosts = (count: number) =>
   Array.from({ length: count }, (_, i) => ({ name: `n${i}`, address: `172.16.${Math.floor(i / 250)}.${(i % 250) + 1}` }));
 
-const specWith = (count: number, more: object = {}): string =>
+const buildSpecText = (count: number, overrides: object = {}): string =>
   JSON.stringify({
     apiVersion: 'barque/v1',
     kind: 'Cluster',
@@ -39,16 +39,16 @@ const specWith = (count: number, more: object = {}): string =>
     network: { podSubnet: '10.0.0.0/10' },
     access: { auth: { kind: 'agent' } },
     nodes: hosts(count).map((host, i) => ({ ...host, roles: [i === 0 ? 'master' : 'worker'] })),
-    ...more,
+    ...overrides,
   });
 
 describe('the number of nodes', () => {
   test('is limited in a spec, before its nodes are checked', () => {
-    expect(parseSpec(specWith(limits.nodes))).toHaveProperty('spec');
-    expect(parseSpec(specWith(1, { nodes: Array.from({ length: 5001 }, () => 'no node') }))).toEqual({
+    expect(parseSpec(buildSpecText(limits.nodes))).toHaveProperty('spec');
+    expect(parseSpec(buildSpecText(1, { nodes: Array.from({ length: 5001 }, () => 'no node') }))).toEqual({
       problems: [{ code: 'spec.too-many-nodes', params: { path: 'nodes', nodes: 5001, limit: 5000 } }],
     });
-    expect(() => hostsOf(specWith(5001))).toThrow('spec.too-many-nodes');
+    expect(() => hostsOf(buildSpecText(5001))).toThrow('spec.too-many-nodes');
   });
 
   type Host = ReturnType<typeof hosts>[number];
@@ -66,20 +66,20 @@ describe('the number of nodes', () => {
 
   test('has the same limit in a workbook', async () => {
     const rows = [['name', 'address'], ...hosts(limits.nodes).map(({ name, address }) => [name, address])];
-    const { nodes, problems } = await readHostList(await fileWith(await writeWorkbook(rows).toBuffer()), signal);
+    const { nodes, problems } = await readHostList(await writeInput(await writeWorkbook(rows).toBuffer()), signal);
     expect([nodes.length, problems]).toEqual([limits.nodes, []]);
   });
 
-  test('includes the rows that the table has before an import', () => {
-    const taken = hosts(limits.nodes - 1).map(({ name }) => emptyNode(name));
-    const { nodes, problems } = importText('a 192.0.2.11\nb 192.0.2.12', taken);
+  test('includes the nodes that the draft already has before an import', () => {
+    const existing = hosts(limits.nodes - 1).map(({ name }) => emptyNode(name));
+    const { nodes, problems } = importText('a 192.0.2.11\nb 192.0.2.12', existing);
     expect([nodes.length, problems]).toMatchObject([1, [{ code: 'import.too-large', params: { size: limits.nodes + 1 } }]]);
   });
 });
 
 describe('a file that is too large', () => {
-  test('is refused by its size, although it could never be read', async () => {
-    const path = await fileWith('');
+  test('is refused by its size, without being read', async () => {
+    const path = await writeInput('');
     await truncate(path, 2 ** 33);
     await expect(readSpec(path)).rejects.toMatchObject({ problems: [{ code: 'spec.too-large', params: { bytes: 2 ** 33 } }] });
     await expect(readHostList(path, signal)).rejects.toMatchObject({
@@ -87,20 +87,20 @@ describe('a file that is too large', () => {
     });
   });
 
-  test('is refused if it has no end', async () => {
+  test('is refused if it is an endless stream', async () => {
     await expect(readSpec('/dev/zero')).rejects.toThrow('spec.too-large');
   });
 
-  test('is not searched for hosts', () => {
-    expect(() => hostsOf(`${specWith(1)}\n#${'x'.repeat(limits.specCharacters)}`)).toThrow('spec.too-large');
+  test('is not parsed for hosts', () => {
+    expect(() => hostsOf(`${buildSpecText(1)}\n#${'x'.repeat(limits.specCharacters)}`)).toThrow('spec.too-large');
   });
 });
 
 describe.each([
-  ['spec.too-many-nodes', specWith(limits.nodes + 1)],
-  ['spec.merge-differs', specWith(1, { merge: { kubeadm: { cluster: { controlPlaneEndpoint: 'api.example.com:6443' } } } })],
+  ['spec.too-many-nodes', buildSpecText(limits.nodes + 1)],
+  ['spec.merge-differs', buildSpecText(1, { merge: { kubeadm: { cluster: { controlPlaneEndpoint: 'api.example.com:6443' } } } })],
 ])('a spec that an earlier release accepted in spite of %s', (code, spec) => {
-  const open = async () => givenWorkspace(given('status', '-f', await fileWith(spec), '-w', join(dir, 'workspace')), true);
+  const open = async () => givenWorkspace(given('status', '-f', await writeInput(spec), '-w', join(dir, 'workspace')), true);
 
   test('still opens its workspace, also when it is given as a file', async () => {
     const workspace = await createWorkspace(join(dir, 'workspace'), 'kubernetes', { spec });
@@ -108,9 +108,9 @@ describe.each([
     expect((await open()).cluster).toEqual(workspace.cluster);
   });
 
-  test('is refused for a new workspace, and for that of another spec', async () => {
+  test('is refused for a new workspace, and for the workspace of another spec', async () => {
     await expect(open()).rejects.toThrow(code);
-    await createWorkspace(join(dir, 'workspace'), 'kubernetes', { spec: specWith(1) });
+    await createWorkspace(join(dir, 'workspace'), 'kubernetes', { spec: buildSpecText(1) });
     await expect(open()).rejects.toThrow(code);
   });
 });

@@ -3,32 +3,32 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 /** Lists without a filter, and why they need none. */
-const short: Readonly<Record<string, string>> = {
+const shortLists: Readonly<Record<string, string>> = {
   'renderer/shell/practice-faults.tsx': 'the faults of a few practice hosts',
   'renderer/shell/wizard-steps.tsx': 'the steps of the wizard',
   'renderer/features/console/health-answers.tsx': 'a line for each master',
   'renderer/features/console/to-do.tsx': 'one line for each kind of advice',
   'renderer/features/renew/renew-dialog.tsx': 'one line for each kind of host',
   'renderer/features/cluster/certificates-in-short.tsx': 'three dates',
-  'renderer/features/cluster/vault-panel.tsx': 'the ways into one vault',
-  'renderer/features/welcome/unusable-clusters.tsx': 'each has to be looked at',
+  'renderer/features/cluster/vault-panel.tsx': 'the unlock methods of one vault',
+  'renderer/features/welcome/unusable-clusters.tsx': 'each needs attention',
   'renderer/features/nodes/chosen-node.tsx': 'the problems of one row',
   'renderer/features/confirm/host-plan.tsx': 'the steps of one host',
   'renderer/features/deploy/cell-panel.tsx': 'the steps of one phase on one host',
   'renderer/features/handbook/chapter-list.tsx': 'the chapters of the handbook, and the sections of one',
   'renderer/features/deploy/run-timeline.tsx': 'the phases of a run',
   'renderer/features/deploy/run.tsx': 'the probes of a run: the API, DNS and twenty Services at most',
-  'renderer/features/deploy/running-now.tsx': 'what runs at the same time',
+  'renderer/features/deploy/running-now.tsx': 'the steps that run concurrently',
   'renderer/features/make-package/line.tsx': 'the parts of one line',
   'renderer/features/operations/roll-back-dialog.tsx': 'what is lost, kept and interrupted',
   'renderer/features/survey/newest-kubernetes.tsx': 'the reasons for one version',
-  'renderer/components/trusted-keys.tsx': 'the makers of packages that are trusted',
-  'renderer/components/engine-lost.tsx': 'what to do, step by step',
+  'renderer/components/trusted-keys.tsx': 'the trusted signers of bundles',
+  'renderer/components/engine-lost.tsx': 'a few instructions',
   'renderer/components/markdown.tsx': 'a document, in which the browser searches',
   'renderer/components/known-cause.tsx': 'the remedies of one cause',
 };
 
-test('every list that can be long has a filter', async () => {
+test('every list in the UI that can be long has a filter', async () => {
   const files = (await readdir('renderer', { recursive: true })).filter((name) => name.endsWith('.tsx'));
   const lists: string[] = [];
   for (const file of files) {
@@ -36,5 +36,5 @@ test('every list that can be long has a filter', async () => {
     const text = await readFile(path, 'utf8');
     if (/<(?:tbody|ul|ol)\b/.test(text) && !text.includes('useLongList(')) lists.push(path);
   }
-  expect(lists.sort()).toEqual(Object.keys(short).sort());
+  expect(lists.sort()).toEqual(Object.keys(shortLists).sort());
 });

@@ -21,19 +21,19 @@ describe('the script of the pod network test', () => {
   });
 
   test.each([
-    ['passes where every packet arrives', 1_000_000, 'proven\n'],
-    ['fails where packets of full size are lost', 1400, 'failed: 10.244.1.2 service\n'],
-    ['fails where only jumbo frames of full size are lost', 8948, 'failed: 10.244.1.2 service\n'],
-  ])('%s', (_, bytes, said) => {
+    ['passes if every packet arrives', 1_000_000, 'proven\n'],
+    ['fails if MTU-sized packets are lost', 1400, 'failed: 10.244.1.2 service\n'],
+    ['fails if only full-size jumbo frames are lost', 8948, 'failed: 10.244.1.2 service\n'],
+  ])('%s', (_, bytes, expected) => {
     const network = `WANTED=1
       mkdir() { false; }; touch() { :; }; sleep() { exit; }
       nslookup() { echo Name: peers; echo Address: 10.244.1.2; }
       timeout() { [ \${#page} -ge ${bytes} ] || echo "$page"; }
     `;
-    expect(sh(['-c', network + script], '').stdout).toBe(said);
+    expect(sh(['-c', network + script], '').stdout).toBe(expected);
   });
 
-  test('does not wait for a cached answer to expire', () => {
+  test('does not wait for a cached DNS answer to expire', () => {
     const network = `WANTED=1 PEERS='cached fresh'
       mkdir() { false; }; touch() { exit; }; sleep() { [ $((slept += 1)) -lt 10 ] || exit; }
       nslookup() { [ "$1" = cached ] || { echo Name: peers; echo Address: 10.244.1.2; }; }
@@ -63,7 +63,7 @@ Address 2: 10.244.2.2 10-244-2-2.peers.barque-proof.svc.cluster.local
   test.each([
     ['newer', newer],
     ['older', older],
-  ])("finds each pod's address once in the %s format", (_, answer) => {
+  ])("finds each pod's address once in the %s output format of nslookup", (_, answer) => {
     const answers = script.slice(0, script.indexOf('\n}\n') + 3);
     expect(sh(['-c', `${answers}answers`], answer).stdout).toBe('10.244.1.2\n10.244.2.2\n');
   });

@@ -5,7 +5,7 @@ import { newestFor } from '../../shared/catalog/newest.ts';
 import { parseFacts } from '../../shared/cluster/facts/parse.ts';
 import { systemOf, systems } from '../../shared/catalog/systems/all.ts';
 
-/** What one public source says of one host. What it does not say is absent. */
+/** The data that one public source gives for one host. Fields that it does not mention are absent. */
 const report = z.strictObject({
   source: z.url(),
   osRelease: z.array(z.string()).optional(),
@@ -25,7 +25,7 @@ const reports = new Map(
 );
 
 /** The facts that a probe of that host would give. */
-function probed({ osRelease = [], kernel = '', cgroupMounts = [] }: Report) {
+function toFacts({ osRelease = [], kernel = '', cgroupMounts = [] }: Report) {
   const sections = {
     'os-release': osRelease.join('\n'),
     kernel,
@@ -40,28 +40,29 @@ function probed({ osRelease = [], kernel = '', cgroupMounts = [] }: Report) {
 
 test.each([...reports])('real hosts of %s are recognised', (id, all) => {
   expect(Object.keys(systems)).toContain(id);
-  for (const one of all.filter(({ osRelease }) => osRelease)) expect(systemOf(probed(one))).toBe(id);
+  for (const entry of all.filter(({ osRelease }) => osRelease)) expect(systemOf(toFacts(entry))).toBe(id);
 });
 
-const columns: Readonly<Record<string, (one: Report) => string | number | undefined>> = {
-  'os-release': (one) => one.osRelease && `${probed(one).os.id} ${probed(one).os.version}`,
+const columns: Readonly<Record<string, (entry: Report) => string | number | undefined>> = {
+  'os-release': (entry) => entry.osRelease && `${toFacts(entry).os.id} ${toFacts(entry).os.version}`,
   kernel: ({ kernel }) => kernel,
   systemd: ({ systemd }) => systemd,
-  cgroup: (one) => one.cgroupMounts && probed(one).cgroup,
+  cgroup: (entry) => entry.cgroupMounts && toFacts(entry).cgroup,
   SELinux: ({ selinux }) => selinux,
   iptables: ({ iptables }) => iptables,
   'page size': ({ pageBytes }) => pageBytes,
-  'newest Kubernetes': (one) => one.cgroupMounts && newestFor([{ name: '', ...probed(one) }]).version?.replace(/\.\d+$/, ''),
+  'newest Kubernetes': (entry) =>
+    entry.cgroupMounts && newestFor([{ name: '', ...toFacts(entry) }]).version?.replace(/\.\d+$/, ''),
 };
 
-test('docs/systems.md says what was seen of each system, what follows from it, and what was never seen', async () => {
+test('docs/systems.md lists the published facts of each OS and the newest Kubernetes for it, and marks unknown facts', async () => {
   const head = ['system', 'deployed', ...Object.keys(columns), 'sources'];
   const rows = Object.entries(systems).map(([id, { name, proven }]) => {
     const all = reports.get(id) ?? [];
     return [
       name,
       proven ? 'in the lab' : 'never',
-      ...Object.values(columns).map((of) => [...new Set(all.flatMap((one) => of(one) ?? []))].join(', ') || '?'),
+      ...Object.values(columns).map((readCell) => [...new Set(all.flatMap((entry) => readCell(entry) ?? []))].join(', ') || '?'),
       all.map(({ source }, i) => `[${i + 1}](${source})`).join(' ') || 'none found',
     ];
   });

@@ -21,26 +21,29 @@ import { quoted } from '../../shared/model/text/shell-words.ts';
 import { specOf, planFor } from '../fixtures/site.ts';
 
 const spec = specOf();
-const whole = planFor(spec);
+const fullPlan = planFor(spec);
 
-test.each(['en', 'zh'] as const)('every POSIX shell on this machine accepts the script (%s) of a whole cluster', (language) => {
-  for (const plan of [whole, samplePlan]) {
-    const script = runbookShell(plan, language);
-    for (const argv of [
-      ['sh', '-n'],
-      ['dash', '-n'],
-      ['busybox', 'sh', '-n'],
-    ]) {
-      const [shell = '', ...rest] = argv;
-      const { error, status, stderr } = spawnSync(shell, rest, { input: script, encoding: 'utf8' });
-      if (error === undefined) expect([argv, status, stderr]).toEqual([argv, 0, '']);
+test.each(['en', 'zh'] as const)(
+  'every POSIX shell on this machine accepts the runbook script (%s) of a whole cluster',
+  (language) => {
+    for (const plan of [fullPlan, samplePlan]) {
+      const script = runbookShell(plan, language);
+      for (const argv of [
+        ['sh', '-n'],
+        ['dash', '-n'],
+        ['busybox', 'sh', '-n'],
+      ]) {
+        const [shell = '', ...rest] = argv;
+        const { error, status, stderr } = spawnSync(shell, rest, { input: script, encoding: 'utf8' });
+        if (error === undefined) expect([argv, status, stderr]).toEqual([argv, 0, '']);
+      }
+      const { error, stdout } = spawnSync('shellcheck', ['-s', 'sh', '-'], { input: script, encoding: 'utf8' });
+      if (error === undefined) expect(stdout).toBe('');
     }
-    const { error, stdout } = spawnSync('shellcheck', ['-s', 'sh', '-'], { input: script, encoding: 'utf8' });
-    if (error === undefined) expect(stdout).toBe('');
-  }
-});
+  },
+);
 
-test('any text stays a single word in a shell', () => {
+test('shell quoting keeps any text a single argument', () => {
   const word = fc.string({ unit: 'binary' }).filter((s) => /^[^\0\p{Cs}]*$/u.test(s));
   fc.assert(
     fc.property(fc.array(word, { minLength: 1, maxLength: 20 }), (words) => {
@@ -51,9 +54,9 @@ test('any text stays a single word in a shell', () => {
   );
 });
 
-test('the script keeps swap off after a restart: neither fstab nor a unit turns it on', () => {
+test('the runbook script keeps swap off after a reboot: neither fstab nor a unit turns it on', () => {
   const dir = mkdtempSync(join(tmpdir(), 'runbook-'));
-  const program = (name: string, text: string) => writeFileSync(join(dir, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+  const installStub = (name: string, text: string) => writeFileSync(join(dir, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
   try {
     const unit = (id: string, load: string, file: string, source = '') =>
       `SourcePath=${source}\nFragmentPath=${file}\nId=${id}\nLoadState=${load}\n`;
@@ -66,9 +69,9 @@ test('the script keeps swap off after a restart: neither fstab nor a unit turns 
         unit('gone.swap', 'masked', '/dev/null'),
       ].join('\n'),
     );
-    program('systemctl', `[ "$1" != show ] || cat '${dir}/units'`);
-    program('swapoff', `echo "$@" >'${dir}/off'`);
-    program('id', 'echo 0');
+    installStub('systemctl', `[ "$1" != show ] || cat '${dir}/units'`);
+    installStub('swapoff', `echo "$@" >'${dir}/off'`);
+    installStub('id', 'echo 0');
     writeFileSync(join(dir, 'fstab'), '/dev/a / ext4 x 0 1\n# /dev/c none swap sw 0 0\nUUID=1\tnone\tswap\tsw 0 0\n');
     const plan: Plan = {
       ...samplePlan,
@@ -91,7 +94,7 @@ test('the script keeps swap off after a restart: neither fstab nor a unit turns 
   }
 });
 
-test('the script writes files, blocks and late values, backs up existing files, and can be run again', () => {
+test('the runbook script writes files, managed blocks and secrets, backs up existing files, and is idempotent', () => {
   const dir = mkdtempSync(join(tmpdir(), 'runbook-'));
   try {
     mkdirSync(join(dir, 'values'));

@@ -4,15 +4,15 @@ import { problemSamples } from '../../shared/problems/samples.ts';
 import { isSetting, settingNamed, settingsIn } from '../../renderer/components/settings.ts';
 
 const problems = problemCodes.flatMap((code) => problemSamples[code].map((params): Problem => ({ code, params })));
-const named = new Set(
+const quotedNames = new Set(
   problems.flatMap((problem) => {
     const { what, found, expected, remedies } = explainInWindow(problem, 'en');
     return [what, found, expected, ...remedies].flatMap((text) => [...text.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name));
   }),
 );
 
-test('every setting that a problem names leads to its field', () => {
-  const settings = [...named].filter(isSetting);
+test('every setting that an error message names links to its form field', () => {
+  const settings = [...quotedNames].filter(isSetting);
   expect(settings.length).toBeGreaterThan(15);
   expect(settings.filter((name) => settingNamed(name, 'en') === undefined)).toEqual([]);
 });
@@ -27,7 +27,7 @@ test('a setting is named the way its field is labelled, in both languages', () =
   for (const { label } of [...Object.values(en), ...Object.values(zh)]) expect(label.every((part) => part !== '')).toBe(true);
 });
 
-test('a setting of etcd without a field leads to the further settings, not to the topology', () => {
+test('an etcd setting without a form field links to the additional settings, not to the topology field', () => {
   expect(settingNamed('etcd.quota', 'en')?.field).toBe('more');
   expect(settingNamed('etcd.topology', 'en')?.field).toBe('etcd');
 });

@@ -40,29 +40,29 @@ const keywords: Readonly<Record<string, string>> = {
     PropagateReloadFrom PropagateReloadTo PropagatesReloadTo RefuseManualStart RefuseManualStop ReloadPropagatedFrom
     Requires RequiresMountsFor RequiresOverridable Requisite RequisiteOverridable SourcePath StopWhenUnneeded Wants`,
 };
-/** Values that came later than their keywords. */
-const later =
+/** Values that were added after systemd 219 to keywords that it has. */
+const newerValues =
   /^(Type=(exec|notify-reload)|Exec\w+=[-@]*[+!:]|Standard\w+=\w+:|ProtectSystem=strict|ProtectHome=tmpfs|OnCalendar=.* UTC)/;
-/** Lines that it may ignore, if the unit has the other one too. It has no limit of tasks to lift. */
-const instead = new Map([
+/** Lines that systemd 219 may ignore if the unit also has the fallback. It has no task limit, so TasksMax needs none. */
+const fallbacks = new Map([
   ['StartLimitIntervalSec=0', 'StartLimitInterval=0'],
   ['ProtectSystem=strict', 'ProtectSystem=full'],
   ['TasksMax=infinity', '[Service]'],
 ]);
 
-/** The lines of a unit whose meaning is lost on systemd 219. */
-const lost = (unit: string): string[] =>
+/** The lines of a unit that systemd 219 does not support. */
+const findUnsupportedLines = (unit: string): string[] =>
   unit.split(/^\[/m).flatMap((section) => {
     const known = keywords[section.slice(0, section.indexOf(']'))]?.split(/\s+/) ?? [];
     return [...section.matchAll(/^(\w+)=.*/gm)]
-      .filter(([line, key = '']) => !known.includes(key) || later.test(line))
+      .filter(([line, key = '']) => !known.includes(key) || newerValues.test(line))
       .map(([line]) => line)
-      .filter((line) => !unit.split('\n').some((other) => other === instead.get(line)));
+      .filter((line) => !unit.split('\n').some((other) => other === fallbacks.get(line)));
   });
 
-test('finds later keywords, later values, and keywords in another section', () => {
+test('detects keywords and values that are newer than systemd 219, and keywords in the wrong section', () => {
   const lines = ['MemoryMax=1G', 'Type=exec', 'After=a', 'ProtectSystem=strict'];
-  expect(lost(['[Unit]', 'After=b', '[Service]', 'Restart=always', ...lines].join('\n'))).toEqual(lines);
+  expect(findUnsupportedLines(['[Unit]', 'After=b', '[Service]', 'Restart=always', ...lines].join('\n'))).toEqual(lines);
 });
 
 test.each(['centos', 'rhel'])('systemd 219 understands every unit for %s 7', (id) => {
@@ -79,5 +79,7 @@ test.each(['centos', 'rhel'])('systemd 219 understands every unit for %s 7', (id
     .flatMap(({ resources }) => resources.filter((one) => one.kind === 'file'))
     .filter(({ path }) => path.startsWith(layout.units));
   expect(new Set(units.map(({ path }) => path)).size).toBeGreaterThanOrEqual(9);
-  expect(units.flatMap(({ path, content }) => lost(shown(content)).map((line) => `${path}: ${line}`))).toEqual([]);
+  expect(units.flatMap(({ path, content }) => findUnsupportedLines(shown(content)).map((line) => `${path}: ${line}`))).toEqual(
+    [],
+  );
 });

@@ -17,36 +17,36 @@ import { phaseWords } from '../../shared/plan/phases.ts';
 import { consolePages } from '../../renderer/router/console-pages.ts';
 import { formFields } from '../../shared/spec/form-fields.ts';
 
-/** Words of the command line: its name with a command, its options, its ways to pass a secret, variables of the environment. */
+/** Matches CLI terms: `barque` with a command, flags, ways to pass a secret, and environment variables. */
 const commandLine = new RegExp(
   `(?<![\\w.])barque [a-z]|(?<![\\w-])--(?:${Object.keys(options).join('|')})(?![\\w-])|\\bfd:|BARQUE_|HTTPS_PROXY|npm (?:run|start)`,
 );
-/** Words that English sentences have and names, commands and terms do not. */
+/** Words that occur in English sentences, but not in names, commands or technical terms. */
 const english =
   /(?<![\w./-])(?:the|is|are|of|and|not|with|has|have|was|were|to|for|by|its?|an|be|that|cannot|nothing|from|there|does|too|than|any)(?![\w./-])/i;
 
-/** Whether a text says something in English; what it quotes, as from a log, may be. */
+/** Whether a message contains English outside of quotations, such as those from a log. */
 const isEnglish = (text: string) => english.test(text.replace(/“[ -~]+”/g, ''));
 
-/** Every text of a dictionary, also those with something filled in. */
-function textsIn(value: unknown): string[] {
+/** Every message of a dictionary, including those with parameters. */
+function listMessages(value: unknown): string[] {
   if (typeof value === 'string') return [value];
-  if (typeof value === 'function') return textsIn(filledIn(value));
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
+  if (typeof value === 'function') return listMessages(callWithSamples(value));
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(listMessages) : [];
 }
 
-const fillings: readonly unknown[] = [3, 'x', { nodes: ['x'], backup: '20260131-093005', address: 'x' }];
+const sampleArguments: readonly unknown[] = [3, 'x', { nodes: ['x'], backup: '20260131-093005', address: 'x' }];
 type AnyFunction = Parameters<typeof Reflect.apply>[0];
-function filledIn(text: AnyFunction): unknown {
-  for (const filling of fillings) {
+function callWithSamples(text: AnyFunction): unknown {
+  for (const sample of sampleArguments) {
     try {
-      const given = Array.from({ length: Math.max(1, text.length) }, () => filling);
-      return Reflect.apply(text, undefined, given) as unknown;
+      const args = Array.from({ length: Math.max(1, text.length) }, () => sample);
+      return Reflect.apply(text, undefined, args) as unknown;
     } catch {
-      // it takes something else
+      // the message has another parameter type
     }
   }
-  throw new Error(`nothing can be filled into ${text.name}`);
+  throw new Error(`no sample argument fits ${text.name}`);
 }
 
 const isDictionary = (value: unknown): value is Readonly<Record<Language, unknown>> =>
@@ -66,67 +66,74 @@ const dictionaries = [
     .flatMap(({ note }) => note ?? []),
 ];
 
-describe('the texts of the interface', () => {
-  const textsOf = (language: Language) => dictionaries.flatMap((dictionary) => textsIn(dictionary[language]));
-  test.each(['en', 'zh'] as const)('name no command and no option (%s)', (language) => {
-    expect(textsOf(language).length).toBeGreaterThan(500);
-    expect(textsOf(language).filter((text) => commandLine.test(text))).toEqual([]);
+describe('UI messages', () => {
+  const uiMessages = (language: Language) => dictionaries.flatMap((dictionary) => listMessages(dictionary[language]));
+  test.each(['en', 'zh'] as const)('mention no CLI command or flag (%s)', (language) => {
+    expect(uiMessages(language).length).toBeGreaterThan(500);
+    expect(uiMessages(language).filter((text) => commandLine.test(text))).toEqual([]);
   });
-  test('are Chinese in Chinese', () => {
-    expect(textsOf('zh').filter(isEnglish)).toEqual([]);
+  test('contain no English in the Chinese locale', () => {
+    expect(uiMessages('zh').filter(isEnglish)).toEqual([]);
   });
 });
 
-/** Their texts quote what a program or a host said, or an exception. */
-const quoting = ['cluster.silent', 'cluster.locked-out', 'cluster.split', 'cluster.foreign', 'engine.fault', 'run.step-crashed'];
+/** Problems whose messages quote the output of a command or a host, or an exception. */
+const codesWithQuotes = [
+  'cluster.silent',
+  'cluster.locked-out',
+  'cluster.split',
+  'cluster.foreign',
+  'engine.fault',
+  'run.step-crashed',
+];
 
-describe('a problem in the window', () => {
+describe('an error message in the UI', () => {
   const samples = problemCodes.flatMap((code) => problemSamples[code].map((params): Problem => ({ code, params })));
-  const told = (problem: Problem, language: Language) => {
+  const listTexts = (problem: Problem, language: Language) => {
     const { what, found, expected, remedies } = explainInWindow(problem, language);
     return [what, found, expected, ...remedies].map((text) => `${problem.code}: ${text}`);
   };
-  test.each(['en', 'zh'] as const)('names no command and no option, and says what to do (%s)', (language) => {
+  test.each(['en', 'zh'] as const)('mentions no CLI command or flag, and suggests a remedy (%s)', (language) => {
     // these are about the variables on a host
-    const own = samples.filter(({ code }) => !code.startsWith('check.proxy'));
-    expect(own.flatMap((one) => told(one, language)).filter((text) => commandLine.test(text))).toEqual([]);
+    const checked = samples.filter(({ code }) => !code.startsWith('check.proxy'));
+    expect(checked.flatMap((one) => listTexts(one, language)).filter((text) => commandLine.test(text))).toEqual([]);
     expect(samples.filter((one) => explainInWindow(one, language).remedies.length === 0).map(({ code }) => code)).toEqual([]);
   });
-  test('is told in Chinese in Chinese', () => {
-    const own = samples.filter(({ code }) => !quoting.includes(code));
-    expect(own.flatMap((one) => told(one, 'zh')).filter(isEnglish)).toEqual([]);
+  test('contains no English in the Chinese locale', () => {
+    const checked = samples.filter(({ code }) => !codesWithQuotes.includes(code));
+    expect(checked.flatMap((one) => listTexts(one, 'zh')).filter(isEnglish)).toEqual([]);
   });
 });
 
-test('the causes of failures name no command of Barque in the window, and are Chinese in Chinese', () => {
-  const told = (language: Language) =>
+test('known causes of failures mention no CLI command in the UI, and contain no English in the Chinese locale', () => {
+  const listTexts = (language: Language) =>
     knownCauses.flatMap(({ id, words }) => {
       const { what, todo } = words[language]('x', 'x', 'x');
       return [what, ...sentencesFor('window', todo)].map((text) => `${id}: ${text}`);
     });
-  expect([...told('en'), ...told('zh')].filter((text) => commandLine.test(text))).toEqual([]);
-  expect(told('zh').filter(isEnglish)).toEqual([]);
+  expect([...listTexts('en'), ...listTexts('zh')].filter((text) => commandLine.test(text))).toEqual([]);
+  expect(listTexts('zh').filter(isEnglish)).toEqual([]);
 });
 
-test('the report names no command in the window, and is Chinese in Chinese', () => {
+test('the report mentions no CLI command in the UI, and contains no English in the Chinese locale', () => {
   const skipped = events.map((event) => (event.type === 'step-finished' ? { ...event, outcome: 'skipped' as const } : event));
-  const whole = { ...report, accepted: [], runs: [skipped.reduce(reduce, initialRunState)] };
-  const told = (language: Language) => [
-    ...reportText(whole, language, 'window').split('\n'),
+  const fullReport = { ...report, accepted: [], runs: [skipped.reduce(reduce, initialRunState)] };
+  const listTexts = (language: Language) => [
+    ...reportText(fullReport, language, 'window').split('\n'),
     ...Object.values({ ...checkMethods, ...testMethods }).flatMap((method) => method[language]),
   ];
-  expect(told('en')).toContain('## Skipped steps');
-  expect([...told('en'), ...told('zh')].filter((text) => commandLine.test(text))).toEqual([]);
-  expect(told('zh').filter(isEnglish)).toEqual([]);
+  expect(listTexts('en')).toContain('## Skipped steps');
+  expect([...listTexts('en'), ...listTexts('zh')].filter((text) => commandLine.test(text))).toEqual([]);
+  expect(listTexts('zh').filter(isEnglish)).toEqual([]);
 });
 
-test("messages use the trade's words, and one word for the bundle", () => {
+test('messages use standard terms such as VIP and NIC, and never call the bundle a package', () => {
   const avoided =
     /virtual address|network card|somebody who helps|not proven|cluster[’']s page|cluster address|\b(?:make|choose|open) (?:a|the) package|虚拟地址|集群页面|集群地址|拆除|网络与存储/i;
   const samples = problemCodes.flatMap((code) => problemSamples[code].map((params): Problem => ({ code, params })));
   const texts = (['en', 'zh'] as const).flatMap((language) => [
-    ...dictionaries.flatMap((dictionary) => textsIn(dictionary[language])),
-    ...samples.flatMap((one) => textsIn(explainInWindow(one, language))),
+    ...dictionaries.flatMap((dictionary) => listMessages(dictionary[language])),
+    ...samples.flatMap((one) => listMessages(explainInWindow(one, language))),
     ...reportText(report, language, 'window').split('\n'),
   ]);
   expect(texts.filter((text) => avoided.test(text))).toEqual([]);

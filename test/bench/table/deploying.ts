@@ -4,10 +4,10 @@ import type { Stage } from '../../lab/scenarios/stage.ts';
 import { byBarque, byScript, endOf, size } from '../deploy.ts';
 import { onNewNodes, type Part, quickRuns, repeated } from './part.ts';
 
-const deployments = <T>(stage: Stage, runs: number, work: (stage: Stage, nodes: readonly LabNode[]) => Promise<T>) =>
+const repeatDeployment = <T>(stage: Stage, runs: number, work: (stage: Stage, nodes: readonly LabNode[]) => Promise<T>) =>
   repeated(runs, () => onNewNodes(stage, size.workers, (nodes) => work(stage, nodes)));
 
-async function twiceByBarque(stage: Stage, nodes: readonly LabNode[]) {
+async function deployAndReapply(stage: Stage, nodes: readonly LabNode[]) {
   const run = await byBarque(stage, nodes);
   return { deploy: endOf(run), whole: run.whole, again: await repeated(quickRuns, () => applyAgain(stage, run.operator)) };
 }
@@ -18,7 +18,7 @@ export const deploying: readonly Part[] = [
     tool: 'barque',
     needsLab: true,
     measure: async (stage, runs) => {
-      const all = await deployments(stage, runs, twiceByBarque);
+      const all = await repeatDeployment(stage, runs, deployAndReapply);
       return {
         deploy: all.map(({ deploy }) => deploy),
         'deploy-and-tests': all.map(({ whole }) => whole),
@@ -30,6 +30,6 @@ export const deploying: readonly Part[] = [
     topic: 'deploy',
     tool: 'script',
     needsLab: true,
-    measure: async (stage, runs) => ({ deploy: (await deployments(stage, runs, byScript)).map(endOf) }),
+    measure: async (stage, runs) => ({ deploy: (await repeatDeployment(stage, runs, byScript)).map(endOf) }),
   },
 ];

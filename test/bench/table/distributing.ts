@@ -6,10 +6,10 @@ import { type Figures, onNewNodes, type Part, repeated, secondsFor, type Tool } 
 /** Sends all files to these nodes, and returns the seconds. */
 type Send = (to: readonly LabNode[]) => Promise<number>;
 
-function part(tool: Tool, sending: (stage: Stage, files: Provisions) => Send): Part {
+function buildPart(tool: Tool, createSender: (stage: Stage, files: Provisions) => Send): Part {
   const measure = (stage: Stage, runs: number): Promise<Figures> =>
     onNewNodes(stage, 5, async (nodes) => {
-      const send = sending(stage, await provisions(stage, nodes));
+      const send = createSender(stage, await provisions(stage, nodes));
       const to = (count: number, times: number) =>
         repeated(times, async () => {
           await clear(stage, nodes);
@@ -24,6 +24,6 @@ function part(tool: Tool, sending: (stage: Stage, files: Provisions) => Send): P
 }
 
 export const distributing: readonly Part[] = [
-  part('barque', (stage, files) => (to) => barque(stage, files, to.length === 1 ? 'direct' : 'chain')),
-  part('script', (stage, files) => (to) => secondsFor(() => Promise.all(to.map((node) => scp(stage, node, files))))),
+  buildPart('barque', (stage, files) => (to) => barque(stage, files, to.length === 1 ? 'direct' : 'chain')),
+  buildPart('script', (stage, files) => (to) => secondsFor(() => Promise.all(to.map((node) => scp(stage, node, files))))),
 ];

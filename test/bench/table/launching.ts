@@ -12,16 +12,16 @@ import { run } from '../../lab/command.ts';
 import type { Stage } from '../../lab/scenarios/stage.ts';
 import { type Part, quickRuns, repeated, secondsFor } from './part.ts';
 
-/** Unpacks an archive that `npm run dist` has made, and returns the path of its program. */
-async function unpacked(stage: Stage, program: 'barque' | 'barque-desktop'): Promise<string> {
+/** Unpacks an archive that `npm run dist` has built, and returns the path of its binary. */
+async function unpackArchive(stage: Stage, program: 'barque' | 'barque-desktop'): Promise<string> {
   const folder = await stage.directory();
   const archive = join('dist', 'packages', `${program}-${manifest.version}-linux-${process.arch}.tar.gz`);
   await run('tar', ['-xzf', archive, '--strip-components=1', '-C', folder]);
   return join(folder, program);
 }
 
-/** The seconds from `from` (ms since the epoch) until the page has first shown content. */
-async function painted(page: Page, from: number): Promise<number> {
+/** The seconds from `from` (ms since the epoch) until the page's first contentful paint. */
+async function secondsToFirstPaint(page: Page, from: number): Promise<number> {
   await page.locator('h1').waitFor();
   const at = await page.evaluate<number>(`new Promise((resolve) => {
     new PerformanceObserver((list) => {
@@ -32,7 +32,7 @@ async function painted(page: Page, from: number): Promise<number> {
   return (at - from) / 1000;
 }
 
-async function inBrowser(stage: Stage, program: string): Promise<number[]> {
+async function measureWebStart(stage: Stage, program: string): Promise<number[]> {
   const browser = await launch((await provideBrowser()) ?? '');
   try {
     return await repeated(quickRuns, async () => {
@@ -42,7 +42,7 @@ async function inBrowser(stage: Stage, program: string): Promise<number[]> {
       const web = await serving(spawn(program, ['web', '--no-browser'], { env, stdio: ['ignore', 'pipe', 'pipe'] }));
       try {
         await page.goto(web.address);
-        return await painted(page, from);
+        return await secondsToFirstPaint(page, from);
       } finally {
         await page.close();
         await web.end('SIGTERM');
@@ -53,16 +53,16 @@ async function inBrowser(stage: Stage, program: string): Promise<number[]> {
   }
 }
 
-async function inWindow(stage: Stage, program: string): Promise<number[]> {
+async function measureDesktopStart(stage: Stage, program: string): Promise<number[]> {
   const screen = await openScreen();
   if (screen === undefined) throw new Error('neither a screen nor Xvfb here');
   try {
     return await repeated(quickRuns, async () => {
-      const places = { display: screen.display, home: await stage.directory(), config: await stage.directory() };
+      const environment = { display: screen.display, home: await stage.directory(), config: await stage.directory() };
       const from = Date.now();
-      const { page, kill, ended } = await startApplication(program, places);
+      const { page, kill, ended } = await startApplication(program, environment);
       try {
-        return await painted(page, from);
+        return await secondsToFirstPaint(page, from);
       } finally {
         kill();
         await ended;
@@ -79,11 +79,11 @@ export const launching: readonly Part[] = [
     tool: 'barque',
     needsLab: false,
     measure: async (stage) => {
-      const [barque, desktop] = [await unpacked(stage, 'barque'), await unpacked(stage, 'barque-desktop')];
+      const [barque, desktop] = [await unpackArchive(stage, 'barque'), await unpackArchive(stage, 'barque-desktop')];
       return {
         command: await repeated(quickRuns, () => secondsFor(() => run(barque, ['--version']))),
-        browser: await inBrowser(stage, barque),
-        window: await inWindow(stage, desktop),
+        browser: await measureWebStart(stage, barque),
+        window: await measureDesktopStart(stage, desktop),
       };
     },
   },

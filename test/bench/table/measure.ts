@@ -7,24 +7,24 @@ import { nameOf } from './part.ts';
 import { partsFor } from './parts.ts';
 import { record } from './results.ts';
 
-/** Measures parts of the table and records each as soon as it has ended. @returns whether all could be measured */
-export async function measureTable(words: readonly string[], runs: number): Promise<boolean> {
-  const chosen = partsFor(words);
-  const ended = untilEnded();
-  if (chosen.some(({ needsLab }) => needsLab)) {
-    const why = await lacking(ended);
-    if (why.length > 0) throw new TypeError(`this machine has no ${why.join(', ')}`);
+/** Measures parts of the table in docs/performance.md and records each as soon as it has ended. @returns whether all could be measured */
+export async function measureTable(selectors: readonly string[], runs: number): Promise<boolean> {
+  const selected = partsFor(selectors);
+  const interrupted = untilEnded();
+  if (selected.some(({ needsLab }) => needsLab)) {
+    const missing = await lacking(interrupted);
+    if (missing.length > 0) throw new TypeError(`this machine has no ${missing.join(', ')}`);
     const lab = labFromEnvironment();
     if ((await list(lab).catch(() => [])).length > 0) throw new TypeError(`a lab is up in ${lab.root}: npm run lab -- down`);
   }
   const commit = commitHere();
   const machine = `${availableParallelism()} cores, ${cpus()[0]?.model.trim() ?? ''}`;
   let failures = 0;
-  for (const part of chosen) {
-    if (ended.aborted) return false;
-    // also ends what still watches a deployment that has failed
-    const over = new AbortController();
-    const stage = openStage(AbortSignal.any([ended, over.signal, AbortSignal.timeout(runs * 15 * 60_000)]), say);
+  for (const part of selected) {
+    if (interrupted.aborted) return false;
+    // also stops the readiness watcher of a failed deployment
+    const finished = new AbortController();
+    const stage = openStage(AbortSignal.any([interrupted, finished.signal, AbortSignal.timeout(runs * 15 * 60_000)]), say);
     try {
       const figures = await stage.step(nameOf(part), () => part.measure(stage, runs));
       for (const [name, all] of Object.entries(figures)) say(`        ${name}: ${all.map((one) => one.toFixed(2)).join(', ')} s`);
@@ -33,7 +33,7 @@ export async function measureTable(words: readonly string[], runs: number): Prom
       if (!(error instanceof Told)) throw error;
       failures++;
     } finally {
-      over.abort();
+      finished.abort();
       await stage.close();
     }
   }

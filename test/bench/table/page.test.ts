@@ -4,11 +4,11 @@ import { nameOf } from './part.ts';
 import { partsFor } from './parts.ts';
 import { readResults } from './results.ts';
 
-test('the page shows the recorded results', async () => {
+test('docs/performance.md shows the recorded benchmark results', async () => {
   await expect(pageOf(readResults())).toMatchFileSnapshot('../../../docs/performance.md');
 });
 
-test('a goal is judged by medians, and not without the figure that it is compared with', () => {
+test('a performance goal is evaluated on medians, and is "not measured" without the baseline script’s time', () => {
   const origin = { commit: '0123abcd', date: '2026-01-02', machine: '2 cores' };
   const barque = { 'deploy:barque': { ...origin, figures: { deploy: [50, 90, 70], again: [0.9] } } };
   const page = pageOf({ ...barque, 'deploy:script': { ...origin, figures: { deploy: [100] } } });
@@ -17,7 +17,7 @@ test('a goal is judged by medians, and not without the figure that it is compare
   expect(pageOf(barque)).toContain('0.45 times the script: not measured');
 });
 
-test('parts are chosen by topic, by tool or by both', () => {
+test('benchmarks are selected by topic, by tool or by both', () => {
   expect(partsFor(['plan', 'steps:script']).map(nameOf)).toEqual(['steps:script', 'plan:barque']);
   expect(partsFor(['script']).map(({ topic }) => topic)).toEqual(['deploy', 'distribute', 'steps']);
   expect(() => partsFor(['plan:script'])).toThrow("no part 'plan:script'");

@@ -4,10 +4,10 @@ import { parts } from './parts.ts';
 
 type Results = Readonly<Record<string, Result>>;
 
-/** The most that Barque may take: in seconds, or as a multiple of one of the script's figures. */
+/** Barque's maximum duration: in seconds, or as a multiple of one of the script's figures. */
 interface Goal {
   readonly most: number;
-  readonly times?: readonly [Figure, words: string];
+  readonly times?: readonly [Figure, label: string];
 }
 
 const rows: readonly (readonly [Figure, what: string, goal?: Goal])[] = [
@@ -26,27 +26,27 @@ const rows: readonly (readonly [Figure, what: string, goal?: Goal])[] = [
 ];
 const tools: readonly Tool[] = ['barque', 'script'];
 
-const runsOf = (results: Results, tool: Tool, figure: Figure): readonly number[] =>
+const findRuns = (results: Results, tool: Tool, figure: Figure): readonly number[] =>
   Object.entries(results).flatMap(([name, { figures }]) => (name.endsWith(`:${tool}`) ? (figures[figure] ?? []) : []));
 
-function cell(runs: readonly number[]): string {
+function formatCell(runs: readonly number[]): string {
   if (runs.length === 0) return '';
   return `${seconds(median(runs))} (${runs.length === 1 ? 'one run' : `median of ${runs.length}`})`;
 }
 
-function verdict(results: Results, figure: Figure, { most, times }: Goal): string {
+function formatVerdict(results: Results, figure: Figure, { most, times }: Goal): string {
   const goal = times ? `${most.toFixed(2)} times ${times[1]}` : `${most} s`;
-  const found = median(runsOf(results, 'barque', figure)) / (times ? median(runsOf(results, 'script', times[0])) : 1);
-  if (Number.isNaN(found)) return `${goal}: not measured`;
-  return `${goal}: ${found <= most ? 'met' : '**missed**'}${times ? `, ${found.toFixed(2)}` : ''}`;
+  const measured = median(findRuns(results, 'barque', figure)) / (times ? median(findRuns(results, 'script', times[0])) : 1);
+  if (Number.isNaN(measured)) return `${goal}: not measured`;
+  return `${goal}: ${measured <= most ? 'met' : '**missed**'}${times ? `, ${measured.toFixed(2)}` : ''}`;
 }
 
-/** docs/performance.md */
+/** Renders docs/performance.md. */
 export function pageOf(results: Results): string {
   const figures = rows.map(([figure, what, goal]) => [
     what,
-    ...tools.map((tool) => cell(runsOf(results, tool, figure))),
-    goal ? verdict(results, figure, goal) : '',
+    ...tools.map((tool) => formatCell(findRuns(results, tool, figure))),
+    goal ? formatVerdict(results, figure, goal) : '',
   ]);
   const origins = parts.map(nameOf).map((name) => {
     const { commit = '', date = '', machine = '' } = results[name] ?? {};

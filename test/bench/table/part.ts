@@ -21,12 +21,12 @@ export type Figure =
 /** The seconds of every run. */
 export type Figures = Partial<Record<Figure, readonly number[]>>;
 
-/** What is measured and recorded in one go. */
+/** A benchmark: a group of figures that are measured and recorded together. */
 export interface Part {
   readonly topic: string;
   readonly tool: Tool;
   readonly needsLab: boolean;
-  /** @param runs how often to repeat what takes minutes */
+  /** @param runs how often to repeat measurements that take minutes */
   readonly measure: (stage: Stage, runs: number) => Promise<Figures>;
 }
 
@@ -44,7 +44,7 @@ export type Result = z.infer<typeof result>;
 
 export const nameOf = ({ topic, tool }: Part): string => `${topic}:${tool}`;
 
-/** How often to repeat what takes seconds. */
+/** How often to repeat measurements that take seconds. */
 export const quickRuns = 5;
 
 export async function repeated<T>(times: number, work: () => Promise<T>): Promise<T[]> {

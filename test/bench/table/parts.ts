@@ -6,21 +6,21 @@ import { noopSteps } from './noop-steps.ts';
 import { nameOf, type Part, quickRuns, repeated, secondsFor } from './part.ts';
 
 const thousand = { masters: 3, workers: 997 };
-const timesOf = (work: () => number) => repeated(quickRuns, () => secondsFor(work));
+const timeRuns = (work: () => number) => repeated(quickRuns, () => secondsFor(work));
 
 const planning: Part = {
   topic: 'plan',
   tool: 'barque',
   needsLab: false,
-  measure: async () => ({ 'plan-new': await timesOf(creating(thousand)), 'plan-join': await timesOf(joining(thousand)) }),
+  measure: async () => ({ 'plan-new': await timeRuns(creating(thousand)), 'plan-join': await timeRuns(joining(thousand)) }),
 };
 
 export const parts: readonly Part[] = [...deploying, ...distributing, ...noopSteps, planning, ...launching];
 
-/** The parts for words such as `deploy`, `script` or `deploy:script`; all for none. @throws {TypeError} for an unknown word */
-export function partsFor(words: readonly string[]): Part[] {
-  const isMeant = (part: Part, word: string) => [part.topic, part.tool, nameOf(part)].includes(word);
-  const unknown = words.filter((word) => !parts.some((part) => isMeant(part, word)));
+/** Selects parts by `deploy`, `script` or `deploy:script`; all without a selector. @throws {TypeError} for an unknown selector */
+export function partsFor(selectors: readonly string[]): Part[] {
+  const matches = (part: Part, selector: string) => [part.topic, part.tool, nameOf(part)].includes(selector);
+  const unknown = selectors.filter((selector) => !parts.some((part) => matches(part, selector)));
   if (unknown.length > 0) throw new TypeError(`no part '${unknown.join(', ')}'; there are ${parts.map(nameOf).join(', ')}`);
-  return parts.filter((part) => words.length === 0 || words.some((word) => isMeant(part, word)));
+  return parts.filter((part) => selectors.length === 0 || selectors.some((selector) => matches(part, selector)));
 }

@@ -4,10 +4,10 @@ import { importGraph } from './import-graph.ts';
 
 const graph = importGraph(new URL('../../../', import.meta.url).pathname, ['shared', 'electron', 'renderer']);
 
-test('every file belongs to a listed directory, and every listed directory has files', () => {
+test('every source file belongs to a layer, and no layer is empty', () => {
   expect(new Set([...graph.keys()].map(roomOf))).toEqual(new Set(rooms));
 });
 
-test('no file imports from a later directory in the list', () => {
+test('no file imports from a higher layer', () => {
   expect([...graph].flatMap(([file, imports]) => imports.flatMap((imported) => misplaced(file, imported) ?? []))).toEqual([]);
 });

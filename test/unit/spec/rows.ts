@@ -10,74 +10,77 @@ import { defaultStorage } from '../../../shared/spec/resolve.ts';
 
 type Schema = z.core.$ZodType;
 
-/** What a setting may be: one of some values, something with a format, a list of that, or the same as another setting. */
+/** The type of a setting: an enum, a value with a format, a list, or the type of another setting. */
 export type Value =
   { readonly one: readonly string[] } | { readonly format: Format } | { readonly listOf: Value } | { readonly like: string };
 
-/** Whether an existing cluster can get another value: with an apply, for some of what is in it, or for a node when that joins again. */
+/** Whether a setting can be changed in an existing cluster: by an apply, only some of its keys, or when a node rejoins. */
 export type Later = 'yes' | 'partly' | 'rejoin' | 'no';
 
-/** A setting of the spec, as its schema has it. */
+/** A setting of the spec, as its schema defines it. */
 export interface Row {
   /** Such as `nodes[].address`. */
   readonly path: string;
-  /** The values of `kind` (of `source` for the time) beside it that have this setting; empty if all have it. */
+  /** The values of the sibling `kind` (`source` for `time`) that have this setting; empty if all have it. */
   readonly with: readonly string[];
   readonly about: Words | undefined;
   readonly value: Value;
   readonly usual: string | undefined;
   readonly isRequired: boolean;
-  /** Whether an existing cluster can get another value; undefined if there is no other. */
+  /** Undefined if the setting has only one possible value. */
   readonly later: Later | undefined;
 }
 
-interface Place {
+interface Location {
   readonly path: string;
   readonly isRequired: boolean;
-  /** The default, as the schema of this setting or of one above it says. */
+  /** The default, from the schema of this setting or of a parent. */
   readonly usual?: unknown;
   readonly setting?: Setting | undefined;
 }
 
-/** What the spec can have in several places is listed in one of them. A setting has its own copy of a schema, with the same definition. */
-const common = new Map<z.core.$ZodTypeDef, string>([
+/** Schemas that occur at several paths are documented at one. Keyed by definition, since each setting has its own copy of a schema. */
+const sharedSchemas = new Map<z.core.$ZodTypeDef, string>([
   ...Object.entries(clusterSpec.shape).map(([key, schema]) => [unwrapped(schema)._zod.def, key] as const),
   [authentication.def, 'access.auth'],
 ]);
 
 /** Defaults that are not in the schema, since they are for new clusters only or depend on another setting. */
-const usualElsewhere: Readonly<Record<string, string>> = {
+const computedDefaults: Readonly<Record<string, string>> = {
   hardening: usualHardening,
   ...Object.fromEntries(Object.entries(defaultStorage).map(([key, path]) => [`storage.${key}`, path])),
 };
 
 /** Every setting of the spec, in the order of its schema. */
-export const rowsOfSpec = (): readonly Row[] => rowsOf(clusterSpec, { path: '', isRequired: true });
+export const rowsOfSpec = (): readonly Row[] => buildRows(clusterSpec, { path: '', isRequired: true });
 
-function rowsOf(schema: Schema, place: Place): Row[] {
-  if (schema instanceof z.ZodOptional) return rowsOf(schema.unwrap(), { ...place, isRequired: false });
+function buildRows(schema: Schema, location: Location): Row[] {
+  if (schema instanceof z.ZodOptional) return buildRows(schema.unwrap(), { ...location, isRequired: false });
   if (schema instanceof z.ZodDefault || schema instanceof z.ZodPrefault)
-    return rowsOf(schema.unwrap(), { ...place, isRequired: false, usual: place.usual ?? schema.def.defaultValue });
-  const { path } = place;
-  const other = common.get(schema._zod.def);
+    return buildRows(schema.unwrap(), { ...location, isRequired: false, usual: location.usual ?? schema.def.defaultValue });
+  const { path } = location;
+  const other = sharedSchemas.get(schema._zod.def);
   if (other !== undefined && other !== path && (schema instanceof z.ZodObject || schema instanceof z.ZodDiscriminatedUnion))
-    return [row(place, { like: other })];
-  // a map that may be left out has a row of its own, since what is required in it is not required without it
-  const own = path !== '' && !place.isRequired && place.usual === undefined ? [row(place, { format: 'map' })] : [];
-  if (schema instanceof z.ZodObject) return [...own, ...inside(schema.shape, place)];
-  if (schema instanceof z.ZodDiscriminatedUnion) return [...own, ...alternatives(schema, place)];
+    return [buildRow(location, { like: other })];
+  // an optional map gets its own row, since its required keys are only required if the map is present
+  const mapRow =
+    path !== '' && !location.isRequired && location.usual === undefined ? [buildRow(location, { format: 'map' })] : [];
+  if (schema instanceof z.ZodObject) return [...mapRow, ...buildFieldRows(schema.shape, location)];
+  if (schema instanceof z.ZodDiscriminatedUnion) return [...mapRow, ...buildUnionRows(schema, location)];
   if (schema instanceof z.ZodArray) {
     const { element } = schema;
-    const many = rowsOf(element, { path: `${path}[]`, isRequired: true, setting: settingOf(element) });
-    const [only] = many;
-    return many.length === 1 && only ? [row(place, { listOf: only.value })] : [row(place, { format: 'list' }), ...many];
+    const elementRows = buildRows(element, { path: `${path}[]`, isRequired: true, setting: settingOf(element) });
+    const [only] = elementRows;
+    return elementRows.length === 1 && only
+      ? [buildRow(location, { listOf: only.value })]
+      : [buildRow(location, { format: 'list' }), ...elementRows];
   }
-  return [row(place, valueOf(schema))];
+  return [buildRow(location, describeType(schema))];
 }
 
-const inside = (shape: Readonly<Record<string, Schema>>, { path, usual }: Place): Row[] =>
+const buildFieldRows = (shape: Readonly<Record<string, Schema>>, { path, usual }: Location): Row[] =>
   Object.entries(shape).flatMap(([key, schema]) =>
-    rowsOf(schema, {
+    buildRows(schema, {
       path: path === '' ? key : `${path}.${key}`,
       isRequired: true,
       usual: property(usual, key),
@@ -85,31 +88,34 @@ const inside = (shape: Readonly<Record<string, Schema>>, { path, usual }: Place)
     }),
   );
 
-/** The setting that chooses, and those of all choices. What several have in common is listed once. */
-function alternatives({ def, options }: z.ZodDiscriminatedUnion, place: Place): Row[] {
+/** The rows of a union's discriminator and of all its variants. Settings that several variants share are listed once. */
+function buildUnionRows({ def, options }: z.ZodDiscriminatedUnion, location: Location): Row[] {
   const tag = def.discriminator;
-  const choices = options.flatMap((option) => {
+  const variants = options.flatMap((option) => {
     if (!(option instanceof z.ZodObject)) return [];
-    const { [tag]: chosen, ...shape }: Readonly<Record<string, Schema>> = option.shape;
-    return chosen instanceof z.ZodLiteral
-      ? [{ name: String(chosen.value), rows: inside(shape, { ...place, usual: undefined }) }]
+    const { [tag]: tagSchema, ...shape }: Readonly<Record<string, Schema>> = option.shape;
+    return tagSchema instanceof z.ZodLiteral
+      ? [{ name: String(tagSchema.value), rows: buildFieldRows(shape, { ...location, usual: undefined }) }]
       : [];
   });
-  const chooses = row(
-    { path: `${place.path}.${tag}`, isRequired: place.usual === undefined, usual: property(place.usual, tag) },
-    { one: choices.map(({ name }) => name) },
-    place.setting?.aboutKind ?? place.setting?.about,
+  const discriminatorRow = buildRow(
+    { path: `${location.path}.${tag}`, isRequired: location.usual === undefined, usual: property(location.usual, tag) },
+    { one: variants.map(({ name }) => name) },
+    location.setting?.aboutKind ?? location.setting?.about,
   );
-  const found = new Map<string, Row>();
-  for (const { name, rows } of choices)
+  const rowsByContent = new Map<string, Row>();
+  for (const { name, rows } of variants)
     for (const one of rows) {
-      const same = JSON.stringify(one);
-      found.set(same, { ...one, with: [...(found.get(same)?.with ?? one.with), name] });
+      const key = JSON.stringify(one);
+      rowsByContent.set(key, { ...one, with: [...(rowsByContent.get(key)?.with ?? one.with), name] });
     }
-  return [chooses, ...[...found.values()].map((one) => (one.with.length === choices.length ? { ...one, with: [] } : one))];
+  return [
+    discriminatorRow,
+    ...[...rowsByContent.values()].map((one) => (one.with.length === variants.length ? { ...one, with: [] } : one)),
+  ];
 }
 
-function row({ path, isRequired, usual, setting }: Place, value: Value, about = setting?.about): Row {
+function buildRow({ path, isRequired, usual, setting }: Location, value: Value, about = setting?.about): Row {
   const isFixed = 'one' in value && value.one.length === 1;
   return {
     path,
@@ -117,26 +123,26 @@ function row({ path, isRequired, usual, setting }: Place, value: Value, about = 
     about,
     value,
     isRequired,
-    usual: written(usual) ?? usualElsewhere[path],
-    later: isFixed ? undefined : laterOf(path),
+    usual: formatDefault(usual) ?? computedDefaults[path],
+    later: isFixed ? undefined : findMutability(path),
   };
 }
 
-function laterOf(path: string): Later {
-  // rows come and go
+function findMutability(path: string): Later {
+  // nodes can be added and removed
   if (path === 'nodes') return 'yes';
   const plain = path.replaceAll('[]', '');
-  // how nodes are reached and where they keep their data is compared node by node
-  const isOfNode = /^(nodes|access|storage)\./.test(plain);
-  const how = isOfNode
+  // access and storage settings are compared node by node
+  const isPerNode = /^(nodes|access|storage)\./.test(plain);
+  const changeability = isPerNode
     ? changeableOf({ path: `nodes.m1.${plain.replace(/^nodes\./, '')}`, node: 'm1' })
     : changeableOf({ path: plain, node: undefined });
-  if (how === 'operators-own' || isFollowed(how)) return 'yes';
-  if (how === 'rejoin') return 'rejoin';
+  if (changeability === 'operators-own' || isFollowed(changeability)) return 'yes';
+  if (changeability === 'rejoin') return 'rejoin';
   return followed.some((setting) => setting.startsWith(`${plain}.`)) ? 'partly' : 'no';
 }
 
-function valueOf(schema: Schema): Value {
+function describeType(schema: Schema): Value {
   if (schema instanceof z.ZodEnum) return { one: schema.options.map(String) };
   if (schema instanceof z.ZodLiteral) return { one: [String(schema.value)] };
   if (schema instanceof z.ZodBoolean) return { one: ['true', 'false'] };
@@ -150,6 +156,6 @@ const isFormat = (name: string): name is Format => Object.hasOwn(formatsEn, name
 const property = (value: unknown, key: string): unknown =>
   typeof value === 'object' && value !== null && Object.hasOwn(value, key) ? Reflect.get(value, key) : undefined;
 
-/** A default as the spec would have it; undefined if it says nothing. */
-const written = (usual: unknown): string | undefined =>
+/** Formats a default as in a spec; undefined if it is empty or an object. */
+const formatDefault = (usual: unknown): string | undefined =>
   typeof usual === 'object' || usual === undefined || usual === '' ? undefined : JSON.stringify(usual).replaceAll('"', '');

@@ -38,9 +38,9 @@ const formatNames: Readonly<Partial<Record<Format, Words>>> = {
   list: { en: 'list', zh: '列表' },
 };
 
-const figure = (limit: number): string => limit.toLocaleString('en-US');
+const formatNumber = (limit: number): string => limit.toLocaleString('en-US');
 
-const words = {
+const messages = {
   en: {
     title: 'Settings of a cluster',
     about: `[中文](#集群的全部设置)
@@ -53,7 +53,7 @@ This page is made from the schema of the spec, \`shared/spec/cluster-spec.ts\`: 
 A dot leads into a map, and \`[]\` into each entry of a list: \`nodes[].name\` is \`name\` in the entries of \`nodes\`. What is in brackets behind a setting is
 the \`kind\` that has it; for \`time\` it is the \`source\`. A **required** setting may only be missing together with the map that it is in.
 
-A spec has at most ${figure(limits.nodes)} nodes and ${figure(limits.specCharacters)} characters. A file of more than ${figure(limits.fileBytes)} bytes is not read.`,
+A spec has at most ${formatNumber(limits.nodes)} nodes and ${formatNumber(limits.specCharacters)} characters. A file of more than ${formatNumber(limits.fileBytes)} bytes is not read.`,
     general: 'General',
     values: 'Values',
     head: '| setting | value | default | later | what it is |',
@@ -81,7 +81,7 @@ A spec has at most ${figure(limits.nodes)} nodes and ${figure(limits.specCharact
 
 点号表示映射中的一项，\`[]\` 表示列表中的每一项：\`nodes[].name\` 即 \`nodes\` 各项中的 \`name\`。设置后面括号中的内容，是具有该设置的 \`kind\`；对于 \`time\` 则是 \`source\`。标为 **必填** 的设置，只有在其所在的映射整体省略时才能省略。
 
-一份配置最多包含 ${figure(limits.nodes)} 个节点、${figure(limits.specCharacters)} 个字符。超过 ${figure(limits.fileBytes)} 字节的文件不会被读取。`,
+一份配置最多包含 ${formatNumber(limits.nodes)} 个节点、${formatNumber(limits.specCharacters)} 个字符。超过 ${formatNumber(limits.fileBytes)} 字节的文件不会被读取。`,
     general: '常规',
     values: '取值',
     head: '| 设置 | 取值 | 默认 | 之后更改 | 说明 |',
@@ -106,55 +106,63 @@ A spec has at most ${figure(limits.nodes)} nodes and ${figure(limits.specCharact
 const rows = rowsOfSpec();
 const nameOf = ({ path, with: kinds }: Row) => (kinds.length === 0 ? path : `${path} (${kinds.join(', ')})`);
 
-test('every setting of the spec has a text', () => {
+test('every setting of the spec has a description', () => {
   expect(rows.filter(({ about }) => about === undefined).map(nameOf)).toEqual([]);
 });
 
-test('the page lists every setting of the spec in both languages', async () => {
-  await expect(`${referenceIn('en')}\n\n${referenceIn('zh')}\n`).toMatchFileSnapshot('../../../docs/spec.md');
+test('docs/spec.md lists every setting of the spec in both languages', async () => {
+  await expect(`${renderReference('en')}\n\n${renderReference('zh')}\n`).toMatchFileSnapshot('../../../docs/spec.md');
 });
 
-function referenceIn(language: Language): string {
-  const say = words[language];
-  const topOf = ({ path }: Row) => /^\w+/.exec(path)?.[0] ?? '';
-  const groups = [...new Set(rows.map(topOf))].map((key) => ({ key, all: rows.filter((row) => topOf(row) === key) }));
+function renderReference(language: Language): string {
+  const texts = messages[language];
+  const topLevelKey = ({ path }: Row) => /^\w+/.exec(path)?.[0] ?? '';
+  const groups = [...new Set(rows.map(topLevelKey))].map((key) => ({ key, all: rows.filter((row) => topLevelKey(row) === key) }));
   const isSingle = ({ all }: (typeof groups)[number]) => all.length === 1;
   const formats = new Set(rows.flatMap(({ value }) => formatOf(value) ?? []));
   const page = [
-    `# ${say.title}\n\n${say.about}\n`,
-    ...[say.laterHead, '|---|---|'],
-    ...(['yes', 'partly', 'rejoin', 'no'] as const).map((later) => `| ${say.later[later]} | ${say.meaning[later]} |`),
-    ...section(
-      say.general,
+    `# ${texts.title}\n\n${texts.about}\n`,
+    ...[texts.laterHead, '|---|---|'],
+    ...(['yes', 'partly', 'rejoin', 'no'] as const).map(
+      (mutability) => `| ${texts.later[mutability]} | ${texts.meaning[mutability]} |`,
+    ),
+    ...renderSection(
+      texts.general,
       groups.filter(isSingle).flatMap(({ all }) => all),
       language,
     ),
-    ...groups.filter((group) => !isSingle(group)).flatMap(({ key, all }) => section(key, all, language)),
-    ...[`\n## ${say.values}\n`, say.valuesHead, '|---|---|'],
+    ...groups.filter((group) => !isSingle(group)).flatMap(({ key, all }) => renderSection(key, all, language)),
+    ...[`\n## ${texts.values}\n`, texts.valuesHead, '|---|---|'],
     ...[...formats]
       .filter((format) => !['text', 'map', 'list'].includes(format))
-      .map((format) => `| ${formatNames[format]?.[language] ?? format} | ${say.formats[format]} |`),
+      .map((format) => `| ${formatNames[format]?.[language] ?? format} | ${texts.formats[format]} |`),
   ];
   return page.join('\n');
 }
 
-function section(title: string, all: readonly Row[], language: Language): string[] {
-  const say = words[language];
+function renderSection(title: string, all: readonly Row[], language: Language): string[] {
+  const texts = messages[language];
   const lines = all.map((row) => {
-    const kinds = row.with.length === 0 ? '' : say.only(row.with.map((kind) => `\`${kind}\``).join(say.and));
-    const usual = row.isRequired ? say.required : row.usual === undefined ? '' : `\`${row.usual}\``;
-    const later = row.later === undefined ? '' : say.later[row.later];
-    const cells = [`\`${row.path}\`${kinds}`, shown(row.value, language), usual, later, row.about?.[language] ?? ''];
+    const kinds = row.with.length === 0 ? '' : texts.only(row.with.map((kind) => `\`${kind}\``).join(texts.and));
+    const defaultCell = row.isRequired ? texts.required : row.usual === undefined ? '' : `\`${row.usual}\``;
+    const mutability = row.later === undefined ? '' : texts.later[row.later];
+    const cells = [
+      `\`${row.path}\`${kinds}`,
+      formatValue(row.value, language),
+      defaultCell,
+      mutability,
+      row.about?.[language] ?? '',
+    ];
     return `| ${cells.join(' | ')} |`;
   });
-  return [`\n## ${title}\n`, say.head, '|---|---|---|---|---|', ...lines];
+  return [`\n## ${title}\n`, texts.head, '|---|---|---|---|---|', ...lines];
 }
 
-function shown(value: Value, language: Language): string {
-  const say = words[language];
-  if ('one' in value) return value.one.map((one) => `\`${one}\``).join(say.and);
-  if ('like' in value) return say.like(value.like);
-  if ('listOf' in value) return say.list(shown(value.listOf, language));
+function formatValue(value: Value, language: Language): string {
+  const texts = messages[language];
+  if ('one' in value) return value.one.map((one) => `\`${one}\``).join(texts.and);
+  if ('like' in value) return texts.like(value.like);
+  if ('listOf' in value) return texts.list(formatValue(value.listOf, language));
   return formatNames[value.format]?.[language] ?? value.format;
 }
 
