@@ -1,4 +1,4 @@
-// npm run additions -- FOLDER…: adds to shared/catalog/additions.json the flags, feature gates and admission plugins that Kubernetes' programs
+// npm run additions -- FOLDER…: adds to shared/catalog/additions.json the flags, feature gates and admission plugins that Kubernetes' binaries
 // list in their help. Each folder has the kube-apiserver, kube-controller-manager, kube-scheduler and kubelet of one version, oldest first.
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -8,31 +8,31 @@ import { type Addition, addition, additions } from '../shared/catalog/additions.
 import { earlyRemovals, type Program } from '../shared/catalog/removals.ts';
 
 const path = join(import.meta.dirname, '../shared/catalog/additions.json');
-const programs = addition.shape.flags.keyof().options;
+const binaries = addition.shape.flags.keyof().options;
 
 const captured = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, group = '']) => group);
 
 function withVersion(all: readonly Addition[], folder: string): Addition[] {
-  const ask = (program: Program, flag: string): string => execFileSync(join(folder, program), [flag], { encoding: 'utf8' });
-  // older versions tell the names that later ones still accept, but hide
-  const minor = Math.max(Number(/v1\.(\d+)/.exec(ask('kubelet', '--version'))?.[1]), earlyRemovals.minor);
-  const help = new Map(programs.map((program) => [program, ask(program, '--help')]));
-  const whole = [...help.values()].join('\n');
-  const held = all.find((one) => one.minor === minor);
-  const added = (found: readonly string[], of: (one: Addition) => readonly string[]): string[] => {
-    const known = new Set([earlyRemovals, ...all].flatMap(of));
-    return [...new Set([...(held ? of(held) : []), ...found.filter((name) => !known.has(name))])].sort();
+  const runBinary = (program: Program, flag: string): string => execFileSync(join(folder, program), [flag], { encoding: 'utf8' });
+  // older versions list names that later ones still accept but hide
+  const minor = Math.max(Number(/v1\.(\d+)/.exec(runBinary('kubelet', '--version'))?.[1]), earlyRemovals.minor);
+  const help = new Map(binaries.map((program) => [program, runBinary(program, '--help')]));
+  const allHelp = [...help.values()].join('\n');
+  const existing = all.find((one) => one.minor === minor);
+  const added = (found: readonly string[], select: (one: Addition) => readonly string[]): string[] => {
+    const known = new Set([earlyRemovals, ...all].flatMap(select));
+    return [...new Set([...(existing ? select(existing) : []), ...found.filter((name) => !known.has(name))])].sort();
   };
-  const flagsOf = (program: Program): string[] =>
+  const parseFlags = (program: Program): string[] =>
     captured(help.get(program) ?? '', /^ {2,6}(?:-\w, )?--([a-z][\w-]*)/gm).map((name) => name.replaceAll('_', '-'));
-  const plugins = captured(whole, /list of admission plugins: ([^.]*)\./g).flatMap((names) => names.split(', '));
+  const plugins = captured(allHelp, /list of admission plugins: ([^.]*)\./g).flatMap((names) => names.split(', '));
   const entry = addition.parse({
     minor,
-    gates: added(captured(whole, /\b([A-Z]\w*)=true\|false/g), ({ gates }) => gates),
+    gates: added(captured(allHelp, /\b([A-Z]\w*)=true\|false/g), ({ gates }) => gates),
     admissionPlugins: added(plugins, ({ admissionPlugins }) => admissionPlugins),
-    flags: Object.fromEntries(programs.map((program) => [program, added(flagsOf(program), ({ flags }) => flags[program])])),
+    flags: Object.fromEntries(binaries.map((program) => [program, added(parseFlags(program), ({ flags }) => flags[program])])),
   });
-  return [...all.filter((one) => one !== held), entry].sort((a, b) => a.minor - b.minor);
+  return [...all.filter((one) => one !== existing), entry].sort((a, b) => a.minor - b.minor);
 }
 
 const all = process.argv.slice(2).reduce(withVersion, [...additions]);

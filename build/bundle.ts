@@ -4,8 +4,8 @@ import { buildDesktop, buildPrograms } from './programs.ts';
 import { writePapers } from './third-party.ts';
 
 const parts = { programs: buildPrograms, desktop: buildDesktop, face: buildRenderer };
-const [asked] = process.argv.slice(2);
+const [requested] = process.argv.slice(2);
 const sources = await Promise.all(
-  Object.entries(parts).flatMap(([name, build]) => (asked === undefined || asked === name ? [build()] : [])),
+  Object.entries(parts).flatMap(([name, build]) => (requested === undefined || requested === name ? [build()] : [])),
 );
-if (asked === undefined) await writePapers('dist', sources.flat(), []);
+if (requested === undefined) await writePapers('dist', sources.flat(), []);

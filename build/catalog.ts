@@ -1,6 +1,6 @@
 // npm run catalog: updates shared/catalog/releases.json with the newest patch versions and the images that each kubeadm uses, and adds the
-// digests of their programs to digests.json, as their publishers state them now.
-// The versions of all other programs are chosen by hand; it names newer patches of containerd and runc, and --check
+// digests of their binaries to digests.json, as their publishers state them now.
+// The versions of all other binaries are chosen by hand; it names newer patches of containerd and runc, and --check
 // verifies their URLs and checksums.
 import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
@@ -15,21 +15,24 @@ import { catalogData, type Release } from '../shared/catalog/releases.ts';
 const path = join(import.meta.dirname, '../shared/catalog/releases.json');
 const digestsPath = join(import.meta.dirname, '../shared/catalog/digests.json');
 
-async function text(url: string): Promise<string> {
-  const answer = await fetch(url);
-  if (!answer.ok) throw new Error(`${url}: ${answer.status}`);
-  return await answer.text();
+async function fetchText(url: string): Promise<string> {
+  const response = await fetch(url);
+  if (!response.ok) throw new Error(`${url}: ${response.status}`);
+  return await response.text();
 }
 
 /** Adds new patch versions. */
-async function refreshed(release: Release): Promise<Release> {
-  const stable = await text(`https://dl.k8s.io/release/stable-1.${release.minor}.txt`);
+async function refreshRelease(release: Release): Promise<Release> {
+  const stable = await fetchText(`https://dl.k8s.io/release/stable-1.${release.minor}.txt`);
   const newest = Number(/^v1\.\d+\.(\d+)$/.exec(stable.trim())?.[1]);
   if (!Number.isInteger(newest)) throw new Error(`1.${release.minor}: no version in '${stable.slice(0, 40)}'`);
   const images = [...release.images];
   for (let patch = release.newest + 1; patch <= newest; patch++) {
     const source = `https://raw.githubusercontent.com/kubernetes/kubernetes/v1.${release.minor}.${patch}`;
-    const { etcd, coredns, pause } = kubeadmImages(await text(`${source}/cmd/kubeadm/app/constants/constants.go`), release.minor);
+    const { etcd, coredns, pause } = kubeadmImages(
+      await fetchText(`${source}/cmd/kubeadm/app/constants/constants.go`),
+      release.minor,
+    );
     const last = images.at(-1);
     if (last?.etcd !== etcd || last.coredns !== coredns || last.pause !== pause)
       images.push({ from: patch, etcd, coredns, pause });
@@ -37,13 +40,15 @@ async function refreshed(release: Release): Promise<Release> {
   return { ...release, newest, images };
 }
 
-/** Every program of the newest versions, with the document that has its checksum. */
+/** The URL of every binary of the newest versions, with the URL of its checksum file. */
 const downloads = (releases: readonly Release[]): ReadonlyMap<string, string> =>
   new Map(
     releases.flatMap((release) =>
       components.flatMap(({ version, url, checksum }) => {
-        const its = version({ ...release, patch: release.newest });
-        return (['amd64', 'arm64'] as const).map((arch) => [url(its, arch), checksum(its, arch)] as const);
+        const componentVersion = version({ ...release, patch: release.newest });
+        return (['amd64', 'arm64'] as const).map(
+          (arch) => [url(componentVersion, arch), checksum(componentVersion, arch)] as const,
+        );
       }),
     ),
   );
@@ -59,7 +64,7 @@ async function manifestDigests(): Promise<[string, string][]> {
     unknown.map(async (url): Promise<[string, string]> => [
       url,
       createHash('sha256')
-        .update(await text(url))
+        .update(await fetchText(url))
         .digest('hex'),
     ]),
   );
@@ -70,57 +75,57 @@ async function newDigests(releases: readonly Release[]): Promise<[string, string
   const unknown = [...downloads(releases)].filter(([url]) => pinnedDigest(url) === undefined);
   return await Promise.all(
     unknown.map(async ([url, checksum]): Promise<[string, string]> => {
-      const found = checksumIn(await text(checksum), url.slice(url.lastIndexOf('/') + 1));
+      const found = checksumIn(await fetchText(checksum), url.slice(url.lastIndexOf('/') + 1));
       if (found === undefined) throw new Error(`${checksum}: no digest of ${url}`);
       return [url, found.replace('sha256:', '')];
     }),
   );
 }
 
-/** The Go modules of the programs whose versions are chosen by hand. Their version lists need no login, unlike GitHub's. */
+/** The Go modules of the binaries whose versions are chosen by hand. Their version lists need no login, unlike GitHub's. */
 const modules = { containerd: 'github.com/containerd/containerd/v2', runc: 'github.com/opencontainers/runc' } as const;
 
 /** Names the runtimes that have a newer patch than the catalogue: these often have security fixes. */
 async function newerPatches(releases: readonly Release[]): Promise<string[]> {
   const lines = (['containerd', 'runc'] as const).map(async (name) => {
-    const published = (await text(`https://proxy.golang.org/${modules[name]}/@v/list`)).split('\n');
-    return [...new Set(releases.map(({ programs }) => programs[name]))].flatMap((held) => {
-      const newer = newerPatch(held, published);
-      return newer === undefined ? [] : [`${name} ${newer} is out; the catalogue has ${held}`];
+    const published = (await fetchText(`https://proxy.golang.org/${modules[name]}/@v/list`)).split('\n');
+    return [...new Set(releases.map(({ programs }) => programs[name]))].flatMap((current) => {
+      const newer = newerPatch(current, published);
+      return newer === undefined ? [] : [`${name} ${newer} is out; the catalogue has ${current}`];
     });
   });
   return (await Promise.all(lines)).flat();
 }
 
-function newerPatch(held: string, published: readonly string[]): string | undefined {
-  const line = held.slice(0, held.lastIndexOf('.') + 1);
+function newerPatch(current: string, published: readonly string[]): string | undefined {
+  const line = current.slice(0, current.lastIndexOf('.') + 1);
   const patches = published.filter((one) => one.startsWith(`v${line}`)).map((one) => Number(one.slice(line.length + 1)));
   const newest = Math.max(...patches.filter(Number.isInteger));
-  return newest > Number(held.slice(line.length)) ? `${line}${newest}` : undefined;
+  return newest > Number(current.slice(line.length)) ? `${line}${newest}` : undefined;
 }
 
-async function missing({ releases }: { readonly releases: readonly Release[] }): Promise<string[]> {
-  const looked = [...new Set([...downloads(releases)].flat())].map(async (url) =>
+async function findMissingUrls({ releases }: { readonly releases: readonly Release[] }): Promise<string[]> {
+  const checks = [...new Set([...downloads(releases)].flat())].map(async (url) =>
     (await fetch(url, { method: 'HEAD' })).ok ? [] : [url],
   );
-  return (await Promise.all(looked)).flat();
+  return (await Promise.all(checks)).flat();
 }
 
 const data = catalogData.parse(JSON.parse(await readFile(path, 'utf8')));
-const fresh = { ...data, releases: await Promise.all(data.releases.map(refreshed)) };
-await writeFile(path, `${JSON.stringify(fresh, null, 2)}\n`);
+const updated = { ...data, releases: await Promise.all(data.releases.map(refreshRelease)) };
+await writeFile(path, `${JSON.stringify(updated, null, 2)}\n`);
 const known = digestsData.parse(JSON.parse(await readFile(digestsPath, 'utf8')));
-const joined = (held: Record<string, string>, more: [string, string][]): Record<string, string> =>
-  Object.fromEntries([...Object.entries(held), ...more].sort(([a], [b]) => (a < b ? -1 : 1)));
+const merge = (current: Record<string, string>, more: [string, string][]): Record<string, string> =>
+  Object.fromEntries([...Object.entries(current), ...more].sort(([a], [b]) => (a < b ? -1 : 1)));
 const digests = {
   ...known,
-  publisher: joined(known.publisher, await newDigests(fresh.releases)),
-  tag: joined(known.tag, await manifestDigests()),
+  publisher: merge(known.publisher, await newDigests(updated.releases)),
+  tag: merge(known.tag, await manifestDigests()),
 };
 await writeFile(digestsPath, `${JSON.stringify(digests, null, 2)}\n`);
-for (const line of await newerPatches(fresh.releases)) process.stdout.write(`${line}\n`);
+for (const line of await newerPatches(updated.releases)) process.stdout.write(`${line}\n`);
 if (process.argv.includes('--check')) {
-  const absent = await missing(fresh);
-  for (const url of absent) process.stderr.write(`not there: ${url}\n`);
+  const absent = await findMissingUrls(updated);
+  for (const url of absent) process.stderr.write(`not found: ${url}\n`);
   process.exitCode = absent.length > 0 ? 1 : 0;
 }

@@ -1,4 +1,4 @@
-// `npx tsx build/contract-reference.ts` prints the reference of the contract between the interface and the engine.
+// `npx tsx build/contract-reference.ts` prints the reference of the contract between the UI and the engine.
 import { readdir, readFile } from 'node:fs/promises';
 import { z } from 'zod';
 import { block } from './json-reference.ts';
@@ -33,16 +33,16 @@ const common = Object.entries<z.ZodType>({
   RunEvent: runEvent,
 });
 
-function shown(schema: z.ZodType): string {
+function renderSchema(schema: z.ZodType): string {
   const names = z.registry<{ id: string }>();
   for (const [id, one] of common) if (one !== schema) names.add(one, { id });
   return block(schema, names);
 }
 
-function shownOrNamed(schema: z.ZodType): string {
+function renderOrLink(schema: z.ZodType): string {
   const [id] = common.find(([, one]) => one === schema) ?? [];
   if (id !== undefined) return ` [${id}](#${id.toLowerCase()})`;
-  const text = shown(schema);
+  const text = renderSchema(schema);
   const lines = text.split('\n');
   return lines.length === 3 ? ` \`${lines[1] ?? ''}\`` : `\n\n${text}`;
 }
@@ -58,12 +58,12 @@ async function comments(): Promise<Map<string, string>> {
 
 /** Every call and stream of the contract, with its request and its answer, as Markdown. */
 export async function contractReference(): Promise<string> {
-  const about = await comments();
+  const descriptions = await comments();
   const entries = Object.entries(contract).flatMap(([name, { kind, input, output }]) => [
     `### ${name}`,
-    ...(about.has(name) ? [about.get(name)] : []),
-    `Request:${shownOrNamed(input)}`,
-    `${kind === 'call' ? 'Answer' : 'Stream of'}:${shownOrNamed(output)}`,
+    ...(descriptions.has(name) ? [descriptions.get(name)] : []),
+    `Request:${renderOrLink(input)}`,
+    `${kind === 'call' ? 'Answer' : 'Stream of'}:${renderOrLink(output)}`,
   ]);
   const page = [
     '# The contract between the interface and the engine',
@@ -73,11 +73,11 @@ export async function contractReference(): Promise<string> {
     ...entries,
     '## Messages',
     'To the engine:',
-    shown(fromRenderer),
+    renderSchema(fromRenderer),
     'From the engine:',
-    shown(fromEngine),
+    renderSchema(fromEngine),
     '## Common shapes',
-    ...common.flatMap(([id, schema]) => [`### ${id}`, shown(schema)]),
+    ...common.flatMap(([id, schema]) => [`### ${id}`, renderSchema(schema)]),
   ];
   return `${page.join('\n\n')}\n`;
 }

@@ -9,18 +9,18 @@ const settingText = new RegExp(String.raw`\babout: \{\s*en: ${literal},\s*zh: ${
 const fieldText = new RegExp(String.raw`\.describe\(\s*${literal},?\s*\)`, 'g');
 const commandLineText = new RegExp(String.raw`\bcli:\s*${literal}(?=\s*[,}])`, 'g');
 
-/** The window shows its own wording of a remedy, never that of the command line. */
+/** Strips the CLI wording of remedies, which the UI never shows. */
 const withoutCommands = (path: string, source: string): string =>
   /shared[\\/]problems[\\/]/.test(path) ? source.replace(commandLineText, "cli: ''") : source;
 
-/** Without the texts of schemas that only docs/spec.md and docs/json.md show: the interface loads all schemas with its first page. */
+/** Strips schema descriptions that only docs/spec.md and docs/json.md show: the UI loads all schemas with its first page. */
 const withoutReference = (path: string, source: string): string =>
   (path.endsWith('cluster-spec.ts') ? source.replace(settingText, "about: { en: '', zh: '' }") : source).replace(fieldText, '');
 
 /**
- * Rewrites two imports in the interface's sources, which would make its first load a third larger. Through Mantine's index, esbuild
+ * Rewrites two imports in the UI's sources, which would make its first load a third larger. Through Mantine's index, esbuild
  * puts the components of all screens into the first script. And it keeps all of zod's `z`, with messages in fifty languages, unless
- * that is imported as a namespace. Also leaves out texts that the window never shows.
+ * that is imported as a namespace. Also leaves out texts that the UI never shows.
  */
 export const directImports: Plugin = {
   name: 'direct-imports',

@@ -1,4 +1,4 @@
-// `npm run dist [-- PACKAGE...]`: the packages that users download, in dist/packages. Without names: all that can be made on this platform.
+// `npm run dist [-- PACKAGE...]`: the packages that users download, in dist/packages. Without names: all that can be built on this platform.
 import { spawnSync } from 'node:child_process';
 import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -12,7 +12,7 @@ import { type Packed, packApplication } from './packaged.ts';
 const out = resolve('dist', 'packages');
 const work = join(out, 'work');
 
-/** What electron-builder makes of the packed application, by platform. */
+/** The installer formats that electron-builder builds, by platform. */
 const installers = {
   linux: ['deb', 'rpm', 'AppImage'],
   win32: ['portable', 'nsis'],
@@ -27,25 +27,27 @@ let packing: Promise<Packed> | undefined;
 const application = () =>
   (packing ??= packApplication(join(work, 'desktop'), { runtime: process.env['ELECTRON_OVERRIDE_DIST_PATH'] || undefined }));
 
-/** What linux-package.mjs runs. electron-builder would report a missing one only as a failed process. */
+/** The tools that linux-package.mjs runs. electron-builder would report a missing one only as a failed process. */
 const packagers: Readonly<Record<string, string>> = { deb: 'dpkg-deb', rpm: 'rpmbuild' };
 
-/** Makes the package in a folder of its own, because electron-builder writes other files beside it. */
-async function installer(target: string): Promise<string> {
+/** Builds the package in a folder of its own, because electron-builder writes other files beside it. */
+async function buildInstaller(target: string): Promise<string> {
   const packager = packagers[target];
   if (packager !== undefined && spawnSync(packager, ['--version']).error) throw new Error(`${packager} is not installed`);
   const folder = join(work, target);
   await rm(folder, { recursive: true, force: true });
   await (await application()).pack(target, folder);
-  const made = (await readdir(folder, { withFileTypes: true })).filter((entry) => entry.isFile() && /^barque/i.test(entry.name));
-  const [file] = made.filter(({ name }) => !name.endsWith('.blockmap'));
+  const outputs = (await readdir(folder, { withFileTypes: true })).filter(
+    (entry) => entry.isFile() && /^barque/i.test(entry.name),
+  );
+  const [file] = outputs.filter(({ name }) => !name.endsWith('.blockmap'));
   if (file === undefined) throw new Error('electron-builder made no package');
   await rename(join(folder, file.name), join(out, file.name));
   return join(out, file.name);
 }
 
-/** The packed application for systems that no package is made for. */
-async function archive(): Promise<string> {
+/** Archives the packed application, for systems without a native package. */
+async function buildArchive(): Promise<string> {
   const { folder } = await application();
   return await writeArchive(`barque-desktop-${version}-linux-${process.arch}`, folder, await filesBelow(folder), out);
 }
@@ -59,15 +61,15 @@ const executables: readonly Target[] = [
 
 const packages: Readonly<Record<string, () => Promise<string>>> = {
   ...Object.fromEntries(executables.map((target) => [`barque-${target}`, () => packExecutable(target, out)])),
-  ...(platform === 'linux' && { 'desktop-tar.gz': archive }),
-  ...Object.fromEntries(targets.map((target) => [`desktop-${target}`, () => installer(target)])),
+  ...(platform === 'linux' && { 'desktop-tar.gz': buildArchive }),
+  ...Object.fromEntries(targets.map((target) => [`desktop-${target}`, () => buildInstaller(target)])),
 };
 
-/** The reason within an error, which electron-builder hides in its output. */
-function reasonOf(error: unknown): string {
+/** Extracts the cause of a failure from electron-builder's output. */
+function failureReason(error: unknown): string {
   const { stdout = '', stderr = '' } = error instanceof Error ? Object.fromEntries(Object.entries(error)) : {};
-  const said = `${String(stdout)}\n${String(stderr)}\n${String(error)}`;
-  const lines = said.split('\n').filter((line) => line.trim() !== '');
+  const output = `${String(stdout)}\n${String(stderr)}\n${String(error)}`;
+  const lines = output.split('\n').filter((line) => line.trim() !== '');
   const reason = (lines.find((line) => line.includes('⨯')) ?? lines.at(-1) ?? '')
     .replace(/^.*⨯\s*|\s+(failedTask|stackTrace)=.*$/g, '')
     .trim();
@@ -77,24 +79,24 @@ function reasonOf(error: unknown): string {
     : reason;
 }
 
-const asked = process.argv.slice(2);
-const unknown = asked.filter((name) => !(name in packages));
+const requested = process.argv.slice(2);
+const unknown = requested.filter((name) => !(name in packages));
 if (unknown.length > 0) {
   console.error(`No package ${unknown.join(', ')} on this platform. There are: ${Object.keys(packages).join(', ')}`);
   process.exit(64);
 }
 await mkdir(out, { recursive: true });
-let made = 0;
-for (const [name, make] of Object.entries(packages)) {
-  if (asked.length > 0 && !asked.includes(name)) continue;
+let builtCount = 0;
+for (const [name, buildPackage] of Object.entries(packages)) {
+  if (requested.length > 0 && !requested.includes(name)) continue;
   try {
-    const path = await make();
+    const path = await buildPackage();
     console.log(`made      ${name.padEnd(18)} ${path} (${sizeText((await stat(path)).size)})`);
-    made += 1;
+    builtCount += 1;
   } catch (error) {
-    console.error(`not made  ${name.padEnd(18)} ${reasonOf(error)}`);
-    if (asked.length > 0) process.exitCode = 1;
+    console.error(`not made  ${name.padEnd(18)} ${failureReason(error)}`);
+    if (requested.length > 0) process.exitCode = 1;
   }
 }
 await rm(work, { recursive: true, force: true });
-if (made === 0) process.exitCode = 1;
+if (builtCount === 0) process.exitCode = 1;

@@ -1,4 +1,4 @@
-# The desktop application's packages. All that runs is bundled (npm run build): no dependency is packed beside it.
+# The desktop application's packages. All code is bundled (npm run build), so no dependency is packed.
 appId: app.barque.desktop
 productName: Barque
 directories:
@@ -10,9 +10,9 @@ files:
   - '!node_modules/**'
 asar: true
 npmRebuild: false
-# What an Electron can do that this application does not need: run as plain Node, take Node's options, load code from beside its archive.
+# Disables Electron features that the app does not need: running as plain Node, Node options, loading code outside the asar.
 electronFuses:
-  # Apple's processors run nothing whose signature no longer fits; without a certificate this one is renewed
+  # flipping fuses invalidates the signature, which Apple silicon requires; without a certificate it is re-signed ad hoc
   resetAdHocDarwinSignature: true
   runAsNode: false
   enableNodeOptionsEnvironmentVariable: false
@@ -31,7 +31,7 @@ fileAssociations:
     description: Barque package
     mimeType: application/x-barque
     role: Viewer
-# What is made for each platform is in build/dist.ts.
+# The targets for each platform are in build/dist.ts.
 linux:
   # `barque` is the command line
   executableName: barque-desktop
@@ -61,7 +61,7 @@ rpm:
 toolsets:
   appimage: 1.0.3
 portable:
-  # a folder for each start: a second one would otherwise remove the files of the first
+  # a folder per launch: a second instance would otherwise remove the files of the first
   unpackDirName: true
 mac:
   category: public.app-category.developer-tools

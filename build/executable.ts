@@ -1,4 +1,4 @@
-// The single executable: the command line, the interface and Node.js in one file, without any dependency
+// The single executable: the command line, the UI and Node.js in one file, without any dependency
 // (https://nodejs.org/docs/latest-v22.x/api/single-executable-applications.html).
 import { execFile } from 'node:child_process';
 import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
@@ -15,7 +15,7 @@ import { papers, writePapers } from './third-party.ts';
 
 const run = promisify(execFile);
 const postject = fileURLToPath(import.meta.resolve('postject/dist/cli.js'));
-/** Node.js looks for this text to know whether a program is in it. */
+/** The sentinel that tells Node.js whether an application is embedded. */
 export const fuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 
 /**
@@ -25,36 +25,38 @@ export const fuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
  */
 export async function buildExecutable(folder: string, runtime: string, generator = runtime): Promise<string> {
   await rm(folder, { recursive: true, force: true });
-  const within = join(folder, 'within');
-  const [own, face] = await Promise.all([
+  const assetsDir = join(folder, 'within');
+  const [cliSources, uiSources] = await Promise.all([
     bundle(join(folder, 'barque.cjs')),
-    buildRenderer(join(within, 'face')),
-    mkdir(within, { recursive: true }).then(() => copyBeside(within)),
+    buildRenderer(join(assetsDir, 'face')),
+    mkdir(assetsDir, { recursive: true }).then(() => copyBeside(assetsDir)),
   ]);
-  const assets = Object.fromEntries((await filesBelow(within)).map((file) => [file.split(sep).join('/'), resolve(within, file)]));
+  const assets = Object.fromEntries(
+    (await filesBelow(assetsDir)).map((file) => [file.split(sep).join('/'), resolve(assetsDir, file)]),
+  );
   await writeFile(join(folder, 'names'), JSON.stringify(Object.keys(assets)));
   const settings = {
     main: 'barque.cjs',
     output: 'blob',
     disableExperimentalSEAWarning: true,
-    // it fits only the Node.js that made it
+    // a code cache only works in the Node.js build that generated it
     useCodeCache: generator === runtime,
     assets: { ...assets, names: 'names' },
   };
   await writeFile(join(folder, 'sea.json'), JSON.stringify(settings));
   // with a fixed seed the code cache is the same each time
   await run(resolve(generator), ['--random-seed=1', '--experimental-sea-config', 'sea.json'], { cwd: folder });
-  const program = join(folder, extname(runtime) === '.exe' ? 'barque.exe' : 'barque');
-  await cp(runtime, program);
+  const executable = join(folder, extname(runtime) === '.exe' ? 'barque.exe' : 'barque');
+  await cp(runtime, executable);
   const isMac = basename(runtime).includes('macos');
-  if (isMac) await run('codesign', ['--remove-signature', program]);
-  const where = ['--sentinel-fuse', fuse, ...(isMac ? ['--macho-segment-name', 'NODE_SEA'] : [])];
-  // as a program of its own, because it prints a warning for every section that it cannot name
-  await run(process.execPath, [postject, program, 'NODE_SEA_BLOB', join(folder, 'blob'), ...where]);
-  // Apple's processors run nothing without a signature; this one needs no certificate
-  if (isMac) await run('codesign', ['--sign', '-', program]);
-  await writePapers(folder, [...own, ...face], [await nodeParty()]);
-  return program;
+  if (isMac) await run('codesign', ['--remove-signature', executable]);
+  const injectOptions = ['--sentinel-fuse', fuse, ...(isMac ? ['--macho-segment-name', 'NODE_SEA'] : [])];
+  // in a child process, because postject prints a warning for every section that it cannot name
+  await run(process.execPath, [postject, executable, 'NODE_SEA_BLOB', join(folder, 'blob'), ...injectOptions]);
+  // Apple silicon requires a signature; an ad hoc one needs no certificate
+  if (isMac) await run('codesign', ['--sign', '-', executable]);
+  await writePapers(folder, [...cliSources, ...uiSources], [await nodeParty()]);
+  return executable;
 }
 
 /** Bundles the command line as CommonJS, as a single executable needs it. Returns its source files. */
@@ -66,16 +68,16 @@ async function bundle(outfile: string): Promise<string[]> {
     format: 'cjs',
     sourcemap: false,
     metafile: true,
-    // the files of the program are read from within it, wherever the module is; Windows takes no file URL without a drive
+    // files are read from the embedded assets, so any URL will do; Windows requires a drive letter
     define: { 'import.meta.url': '"file:///C:/"' },
   });
   return Object.keys(metafile.inputs);
 }
 
-/** Packs the executable with its papers; the same files give the same archive. Returns its path. */
+/** Packs the executable with its licences and SBOM; the same files give the same archive. Returns its path. */
 export async function packExecutable(target: Target, out: string): Promise<string> {
   const name = `barque-${manifest.version}-${target}`;
   const folder = join(out, 'work', name);
-  const program = await buildExecutable(folder, await nodeRuntime(target), await nodeRuntime(targetHere));
-  return await writeArchive(name, folder, [basename(program), ...papers], out);
+  const executable = await buildExecutable(folder, await nodeRuntime(target), await nodeRuntime(targetHere));
+  return await writeArchive(name, folder, [basename(executable), ...papers], out);
 }

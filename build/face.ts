@@ -1,4 +1,4 @@
-// Bundles the interface into dist/face: index.html, and scripts and styles whose names contain a hash of their content.
+// Bundles the UI into dist/face: index.html, and scripts and styles whose names contain a hash of their content.
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { build, type Plugin } from 'esbuild';
@@ -41,7 +41,7 @@ export async function buildRenderer(out = 'dist/face'): Promise<readonly string[
   const [entry] = Object.entries(metafile.outputs).flatMap(([path, { entryPoint, cssBundle }]) =>
     entryPoint === 'renderer/app/main.tsx' ? [{ path, cssBundle }] : [],
   );
-  if (entry === undefined) throw new Error('the face has no entry');
+  if (entry === undefined) throw new Error('the UI bundle has no entry point');
   const page = await readFile('renderer/index.html', 'utf8');
   const style = entry.cssBundle;
   await mkdir(out, { recursive: true });

@@ -16,8 +16,8 @@ if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== wanted) {
   // the warnings are about packages that build tools depend on
   const quiet = ['--no-progress', '--loglevel=error'];
   // an npm that runs this script passes on its own settings
-  const here = ['--global=false', '--location=project', '--dry-run=false', '--include=dev', '--include=optional'];
-  const npm = spawnSync('npm', ['ci', '--ignore-scripts', ...here, ...quiet], {
+  const localInstall = ['--global=false', '--location=project', '--dry-run=false', '--include=dev', '--include=optional'];
+  const npm = spawnSync('npm', ['ci', '--ignore-scripts', ...localInstall, ...quiet], {
     cwd: root,
     // to stderr: the output of the command that follows may be redirected into a file
     stdio: ['inherit', 2, 2],

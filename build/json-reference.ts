@@ -9,7 +9,7 @@ type Shape = z.core.JSONSchema.JSONSchema;
 /** `Problem` is nearly everywhere, so it is shown once and named elsewhere. */
 const named = z.registry<{ id: string }>().add(problem, { id: 'Problem' });
 
-const shapeOf = (schema: z.ZodType, names: typeof named): Shape =>
+const toShape = (schema: z.ZodType, names: typeof named): Shape =>
   z.toJSONSchema(schema, {
     io: 'input',
     metadata: names,
@@ -22,55 +22,55 @@ const shapeOf = (schema: z.ZodType, names: typeof named): Shape =>
     },
   });
 
-/** Of a line of an object or of alternatives, in characters. */
-const longest = 100;
+/** The maximum line width for an inline object or union, in characters. */
+const maxLineWidth = 100;
 
-/** How a shape is written where TypeScript is read: `{ a: string, b?: integer }`. */
-function written(shape: Shape | boolean, indent: string): string {
+/** Renders a shape in TypeScript-like notation: `{ a: string, b?: integer }`. */
+function renderShape(shape: Shape | boolean, indent: string): string {
   if (typeof shape === 'boolean') return 'any';
   const { $ref, anyOf, oneOf, items, properties, additionalProperties } = shape;
   if ($ref !== undefined) return $ref.replace('#/$defs/', '');
   if (shape.const !== undefined) return JSON.stringify(shape.const);
   if (shape.enum) return shape.enum.map((one) => JSON.stringify(one)).join(' | ');
   const choices = anyOf ?? oneOf;
-  if (choices) return choiceOf(choices, indent);
+  if (choices) return renderUnion(choices, indent);
   if (typeof items === 'object' && !Array.isArray(items)) {
-    const many = (items.anyOf ?? items.oneOf ?? items.enum ?? []).length > 1;
-    return many ? `(${written(items, indent)})[]` : `${written(items, indent)}[]`;
+    const isUnion = (items.anyOf ?? items.oneOf ?? items.enum ?? []).length > 1;
+    return isUnion ? `(${renderShape(items, indent)})[]` : `${renderShape(items, indent)}[]`;
   }
-  if (properties) return objectOf(shape, indent);
-  if (typeof additionalProperties === 'object') return `{ [key]: ${written(additionalProperties, indent)} }`;
+  if (properties) return renderObject(shape, indent);
+  if (typeof additionalProperties === 'object') return `{ [key]: ${renderShape(additionalProperties, indent)} }`;
   return String(shape.type ?? 'any');
 }
 
 /** Alternatives on one line, or each on its own where they are long. */
-function choiceOf(choices: readonly (Shape | boolean)[], indent: string): string {
-  const line = choices.map((one) => written(one, indent)).join(' | ');
-  if (line.length < longest && !line.includes('\n')) return line;
+function renderUnion(choices: readonly (Shape | boolean)[], indent: string): string {
+  const line = choices.map((one) => renderShape(one, indent)).join(' | ');
+  if (line.length < maxLineWidth && !line.includes('\n')) return line;
   const inner = `${indent}  `;
-  return choices.map((one) => `\n${inner}| ${written(one, `${inner}  `)}`).join('');
+  return choices.map((one) => `\n${inner}| ${renderShape(one, `${inner}  `)}`).join('');
 }
 
-function objectOf({ properties = {}, required = [] }: Shape, indent: string): string {
+function renderObject({ properties = {}, required = [] }: Shape, indent: string): string {
   const inner = `${indent}  `;
   const { type, ...rest } = properties;
   const fields = Object.entries({ ...(type && { type }), ...rest }).map(([name, field]) => ({
-    text: `${/^\w+$/.test(name) ? name : JSON.stringify(name)}${required.includes(name) ? '' : '?'}: ${written(field, inner)}`.replace(
+    text: `${/^\w+$/.test(name) ? name : JSON.stringify(name)}${required.includes(name) ? '' : '?'}: ${renderShape(field, inner)}`.replace(
       ': \n',
       ':\n',
     ),
     about: typeof field === 'object' ? field.description : undefined,
   }));
   const line = `{ ${fields.map(({ text }) => text).join(', ')} }`;
-  if (fields.every(({ about }) => about === undefined) && line.length < longest && !line.includes('\n')) return line;
+  if (fields.every(({ about }) => about === undefined) && line.length < maxLineWidth && !line.includes('\n')) return line;
   const lines = fields.map(({ text, about }) => `${inner}${text}${about === undefined ? '' : `  // ${about}`}\n`);
   return `{\n${lines.join('')}${indent}}`;
 }
 
 /** A schema as a block of Markdown, an alternative on each line. Schemas in `names` are given by their names. */
 export const block = (schema: z.ZodType, names = named): string => {
-  const shape = shapeOf(schema, names);
-  return ['```ts', ...(shape.oneOf ?? shape.anyOf ?? [shape]).map((one) => written(one, '')), '```'].join('\n');
+  const shape = toShape(schema, names);
+  return ['```ts', ...(shape.oneOf ?? shape.anyOf ?? [shape]).map((one) => renderShape(one, '')), '```'].join('\n');
 };
 
 /** docs/json.md: what each command prints with `--json`, made from the schemas of those lines. */

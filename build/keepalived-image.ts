@@ -1,4 +1,4 @@
-// npm run keepalived-image -- KEYRING: updates shared/catalog/keepalived-image.json with the present Debian 12 packages, verified with the
+// npm run keepalived-image -- KEYRING: updates shared/catalog/keepalived-image.json with the current Debian 12 packages, verified with the
 // archive keys in KEYRING, and their files: Keepalived, HAProxy, NGINX, curl and their libraries. Needs dpkg-deb and readelf.
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -36,13 +36,13 @@ if (keyring === undefined) throw new Error('npm run keepalived-image -- /path/to
 interface Unpacked extends Omit<ImagePackage, 'files'> {
   readonly directory: string;
   readonly paths: ReadonlySet<string>;
-  readonly taken: Record<string, string>;
+  readonly selected: Record<string, string>;
 }
 
-async function unpackedFor(arch: Arch, scratch: string): Promise<Unpacked[]> {
+async function unpackPackages(arch: Arch, scratch: string): Promise<Unpacked[]> {
   const isos = openIsoCache(signal);
-  const means = { cache, client: httpClient(new Map(), signal), mirrors: [], isos, onBytes: () => undefined };
-  const parts = await providePackages({ os: 'debian12', arch, names: packages, repositories, keys: keyring }, means);
+  const deps = { cache, client: httpClient(new Map(), signal), mirrors: [], isos, onBytes: () => undefined };
+  const parts = await providePackages({ os: 'debian12', arch, names: packages, repositories, keys: keyring }, deps);
   const all: Unpacked[] = [];
   for (const { name, version, digest, size, source = '' } of parts) {
     const directory = join(scratch, arch, name);
@@ -50,62 +50,70 @@ async function unpackedFor(arch: Arch, scratch: string): Promise<Unpacked[]> {
     await execute('dpkg-deb', ['--extract', join(cache.directory, 'sha256', digest.slice('sha256:'.length)), directory]);
     const found = await readdir(directory, { recursive: true, withFileTypes: true });
     const paths = new Set(
-      found.filter((one) => !one.isDirectory()).map((one) => posix.relative(directory, join(one.parentPath, one.name))),
+      found.filter((pkg) => !pkg.isDirectory()).map((pkg) => posix.relative(directory, join(pkg.parentPath, pkg.name))),
     );
-    all.push({ name, version, digest, size, path: source.replace(`${debian}/`, ''), directory, paths, taken: {} });
+    all.push({ name, version, digest, size, path: source.replace(`${debian}/`, ''), directory, paths, selected: {} });
   }
   return all;
 }
 
-/** The regular file that a path in a package leads to. */
-async function regular(one: Unpacked, path: string): Promise<string> {
-  const link = await readlink(join(one.directory, path)).catch(() => undefined);
+/** Resolves symlinks within a package. */
+async function resolveLinks(pkg: Unpacked, path: string): Promise<string> {
+  const link = await readlink(join(pkg.directory, path)).catch(() => undefined);
   if (link === undefined) return path;
-  return await regular(one, posix.relative('/', posix.resolve(`/${posix.dirname(path)}`, link)));
+  return await resolveLinks(pkg, posix.relative('/', posix.resolve(`/${posix.dirname(path)}`, link)));
 }
 
-/** What a program or a library is linked to: the names of libraries, and the path of the loader. */
-async function linkedTo(path: string): Promise<string[]> {
+/** The dynamic dependencies of a binary or library: library names, and the path of the loader. */
+async function readDependencies(path: string): Promise<string[]> {
   const { stdout } = await execute('readelf', ['--wide', '--dynamic', '--program-headers', path]);
   return [...stdout.matchAll(/\(NEEDED\).*\[([^\]]+)\]|program interpreter: \/([^\]]+)\]/g)].map(
     ([, library, loader]) => library ?? loader ?? '',
   );
 }
 
-/** Records in each package which files are taken from it, beginning with the programs, and includes its copyright file. */
-async function choose(all: readonly Unpacked[]): Promise<void> {
+/** Records in each package which files the image needs, beginning with the binaries, and includes its copyright file. */
+async function selectFiles(all: readonly Unpacked[]): Promise<void> {
   const queue = [...roots];
   const chosen = new Set<string>();
   for (let wanted = queue.shift(); wanted !== undefined; wanted = queue.shift()) {
-    const is = (path: string) => path === wanted || (/^(usr\/)?lib\/[^/]+\/[^/]+$/.test(path) && posix.basename(path) === wanted);
-    const [one] = all.filter(({ paths }) => [...paths].some(is));
-    const path = [...(one?.paths ?? [])].find(is);
-    if (!one || path === undefined) throw new Error(`no package has ${wanted}`);
+    const matches = (path: string) =>
+      path === wanted || (/^(usr\/)?lib\/[^/]+\/[^/]+$/.test(path) && posix.basename(path) === wanted);
+    const [pkg] = all.filter(({ paths }) => [...paths].some(matches));
+    const path = [...(pkg?.paths ?? [])].find(matches);
+    if (!pkg || path === undefined) throw new Error(`no package has ${wanted}`);
     if (chosen.has(path)) continue;
     chosen.add(path);
-    one.taken[path] = await regular(one, path);
-    queue.push(...(await linkedTo(join(one.directory, one.taken[path]))));
+    pkg.selected[path] = await resolveLinks(pkg, path);
+    queue.push(...(await readDependencies(join(pkg.directory, pkg.selected[path]))));
   }
-  for (const one of all) {
-    const copyright = `usr/share/doc/${one.name}/copyright`;
-    if (Object.keys(one.taken).length > 0 && one.paths.has(copyright)) {
-      const file = await regular(one, copyright);
-      if (one.paths.has(file)) one.taken[copyright] = file;
+  for (const pkg of all) {
+    const copyright = `usr/share/doc/${pkg.name}/copyright`;
+    if (Object.keys(pkg.selected).length > 0 && pkg.paths.has(copyright)) {
+      const file = await resolveLinks(pkg, copyright);
+      if (pkg.paths.has(file)) pkg.selected[copyright] = file;
     }
   }
 }
 
 async function contentsFor(arch: Arch, scratch: string) {
-  const all = await unpackedFor(arch, scratch);
-  await choose(all);
+  const all = await unpackPackages(arch, scratch);
+  await selectFiles(all);
   const files = new Map<string, Buffer>();
-  for (const { directory, taken } of all)
-    for (const [name, from] of Object.entries(taken)) files.set(name, await readFile(join(directory, from)));
+  for (const { directory, selected } of all)
+    for (const [name, from] of Object.entries(selected)) files.set(name, await readFile(join(directory, from)));
   const layer = createHash('sha256').update(keepalivedLayer(files)).digest('hex');
-  const used = all.filter(({ taken }) => Object.keys(taken).length > 0);
+  const used = all.filter(({ selected }) => Object.keys(selected).length > 0);
   return {
     layer: `sha256:${layer}`,
-    packages: used.map(({ name, version, path, digest, size, taken }) => ({ name, version, path, digest, size, files: taken })),
+    packages: used.map(({ name, version, path, digest, size, selected }) => ({
+      name,
+      version,
+      path,
+      digest,
+      size,
+      files: selected,
+    })),
   };
 }
 

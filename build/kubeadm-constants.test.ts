@@ -20,6 +20,6 @@ it.each([
   expect(kubeadmImages(source, minor)).toEqual({ etcd, coredns: 'v1.13.1', pause: '3.10.1' });
 });
 
-it('fails instead of guessing', () => {
+it('throws if a constant is missing', () => {
   expect(() => kubeadmImages('package constants', 34)).toThrow('DefaultEtcdVersion');
 });

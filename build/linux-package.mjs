@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// Makes a Debian package with dpkg-deb, or an RPM package with rpmbuild, from the arguments that electron-builder gives to fpm. electron-builder would
-// download fpm and a Ruby for it; a Linux system can do without, and without internet. The same files give the same package.
+// Builds a Debian package with dpkg-deb, or an RPM package with rpmbuild, from the arguments that electron-builder passes to fpm.
+// This avoids downloading fpm and Ruby, so it works offline. The output is reproducible.
 import { spawnSync } from 'node:child_process';
 import {
   chmodSync,
@@ -56,7 +56,7 @@ const root = join(work, 'root');
 const pathsBelow = () => readdirSync(root, { recursive: true, encoding: 'utf8' }).sort();
 try {
   const make = { deb, rpm }[values.target ?? ''];
-  if (make === undefined) throw new Error(`this makes no package of the kind ${values.target}`);
+  if (make === undefined) throw new Error(`unsupported package type ${values.target}`);
   for (const mapping of positionals) {
     const [from = '', to = ''] = mapping.split('=');
     const target = join(root, to, from.endsWith('/') || !to.endsWith('/') ? '' : basename(from));

@@ -22,7 +22,7 @@ export interface Packing {
 export interface Packed {
   readonly folder: string;
   readonly program: string;
-  /** Makes a package of it, such as `deb`, in `out`. @throws the errors of electron-builder */
+  /** Builds a package of it, such as `deb`, in `out`. @throws the errors of electron-builder */
   readonly pack: (target: string, out: string) => Promise<void>;
 }
 
@@ -58,7 +58,7 @@ export async function packApplication(folder: string, { runtime, inspectable = f
   };
   const packed = join(folder, 'packed');
   await run(packed, ['--dir']);
-  const [unpacked, ...path] = programs[platform];
+  const [unpacked, ...path] = executablePaths[platform];
   return {
     folder: join(packed, unpacked),
     program: join(packed, unpacked, ...path),
@@ -74,15 +74,15 @@ const builder = fileURLToPath(import.meta.resolve('electron-builder/cli.js'));
 const platform = process.platform === 'darwin' || process.platform === 'win32' ? process.platform : 'linux';
 const option = { linux: '--linux', win32: '--win', darwin: '--mac' }[platform];
 
-/** The path of the program in electron-builder's output, by platform. */
-const programs = {
+/** The path of the executable in electron-builder's output, by platform. */
+const executablePaths = {
   linux: [process.arch === 'arm64' ? 'linux-arm64-unpacked' : 'linux-unpacked', 'barque-desktop'],
   win32: [process.arch === 'arm64' ? 'win-arm64-unpacked' : 'win-unpacked', 'Barque.exe'],
   darwin: [process.arch === 'arm64' ? 'mac-arm64' : 'mac', 'Barque.app', 'Contents', 'MacOS', 'Barque'],
 } as const;
 
 /**
- * The packed manifest. Everything is bundled, so there are no dependencies to search for. electron-builder makes no Debian package without a home
+ * The packed manifest. Everything is bundled, so there are no dependencies to search for. electron-builder builds no Debian package without a home
  * page; Barque has none.
  */
 const manifest = {

@@ -40,8 +40,8 @@ export async function buildPrograms(outdir = 'dist'): Promise<readonly string[]>
     banner: { js: `#!/usr/bin/env node\n${commonJs}` },
   });
   const built = new Set(Object.keys(metafile.outputs).map((path) => basename(path)));
-  const former = (await readdir(outdir)).filter((name) => name.startsWith('part-') && !built.has(name));
-  await Promise.all(former.map((name) => rm(join(outdir, name), { force: true })));
+  const staleChunks = (await readdir(outdir)).filter((name) => name.startsWith('part-') && !built.has(name));
+  await Promise.all(staleChunks.map((name) => rm(join(outdir, name), { force: true })));
   await build({
     ...forNode,
     entryPoints: ['electron/desktop/launcher.ts'],
@@ -53,7 +53,7 @@ export async function buildPrograms(outdir = 'dist'): Promise<readonly string[]>
   return Object.keys(metafile.inputs);
 }
 
-/** The files that a program reads: those of the node helper, and the thread for hashing. */
+/** Copies the files that are read at run time: the node helper and the hash worker. */
 export async function copyBeside(outdir: string): Promise<void> {
   for (const path of ['electron/engine/node/helper', 'electron/engine/bundle/hash/hash-thread.mjs'])
     await cp(path, join(outdir, basename(path)), { recursive: true });

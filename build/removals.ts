@@ -27,25 +27,25 @@ const staging = [
 type Sources = (importPath: string) => readonly string[];
 
 function download(module: string): string {
-  const answer = execFileSync('go', ['mod', 'download', '-json', module], { cwd: tmpdir(), encoding: 'utf8' });
-  return z.object({ Dir: z.string() }).parse(JSON.parse(answer)).Dir;
+  const output = execFileSync('go', ['mod', 'download', '-json', module], { cwd: tmpdir(), encoding: 'utf8' });
+  return z.object({ Dir: z.string() }).parse(JSON.parse(output)).Dir;
 }
 
-function sourcesOf({ minor, newest }: Release): Sources {
+function loadSources({ minor, newest }: Release): Sources {
   const folders = new Map(staging.map((name) => [name, download(`k8s.io/${name}@v0.${minor}.${newest}`)]));
   folders.set('kubernetes', download(`k8s.io/kubernetes@v1.${minor}.${newest}`));
-  const read = new Map<string, readonly string[]>();
+  const cache = new Map<string, readonly string[]>();
   return (importPath) => {
     const [, module = '', ...below] = importPath.split('/');
     const root = folders.get(module);
     if (root === undefined) return [];
-    const files = read.get(importPath) ?? goFiles(join(root, ...below));
-    read.set(importPath, files);
+    const files = cache.get(importPath) ?? goFiles(join(root, ...below));
+    cache.set(importPath, files);
     return files;
   };
 }
 
-/** Without tests, code for Windows, flags for insecure serving that no program registers, and lines of comments. */
+/** Without tests, code for Windows, flags for insecure serving that no binary registers, and lines of comments. */
 const goFiles = (folder: string): string[] =>
   (existsSync(folder) ? readdirSync(folder) : [])
     .filter((name) => name.endsWith('.go') && !/(_test|_windows|\.pb|_insecure_serving)\.go$/.test(name))
@@ -55,7 +55,7 @@ const goFiles = (folder: string): string[] =>
 const captured = (files: readonly string[], pattern: RegExp): string[] =>
   files.flatMap((file) => [...file.matchAll(pattern)].map(([, group = '']) => group));
 
-/** Whether a package's names are not this program's flags: importing a package for a type does not register its flags. */
+/** Whether a package's names are not this binary's flags: importing a package for a type does not register its flags. */
 function isForeign(importPath: string, program: Program): boolean {
   if (importPath === 'k8s.io/cloud-provider/options') return program !== 'kube-controller-manager';
   if (importPath === 'k8s.io/kubernetes/pkg/kubelet/config') return program !== 'kubelet';
@@ -64,8 +64,8 @@ function isForeign(importPath: string, program: Program): boolean {
   return importPath.startsWith('k8s.io/kubernetes/cmd/') && importPath.split('/')[3] !== program;
 }
 
-/** The files of a program and of all that it imports. */
-function filesOf(program: Program, sources: Sources): string[] {
+/** The source files of a binary and its transitive imports. */
+function collectFiles(program: Program, sources: Sources): string[] {
   const packages = new Set([`k8s.io/kubernetes/cmd/${program}`]);
   for (const one of packages)
     for (const imported of captured(sources(one), /^(?:import |\t)(?:[\w.]+ )?"(k8s\.io\/[^"]+)"/gm))
@@ -73,7 +73,7 @@ function filesOf(program: Program, sources: Sources): string[] {
   return [...packages].flatMap(sources);
 }
 
-/** What a version surely has, and the wider set of what it may have. */
+/** The names that a version defines, and the wider set that its sources mention. */
 interface Names {
   readonly defined: ReadonlySet<string>;
   readonly mentioned: ReadonlySet<string>;
@@ -89,7 +89,7 @@ function namesWith(sample: string, defined: readonly string[], mentioned: readon
 const flagDefinition =
   /(?:\.\w*VarP?F?\([^"\n]*,\s*|\b(?:fs|flags)\.(?:Bool|String|Int|Duration)\w*\(|\bregister\w*\(global, local, )"([a-z][a-z0-9_-]*)",?/g;
 
-function flagsOf(files: readonly string[]): Names {
+function parseFlags(files: readonly string[]): Names {
   const dashed = (names: readonly string[]): string[] => names.map((name) => name.replaceAll('_', '-'));
   // the name of a flag may move into a constant, or be passed to a function that defines the flag
   const mentioned = captured(files, /"([a-z][a-z0-9_-]*)"/g);
@@ -101,7 +101,7 @@ const gateConstant = /^\s*(?:const )?(\w+)(?:\s+(?:featuregate\.)?Feature)?\s*=\
 const gateEntry = /^\t+(?:\w+\.)?(\w+):\s*(\{Default:.*|\{(?:\s*\{Version:.*)+)/gm;
 
 /** The value that a gate is locked to in this minor version, if any. A list may already name later versions. */
-function lockIn(entry: string, minor: number): boolean | undefined {
+function lockedValue(entry: string, minor: number): boolean | undefined {
   const current = [...entry.matchAll(/\{[^{}]*\}/g)]
     .map(([specification]) => specification)
     .findLast((specification) => Number(/"1\.(\d+)/.exec(specification)?.[1] ?? 0) <= minor);
@@ -112,7 +112,7 @@ interface Gates extends Names {
   readonly locked: ReadonlyMap<string, boolean>;
 }
 
-function gatesOf(all: readonly string[], minor: number): Gates {
+function parseGates(all: readonly string[], minor: number): Gates {
   const files = [...new Set(all)].filter((file) => /map\[(?:featuregate\.)?Feature\]|\sfeaturegate\.Feature = "/.test(file));
   // a gate need not be called like its constant
   const constants = new Map(
@@ -121,7 +121,7 @@ function gatesOf(all: readonly string[], minor: number): Gates {
   const locks = new Map<string, Set<boolean | undefined>>();
   for (const [, id = '', entry = ''] of files.flatMap((file) => [...file.matchAll(gateEntry)])) {
     const name = constants.get(id);
-    if (name !== undefined) locks.set(name, (locks.get(name) ?? new Set<boolean | undefined>()).add(lockIn(entry, minor)));
+    if (name !== undefined) locks.set(name, (locks.get(name) ?? new Set<boolean | undefined>()).add(lockedValue(entry, minor)));
   }
   const locked = new Map<string, boolean>();
   // some gates are listed in two modules, which must agree
@@ -129,7 +129,7 @@ function gatesOf(all: readonly string[], minor: number): Gates {
   return { ...namesWith('RotateKubeletServerCertificate', [...locks.keys()], [...constants.values()]), locked };
 }
 
-function kubeadmGatesOf(sources: Sources): Names {
+function parseKubeadmGates(sources: Sources): Names {
   const files = sources('k8s.io/kubernetes/cmd/kubeadm/app/features');
   if (!files.some((file) => file.includes('var InitFeatureGates = FeatureList{'))) throw new Error('no feature gates of kubeadm');
   return {
@@ -138,17 +138,17 @@ function kubeadmGatesOf(sources: Sources): Names {
   };
 }
 
-const pluginsOf = (files: readonly string[]): Names =>
+const parsePlugins = (files: readonly string[]): Names =>
   namesWith('NodeRestriction', captured(files, /\bPluginName(?: string)?\s*=\s*"([A-Z]\w*)"/g), captured(files, /"([A-Z]\w*)"/g));
 
-const byProgram = <T>(of: (program: Program) => T): Record<Program, T> => ({
-  'kube-apiserver': of('kube-apiserver'),
-  'kube-controller-manager': of('kube-controller-manager'),
-  'kube-scheduler': of('kube-scheduler'),
-  kubelet: of('kubelet'),
+const byProgram = <T>(select: (program: Program) => T): Record<Program, T> => ({
+  'kube-apiserver': select('kube-apiserver'),
+  'kube-controller-manager': select('kube-controller-manager'),
+  'kube-scheduler': select('kube-scheduler'),
+  kubelet: select('kubelet'),
 });
 
-interface Known {
+interface ReleaseNames {
   readonly minor: number;
   readonly gates: Gates;
   readonly kubeadmGates: Names;
@@ -156,15 +156,15 @@ interface Known {
   readonly flags: Record<Program, Names>;
 }
 
-function knownIn(release: Release): Known {
-  const sources = sourcesOf(release);
-  const files = byProgram((program) => filesOf(program, sources));
+function scanRelease(release: Release): ReleaseNames {
+  const sources = loadSources(release);
+  const files = byProgram((program) => collectFiles(program, sources));
   return {
     minor: release.minor,
-    gates: gatesOf(Object.values(files).flat(), release.minor),
-    kubeadmGates: kubeadmGatesOf(sources),
-    admissionPlugins: pluginsOf(files['kube-apiserver']),
-    flags: byProgram((program) => flagsOf(files[program])),
+    gates: parseGates(Object.values(files).flat(), release.minor),
+    kubeadmGates: parseKubeadmGates(sources),
+    admissionPlugins: parsePlugins(files['kube-apiserver']),
+    flags: byProgram((program) => parseFlags(files[program])),
   };
 }
 
@@ -173,12 +173,13 @@ const announced: Readonly<Record<string, readonly string[]>> = {
   '37 kubelet': ['event-storage-age-limit', 'event-storage-event-limit'],
 };
 
-function compare(before: Known, after: Known): Removal {
-  const gone = (what: string, of: (known: Known) => Names): string[] => {
-    const { defined, mentioned } = of(after);
-    const missing = [...of(before).defined].filter((name) => !defined.has(name)).sort();
-    const doubtful = missing.filter((name) => mentioned.has(name));
-    if (doubtful.length > 0) process.stdout.write(`1.${after.minor} ${what}: still mentioned, left out: ${doubtful.join(' ')}\n`);
+function compare(before: ReleaseNames, after: ReleaseNames): Removal {
+  const findRemoved = (what: string, select: (known: ReleaseNames) => Names): string[] => {
+    const { defined, mentioned } = select(after);
+    const missing = [...select(before).defined].filter((name) => !defined.has(name)).sort();
+    const stillMentioned = missing.filter((name) => mentioned.has(name));
+    if (stillMentioned.length > 0)
+      process.stdout.write(`1.${after.minor} ${what}: still mentioned, left out: ${stillMentioned.join(' ')}\n`);
     return missing.filter((name) => !mentioned.has(name));
   };
   const lockedTo = (value: boolean): string[] =>
@@ -187,17 +188,19 @@ function compare(before: Known, after: Known): Removal {
       .sort();
   return removal.parse({
     minor: after.minor,
-    gates: gone('feature gates', ({ gates }) => gates),
+    gates: findRemoved('feature gates', ({ gates }) => gates),
     lockedGates: { true: lockedTo(true), false: lockedTo(false) },
-    kubeadmGates: gone('kubeadm', ({ kubeadmGates }) => kubeadmGates),
-    admissionPlugins: gone('admission plugins', ({ admissionPlugins }) => admissionPlugins),
+    kubeadmGates: findRemoved('kubeadm', ({ kubeadmGates }) => kubeadmGates),
+    admissionPlugins: findRemoved('admission plugins', ({ admissionPlugins }) => admissionPlugins),
     flags: byProgram((program) =>
-      [...new Set([...gone(program, ({ flags }) => flags[program]), ...(announced[`${after.minor} ${program}`] ?? [])])].sort(),
+      [
+        ...new Set([...findRemoved(program, ({ flags }) => flags[program]), ...(announced[`${after.minor} ${program}`] ?? [])]),
+      ].sort(),
     ),
   });
 }
 
-const known = releases.toSorted((a, b) => a.minor - b.minor).map(knownIn);
+const known = releases.toSorted((a, b) => a.minor - b.minor).map(scanRelease);
 const compared = known.flatMap((after) => {
   const before = known.find(({ minor }) => minor === after.minor - 1);
   return before ? [compare(before, after)] : [];

@@ -1,4 +1,4 @@
-// What other people wrote within a package: their licences for the reader, and a bill of materials for programs.
+// Writes the third-party licence notices and the SBOM of a release package.
 import { copyFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -17,32 +17,33 @@ export interface ThirdParty extends z.infer<typeof manifest> {
   readonly purl?: string;
 }
 
-/** The names of the papers in every package. */
+/** The licence and SBOM files in every package. */
 export const papers = ['LICENSE.txt', 'THIRD-PARTY.txt', 'sbom.json'] as const;
 
 /**
- * Writes the papers into a folder. @param sources the bundled source files: paths from the top of the repository
+ * Writes the licence and SBOM files into a folder.
+ * @param sources the bundled source files: paths from the top of the repository
  * @param more parts that no source file belongs to, such as a runtime
  */
 export async function writePapers(folder: string, sources: readonly string[], more: readonly ThirdParty[]): Promise<void> {
-  const all = [...(await thirdPartyOf(sources)), ...more];
+  const all = [...(await findNpmPackages(sources)), ...more];
   await mkdir(folder, { recursive: true });
   await copyFile(join(import.meta.dirname, '..', 'LICENSE'), join(folder, 'LICENSE.txt'));
-  await writeFile(join(folder, 'THIRD-PARTY.txt'), noticesOf(all));
-  await writeFile(join(folder, 'sbom.json'), billOf(all));
+  await writeFile(join(folder, 'THIRD-PARTY.txt'), formatNotices(all));
+  await writeFile(join(folder, 'sbom.json'), formatSbom(all));
 }
 
 /** The npm packages that these bundled source files belong to, by name. @param sources paths from the top of the repository */
-async function thirdPartyOf(sources: readonly string[]): Promise<ThirdParty[]> {
+async function findNpmPackages(sources: readonly string[]): Promise<ThirdParty[]> {
   const folders = new Set(sources.flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(path)?.[0] ?? []));
   const found = await Promise.all(
     [...folders].map(async (folder) => {
       const files = (await readdir(folder)).filter((name) => /^(licen[cs]e|copying|notice)/i.test(name)).sort();
       const texts = await Promise.all(files.map((name) => readFile(join(folder, name), 'utf8')));
-      const own = sources.filter((path) => path.startsWith(`${folder}/`));
+      const packageSources = sources.filter((path) => path.startsWith(`${folder}/`));
       return {
         ...manifest.parse(JSON.parse(await readFile(join(folder, 'package.json'), 'utf8'))),
-        texts: texts.length > 0 ? texts : await legalComments(own),
+        texts: texts.length > 0 ? texts : await legalComments(packageSources),
       };
     }),
   );
@@ -56,7 +57,7 @@ async function legalComments(paths: readonly string[]): Promise<string[]> {
 }
 
 /** The licences as one text. */
-const noticesOf = (packages: readonly ThirdParty[]): string =>
+const formatNotices = (packages: readonly ThirdParty[]): string =>
   packages
     .map(({ name, version, license, texts }) =>
       [`${'='.repeat(78)}\n${name} ${version}: ${license}`, ...texts.map((text) => text.trim())].join('\n\n'),
@@ -65,7 +66,7 @@ const noticesOf = (packages: readonly ThirdParty[]): string =>
     .concat('\n');
 
 /** A bill of materials: CycloneDX 1.6 (https://cyclonedx.org/docs/1.6/json/). */
-const billOf = (packages: readonly ThirdParty[]): string =>
+const formatSbom = (packages: readonly ThirdParty[]): string =>
   `${JSON.stringify(
     {
       bomFormat: 'CycloneDX',

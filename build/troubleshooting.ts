@@ -1,4 +1,4 @@
-// `npx tsx build/troubleshooting.ts` writes docs/troubleshooting*.md from the texts of the program. `npm version` runs it for a release.
+// `npx tsx build/troubleshooting.ts` writes docs/troubleshooting*.md from Barque's messages. `npm version` runs it for a release.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { knownCauses } from '../shared/causes/causes.ts';
@@ -7,14 +7,14 @@ import { sentencesFor } from '../shared/model/sentence.ts';
 import { explain, type ProblemCode, problemCodes } from '../shared/problems/problem.ts';
 import { problemSamples } from '../shared/problems/samples.ts';
 
-const words = {
+const labelsByLanguage = {
   en: {
     title: 'Troubleshooting',
     about:
       'Every cause of a failure that Barque recognises in the output of other programs, and every problem that it reports, with what to do. Search this page for the code, or for words of the message. It is generated from the texts of the program for each release, so it may lack later changes; the UI’s troubleshooting page is always current.',
     causes: 'Failures of other programs',
-    says: 'The output contains',
-    look: 'Commands for the host; read them first, some change it',
+    pattern: 'The output contains',
+    commands: 'Commands for the host; read them first, some change it',
     problems: 'Problems that Barque reports',
     found: 'Found, for example',
     expected: 'Expected',
@@ -25,8 +25,8 @@ const words = {
     about:
       'Barque 能从其他程序的输出中识别的全部故障原因，以及它会报告的全部问题，均附处理办法。可按代码或报错文字在本页搜索。本页在每次发布时由程序中的文字生成，可能不含之后的改动；界面中的故障排查页面始终与程序一致。',
     causes: '其他程序的故障',
-    says: '输出中包含',
-    look: '主机上的命令（部分会更改主机，执行前请确认）',
+    pattern: '输出中包含',
+    commands: '主机上的命令（部分会更改主机，执行前请确认）',
     problems: 'Barque 报告的问题',
     found: '发现（示例）',
     expected: '应为',
@@ -34,28 +34,28 @@ const words = {
   },
 } as const;
 
-/** A text of the program as Markdown. What is between backticks is the same in both. */
-const plain = (text: string) =>
+/** Escapes a message for Markdown, except between backticks. */
+const escapeMarkdown = (text: string) =>
   text
     .replaceAll('\n', ' ')
     .split('`')
-    .map((part, at) => (at % 2 === 0 ? part.replace(/[*_<]/g, (sign) => `\\${sign}`) : part))
+    .map((part, at) => (at % 2 === 0 ? part.replace(/[*_<]/g, (char) => `\\${char}`) : part))
     .join('`');
-const listed = (title: string, items: readonly string[]) =>
+const bulletList = (title: string, items: readonly string[]) =>
   items.length === 0 ? [] : [`- ${title}:`, ...items.map((item) => `  - ${item}`)];
 
 function causes(language: Language): string[] {
-  const say = words[language];
-  return knownCauses.flatMap(({ id, of, line, words: told, commands }) => {
-    const { what, todo } = told[language]('…', '…', '…');
+  const labels = labelsByLanguage[language];
+  return knownCauses.flatMap(({ id, of: component, line, words: messages, commands }) => {
+    const { what, todo } = messages[language]('…', '…', '…');
     return [
       `### ${id}`,
-      `${plain(what)}${language === 'zh' ? '。' : '.'}`,
+      `${escapeMarkdown(what)}${language === 'zh' ? '。' : '.'}`,
       '',
-      `- ${say.says} (${of}): \`${line.source.replaceAll('`', "'")}\``,
-      ...listed(say.todo, sentencesFor('cli', todo).map(plain)),
-      ...listed(
-        say.look,
+      `- ${labels.pattern} (${component}): \`${line.source.replaceAll('`', "'")}\``,
+      ...bulletList(labels.todo, sentencesFor('cli', todo).map(escapeMarkdown)),
+      ...bulletList(
+        labels.commands,
         (commands?.('…', '…', '…') ?? []).map((command) => `\`${command}\``),
       ),
       '',
@@ -64,29 +64,29 @@ function causes(language: Language): string[] {
 }
 
 function problem(code: ProblemCode, language: Language): string[] {
-  const say = words[language];
+  const labels = labelsByLanguage[language];
   const [params = {}] = problemSamples[code];
   const { what, found, expected, remedies } = explain({ code, params }, language);
   return [
     `### ${code}`,
-    `${plain(what)}${language === 'zh' ? '。' : '.'}`,
+    `${escapeMarkdown(what)}${language === 'zh' ? '。' : '.'}`,
     '',
-    `- ${say.found}: ${plain(found)}`,
-    `- ${say.expected}: ${plain(expected)}`,
-    ...listed(say.todo, remedies.map(plain)),
+    `- ${labels.found}: ${escapeMarkdown(found)}`,
+    `- ${labels.expected}: ${escapeMarkdown(expected)}`,
+    ...bulletList(labels.todo, remedies.map(escapeMarkdown)),
     '',
   ];
 }
 
 export function troubleshootingPage(language: Language): string {
-  const say = words[language];
+  const labels = labelsByLanguage[language];
   return [
-    `# ${say.title}`,
-    say.about,
+    `# ${labels.title}`,
+    labels.about,
     '',
-    `## ${say.causes}`,
+    `## ${labels.causes}`,
     ...causes(language),
-    `## ${say.problems}`,
+    `## ${labels.problems}`,
     ...[...problemCodes].sort().flatMap((code) => problem(code, language)),
   ].join('\n');
 }

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { whenIdle } from '../secrets/idle.ts';
+import { whenIdle } from '../secrets/file-vault.ts';
 import { openWorkspace, type Workspace } from '../workspace/workspace.ts';
 
 /** The workspaces that this engine has open. Each is opened once, so that an unlocked vault is unlocked for every request. */

@@ -44,8 +44,8 @@ export const parts: readonly BundlePart[] = [
 ];
 
 /** A small bundle, ready to be written. */
-export function smallBundle(these: readonly BundlePart[] = parts): Contents {
-  const documents = documentsFor('1.34.4', these, '1970-01-01T00:00:00Z');
+export function smallBundle(bundleParts: readonly BundlePart[] = parts): Contents {
+  const documents = documentsFor('1.34.4', bundleParts, '1970-01-01T00:00:00Z');
   const listed = blobsOf(bundleManifest.parse(JSON.parse(documents.get('barque.json')?.toString() ?? '')));
   if ('fault' in listed) throw new Error(listed.fault);
   return {

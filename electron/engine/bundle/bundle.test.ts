@@ -167,11 +167,11 @@ describe('a bundle', () => {
   });
 
   it.each([
-    ['nothing there', 'oci-layout', undefined, 'bundle.not-a-bundle'],
+    ['no oci-layout file', 'oci-layout', undefined, 'bundle.not-a-bundle'],
     ['no index', 'index.json', undefined, 'bundle.not-a-bundle'],
     ['no manifest', 'barque.json', undefined, 'bundle.not-a-bundle'],
     ['another layout', 'oci-layout', '{"imageLayoutVersion":"9"}', 'bundle.manifest-invalid'],
-    ['no JSON', 'barque.json', '{', 'bundle.manifest-invalid'],
+    ['a manifest that is not JSON', 'barque.json', '{', 'bundle.manifest-invalid'],
     ['another schema', 'barque.json', '{"schema":"barque-bundle/v2"}', 'bundle.manifest-invalid'],
     [
       'a digest that is a path',
@@ -187,7 +187,7 @@ describe('a bundle', () => {
     expect(problems).toMatchObject([{ code }]);
   });
 
-  it('is reported as missing if the path does not exist, with the content of the nearest directory: bundles first, at most ten entries', async () => {
+  it('is reported as missing with up to ten entries of the nearest directory, bundles first', async () => {
     const folder = join(dir, 'media');
     await mkdir(folder);
     const missing = (params: object) => [{ code: 'bundle.missing', params }];

@@ -79,14 +79,14 @@ export async function openStored(
   try {
     const documents = await readDocuments(store, signal);
     await store.arrange(new Map([...documents.blobs].map(([digest, { size }]) => [digest, size])));
-    return { bundle: new Opened(store, documents), store, manifest: documents.bytes };
+    return { bundle: new StoredBundle(store, documents), store, manifest: documents.bytes };
   } catch (error) {
     await store.close();
     throw error;
   }
 }
 
-class Opened implements Bundle {
+class StoredBundle implements Bundle {
   readonly path: string;
   readonly manifest: BundleManifest;
   readonly digest: string;
@@ -121,7 +121,7 @@ class Opened implements Bundle {
       }
       if (bytes < blob.size) throw this.#wrongSize(digest, bytes);
     } catch (error) {
-      throw unreadable(this.#placeOf(digest), error);
+      throw unreadable(this.#blobPath(digest), error);
     } finally {
       await blob.close();
     }
@@ -130,7 +130,7 @@ class Opened implements Bundle {
   async verify(digests: Iterable<string>, { signal, onProgress }: VerifyOptions): Promise<void> {
     const wanted = [...new Set(digests)];
     // Sizes first: a truncated copy is reported at once instead of after minutes of hashing.
-    await concurrently(wanted, opened, async (digest) => {
+    await concurrently(wanted, sizeCheckConcurrency, async (digest) => {
       signal.throwIfAborted();
       const blob = await this.#openBlob(digest);
       await blob.close();
@@ -145,7 +145,7 @@ class Opened implements Bundle {
         const found = await this.#hash(digest, streams, signal, (bytes) => onProgress?.({ done: (done += bytes), total }));
         if (found === digest) return;
         const { part } = this.#listed(digest);
-        throw new ProblemError(problem('bundle.blob-corrupt', { path: this.#placeOf(digest), part, expected: digest, found }));
+        throw new ProblemError(problem('bundle.blob-corrupt', { path: this.#blobPath(digest), part, expected: digest, found }));
       });
     } finally {
       await streams.end();
@@ -163,7 +163,7 @@ class Opened implements Bundle {
       return await streams.digestOf(blob.extents, onBytes);
     } catch (error) {
       signal.throwIfAborted();
-      throw unreadable(this.#placeOf(digest), error);
+      throw unreadable(this.#blobPath(digest), error);
     } finally {
       await blob.close();
     }
@@ -172,7 +172,8 @@ class Opened implements Bundle {
   async #openBlob(digest: string): Promise<OpenBlob> {
     const { size, part } = this.#listed(digest);
     const blob = await this.#store.openBlob(digest);
-    if (blob === undefined) throw new ProblemError(problem('bundle.blob-missing', { path: this.#placeOf(digest), digest, part }));
+    if (blob === undefined)
+      throw new ProblemError(problem('bundle.blob-missing', { path: this.#blobPath(digest), digest, part }));
     if (blob.size === size) return blob;
     await blob.close();
     throw this.#wrongSize(digest, blob.size);
@@ -180,11 +181,11 @@ class Opened implements Bundle {
 
   #wrongSize(digest: string, found: number): ProblemError {
     const { size, part } = this.#listed(digest);
-    return new ProblemError(problem('bundle.blob-size', { path: this.#placeOf(digest), part, expected: size, found }));
+    return new ProblemError(problem('bundle.blob-size', { path: this.#blobPath(digest), part, expected: size, found }));
   }
 
   /**
-   * Only blobs in the manifest have a path, and their digests are 64 hexadecimal digits, so no digest can lead to another place.
+   * Only blobs in the manifest have a path, and their digests are 64 hexadecimal digits, so path traversal is impossible.
    */
   #listed(digest: string): Listed {
     const listed = this.#blobs.get(digest);
@@ -192,10 +193,10 @@ class Opened implements Bundle {
     throw new ProblemError(problem('bundle.blob-unlisted', { path: this.#store.placeOf('barque.json'), digest }));
   }
 
-  #placeOf(digest: string): string {
+  #blobPath(digest: string): string {
     return this.#store.placeOf(blobName(digest));
   }
 }
 
 /** How many sizes are read in parallel. */
-const opened = 4;
+const sizeCheckConcurrency = 4;

@@ -15,7 +15,7 @@ const ociIndex = z.object({
 });
 
 /** The largest number of errors that are reported for a document. */
-const enough = 5;
+const maxIssues = 5;
 
 type DocumentSource = Pick<Store, 'path' | 'document' | 'placeOf'>;
 
@@ -36,14 +36,14 @@ export interface Documents {
  * @throws {ProblemError} `bundle.not-a-bundle`, `bundle.manifest-invalid`, `bundle.signature-wrong`, and those of the store
  */
 export async function readDocuments(store: DocumentSource, signal: AbortSignal): Promise<Documents> {
-  parsed(store, 'oci-layout', ociLayout, await present(store, 'oci-layout', signal));
-  const index = await present(store, 'index.json', signal);
-  parsed(store, 'index.json', ociIndex, index);
-  const bytes = await present(store, 'barque.json', signal);
-  const manifest = parsed(store, 'barque.json', bundleManifest, bytes);
+  parseDocument(store, 'oci-layout', ociLayout, await requireDocument(store, 'oci-layout', signal));
+  const index = await requireDocument(store, 'index.json', signal);
+  parseDocument(store, 'index.json', ociIndex, index);
+  const bytes = await requireDocument(store, 'barque.json', signal);
+  const manifest = parseDocument(store, 'barque.json', bundleManifest, bytes);
   const signers = signersOf(bytes, await store.document('barque.json.sig', signal), store.placeOf('barque.json.sig'));
   for (const { name, digest: expected, size } of manifest.documents ?? []) {
-    const document = name === 'index.json' ? index : await present(store, name, signal);
+    const document = name === 'index.json' ? index : await requireDocument(store, name, signal);
     const found = digestOf(document);
     if (document.length !== size || found !== expected)
       throw invalid(store, name, `it has the digest ${found}, the manifest says ${expected}`);
@@ -56,25 +56,25 @@ export async function readDocuments(store: DocumentSource, signal: AbortSignal):
 /** `sha256:…` of a document. */
 export const digestOf = (bytes: Buffer): string => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
 
-async function present(store: DocumentSource, name: DocumentName, signal: AbortSignal): Promise<Buffer> {
+async function requireDocument(store: DocumentSource, name: DocumentName, signal: AbortSignal): Promise<Buffer> {
   const bytes = await store.document(name, signal);
   if (bytes) return bytes;
   throw new ProblemError(problem('bundle.not-a-bundle', { path: store.path, reason: 'lacks', document: name }));
 }
 
-function parsed<T>(store: DocumentSource, name: DocumentName, schema: z.ZodType<T>, bytes: Buffer): T {
+function parseDocument<T>(store: DocumentSource, name: DocumentName, schema: z.ZodType<T>, bytes: Buffer): T {
   let value: unknown;
   try {
     value = JSON.parse(bytes.toString('utf8'));
   } catch {
     throw invalid(store, name, 'not JSON');
   }
-  const read = schema.safeParse(value);
-  if (read.success) return read.data;
+  const result = schema.safeParse(value);
+  if (result.success) return result.data;
   throw invalid(
     store,
     name,
-    ...read.error.issues.slice(0, enough).map((issue) => `${issue.path.join('.') || name}: ${issue.message}`),
+    ...result.error.issues.slice(0, maxIssues).map((issue) => `${issue.path.join('.') || name}: ${issue.message}`),
   );
 }
 

@@ -15,16 +15,16 @@ import { writeBundle } from './write/write-bundle.ts';
 const { signal } = new AbortController();
 let dir = '';
 let file = '';
-let sound: Buffer;
+let intact: Buffer;
 let digest = '';
 
 beforeAll(async () => {
   dir = mkdtempSync(join(tmpdir(), 'barque-hostile-'));
   file = join(dir, 'site.barque');
-  // one program of some kilobytes: what is tried is the form
+  // one small binary is enough: the test targets the file format
   await writeBundle(file, smallBundle(parts.filter(({ kind }) => kind === 'binary')), { signal });
   await signBundle(file, generateKeyPairSync('ed25519').privateKey, signal);
-  sound = readFileSync(file);
+  intact = readFileSync(file);
   const bundle = await openBundle(file, signal);
   ({ digest } = bundle);
   await bundle.close();
@@ -32,7 +32,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(dir, { recursive: true }));
 
 /** Opens and verifies it: undefined if it was refused, or the digest of its manifest and whether it counts as signed. */
-async function taken(bytes: Buffer): Promise<{ digest: string; signed: boolean } | undefined> {
+async function openAndVerify(bytes: Buffer): Promise<{ digest: string; signed: boolean } | undefined> {
   writeFileSync(file, bytes);
   try {
     const bundle = await openBundle(file, signal);
@@ -61,41 +61,41 @@ const hostile = [
   'null',
 ];
 
-it('is refused, or has what was signed, whatever was changed on its way', async () => {
-  expect(await taken(sound)).toEqual({ digest, signed: true });
-  const at = fc.nat(sound.length - 1);
+it('a tampered bundle is either refused or still has the signed manifest', async () => {
+  expect(await openAndVerify(intact)).toEqual({ digest, signed: true });
+  const at = fc.nat(intact.length - 1);
   const change = fc.oneof(
-    fc.tuple(at, fc.integer({ min: 1, max: 255 })).map(([place, mask]) => {
-      const bytes = Buffer.from(sound);
-      bytes[place] = (bytes[place] ?? 0) ^ mask;
+    fc.tuple(at, fc.integer({ min: 1, max: 255 })).map(([offset, mask]) => {
+      const bytes = Buffer.from(intact);
+      bytes[offset] = (bytes[offset] ?? 0) ^ mask;
       return bytes;
     }),
-    at.map((length) => sound.subarray(0, length)),
+    at.map((length) => intact.subarray(0, length)),
     fc
       .tuple(at, fc.uint8Array({ maxLength: 1024 }))
-      .map(([place, more]) => Buffer.concat([sound.subarray(0, place), more, sound.subarray(place)])),
-    // two blocks of the archive in each other's place
+      .map(([offset, more]) => Buffer.concat([intact.subarray(0, offset), more, intact.subarray(offset)])),
+    // swap two tar blocks
     fc.tuple(at, at).map(([one, other]) => {
-      const bytes = Buffer.from(sound);
+      const bytes = Buffer.from(intact);
       const [a, b] = [one - (one % 512), other - (other % 512)];
-      sound.copy(bytes, a, b, b + 512);
-      sound.copy(bytes, b, a, a + 512);
+      intact.copy(bytes, a, b, b + 512);
+      intact.copy(bytes, b, a, a + 512);
       return bytes;
     }),
-    // a value of the manifest, in as many characters
+    // replace a manifest value with a hostile one of the same length
     fc.tuple(fc.nat(), fc.constantFrom(...hostile)).map(([which, value]) => {
-      const text = sound.toString('latin1');
+      const text = intact.toString('latin1');
       const values = [...text.matchAll(/": "([^"]+)"/g)];
       const found = values[which % values.length];
       const [index, old] = [found?.index ?? 0, found?.[1] ?? ''];
-      const instead = value.slice(0, old.length).padEnd(old.length, ' ');
-      return Buffer.from(`${text.slice(0, index + 4)}${instead}${text.slice(index + 4 + old.length)}`, 'latin1');
+      const replacement = value.slice(0, old.length).padEnd(old.length, ' ');
+      return Buffer.from(`${text.slice(0, index + 4)}${replacement}${text.slice(index + 4 + old.length)}`, 'latin1');
     }),
   );
   await fc.assert(
     fc.asyncProperty(change, async (bytes) => {
-      const found = await taken(bytes);
-      // only the signatures themselves may differ: without them it is the same bundle, and nobody's
+      const found = await openAndVerify(bytes);
+      // only the signatures may differ: without them it is the same bundle, unsigned
       if (found) expect(found.digest).toBe(digest);
     }),
     hostileCases,

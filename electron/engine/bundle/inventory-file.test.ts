@@ -20,10 +20,10 @@ it('reads the file that `barque probe` writes', async () => {
 });
 
 it.each([
-  ['no JSON', '{"schema":', 'not JSON'],
+  ['invalid JSON', '{"schema":', 'not JSON'],
   ['another document', '{"schema":"barque-bundle/v1"}', 'schema'],
-  ['no hosts', JSON.stringify({ ...inventory, hosts: [] }), 'hosts'],
-  ['more than is known', JSON.stringify({ ...inventory, password: 'x' }), 'password'],
+  ['an empty host list', JSON.stringify({ ...inventory, hosts: [] }), 'hosts'],
+  ['an unknown field', JSON.stringify({ ...inventory, password: 'x' }), 'password'],
 ])('refuses %s with the reason', async (_, text, reason) => {
   await writeFile(join(dir, 'site.json'), text);
   const refused = await readInventory(join(dir, 'site.json')).catch((error: unknown) => error);

@@ -5,7 +5,7 @@ import type { Inventory } from '../../../shared/model/inventory.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { unfencedLines, withPlainSpaces } from '../../../shared/model/text/pasted.ts';
 
-/** Reads an inventory file, which often leaves a site by chat. @throws {ProblemError} `doctor.inventory-unusable` */
+/** Reads an inventory file, which was often pasted through a chat app. @throws {ProblemError} `doctor.inventory-unusable` */
 export async function readInventory(path: string): Promise<Inventory> {
   const content = await readFile(path).catch((error: unknown) => {
     const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);

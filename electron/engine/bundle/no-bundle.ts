@@ -1,18 +1,18 @@
 import type { Bundle } from './bundle.ts';
 
-const nothing = (digest: string): never => {
-  throw new Error(`an operation without a bundle brings no blob, and was asked for ${digest}`);
+const noBlob = (digest: string): never => {
+  throw new Error(`blob ${digest} was requested by an operation that has no bundle`);
 };
 
-/** The bundle of an operation that needs no programs and no images. */
+/** The bundle of an operation that needs no binaries or images. */
 export const noBundle: Bundle = {
   path: '',
   manifest: { schema: 'barque-bundle/v1', kubernetes: '', parts: [] },
   digest: '',
   signers: [],
   has: () => false,
-  size: nothing,
-  open: nothing,
+  size: noBlob,
+  open: noBlob,
   verify: () => Promise.resolve(),
   close: () => Promise.resolve(),
 };

@@ -28,8 +28,8 @@ export async function openPlainFile(path: string): Promise<{ file: FileHandle; s
 }
 
 /**
- * Refuses anything that is not a real directory. @throws {ProblemError} `bundle.unsafe`, `bundle.not-a-bundle`,
- * `bundle.unreadable`
+ * Refuses anything that is not a real directory.
+ * @throws {ProblemError} `bundle.unsafe`, `bundle.not-a-bundle`, `bundle.unreadable`
  */
 export async function refuseUnlessPlainDirectory(path: string): Promise<void> {
   try {

@@ -5,14 +5,18 @@ import { readAhead } from './read-ahead.ts';
 describe('readAhead', () => {
   it('returns a whole blob in order, however little each read returns', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 0, max: 1_500_000 }), fc.integer({ min: 100_000, max: 700_000 }), async (size, most) => {
-        const content = Buffer.alloc(size, 'a blob that repeats itself every so often ');
-        const read = (into: Buffer, from: number) =>
-          Promise.resolve(content.copy(into, 0, from, from + Math.min(most, into.length)));
-        const chunks: Buffer[] = [];
-        for await (const chunk of readAhead({ size, read })) chunks.push(chunk);
-        expect(Buffer.concat(chunks).equals(content)).toBe(true);
-      }),
+      fc.asyncProperty(
+        fc.integer({ min: 0, max: 1_500_000 }),
+        fc.integer({ min: 100_000, max: 700_000 }),
+        async (size, maxRead) => {
+          const content = Buffer.alloc(size, 'a blob that repeats itself every so often ');
+          const read = (into: Buffer, from: number) =>
+            Promise.resolve(content.copy(into, 0, from, from + Math.min(maxRead, into.length)));
+          const chunks: Buffer[] = [];
+          for await (const chunk of readAhead({ size, read })) chunks.push(chunk);
+          expect(Buffer.concat(chunks).equals(content)).toBe(true);
+        },
+      ),
       { numRuns: 30 },
     );
   });
@@ -28,11 +32,11 @@ describe('readAhead', () => {
     await expect(all.next()).rejects.toThrow('EIO');
   });
 
-  it('reads one chunk ahead, and has stopped reading before it ends for a consumer that leaves early', async () => {
+  it('reads one chunk ahead, and waits for that read if the consumer stops early', async () => {
     let finish = () => {};
-    const begun: number[] = [];
+    const offsets: number[] = [];
     const read = (into: Buffer, from: number) => {
-      begun.push(from);
+      offsets.push(from);
       return from === 0
         ? Promise.resolve(into.length)
         : new Promise<number>((resolve) => {
@@ -43,13 +47,13 @@ describe('readAhead', () => {
     };
     const all = readAhead({ size: 10_000_000, read });
     const first = await all.next();
-    expect(begun).toEqual([0, first.value?.length]);
+    expect(offsets).toEqual([0, first.value?.length]);
     let ended = false;
     const end = all.return().then(() => (ended = true));
     await Promise.resolve();
     expect(ended).toBe(false);
     finish();
     await end;
-    expect(begun).toHaveLength(2);
+    expect(offsets).toHaveLength(2);
   });
 });

@@ -36,7 +36,7 @@ const codesOf = (work: Promise<unknown>): Promise<readonly string[]> =>
   );
 
 /** Opens a bundle, verifies it and reads every blob. */
-async function contentOf(path: string) {
+async function readBundle(path: string) {
   const bundle = await openBundle(path, signal);
   try {
     await bundle.verify(byDigest.keys(), { signal });
@@ -51,14 +51,14 @@ async function contentOf(path: string) {
     await bundle.close();
   }
 }
-const whole = new Map([...byDigest.keys()].map((digest) => [digest, digest]));
+const intactDigests = new Map([...byDigest.keys()].map((digest) => [digest, digest]));
 
 describe('a bundle in one file', () => {
   it('is read in place like a directory', async () => {
     await writeBundle(file, smallBundle(), { signal });
     await smallDirectory(join(dir, 'layout'));
-    expect(await contentOf(file)).toEqual(await contentOf(join(dir, 'layout')));
-    expect((await contentOf(file)).read).toEqual(whole);
+    expect(await readBundle(file)).toEqual(await readBundle(join(dir, 'layout')));
+    expect((await readBundle(file)).read).toEqual(intactDigests);
     expect(await readdir(dir)).toEqual(expect.not.arrayContaining(['site.barque.partial']));
   });
 
@@ -68,12 +68,12 @@ describe('a bundle in one file', () => {
     const blobs = [...byDigest.keys()].toSorted().map((digest) => `blobs/sha256/${digest.slice(7)}`);
     expect(listed).toEqual(['oci-layout', 'index.json', 'barque.json', 'barque.json.sig', 'sbom.spdx.json', ...blobs]);
     execFileSync('tar', ['-xf', file, '-C', dir]);
-    expect((await contentOf(dir)).read).toEqual(whole);
+    expect((await readBundle(dir)).read).toEqual(intactDigests);
   });
 
   it('has the same bytes for the same parts in any order', async () => {
     await writeBundle(file, smallBundle(), { signal });
-    const { parts } = (await contentOf(file)).manifest;
+    const { parts } = (await readBundle(file)).manifest;
     await writeBundle(join(dir, 'again'), smallBundle(parts.toReversed()), { signal });
     expect((await readFile(file)).equals(await readFile(join(dir, 'again')))).toBe(true);
   });
@@ -81,30 +81,30 @@ describe('a bundle in one file', () => {
   it('can be signed in place, and keeps the signature when it is copied and split', async () => {
     await smallDirectory(join(dir, 'layout'));
     await copyBundle(join(dir, 'layout'), file, { signal });
-    expect((await contentOf(file)).signers).toEqual([]);
+    expect((await readBundle(file)).signers).toEqual([]);
     await signBundle(file, privateKey, signal);
     await signBundle(join(dir, 'layout'), privateKey, signal);
-    expect((await contentOf(file)).signers).toEqual([key]);
+    expect((await readBundle(file)).signers).toEqual([key]);
     await copyBundle(join(dir, 'layout'), join(dir, 'again'), { signal });
     expect((await readFile(file)).equals(await readFile(join(dir, 'again')))).toBe(true);
     expect(await copyBundle(file, join(dir, 'parts'), { signal, split: 200_000 })).toHaveLength(4);
-    expect((await contentOf(join(dir, 'parts.001'))).signers).toEqual([key]);
+    expect((await readBundle(join(dir, 'parts.001'))).signers).toEqual([key]);
   });
 
   it('can be opened in parts by the name of the first part or of the whole, and signed in parts', async () => {
     const paths = await writeBundle(file, smallBundle(), { signal, split: 700 });
     expect(paths[0]).toBe(`${file}.001`);
-    for (const path of [file, `${file}.001`]) expect((await contentOf(path)).read).toEqual(whole);
+    for (const path of [file, `${file}.001`]) expect((await readBundle(path)).read).toEqual(intactDigests);
     await signBundle(file, privateKey, signal);
-    expect((await contentOf(file)).signers).toEqual([key]);
+    expect((await readBundle(file)).signers).toEqual([key]);
   });
 
   it('is refused if a part is missing or is a link', async () => {
     await writeBundle(file, smallBundle(), { signal, split: 100_000 });
     await rename(`${file}.002`, join(dir, 'elsewhere'));
-    expect(await codesOf(contentOf(file))).toEqual(['bundle.file-size']);
+    expect(await codesOf(readBundle(file))).toEqual(['bundle.file-size']);
     await symlink('elsewhere', `${file}.002`);
-    expect(await codesOf(contentOf(file))).toEqual(['bundle.unsafe']);
+    expect(await codesOf(readBundle(file))).toEqual(['bundle.unsafe']);
   });
 
   it('is refused before hashing if it is truncated or extended', async () => {
@@ -120,7 +120,7 @@ describe('a bundle in one file', () => {
 
   it.each([
     ['an absolute path', 'abs', '/etc/passwd'],
-    ['a path that leads out', 'out', '../../etc/passwd'],
+    ['a path that escapes the archive', 'out', '../../etc/passwd'],
     ['a link', 'link', undefined],
   ])('with %s instead of a blob is refused', async (_, _kind, name) => {
     await writeBundle(file, smallBundle(), { signal });
@@ -130,17 +130,21 @@ describe('a bundle in one file', () => {
     if (name === undefined) bytes[at + 156] = '2'.charCodeAt(0);
     else bytes.write(name.padEnd(100, '\0'), at);
     await writeFile(file, bytes);
-    expect(await codesOf(contentOf(file))).toEqual(['bundle.not-canonical']);
+    expect(await codesOf(readBundle(file))).toEqual(['bundle.not-canonical']);
   });
 
   it('is refused if its manifest has a wrong size', async () => {
-    const lying = smallBundle()
+    const tampered = smallBundle()
       .documents.get('barque.json')
       ?.toString()
       .replace(`"size": ${contents.layer.length}`, '"size": 299999');
     const { documents, ...rest } = smallBundle();
-    await writeBundle(file, { ...rest, documents: new Map(documents).set('barque.json', Buffer.from(lying ?? '')) }, { signal });
-    expect(await codesOf(contentOf(file))).not.toEqual([]);
+    await writeBundle(
+      file,
+      { ...rest, documents: new Map(documents).set('barque.json', Buffer.from(tampered ?? '')) },
+      { signal },
+    );
+    expect(await codesOf(readBundle(file))).not.toEqual([]);
   });
 
   it('is not written if a blob does not match the manifest', async () => {
@@ -163,13 +167,13 @@ describe('a bundle in one file', () => {
 });
 
 describe('a signed bundle that was modified', () => {
-  let sound: Buffer;
-  let expected: Awaited<ReturnType<typeof contentOf>>;
+  let intact: Buffer;
+  let expected: Awaited<ReturnType<typeof readBundle>>;
   beforeEach(async () => {
     await writeBundle(file, smallBundle(), { signal });
     await signBundle(file, privateKey, signal);
-    sound = await readFile(file);
-    expected = await contentOf(file);
+    intact = await readFile(file);
+    expected = await readBundle(file);
   });
 
   /**
@@ -179,7 +183,7 @@ describe('a signed bundle that was modified', () => {
   async function isRefusedOrSame(bytes: Buffer): Promise<void> {
     await writeFile(file, bytes);
     try {
-      expect(await contentOf(file)).toEqual(expected);
+      expect(await readBundle(file)).toEqual(expected);
     } catch (error) {
       if (!(error instanceof ProblemError)) throw error;
     }
@@ -187,11 +191,11 @@ describe('a signed bundle that was modified', () => {
 
   it('in any byte is refused', async () => {
     // every byte of the documents is tested, because a change there could have a meaning
-    const documents = sound.indexOf('blobs/sha256/');
-    const anywhere = fc.oneof({ weight: 3, arbitrary: fc.nat(documents) }, { weight: 1, arbitrary: fc.nat(sound.length - 1) });
+    const documents = intact.indexOf('blobs/sha256/');
+    const anywhere = fc.oneof({ weight: 3, arbitrary: fc.nat(documents) }, { weight: 1, arbitrary: fc.nat(intact.length - 1) });
     await fc.assert(
       fc.asyncProperty(anywhere, fc.integer({ min: 1, max: 255 }), async (at, mask) => {
-        const bytes = Buffer.from(sound);
+        const bytes = Buffer.from(intact);
         bytes[at] = (bytes[at] ?? 0) ^ mask;
         await isRefusedOrSame(bytes);
       }),
@@ -202,22 +206,22 @@ describe('a signed bundle that was modified', () => {
   it('by removing, repeating or inserting bytes is refused', async () => {
     await fc.assert(
       fc.asyncProperty(
-        fc.nat(sound.length),
+        fc.nat(intact.length),
         fc.nat(2000),
         fc.oneof(fc.constant('out' as const), fc.constant('twice' as const), fc.uint8Array({ maxLength: 1024 })),
-        async (at, length, how) => {
-          const middle = sound.subarray(at, at + length);
-          const instead = how === 'out' ? [] : how === 'twice' ? [middle, middle] : [Buffer.from(how), middle];
-          await isRefusedOrSame(Buffer.concat([sound.subarray(0, at), ...instead, sound.subarray(at + length)]));
+        async (at, length, mutation) => {
+          const middle = intact.subarray(at, at + length);
+          const replacement = mutation === 'out' ? [] : mutation === 'twice' ? [middle, middle] : [Buffer.from(mutation), middle];
+          await isRefusedOrSame(Buffer.concat([intact.subarray(0, at), ...replacement, intact.subarray(at + length)]));
         },
       ),
       { numRuns: 100 },
     );
   });
 
-  it('in its manifest is reported as such', async () => {
-    const changed = Buffer.from(sound);
-    changed.write('1.34.5', sound.indexOf('"kubernetes": "1.34.4"') + '"kubernetes": "'.length);
+  it('in its manifest is reported as a wrong signature', async () => {
+    const changed = Buffer.from(intact);
+    changed.write('1.34.5', intact.indexOf('"kubernetes": "1.34.4"') + '"kubernetes": "'.length);
     await writeFile(file, changed);
     expect(await codesOf(openBundle(file, signal))).toEqual(['bundle.signature-wrong']);
   });

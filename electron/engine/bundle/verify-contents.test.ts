@@ -35,25 +35,25 @@ const image = (manifest: Buffer, ...blobs: Buffer[]): ImagePart => ({
   blobs: blobs.map(blob),
 });
 const bomb = gzipSync(Buffer.alloc(64 * 1024 * 1024));
-const swelling: BinaryPart = {
+const bombPart: BinaryPart = {
   ...{ kind: 'binary', name: 'runc', version: '1', arch: 'amd64', compression: 'gzip' },
   ...blob(bomb),
   installed: blob(Buffer.from('runc')),
 };
 
 /** Writes a bundle with these parts; returns the codes of the problems found in it. */
-async function codesOf(parts: readonly BundlePart[], contents: readonly Buffer[], how: typeof verifyWhole): Promise<string[]> {
+async function codesOf(parts: readonly BundlePart[], contents: readonly Buffer[], verify: typeof verifyWhole): Promise<string[]> {
   async function* open(digest: string) {
     yield await Promise.resolve(contents.find((content) => digestOf(content) === digest) ?? Buffer.alloc(0));
   }
   await writeBundle(file, { ...smallBundle(parts), open }, { signal });
-  return await foundBy(how);
+  return await problemCodes(verify);
 }
-async function foundBy(how: typeof verifyWhole): Promise<string[]> {
+async function problemCodes(verify: typeof verifyWhole): Promise<string[]> {
   const bundle = await openBundle(file, signal);
   const before = await readdir(dir);
   try {
-    await how(bundle, { signal });
+    await verify(bundle, { signal });
     return [];
   } catch (error) {
     if (!(error instanceof ProblemError)) throw error;
@@ -78,52 +78,56 @@ describe('an image', () => {
   });
 
   it.each([
-    ['lacks a layer', manifestOf(layer), [config]],
+    ['is missing a layer', manifestOf(layer), [config]],
     ['has a layer of another size', Buffer.from(manifestOf(layer).toString().replace('5000', '4999')), [config, layer]],
-    ['is no image', Buffer.from('{"schemaVersion":2}'), [config, layer]],
-    ['is no JSON', Buffer.from('image'), [config, layer]],
+    ['has an invalid manifest', Buffer.from('{"schemaVersion":2}'), [config, layer]],
+    ['has a manifest that is not JSON', Buffer.from('image'), [config, layer]],
   ])('that %s is refused, also before a run', async (_, manifest, blobs) => {
-    for (const how of [verifyWhole, needed])
-      expect(await codesOf([image(manifest, ...blobs)], [manifest, config, layer], how)).toEqual(['bundle.image-wrong']);
+    for (const verify of [verifyWhole, needed])
+      expect(await codesOf([image(manifest, ...blobs)], [manifest, config, layer], verify)).toEqual(['bundle.image-wrong']);
   });
 });
 
 describe('a decompression bomb', () => {
   it('is refused before a run changes anything, if no trusted key signed the bundle', async () => {
-    expect(await codesOf([swelling], [bomb], needed)).toEqual(['bundle.program-wrong']);
+    expect(await codesOf([bombPart], [bomb], needed)).toEqual(['bundle.program-wrong']);
     const { files } = await makeKeys(join(dir, 'stranger'));
     await signBundle(file, await readPrivateKey(files[0] ?? ''), signal);
-    expect(await foundBy(needed)).toEqual(['bundle.program-wrong']);
+    expect(await problemCodes(needed)).toEqual(['bundle.program-wrong']);
   });
 
-  it('is looked for if no trusted key signed the bundle, or on request', async () => {
+  it('is checked for if no trusted key signed the bundle, or on request', async () => {
     const { files } = await makeKeys(join(dir, 'ours'));
-    expect(await codesOf([swelling], [bomb], verifyWhole)).toEqual(['bundle.program-wrong']);
+    expect(await codesOf([bombPart], [bomb], verifyWhole)).toEqual(['bundle.program-wrong']);
     await signBundle(file, await readPrivateKey(files[0] ?? ''), signal);
     const thorough: typeof verifyWhole = (bundle, options) => verifyWhole(bundle, { ...options, programs: true });
-    expect(await foundBy(thorough)).toEqual(['bundle.program-wrong']);
-    expect(await foundBy(verifyWhole)).toEqual([]);
-    expect(await foundBy(needed)).toEqual([]);
+    expect(await problemCodes(thorough)).toEqual(['bundle.program-wrong']);
+    expect(await problemCodes(verifyWhole)).toEqual([]);
+    expect(await problemCodes(needed)).toEqual([]);
     await writeFile(join(dir, 'ours.pub'), '');
-    expect(await foundBy(verifyWhole)).toEqual(['bundle.program-wrong']);
-    expect(await foundBy(needed)).toEqual(['bundle.program-wrong']);
+    expect(await problemCodes(verifyWhole)).toEqual(['bundle.program-wrong']);
+    expect(await problemCodes(needed)).toEqual(['bundle.program-wrong']);
   });
 
-  it('the result says whether programs were compared, and their bytes are part of the progress', async () => {
+  it('verification reports whether binaries were decompressed, and counts their bytes in the progress', async () => {
     const { files } = await makeKeys(join(dir, 'ours'));
     const [program, installed] = [gzipSync(Buffer.from('runc')), Buffer.from('runc')];
-    const part: BinaryPart = { ...swelling, ...blob(program), installed: blob(installed) };
+    const part: BinaryPart = { ...bombPart, ...blob(program), installed: blob(installed) };
     await codesOf([part], [program], verifyWhole);
-    const look = async (programs: boolean) => {
+    const verifyWithProgress = async (programs: boolean) => {
       const bundle = await openBundle(file, signal);
-      const seen: number[] = [];
-      const verified = await verifyWhole(bundle, { signal, programs, onProgress: ({ done, total }) => seen.push(done, total) });
+      const progress: number[] = [];
+      const verified = await verifyWhole(bundle, {
+        signal,
+        programs,
+        onProgress: ({ done, total }) => progress.push(done, total),
+      });
       await bundle.close();
-      return [verified.programs, ...seen.slice(-2)];
+      return [verified.programs, ...progress.slice(-2)];
     };
-    expect(await look(false)).toEqual([true, 2 * program.length, 2 * program.length]);
+    expect(await verifyWithProgress(false)).toEqual([true, 2 * program.length, 2 * program.length]);
     await signBundle(file, await readPrivateKey(files[0] ?? ''), signal);
-    expect(await look(false)).toEqual([false, program.length, program.length]);
-    expect(await look(true)).toEqual([true, 2 * program.length, 2 * program.length]);
+    expect(await verifyWithProgress(false)).toEqual([false, program.length, program.length]);
+    expect(await verifyWithProgress(true)).toEqual([true, 2 * program.length, 2 * program.length]);
   });
 });

@@ -6,12 +6,12 @@ import { compressedBytes, verifyPrograms } from './verify-programs.ts';
 
 /** What was verified besides the digests of blobs and the completeness of images. */
 export interface Verified {
-  /** Whether programs were decompressed and compared with the manifest. */
+  /** Whether binaries were decompressed and compared with the manifest. */
   readonly programs: boolean;
 }
 
 /**
- * Verifies a whole bundle: every blob has its digest, every image is complete, and every program matches the manifest after it is
+ * Verifies a whole bundle: every blob has its digest, every image is complete, and every binary matches the manifest after it is
  * decompressed. The last check is skipped if a trusted key signed the bundle, unless `programs` is set.
  * @throws {ProblemError} `bundle.*`
  */
@@ -19,7 +19,7 @@ export const verifyWhole = (bundle: Bundle, options: VerifyOptions & { readonly 
   verifyNeeded(bundle, digestsIn(bundle.manifest), options);
 
 /**
- * Verifies what a run will send, before it changes anything. If no trusted key signed the bundle, its programs are decompressed
+ * Verifies what a run will send, before it changes anything. If no trusted key signed the bundle, its binaries are decompressed
  * here, so that a decompression bomb never reaches a host.
  * @throws {ProblemError} `bundle.*`
  */
@@ -30,11 +30,11 @@ export async function verifyNeeded(
 ): Promise<Verified> {
   const digests = new Set(needed);
   const decompresses = programs || !(await isTrusted(bundle));
-  const more = decompresses ? compressedBytes(bundle, digests) : 0;
+  const compressedTotal = decompresses ? compressedBytes(bundle, digests) : 0;
   const hashed = [...digests].reduce((sum, digest) => sum + bundle.size(digest), 0);
-  const at = (done: number) => onProgress?.({ done, total: hashed + more });
-  await bundle.verify(digests, { signal, onProgress: ({ done }) => at(done) });
+  const report = (done: number) => onProgress?.({ done, total: hashed + compressedTotal });
+  await bundle.verify(digests, { signal, onProgress: ({ done }) => report(done) });
   await verifyImages(bundle, digests, signal);
-  if (decompresses) await verifyPrograms(bundle, digests, { signal, onBytes: (done) => at(hashed + done) });
+  if (decompresses) await verifyPrograms(bundle, digests, { signal, onBytes: (done) => report(hashed + done) });
   return { programs: decompresses };
 }

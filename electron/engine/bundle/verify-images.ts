@@ -14,7 +14,7 @@ const descriptor = z.object({ digest, size: z.int().min(0) });
 const imageManifest = z.object({ config: descriptor, layers: z.array(descriptor).max(1000) });
 
 /** The largest size of a manifest in bytes. */
-const largest = 4 * 1024 * 1024;
+const maxManifestBytes = 4 * 1024 * 1024;
 
 /**
  * Compares the manifest of every image among these digests with the bundle's list of its blobs. An image without one of its
@@ -26,20 +26,20 @@ export async function verifyImages(bundle: Bundle, digests: ReadonlySet<string>,
   for (const part of bundle.manifest.parts) {
     if (part.kind !== 'image' || !digests.has(part.digest)) continue;
     signal.throwIfAborted();
-    const reason = await faultOf(part, bundle);
+    const reason = await findDefect(part, bundle);
     if (reason !== undefined) problems.push(problem('bundle.image-wrong', { path: bundle.path, image: part.name, reason }));
   }
   throwAll(problems);
 }
 
-async function faultOf({ digest: of, size, blobs }: ImagePart, bundle: Bundle): Promise<string | undefined> {
-  if (size > largest) return `a manifest of ${size} bytes`;
-  const value = jsonIn((await buffer(bundle.open(of))).toString('utf8'));
+async function findDefect({ digest: manifestDigest, size, blobs }: ImagePart, bundle: Bundle): Promise<string | undefined> {
+  if (size > maxManifestBytes) return `a manifest of ${size} bytes`;
+  const value = jsonIn((await buffer(bundle.open(manifestDigest))).toString('utf8'));
   if (value === undefined) return 'its manifest is not JSON';
   const { data } = imageManifest.safeParse(value);
   if (!data) return "its manifest is not an image's";
   const listed = new Map(blobs.map((blob) => [blob.digest, blob.size]));
-  const lacking = [data.config, ...data.layers].find((one) => listed.get(one.digest) !== one.size);
-  if (lacking) return `it needs ${lacking.digest} of ${lacking.size} bytes, which the bundle does not list for it`;
+  const missing = [data.config, ...data.layers].find((one) => listed.get(one.digest) !== one.size);
+  if (missing) return `it needs ${missing.digest} of ${missing.size} bytes, which the bundle does not list for it`;
   return undefined;
 }

@@ -17,11 +17,11 @@ beforeEach(async () => {
 });
 afterEach(() => rm(dir, { recursive: true }));
 
-const program = Buffer.from('a program\n'.repeat(1000));
+const binary = Buffer.from('a program\n'.repeat(1000));
 const blob = (content: Buffer) => ({ digest: digestOf(content), size: content.length });
 
-/** The problems of a bundle with one program: its blob, and the manifest's values for the installed file. */
-async function found(content: Buffer, installed: Buffer, compression: BinaryPart['compression'] = 'gzip') {
+/** The problems of a bundle with one binary: its blob, and the manifest's values for the installed file. */
+async function verifyBinary(content: Buffer, installed: Buffer, compression: BinaryPart['compression'] = 'gzip') {
   const part: BinaryPart = {
     ...{ kind: 'binary', name: 'runc', version: '1', arch: 'amd64', ...blob(content), compression },
     installed: blob(installed),
@@ -33,7 +33,7 @@ async function found(content: Buffer, installed: Buffer, compression: BinaryPart
   const bundle = await openBundle(join(dir, 'site.barque'), signal);
   try {
     await verifyPrograms(bundle, new Set([part.digest]), { signal });
-    return 'sound';
+    return 'valid';
   } catch (error) {
     if (!(error instanceof ProblemError)) throw error;
     return error.problems[0].params['found'];
@@ -42,21 +42,21 @@ async function found(content: Buffer, installed: Buffer, compression: BinaryPart
   }
 }
 
-it('accepts programs that match the manifest', async () => {
-  expect(await found(gzipSync(program), program)).toBe('sound');
-  expect(await found(program, program, 'none')).toBe('sound');
+it('accepts binaries that match the manifest', async () => {
+  expect(await verifyBinary(gzipSync(binary), binary)).toBe('valid');
+  expect(await verifyBinary(binary, binary, 'none')).toBe('valid');
 });
 
 it('stops decompressing a blob that is larger than the manifest says', async () => {
   const bomb = gzipSync(Buffer.alloc(64 * 1024 * 1024));
   expect(bomb.length).toBeLessThan(100_000);
-  expect(await found(bomb, program)).toBe('> 10000 bytes');
+  expect(await verifyBinary(bomb, binary)).toBe('> 10000 bytes');
 });
 
-it('refuses a different program, a truncated one, and anything that is not gzip', async () => {
+it('refuses a different binary, a truncated one, and anything that is not gzip', async () => {
   const other = Buffer.from('b program\n'.repeat(1000));
-  expect(await found(gzipSync(other), program)).toBe(digestOf(other));
-  expect(await found(gzipSync(program).subarray(0, -20), program)).toBe('not gzip');
-  expect(await found(program, program)).toBe('not gzip');
-  expect(await found(other, program, 'none')).toBe(digestOf(other));
+  expect(await verifyBinary(gzipSync(other), binary)).toBe(digestOf(other));
+  expect(await verifyBinary(gzipSync(binary).subarray(0, -20), binary)).toBe('not gzip');
+  expect(await verifyBinary(binary, binary)).toBe('not gzip');
+  expect(await verifyBinary(other, binary, 'none')).toBe(digestOf(other));
 });

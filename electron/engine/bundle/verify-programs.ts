@@ -6,16 +6,16 @@ import { gunzipped } from './build/gzip.ts';
 import type { Bundle } from './bundle.ts';
 
 /** The number of threads in the pool that decompresses. */
-const atOnce = 4;
+const concurrency = 4;
 
 /** The number of bytes that `verifyPrograms` reads. */
 export const compressedBytes = (bundle: Bundle, digests: ReadonlySet<string>): number =>
-  programsOf(bundle, digests)
+  listBinaries(bundle, digests)
     .filter(isCompressed)
     .reduce((sum, { size }) => sum + size, 0);
 
 /**
- * Decompresses every program among these digests and compares it with the manifest's values for the installed file. Decompression
+ * Decompresses every binary among these digests and compares it with the manifest's values for the installed file. Decompression
  * stops at the expected size, so a decompression bomb is refused early.
  * @param onBytes called with the number of compressed bytes read so far
  * @throws {ProblemError} `bundle.program-wrong`, and those of `open`
@@ -33,9 +33,9 @@ export async function verifyPrograms(
       yield chunk;
     }
   }
-  await concurrently(programsOf(bundle, digests), atOnce, async (part) => {
+  await concurrently(listBinaries(bundle, digests), concurrency, async (part) => {
     const { name, installed } = part;
-    const found = isCompressed(part) ? await installedOf(part, content(part), bundle.path) : part.digest;
+    const found = isCompressed(part) ? await hashDecompressed(part, content(part), bundle.path) : part.digest;
     if (found === installed.digest) return;
     throw new ProblemError(problem('bundle.program-wrong', { path: bundle.path, part: name, expected: installed.digest, found }));
   });
@@ -43,16 +43,16 @@ export async function verifyPrograms(
 
 const isCompressed = ({ compression }: BinaryPart): boolean => compression !== 'none';
 
-/** Without duplicates, since several parts may have the same program. */
-function programsOf({ manifest }: Bundle, digests: ReadonlySet<string>): BinaryPart[] {
-  const programs = new Map<string, BinaryPart>();
+/** The binaries among these digests, deduplicated: several parts may share one. */
+function listBinaries({ manifest }: Bundle, digests: ReadonlySet<string>): BinaryPart[] {
+  const binaries = new Map<string, BinaryPart>();
   for (const part of manifest.parts)
-    if (part.kind === 'binary' && digests.has(part.digest)) programs.set(part.digest + part.installed.digest, part);
-  return [...programs.values()];
+    if (part.kind === 'binary' && digests.has(part.digest)) binaries.set(part.digest + part.installed.digest, part);
+  return [...binaries.values()];
 }
 
-/** The digest of the installed file, or why the program is invalid. */
-async function installedOf({ installed }: BinaryPart, content: AsyncIterable<Buffer>, where: string): Promise<string> {
+/** The digest of the installed file, or why the binary is invalid. */
+async function hashDecompressed({ installed }: BinaryPart, content: AsyncIterable<Buffer>, where: string): Promise<string> {
   const hash = createHash('sha256');
   let size = 0;
   try {

@@ -8,7 +8,7 @@ export interface Encrypted {
 
 const nonceLength = 12;
 const tagLength = 16;
-/** How many bytes sealed content is longer than plain content. */
+/** The bytes that sealing adds to the plaintext. */
 export const sealLength = nonceLength + tagLength;
 
 /**

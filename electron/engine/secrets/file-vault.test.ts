@@ -51,9 +51,9 @@ describe.each(['plain', 'encrypted'] as const)('a vault that is %s', (kind) => {
     await vault.setAll({ a: 'one', c: '', d: 'x' });
     await vault.set('b', 'other');
     await vault.remove(['d', 'e']);
-    const again = await opened();
-    expect(await again.names()).toEqual(['a', 'b', 'c']);
-    expect(await Promise.all(['a', 'b', 'c', 'd', 'constructor'].map((name) => again.get(name)))).toEqual([
+    const reopened = await opened();
+    expect(await reopened.names()).toEqual(['a', 'b', 'c']);
+    expect(await Promise.all(['a', 'b', 'c', 'd', 'constructor'].map((name) => reopened.get(name)))).toEqual([
       'one',
       'other',
       '',
@@ -101,16 +101,16 @@ describe.each(['plain', 'encrypted'] as const)('a vault that is %s', (kind) => {
     expect(await other.names()).toEqual(['a']);
   });
 
-  it('reports every value that is read or written', async () => {
+  it('notifies watchers of every value that is read or written', async () => {
     const vault = await opened();
-    const told: string[] = [];
-    const stop = vault.watch((values) => told.push(...values));
+    const reported: string[] = [];
+    const stop = vault.watch((values) => reported.push(...values));
     await vault.setAll({ a: 'one', b: 'two' });
     await vault.get('a');
     await vault.getAll(['b', 'c']);
     stop();
     await vault.get('a');
-    expect(told).toEqual(['one', 'two', 'one', 'two']);
+    expect(reported).toEqual(['one', 'two', 'one', 'two']);
   });
 
   it.skipIf(process.platform === 'win32')('is refused if others can read it', async () => {
@@ -126,7 +126,7 @@ describe('the plain vault', () => {
     expect(JSON.stringify(await problemOf(newVault().get('a')))).not.toContain('hunter');
   });
 
-  it('is encrypted in one step: its plain text is also gone from the old file’s blocks', async () => {
+  it('overwrites the plaintext of the old file when it is encrypted', async () => {
     const vault = newVault();
     await vault.set('a', 'hunter22');
     await writeFile(`${path}.0123456789ab.tmp`, 'a draft of a killed process: hunter22', { mode: 0o600 });
@@ -148,8 +148,8 @@ describe('the encrypted vault', () => {
     const before = await readFile(path, 'utf8');
     expect(await vault.state()).toBe('locked');
     // All start at once, so all are awaited at once: an unhandled rejection would end the process.
-    const works = [vault.get('a'), vault.names(), vault.set('b', 'x'), vault.remove(['a']), vault.revoke('keychain')];
-    expect(await Promise.all(works.map(codeOf))).toEqual(works.map(() => 'vault.locked'));
+    const calls = [vault.get('a'), vault.names(), vault.set('b', 'x'), vault.remove(['a']), vault.revoke('keychain')];
+    expect(await Promise.all(calls.map(codeOf))).toEqual(calls.map(() => 'vault.locked'));
     expect(await codeOf(vault.unlock('three mists'))).toBe('vault.wrong-passphrase');
     expect(await readFile(path, 'utf8')).toBe(before);
     await vault.unlock(passphrase);
@@ -161,7 +161,7 @@ describe('the encrypted vault', () => {
     await newVault().unlock('caf\u00e9 noir');
   });
 
-  it('that another process created from a plain one is not overwritten, and has its secrets', async () => {
+  it('keeps its secrets, and is not overwritten, if another process encrypted it meanwhile', async () => {
     const [plain, other] = [newVault(), newVault()];
     await plain.set('a', 'x');
     const [, late] = await Promise.all([other.protect(passphrase), codeOf(plain.set('b', 'y'))]);
@@ -169,7 +169,7 @@ describe('the encrypted vault', () => {
     expect(await other.names()).toEqual(late === 'nothing' ? ['a', 'b'] : ['a']);
   });
 
-  it('changes its passphrase, and its key with it, for somebody who knows the present one', async () => {
+  it('changes its passphrase and data key only when given the current passphrase', async () => {
     const [vault, other] = [await encrypted(), newVault()];
     await other.unlock(passphrase);
     const old = await readFile(path, 'utf8');
@@ -185,7 +185,7 @@ describe('the encrypted vault', () => {
     expect(await other.get('a')).toBe('hunter22');
   });
 
-  it('increases the cost of guessing when a newer version opens it', async () => {
+  it('raises the scrypt cost when a newer release unlocks it', async () => {
     await encrypted();
     const costs = async () => /"scrypt":\{[^}]*\}/.exec(await readFile(path, 'utf8'))?.[0];
     await new FileVault(path, { cost: { N: 32, r: 2, p: 1 } }).unlock(passphrase);
@@ -211,22 +211,22 @@ describe('the encrypted vault', () => {
     await vault.trust(keychain);
     await vault.trust(keychain);
     expect(await vault.protectors()).toEqual(['keychain']);
-    const again = newVault();
-    expect(await again.unlockWith({ ...keychain, name: 'other' })).toBe(false);
-    expect(await again.unlockWith({ ...keychain, recover: () => Promise.reject(new Error('another machine')) })).toBe(false);
-    expect(await again.unlockWith(keychain)).toBe(true);
-    expect(await again.get('a')).toBe('hunter22');
+    const reopened = newVault();
+    expect(await reopened.unlockWith({ ...keychain, name: 'other' })).toBe(false);
+    expect(await reopened.unlockWith({ ...keychain, recover: () => Promise.reject(new Error('another machine')) })).toBe(false);
+    expect(await reopened.unlockWith(keychain)).toBe(true);
+    expect(await reopened.get('a')).toBe('hunter22');
     const wrongKey: KeyProtector = { ...keychain, recover: () => Promise.resolve(new Uint8Array(32)) };
     expect(await codeOf(newVault().unlockWith(wrongKey))).toBe('vault.tampered');
-    await again.revoke('keychain');
+    await reopened.revoke('keychain');
     expect(await newVault().unlockWith(keychain)).toBe(false);
     await vault.trust(keychain);
     await vault.protect('four masts', passphrase);
-    expect(await vault.protectors(), 'a new key is not the old protector’s').toEqual([]);
+    expect(await vault.protectors(), 'a new data key drops the old protectors').toEqual([]);
   });
 });
 
-it('is locked on request as soon as nobody holds it', async () => {
+it('defers locking a vault until the last hold is released', async () => {
   const vault = await encrypted();
   const release = vault.hold();
   vault.lock();
@@ -235,7 +235,7 @@ it('is locked on request as soon as nobody holds it', async () => {
   expect(await vault.state()).toBe('locked');
 });
 
-describe('a vault that locks itself', () => {
+describe('a vault with an idle timeout', () => {
   it('counts the time since its last use, but not while it is held', async () => {
     const armed = new Set<() => void>();
     const timer = (ms: number, work: () => void) => {
@@ -251,7 +251,7 @@ describe('a vault that locks itself', () => {
     await vault.get('a');
     releases[0]?.();
     releases[0]?.();
-    expect(armed.size, 'held by somebody still').toBe(0);
+    expect(armed.size, 'one hold remains').toBe(0);
     releases[1]?.();
     expect(armed.size).toBe(1);
     for (const fire of armed) fire();

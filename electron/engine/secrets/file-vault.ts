@@ -23,7 +23,7 @@ import { readVault, type Stored, withVaultLocked, writeVault } from './vault-fil
 export type Timer = (ms: number, work: () => void) => () => void;
 
 export interface FileVaultOptions {
-  /** The cost of guessing the passphrase, for newly written vaults. */
+  /** The scrypt parameters for newly written vaults. */
   readonly cost?: ScryptCost;
   /** Locks the vault after this many milliseconds without use. */
   readonly idle?: { readonly ms: number; readonly timer: Timer };
@@ -42,16 +42,14 @@ export class FileVault implements ProtectedVault {
   readonly #idle: FileVaultOptions['idle'];
   readonly #watchers = new Set<(values: readonly string[]) => void>();
   #key: DataKey | undefined;
-  /** The number of holders, which prevent it from being locked. */
+  /** The active holds, which defer locking. */
   readonly #holds = new Set<symbol>();
   /** Whether it has to be locked when the last holder releases it. */
-  #lockLater = false;
-  #disarm: () => void = () => undefined;
-  /**
-   * An encrypted vault never becomes plain by itself: somebody who replaced it with a plain one would receive all new secrets.
-   */
+  #lockOnRelease = false;
+  #cancelIdleTimer: () => void = () => undefined;
+  /** An encrypted vault never turns into a plain one: an attacker who swapped the file would receive all new secrets. */
   #wasSealed = false;
-  /** Writes one after the other; never rejects. */
+  /** Serialises writes; never rejects. */
   #writes: Promise<unknown> = Promise.resolve();
 
   constructor(path: string, { cost = presentCost, idle }: FileVaultOptions = {}) {
@@ -66,13 +64,13 @@ export class FileVault implements ProtectedVault {
 
   async getAll(names: readonly string[]): Promise<Readonly<Record<string, string>>> {
     const wanted = new Set(names);
-    const found = Object.entries(this.#secretsOf(await this.#read())).filter(([name]) => wanted.has(name));
-    this.#tell(found.map(([, value]) => value));
+    const found = Object.entries(this.#readSecrets(await this.#read())).filter(([name]) => wanted.has(name));
+    this.#notifyWatchers(found.map(([, value]) => value));
     return Object.fromEntries(found);
   }
 
   async names(): Promise<readonly string[]> {
-    return Object.keys(this.#secretsOf(await this.#read())).sort();
+    return Object.keys(this.#readSecrets(await this.#read())).sort();
   }
 
   set(name: string, value: string): Promise<void> {
@@ -80,16 +78,16 @@ export class FileVault implements ProtectedVault {
   }
 
   setAll(secrets: Readonly<Record<string, string>>): Promise<void> {
-    this.#tell(Object.values(secrets));
-    return this.#change((stored) => this.#withSecrets(stored, { ...this.#secretsOf(stored), ...secrets }));
+    this.#notifyWatchers(Object.values(secrets));
+    return this.#change((stored) => this.#withSecrets(stored, { ...this.#readSecrets(stored), ...secrets }));
   }
 
   remove(names: readonly string[]): Promise<void> {
-    const gone = new Set(names);
+    const removed = new Set(names);
     return this.#change((stored) => {
-      const all = Object.entries(this.#secretsOf(stored));
-      const left = all.filter(([name]) => !gone.has(name));
-      return left.length === all.length ? undefined : this.#withSecrets(stored, Object.fromEntries(left));
+      const all = Object.entries(this.#readSecrets(stored));
+      const remaining = all.filter(([name]) => !removed.has(name));
+      return remaining.length === all.length ? undefined : this.#withSecrets(stored, Object.fromEntries(remaining));
     });
   }
 
@@ -102,13 +100,13 @@ export class FileVault implements ProtectedVault {
   async unlock(passphrase: string): Promise<void> {
     const stored = await this.#read();
     if (stored.kind === 'plain') return;
-    this.#open(stored.sealed, await this.#keyBy(stored.sealed, passphrase));
+    this.#open(stored.sealed, await this.#unwrapKey(stored.sealed, passphrase));
     if (!isOutdated(stored.sealed, this.#cost)) return;
     // If it cannot be written it is unlocked anyway.
-    await this.#change(async (now) => {
+    await this.#change(async (current) => {
       const key = this.#key;
-      if (now.kind === 'plain' || key?.id !== now.sealed.header.dataKey) return undefined;
-      return { kind: 'sealed', sealed: await rewrap(now.sealed, key, passphrase, this.#cost) };
+      if (current.kind === 'plain' || key?.id !== current.sealed.header.dataKey) return undefined;
+      return { kind: 'sealed', sealed: await rewrap(current.sealed, key, passphrase, this.#cost) };
     }).catch(() => undefined);
   }
 
@@ -121,27 +119,27 @@ export class FileVault implements ProtectedVault {
   }
 
   lock(): void {
-    if (this.#holds.size > 0) this.#lockLater = true;
+    if (this.#holds.size > 0) this.#lockOnRelease = true;
     else this.#dropKey();
   }
 
   hold(): () => void {
     const held = Symbol();
     this.#holds.add(held);
-    this.#disarm();
+    this.#cancelIdleTimer();
     return () => {
       this.#holds.delete(held);
-      if (this.#holds.size === 0 && this.#lockLater) this.#dropKey();
-      this.#arm();
+      if (this.#holds.size === 0 && this.#lockOnRelease) this.#dropKey();
+      this.#resetIdleTimer();
     };
   }
 
-  async protect(passphrase: string, from?: string): Promise<void> {
+  async protect(passphrase: string, currentPassphrase?: string): Promise<void> {
     if (!isLongEnough(passphrase)) throw new ProblemError(problem('vault.passphrase-short', { shortest: shortestPassphrase }));
     await this.#change(async (stored) => {
       const replaced = stored.kind === 'sealed' ? stored.sealed : undefined;
-      if (replaced) this.#open(replaced, await this.#keyBy(replaced, from ?? ''));
-      const { sealed, key } = await sealNew(this.#secretsOf(stored), passphrase, this.#cost, replaced);
+      if (replaced) this.#open(replaced, await this.#unwrapKey(replaced, currentPassphrase ?? ''));
+      const { sealed, key } = await sealNew(this.#readSecrets(stored), passphrase, this.#cost, replaced);
       return { stored: { kind: 'sealed', sealed }, written: () => this.#open(sealed, key) };
     });
   }
@@ -179,7 +177,7 @@ export class FileVault implements ProtectedVault {
     return () => void this.#watchers.delete(onSecrets);
   }
 
-  #tell(values: readonly string[]): void {
+  #notifyWatchers(values: readonly string[]): void {
     for (const watcher of this.#watchers) watcher(values);
   }
 
@@ -192,14 +190,14 @@ export class FileVault implements ProtectedVault {
 
   /** Replaces the file's content with the result of `work`, one write after the other; undefined leaves it unchanged. */
   #change(
-    work: (stored: Stored) => Promised<Stored | { readonly stored: Stored; readonly written: () => void } | undefined>,
+    work: (stored: Stored) => MaybePromise<Stored | { readonly stored: Stored; readonly written: () => void } | undefined>,
   ): Promise<void> {
     const write = this.#writes.then(() =>
       withVaultLocked(this.#path, async () => {
         const before = await this.#read();
-        const made = await work(before);
-        if (made === undefined) return;
-        const { stored, written } = 'stored' in made ? made : { stored: made, written: undefined };
+        const result = await work(before);
+        if (result === undefined) return;
+        const { stored, written } = 'stored' in result ? result : { stored: result, written: undefined };
         await writeVault(this.#path, before, stored);
         written?.();
       }),
@@ -208,11 +206,11 @@ export class FileVault implements ProtectedVault {
     return write;
   }
 
-  #secretsOf(stored: Stored): SecretsMap {
+  #readSecrets(stored: Stored): SecretsMap {
     if (stored.kind === 'plain') return stored.secrets;
     const { sealed, key } = this.#unlocked(stored);
-    this.#arm();
-    return this.#secretsIn(sealed, key);
+    this.#resetIdleTimer();
+    return this.#decrypt(sealed, key);
   }
 
   #withSecrets(stored: Stored, secrets: SecretsMap): Stored {
@@ -228,42 +226,55 @@ export class FileVault implements ProtectedVault {
     return { sealed: stored.sealed, key: this.#key };
   }
 
-  async #keyBy(sealed: SealedVault, passphrase: string): Promise<DataKey> {
+  async #unwrapKey(sealed: SealedVault, passphrase: string): Promise<DataKey> {
     const key = await keyByPassphrase(sealed, passphrase);
     if (key === undefined) throw new ProblemError(problem('vault.wrong-passphrase', { path: this.#path }));
     return key;
   }
 
   #open(sealed: SealedVault, key: DataKey): void {
-    this.#secretsIn(sealed, key);
+    this.#decrypt(sealed, key);
     if (this.#key !== key) this.#dropKey();
-    this.#lockLater = false;
+    this.#lockOnRelease = false;
     this.#key = key;
     this.#wasSealed = true;
-    this.#arm();
+    this.#resetIdleTimer();
   }
 
-  #secretsIn(sealed: SealedVault, key: DataKey): SecretsMap {
+  #decrypt(sealed: SealedVault, key: DataKey): SecretsMap {
     const secrets = openSecrets(sealed, key);
     if (secrets === undefined) throw new ProblemError(problem('vault.tampered', { path: this.#path }));
     return secrets;
   }
 
   #dropKey(): void {
-    this.#disarm();
-    this.#lockLater = false;
+    this.#cancelIdleTimer();
+    this.#lockOnRelease = false;
     this.#key?.bytes.fill(0);
     this.#key = undefined;
   }
 
-  /** Starts counting the idle time again. */
-  #arm(): void {
-    this.#disarm();
+  /** Restarts the idle timer. */
+  #resetIdleTimer(): void {
+    this.#cancelIdleTimer();
     if (!this.#idle || this.#key === undefined || this.#holds.size > 0) return;
-    this.#disarm = this.#idle.timer(this.#idle.ms, () => {
+    this.#cancelIdleTimer = this.#idle.timer(this.#idle.ms, () => {
       this.lock();
     });
   }
 }
 
-type Promised<T> = T | Promise<T>;
+type MaybePromise<T> = T | Promise<T>;
+
+/** Locks a vault after 15 minutes without use. */
+export const whenIdle: NonNullable<FileVaultOptions['idle']> = {
+  ms: 15 * 60_000,
+  timer: (ms, work) => {
+    const timer = setTimeout(work, ms);
+    // the timer must not keep the process alive
+    timer.unref();
+    return () => {
+      clearTimeout(timer);
+    };
+  },
+};

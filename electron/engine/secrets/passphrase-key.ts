@@ -15,7 +15,7 @@ export const scryptCost = z
     r: z.int().min(1).max(8),
     p: z.int().min(1).max(4),
   })
-  // as the RFC has it; scrypt refuses others
+  // required by the RFC; scrypt rejects other values
   .refine(({ N, r }) => N < 2 ** (16 * r));
 export type ScryptCost = z.infer<typeof scryptCost>;
 

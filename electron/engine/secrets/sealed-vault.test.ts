@@ -55,10 +55,10 @@ describe('the file of an encrypted vault', () => {
   });
 
   it('is refused if any bit is changed, and is not modified', async () => {
-    const sound = Buffer.from(await sealedText({ a: 'hunter22' }));
+    const intact = Buffer.from(await sealedText({ a: 'hunter22' }));
     await fc.assert(
-      fc.asyncProperty(fc.nat(sound.length * 8 - 1), async (bit) => {
-        const flipped = Buffer.from(sound);
+      fc.asyncProperty(fc.nat(intact.length * 8 - 1), async (bit) => {
+        const flipped = Buffer.from(intact);
         flipped[bit >> 3] = (flipped[bit >> 3] ?? 0) ^ (1 << (bit & 7));
         // the name of the format is read first, since it may be a newer one
         expect(['vault.damaged', 'workspace.broken', 'workspace.newer']).toContain(await refusal(open(flipped)));
@@ -69,10 +69,10 @@ describe('the file of an encrypted vault', () => {
   });
 
   it('is refused if it is truncated anywhere', async () => {
-    const sound = await sealedText({ a: 'hunter22' });
-    for (let length = 0; length < sound.length; length += 7)
-      expect(await refusal(open(sound.slice(0, length)))).toBe('vault.damaged');
-    expect(await refusal(open(sound + sound))).toMatch(/^(vault.damaged|workspace.broken)$/);
+    const intact = await sealedText({ a: 'hunter22' });
+    for (let length = 0; length < intact.length; length += 7)
+      expect(await refusal(open(intact.slice(0, length)))).toBe('vault.damaged');
+    expect(await refusal(open(intact + intact))).toMatch(/^(vault.damaged|workspace.broken)$/);
   });
 
   it('is refused with the header of another vault, even with the same passphrase, or of an earlier file', async () => {
@@ -82,11 +82,11 @@ describe('the file of an encrypted vault', () => {
     expect(await refusal(open(textOf(swapped)))).toBe('vault.damaged');
     expect(await refusal(open(withChecksum(textOf(swapped))))).toBe('vault.tampered');
     const changed = await sealNew({ a: '3' }, 'four masts', cost, first.sealed);
-    const back = { ...changed.sealed, header: first.sealed.header };
-    expect(await refusal(open(withChecksum(textOf(back))))).toBe('vault.tampered');
+    const rolledBack = { ...changed.sealed, header: first.sealed.header };
+    expect(await refusal(open(withChecksum(textOf(rolledBack))))).toBe('vault.tampered');
   });
 
-  it('is not unlocked if somebody changed the header and corrected the checksum', async () => {
+  it('is not unlocked if the header was tampered with and the checksum recomputed', async () => {
     const { header, ...rest } = (await sealNew({ a: '1' }, passphrase, cost)).sealed;
     const changes = [
       { ...header, revision: 7 },
@@ -115,7 +115,7 @@ describe('the file of an encrypted vault', () => {
     expect(await sealedText({ a: 'x' })).not.toBe(await sealedText({ a: 'x' }));
   });
 
-  it('in the first format can be opened by every later version', async () => {
+  it('can still be opened in format v1', async () => {
     const golden = await readFile(new URL('golden/vault-v1', import.meta.url), 'utf8');
     expect(await open(golden, 'correct horse battery staple')).toEqual({
       'pki.kubernetes-ca.key': '-----BEGIN PRIVATE KEY-----\nnot really\n-----END PRIVATE KEY-----\n',

@@ -62,28 +62,28 @@ export type SecretsMap = z.infer<typeof secretsMap>;
  */
 export function parseSealed(path: string, value: unknown, text: string): SealedVault {
   const damaged = (reason: string) => new ProblemError(problem('vault.damaged', { path, reason }));
-  const read = sealedVault.safeParse(value);
-  if (!read.success) throw damaged(`${read.error.issues[0]?.path.join('.') ?? ''}: not as it is written`);
-  const vault = read.data;
-  if (vault.checksum !== checksumOf(vault)) throw damaged('the checksum does not match');
+  const parsed = sealedVault.safeParse(value);
+  if (!parsed.success) throw damaged(`${parsed.error.issues[0]?.path.join('.') ?? ''}: not as it is written`);
+  const vault = parsed.data;
+  if (vault.checksum !== computeChecksum(vault)) throw damaged('the checksum does not match');
   if (textOf(vault) !== text) throw damaged('not as it is written');
   return vault;
 }
 
-/** The only valid text of a vault. */
+/** Serialises a vault in its canonical form. */
 export const textOf = ({ schema, header, secrets, checksum }: SealedVault): string =>
   `${JSON.stringify({ schema, header, secrets, checksum })}\n`;
 
-const checksumOf = ({ schema, header, secrets }: Omit<SealedVault, 'checksum'>): string =>
+const computeChecksum = ({ schema, header, secrets }: Omit<SealedVault, 'checksum'>): string =>
   createHash('sha256').update(JSON.stringify({ schema, header, secrets })).digest('hex');
 
 /** What is authenticated with the secrets: the whole header. */
-const contextOf = (header: Header): string => JSON.stringify([sealedSchema, header]);
+const secretsContext = (header: Header): string => JSON.stringify([sealedSchema, header]);
 /** What is authenticated with an encrypted key: the ids of the key and the vault, and the cost of a guess. */
-const wrapContextOf = ({ vault, dataKey }: Pick<Header, 'vault' | 'dataKey'>, cost: ScryptCost, salt: string): string =>
+const keyWrapContext = ({ vault, dataKey }: Pick<Header, 'vault' | 'dataKey'>, cost: ScryptCost, salt: string): string =>
   JSON.stringify([sealedSchema, vault, dataKey, cost, salt]);
 
-/** Encrypts secrets with a new data key for a passphrase. `vault` is the id of the vault that it replaces, if there is one. */
+/** Encrypts secrets with a new data key for a passphrase. The id of the `replaced` vault is retained. */
 export async function sealNew(
   secrets: SecretsMap,
   passphrase: string,
@@ -127,22 +127,22 @@ function withHeader(sealed: SealedVault, key: DataKey, change: Partial<Pick<Head
 export async function keyByPassphrase({ header }: SealedVault, passphrase: string): Promise<DataKey | undefined> {
   const { scrypt, salt, key } = header.passphrase;
   const wrapping = await keyOfPassphrase(passphrase, Buffer.from(salt, 'base64'), scrypt);
-  const bytes = decrypt(wrapping, key, wrapContextOf(header, scrypt, salt));
+  const bytes = decrypt(wrapping, key, keyWrapContext(header, scrypt, salt));
   wrapping.fill(0);
   return bytes?.length === 32 ? { id: header.dataKey, bytes } : undefined;
 }
 
 /** The data key, decrypted with another protector; undefined if the vault does not have it, or it has lost its key. */
 export async function keyByProtector({ header }: SealedVault, protector: KeyProtector): Promise<DataKey | undefined> {
-  const kept = header.system.find(({ name }) => name === protector.name);
-  if (kept === undefined) return undefined;
-  const bytes = await protector.recover(Buffer.from(kept.key, 'base64')).catch(() => undefined);
+  const entry = header.system.find(({ name }) => name === protector.name);
+  if (entry === undefined) return undefined;
+  const bytes = await protector.recover(Buffer.from(entry.key, 'base64')).catch(() => undefined);
   return bytes?.length === 32 ? { id: header.dataKey, bytes: Buffer.from(bytes) } : undefined;
 }
 
 /** The secrets; undefined if key, header and content do not match. */
 export function openSecrets(sealed: SealedVault, key: DataKey): SecretsMap | undefined {
-  const plain = decrypt(key.bytes, sealed.secrets, contextOf(sealed.header));
+  const plain = decrypt(key.bytes, sealed.secrets, secretsContext(sealed.header));
   if (plain === undefined) return undefined;
   const secrets = secretsMap.parse(JSON.parse(plain.toString('utf8')));
   plain.fill(0);
@@ -156,9 +156,9 @@ function seal(content: Header, key: DataKey, secrets: SecretsMap): SealedVault {
   // parsed again, so that its fields are always in the same order
   const header = headerSchema.parse(content);
   const plain = Buffer.from(JSON.stringify(secrets), 'utf8');
-  const sealed = { schema: sealedSchema, header, secrets: encrypt(key.bytes, plain, contextOf(header)) } as const;
+  const sealed = { schema: sealedSchema, header, secrets: encrypt(key.bytes, plain, secretsContext(header)) } as const;
   plain.fill(0);
-  return { ...sealed, checksum: checksumOf(sealed) };
+  return { ...sealed, checksum: computeChecksum(sealed) };
 }
 
 async function wrapUnderPassphrase(
@@ -170,7 +170,7 @@ async function wrapUnderPassphrase(
   const salt = randomBytes(16);
   const wrapping = await keyOfPassphrase(passphrase, salt, cost);
   const text = salt.toString('base64');
-  const wrapped = encrypt(wrapping, key.bytes, wrapContextOf(ids, cost, text));
+  const wrapped = encrypt(wrapping, key.bytes, keyWrapContext(ids, cost, text));
   wrapping.fill(0);
   return { kind: 'passphrase', scrypt: cost, salt: text, key: wrapped };
 }

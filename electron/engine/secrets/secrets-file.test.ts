@@ -62,21 +62,21 @@ describe('readSecrets', () => {
   });
 
   it.each([
-    ['a value that is no text', 'a: [hunter22]', 'the value of a is not a text'],
+    ['a value that is not a string', 'a: [hunter22]', 'the value of a is not a text'],
     ['an empty value', 'a:', 'the value of a is empty'],
     ['a list', '- hunter22', 'not a map from names to texts'],
-    ['a name that is none', 'hunter22!: x', 'a name may have a-z, 0-9, "." and "-" only, up to 63 of them'],
-    ['what is no YAML', 'b: x\na: *hunter22', 'line 2 is not YAML or JSON'],
-    ['a name twice', 'a: hunter22\na: hunter23', 'line 2 is not YAML or JSON'],
+    ['an invalid name', 'hunter22!: x', 'a name may have a-z, 0-9, "." and "-" only, up to 63 of them'],
+    ['invalid YAML', 'b: x\na: *hunter22', 'line 2 is not YAML or JSON'],
+    ['a duplicate name', 'a: hunter22\na: hunter23', 'line 2 is not YAML or JSON'],
     ['two documents', 'a: hunter22\n---\nb: x', 'not YAML or JSON'],
-    ['too much', `a: ${'x'.repeat(1 << 20)}`, '1048579 bytes'],
-  ])('refuses %s without showing it', async (_, text, reason) => {
+    ['an oversized file', `a: ${'x'.repeat(1 << 20)}`, '1048579 bytes'],
+  ])('refuses %s without leaking the content', async (_, text, reason) => {
     await writeFile(path, text, { mode: 0o600 });
     const found = await problemOf(readSecrets(path, signal));
     expect(found).toEqual({ code: 'secrets.invalid', params: { source: path, reason } });
   });
 
-  it('refuses a password in a Western encoding instead of reading it as Chinese', async () => {
+  it('refuses a Latin-1 password instead of decoding it as GB18030', async () => {
     await writeFile(path, Buffer.from('a: x\nb: hunäter22\n', 'latin1'), { mode: 0o600 });
     expect(await problemOf(readSecrets(path, signal))).toMatchObject({ params: { line: 2, kind: 'encoding' } });
   });

@@ -7,7 +7,7 @@ import { reasonOf } from '../util/durable-file.ts';
 import { refuseUnlessOwnerOnly } from './owner-only.ts';
 
 /** The largest size of a secrets file in bytes; it only has passwords and a few keys. */
-const largest = 1024 * 1024;
+const maxFileBytes = 1024 * 1024;
 
 /**
  * Reads the file of `--secrets`, which only its owner may read, or an open file descriptor (`fd:3`). It contains a map from names
@@ -15,7 +15,7 @@ const largest = 1024 * 1024;
  * @throws {ProblemError} `secrets.invalid`, `secrets.character`, `secrets.file-mode`, `secrets.file-owner`
  */
 export async function readSecrets(from: string, signal: AbortSignal): Promise<ReadonlyMap<string, string>> {
-  return parseSecrets(from, await secretText(from, signal));
+  return parseSecrets(from, await readSource(from, signal));
 }
 
 /**
@@ -23,28 +23,28 @@ export async function readSecrets(from: string, signal: AbortSignal): Promise<Re
  * @throws {ProblemError} `secrets.invalid`, `secrets.file-mode`, `secrets.file-owner`
  */
 export async function readPassphrase(from: string, signal: AbortSignal): Promise<string> {
-  const [line = ''] = (await secretText(from, signal)).split(/\r?\n/, 1);
+  const [line = ''] = (await readSource(from, signal)).split(/\r?\n/, 1);
   if (line === '') throw invalid(from, 'the first line is empty');
   return line;
 }
 
-async function secretText(from: string, signal: AbortSignal): Promise<string> {
+async function readSource(from: string, signal: AbortSignal): Promise<string> {
   const descriptor = /^fd:(\d{1,9})$/.exec(from)?.[1];
   try {
-    return descriptor === undefined ? await fileText(from, signal) : await textOf(Number(descriptor), signal);
+    return descriptor === undefined ? await readFileText(from, signal) : await readDescriptor(Number(descriptor), signal);
   } catch (error) {
     signal.throwIfAborted();
     throw error instanceof ProblemError ? error : invalid(from, reasonOf(error));
   }
 }
 
-async function fileText(path: string, signal: AbortSignal): Promise<string> {
+async function readFileText(path: string, signal: AbortSignal): Promise<string> {
   const file = await open(path, 'r');
   try {
     const stats = await file.stat();
     if (!stats.isFile()) throw invalid(path, 'not a file');
     refuseUnlessOwnerOnly(path, stats);
-    if (stats.size > largest) throw invalid(path, `${stats.size} bytes`);
+    if (stats.size > maxFileBytes) throw invalid(path, `${stats.size} bytes`);
     // PowerShell writes UTF-16
     const decoded = decodeFile(await file.readFile({ signal }));
     if (!('text' in decoded)) throw invalid(path, 'not a text');
@@ -54,13 +54,13 @@ async function fileText(path: string, signal: AbortSignal): Promise<string> {
   }
 }
 
-async function textOf(fd: number, signal: AbortSignal): Promise<string> {
+async function readDescriptor(fd: number, signal: AbortSignal): Promise<string> {
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of createReadStream('', { fd, signal })) {
     if (!Buffer.isBuffer(chunk)) continue;
     size += chunk.length;
-    if (size > largest) throw invalid(`fd:${fd}`, `more than ${largest} bytes`);
+    if (size > maxFileBytes) throw invalid(`fd:${fd}`, `more than ${maxFileBytes} bytes`);
     chunks.push(chunk);
   }
   const decoded = decodeFile(Buffer.concat(chunks));

@@ -1,12 +1,11 @@
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { isClusterSecret } from './cluster-secrets.ts';
-import type { Vault } from './vault.ts';
+import { isClusterSecret, type Vault } from './vault.ts';
 
-/** Asks a person for a secret; absent without a terminal. */
+/** Prompts the user for a secret; absent without a terminal. */
 export type Ask = (name: string, signal: AbortSignal) => Promise<string>;
 
 /**
- * Finds secrets by name: among those that the operator gave, in the vault, or by asking, once for each. Never in the environment.
+ * Finds secrets by name: among those the operator provided, in the vault, or by prompting once. Never in the environment.
  * The cluster's own keys are excluded, so that no spec can send them to a host as a password.
  */
 export class Secrets {
@@ -16,15 +15,15 @@ export class Secrets {
   readonly #signal: AbortSignal;
   readonly #known = new Map<string, Promise<string>>();
   readonly #seen: Set<string>;
-  /** Asks one question after the other. */
-  #questions: Promise<unknown> = Promise.resolve();
+  /** Serialises prompts. */
+  #prompts: Promise<unknown> = Promise.resolve();
 
-  constructor(given: ReadonlyMap<string, string>, vault: Pick<Vault, 'get'>, ask: Ask | undefined, signal: AbortSignal) {
-    this.#given = given;
+  constructor(provided: ReadonlyMap<string, string>, vault: Pick<Vault, 'get'>, ask: Ask | undefined, signal: AbortSignal) {
+    this.#given = provided;
     this.#vault = vault;
     this.#ask = ask;
     this.#signal = signal;
-    this.#seen = new Set(given.values());
+    this.#seen = new Set(provided.values());
   }
 
   /** All values that were found or added so far, which have to be masked (`maskGrowing`). The set grows. */
@@ -42,25 +41,25 @@ export class Secrets {
    * @throws {ProblemError} `secrets.missing`, and the errors of the vault
    */
   readonly get = async (name: string): Promise<string> => {
-    let known = this.#known.get(name);
-    if (known === undefined) {
-      known = this.#find(name);
-      this.#known.set(name, known);
-      // An interrupted question may be asked again.
-      known.catch(() => this.#known.delete(name));
+    let cached = this.#known.get(name);
+    if (cached === undefined) {
+      cached = this.#find(name);
+      this.#known.set(name, cached);
+      // An interrupted prompt may be repeated.
+      cached.catch(() => this.#known.delete(name));
     }
-    const value = await known;
+    const value = await cached;
     this.#seen.add(value);
     return value;
   };
 
   async #find(name: string): Promise<string> {
-    const given = this.#given.get(name) ?? (isClusterSecret(name) ? undefined : await this.#vault.get(name));
-    if (given !== undefined) return given;
+    const provided = this.#given.get(name) ?? (isClusterSecret(name) ? undefined : await this.#vault.get(name));
+    if (provided !== undefined) return provided;
     const ask = this.#ask;
     if (ask === undefined) throw new ProblemError(problem('secrets.missing', { name }));
-    const answer = this.#questions.then(() => ask(name, this.#signal));
-    this.#questions = answer.catch(() => undefined);
+    const answer = this.#prompts.then(() => ask(name, this.#signal));
+    this.#prompts = answer.catch(() => undefined);
     return await answer;
   }
 }

@@ -18,7 +18,7 @@ const plainContent = z.strictObject({ schema: z.literal(plainSchema), secrets: z
 const anyVault = z.looseObject({ schema: z.enum([plainSchema, sealedSchema]) });
 
 /** In bytes; the keys of a thousand nodes need 6 MB. */
-const largest = 128 * 1024 * 1024;
+const maxFileBytes = 128 * 1024 * 1024;
 
 /**
  * Reads a vault's file; if there is none, the vault is plain and empty.
@@ -32,7 +32,7 @@ export async function readVault(path: string): Promise<Stored> {
     try {
       const stats = await file.stat();
       refuseUnlessOwnerOnly(path, stats);
-      if (stats.size > largest) throw new ProblemError(problem('vault.damaged', { path, reason: `${stats.size} bytes` }));
+      if (stats.size > maxFileBytes) throw new ProblemError(problem('vault.damaged', { path, reason: `${stats.size} bytes` }));
       text = await file.readFile('utf8');
     } finally {
       await file.close();
@@ -49,13 +49,13 @@ export async function readVault(path: string): Promise<Stored> {
 
 /** Replaces a vault's file. If a plain vault was encrypted, the old file is overwritten, as far as the disk supports that. */
 export async function writeVault(path: string, before: Stored, after: Stored): Promise<void> {
-  await removeDrafts(path);
+  await removeTempFiles(path);
   const text =
     after.kind === 'sealed' ? textOf(after.sealed) : `${JSON.stringify({ schema: plainSchema, secrets: after.secrets })}\n`;
-  const forgets =
+  const dropsPlaintext =
     before.kind === 'plain' && (after.kind === 'sealed' || Object.keys(before.secrets).some((n) => !(n in after.secrets)));
   // Windows does not allow replacing an open file.
-  if (!forgets || process.platform === 'win32') {
+  if (!dropsPlaintext || process.platform === 'win32') {
     await writeDurably(path, text, 0o600);
     return;
   }
@@ -73,14 +73,14 @@ export async function writeVault(path: string, before: Stored, after: Stored): P
   }
 }
 
-/** Does something with a vault's file under a lock. @throws {ProblemError} `workspace.unusable` */
+/** Runs `work` while holding the lock on a vault's file. @throws {ProblemError} `workspace.unusable` */
 export const withVaultLocked = <T>(path: string, work: () => Promise<T>): Promise<T> => withLock(`${path}.lock`, 'vault', work);
 
-/** Removes the temporary file of a killed writer, which may be plain. Whoever has the lock is the only writer. */
-async function removeDrafts(path: string): Promise<void> {
+/** Removes temporary files left by a killed writer, which may hold plaintext. The lock holder is the only writer. */
+async function removeTempFiles(path: string): Promise<void> {
   const [directory, name] = [dirname(path), basename(path)];
-  const drafts = (await readdir(directory).catch(() => [])).filter(
+  const tempFiles = (await readdir(directory).catch(() => [])).filter(
     (entry) => entry.startsWith(`${name}.`) && /^\.[0-9a-f]{12}\.tmp$/.test(entry.slice(name.length)),
   );
-  await Promise.all(drafts.map((entry) => rm(join(directory, entry), { force: true })));
+  await Promise.all(tempFiles.map((entry) => rm(join(directory, entry), { force: true })));
 }

@@ -27,7 +27,7 @@ export interface KeyProtector {
   /** Encrypts the vault's key, so that it can be stored in a file. */
   protect(key: Uint8Array): Promise<Uint8Array>;
   /** Decrypts the key. @throws if that fails, for example on another machine */
-  recover(kept: Uint8Array): Promise<Uint8Array>;
+  recover(wrapped: Uint8Array): Promise<Uint8Array>;
 }
 
 /**
@@ -39,19 +39,19 @@ export interface ProtectedVault extends Vault {
   unlock(passphrase: string): Promise<void>;
   /** Unlocks it without a passphrase. False if it does not know this protector, or the protector has lost the key. */
   unlockWith(protector: KeyProtector): Promise<boolean>;
-  /** Forgets the key; while somebody holds the vault, only after that. */
+  /** Drops the key from memory; deferred until all holds are released. */
   lock(): void;
   /** Prevents it from being locked until the returned function is called: for the duration of a run. */
   hold(): () => void;
   /**
-   * Encrypts a plain vault, or changes the passphrase of an encrypted one, whose present passphrase is `from`. This creates a new
+   * Encrypts a plain vault, or changes the passphrase of an encrypted one, whose current passphrase is `from`. This creates a new
    * key, so that the old one opens only old copies of the file. Protectors have to be trusted again.
    * @throws {ProblemError} `vault.passphrase-short`, `vault.wrong-passphrase`
    */
   protect(passphrase: string, from?: string): Promise<void>;
   /** Lets a protector unlock the vault from now on, in addition to the passphrase. The vault must be unlocked. */
   trust(protector: KeyProtector): Promise<void>;
-  /** Revokes that. */
+  /** Stops a protector from unlocking the vault. */
   revoke(protector: string): Promise<void>;
   /** The names of the protectors that are trusted. */
   protectors(): Promise<readonly string[]>;
@@ -63,3 +63,9 @@ export interface ProtectedVault extends Vault {
    */
   watch(onSecrets: (values: readonly string[]) => void): () => void;
 }
+
+/** Whether a secret is key material that the cluster itself uses, as opposed to the keys of its backups. */
+export const isMaterial = (name: string): boolean => /^(pki|join)\./.test(name);
+
+/** Whether a secret in the vault belongs to the cluster (a key that Barque created) and not to the operator. */
+export const isClusterSecret = (name: string): boolean => /^(pki|join|backup)\./.test(name);

@@ -9,16 +9,16 @@ export const abortReason = (signal: AbortSignal): Error =>
  * function that stops listening.
  */
 export function onAbort(signal: AbortSignal, callback: (reason: Error) => void): () => void {
-  let waiting = true;
+  let isListening = true;
   const listener = () => {
-    if (waiting) callback(abortReason(signal));
+    if (isListening) callback(abortReason(signal));
   };
   // Each host listens to the run's signal, and Node warns about a leak after ten listeners.
   setMaxListeners(0, signal);
   if (signal.aborted) queueMicrotask(listener);
   else signal.addEventListener('abort', listener, { once: true });
   return () => {
-    waiting = false;
+    isListening = false;
     signal.removeEventListener('abort', listener);
   };
 }

@@ -15,21 +15,21 @@ import {
   type FakeServerOptions,
 } from './ssh-server.fixture.ts';
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 const cleanup: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
   for (const end of cleanup.splice(0).reverse()) await end();
 });
 
 async function server(options: FakeServerOptions = {}) {
-  const made = await fakeServer(options);
-  cleanup.push(made.close);
-  return made;
+  const created = await fakeServer(options);
+  cleanup.push(created.close);
+  return created;
 }
-async function deps(over: Partial<ConnectDeps> = {}) {
-  const made = await workspace(over);
-  cleanup.push(made.dispose);
-  return made;
+async function deps(overrides: Partial<ConnectDeps> = {}) {
+  const created = await workspace(overrides);
+  cleanup.push(created.dispose);
+  return created;
 }
 /** A port without a listener. */
 async function freePort(): Promise<number> {
@@ -43,7 +43,7 @@ async function freePort(): Promise<number> {
 
 describe('a bastion', () => {
   const code = byPrompt({ prompt: 'Verification code: ', echo: false }, '42');
-  const through = (port: number): Bastion => ({
+  const viaBastion = (port: number): Bastion => ({
     address: '127.0.0.1',
     port,
     user: 'jump',
@@ -53,19 +53,19 @@ describe('a bastion', () => {
   it('uses one connection for all hosts, so that a code is typed once', async () => {
     const bastion = await server({ login: code, forwards: true });
     const hosts = await Promise.all([1, 2, 3].map(() => server()));
-    let asked = 0;
-    const { deps: d } = await deps({ ask: () => Promise.resolve([++asked === 1 ? '42' : 'wrong']) });
-    const access = { auth: passwordAuth, bastion: through(bastion.port) };
-    const all = await Promise.all(hosts.map((h, i) => connect(target(`m${i + 1}`, h.port, access), d, never)));
+    let prompts = 0;
+    const { deps: d } = await deps({ ask: () => Promise.resolve([++prompts === 1 ? '42' : 'wrong']) });
+    const access = { auth: passwordAuth, bastion: viaBastion(bastion.port) };
+    const all = await Promise.all(hosts.map((h, i) => connect(target(`m${i + 1}`, h.port, access), d, neverAborted)));
     await Promise.all(all.map((t) => t.close()));
     const [first] = hosts;
     // A host that is connected again later needs no code either.
-    await (await connect(target('m1', first?.port ?? 0, access), d, never)).close();
-    expect([asked, bastion.connections()]).toEqual([1, 1]);
+    await (await connect(target('m1', first?.port ?? 0, access), d, neverAborted)).close();
+    expect([prompts, bastion.connections()]).toEqual([1, 1]);
   });
 
   it.each([undefined, '{bastion}@{host}'])(
-    'may be behind another one, which is logged in to once (login name %s)',
+    'may be behind another bastion, which needs only one login (login name %s)',
     async (login) => {
       const [outer, inner, host] = await Promise.all([
         server({ login: code, forwards: true }),
@@ -79,87 +79,87 @@ describe('a bastion', () => {
         user: 'ops',
         auth: passwordAuth,
         login,
-        via: through(outer.port),
+        via: viaBastion(outer.port),
       };
-      const all = await Promise.all(['m1', 'm2'].map((name) => connect(target(name, host.port, { bastion }), d, never)));
+      const all = await Promise.all(['m1', 'm2'].map((name) => connect(target(name, host.port, { bastion }), d, neverAborted)));
       expect([outer, inner, host].map((one) => one.connections())).toEqual(login === undefined ? [1, 1, 2] : [1, 2, 0]);
       outer.drop();
       await Promise.all(all.map(({ lost }) => lost));
-      await (await connect(target('m1', host.port, { bastion }), d, never)).close();
+      await (await connect(target('m1', host.port, { bastion }), d, neverAborted)).close();
     },
   );
 
-  it('that does not allow forwarding is distinguished from a host that refuses the connection', async () => {
-    const barring = await server();
-    const open = await server({ forwards: true });
-    const free = await freePort();
+  it('reports disabled forwarding differently from a host that refuses the connection', async () => {
+    const noForwarding = await server();
+    const forwarding = await server({ forwards: true });
+    const closedPort = await freePort();
     const { deps: d } = await deps();
-    const by = (port: number) => ({ bastion: { address: '127.0.0.1', port, user: 'ops', auth: passwordAuth } });
-    expect(await problemOf(connect(target('m1', free, by(barring.port)), d, never))).toMatchObject({
+    const accessVia = (port: number) => ({ bastion: { address: '127.0.0.1', port, user: 'ops', auth: passwordAuth } });
+    expect(await problemOf(connect(target('m1', closedPort, accessVia(noForwarding.port)), d, neverAborted))).toMatchObject({
       code: 'ssh.forwarding-refused',
       host: 'm1',
     });
-    expect(await problemOf(connect(target('m1', free, by(open.port)), d, never))).toMatchObject({
+    expect(await problemOf(connect(target('m1', closedPort, accessVia(forwarding.port)), d, neverAborted))).toMatchObject({
       code: 'ssh.unreachable',
       host: 'm1',
     });
   });
 
-  it('that is lost also ends the connections to its hosts, and is connected again', async () => {
+  it('drops its hosts when its connection is lost, and is reconnected', async () => {
     const bastion = await server({ forwards: true });
     const host = await server();
     const { deps: d } = await deps();
     const access = { bastion: { address: '127.0.0.1', port: bastion.port, user: 'ops', auth: passwordAuth } };
-    const transport = await connect(target('m1', host.port, access), d, never);
+    const transport = await connect(target('m1', host.port, access), d, neverAborted);
     bastion.drop();
     expect((await transport.lost).code).toBe('ssh.connection-lost');
-    await (await connect(target('m1', host.port, access), d, never)).close();
+    await (await connect(target('m1', host.port, access), d, neverAborted)).close();
   });
 
-  it('is not connected if nobody waits for it any more', async () => {
-    let told: (signal: AbortSignal) => void = () => {};
-    const asking = new Promise<AbortSignal>((resolve) => (told = resolve));
+  it('cancels its login when the last caller aborts', async () => {
+    let onPrompt: (signal: AbortSignal) => void = () => {};
+    const prompted = new Promise<AbortSignal>((resolve) => (onPrompt = resolve));
     const bastion = await server({ login: code, forwards: true });
-    const { deps: d } = await deps({ ask: (_, signal) => (told(signal), new Promise(() => {})) });
+    const { deps: d } = await deps({ ask: (_, signal) => (onPrompt(signal), new Promise(() => {})) });
     const abort = new AbortController();
-    const connecting = connect(target('m1', 1, { bastion: through(bastion.port) }), d, abort.signal);
+    const connecting = connect(target('m1', 1, { bastion: viaBastion(bastion.port) }), d, abort.signal);
     const failed = expect(connecting).rejects.toThrow('enough');
-    const question = await asking;
+    const promptSignal = await prompted;
     abort.abort(new Error('enough'));
     await failed;
-    expect(question.aborted).toBe(true);
+    expect(promptSignal.aborted).toBe(true);
   });
 });
 
 describe('a bastion that takes the host from the login name', () => {
   const login = '{bastion}@{user}@{host}';
   const hosts = ['10.1.1.11', '10.1.1.12', '10.1.1.13'];
-  /** Knows these hosts, and lets nobody forward connections. */
-  const naming = (password: string) => (context: AuthContext) => {
+  /** Accepts logins that name one of these hosts; does not forward connections. */
+  const loginByHostName = (password: string) => (context: AuthContext) => {
     const [user, account, host = ''] = context.username.split('@');
     if (user !== 'zhang' || account !== 'root' || !hosts.includes(host)) context.reject(['password']);
     else byPassword(password)(context);
   };
-  const through = (port: number): Partial<Access> => ({
+  const viaBastion = (port: number): Partial<Access> => ({
     user: 'root',
     auth: { kind: 'agent' },
     bastion: { address: '127.0.0.1', port, user: 'zhang', auth: passwordAuth, login },
   });
-  const to = (address: string, port: number) => ({ ...target(address, 22, through(port)), address });
+  const to = (address: string, port: number) => ({ ...target(address, 22, viaBastion(port)), address });
 
   it('gives a shell on each host, and its key is confirmed once for all of them', async () => {
-    const bastion = await server({ login: naming('lab') });
-    let asked = 0;
-    const { deps: d } = await deps({ onFirstContact: () => ++asked === 1 });
-    const all = await Promise.all(hosts.map((host) => connect(to(host, bastion.port), d, never)));
-    expect([all.map(({ host }) => host), asked, bastion.connections()]).toEqual([hosts, 1, 3]);
+    const bastion = await server({ login: loginByHostName('lab') });
+    let prompts = 0;
+    const { deps: d } = await deps({ onFirstContact: () => ++prompts === 1 });
+    const all = await Promise.all(hosts.map((host) => connect(to(host, bastion.port), d, neverAborted)));
+    expect([all.map(({ host }) => host), prompts, bastion.connections()]).toEqual([hosts, 1, 3]);
     await Promise.all(all.map((one) => one.close()));
   });
 
-  it('is asked once with a password that it refuses: the account is the same for all hosts', async () => {
-    const bastion = await server({ login: naming('another') });
+  it('receives a wrong password only once, because all hosts share the account', async () => {
+    const bastion = await server({ login: loginByHostName('another') });
     const { deps: d } = await deps();
-    const refused = await Promise.all(hosts.map((host) => problemOf(connect(to(host, bastion.port), d, never))));
+    const refused = await Promise.all(hosts.map((host) => problemOf(connect(to(host, bastion.port), d, neverAborted))));
     expect(refused.map(({ code }) => code).sort()).toEqual([
       'ssh.credential-refused',
       'ssh.credential-refused',

@@ -14,11 +14,11 @@ import { connectTcp, unreachable, type Endpoint } from './tcp.ts';
 
 type BastionDeps = LoginDeps & { readonly secrets: Secrets };
 
-/** A connection to a bastion in progress; cancelled if nobody waits for it any more. */
-interface BuildProgress {
+/** A pending connection to a bastion; cancelled when its last waiter leaves. */
+interface PendingConnection {
   readonly connection: Promise<Connection>;
   readonly abort: AbortController;
-  waiting: number;
+  waiters: number;
 }
 
 /**
@@ -26,7 +26,7 @@ interface BuildProgress {
  * `close`, so that a lost host can be connected again without another code.
  */
 export class Bastions {
-  readonly #making = new Map<string, BuildProgress>();
+  readonly #making = new Map<string, PendingConnection>();
   readonly #open = new Map<string, Connection>();
   readonly #codes = new Map<string, OneTimeCodes>();
 
@@ -40,55 +40,55 @@ export class Bastions {
     deps: BastionDeps,
     signal: AbortSignal,
   ): Promise<Socket | ClientChannel> {
-    const limit = deps.patience?.connect ?? patience.connect;
-    if (bastion === undefined) return connectTcp(to, limit, signal);
-    return openForward(await this.#connect(bastion, deps, signal), to, limit, signal);
+    const timeoutMs = deps.patience?.connect ?? patience.connect;
+    if (bastion === undefined) return connectTcp(to, timeoutMs, signal);
+    return openForward(await this.#connect(bastion, deps, signal), to, timeoutMs, signal);
   }
 
-  /** What all logins share at a bastion that takes the host from the login name. */
+  /** The one-time codes shared by all logins to a bastion that takes the host from the login name. */
   codesOf(bastion: Bastion): OneTimeCodes {
-    const codes = this.#codes.get(keyOf(bastion)) ?? new OneTimeCodes(bastion.user);
-    this.#codes.set(keyOf(bastion), codes);
+    const codes = this.#codes.get(cacheKey(bastion)) ?? new OneTimeCodes(bastion.user);
+    this.#codes.set(cacheKey(bastion), codes);
     return codes;
   }
 
   /** Closes the connections to all bastions and to the hosts behind them. */
   async close(): Promise<void> {
     for (const { abort } of this.#making.values()) abort.abort();
-    // the later one may go through the earlier
+    // a later connection may be tunnelled through an earlier one
     for (const connection of [...this.#open.values()].reverse()) await connection.close();
   }
 
   async #connect(bastion: Bastion, deps: BastionDeps, signal: AbortSignal): Promise<Connection> {
-    const key = keyOf(bastion);
+    const key = cacheKey(bastion);
     const open = this.#open.get(key);
     if (open?.open === true) return open;
-    const making = this.#making.get(key) ?? this.#make(key, bastion, deps);
-    making.waiting += 1;
+    const pending = this.#making.get(key) ?? this.#startConnecting(key, bastion, deps);
+    pending.waiters += 1;
     try {
-      return await orAborted(making.connection, signal);
+      return await orAborted(pending.connection, signal);
     } finally {
-      making.waiting -= 1;
-      if (making.waiting === 0) {
-        making.abort.abort();
+      pending.waiters -= 1;
+      if (pending.waiters === 0) {
+        pending.abort.abort();
         this.#making.delete(key);
       }
     }
   }
 
-  #make(key: string, bastion: Bastion, deps: BastionDeps): BuildProgress {
+  #startConnecting(key: string, bastion: Bastion, deps: BastionDeps): PendingConnection {
     const abort = new AbortController();
-    const connection = this.#reach(bastion, deps, abort.signal);
+    const connection = this.#logIn(bastion, deps, abort.signal);
     connection.then(
-      (made) => this.#open.set(key, made),
+      (connected) => this.#open.set(key, connected),
       () => undefined,
     );
-    const making = { connection, abort, waiting: 0 };
-    this.#making.set(key, making);
-    return making;
+    const pending = { connection, abort, waiters: 0 };
+    this.#making.set(key, pending);
+    return pending;
   }
 
-  async #reach(bastion: Bastion, deps: BastionDeps, signal: AbortSignal): Promise<Connection> {
+  async #logIn(bastion: Bastion, deps: BastionDeps, signal: AbortSignal): Promise<Connection> {
     const { address, port, user, auth, via } = bastion;
     const to = { name: `bastion ${address}`, address, port };
     const method = await readLoginMethod(auth, deps.secrets, to.name);
@@ -96,18 +96,18 @@ export class Bastions {
   }
 }
 
-const keyOf = ({ user, address, port, via }: Bastion): string => JSON.stringify([user, address, port, via && keyOf(via)]);
+const cacheKey = ({ user, address, port, via }: Bastion): string => JSON.stringify([user, address, port, via && cacheKey(via)]);
 
 /**
- * Opens a connection from a host (direct-tcpip). @throws {ProblemError} `ssh.forwarding-refused`, `ssh.unreachable`,
- * `ssh.connection-lost`
+ * Opens a forwarded connection from a host (direct-tcpip).
+ * @throws {ProblemError} `ssh.forwarding-refused`, `ssh.unreachable`, `ssh.connection-lost`
  */
 export function openForward(bastion: Connection, to: Endpoint, timeoutMs: number, signal: AbortSignal): Promise<ClientChannel> {
   return new Promise((resolve, reject) => {
-    let over = false;
+    let settled = false;
     const finish = (): boolean => {
-      const first = !over;
-      over = true;
+      const first = !settled;
+      settled = true;
       clearTimeout(timer);
       stop();
       return first;
@@ -141,14 +141,14 @@ function forwardProblem(bastion: Connection, to: Endpoint, error: Error): Proble
   const reason = 'reason' in error ? error.reason : undefined;
   if (typeof reason !== 'number') return bastion.lostError();
   const evidence = [`${bastion.to.name}: ${evidenceOf(error.message).join(' ')}`];
-  if (reason === 2) return unreachable(to, failedBecause(error.message), evidence);
+  if (reason === 2) return unreachable(to, parseFailureReason(error.message), evidence);
   const { address, port, name } = to;
   return new ProblemError(
     problem('ssh.forwarding-refused', { bastion: bastion.to.address, address, port }, { host: name, evidence }),
   );
 }
 
-function failedBecause(message: string): UnreachableReason {
+function parseFailureReason(message: string): UnreachableReason {
   if (/refused/i.test(message)) return 'refused';
   if (/no route|unreachable/i.test(message)) return 'no-route';
   return /timed? ?out/i.test(message) ? 'timeout' : 'other';

@@ -10,7 +10,7 @@ import { connect, type ConnectDeps } from './ssh-connect.ts';
 import { collect, fakeServer, problemOf, program, rootScript, target, workspace } from './ssh-server.fixture.ts';
 import type { FakeServerOptions } from './ssh-server.fixture.ts';
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 const hasScript = spawnSync('script', ['--version']).status === 0;
 const terminalTests = hasScript ? describe : describe.skip;
 
@@ -76,15 +76,15 @@ async function host({ become, mode = 'password', secret = 's3cret word', ...setu
   cleanup.push(dispose);
   await program(folder, 'sudo', sudo(folder, mode));
   await program(folder, 'su', su(folder, mode));
-  const made = await fakeServer({ env: { PATH: `${folder}:${process.env['PATH'] ?? ''}` }, ...setup.server });
-  cleanup.push(made.close);
-  const hostAt = () => ({ host: '127.0.0.1', port: made.port, password: 'lab' });
+  const server = await fakeServer({ env: { PATH: `${folder}:${process.env['PATH'] ?? ''}` }, ...setup.server });
+  cleanup.push(server.close);
+  const hostAt = () => ({ host: '127.0.0.1', port: server.port, password: 'lab' });
   const naming = setup.naming && (await namingBastion({ hostAt, ...setup.naming }));
   if (naming) cleanup.push(naming.close);
   const bastion = naming && throughNaming(naming.port);
   const attempts = () => readFile(join(folder, 'attempts'), 'utf8').catch(() => '');
   const login = async (name = 'm1') => {
-    const transport = await connect(target(name, made.port, { become, bastion }), deps, never);
+    const transport = await connect(target(name, server.port, { become, bastion }), deps, neverAborted);
     cleanup.push(() => transport.close());
     return transport;
   };
@@ -96,14 +96,14 @@ const suWithSecret = { kind: 'su', secret: 'root' } as const;
 const everyByte = Buffer.from(Array.from({ length: 256 }, (_, i) => i));
 const oneLine = rootScript('IFS= read -r line; printf "<%s>" "$line"');
 
-describe('a user who is root already', () => {
+describe('starting a shell for a user who is already root', () => {
   it('ignores output before the script is ready, and has a clean environment', async () => {
     const { login } = await host({
       become: { kind: 'none' },
       server: { profile: 'export TMOUT=1 LD_X=1; printf "ready-7f3a and more\\n\\001motd"; echo complaint >&2', env: {} },
     });
     const transport = await login();
-    const stream = await transport.startRoot(rootScript('env | cut -d= -f1 | sort; echo said >&2; exit 3'), never);
+    const stream = await transport.startRoot(rootScript('env | cut -d= -f1 | sort; echo said >&2; exit 3'), neverAborted);
     const names = (await collect(stream)).toString().trim().split('\n');
     expect(names.filter((name) => !['PWD', 'OLDPWD', 'SHLVL', '_'].includes(name))).toEqual(['HOME', 'LC_ALL', 'PATH']);
     expect(await stream.closed).toEqual({ code: 3, signal: null, stderr: 'complaint\nsaid\n' });
@@ -114,7 +114,7 @@ describe('a user who is root already', () => {
       become: { kind: 'none' },
       server: { profile: 'printf "This account is \\033[1mnot\\033[0m available.\\n" >&2; exit 1' },
     });
-    expect(await problemOf((await login()).startRoot(oneLine, never))).toMatchObject({
+    expect(await problemOf((await login()).startRoot(oneLine, neverAborted))).toMatchObject({
       code: 'root.shell-failed',
       host: 'm1',
       evidence: ['This account is not available.'],
@@ -129,7 +129,7 @@ describe('a user who is root already', () => {
           'echo "WARNING: Your password has expired." >&2; echo "Password change required but no TTY available." >&2; exit 1',
       },
     });
-    expect(await problemOf((await login()).startRoot(oneLine, never))).toMatchObject({
+    expect(await problemOf((await login()).startRoot(oneLine, neverAborted))).toMatchObject({
       code: 'ssh.password-expired',
       params: { user: 'ops' },
     });
@@ -141,7 +141,7 @@ describe('a user who is root already', () => {
       over: { patience: { connect: 5_000, verdict: 5_000, keepAlive: 5_000, shell: 200 } },
       server: { profile: 'cat >/dev/null' },
     });
-    expect(await problemOf((await login()).startRoot(oneLine, never))).toMatchObject({
+    expect(await problemOf((await login()).startRoot(oneLine, neverAborted))).toMatchObject({
       code: 'root.shell-failed',
       params: { exit: 'timeout' },
     });
@@ -166,7 +166,7 @@ describe('becoming root with sudo', () => {
   it('passes the password to sudo, and nothing of it to the script', async () => {
     const { login, attempts } = await host({ become: sudoWithSecret });
     const transport = await login();
-    const stream = await transport.startRoot(oneLine, never);
+    const stream = await transport.startRoot(oneLine, neverAborted);
     await stream.write(Buffer.from('ours\n'));
     expect((await collect(stream)).toString()).toBe('<ours>');
     expect(await attempts()).toBe('s3cret word\n');
@@ -174,31 +174,31 @@ describe('becoming root with sudo', () => {
 
   it('discards the password if sudo does not ask for one', async () => {
     const { login, attempts } = await host({ become: sudoWithSecret, mode: 'nopasswd' });
-    const stream = await (await login()).startRoot(oneLine, never);
+    const stream = await (await login()).startRoot(oneLine, neverAborted);
     await stream.write(Buffer.from('ours\n'));
     expect((await collect(stream)).toString()).toBe('<ours>');
     expect(await attempts()).toBe('');
   });
 
-  it('opens shells side by side once a host did not ask for the password, and sends it to one that does', async () => {
-    const lenient = await host({ become: sudoWithSecret, mode: 'nopasswd' });
-    const first = await lenient.login();
-    await collect(await first.startRoot(rootScript('printf fine'), never));
-    // this one lets nobody pass before three have asked
-    const three = `echo one >>${lenient.folder}/asked; until [ "$(wc -l <${lenient.folder}/asked)" = 3 ]; do sleep 0.02; done`;
-    await program(lenient.folder, 'sudo', `${three}${sudo(lenient.folder, 'nopasswd')}`);
-    const streams = [first, first, first].map((on) => on.startRoot(rootScript('printf fine'), never).then(collect));
+  it('opens shells in parallel once a host needed no password, and still sends it to a host that prompts', async () => {
+    const passwordless = await host({ become: sudoWithSecret, mode: 'nopasswd' });
+    const first = await passwordless.login();
+    await collect(await first.startRoot(rootScript('printf fine'), neverAborted));
+    // this sudo blocks until three calls are running
+    const three = `echo one >>${passwordless.folder}/asked; until [ "$(wc -l <${passwordless.folder}/asked)" = 3 ]; do sleep 0.02; done`;
+    await program(passwordless.folder, 'sudo', `${three}${sudo(passwordless.folder, 'nopasswd')}`);
+    const streams = [first, first, first].map((on) => on.startRoot(rootScript('printf fine'), neverAborted).then(collect));
     expect(String(await Promise.all(streams))).toBe('fine,fine,fine');
 
-    await program(lenient.folder, 'sudo', sudo(lenient.folder, 'password'));
-    expect((await collect(await first.startRoot(rootScript('printf fine'), never))).toString()).toBe('fine');
-    expect(await lenient.attempts()).toBe('s3cret word\n');
+    await program(passwordless.folder, 'sudo', sudo(passwordless.folder, 'password'));
+    expect((await collect(await first.startRoot(rootScript('printf fine'), neverAborted))).toString()).toBe('fine');
+    expect(await passwordless.attempts()).toBe('s3cret word\n');
   });
 
   it('tries a wrong password once, however many hosts and channels need it', async () => {
     const { login, attempts } = await host({ become: sudoWithSecret, secret: 'wrong' });
     const transports = await Promise.all(['m1', 'm2', 'm3', 'm4', 'm5'].map(login));
-    const problems = await Promise.all([...transports, ...transports].map((t) => problemOf(t.startRoot(oneLine, never))));
+    const problems = await Promise.all([...transports, ...transports].map((t) => problemOf(t.startRoot(oneLine, neverAborted))));
     expect(await attempts()).toBe('wrong\n');
     const refused = problems.filter((p) => p.code === 'root.refused');
     expect(refused).toHaveLength(1);
@@ -212,14 +212,14 @@ describe('becoming root with sudo', () => {
     ['password', { kind: 'sudo' }, 'root.password-needed'],
     ['rs-password', { kind: 'sudo' }, 'root.password-needed'],
     ['rs-sudoers', sudoWithSecret, 'root.not-allowed'],
-  ] as const)('reports %s', async (mode, become, code) => {
+  ] as const)('reports the matching problem when sudo fails in mode %s', async (mode, become, code) => {
     const { login } = await host({ become, mode });
-    expect((await problemOf((await login()).startRoot(oneLine, never))).code).toBe(code);
+    expect((await problemOf((await login()).startRoot(oneLine, neverAborted))).code).toBe(code);
   });
 
   it('needs no secret if sudo does not ask for a password', async () => {
     const { login } = await host({ become: { kind: 'sudo' }, mode: 'nopasswd' });
-    const stream = await (await login()).startRoot(rootScript('printf fine'), never);
+    const stream = await (await login()).startRoot(rootScript('printf fine'), neverAborted);
     expect((await collect(stream)).toString()).toBe('fine');
   });
 
@@ -228,7 +228,7 @@ describe('becoming root with sudo', () => {
     cleanup.push(bare.dispose);
     await symlink('/usr/bin/env', join(bare.folder, 'env'));
     const { login } = await host({ become: sudoWithSecret, server: { env: { PATH: bare.folder } } });
-    expect(await problemOf((await login()).startRoot(oneLine, never))).toMatchObject({
+    expect(await problemOf((await login()).startRoot(oneLine, neverAborted))).toMatchObject({
       code: 'root.missing',
       params: { how: 'sudo' },
     });
@@ -241,14 +241,14 @@ terminalTests(`on a terminal${hasScript ? '' : ' (skipped: script(1) is not inst
   const echo = rootScript(`exec head -c ${bytes.length}`);
 
   it.each([
-    ['sudo that wants one', sudoWithSecret, 'requiretty'],
+    ['sudo that requires a terminal', sudoWithSecret, 'requiretty'],
     ['su', suWithSecret, 'password'],
-    ['su that speaks Chinese', suWithSecret, 'chinese'],
+    ['su that prompts in Chinese', suWithSecret, 'chinese'],
   ] as const)('transfers every byte in both directions with %s', async (_, become, mode) => {
     const { login, attempts } = await host({ become, mode });
     const transport = await login();
     for (let time = 1; time <= 2; time += 1) {
-      const stream = await transport.startRoot(echo, never);
+      const stream = await transport.startRoot(echo, neverAborted);
       const [out] = await Promise.all([collect(stream), stream.write(bytes)]);
       expect(out.equals(bytes)).toBe(true);
     }
@@ -261,46 +261,46 @@ terminalTests(`on a terminal${hasScript ? '' : ' (skipped: script(1) is not inst
   ] as const)('tries a wrong password once with %s', async (_, become, mode) => {
     const { login, attempts } = await host({ become, mode, secret: 'wrong' });
     const transports = await Promise.all(['m1', 'm2'].map(login));
-    const problems = await Promise.all(transports.map((t) => problemOf(t.startRoot(oneLine, never))));
+    const problems = await Promise.all(transports.map((t) => problemOf(t.startRoot(oneLine, neverAborted))));
     expect(problems.map((p) => p.code).sort()).toEqual(['root.refused', 'ssh.credential-refused']);
     expect(await attempts()).toBe('wrong\n');
   });
 
   it("reports root's expired password", async () => {
     const { login } = await host({ become: suWithSecret, mode: 'expired' });
-    expect(await problemOf((await login()).startRoot(oneLine, never))).toMatchObject({
+    expect(await problemOf((await login()).startRoot(oneLine, neverAborted))).toMatchObject({
       code: 'ssh.password-expired',
       params: { user: 'root' },
     });
   });
 });
 
-describe('behind a bastion that gives no terminal', () => {
+describe('behind a bastion that provides no terminal', () => {
   it.each(['ignored', 'refused'] as const)('su reads the password from its input (the request is %s)', async (terminal) => {
     const { login, attempts } = await host({ become: suWithSecret, mode: 'util-linux', naming: { terminal } });
-    const stream = await (await login()).startRoot(oneLine, never);
+    const stream = await (await login()).startRoot(oneLine, neverAborted);
     await stream.write(Buffer.from('ours\n'));
     expect([String(await collect(stream)), await attempts()]).toEqual(['<ours>', 's3cret word\n']);
   });
 
   it('a wrong password for su is tried once', async () => {
     const { login, attempts } = await host({ become: suWithSecret, mode: 'util-linux', secret: 'wrong', naming: {} });
-    await Promise.all(['m1', 'm2'].map(async (name) => problemOf((await login(name)).startRoot(oneLine, never))));
+    await Promise.all(['m1', 'm2'].map(async (name) => problemOf((await login(name)).startRoot(oneLine, neverAborted))));
     expect(await attempts()).toBe('wrong\n');
   });
 
-  it.each([suWithSecret, sudoWithSecret])('a $kind that insists on one is told as that', async (become) => {
+  it.each([suWithSecret, sudoWithSecret])('reports that $kind requires a terminal', async (become) => {
     const { login } = await host({ become, mode: 'requiretty', naming: {} });
-    expect((await problemOf((await login()).startRoot(oneLine, never))).params).toEqual({ request: 'terminal' });
+    expect((await problemOf((await login()).startRoot(oneLine, neverAborted))).params).toEqual({ request: 'terminal' });
   });
 
-  it('what it says of a host that it does not know is shown', async () => {
+  it("shows the bastion's message for an unknown host", async () => {
     const { login } = await host({ become: sudoWithSecret, naming: { hostAt: () => undefined } });
-    expect((await problemOf((await login()).startRoot(oneLine, never))).evidence).toEqual(['no asset 127.0.0.1']);
+    expect((await problemOf((await login()).startRoot(oneLine, neverAborted))).evidence).toEqual(['no asset 127.0.0.1']);
   });
 });
 
-describe('becoming root on this machine', () => {
+describe("becoming root on the operator's machine", () => {
   const ops = { name: 'ops', root: false };
 
   it('is refused for a user without sudo', async () => {
@@ -318,7 +318,7 @@ describe('becoming root on this machine', () => {
     const path = process.env['PATH'] ?? '';
     process.env['PATH'] = `${folder}:${path}`;
     const transport = openLocal('m1', sudoWithSecret, deps, ops);
-    const stream = await transport.startRoot(oneLine, never).finally(() => (process.env['PATH'] = path));
+    const stream = await transport.startRoot(oneLine, neverAborted).finally(() => (process.env['PATH'] = path));
     await stream.write(Buffer.from('ours\n'));
     expect((await collect(stream)).toString()).toBe('<ours>');
     expect(await readFile(join(folder, 'attempts'), 'utf8')).toBe('s3cret word\n');

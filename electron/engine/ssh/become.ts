@@ -11,10 +11,10 @@ import type { RootScript, RootStream } from './transport.ts';
 const PROMPT = '[barque wants the password]';
 
 // bash as sh uses an exported TMOUT, and a profile may set anything, so the script starts with only these variables.
-const CLEAN = 'env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C HOME=/root';
-const RAW = 'stty raw -echo';
+const CLEAN_ENV = 'env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C HOME=/root';
+const RAW_MODE = 'stty raw -echo';
 /** The messages of sudo and su are parsed, so they have to be in English. */
-const ENGLISH = 'env LC_ALL=C LANGUAGE=C';
+const ENGLISH_LOCALE = 'env LC_ALL=C LANGUAGE=C';
 
 const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
@@ -22,18 +22,18 @@ const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\'
 export function rootCommand(become: Become, script: RootScript, terminal: boolean): string {
   if (script.text.includes("'")) throw new TypeError('a root script must not contain a single quote');
   // sudo may have created its own terminal, and a profile may have changed the settings.
-  const asRoot = `${CLEAN} /bin/sh -c ${quoted(terminal ? `${RAW}\n${script.text}` : script.text)}`;
-  const onTerminal = (command: string) => `${RAW} && printf %s ${TERMINAL_IS_RAW} && exec ${ENGLISH} ${command}`;
+  const asRoot = `${CLEAN_ENV} /bin/sh -c ${quoted(terminal ? `${RAW_MODE}\n${script.text}` : script.text)}`;
+  const onTerminal = (command: string) => `${RAW_MODE} && printf %s ${TERMINAL_IS_RAW} && exec ${ENGLISH_LOCALE} ${command}`;
   switch (become.kind) {
     case 'none':
       return `exec ${asRoot}`;
     case 'sudo': {
       const sudo = become.secret === undefined ? 'sudo -k -n' : `sudo -k -S -p ${quoted(PROMPT)}`;
-      return terminal ? onTerminal(`${sudo} ${asRoot}`) : `exec ${ENGLISH} ${sudo} ${asRoot}`;
+      return terminal ? onTerminal(`${sudo} ${asRoot}`) : `exec ${ENGLISH_LOCALE} ${sudo} ${asRoot}`;
     }
     case 'su': {
       const su = `su - -c ${quoted(`exec ${asRoot}`)}`;
-      return terminal ? onTerminal(su) : `exec ${ENGLISH} ${su}`;
+      return terminal ? onTerminal(su) : `exec ${ENGLISH_LOCALE} ${su}`;
     }
   }
 }
@@ -48,7 +48,7 @@ export interface BecomeOptions {
   readonly timeoutMs: number;
 }
 
-/** Becomes root on one host in the way that its spec says. Remembers whether sudo requires a terminal, or su gets none. */
+/** Becomes root on one host by the method in its spec. Remembers whether sudo requires a terminal, or su cannot get one. */
 export class RootShell {
   #terminal: boolean;
 
@@ -62,22 +62,22 @@ export class RootShell {
   async start(script: RootScript, signal: AbortSignal): Promise<RootStream> {
     const { become, secrets, user, gate } = this.becoming;
     const { host } = this.shell;
-    if (become.kind === 'none' || become.secret === undefined) return await this.#enter(script, become, undefined, signal);
+    if (become.kind === 'none' || become.secret === undefined) return await this.#escalate(script, become, undefined, signal);
     const password = await oneLine(become.secret, secrets, host);
     const credential = { use: 'become', user, kind: become.kind, secret: become.secret } as const;
     let attempt = await gate.enter(credential, host, signal);
     if (attempt.spare) {
       try {
-        return await this.#enter(script, { kind: 'sudo' }, undefined, signal);
+        return await this.#escalate(script, { kind: 'sudo' }, undefined, signal);
       } catch (error) {
-        if (codeOf(error) !== 'root.password-needed') throw error;
+        if (problemCode(error) !== 'root.password-needed') throw error;
         attempt = await gate.enter(credential, host, signal, true);
       }
     }
-    return await this.#enter(script, become, password, signal, attempt);
+    return await this.#escalate(script, become, password, signal, attempt);
   }
 
-  async #enter(
+  async #escalate(
     script: RootScript,
     become: Become,
     password: string | undefined,
@@ -90,7 +90,7 @@ export class RootShell {
     try {
       signal.throwIfAborted();
       const process = await this.shell.start(rootCommand(become, script, terminal), terminal, signal);
-      const entrance: Entrance = {
+      const escalation: Entrance = {
         host,
         user: this.becoming.user,
         how: become.kind,
@@ -100,7 +100,7 @@ export class RootShell {
         terminal,
         script,
       };
-      const { early, asked, stderr } = await beginRoot(process, entrance, this.becoming.timeoutMs, signal);
+      const { early, asked, stderr } = await beginRoot(process, escalation, this.becoming.timeoutMs, signal);
       if (asked) outcome = 'accepted';
       else if (become.kind === 'sudo') outcome = 'unasked';
       return rootStream(host, process, early, stderr);
@@ -108,14 +108,14 @@ export class RootShell {
       if (error instanceof NeedsTerminal && !terminal) {
         // requiretty: sudo has neither read a password nor counted an attempt.
         this.#terminal = true;
-        return await this.#enter(script, become, password, signal, attempt);
+        return await this.#escalate(script, become, password, signal, attempt);
       }
-      if (become.kind === 'su' && terminal && codeOf(error) === 'ssh.request-refused') {
+      if (become.kind === 'su' && terminal && problemCode(error) === 'ssh.request-refused') {
         // No password was sent yet, and the su of util-linux reads it from any input.
         this.#terminal = false;
-        return await this.#enter(script, become, password, signal, attempt);
+        return await this.#escalate(script, become, password, signal, attempt);
       }
-      if (codeOf(error) === 'root.refused') outcome = 'refused';
+      if (problemCode(error) === 'root.refused') outcome = 'refused';
       throw error;
     } finally {
       attempt?.settle(outcome);
@@ -123,4 +123,4 @@ export class RootShell {
   }
 }
 
-const codeOf = (error: unknown): string | undefined => (error instanceof ProblemError ? error.problems[0].code : undefined);
+const problemCode = (error: unknown): string | undefined => (error instanceof ProblemError ? error.problems[0].code : undefined);

@@ -26,16 +26,16 @@ const locksAccounts: Readonly<Record<Credential['kind'], boolean>> = {
 export type Outcome =
   | 'accepted'
   | 'refused'
-  /** The host let the user pass without asking for it, so others may do the same. */
+  /** The host did not prompt for the credential, so other hosts may not need it either. */
   | 'unasked'
-  /** The host did not come to a verdict: unreachable, aborted. */
+  /** The host neither accepted nor refused it: unreachable, or aborted. */
   | 'untried';
 
 /** Permission to try a credential on one host. It ends with the first call of `settle`. */
 export interface Attempt {
   /** Whether this attempt had to wait for others. */
   readonly waited: boolean;
-  /** Another host did not ask for the credential: first try without it, which no host counts as an attempt. */
+  /** Another host did not prompt for the credential, so try without it first: that never counts as a failed attempt. */
   readonly spare: boolean;
   readonly settle: (outcome: Outcome) => void;
 }
@@ -47,24 +47,25 @@ export interface Attempt {
  * not stop the others.
  */
 export class CredentialGate {
-  readonly #doors = new Map<string, Door>();
+  readonly #doors = new Map<string, AttemptLimiter>();
 
   /**
-   * Waits for permission to try. `insist`: the host was tried without the credential, and asks for it.
+   * Waits for permission to try the credential.
+   * @param isRequired the host was tried without the credential and prompted for it
    * @throws {ProblemError} `ssh.credential-refused`, naming the host that refused it; the signal's reason if it was aborted
    */
-  async enter(credential: Credential, host: string, signal: AbortSignal, insist = false): Promise<Attempt> {
+  async enter(credential: Credential, host: string, signal: AbortSignal, isRequired = false): Promise<Attempt> {
     const { use, user, kind, secret } = credential;
     signal.throwIfAborted();
     if (!locksAccounts[kind]) return { waited: false, spare: false, settle: () => undefined };
     const refused = (refusedBy: string) =>
       new ProblemError(problem('ssh.credential-refused', { user, secret: secret || kind, refusedBy }, { host }));
-    const everywhere = this.#door([use, user, kind, secret]);
-    const here = this.#door([use, user, kind, secret, host]);
-    const first = await everywhere.enter(host, signal, refused, insist);
+    const allHosts = this.#limiterFor([use, user, kind, secret]);
+    const thisHost = this.#limiterFor([use, user, kind, secret, host]);
+    const first = await allHosts.enter(host, signal, refused, isRequired);
     if (first.spare) return first;
     try {
-      const second = await here.enter(host, signal, refused, true);
+      const second = await thisHost.enter(host, signal, refused, true);
       return {
         waited: first.waited || second.waited,
         spare: false,
@@ -79,35 +80,35 @@ export class CredentialGate {
     }
   }
 
-  #door(key: readonly string[]): Door {
+  #limiterFor(key: readonly string[]): AttemptLimiter {
     const name = JSON.stringify(key);
-    const door = this.#doors.get(name) ?? new Door();
-    this.#doors.set(name, door);
-    return door;
+    const limiter = this.#doors.get(name) ?? new AttemptLimiter();
+    this.#doors.set(name, limiter);
+    return limiter;
   }
 }
 
 /** Allows one attempt at a time until one is accepted or refused. */
-class Door {
+class AttemptLimiter {
   #state: 'closed' | 'unasked' | 'open' | { readonly refusedBy: string } = 'closed';
-  #trying: Promise<void> | undefined;
+  #currentAttempt: Promise<void> | undefined;
 
-  async enter(host: string, signal: AbortSignal, refused: (by: string) => Error, insist: boolean): Promise<Attempt> {
+  async enter(host: string, signal: AbortSignal, refused: (by: string) => Error, isRequired: boolean): Promise<Attempt> {
     let waited = false;
     for (;;) {
       signal.throwIfAborted();
       if (typeof this.#state === 'object') throw refused(this.#state.refusedBy);
-      const spare = this.#state === 'unasked' && !insist;
+      const spare = this.#state === 'unasked' && !isRequired;
       if (this.#state === 'open' || spare) return { waited, spare, settle: () => undefined };
-      if (this.#trying === undefined) return { waited, spare, settle: this.#begin(host) };
+      if (this.#currentAttempt === undefined) return { waited, spare, settle: this.#begin(host) };
       waited = true;
-      await orAborted(this.#trying, signal);
+      await orAborted(this.#currentAttempt, signal);
     }
   }
 
   #begin(host: string): Attempt['settle'] {
     let done = () => {};
-    this.#trying = new Promise((resolve) => (done = resolve));
+    this.#currentAttempt = new Promise((resolve) => (done = resolve));
     let settled = false;
     return (outcome) => {
       if (settled) return;
@@ -115,7 +116,7 @@ class Door {
       if (outcome === 'accepted') this.#state = 'open';
       if (outcome === 'unasked') this.#state = 'unasked';
       if (outcome === 'refused') this.#state = { refusedBy: host };
-      this.#trying = undefined;
+      this.#currentAttempt = undefined;
       done();
     };
   }

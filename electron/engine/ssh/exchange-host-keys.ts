@@ -5,7 +5,7 @@ import { changeKnownHosts, entriesIn, fingerprint, lineFor, linesOf } from './ho
 import { entriesFor, isHashed, isSoundKey, type KnownHost, plainNames, saltOf } from './known-hosts.ts';
 
 /** The largest size of a known_hosts file in bytes; one with thousands of hosts has some MB. */
-const largest = 16 * 1024 * 1024;
+const maxFileBytes = 16 * 1024 * 1024;
 
 /** The result of importing a file. */
 export interface Imported {
@@ -26,30 +26,31 @@ export interface Imported {
  */
 export async function importHostKeys(file: string, from: string): Promise<Imported> {
   const text = await readFile(from, 'utf8').catch((error: unknown) => Promise.reject(unreadable(from, reasonOf(error))));
-  if (text.length > largest) throw unreadable(from, `${text.length} bytes`);
-  const offered = text.split('\n').filter((line) => line.trim() !== '' && !line.trim().startsWith('#'));
+  if (text.length > maxFileBytes) throw unreadable(from, `${text.length} bytes`);
+  const importedLines = text.split('\n').filter((line) => line.trim() !== '' && !line.trim().startsWith('#'));
   let result: Imported = { added: 0, known: 0, skipped: 0, conflicts: [] };
   await changeKnownHosts(file, (lines) => {
     let [known, skipped] = [0, 0];
     const conflicts = new Set<string>();
-    const had = entriesIn(lines);
-    const salt = saltOf(had);
+    const existing = entriesIn(lines);
+    const salt = saltOf(existing);
     const added = new Set<string>();
-    const standing = new Set(had.map(({ hosts, type, key }) => `${hosts} ${type} ${key}`));
-    for (const line of offered) {
+    const existingLines = new Set(existing.map(({ hosts, type, key }) => `${hosts} ${type} ${key}`));
+    for (const line of importedLines) {
       const [entry] = entriesIn([line]);
-      const names = entry === undefined ? undefined : namesOf(entry);
+      const names = entry === undefined ? undefined : hostNames(entry);
       if (entry === undefined || names === undefined) {
         skipped++;
         continue;
       }
       for (const name of names) {
         const { type, key } = entry;
-        const wanted = isHashed(name) ? `${name} ${type} ${key}` : lineFor(name, type, key, salt);
-        const ofHost = isHashed(name) ? [] : entriesFor(had, name).filter((e) => e.marker === undefined);
-        if (standing.has(wanted) || added.has(wanted) || ofHost.some((e) => e.type === type && e.key === key)) known++;
-        else if (ofHost.some((e) => e.type === type)) conflicts.add(name);
-        else added.add(wanted);
+        const newLine = isHashed(name) ? `${name} ${type} ${key}` : lineFor(name, type, key, salt);
+        const hostEntries = isHashed(name) ? [] : entriesFor(existing, name).filter((e) => e.marker === undefined);
+        if (existingLines.has(newLine) || added.has(newLine) || hostEntries.some((e) => e.type === type && e.key === key))
+          known++;
+        else if (hostEntries.some((e) => e.type === type)) conflicts.add(name);
+        else added.add(newLine);
       }
     }
     result = { added: added.size, known, skipped, conflicts: [...conflicts].sort() };
@@ -59,7 +60,7 @@ export async function importHostKeys(file: string, from: string): Promise<Import
 }
 
 /** The host names of an entry; undefined if it is not a plain entry for single hosts. */
-function namesOf(entry: KnownHost): readonly string[] | undefined {
+function hostNames(entry: KnownHost): readonly string[] | undefined {
   if (entry.marker !== undefined || !isSoundKey(entry)) return undefined;
   return isHashed(entry.hosts) ? [entry.hosts] : plainNames(entry.hosts);
 }
@@ -72,15 +73,15 @@ export const exportHostKeys = async (file: string): Promise<readonly string[]> =
 
 /** Adds the workspace's host keys to an OpenSSH known_hosts file, whose other lines stay. Returns the number of added keys. */
 export async function exportHostKeysTo(file: string, to: string): Promise<number> {
-  const ours = await exportHostKeys(file);
+  const workspaceKeys = await exportHostKeys(file);
   let added = 0;
   const add = (lines: readonly string[]) => {
-    const there = new Set(lines);
-    const missing = ours.filter((line) => !there.has(line));
+    const existingLines = new Set(lines);
+    const missing = workspaceKeys.filter((line) => !existingLines.has(line));
     added = missing.length;
     return added === 0 ? undefined : [...lines, ...missing];
   };
-  // it is the operator's own file, at any place
+  // the operator's own file can be anywhere, so the workspace's ownership checks do not apply
   await changeKnownHosts(to, add, readIfThere);
   return added;
 }

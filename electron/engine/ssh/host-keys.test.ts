@@ -21,9 +21,9 @@ describe('openHostKeys', () => {
     expect(await readFile(file, 'utf8'), 'hashed').toMatch(new RegExp(`^${name} ssh-ed25519 AAAA\n${name} ssh-rsa BBBB\n$`));
     expect(await readdir(folder)).toEqual(['known_hosts']);
     expect((await stat(file)).mode & 0o777).toBe(0o600);
-    const again = await openHostKeys(file);
-    expect(again.check('[10.0.0.1]:22', 'ssh-ed25519', 'AAAA')).toBe('known');
-    expect(again.types('[10.0.0.2]:2222')).toEqual(['ssh-rsa']);
+    const reopened = await openHostKeys(file);
+    expect(reopened.check('[10.0.0.1]:22', 'ssh-ed25519', 'AAAA')).toBe('known');
+    expect(reopened.types('[10.0.0.2]:2222')).toEqual(['ssh-rsa']);
   });
 
   it('reports a changed key, also of another type, with the fingerprint of the stored one', async () => {
@@ -34,7 +34,7 @@ describe('openHostKeys', () => {
     expect(keys.check('[10.0.0.1]:2222', 'ssh-ed25519', 'BBBB')).toBe('new');
   });
 
-  it('keeps the lines of others in the file', async () => {
+  it('preserves lines that it did not write', async () => {
     await writeFile(file, '# ours\nm1,10.0.0.1 ssh-rsa AAAA note\n|1|x|y ssh-rsa CCCC');
     const keys = await openHostKeys(file);
     expect(keys.check('[10.0.0.1]:22', 'ssh-rsa', 'AAAA')).toBe('known');
@@ -48,8 +48,8 @@ describe('openHostKeys', () => {
     const [one, two] = [await openHostKeys(file), await openHostKeys(file)];
     const hosts = Array.from({ length: 20 }, (_, i) => `[10.0.0.${i}]:22`);
     await Promise.all(hosts.map((host, i) => (i % 2 === 0 ? one : two).pin(host, 'ssh-rsa', 'AAAA')));
-    const again = await openHostKeys(file);
-    expect(hosts.map((host) => again.check(host, 'ssh-rsa', 'AAAA'))).toEqual(hosts.map(() => 'known'));
+    const reopened = await openHostKeys(file);
+    expect(hosts.map((host) => reopened.check(host, 'ssh-rsa', 'AAAA'))).toEqual(hosts.map(() => 'known'));
   });
 
   it('refuses a revoked key, and does not use keys with markers as host keys', async () => {

@@ -4,7 +4,7 @@ import { withLock } from '../util/lock-file.ts';
 import { readOwn } from '../util/own-file.ts';
 import { entriesFor, hashedName, type KnownHost, nameInFile, parseKnownHost, saltOf } from './known-hosts.ts';
 
-/** What is known of a host's key; `changed` has the fingerprint of the stored key. */
+/** The result of checking a host key; `changed` has the fingerprint of the stored key. */
 export type HostKeyVerdict = 'known' | 'new' | { readonly changed: string };
 
 /** The trusted host keys. `hostId` is `[address]:port`; `type` is OpenSSH's name (ssh-ed25519, ssh-rsa); the key is in base64. */
@@ -13,7 +13,7 @@ export interface HostKeys {
   readonly check: (hostId: string, type: string, keyBase64: string) => HostKeyVerdict;
   /** The types of the host's known keys, which are requested first. */
   readonly types: (hostId: string) => readonly string[];
-  /** Does work about a host's key after that of others for the same host: several connections to it ask a person once. */
+  /** Runs `work` after earlier calls for the same host, so that parallel connections prompt for its key only once. */
   readonly inTurn: <T>(hostId: string, work: () => Promise<T>) => Promise<T>;
   /** Trusts a key from now on; resolves when it is on disk. The host name is stored hashed. */
   readonly pin: (hostId: string, type: string, keyBase64: string) => Promise<void>;
@@ -30,15 +30,15 @@ export const fingerprint = (keyBase64: string): string =>
  */
 export async function openHostKeys(file: string): Promise<HostKeys> {
   let entries = entriesIn(await linesOf(file));
-  /** Stores keys one after the other; never rejects. */
-  let pins: Promise<unknown> = Promise.resolve();
+  /** Serialises writes; never rejects. */
+  let writes: Promise<unknown> = Promise.resolve();
   /** The keys for the next write. */
   let pending: (readonly [hostId: string, type: string, key: string])[] = [];
-  const known = new Map<string, readonly KnownHost[]>();
-  const turns = new Map<string, Promise<undefined>>();
-  const entriesOf = (hostId: string) => {
-    let found = known.get(hostId);
-    if (found === undefined) known.set(hostId, (found = entriesFor(entries, hostId)));
+  const cache = new Map<string, readonly KnownHost[]>();
+  const queues = new Map<string, Promise<undefined>>();
+  const findEntries = (hostId: string) => {
+    let found = cache.get(hostId);
+    if (found === undefined) cache.set(hostId, (found = entriesFor(entries, hostId)));
     return found;
   };
 
@@ -48,36 +48,36 @@ export async function openHostKeys(file: string): Promise<HostKeys> {
       const after = [...lines, ...pending.map((one) => lineFor(...one, salt))];
       pending = [];
       entries = entriesIn(after);
-      known.clear();
+      cache.clear();
       return after;
     });
 
   return {
     check(hostId, type, keyBase64) {
-      const ofHost = entriesOf(hostId);
-      const same = ofHost.filter((e) => e.type === type && e.key === keyBase64);
+      const hostEntries = findEntries(hostId);
+      const same = hostEntries.filter((e) => e.type === type && e.key === keyBase64);
       if (same.some((e) => e.marker === '@revoked')) return { changed: fingerprint(keyBase64) };
       if (same.some((e) => e.marker === undefined)) return 'known';
-      const unmarked = ofHost.filter((e) => e.marker === undefined);
+      const unmarked = hostEntries.filter((e) => e.marker === undefined);
       const pinned = unmarked.find((e) => e.type === type) ?? unmarked[0];
       return pinned === undefined ? 'new' : { changed: fingerprint(pinned.key) };
     },
     inTurn: (hostId, work) => {
-      const mine = (turns.get(hostId) ?? Promise.resolve()).then(work);
-      turns.set(
+      const result = (queues.get(hostId) ?? Promise.resolve()).then(work);
+      queues.set(
         hostId,
-        mine.then(
+        result.then(
           () => undefined,
           () => undefined,
         ),
       );
-      return mine;
+      return result;
     },
-    types: (hostId) => entriesOf(hostId).flatMap((e) => (e.marker === undefined ? [e.type] : [])),
+    types: (hostId) => findEntries(hostId).flatMap((e) => (e.marker === undefined ? [e.type] : [])),
     pin(hostId, type, keyBase64) {
       pending.push([hostId, type, keyBase64]);
-      const pin = pins.then(() => (pending.length === 0 ? undefined : writePending()));
-      pins = pin.catch(() => undefined);
+      const pin = writes.then(() => (pending.length === 0 ? undefined : writePending()));
+      writes = pin.catch(() => undefined);
       return pin;
     },
   };
@@ -90,12 +90,12 @@ export async function openHostKeys(file: string): Promise<HostKeys> {
 export async function forgetHostKey(file: string, hostId: string): Promise<boolean> {
   let found = false;
   await changeKnownHosts(file, (lines) => {
-    const kept = lines.filter((line) => {
+    const remaining = lines.filter((line) => {
       const entry = parseKnownHost(line);
       return entry === undefined || entry.marker !== undefined || entriesFor([entry], hostId).length === 0;
     });
-    found = kept.length < lines.length;
-    return found ? kept : undefined;
+    found = remaining.length < lines.length;
+    return found ? remaining : undefined;
   });
   return found;
 }

@@ -6,7 +6,7 @@ export interface Exit {
   readonly signal: string | null;
 }
 
-/** A process on a host that is not root yet: over SSH, or a child process on this machine. */
+/** A process on a host that is not root yet: over SSH, or a child process on the operator's machine. */
 export interface HostProcess {
   readonly stdin: Writable;
   readonly stdout: Readable;

@@ -17,12 +17,12 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true }));
 
-const keyOf = (seed: string) => {
+const fakeKey = (seed: string) => {
   const type = 'ssh-ed25519';
   const length = (n: number) => Buffer.from([0, 0, 0, n]);
   return Buffer.concat([length(type.length), Buffer.from(type), length(32), Buffer.alloc(32, seed)]).toString('base64');
 };
-const [keyA, keyB, keyC] = [keyOf('a'), keyOf('b'), keyOf('c')];
+const [keyA, keyB, keyC] = [fakeKey('a'), fakeKey('b'), fakeKey('c')];
 /** The hashed name of an unknown host. */
 const hashedName = '|1|E1iG0Kxr2mDjMbPJ4ysxzhGNWPc=|VWm2DzZ7xNMGbYB3xLPyeqVwgVE=';
 
@@ -36,11 +36,11 @@ describe('patterns of known_hosts', () => {
     ['10.0.0.1', '[10.0.0.1]:2222', false],
     ['M1.Example', '[m1.example]:22', true],
     ['|1|x|y', '[10.0.0.1]:22', false],
-  ])('%s and %s', (hosts, host, expected) => {
+  ])('pattern %s matches %s: %s', (hosts, host, expected) => {
     expect(entriesFor([{ marker: undefined, hosts, type: 't', key: 'k' }], host).length === 1).toBe(expected);
   });
 
-  it('match quickly and only the right names, whatever they are', () => {
+  it('match like the equivalent regular expression, without exponential backtracking', () => {
     fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom('*', '?', 'a', '.'), maxLength: 60 }), fc.nat(60), (pattern, length) => {
         const name = 'a'.repeat(length);
@@ -56,7 +56,7 @@ describe('patterns of known_hosts', () => {
 });
 
 describe('a line of known_hosts', () => {
-  it('can be anything without causing an error', () => {
+  it('never makes the parser throw', () => {
     fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom('|', '1', '@', '#', ' ', '*', ',', 'A', '=', '\t') }), (line) => {
         const entry = parseKnownHost(line);
@@ -70,12 +70,12 @@ describe('a line of known_hosts', () => {
     ['ssh-rsa', keyA, false],
     ['ssh-ed25519', 'AAAA', false],
     ['ssh-ed25519', 'not base64!', false],
-  ])('of type %s with the key %s is valid: %s', (type, key, sound) => {
-    expect(isSoundKey({ type, key })).toBe(sound);
+  ])('of type %s with the key %s is valid: %s', (type, key, isValid) => {
+    expect(isSoundKey({ type, key })).toBe(isValid);
   });
 });
 
-describe('importing', () => {
+describe('importing host keys', () => {
   it('adds the keys of single hosts with hashed names, and nothing else', async () => {
     const ours = await openHostKeys(file);
     await ours.pin('[10.0.0.1]:22', 'ssh-ed25519', keyA);

@@ -29,8 +29,8 @@ export function hashedName(name: string, salt: Uint8Array): string {
   return `|1|${Buffer.from(salt).toString('base64')}|${hash}`;
 }
 
-const hashed = /^\|1\|([A-Za-z0-9+/]{27}=)\|([A-Za-z0-9+/]{27}=)$/;
-export const isHashed = (hosts: string): boolean => hashed.test(hosts);
+const hashedNamePattern = /^\|1\|([A-Za-z0-9+/]{27}=)\|([A-Za-z0-9+/]{27}=)$/;
+export const isHashed = (hosts: string): boolean => hashedNamePattern.test(hosts);
 const isPattern = (name: string): boolean => /[*?!]/.test(name);
 
 /** The host names of an entry; undefined if it has patterns or a hashed name. */
@@ -48,7 +48,7 @@ export function plainNames(hosts: string): readonly string[] | undefined {
  */
 export function saltOf(entries: readonly KnownHost[]): Buffer {
   const last = entries.findLast(({ hosts }) => isHashed(hosts));
-  return last === undefined ? randomBytes(20) : Buffer.from(hashed.exec(last.hosts)?.[1] ?? '', 'base64');
+  return last === undefined ? randomBytes(20) : Buffer.from(hashedNamePattern.exec(last.hosts)?.[1] ?? '', 'base64');
 }
 
 /** Finds the entries for a name. Computes one hash for each salt. */
@@ -56,12 +56,12 @@ export function entriesFor(entries: readonly KnownHost[], hostId: string): Known
   const name = nameInFile(hostId);
   const hashes = new Map<string, string>();
   return entries.filter(({ hosts }) => {
-    const salt = hashed.exec(hosts)?.[1];
+    const salt = hashedNamePattern.exec(hosts)?.[1];
     if (salt === undefined)
       return !hosts.startsWith('|') && matchesPatterns(hosts.toLowerCase().split(',').map(nameInFile), name);
-    let own = hashes.get(salt);
-    if (own === undefined) hashes.set(salt, (own = hashedName(name, Buffer.from(salt, 'base64'))));
-    return own === hosts;
+    let ownHash = hashes.get(salt);
+    if (ownHash === undefined) hashes.set(salt, (ownHash = hashedName(name, Buffer.from(salt, 'base64'))));
+    return ownHash === hosts;
   });
 }
 

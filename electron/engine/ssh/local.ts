@@ -44,13 +44,13 @@ export function openLocal(
     startRoot: (script, signal) => root.start(script, signal),
     dial: (to, signal) => connectTcp({ name: host, ...to }, (deps.patience ?? patience).connect, signal),
     close: () => shell.close(),
-    // The connection to this machine cannot be lost.
+    // There is no connection that could be lost.
     lost: new Promise(() => {}),
   };
 }
 
 /**
- * Becomes root on this machine. A process that is root already needs nothing; su is not supported, because it has no terminal.
+ * Chooses how to become root locally. A process that is root already needs nothing; su is not supported, because it has no terminal.
  */
 function localBecome(host: string, become: Become, user: LocalUser): Become {
   if (user.root) return { kind: 'none' };
@@ -82,7 +82,7 @@ class LocalShell implements Shell {
 }
 
 function childProcess(child: ChildProcessWithoutNullStreams): HostProcess {
-  const told = (event: 'exit' | 'close') =>
+  const waitFor = (event: 'exit' | 'close') =>
     new Promise<Exit>((resolve) => {
       child.once(event, (code: number | null, signal: string | null) => resolve({ code, signal }));
       // The shell does not exist, so there is no exit event.
@@ -92,8 +92,8 @@ function childProcess(child: ChildProcessWithoutNullStreams): HostProcess {
     stdin: child.stdin,
     stdout: child.stdout,
     stderr: child.stderr,
-    exited: told('exit'),
-    closed: told('close'),
+    exited: waitFor('exit'),
+    closed: waitFor('close'),
     lostBecause: () => undefined,
     hangUp: () => {
       // The user cannot kill root's process, but it notices that its input and output are closed.

@@ -6,43 +6,46 @@ import { connect } from './ssh-connect.ts';
 import { problemOf, target, workspace } from './ssh-server.fixture.ts';
 import { unreachable } from './tcp.ts';
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 const hosts = ['m1', 'm2', 'm3', 'w1', 'w2'];
-const nobody = () => Promise.reject(new Error('nobody to ask'));
+const noPrompt = () => Promise.reject(new Error('nobody to ask'));
 
 test.each([
   ['is typed once for all hosts', [5], { typed: 1, logins: 5, failures: 0 }],
-  ['is typed again when it has run out', [2, 3], { typed: 2, logins: 5, failures: 1 }],
-  ['that counts only once is repeated only once', [1, 1, 1, 1, 1], { typed: 5, logins: 5, failures: 1 }],
+  ['is typed again after it expires', [2, 3], { typed: 2, logins: 5, failures: 1 }],
+  ['that is single-use is reused only once', [1, 1, 1, 1, 1], { typed: 5, logins: 5, failures: 1 }],
   ['that is wrong is tried once', [0], { typed: 1, logins: 0, failures: 1 }],
-  ['that is wrong after one that has run out locks no account', [2, 0], { typed: 2, logins: 2, failures: 2 }],
-])('a code %s', async (_, uses, expected) => {
-  // the codes are 0, 1, 2 and so on, and `uses` says how often each is taken
-  const given: string[] = [];
-  const takes = (code: string) => (given.push(code), given.filter((one) => one === code).length <= (uses[Number(code)] ?? 0));
+  ['that is wrong after an expired one does not lock the account', [2, 0], { typed: 2, logins: 2, failures: 2 }],
+])('a one-time code %s', async (_, uses, expected) => {
+  // the codes are 0, 1, 2 and so on, and `uses` says how often each is accepted
+  const submitted: string[] = [];
+  const takes = (code: string) => (
+    submitted.push(code),
+    submitted.filter((one) => one === code).length <= (uses[Number(code)] ?? 0)
+  );
   const bastion = await namingBastion({ hostAt: () => undefined, takes });
   let typed = 0;
   const { deps, dispose } = await workspace({ ask: () => Promise.resolve([String(typed++)]) }, { bastion: account.password });
   onTestFinished(() => bastion.close().then(dispose));
   const all = await Promise.allSettled(
-    hosts.map((host) => connect(target(host, 22, { bastion: throughNaming(bastion.port) }), deps, never)),
+    hosts.map((host) => connect(target(host, 22, { bastion: throughNaming(bastion.port) }), deps, neverAborted)),
   );
   expect({ typed, ...bastion.audit() }).toEqual({ ...expected, locked: false });
   expect(all.filter((one) => one.status === 'rejected' && one.reason instanceof ProblemError)).toHaveLength(5 - expected.logins);
 });
 
-test('where no code is asked for, logins after the first go side by side', async () => {
+test('logins after the first run in parallel if the bastion prompts for no code', async () => {
   const codes = new OneTimeCodes('zhang');
-  await codes.logIn('m1', nobody, () => Promise.resolve(), never);
-  void codes.logIn('m2', nobody, () => new Promise(() => {}), never);
-  expect(await codes.logIn('m3', nobody, () => Promise.resolve('in'), never)).toBe('in');
+  await codes.logIn('m1', noPrompt, () => Promise.resolve(), neverAborted);
+  void codes.logIn('m2', noPrompt, () => new Promise(() => {}), neverAborted);
+  expect(await codes.logIn('m3', noPrompt, () => Promise.resolve('in'), neverAborted)).toBe('in');
 });
 
-test('hosts do not wait one after the other for a bastion that is silent, and may try again later', async () => {
+test('all waiting hosts fail together if the bastion is unresponsive, and can retry later', async () => {
   const codes = new OneTimeCodes('zhang');
   let attempts = 0;
-  const silent = () => (attempts++, Promise.reject(unreachable({ name: 'm1', address: '10.0.0.2', port: 2222 }, 'timeout')));
-  const told = await Promise.all(hosts.map((host) => problemOf(codes.logIn(host, nobody, silent, never))));
-  expect([attempts, told.map(({ host }) => host)]).toEqual([1, hosts]);
-  expect(await codes.logIn('m1', nobody, () => Promise.resolve('in'), never)).toBe('in');
+  const timingOut = () => (attempts++, Promise.reject(unreachable({ name: 'm1', address: '10.0.0.2', port: 2222 }, 'timeout')));
+  const problems = await Promise.all(hosts.map((host) => problemOf(codes.logIn(host, noPrompt, timingOut, neverAborted))));
+  expect([attempts, problems.map(({ host }) => host)]).toEqual([1, hosts]);
+  expect(await codes.logIn('m1', noPrompt, () => Promise.resolve('in'), neverAborted)).toBe('in');
 });

@@ -2,24 +2,24 @@ import { type Problem, problem, ProblemError } from '../../../shared/problems/pr
 import { orAborted } from './abort.ts';
 import type { Ask } from './ssh-authentication.ts';
 
-/** How long typed answers are given again, in milliseconds. */
-const fresh = 60_000;
+/** How long typed answers are reused, in milliseconds. */
+const reuseMs = 60_000;
 
-/** What a person answered in one login, by the prompts. */
+/** The user's answers in one login, keyed by prompt. */
 type Answers = Map<string, readonly string[]>;
 
-const problemIn = (error: unknown): Problem | undefined => (error instanceof ProblemError ? error.problems[0] : undefined);
-const isRefusal = (error: unknown) => ['ssh.login-refused', 'ssh.login-cut-off'].includes(problemIn(error)?.code ?? '');
+const firstProblem = (error: unknown): Problem | undefined => (error instanceof ProblemError ? error.problems[0] : undefined);
+const isRefusal = (error: unknown) => ['ssh.login-refused', 'ssh.login-cut-off'].includes(firstProblem(error)?.code ?? '');
 
 /**
- * The logins of one account to a bastion that needs a connection for each host. If it asks for a code they take turns, and a typed code is given
- * for as long as the bastion takes it. After a refusal a person is asked, and after a second one in a row nobody tries again, so that the account is not
- * locked.
+ * Coordinates the logins of one account to a bastion that needs a connection per host. If the bastion prompts for a code, logins
+ * run one at a time and reuse the typed code while it is accepted. After a refusal the user is prompted again; after two in a row
+ * no login is attempted, so that the account is not locked.
  */
 export class OneTimeCodes {
-  #turn: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
   #kind: 'unknown' | 'no-codes' | 'reusable' | 'single-use' = 'unknown';
-  #kept: { readonly answers: Answers; readonly at: number } | undefined;
+  #cached: { readonly answers: Answers; readonly at: number } | undefined;
   #refusedBy: string | undefined;
   #unreachable: Problem | undefined;
 
@@ -27,56 +27,57 @@ export class OneTimeCodes {
 
   /** @throws {ProblemError} `ssh.credential-refused` after a wrong code for another host, and the errors of `attempt` */
   async logIn<T>(host: string, ask: Ask, attempt: (ask: Ask) => Promise<T>, signal: AbortSignal): Promise<T> {
-    const [before, unreachable] = [this.#turn, this.#unreachable];
+    const [previous, unreachable] = [this.#queue, this.#unreachable];
     let done = () => {};
-    const over = new Promise<void>((resolve) => (done = resolve));
-    this.#turn = before.then(() => over);
+    const finished = new Promise<void>((resolve) => (done = resolve));
+    this.#queue = previous.then(() => finished);
     try {
-      await orAborted(before, signal);
-      // found while this one waited: it would only wait as long again
+      await orAborted(previous, signal);
+      // an earlier login found the bastion unreachable: do not wait for the same timeout again
       if (this.#unreachable && this.#unreachable !== unreachable) throw new ProblemError({ ...this.#unreachable, host });
       if (this.#kind === 'no-codes') done();
-      return await this.#inTurn(host, ask, attempt);
+      return await this.#tryLogin(host, ask, attempt);
     } finally {
       done();
     }
   }
 
-  async #inTurn<T>(host: string, ask: Ask, attempt: (ask: Ask) => Promise<T>): Promise<T> {
+  async #tryLogin<T>(host: string, ask: Ask, attempt: (ask: Ask) => Promise<T>): Promise<T> {
     if (this.#refusedBy !== undefined) {
       const params = { user: this.account, secret: 'keyboard-interactive', refusedBy: this.#refusedBy };
       throw new ProblemError(problem('ssh.credential-refused', params, { host }));
     }
-    const kept = this.#kind !== 'single-use' && this.#kept && Date.now() - this.#kept.at < fresh ? this.#kept.answers : undefined;
+    const cached =
+      this.#kind !== 'single-use' && this.#cached && Date.now() - this.#cached.at < reuseMs ? this.#cached.answers : undefined;
     const typed: Answers = new Map();
     const reused = new Set<string>();
     try {
-      const made = await attempt(async (question, signal) => {
+      const result = await attempt(async (question, signal) => {
         const key = JSON.stringify(question.prompts);
-        // asking again is how some refuse
-        if (reused.has(key)) this.#forget();
-        const known = reused.has(key) ? undefined : kept?.get(key);
-        const answers = known ?? (await ask(question, signal));
-        if (known) reused.add(key);
+        // some bastions refuse a code by prompting again
+        if (reused.has(key)) this.#dropCachedCode();
+        const reusable = reused.has(key) ? undefined : cached?.get(key);
+        const answers = reusable ?? (await ask(question, signal));
+        if (reusable) reused.add(key);
         else typed.set(key, answers);
         return [...answers];
       });
-      if (typed.size > 0) this.#kept = { answers: typed, at: Date.now() };
+      if (typed.size > 0) this.#cached = { answers: typed, at: Date.now() };
       else this.#kind = reused.size > 0 ? 'reusable' : 'no-codes';
-      return made;
+      return result;
     } catch (error) {
-      const found = problemIn(error);
-      if (found?.code === 'ssh.unreachable' && found.params['reason'] !== 'closed') this.#unreachable = found;
+      const failure = firstProblem(error);
+      if (failure?.code === 'ssh.unreachable' && failure.params['reason'] !== 'closed') this.#unreachable = failure;
       if (isRefusal(error) && typed.size > 0) this.#refusedBy = host;
       if (!isRefusal(error) || typed.size > 0 || reused.size === 0) throw error;
-      this.#forget();
-      return await this.#inTurn(host, ask, attempt);
+      this.#dropCachedCode();
+      return await this.#tryLogin(host, ask, attempt);
     }
   }
 
-  /** A code was refused that had been right. If the bastion never took one twice, it is not offered one again. */
-  #forget(): void {
-    this.#kept = undefined;
+  /** Drops a code that is no longer accepted. If the bastion never accepted one twice, codes are not reused again. */
+  #dropCachedCode(): void {
+    this.#cached = undefined;
     if (this.#kind !== 'reusable') this.#kind = 'single-use';
   }
 }

@@ -38,15 +38,15 @@ const config = (...lines: string[]): string[] =>
     ...lines,
   ].flatMap((line) => ['-o', line]);
 
-function whyNot(): string | undefined {
+function findSkipReason(): string | undefined {
   if (!existsSync(SSHD)) return `${SSHD} is not installed`;
   const { status, stderr } = spawnSync(SSHD, ['-t', '-f', '/dev/null', ...config()], { encoding: 'utf8' });
   return status === 0 ? undefined : stderr.trim();
 }
-const reason = whyNot();
-const describeHere = reason === undefined ? describe : describe.skip;
+const skipReason = findSkipReason();
+const describeWithSshd = skipReason === undefined ? describe : describe.skip;
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 const user = userInfo().username;
 const cleanup: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
@@ -67,20 +67,20 @@ async function sshd(...lines: string[]): Promise<number> {
 
 const access: Partial<Access> = { user, auth: { kind: 'key', secret: 'key' } };
 
-async function login(port: number, over: Partial<Access> = {}, key = operator.private) {
+async function login(port: number, overrides: Partial<Access> = {}, key = operator.private) {
   const { deps, dispose } = await workspace({}, { key, root: 'unused' });
   cleanup.push(dispose);
-  const transport = await connect(target('m1', port, { ...access, ...over }), deps, never);
+  const transport = await connect(target('m1', port, { ...access, ...overrides }), deps, neverAborted);
   cleanup.push(() => transport.close());
   return transport;
 }
 
-describeHere(`OpenSSH${reason === undefined ? '' : ` (skipped: ${reason})`}`, () => {
+describeWithSshd(`OpenSSH${skipReason === undefined ? '' : ` (skipped: ${skipReason})`}`, () => {
   it('transfers every byte in both directions, on several channels, also when session keys change', async () => {
     const transport = await login(await sshd('RekeyLimit=1M'));
     const bytes = randomBytes(6 * 1024 * 1024);
     const echoed = async () => {
-      const stream = await transport.startRoot(rootScript('exec cat'), never);
+      const stream = await transport.startRoot(rootScript('exec cat'), neverAborted);
       const [out] = await Promise.all([collect(stream), stream.write(bytes).then(() => stream.end())]);
       expect(await stream.closed).toEqual({ code: 0, signal: null, stderr: '' });
       return out.equals(bytes);
@@ -88,12 +88,12 @@ describeHere(`OpenSSH${reason === undefined ? '' : ` (skipped: ${reason})`}`, ()
     expect(await Promise.all([echoed(), echoed(), echoed()])).toEqual([true, true, true]);
   });
 
-  it('refuses a different key and reports it', async () => {
+  it('reports a refused login for an unauthorised key', async () => {
     const port = await sshd();
     expect((await problemOf(login(port, {}, newKeyPair().private))).code).toBe('ssh.login-refused');
   });
 
-  it('does not offer passwords here, and reports that', async () => {
+  it('reports that password authentication is not offered', async () => {
     const port = await sshd();
     const failed = await problemOf(login(port, { auth: { kind: 'password', secret: 'key' } }, 'a password'));
     expect(failed).toMatchObject({ code: 'ssh.method-not-offered', params: { offered: ['publickey'] } });
@@ -101,17 +101,17 @@ describeHere(`OpenSSH${reason === undefined ? '' : ` (skipped: ${reason})`}`, ()
 
   it('allows one session with MaxSessions 1, and another one after it', async () => {
     const transport = await login(await sshd('MaxSessions=1'));
-    const stream = await transport.startRoot(rootScript('exec cat'), never);
-    expect((await problemOf(transport.startRoot(rootScript('echo'), never))).code).toBe('ssh.no-more-sessions');
+    const stream = await transport.startRoot(rootScript('exec cat'), neverAborted);
+    expect((await problemOf(transport.startRoot(rootScript('echo'), neverAborted))).code).toBe('ssh.no-more-sessions');
     stream.end();
     await collect(stream);
     await stream.closed;
-    expect((await collect(await transport.startRoot(rootScript('printf up'), never))).toString()).toBe('up');
+    expect((await collect(await transport.startRoot(rootScript('printf up'), neverAborted))).toString()).toBe('up');
   });
 
-  it('gives no terminal with PermitTTY no', async () => {
+  it('refuses a terminal with PermitTTY no', async () => {
     const transport = await login(await sshd('PermitTTY=no'), { become: { kind: 'su', secret: 'root' } });
-    expect(await problemOf(transport.startRoot(rootScript('echo'), never))).toMatchObject({
+    expect(await problemOf(transport.startRoot(rootScript('echo'), neverAborted))).toMatchObject({
       code: 'ssh.request-refused',
       params: { request: 'terminal' },
     });
@@ -122,12 +122,12 @@ describeHere(`OpenSSH${reason === undefined ? '' : ` (skipped: ${reason})`}`, ()
     const auth = { kind: 'key', secret: 'key' } as const;
     const through = (port: number) => ({ bastion: { address: '127.0.0.1', port, user, auth } });
     const transport = await login(inner, through(await sshd()));
-    expect((await collect(await transport.startRoot(rootScript('printf up'), never))).toString()).toBe('up');
-    const barred = await problemOf(login(inner, through(await sshd('AllowTcpForwarding=no'))));
-    expect(barred).toMatchObject({ code: 'ssh.forwarding-refused', host: 'm1' });
+    expect((await collect(await transport.startRoot(rootScript('printf up'), neverAborted))).toString()).toBe('up');
+    const refused = await problemOf(login(inner, through(await sshd('AllowTcpForwarding=no'))));
+    expect(refused).toMatchObject({ code: 'ssh.forwarding-refused', host: 'm1' });
   });
 
-  it('lets an agent log in', async (test) => {
+  it('accepts a login through ssh-agent', async (test) => {
     const started = spawnSync('ssh-agent', ['-s', '-a', join(folder, 'agent')], { encoding: 'utf8' });
     const pid = started.error === undefined ? /SSH_AGENT_PID=(\d+)/.exec(started.stdout)?.[1] : undefined;
     if (pid === undefined) return test.skip('ssh-agent is not installed');
@@ -138,6 +138,6 @@ describeHere(`OpenSSH${reason === undefined ? '' : ` (skipped: ${reason})`}`, ()
     cleanup.push(() => Promise.resolve((process.env['SSH_AUTH_SOCK'] = before)));
     execFileSync('ssh-add', ['-q', join(folder, 'operator')]);
     const transport = await login(await sshd(), { auth: { kind: 'agent' } });
-    expect((await collect(await transport.startRoot(rootScript('printf up'), never))).toString()).toBe('up');
+    expect((await collect(await transport.startRoot(rootScript('printf up'), neverAborted))).toString()).toBe('up');
   });
 });

@@ -8,24 +8,24 @@ export interface Reopening extends Transport {
 
 /** Connects, and remembers how to reconnect. @throws {ProblemError} the errors of `open` */
 export async function reopening(open: (signal: AbortSignal) => Promise<Transport>, signal: AbortSignal): Promise<Reopening> {
-  const watched = (transport: Transport) => {
+  const track = (transport: Transport) => {
     const link = { transport, broken: false };
     void transport.lost.then(() => (link.broken = true));
     return link;
   };
   const first = await open(signal);
   const { host, lost, dial } = first;
-  let link = watched(first);
+  let link = track(first);
   const closing = new AbortController();
   return {
     host,
-    // somebody who watches the first connection must not be switched to another one
+    // callers that watch the first connection must not be switched to a later one
     lost,
     startRoot: (script, abort) => link.transport.startRoot(script, abort),
     dial: dial && ((to, abort) => (link.transport.dial ?? dial)(to, abort)),
     reopen: async (abort) => {
       if (!link.broken) return;
-      const next = watched(await open(AbortSignal.any([abort, closing.signal])));
+      const next = track(await open(AbortSignal.any([abort, closing.signal])));
       await link.transport.close();
       link = next;
     },

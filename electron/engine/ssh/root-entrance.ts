@@ -9,7 +9,7 @@ import type { RootScript } from './transport.ts';
 export const TERMINAL_IS_RAW = 'barque-terminal-is-raw';
 
 /** How long a failed process may take to end, in milliseconds. */
-const LEAVE = 3_000;
+const EXIT_GRACE_MS = 3_000;
 
 /** sudo requires a terminal. It has not asked for a password yet. */
 export class NeedsTerminal extends Error {
@@ -31,7 +31,7 @@ export interface Entrance {
 export interface Entered {
   /** The output after `ready`. */
   readonly early: Buffer;
-  /** Whether a password was asked for. */
+  /** Whether sudo or su prompted for a password. */
   readonly asked: boolean;
   /** The end of stderr so far, made safe to show. */
   readonly stderr: () => string;
@@ -41,8 +41,8 @@ export interface Entered {
  * Answers sudo or su until the script is ready, and starts the script. Never sends more than one password.
  * @throws {ProblemError} `root.*`, `ssh.password-expired`, `ssh.connection-lost`; NeedsTerminal; the signal's reason
  */
-export function beginRoot(process: HostProcess, entrance: Entrance, timeoutMs: number, signal: AbortSignal): Promise<Entered> {
-  return new Promise((resolve, reject) => new Conversation(process, entrance, resolve, reject).begin(timeoutMs, signal));
+export function beginRoot(process: HostProcess, escalation: Entrance, timeoutMs: number, signal: AbortSignal): Promise<Entered> {
+  return new Promise((resolve, reject) => new PromptHandler(process, escalation, resolve, reject).begin(timeoutMs, signal));
 }
 
 // The messages are those of sudo, sudo-rs (Ubuntu 26.04), and the su of util-linux and shadow.
@@ -57,19 +57,19 @@ const NOT_ALLOWED = {
   sudo: /is not in the sudoers file|is not allowed to (run|execute)|may not run sudo|I'm afraid I can't do that/i,
   su: /su: permission denied|not allowed to su/i,
 };
-/** The end of what was said, with the ends of its lines: a host could have an expression search for minutes in a long one. */
-const latest = (said: string): string => said.slice(-8192).replace(/[^\n]{500,}/g, (line) => line.slice(-500));
+/** The end of the output, with long lines truncated: a host could otherwise keep a regular expression busy for minutes. */
+const truncateOutput = (text: string): string => text.slice(-8192).replace(/[^\n]{500,}/g, (line) => line.slice(-500));
 const WANTS_TERMINAL = /must have a tty|no tty present|terminal is required|must be run from a terminal/i;
 const WANTS_PASSWORD = /password is required|interactive authentication is required/i;
 const PASSWORD_PROMPT = /(password|密码|口令|密碼)[^\n]*[:：]\s*$/i;
 
-class Conversation {
+class PromptHandler {
   #output = new Tail();
   readonly #errors = new Tail();
-  #raw: boolean;
-  #asked = false;
-  #sent = false;
-  #over = false;
+  #isRaw: boolean;
+  #prompted = false;
+  #passwordSent = false;
+  #settled = false;
   #stop: () => void = () => {};
 
   constructor(
@@ -78,12 +78,12 @@ class Conversation {
     readonly resolve: (entered: Entered) => void,
     readonly reject: (error: Error) => void,
   ) {
-    this.#raw = !entrance.terminal;
+    this.#isRaw = !entrance.terminal;
   }
 
   begin(timeoutMs: number, signal: AbortSignal): void {
     const { process, entrance } = this;
-    const timer = setTimeout(() => this.#fail(this.#judgeEnd('timeout')), timeoutMs);
+    const timer = setTimeout(() => this.#fail(this.#classifyExit('timeout')), timeoutMs);
     const stopListening = onAbort(signal, (reason) => {
       this.#settle(() => this.reject(reason));
       process.hangUp();
@@ -97,47 +97,47 @@ class Conversation {
       stopListening();
       process.stdout.off('data', this.#onOutput);
     };
-    void process.closed.then((exit) => this.#settle(() => this.reject(this.#ended(exit))));
+    void process.closed.then((exit) => this.#settle(() => this.reject(this.#exitError(exit))));
     if (!entrance.terminal) this.#sendPassword();
   }
 
   readonly #onOutput = (chunk: Buffer): void => {
     this.#output.push(chunk);
-    const early = this.#raw ? this.#output.after(`${this.entrance.script.ready}\n`) : undefined;
+    const early = this.#isRaw ? this.#output.after(`${this.entrance.script.ready}\n`) : undefined;
     if (early !== undefined) {
       this.#succeed(early);
     } else if (this.entrance.terminal) {
       // Until then the terminal would echo a password.
-      this.#raw ||= this.#output.after(TERMINAL_IS_RAW) !== undefined;
-      if (this.#raw) this.#judge(this.#output.toString());
+      this.#isRaw ||= this.#output.after(TERMINAL_IS_RAW) !== undefined;
+      if (this.#isRaw) this.#scanOutput(this.#output.toString());
     }
   };
 
   readonly #onErrors = (chunk: Buffer): void => {
     this.#errors.push(chunk);
-    if (!this.#over) this.#judge(this.#errors.toString());
+    if (!this.#settled) this.#scanOutput(this.#errors.toString());
   };
 
-  /** Reads the output of sudo or su while they run: their prompt, and questions that they would wait for forever. */
-  #judge(output: string): void {
+  /** Scans the output of sudo or su for their password prompt, and for other prompts that would block forever. */
+  #scanOutput(output: string): void {
     const { how, prompt, terminal, user, host } = this.entrance;
-    const said = latest(output);
-    const prompts = said.split(prompt).length - 1;
-    const asksNow = terminal && (prompts > 0 || PASSWORD_PROMPT.test(said));
-    this.#asked ||= prompts > 0 || asksNow || (how === 'su' && PASSWORD_PROMPT.test(said));
-    if (EXPIRED.test(said)) {
-      this.#fail(new ProblemError(problem('ssh.password-expired', { user: how === 'su' ? 'root' : user }, this.#where(host))));
-    } else if (this.#sent && (REFUSED[how].test(said) || prompts > 1 || asksNow)) {
+    const text = truncateOutput(output);
+    const prompts = text.split(prompt).length - 1;
+    const isPrompting = terminal && (prompts > 0 || PASSWORD_PROMPT.test(text));
+    this.#prompted ||= prompts > 0 || isPrompting || (how === 'su' && PASSWORD_PROMPT.test(text));
+    if (EXPIRED.test(text)) {
+      this.#fail(new ProblemError(problem('ssh.password-expired', { user: how === 'su' ? 'root' : user }, this.#context(host))));
+    } else if (this.#passwordSent && (REFUSED[how].test(text) || prompts > 1 || isPrompting)) {
       this.#fail(this.#refused());
-    } else if (asksNow && !this.#sent) {
+    } else if (isPrompting && !this.#passwordSent) {
       this.#output = new Tail();
       this.#sendPassword();
     }
   }
 
   #sendPassword(): void {
-    if (this.#sent || this.entrance.password === undefined) return;
-    this.#sent = true;
+    if (this.#passwordSent || this.entrance.password === undefined) return;
+    this.#passwordSent = true;
     this.process.stdin.write(`${this.entrance.password}\n`);
   }
 
@@ -145,13 +145,13 @@ class Conversation {
     this.#settle(() => {
       this.process.stdout.pause();
       this.process.stdin.write(`${this.entrance.script.begin}\n`);
-      this.resolve({ early, asked: this.#asked, stderr: () => this.#safe(this.#errors.toString()) });
+      this.resolve({ early, asked: this.#prompted, stderr: () => this.#sanitize(this.#errors.toString()) });
     });
   }
 
   /** Closes the input, so that sudo does not wait for a second password, and lets the process end. */
   #fail(error: Error): void {
-    if (this.#over) return;
+    if (this.#settled) return;
     const { process, entrance } = this;
     this.#settle(() => {
       process.stdout.resume();
@@ -161,7 +161,7 @@ class Conversation {
       const timer = setTimeout(() => {
         process.hangUp();
         this.reject(error);
-      }, LEAVE);
+      }, EXIT_GRACE_MS);
       void process.closed.then(() => {
         clearTimeout(timer);
         this.reject(error);
@@ -170,59 +170,59 @@ class Conversation {
   }
 
   /** The process or the connection ended before the script was ready. */
-  #ended(exit: Exit): Error {
+  #exitError(exit: Exit): Error {
     const lost = this.process.lostBecause();
     if (lost !== undefined) return new ProblemError(lost);
-    return this.#judgeEnd(exit.code === null ? (exit.signal ?? 'connection closed') : `exit status ${exit.code}`);
+    return this.#classifyExit(exit.code === null ? (exit.signal ?? 'connection closed') : `exit status ${exit.code}`);
   }
 
-  #judgeEnd(exit: string): Error {
+  #classifyExit(exit: string): Error {
     const { how, user, host, terminal } = this.entrance;
-    const said = latest(this.#said());
-    const named = (p: Problem) => new ProblemError(p);
-    const where = this.#where(host);
+    const text = truncateOutput(this.#messages());
+    const toError = (p: Problem) => new ProblemError(p);
+    const context = this.#context(host);
     if (how === 'none') {
-      if (EXPIRED.test(said)) return named(problem('ssh.password-expired', { user }, where));
-      return named(problem('root.shell-failed', { how: '/bin/sh', exit }, where));
+      if (EXPIRED.test(text)) return toError(problem('ssh.password-expired', { user }, context));
+      return toError(problem('root.shell-failed', { how: '/bin/sh', exit }, context));
     }
-    if (how === 'sudo' && !terminal && WANTS_TERMINAL.test(said)) return new NeedsTerminal();
+    if (how === 'sudo' && !terminal && WANTS_TERMINAL.test(text)) return new NeedsTerminal();
     // JumpServer grants a terminal and runs the command without one, so that stty fails.
-    const hasNone = terminal ? !this.#raw && exit === 'exit status 1' && !EXPIRED.test(said) : WANTS_TERMINAL.test(said);
-    if (hasNone) return named(problem('ssh.request-refused', { request: 'terminal' }, where));
-    if (NOT_ALLOWED[how].test(said)) return named(problem('root.not-allowed', { user, how }, where));
-    if (exit === 'exit status 127') return named(problem('root.missing', { how }, where));
-    if (EXPIRED.test(said)) return named(problem('ssh.password-expired', { user }, where));
-    if (how === 'sudo' && WANTS_PASSWORD.test(said)) return named(problem('root.password-needed', { user }, where));
+    const lacksTerminal = terminal ? !this.#isRaw && exit === 'exit status 1' && !EXPIRED.test(text) : WANTS_TERMINAL.test(text);
+    if (lacksTerminal) return toError(problem('ssh.request-refused', { request: 'terminal' }, context));
+    if (NOT_ALLOWED[how].test(text)) return toError(problem('root.not-allowed', { user, how }, context));
+    if (exit === 'exit status 127') return toError(problem('root.missing', { how }, context));
+    if (EXPIRED.test(text)) return toError(problem('ssh.password-expired', { user }, context));
+    if (how === 'sudo' && WANTS_PASSWORD.test(text)) return toError(problem('root.password-needed', { user }, context));
     // The password was sent and not accepted: trying it on another host could lock the account.
-    if (this.#asked && this.#sent) return this.#refused();
-    return named(problem('root.shell-failed', { how, exit }, where));
+    if (this.#prompted && this.#passwordSent) return this.#refused();
+    return toError(problem('root.shell-failed', { how, exit }, context));
   }
 
   #refused(): ProblemError {
     const { user, how, secret, host } = this.entrance;
-    return new ProblemError(problem('root.refused', { user, how, secret }, this.#where(host)));
+    return new ProblemError(problem('root.refused', { user, how, secret }, this.#context(host)));
   }
 
-  #said(): string {
+  #messages(): string {
     return this.entrance.terminal ? this.#output.toString() : this.#errors.toString();
   }
 
-  #where(host: string) {
+  #context(host: string) {
     // A bastion may print its own errors as the command's output.
-    return { host, evidence: evidenceOf(this.#safe(this.#said() || this.#output.toString())) };
+    return { host, evidence: evidenceOf(this.#sanitize(this.#messages() || this.#output.toString())) };
   }
 
   /** Without control characters, the prompt, and the password, in case the host printed it. */
-  #safe(text: string): string {
+  #sanitize(text: string): string {
     const { password, prompt } = this.entrance;
-    const shown = printable(text).replaceAll(prompt, '');
-    return password === undefined ? shown : shown.replaceAll(password, '***');
+    const cleaned = printable(text).replaceAll(prompt, '');
+    return password === undefined ? cleaned : cleaned.replaceAll(password, '***');
   }
 
-  #settle(how: () => void): void {
-    if (this.#over) return;
-    this.#over = true;
+  #settle(finish: () => void): void {
+    if (this.#settled) return;
+    this.#settled = true;
     this.#stop();
-    how();
+    finish();
   }
 }

@@ -9,23 +9,23 @@ import { patience } from './ssh-login.ts';
 import { collect, fakeServer, problemOf, rootScript, target, workspace, type FakeServerOptions } from './ssh-server.fixture.ts';
 import type { Transport } from './transport.ts';
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 const cleanup: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
   for (const end of cleanup.splice(0).reverse()) await end();
 });
 
-async function overSsh(options: FakeServerOptions = {}, over: Partial<ConnectDeps> = {}) {
-  const { deps, folder, dispose } = await workspace(over);
+async function overSsh(options: FakeServerOptions = {}, overrides: Partial<ConnectDeps> = {}) {
+  const { deps, folder, dispose } = await workspace(overrides);
   cleanup.push(dispose);
   const server = await fakeServer(options);
   cleanup.push(server.close);
-  const transport = await connect(target('m1', server.port), deps, never);
+  const transport = await connect(target('m1', server.port), deps, neverAborted);
   cleanup.push(() => transport.close());
   return { transport, server, folder };
 }
 
-async function onThisMachine() {
+async function locally() {
   const { folder, deps, dispose } = await workspace();
   cleanup.push(dispose);
   const transport = openLocal('m1', { kind: 'none' }, deps, { name: 'root', root: true });
@@ -35,17 +35,17 @@ async function onThisMachine() {
 
 /** Sends a request on a separate channel and waits for the answer; the connection has then processed everything before it. */
 async function roundTrip(transport: Transport): Promise<void> {
-  await collect(await transport.startRoot(rootScript('echo'), never));
+  await collect(await transport.startRoot(rootScript('echo'), neverAborted));
 }
 
 describe.each([
   ['over SSH', overSsh],
-  ['on this machine', onThisMachine],
-])('a root stream %s', (_, reach) => {
+  ["on the operator's machine", locally],
+])('a root stream %s', (_, openTransport) => {
   it('transfers every byte in both directions, with any amount of data', async () => {
-    const { transport } = await reach();
+    const { transport } = await openTransport();
     const bytes = randomBytes(12 * 1024 * 1024);
-    const stream = await transport.startRoot(rootScript('exec cat'), never);
+    const stream = await transport.startRoot(rootScript('exec cat'), neverAborted);
     const send = async () => {
       for (let at = 0; at < bytes.length; at += 100_000) await stream.write(bytes.subarray(at, at + 100_000));
       stream.end();
@@ -55,15 +55,15 @@ describe.each([
     expect(await stream.closed).toEqual({ code: 0, signal: null, stderr: '' });
   });
 
-  it('makes a writer wait while the host does not read', async () => {
-    const { transport, folder } = await reach();
+  it('applies backpressure to the writer while the host does not read', async () => {
+    const { transport, folder } = await openTransport();
     const gate = join(folder, 'gate');
     spawnSync('mkfifo', [gate]);
-    const stream = await transport.startRoot(rootScript(`read -r x <${gate}; exec wc -c`), never);
-    let taken = false;
-    const writing = stream.write(Buffer.alloc(8 * 1024 * 1024)).then(() => (taken = true));
+    const stream = await transport.startRoot(rootScript(`read -r x <${gate}; exec wc -c`), neverAborted);
+    let written = false;
+    const writing = stream.write(Buffer.alloc(8 * 1024 * 1024)).then(() => (written = true));
     await roundTrip(transport);
-    expect(taken).toBe(false);
+    expect(written).toBe(false);
     const fifo = await open(gate, 'w');
     await fifo.write('go\n');
     await fifo.close();
@@ -72,9 +72,9 @@ describe.each([
     expect((await collect(stream)).toString().trim()).toBe(String(8 * 1024 * 1024));
   });
 
-  it('makes the host wait while nobody reads', async () => {
-    const { transport } = await reach();
-    const stream = await transport.startRoot(rootScript('exec head -c 20000000 /dev/zero'), never);
+  it('applies backpressure to the host while its output is not read', async () => {
+    const { transport } = await openTransport();
+    const stream = await transport.startRoot(rootScript('exec head -c 20000000 /dev/zero'), neverAborted);
     let ended = false;
     void stream.closed.then(() => (ended = true));
     await roundTrip(transport);
@@ -84,10 +84,10 @@ describe.each([
   });
 
   it('keeps the end of a long stderr, without control sequences', async () => {
-    const { transport } = await reach();
+    const { transport } = await openTransport();
     const stream = await transport.startRoot(
       rootScript('head -c 200000 /dev/zero | tr "\\0" x >&2; printf "\\033[31mend\\033[0m\\r\\n" >&2'),
-      never,
+      neverAborted,
     );
     await collect(stream);
     const { stderr } = await stream.closed;
@@ -96,8 +96,8 @@ describe.each([
   });
 
   it('fails a write after the process has ended', async () => {
-    const { transport } = await reach();
-    const stream = await transport.startRoot(rootScript('exit 7'), never);
+    const { transport } = await openTransport();
+    const stream = await transport.startRoot(rootScript('exit 7'), neverAborted);
     await collect(stream);
     expect((await stream.closed).code).toBe(7);
     expect(await problemOf(stream.write(Buffer.from('x')))).toMatchObject({
@@ -107,45 +107,45 @@ describe.each([
   });
 
   it('fails a waiting write when the process ends', async () => {
-    const { transport } = await reach();
-    const stream = await transport.startRoot(rootScript('printf up; exit 0'), never);
+    const { transport } = await openTransport();
+    const stream = await transport.startRoot(rootScript('printf up; exit 0'), neverAborted);
     const failing = problemOf(stream.write(Buffer.alloc(16 * 1024 * 1024)));
     await collect(stream);
     expect((await failing).code).toBe('root.shell-ended');
   });
 
   it('ends without an error when it is destroyed or its reader stops', async () => {
-    const { transport } = await reach();
+    const { transport } = await openTransport();
     const endless = rootScript('while :; do echo y; done');
-    const destroyed = await transport.startRoot(endless, never);
+    const destroyed = await transport.startRoot(endless, neverAborted);
     const reading = collect(destroyed);
     await roundTrip(transport);
     destroyed.destroy();
     await reading;
     await destroyed.closed;
-    const left = await transport.startRoot(endless, never);
-    for await (const chunk of left.output) if (chunk.length > 0) break;
-    await left.closed;
+    const abandoned = await transport.startRoot(endless, neverAborted);
+    for await (const chunk of abandoned.output) if (chunk.length > 0) break;
+    await abandoned.closed;
   });
 });
 
 describe('a connection', () => {
-  it('that breaks is reported to everybody who uses it', async () => {
+  it('fails all pending and later calls when it breaks', async () => {
     const { transport, server } = await overSsh();
-    const stream = await transport.startRoot(rootScript('exec cat'), never);
+    const stream = await transport.startRoot(rootScript('exec cat'), neverAborted);
     const reading = problemOf(collect(stream));
     server.drop();
     expect(await transport.lost).toMatchObject({ code: 'ssh.connection-lost', host: 'm1', params: { reason: 'closed' } });
     expect((await reading).code).toBe('ssh.connection-lost');
     expect((await problemOf(stream.write(Buffer.from('x')))).code).toBe('ssh.connection-lost');
     expect(await stream.closed).toMatchObject({ code: null, signal: null });
-    expect((await problemOf(transport.startRoot(rootScript('echo'), never))).code).toBe('ssh.connection-lost');
+    expect((await problemOf(transport.startRoot(rootScript('echo'), neverAborted))).code).toBe('ssh.connection-lost');
   });
 
-  it('that breaks during a large write makes the write fail', async () => {
+  it('fails a large write when it breaks midway', async () => {
     const { transport, server, folder } = await overSsh();
     spawnSync('mkfifo', [join(folder, 'gate')]);
-    const stream = await transport.startRoot(rootScript(`exec cat ${join(folder, 'gate')}`), never);
+    const stream = await transport.startRoot(rootScript(`exec cat ${join(folder, 'gate')}`), neverAborted);
     const writing = problemOf(stream.write(Buffer.alloc(8 * 1024 * 1024)));
     await roundTrip(transport);
     server.drop();
@@ -158,10 +158,10 @@ describe('a connection', () => {
     expect(await transport.lost).toMatchObject({ code: 'ssh.connection-lost', params: { reason: 'silent' } });
   });
 
-  it('with only one session reports that, and can use it again after it has ended', async () => {
+  it('reports the session limit, and reuses a session slot after it is freed', async () => {
     const { transport } = await overSsh({ maxSessions: 1 });
-    const stream = await transport.startRoot(rootScript('exec cat'), never);
-    expect(await problemOf(transport.startRoot(rootScript('echo'), never))).toMatchObject({
+    const stream = await transport.startRoot(rootScript('exec cat'), neverAborted);
+    expect(await problemOf(transport.startRoot(rootScript('echo'), neverAborted))).toMatchObject({
       code: 'ssh.no-more-sessions',
       params: { open: 1 },
     });
@@ -173,7 +173,7 @@ describe('a connection', () => {
 
   it('that is closed on purpose does not count as lost', async () => {
     const { transport } = await overSsh();
-    const stream = await transport.startRoot(rootScript('exec cat'), never);
+    const stream = await transport.startRoot(rootScript('exec cat'), neverAborted);
     const lost = transport.lost.then(() => 'lost');
     await transport.close();
     await stream.closed;

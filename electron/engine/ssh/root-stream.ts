@@ -3,28 +3,28 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { HostProcess } from './host-process.ts';
 import type { RootStream } from './transport.ts';
 
-/** The largest amount of unread output in bytes, before the host has to wait. */
-const WAITING = 256 * 1024;
+/** How many unread bytes are buffered before backpressure is applied. */
+const HIGH_WATER_MARK = 256 * 1024;
 
 /** Wraps a running root process. `early` is its output after `ready`; `stderr` returns the end of stderr so far. */
 export function rootStream(host: string, process: HostProcess, early: Buffer, stderr: () => string): RootStream {
   const { stdin, stdout } = process;
-  const ended = (): ProblemError => {
+  const endedError = (): ProblemError => {
     const lost = process.lostBecause();
     return new ProblemError(lost ?? problem('root.shell-ended', { exit }, { host }));
   };
   let exit = 'input closed';
-  let gone = false;
+  let hasExited = false;
   let dropped = false;
-  const unfinished = new Set<(error: Error) => void>();
+  const pendingWrites = new Set<(error: Error) => void>();
 
   const drop = () => {
     dropped = true;
-    stdout.off('data', pass).resume();
+    stdout.off('data', forward).resume();
     process.hangUp();
   };
   const output = new Readable({
-    highWaterMark: WAITING,
+    highWaterMark: HIGH_WATER_MARK,
     read: () => void stdout.resume(),
     destroy: (error, done) => {
       // A reader that stops early does not need the process any more.
@@ -35,45 +35,45 @@ export function rootStream(host: string, process: HostProcess, early: Buffer, st
   // The reader gets this error; nobody else has to handle it.
   output.on('error', () => {});
   if (early.length > 0) output.push(early);
-  const pass = (chunk: Buffer) => {
+  const forward = (chunk: Buffer) => {
     if (!output.push(chunk)) stdout.pause();
   };
-  stdout.on('data', pass);
+  stdout.on('data', forward);
   stdout.once('end', () => {
     if (dropped) return;
     // ssh2 ends the output of a broken connection as if it were complete.
     if (process.lostBecause() === undefined) output.push(null);
-    else output.destroy(ended());
+    else output.destroy(endedError());
   });
 
   void process.exited.then(({ code, signal }) => {
-    gone = true;
+    hasExited = true;
     exit = signal ?? (code === null ? 'connection closed' : `exit status ${code}`);
-    for (const fail of unfinished) fail(ended());
-    if (process.lostBecause() !== undefined && !dropped) output.destroy(ended());
+    for (const fail of pendingWrites) fail(endedError());
+    if (process.lostBecause() !== undefined && !dropped) output.destroy(endedError());
   });
 
   return {
     output,
     write: (chunk) =>
       new Promise((resolve, reject) => {
-        if (gone || stdin.writableEnded || stdin.destroyed) {
-          reject(ended());
+        if (hasExited || stdin.writableEnded || stdin.destroyed) {
+          reject(endedError());
           return;
         }
         // ssh2 never calls the callback of a write on a channel that closes.
-        unfinished.add(reject);
+        pendingWrites.add(reject);
         stdin.write(chunk, (error) => {
-          unfinished.delete(reject);
+          pendingWrites.delete(reject);
           // Node reports success for data that was still waiting when the stream was destroyed.
-          if (error || stdin.destroyed) reject(ended());
+          if (error || stdin.destroyed) reject(endedError());
           else resolve();
         });
       }),
     end: () => {
       if (!stdin.writableEnded) stdin.end();
     },
-    closed: process.closed.then((how) => ({ ...how, stderr: stderr() })),
+    closed: process.closed.then((status) => ({ ...status, stderr: stderr() })),
     destroy: () => {
       if (dropped) return;
       drop();

@@ -7,7 +7,7 @@ import type { Attempt, CredentialGate, Outcome } from './credential-gate.ts';
 import { printable } from '../../runtime/printable.ts';
 import { oneLine, type Secrets } from './secrets.ts';
 
-/** Asks a person a host's questions, such as for a one-time code; returns one answer for each prompt. */
+/** Shows a host's prompts to the user, such as for a one-time code; returns one answer for each prompt. */
 export type Ask = (question: AuthPrompt, signal: AbortSignal) => Promise<string[]>;
 export interface AuthPrompt {
   readonly host: string;
@@ -29,12 +29,12 @@ export interface Login {
   readonly host: string;
   readonly use: 'login' | 'bastion';
   readonly user: string;
-  /** Whose credential it is, if the name has more in it than the account. */
+  /** The account that owns the credential, if the login name also contains other parts. */
   readonly account?: string;
   readonly method: LoginMethod;
 }
 
-/** Where the agent of Windows' own OpenSSH answers. */
+/** The named pipe of Windows' OpenSSH agent. */
 const windowsAgent = String.raw`\\.\pipe\openssh-ssh-agent`;
 
 /**
@@ -76,8 +76,8 @@ const ONE_TIME = /one.?time|otp|code|token|verif|验证码|动态|令牌/i;
 const PASSWORD = /passw|密码|口令/i;
 
 /**
- * The state of one login: which method comes next, what is reported to the gate, what is answered automatically, and what a
- * person is asked.
+ * The state of one login: chooses the next method, reports to the credential gate, and answers prompts from secrets or by asking
+ * the user.
  */
 export class Authentication {
   readonly #login: Login;
@@ -85,7 +85,7 @@ export class Authentication {
   readonly #ask: Ask;
   readonly #signal: AbortSignal;
   #attempt: Attempt | undefined;
-  #passwordGiven = false;
+  #passwordSent = false;
   #rounds = 0;
   /** Whether it is waiting for another host's attempt with the same credential. */
   waiting = false;
@@ -100,17 +100,21 @@ export class Authentication {
   }
 
   /**
-   * The next method to try. `offered` are the methods that the host still accepts; `further` means that it accepted the last one
+   * The next method to try. `offered` are the methods that the host still accepts; `partialSuccess` means that it accepted the last one
    * and needs another factor.
    * @throws {ProblemError} if there is nothing left to try
    */
-  async next(offered: readonly string[], further: boolean, respond: (request: PromptRequest) => void): Promise<AnyAuthMethod> {
+  async next(
+    offered: readonly string[],
+    partialSuccess: boolean,
+    respond: (request: PromptRequest) => void,
+  ): Promise<AnyAuthMethod> {
     const { user: username, method } = this.#login;
     // A request with the method `none` does not count as an attempt and returns the available methods.
     if (this.#rounds++ === 0) return { type: 'none', username };
-    if (this.sent && !further) throw this.#problem('ssh.login-refused');
-    if (further) this.settle('accepted');
-    const type = this.#typeFor(offered, further);
+    if (this.sent && !partialSuccess) throw this.#problem('ssh.login-refused');
+    if (partialSuccess) this.settle('accepted');
+    const type = this.#chooseMethod(offered, partialSuccess);
     if (type === undefined || this.#rounds > 6) {
       throw new ProblemError(
         problem(
@@ -127,35 +131,32 @@ export class Authentication {
     }
     if (method.kind === 'key') return { type: 'publickey', username, key: method.key };
     if (method.kind === 'agent') return { type: 'agent', username, agent: method.socket };
-    this.#passwordGiven = true;
+    this.#passwordSent = true;
     return { type: 'password', username, password: method.password ?? '' };
   }
 
-  /**
-   * Answers a keyboard-interactive request: a password prompt with the secret, but only once; everything else is asked of a
-   * person.
-   */
+  /** Answers a keyboard-interactive request: a password prompt with the secret, but only once. Other prompts go to the user. */
   async answer({ name, text, prompts }: PromptRequest): Promise<string[]> {
     const { host, user, method } = this.#login;
-    // a host could have the expression search for minutes in a long text
-    const said = [name, text, ...prompts.map((p) => p.prompt)].map((part) => part.slice(0, 500));
-    if (EXPIRED.test(said.join('\n').slice(0, 2000))) {
+    // truncated: a long text could keep the regular expression busy for minutes
+    const texts = [name, text, ...prompts.map((p) => p.prompt)].map((part) => part.slice(0, 500));
+    if (EXPIRED.test(texts.join('\n').slice(0, 2000))) {
       throw new ProblemError(problem('ssh.password-expired', { user }, { host }));
     }
     const password = method.kind === 'password' || method.kind === 'keyboard-interactive' ? method.password : undefined;
     const answers = prompts.map((prompt) =>
-      password !== undefined && this.#wantsPassword(prompt) ? this.#give(password) : undefined,
+      password !== undefined && this.#wantsPassword(prompt) ? this.#usePassword(password) : undefined,
     );
-    const open = prompts.filter((_, i) => answers[i] === undefined);
-    if (open.length === 0) return answers.map((a) => a ?? '');
+    const unanswered = prompts.filter((_, i) => answers[i] === undefined);
+    if (unanswered.length === 0) return answers.map((a) => a ?? '');
     // The password was sent and the host asks again: answering would be a second attempt.
-    if (this.#passwordGiven && open.some((p) => isPasswordPrompt(p))) throw this.#problem('ssh.login-refused');
+    if (this.#passwordSent && unanswered.some((p) => isPasswordPrompt(p))) throw this.#problem('ssh.login-refused');
     const instruction = [name, text]
       .map((line) => printable(line).trim())
       .filter(Boolean)
       .join('\n');
-    const asked = open.map((p) => ({ text: printable(p.prompt).trim(), echo: p.echo ?? false }));
-    const typed = await this.#ask({ host, instruction, prompts: asked }, this.#signal);
+    const userPrompts = unanswered.map((p) => ({ text: printable(p.prompt).trim(), echo: p.echo ?? false }));
+    const typed = await this.#ask({ host, instruction, prompts: userPrompts }, this.#signal);
     return answers.map((answer) => answer ?? typed.shift() ?? '');
   }
 
@@ -169,24 +170,27 @@ export class Authentication {
     return this.#problem('ssh.login-cut-off');
   }
 
-  #give(password: string): string {
-    this.#passwordGiven = true;
+  #usePassword(password: string): string {
+    this.#passwordSent = true;
     return password;
   }
 
   #wantsPassword(prompt: Prompt): boolean {
-    if (this.#passwordGiven || prompt.echo) return false;
+    if (this.#passwordSent || prompt.echo) return false;
     // A host that accepts passwords only in this way may use any text for its single hidden prompt, but not one for a code.
     return isPasswordPrompt(prompt) || (this.#login.method.kind === 'password' && !ONE_TIME.test(prompt.prompt));
   }
 
-  #typeFor(offered: readonly string[], further: boolean): 'password' | 'publickey' | 'keyboard-interactive' | undefined {
+  #chooseMethod(
+    offered: readonly string[],
+    partialSuccess: boolean,
+  ): 'password' | 'publickey' | 'keyboard-interactive' | undefined {
     const { method } = this.#login;
     const interactive = offered.includes('keyboard-interactive') ? 'keyboard-interactive' : undefined;
-    const byPassword = offered.includes('password') && !this.#passwordGiven ? 'password' : undefined;
+    const byPassword = offered.includes('password') && !this.#passwordSent ? 'password' : undefined;
     if (method.kind === 'password') return byPassword ?? interactive;
     if (method.kind === 'keyboard-interactive') return interactive ?? (method.password === undefined ? undefined : byPassword);
-    if (further) return interactive;
+    if (partialSuccess) return interactive;
     return offered.includes('publickey') ? 'publickey' : undefined;
   }
 

@@ -19,21 +19,21 @@ import {
   type FakeServerOptions,
 } from './ssh-server.fixture.ts';
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 const cleanup: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
   for (const end of cleanup.splice(0).reverse()) await end();
 });
 
 async function server(options: FakeServerOptions = {}) {
-  const made = await fakeServer(options);
-  cleanup.push(made.close);
-  return made;
+  const created = await fakeServer(options);
+  cleanup.push(created.close);
+  return created;
 }
-async function deps(over: Partial<ConnectDeps> = {}, secrets?: Record<string, string>) {
-  const made = await workspace(over, secrets);
-  cleanup.push(made.dispose);
-  return made;
+async function deps(overrides: Partial<ConnectDeps> = {}, secrets?: Record<string, string>) {
+  const created = await workspace(overrides, secrets);
+  cleanup.push(created.dispose);
+  return created;
 }
 async function listening(tcp: Server): Promise<number> {
   tcp.listen(0, '127.0.0.1');
@@ -47,7 +47,7 @@ describe('logging in', () => {
   it('uses a password, also if there is a banner', async () => {
     const host = await server({ config: { banner: 'Authorized use only\nPassword: ', greeting: 'hello' } });
     const { deps: d } = await deps();
-    const transport = await connect(target('m1', host.port), d, never);
+    const transport = await connect(target('m1', host.port), d, neverAborted);
     expect(transport.host).toBe('m1');
     expect(host.tried).toEqual(['password:lab']);
     await transport.close();
@@ -66,17 +66,17 @@ describe('logging in', () => {
     });
     const auth = { kind: 'key', secret: 'key', passphrase: 'pass' } as const;
     const good = await deps({}, { key: pair.private, pass: 'open sesame' });
-    await (await connect(target('m1', host.port, { auth }), good.deps, never)).close();
+    await (await connect(target('m1', host.port, { auth }), good.deps, neverAborted)).close();
     const bad = await deps({}, { key: pair.private, pass: 'open up' });
-    expect(await problemOf(connect(target('m1', host.port, { auth }), bad.deps, never))).toMatchObject({
+    expect(await problemOf(connect(target('m1', host.port, { auth }), bad.deps, neverAborted))).toMatchObject({
       code: 'ssh.key-unusable',
       params: { fault: 'passphrase-wrong' },
     });
     const bare = { kind: 'key', secret: 'key' } as const;
-    const none = await problemOf(connect(target('m1', host.port, { auth: bare }), good.deps, never));
+    const none = await problemOf(connect(target('m1', host.port, { auth: bare }), good.deps, neverAborted));
     expect(none.params).toMatchObject({ fault: 'passphrase-missing' });
     const noKey = await deps({}, { key: 'hello' });
-    expect((await problemOf(connect(target('m1', host.port, { auth: bare }), noKey.deps, never))).params).toMatchObject({
+    expect((await problemOf(connect(target('m1', host.port, { auth: bare }), noKey.deps, neverAborted))).params).toMatchObject({
       fault: 'format',
     });
   });
@@ -88,11 +88,11 @@ describe('logging in', () => {
       },
     });
     const { deps: d } = await deps();
-    await (await connect(target('m1', host.port), d, never)).close();
+    await (await connect(target('m1', host.port), d, neverAborted)).close();
   });
 
-  it('asks a person for a one-time code, as a second factor after the key or together with the password', async () => {
-    const asked: AuthPrompt[] = [];
+  it('prompts for a one-time code, as a second factor after the key or together with the password', async () => {
+    const prompts: AuthPrompt[] = [];
     const host = await server({
       login: (context) => {
         const first = context.method === 'password' && context.password === 'lab';
@@ -102,12 +102,12 @@ describe('logging in', () => {
       },
     });
     const ask = (question: AuthPrompt) => {
-      asked.push(question);
+      prompts.push(question);
       return Promise.resolve(['123456']);
     };
     const { deps: d } = await deps({ ask });
-    await (await connect(target('m1', host.port), d, never)).close();
-    expect(asked).toEqual([
+    await (await connect(target('m1', host.port), d, neverAborted)).close();
+    expect(prompts).toEqual([
       { host: 'm1', instruction: 'Token\nLook at it', prompts: [{ text: 'Verification code:', echo: true }] },
     ]);
   });
@@ -115,7 +115,7 @@ describe('logging in', () => {
   it('reports the available methods if none of them is configured', async () => {
     const host = await server({ login: (context) => context.reject(['publickey']) });
     const { deps: d } = await deps();
-    expect(await problemOf(connect(target('m1', host.port), d, never))).toMatchObject({
+    expect(await problemOf(connect(target('m1', host.port), d, neverAborted))).toMatchObject({
       code: 'ssh.method-not-offered',
       params: { offered: ['publickey'] },
     });
@@ -124,14 +124,14 @@ describe('logging in', () => {
 
   it.each([
     [
-      'the SSH request for it',
+      'an SSH password change request',
       (context: AuthContext) => {
         if (context.method === 'password') context.requestChange('Password expired', () => {});
         else context.reject(['password']);
       },
     ],
     [
-      'prompts for a new one',
+      'a prompt for a new password',
       (context: AuthContext) => {
         if (context.method !== 'keyboard-interactive') context.reject(['keyboard-interactive']);
         else
@@ -143,7 +143,7 @@ describe('logging in', () => {
   ])('reports an expired password, recognised by %s', async (_, login) => {
     const host = await server({ login });
     const { deps: d } = await deps();
-    expect(await problemOf(connect(target('m1', host.port), d, never))).toMatchObject({
+    expect(await problemOf(connect(target('m1', host.port), d, neverAborted))).toMatchObject({
       code: 'ssh.password-expired',
       host: 'm1',
     });
@@ -154,7 +154,7 @@ describe('a refused credential', () => {
   it('is tried once, on one of five hosts', async () => {
     const hosts = await Promise.all([1, 2, 3, 4, 5].map(() => server({ login: byPassword('another') })));
     const { deps: d } = await deps();
-    const problems = await Promise.all(hosts.map((h, i) => problemOf(connect(target(`m${i + 1}`, h.port), d, never))));
+    const problems = await Promise.all(hosts.map((h, i) => problemOf(connect(target(`m${i + 1}`, h.port), d, neverAborted))));
     expect(hosts.flatMap((h) => h.tried)).toEqual(['password:lab']);
     const refused = problems.filter((p) => p.code === 'ssh.login-refused');
     expect(refused).toHaveLength(1);
@@ -163,15 +163,15 @@ describe('a refused credential', () => {
   });
 
   it('does not stop other hosts if it is a key: only hosts without the public key are reported', async () => {
-    const lacks = await server({ login: (context) => context.reject(['publickey']) });
-    const has = await server({
+    const withoutKey = await server({ login: (context) => context.reject(['publickey']) });
+    const withKey = await server({
       login: (context) => (context.method === 'publickey' ? context.accept() : context.reject(['publickey'])),
     });
     const { deps: d } = await deps({}, { key: newKeyPair().private });
     const auth = { kind: 'key', secret: 'key' } as const;
-    const refused = await problemOf(connect(target('m1', lacks.port, { auth }), d, never));
+    const refused = await problemOf(connect(target('m1', withoutKey.port, { auth }), d, neverAborted));
     expect(refused).toMatchObject({ code: 'ssh.login-refused', host: 'm1' });
-    await (await connect(target('m2', has.port, { auth }), d, never)).close();
+    await (await connect(target('m2', withKey.port, { auth }), d, neverAborted)).close();
   });
 
   it('is tried on the next host if the first cannot be reached', async () => {
@@ -181,8 +181,8 @@ describe('a refused credential', () => {
     const host = await server();
     const { deps: d } = await deps();
     const [first, second] = await Promise.allSettled([
-      connect(target('m1', closed.port), d, never),
-      connect(target('m2', host.port), d, never),
+      connect(target('m1', closed.port), d, neverAborted),
+      connect(target('m2', host.port), d, neverAborted),
     ]);
     expect([first.status, second.status]).toEqual(['rejected', 'fulfilled']);
     if (second.status === 'fulfilled') await second.value.close();
@@ -196,26 +196,26 @@ describe('a refused credential', () => {
       },
     });
     const { deps: d } = await deps();
-    expect((await problemOf(connect(target('m1', host.port), d, never))).code).toBe('ssh.login-cut-off');
-    expect((await problemOf(connect(target('m2', host.port), d, never))).code).toBe('ssh.credential-refused');
+    expect((await problemOf(connect(target('m1', host.port), d, neverAborted))).code).toBe('ssh.login-cut-off');
+    expect((await problemOf(connect(target('m2', host.port), d, neverAborted))).code).toBe('ssh.credential-refused');
   });
 
-  it('is made again if the host closes the connection while a person compares its key', async () => {
+  it('is not assumed if the host disconnects during the host key prompt: the login is retried', async () => {
     const host = await server();
-    const asked: string[] = [];
+    const prompts: string[] = [];
     const { deps: d } = await deps({
       onFirstContact: async (name) => {
-        asked.push(name);
+        prompts.push(name);
         host.drop();
         await vi.waitFor(() => expect(host.connections()).toBe(1));
         return true;
       },
     });
-    await (await connect(target('m1', host.port), d, never)).close();
-    expect([asked, host.connections()]).toEqual([['m1'], 2]);
+    await (await connect(target('m1', host.port), d, neverAborted)).close();
+    expect([prompts, host.connections()]).toEqual([['m1'], 2]);
   });
 
-  it('is not assumed while a host lets only root log in because it is starting', async () => {
+  it('is not assumed while a booting host admits only root', async () => {
     let starting = true;
     const host = await server({
       config: { banner: 'System is booting up. Unprivileged users are not permitted to log in yet. See pam_nologin(8).' },
@@ -225,41 +225,41 @@ describe('a refused credential', () => {
       },
     });
     const { deps: d } = await deps();
-    expect(await problemOf(connect(target('m1', host.port), d, never))).toMatchObject({
+    expect(await problemOf(connect(target('m1', host.port), d, neverAborted))).toMatchObject({
       code: 'ssh.unreachable',
       params: { reason: 'only-root' },
     });
     starting = false;
-    await (await connect(target('m1', host.port), d, never)).close();
+    await (await connect(target('m1', host.port), d, neverAborted)).close();
   });
 
-  it('connects again if the host did not wait for another host’s answer', async () => {
-    let verdict: () => void = () => {};
+  it('is not assumed if a host disconnects while waiting for another host’s login: it reconnects', async () => {
+    let acceptLogin: () => void = () => {};
     const slow = await server({
       login: (context) => {
-        if (context.method === 'password') verdict = () => context.accept();
+        if (context.method === 'password') acceptLogin = () => context.accept();
         else context.reject(['password']);
       },
     });
     let reached: () => void = () => {};
     const waiting = new Promise<void>((resolve) => (reached = resolve));
-    const impatient = await server({
+    const disconnecting = await server({
       login: (context) => {
         byPassword('lab')(context);
         reached();
       },
     });
     const { deps: d } = await deps();
-    const first = connect(target('m1', slow.port), d, never);
+    const first = connect(target('m1', slow.port), d, neverAborted);
     while (slow.tried.length === 0) await new Promise((resolve) => setImmediate(resolve));
-    const second = connect(target('m2', impatient.port), d, never);
+    const second = connect(target('m2', disconnecting.port), d, neverAborted);
     await waiting;
-    impatient.drop();
+    disconnecting.drop();
     // A complete login to another host; by then the end of the first connection is known.
-    await (await connect(target('m3', (await server()).port, { user: 'other' }), d, never)).close();
-    verdict();
+    await (await connect(target('m3', (await server()).port, { user: 'other' }), d, neverAborted)).close();
+    acceptLogin();
     for (const transport of await Promise.all([first, second])) await transport.close();
-    expect(impatient.connections()).toBe(2);
+    expect(disconnecting.connections()).toBe(2);
   });
 });
 
@@ -267,22 +267,24 @@ describe('host keys', () => {
   it('are shown and stored at first contact, and nothing is sent if they are declined', async () => {
     const host = await server();
     const shown: string[] = [];
-    const made = await deps({ onFirstContact: (name, print) => (shown.push(`${name} ${print}`), shown.length > 1) });
-    const refusal = await problemOf(connect(target('m1', host.port), made.deps, never));
+    const created = await deps({
+      onFirstContact: (name, shownFingerprint) => (shown.push(`${name} ${shownFingerprint}`), shown.length > 1),
+    });
+    const refusal = await problemOf(connect(target('m1', host.port), created.deps, neverAborted));
     expect(refusal.code).toBe('ssh.host-key-refused');
     expect(shown[0]).toBe(`m1 ${String(refusal.params['fingerprint'])}`);
     expect(host.tried).toEqual([]);
-    await (await connect(target('m1', host.port), made.deps, never)).close();
-    await (await connect(target('m1', host.port), made.deps, never)).close();
+    await (await connect(target('m1', host.port), created.deps, neverAborted)).close();
+    await (await connect(target('m1', host.port), created.deps, neverAborted)).close();
     expect(shown).toHaveLength(2);
-    expect(await readFile(made.knownHosts, 'utf8')).toMatch(/^\|1\|\S+ ssh-ed25519 \S+\n$/);
+    expect(await readFile(created.knownHosts, 'utf8')).toMatch(/^\|1\|\S+ ssh-ed25519 \S+\n$/);
   });
 
   it('that have changed end the login before a credential is sent', async () => {
     const host = await server();
     const { deps: d } = await deps();
     await d.hostKeys.pin(`[127.0.0.1]:${host.port}`, 'ssh-ed25519', 'AAAA');
-    const changed = await problemOf(connect(target('m1', host.port), d, never));
+    const changed = await problemOf(connect(target('m1', host.port), d, neverAborted));
     expect(changed.code).toBe('ssh.host-key-changed');
     expect(changed.params['pinned']).toBe(fingerprint('AAAA'));
     expect(changed.params['found']).toMatch(/^SHA256:(?!$)/);
@@ -295,23 +297,23 @@ describe('host keys', () => {
     const { deps: d } = await deps();
     const [type = '', key = ''] = ecdsa.public.split(' ');
     await d.hostKeys.pin(`[127.0.0.1]:${host.port}`, type, key);
-    await (await connect(target('m1', host.port), d, never)).close();
+    await (await connect(target('m1', host.port), d, neverAborted)).close();
   });
 });
 
 describe('a host that cannot be reached', () => {
-  it('is the end where a host knows nothing but SHA-1', async () => {
+  it('is reported as having no common algorithm if it supports only SHA-1', async () => {
     const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
     const hostKeys = [privateKey.export({ type: 'pkcs1', format: 'pem' }).toString()];
     const { deps: d } = await deps();
-    const wellKept = await server({ hostKeys });
-    await (await connect(target('m1', wellKept.port), d, never)).close();
+    const modern = await server({ hostKeys });
+    await (await connect(target('m1', modern.port), d, neverAborted)).close();
     for (const algorithms of [
       { serverHostKey: ['ssh-rsa'] },
       { cipher: ['aes128-ctr'], hmac: ['hmac-sha1', 'hmac-sha1-etm@openssh.com'] },
     ] satisfies Algorithms[]) {
       const old = await server({ hostKeys, config: { algorithms } });
-      expect(await problemOf(connect(target('m1', old.port), d, never))).toMatchObject({
+      expect(await problemOf(connect(target('m1', old.port), d, neverAborted))).toMatchObject({
         params: { reason: 'no-common-algorithm' },
       });
     }
@@ -322,14 +324,14 @@ describe('a host that cannot be reached', () => {
     const http = createServer((socket) =>
       socket.resume().end('HTTP/1.1 400 Bad Request\r\n\r\nnothing here for you, and nothing for anybody else\r\n'.repeat(40)),
     );
-    const mute = createServer((socket) => socket.resume());
-    const rude = createServer((socket) => socket.destroy());
+    const unresponsive = createServer((socket) => socket.resume());
+    const resetting = createServer((socket) => socket.destroy());
     const closed = createServer();
-    const free = await listening(closed);
+    const closedPort = await listening(closed);
     await cleanup.pop()?.();
     const reasons = await Promise.all(
-      [free, await listening(http), await listening(mute), await listening(rude)].map(
-        async (port) => (await problemOf(connect(target('m1', port), d, never))).params['reason'],
+      [closedPort, await listening(http), await listening(unresponsive), await listening(resetting)].map(
+        async (port) => (await problemOf(connect(target('m1', port), d, neverAborted))).params['reason'],
       ),
     );
     expect(reasons).toEqual(['refused', 'not-ssh', 'silent', 'closed']);
@@ -339,19 +341,19 @@ describe('a host that cannot be reached', () => {
     ['Not allowed at this time', { params: { reason: 'turned-away' }, evidence: ['Not allowed at this time'] }],
     ['Exceeded MaxStartups', { params: { reason: 'turned-away' }, evidence: ['Exceeded MaxStartups'] }],
     ['SSH-2.0-OpenSSH_10.0', { params: { reason: 'closed' } }],
-  ])('after only the line %j is still an SSH server', async (line, expected) => {
+  ])('is recognised as an SSH server if it sends only %j', async (line, expected) => {
     const { deps: d } = await deps();
     const port = await listening(createServer((socket) => socket.resume().end(`${line}\r\n`)));
-    expect(await problemOf(connect(target('m1', port), d, never))).toMatchObject(expected);
+    expect(await problemOf(connect(target('m1', port), d, neverAborted))).toMatchObject(expected);
   });
 
-  it('stops at once when it is aborted, at any point', async () => {
+  it('stops connecting immediately when aborted, at any stage', async () => {
     const stuck = await server({ login: (context) => (context.method === 'none' ? context.reject(['password']) : undefined) });
-    const mute = createServer((socket) => socket.resume());
-    const port = await listening(mute);
+    const unresponsive = createServer((socket) => socket.resume());
+    const port = await listening(unresponsive);
     const { deps: d } = await deps();
-    for (const [where, begun] of [
-      [port, () => once(mute, 'connection')],
+    for (const [targetPort, started] of [
+      [port, () => once(unresponsive, 'connection')],
       [
         stuck.port,
         async () => {
@@ -360,9 +362,9 @@ describe('a host that cannot be reached', () => {
       ],
     ] as const) {
       const abort = new AbortController();
-      const connecting = connect(target('m1', where), d, abort.signal);
+      const connecting = connect(target('m1', targetPort), d, abort.signal);
       const failed = expect(connecting).rejects.toThrow('enough');
-      await begun();
+      await started();
       abort.abort(new Error('enough'));
       await failed;
     }

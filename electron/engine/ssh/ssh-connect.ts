@@ -21,10 +21,10 @@ export interface ConnectDeps extends LoginDeps {
 }
 
 /**
- * Logs in to a bastion that takes the host from the login name, such as JumpServer. Every host has a connection of its own there, and all have the
- * bastion's host key and its account.
+ * Logs in to a bastion that takes the host from the login name, such as JumpServer. Each host gets its own connection to the
+ * bastion; all share its host key and account.
  */
-async function throughName(
+async function logInByHostName(
   bastion: Bastion,
   pattern: string,
   { name, address, access }: Target,
@@ -49,7 +49,7 @@ async function throughName(
 export async function connect(target: Target, deps: ConnectDeps, signal: AbortSignal): Promise<Transport> {
   const { name, access } = target;
   const { user } = access;
-  const limits = deps.patience ?? patience;
+  const timeouts = deps.patience ?? patience;
   const { bastion } = access;
   const connection =
     bastion?.login === undefined
@@ -60,15 +60,15 @@ export async function connect(target: Target, deps: ConnectDeps, signal: AbortSi
           deps,
           signal,
         )
-      : await throughName(bastion, bastion.login, target, deps, signal);
+      : await logInByHostName(bastion, bastion.login, target, deps, signal);
   const { become } = access;
   const { secrets, gate } = deps;
-  const root = new RootShell(new SshShell(connection), { user, become, secrets, gate, timeoutMs: limits.shell });
+  const root = new RootShell(new SshShell(connection), { user, become, secrets, gate, timeoutMs: timeouts.shell });
   return {
     host: name,
     lost: connection.lost,
     startRoot: (script, abort) => root.start(script, abort),
-    dial: (to, abort) => openForward(connection, { name, ...to }, limits.connect, abort),
+    dial: (to, abort) => openForward(connection, { name, ...to }, timeouts.connect, abort),
     close: () => connection.close(),
   };
 }

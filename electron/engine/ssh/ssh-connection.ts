@@ -4,18 +4,19 @@ import { problem, ProblemError, type Problem } from '../../../shared/problems/pr
 import { evidenceOf } from './evidence.ts';
 import type { Endpoint } from './tcp.ts';
 
-/** How many unanswered checks mean that the connection is lost, and how long a host has to close it (milliseconds). */
-const MISSED = 3;
-const GOODBYE = 2_000;
+/** The connection is lost after this many keepalive intervals without data. */
+const MAX_MISSED_KEEPALIVES = 3;
+/** How long a host has to close the connection, in milliseconds. */
+const CLOSE_TIMEOUT_MS = 2_000;
 
-/** An SSH connection after the login, with checks that it still works. */
+/** An authenticated SSH connection, with keepalive monitoring. */
 export class Connection {
   /** Resolves when the connection broke or stopped answering; stays pending if it was closed on purpose. */
   readonly lost: Promise<Problem>;
   #lostBecause: Problem | undefined;
-  #tellLost: (problem: Problem) => void = () => {};
+  #resolveLost: (problem: Problem) => void = () => {};
   readonly #gone: Promise<void>;
-  #tellGone: () => void = () => {};
+  #resolveGone: () => void = () => {};
   #state: 'open' | 'closing' | 'gone' = 'open';
   readonly #watch: NodeJS.Timeout;
 
@@ -25,13 +26,13 @@ export class Connection {
     readonly to: Endpoint,
     keepAliveMs: number,
   ) {
-    this.lost = new Promise((resolve) => (this.#tellLost = resolve));
-    this.#gone = new Promise((resolve) => (this.#tellGone = resolve));
+    this.lost = new Promise((resolve) => (this.#resolveLost = resolve));
+    this.#gone = new Promise((resolve) => (this.#resolveGone = resolve));
     let missed = 0;
     // Ticks are counted instead of comparing clocks, so that a laptop that was suspended does not lose its connections. Any
     // received byte counts as an answer.
     this.#watch = setInterval(() => {
-      if (++missed > MISSED) this.#end('silent');
+      if (++missed > MAX_MISSED_KEEPALIVES) this.#end('silent');
     }, keepAliveMs);
     socket.on('data', () => (missed = 0));
     client.on('error', (error) => this.#end('closed', evidenceOf(error.message)));
@@ -62,7 +63,7 @@ export class Connection {
     if (this.#state === 'open') {
       this.#state = 'closing';
       this.client.end();
-      setTimeout(() => this.#end('closed'), GOODBYE).unref();
+      setTimeout(() => this.#end('closed'), CLOSE_TIMEOUT_MS).unref();
     }
     await this.#gone;
   }
@@ -77,7 +78,7 @@ export class Connection {
     if (this.#state === 'open') this.#lostBecause = this.#problem(reason, evidence);
     this.#state = 'gone';
     this.socket.destroy();
-    if (this.#lostBecause !== undefined) this.#tellLost(this.#lostBecause);
-    this.#tellGone();
+    if (this.#lostBecause !== undefined) this.#resolveLost(this.#lostBecause);
+    this.#resolveGone();
   }
 }

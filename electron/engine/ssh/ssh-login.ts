@@ -10,13 +10,13 @@ import { evidenceOf } from './evidence.ts';
 import { fingerprint, type HostKeys } from './host-keys.ts';
 import { unreachable, type Endpoint } from './tcp.ts';
 
-/** Time limits in milliseconds. Questions to a person have none. */
+/** Time limits in milliseconds. User prompts have none. */
 export interface SshTimeouts {
   /** For connecting and the SSH handshake. */
   readonly connect: number;
-  /** For the answer to a login: the host may ask a slow directory service. */
+  /** For the response to an authentication request: the host may query a slow directory service. */
   readonly verdict: number;
-  /** Between two checks of a connection; it counts as lost after three without an answer. */
+  /** The keepalive interval; a connection is lost after three without an answer. */
   readonly keepAlive: number;
   /** For starting a root shell. */
   readonly shell: number;
@@ -33,7 +33,8 @@ export interface LoginDeps {
 }
 
 /**
- * The host closed the connection while the login waited: for another host's answer to the same credential, or for a person who compares the host's key.
+ * The host disconnected while the login was waiting for another host's attempt with the same credential, or for the host key
+ * prompt.
  */
 class ClosedWhileWaiting extends Error {
   override readonly name = 'ClosedWhileWaiting';
@@ -58,14 +59,14 @@ export async function logIn(
     try {
       return await attempt();
     } catch (error) {
-      // What it waited for has been decided by now, so the next attempt does not have to wait for that.
+      // The wait is over by now, so the retry will not block on it again.
       if (!(error instanceof ClosedWhileWaiting)) throw error;
     }
   }
 }
 
-/** How many of a host's first bytes are kept. */
-const HEARD = 256;
+/** How many of a host's first bytes are recorded. */
+const GREETING_BYTES = 256;
 
 class LoginAttempt {
   readonly #client = new ssh2.Client();
@@ -73,13 +74,13 @@ class LoginAttempt {
   readonly #patience: SshTimeouts;
   readonly #stopListening: () => void;
   #timer: NodeJS.Timeout | undefined;
-  #over = false;
-  #greeted = false;
-  #gone = false;
-  #comparing = false;
+  #settled = false;
+  #handshakeDone = false;
+  #disconnected = false;
+  #verifyingHostKey = false;
   /** The first bytes that the host sent. */
-  #heard = '';
-  /** Whether the host said that it lets nobody but root in for now. */
+  #greeting = '';
+  /** Whether the host announced that only root may log in for now. */
   #closedToUsers = false;
   #acceptedKey: Buffer | undefined;
 
@@ -101,8 +102,8 @@ class LoginAttempt {
     this.#client
       .on('ready', () => this.#succeed())
       .on('handshake', () => {
-        this.#greeted = true;
-        this.#expect('verdict');
+        this.#handshakeDone = true;
+        this.#startTimeout('verdict');
       })
       .on('banner', (text) => {
         // A host that starts or shuts down says so after it accepted the credential, and closes the connection: pam_nologin(8)
@@ -114,8 +115,8 @@ class LoginAttempt {
       .on('error', (error) => this.#onError(error))
       .on('close', () => this.#onClose())
       .on('end', () => this.#onClose());
-    this.#expect('connect');
-    const pinned = this.deps.hostKeys.types(this.#hostId).flatMap(algorithmsOf);
+    this.#startTimeout('connect');
+    const pinned = this.deps.hostKeys.types(this.#hostId).flatMap(signatureAlgorithms);
     try {
       this.#client.connect({
         sock: this.socket,
@@ -130,15 +131,15 @@ class LoginAttempt {
           hmac: { append: [], remove: ['hmac-sha1', 'hmac-sha1-etm@openssh.com'], prepend: [] },
         },
         hostVerifier: (key: Buffer, verify: (permitted: boolean) => void) => this.#verify(key, verify),
-        authHandler: (offered, further, next) => {
-          this.#nextMethod(offered, further).then(next, (error: unknown) => this.#fail(error));
+        authHandler: (offered, partialSuccess, next) => {
+          this.#nextMethod(offered, partialSuccess).then(next, (error: unknown) => this.#fail(error));
         },
       });
     } catch (error) {
       this.#fail(error);
     }
     this.socket.on('data', (chunk: Buffer) => {
-      if (this.#heard.length < HEARD) this.#heard += chunk.toString('latin1', 0, HEARD);
+      if (this.#greeting.length < GREETING_BYTES) this.#greeting += chunk.toString('latin1', 0, GREETING_BYTES);
     });
   }
 
@@ -146,19 +147,19 @@ class LoginAttempt {
     return `[${this.to.address}]:${this.to.port}`;
   }
 
-  async #nextMethod(offered: readonly string[] | null, further: boolean | null) {
-    this.#pause();
-    const method = await this.#authentication.next(offered ?? [], further ?? false, (request) => this.#onPrompt(request));
-    if (this.#gone) throw new ClosedWhileWaiting();
-    this.#expect('verdict');
+  async #nextMethod(offered: readonly string[] | null, partialSuccess: boolean | null) {
+    this.#clearTimeout();
+    const method = await this.#authentication.next(offered ?? [], partialSuccess ?? false, (request) => this.#onPrompt(request));
+    if (this.#disconnected) throw new ClosedWhileWaiting();
+    this.#startTimeout('verdict');
     return method;
   }
 
   #onPrompt(request: PromptRequest): void {
-    this.#pause();
+    this.#clearTimeout();
     this.#authentication.answer(request).then(
       (answers) => {
-        this.#expect('verdict');
+        this.#startTimeout('verdict');
         request.finish(answers);
       },
       (error: unknown) => this.#fail(error),
@@ -171,17 +172,17 @@ class LoginAttempt {
       verify(this.#acceptedKey.equals(key));
       return;
     }
-    this.#pause();
-    this.#comparing = true;
+    this.#clearTimeout();
+    this.#verifyingHostKey = true;
     this.#trust(key).then(
       () => {
-        this.#comparing = false;
-        if (this.#gone) {
+        this.#verifyingHostKey = false;
+        if (this.#disconnected) {
           this.#fail(new ClosedWhileWaiting());
           return;
         }
         this.#acceptedKey = key;
-        this.#expect('connect');
+        this.#startTimeout('connect');
         verify(true);
       },
       (error: unknown) => this.#fail(error),
@@ -189,10 +190,10 @@ class LoginAttempt {
   }
 
   #trust(key: Buffer): Promise<void> {
-    return this.deps.hostKeys.inTurn(this.#hostId, () => this.#trustNow(key));
+    return this.deps.hostKeys.inTurn(this.#hostId, () => this.#checkHostKey(key));
   }
 
-  async #trustNow(key: Buffer): Promise<void> {
+  async #checkHostKey(key: Buffer): Promise<void> {
     const type = key.toString('latin1', 4, 4 + key.readUInt32BE(0));
     const base64 = key.toString('base64');
     const { hostKeys, onFirstContact } = this.deps;
@@ -211,23 +212,23 @@ class LoginAttempt {
     await hostKeys.pin(this.#hostId, type, base64);
   }
 
-  /** Whether somebody else has to decide something first: a host allows a minute or two for a login. */
+  /** Whether the login is blocked on the credential gate or the host key prompt. sshd allows only a minute or two for a login. */
   get #isWaiting(): boolean {
-    return this.#authentication.waiting || this.#comparing;
+    return this.#authentication.waiting || this.#verifyingHostKey;
   }
 
   /** OpenSSH sends one such line instead of its version, and closes: PerSourcePenalties and MaxStartups in sshd_config(5). */
-  get #isTurnedAway(): boolean {
-    return /^(Not allowed at this time|Exceeded MaxStartups)\r?\n$/.test(this.#heard);
+  get #isRateLimited(): boolean {
+    return /^(Not allowed at this time|Exceeded MaxStartups)\r?\n$/.test(this.#greeting);
   }
 
   #onError(error: Error & { level?: string }): void {
-    if (this.#isWaiting) this.#gone = true;
-    else if (this.#isTurnedAway) this.#onClose();
-    else this.#fail(this.#causeOf(error), evidenceOf(error.message));
+    if (this.#isWaiting) this.#disconnected = true;
+    else if (this.#isRateLimited) this.#onClose();
+    else this.#fail(this.#classifyError(error), evidenceOf(error.message));
   }
 
-  #causeOf(error: Error & { level?: string }): ProblemError {
+  #classifyError(error: Error & { level?: string }): ProblemError {
     const { level, message } = error;
     const { host } = this.login;
     if (level === 'agent') return new ProblemError(problem('ssh.agent-unusable', { fault: 'unreachable' }, { host }));
@@ -236,14 +237,14 @@ class LoginAttempt {
     if (/no matching/i.test(message)) return unreachable(this.to, 'no-common-algorithm');
     if (/identification string|greeting|header|expected newline/i.test(message)) return unreachable(this.to, 'not-ssh');
     if (/connection lost before handshake/i.test(message))
-      return unreachable(this.to, this.#heard === '' || /^SSH-/m.test(this.#heard) ? 'closed' : 'not-ssh');
+      return unreachable(this.to, this.#greeting === '' || /^SSH-/m.test(this.#greeting) ? 'closed' : 'not-ssh');
     return unreachable(this.to, error);
   }
 
   #onClose(): void {
-    this.#gone = true;
+    this.#disconnected = true;
     if (this.#isWaiting) return;
-    if (this.#isTurnedAway) this.#fail(unreachable(this.to, 'turned-away', evidenceOf(this.#heard, 1)));
+    if (this.#isRateLimited) this.#fail(unreachable(this.to, 'turned-away', evidenceOf(this.#greeting, 1)));
     else this.#fail(this.#authentication.sent ? this.#cutOff() : unreachable(this.to, 'closed'));
   }
 
@@ -252,16 +253,16 @@ class LoginAttempt {
     return this.#closedToUsers ? unreachable(this.to, 'only-root') : this.#authentication.cutOff();
   }
 
-  #expect(what: 'connect' | 'verdict'): void {
-    this.#pause();
-    if (this.#over) return;
+  #startTimeout(phase: 'connect' | 'verdict'): void {
+    this.#clearTimeout();
+    if (this.#settled) return;
     this.#timer = setTimeout(() => {
       if (this.#authentication.sent) this.#fail(this.#cutOff());
-      else this.#fail(unreachable(this.to, this.#greeted ? 'timeout' : 'silent'));
-    }, this.#patience[what]);
+      else this.#fail(unreachable(this.to, this.#handshakeDone ? 'timeout' : 'silent'));
+    }, this.#patience[phase]);
   }
 
-  #pause(): void {
+  #clearTimeout(): void {
     clearTimeout(this.#timer);
   }
 
@@ -276,21 +277,21 @@ class LoginAttempt {
     this.socket.destroy();
     const error = cause instanceof Error ? cause : new Error(String(cause));
     const first = error instanceof ProblemError ? error.problems[0] : undefined;
-    this.#authentication.settle(outcomeOf(first));
+    this.#authentication.settle(gateOutcome(first));
     this.reject(first !== undefined && evidence !== undefined ? new ProblemError({ ...first, evidence }) : error);
   }
 
   /** False if the attempt has already ended, so that late events have no effect. */
   #finish(): boolean {
-    if (this.#over) return false;
-    this.#over = true;
-    this.#pause();
+    if (this.#settled) return false;
+    this.#settled = true;
+    this.#clearTimeout();
     this.#stopListening();
     return true;
   }
 }
 
-function outcomeOf(failure: Problem | undefined) {
+function gateOutcome(failure: Problem | undefined) {
   // No answer to a sent credential counts as a refusal: the next host might lock the account.
   if (failure?.code === 'ssh.login-refused' || failure?.code === 'ssh.login-cut-off') return 'refused';
   return failure?.code === 'ssh.password-expired' ? 'accepted' : 'untried';
@@ -300,7 +301,7 @@ function outcomeOf(failure: Problem | undefined) {
  * The signature algorithms for each type of key in known_hosts. `ssh-rsa`, which signs with SHA-1, is never offered: every OpenSSH since
  * 7.2 signs with SHA-2 for the same key, and older ones have keys of other types.
  */
-function algorithmsOf(type: string): ServerHostKeyAlgorithm[] {
+function signatureAlgorithms(type: string): ServerHostKeyAlgorithm[] {
   switch (type) {
     case 'ssh-rsa':
       return ['rsa-sha2-512', 'rsa-sha2-256'];

@@ -17,8 +17,8 @@ import type { RootScript, RootStream } from './transport.ts';
 
 /** Creates a key pair. ssh2 sometimes writes one that it cannot read itself. */
 export function newKeyPair(type: 'ed25519' | 'ecdsa' = 'ed25519', passphrase?: string): { private: string; public: string } {
-  const locked = passphrase === undefined ? {} : { passphrase, cipher: 'aes256-ctr', rounds: 1 };
-  const pair = ssh2.utils.generateKeyPairSync(type, { bits: 256, ...locked });
+  const encryption = passphrase === undefined ? {} : { passphrase, cipher: 'aes256-ctr', rounds: 1 };
+  const pair = ssh2.utils.generateKeyPairSync(type, { bits: 256, ...encryption });
   return ssh2.utils.parseKey(pair.private, passphrase) instanceof Error ? newKeyPair(type, passphrase) : pair;
 }
 
@@ -56,14 +56,14 @@ export const byPassword =
 
 /** Accepts a user with the right answer to one keyboard-interactive prompt. */
 export const byPrompt =
-  (prompt: Prompt, right: string, title = '', instruction = '') =>
+  (prompt: Prompt, expected: string, title = '', instruction = '') =>
   (context: AuthContext): void => {
     if (context.method !== 'keyboard-interactive') {
       context.reject(['keyboard-interactive']);
       return;
     }
     context.prompt([prompt], title, instruction, ([answer]) => {
-      if (answer === right) context.accept();
+      if (answer === expected) context.accept();
       else context.reject(['keyboard-interactive']);
     });
   };
@@ -187,7 +187,7 @@ export async function problemOf(promise: Promise<unknown>): Promise<Problem> {
 }
 
 /** A workspace in a temporary directory, and everything that `connect` needs. */
-export async function workspace(over: Partial<ConnectDeps> = {}, secrets: Record<string, string> = { login: 'lab' }) {
+export async function workspace(overrides: Partial<ConnectDeps> = {}, secrets: Record<string, string> = { login: 'lab' }) {
   const folder = await mkdtemp(join(tmpdir(), 'barque-transport-'));
   const knownHosts = join(folder, 'known_hosts');
   const bastions = new Bastions();
@@ -202,7 +202,7 @@ export async function workspace(over: Partial<ConnectDeps> = {}, secrets: Record
     ask: () => Promise.reject(new Error('nobody to ask')),
     onFirstContact: () => true,
     patience: { ...patience, connect: 5_000 },
-    ...over,
+    ...overrides,
   };
   const dispose = async () => {
     await bastions.close();
@@ -220,7 +220,7 @@ export const target = (name: string, port: number, access: Partial<Access> = {})
   access: { user: 'ops', auth: passwordAuth, become: { kind: 'none' }, ...access },
 });
 
-/** Creates a program in `folder`, which is on the server's PATH. */
+/** Creates a shell script in `folder`, which is on the server's PATH. */
 export async function program(folder: string, name: string, text: string): Promise<void> {
   await writeFile(join(folder, name), `#!/bin/sh\n${text}`, { mode: 0o755 });
 }

@@ -7,16 +7,16 @@ import type { Exit, HostProcess, Shell } from './host-process.ts';
 import type { Connection } from './ssh-connection.ts';
 
 /** How long a closed channel may take to end completely, in milliseconds. */
-const HALF_CLOSED = 10_000;
+const HALF_CLOSE_TIMEOUT_MS = 10_000;
 
-/** The longest pause before a session is requested again, in milliseconds. */
-const LAST_PAUSE = 640;
+/** The maximum backoff before a session is requested again, in milliseconds. */
+const MAX_BACKOFF_MS = 640;
 
 /** Starts processes over one SSH connection, each on its own channel. */
 export class SshShell implements Shell {
   /** The number of open sessions, and the largest number so far. */
   #sessions = 0;
-  #granted = 0;
+  #peakSessions = 0;
 
   constructor(readonly connection: Connection) {}
 
@@ -28,20 +28,20 @@ export class SshShell implements Shell {
   async start(command: string, terminal: boolean, signal: AbortSignal): Promise<HostProcess> {
     const process = await this.#open(command, terminal, signal);
     this.#sessions += 1;
-    this.#granted = Math.max(this.#granted, this.#sessions);
+    this.#peakSessions = Math.max(this.#peakSessions, this.#sessions);
     void process.closed.then(() => (this.#sessions -= 1));
     return process;
   }
 
   async #open(command: string, terminal: boolean, signal: AbortSignal): Promise<HostProcess> {
-    for (let pause = 20; ; pause *= 2) {
+    for (let backoffMs = 20; ; backoffMs *= 2) {
       try {
         return await this.#exec(command, terminal, signal);
       } catch (error) {
-        const full = error instanceof ProblemError && error.problems[0].code === 'ssh.no-more-sessions';
-        if (!full || this.#sessions >= this.#granted || pause > LAST_PAUSE) throw error;
-        // sshd may still count a session that has just ended: it allowed this many before, so there will be room.
-        await orAborted(setTimeout(pause), signal);
+        const isAtLimit = error instanceof ProblemError && error.problems[0].code === 'ssh.no-more-sessions';
+        if (!isAtLimit || this.#sessions >= this.#peakSessions || backoffMs > MAX_BACKOFF_MS) throw error;
+        // sshd may still count a session that has just ended: it allowed this many before, so a slot will free up.
+        await orAborted(setTimeout(backoffMs), signal);
       }
     }
   }
@@ -86,17 +86,17 @@ export class SshShell implements Shell {
 
 function channelProcess(connection: Connection, channel: ClientChannel): HostProcess {
   let exit: Exit = { code: null, signal: null };
-  let tellExited: (exit: Exit) => void = () => {};
-  let tellClosed: (exit: Exit) => void = () => {};
-  const exited = new Promise<Exit>((resolve) => (tellExited = resolve));
-  const closed = new Promise<Exit>((resolve) => (tellClosed = resolve));
+  let resolveExited: (exit: Exit) => void = () => {};
+  let resolveClosed: (exit: Exit) => void = () => {};
+  const exited = new Promise<Exit>((resolve) => (resolveExited = resolve));
+  const closed = new Promise<Exit>((resolve) => (resolveClosed = resolve));
   const settle = () => {
-    tellExited(exit);
-    tellClosed(exit);
+    resolveExited(exit);
+    resolveClosed(exit);
   };
   channel.on('exit', (code: number | null, signal?: string) => {
     exit = { code, signal: signal ?? null };
-    tellExited(exit);
+    resolveExited(exit);
   });
   channel.on('close', settle);
   void connection.gone.then(settle);
@@ -110,7 +110,7 @@ function channelProcess(connection: Connection, channel: ClientChannel): HostPro
     hangUp: () => {
       channel.resume();
       channel.close();
-      void setTimeout(HALF_CLOSED, undefined, { ref: false }).then(settle);
+      void setTimeout(HALF_CLOSE_TIMEOUT_MS, undefined, { ref: false }).then(settle);
     },
   };
 }

@@ -4,7 +4,7 @@ import { text } from 'node:stream/consumers';
 import { expect, it, vi } from 'vitest';
 import { connectTcp } from './tcp.ts';
 
-it('sends several writes together', async () => {
+it('batches the writes of one event loop turn', async () => {
   const server = createServer().listen(0, '127.0.0.1');
   try {
     await once(server, 'listening');
@@ -12,12 +12,12 @@ it('sends several writes together', async () => {
     const port = typeof address === 'object' ? (address?.port ?? 0) : 0;
     const received = new Promise<Socket>((resolve) => server.once('connection', resolve)).then(text);
     const socket = await connectTcp({ name: 'm1', address: '127.0.0.1', port }, 5000, new AbortController().signal);
-    const [alone, together] = [vi.spyOn(socket, '_write'), vi.spyOn(socket, '_writev')];
+    const [write, writev] = [vi.spyOn(socket, '_write'), vi.spyOn(socket, '_writev')];
     for (const piece of ['length', 'packet', 'tag']) socket.write(piece);
     socket.end();
     expect(await received).toBe('lengthpackettag');
-    expect(alone).not.toHaveBeenCalled();
-    expect(together).toHaveBeenCalledOnce();
+    expect(write).not.toHaveBeenCalled();
+    expect(writev).toHaveBeenCalledOnce();
   } finally {
     server.close();
   }

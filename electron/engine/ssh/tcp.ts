@@ -22,24 +22,24 @@ const reasons: Record<string, UnreachableReason> = {
   EPIPE: 'closed',
 };
 
-/** The problem that connecting to `to` failed, with this reason or that of the error. */
+/** The error for a failed connection to `to`, with the given reason or one derived from the socket error. */
 export function unreachable(to: Endpoint, cause: UnreachableReason | Error, evidence?: readonly string[]): ProblemError {
   const code = cause instanceof Error && 'code' in cause ? String(cause.code) : '';
   const reason = cause instanceof Error ? (reasons[code] ?? 'other') : cause;
-  const said = evidence ?? (cause instanceof Error ? [cause.message] : undefined);
+  const lines = evidence ?? (cause instanceof Error ? [cause.message] : undefined);
   return new ProblemError(
-    problem('ssh.unreachable', { address: to.address, port: to.port, reason }, { host: to.name, evidence: said }),
+    problem('ssh.unreachable', { address: to.address, port: to.port, reason }, { host: to.name, evidence: lines }),
   );
 }
 
-type Written = (error?: Error | null) => void;
+type WriteCallback = (error?: Error | null) => void;
 
 /**
  * A socket that combines the writes of one event loop turn. SSH writes each packet in three parts, and sending each part
  * separately would cost a system call and a network packet.
  */
-class GatheringSocket extends Socket {
-  override write(data: Uint8Array | string, ...[encoding, done]: [(BufferEncoding | Written)?, Written?]): boolean {
+class BatchingSocket extends Socket {
+  override write(data: Uint8Array | string, ...[encoding, done]: [(BufferEncoding | WriteCallback)?, WriteCallback?]): boolean {
     if (this.writableCorked === 0) {
       this.cork();
       process.nextTick(() => this.uncork());
@@ -54,7 +54,7 @@ class GatheringSocket extends Socket {
  */
 export function connectTcp(to: Endpoint, timeoutMs: number, signal: AbortSignal): Promise<Socket> {
   return new Promise((resolve, reject) => {
-    const socket = new GatheringSocket();
+    const socket = new BatchingSocket();
     const fail = (error: Error) => {
       finish();
       socket.destroy();
@@ -74,10 +74,10 @@ export function connectTcp(to: Endpoint, timeoutMs: number, signal: AbortSignal)
       finish();
       resolve(socket);
     });
-    // Requests are small and somebody waits for the answer, so they must not be delayed to fill a segment.
+    // Disable Nagle's algorithm: requests are small and latency matters.
     socket.setNoDelay(true);
     socket.connect({ host: to.address, port: to.port });
-    // Node's connect has replaced the method
+    // Node's connect() sets an own `write` property, which would hide the override
     Reflect.deleteProperty(socket, 'write');
   });
 }

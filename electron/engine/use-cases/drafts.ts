@@ -10,7 +10,7 @@ import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { readWorkbook } from '../reports/documents/read-workbook.ts';
 import { readWithin } from '../util/read-within.ts';
 import { latestDeployRequest } from '../workspace/journal/run-request.ts';
-import { whenIdle } from '../secrets/idle.ts';
+import { whenIdle } from '../secrets/file-vault.ts';
 import { specIn } from '../workspace/spec-text.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 

@@ -11,7 +11,7 @@ import { unusable } from '../util/durable-file.ts';
 import { type Reaching, withVault } from '../hosts/reach.ts';
 import { recover, type Recovered } from '../operations/recover/recover.ts';
 import { syncWorkspace } from '../operations/recover/sync.ts';
-import { isClusterSecret } from '../secrets/cluster-secrets.ts';
+import { isClusterSecret } from '../secrets/vault.ts';
 import { FileVault } from '../secrets/file-vault.ts';
 import { takeLease } from '../workspace/lease.ts';
 import { specIn } from '../workspace/spec-text.ts';

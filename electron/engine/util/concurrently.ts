@@ -9,21 +9,37 @@ import { ProblemError, type Problem, throwAll } from '../../../shared/problems/p
 export async function concurrently<T, R>(items: readonly T[], limit: number, work: (item: T) => Promise<R>): Promise<R[]> {
   const results = new Array<R>(items.length);
   const problems: Problem[] = [];
-  let fault: { readonly error: unknown } | undefined;
+  let fatal: { readonly error: unknown } | undefined;
   const queue = items.entries();
   const worker = async () => {
     for (const [i, item] of queue) {
-      if (fault) return;
+      if (fatal) return;
       try {
         results[i] = await work(item);
       } catch (error) {
         if (error instanceof ProblemError) problems.push(...error.problems);
-        else fault ??= { error };
+        else fatal ??= { error };
       }
     }
   };
   await Promise.all(Array.from({ length: Math.min(limit, items.length) }, worker));
-  if (fault) throw fault.error;
+  if (fatal) throw fatal.error;
   throwAll(problems);
   return results;
+}
+
+/** A counting semaphore. The returned function waits for a free slot and resolves to an idempotent release function. */
+export function slots(count: number): () => Promise<() => void> {
+  const waiting: (() => void)[] = [];
+  let available = count;
+  return async () => {
+    if (--available < 0) await new Promise<void>((resolve) => waiting.push(resolve));
+    let isHeld = true;
+    return () => {
+      if (!isHeld) return;
+      isHeld = false;
+      available++;
+      waiting.shift()?.();
+    };
+  };
 }

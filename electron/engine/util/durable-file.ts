@@ -17,9 +17,9 @@ export async function writeDurably(path: string, data: string | Uint8Array, mode
 
 /** Like `writeDurably`, but with the file system's own errors: for files outside of a workspace. */
 export async function replaceFile(path: string, data: string | Uint8Array, mode: number): Promise<void> {
-  const draft = `${path}.${randomBytes(6).toString('hex')}.tmp`;
+  const tempPath = `${path}.${randomBytes(6).toString('hex')}.tmp`;
   try {
-    const file = await open(draft, 'wx', mode);
+    const file = await open(tempPath, 'wx', mode);
     try {
       await file.writeFile(data);
       // The umask may have removed bits.
@@ -28,30 +28,30 @@ export async function replaceFile(path: string, data: string | Uint8Array, mode:
     } finally {
       await file.close();
     }
-    await renamed(draft, path);
+    await renamed(tempPath, path);
     await syncDirectory(dirname(path));
   } catch (error) {
-    await rm(draft, { force: true }).catch(() => undefined);
+    await rm(tempPath, { force: true }).catch(() => undefined);
     throw error;
   }
 }
 
-/** The longest pause between two attempts of `renamed`, in ms. */
-const longestPause = 2000;
+/** The maximum backoff between two rename attempts, in ms. */
+const maxBackoffMs = 2000;
 
 /**
- * Renames a file or directory. Windows refuses that while a virus scanner or a reader has it open, which passes.
+ * Renames a file or directory. Retries on Windows, where it fails while a virus scanner or a reader has the file open.
  * @throws the file system's errors
  */
 export async function renamed(from: string, to: string): Promise<void> {
-  for (let pause = 10; ; pause *= 2) {
+  for (let backoffMs = 10; ; backoffMs *= 2) {
     try {
       await rename(from, to);
       return;
     } catch (error) {
-      const passes = process.platform === 'win32' && ['EPERM', 'EACCES', 'EBUSY'].includes(codeOf(error) ?? '');
-      if (!passes || pause > longestPause) throw error;
-      await sleep(pause);
+      const isTransient = process.platform === 'win32' && ['EPERM', 'EACCES', 'EBUSY'].includes(codeOf(error) ?? '');
+      if (!isTransient || backoffMs > maxBackoffMs) throw error;
+      await sleep(backoffMs);
     }
   }
 }
@@ -105,14 +105,14 @@ export function parseJson<T>(path: string, text: string, schema: z.ZodType<T>): 
     // The parser's message would contain parts of the file, which may be secret.
     throw broken('not JSON');
   }
-  const read = schema.safeParse(value);
-  if (read.success) return read.data;
+  const parsed = schema.safeParse(value);
+  if (parsed.success) return parsed.data;
   const found = withSchema.safeParse(value).data?.schema;
   const known = found === undefined ? undefined : knownOf(found);
   if (found !== undefined && known !== undefined)
     throw new ProblemError(problem('workspace.newer', { path, schema: found, known }));
   throw broken(
-    read.error.issues.map(({ path, message }) => [...(path.length > 0 ? [path.join('.')] : []), message].join(': ')).join('; '),
+    parsed.error.issues.map(({ path, message }) => [...(path.length > 0 ? [path.join('.')] : []), message].join(': ')).join('; '),
   );
 }
 
@@ -124,5 +124,5 @@ export const codeOf = (error: unknown): string | undefined =>
 export const unusable = (path: string, error: unknown): ProblemError =>
   error instanceof ProblemError ? error : new ProblemError(problem('workspace.unusable', { path, reason: reasonOf(error) }));
 
-/** The reason of a failed file operation, without the path, which every problem has separately. */
+/** Why a file operation failed. Omits the path, which problems carry as a separate parameter. */
 export const reasonOf = (error: unknown): string => codeOf(error) ?? (error instanceof Error ? error.message : String(error));

@@ -16,7 +16,8 @@ export async function eraseFile(path: string): Promise<void> {
     try {
       const { size } = await file.stat();
       const zeros = Buffer.alloc(Math.min(size, 1024 * 1024));
-      for (let at = 0; at < size; at += zeros.length) await file.write(zeros, 0, Math.min(zeros.length, size - at), at);
+      for (let offset = 0; offset < size; offset += zeros.length)
+        await file.write(zeros, 0, Math.min(zeros.length, size - offset), offset);
       await file.sync();
     } finally {
       await file.close();

@@ -17,7 +17,6 @@ export const lockHolder = z.strictObject({
   user: z.string(),
   /** When the lock was taken, ISO 8601. */
   since: z.string(),
-  /** The purpose of the lock. */
   purpose: z.string(),
 });
 export type LockHolder = z.infer<typeof lockHolder>;
@@ -27,7 +26,7 @@ export interface Lock {
   readonly holder: LockHolder;
   /** Releases the lock; may be called twice. */
   release(): Promise<void>;
-  /** The same synchronously, for a process that is about to exit. */
+  /** Releases the lock synchronously, for a process that is about to exit. */
   releaseNow(): void;
 }
 
@@ -44,19 +43,19 @@ export type Attempt = { readonly lock: Lock } | { readonly heldBy: LockHolder };
 export async function tryLock(path: string, purpose: string): Promise<Attempt> {
   const self = await thisProcess();
   const holder: LockHolder = { id: randomUUID(), process: self, user: userName(), since: new Date().toISOString(), purpose };
-  const draft = `${path}.${holder.id}.tmp`;
+  const tempPath = `${path}.${holder.id}.tmp`;
   try {
-    await writeNew(draft, `${JSON.stringify(holder)}\n`);
+    await writeNew(tempPath, `${JSON.stringify(holder)}\n`);
     for (;;) {
-      if (await placed(draft, path)) return { lock: new FileLock(path, holder) };
-      const found = await holderIn(path);
-      if (found === undefined) continue;
-      if (!(await isGone(found.process, self))) return { heldBy: found };
-      const guard = await tryLock(`${path}.${found.id}`, purpose);
+      if (await createExclusively(tempPath, path)) return { lock: new FileLock(path, holder) };
+      const current = await readHolder(path);
+      if (current === undefined) continue;
+      if (!(await isGone(current.process, self))) return { heldBy: current };
+      const guard = await tryLock(`${path}.${current.id}`, purpose);
       if ('heldBy' in guard) return guard;
       try {
-        if ((await holderIn(path))?.id !== found.id) continue;
-        await renamed(draft, path);
+        if ((await readHolder(path))?.id !== current.id) continue;
+        await renamed(tempPath, path);
         return { lock: new FileLock(path, holder) };
       } finally {
         await guard.lock.release();
@@ -65,20 +64,23 @@ export async function tryLock(path: string, purpose: string): Promise<Attempt> {
   } catch (error) {
     throw unusable(path, error);
   } finally {
-    await rm(draft, { force: true });
+    await rm(tempPath, { force: true });
   }
 }
 
-/** The living holder of a lock; undefined if nobody holds it. @throws {ProblemError} `workspace.broken`, `workspace.link` */
+/**
+ * The running process that holds a lock; undefined if there is none.
+ * @throws {ProblemError} `workspace.broken`, `workspace.link`
+ */
 export async function heldBy(path: string): Promise<LockHolder | undefined> {
-  const found = await holderIn(path);
-  return found === undefined || (await isGone(found.process, await thisProcess())) ? undefined : found;
+  const current = await readHolder(path);
+  return current === undefined || (await isGone(current.process, await thisProcess())) ? undefined : current;
 }
 
 /** How long a writer waits for another process's write, in ms. A write takes some ms, and dead writers are detected. */
-const patience = 10_000;
+const lockTimeoutMs = 10_000;
 
-/** Waits for a lock and does short work under it. @throws {ProblemError} `workspace.unusable` */
+/** Waits for a lock and runs a short task while holding it. @throws {ProblemError} `workspace.unusable` */
 export async function withLock<T>(path: string, purpose: string, work: () => Promise<T>): Promise<T> {
   for (let waited = 0; ; waited += 10) {
     const attempt = await tryLock(path, purpose);
@@ -90,7 +92,7 @@ export async function withLock<T>(path: string, purpose: string, work: () => Pro
       }
     }
     const { pid, machine } = attempt.heldBy.process;
-    if (waited >= patience)
+    if (waited >= lockTimeoutMs)
       throw new ProblemError(problem('workspace.unusable', { path, reason: `locked by process ${pid} on ${machine}` }));
     await sleep(10);
   }
@@ -111,7 +113,7 @@ class FileLock implements Lock {
     this.#held = false;
     // Nobody takes a lock from a running process, but a person may have removed the file, and another process may have taken it
     // since.
-    if ((await holderIn(this.#path))?.id === this.holder.id) await rm(this.#path, { force: true });
+    if ((await readHolder(this.#path))?.id === this.holder.id) await rm(this.#path, { force: true });
   }
 
   releaseNow(): void {
@@ -120,7 +122,7 @@ class FileLock implements Lock {
     try {
       unlinkSync(this.#path);
     } catch {
-      // What stays behind names a process that is gone, and is taken over.
+      // A leftover lock file names a dead process, so the next caller takes it over.
     }
   }
 }
@@ -136,17 +138,17 @@ async function writeNew(path: string, text: string): Promise<void> {
   }
 }
 
-/** Moves the temporary file to its final name; false if that exists. */
-async function placed(draft: string, path: string): Promise<boolean> {
+/** Links or copies the temporary file to its final name; false if that exists. */
+async function createExclusively(tempPath: string, path: string): Promise<boolean> {
   try {
-    await link(draft, path);
+    await link(tempPath, path);
     return true;
   } catch (error) {
     if (codeOf(error) === 'EEXIST') return false;
-    if (!noLinks.has(codeOf(error) ?? '')) throw error;
+    if (!noHardLinkErrors.has(codeOf(error) ?? '')) throw error;
   }
   try {
-    await copyFile(draft, path, constants.COPYFILE_EXCL);
+    await copyFile(tempPath, path, constants.COPYFILE_EXCL);
     return true;
   } catch (error) {
     if (codeOf(error) === 'EEXIST') return false;
@@ -155,7 +157,7 @@ async function placed(draft: string, path: string): Promise<boolean> {
 }
 
 /** The errors of file systems without hard links (such as USB sticks and some network shares). */
-const noLinks = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EINVAL', 'EISDIR']);
+const noHardLinkErrors = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EINVAL', 'EISDIR']);
 
 function userName(): string {
   try {
@@ -167,4 +169,4 @@ function userName(): string {
 }
 
 /** Undefined if there is no lock. A dangling link counts as no lock, because it could never become one. */
-const holderIn = (path: string): Promise<LockHolder | undefined> => readOwnJson(path, lockHolder);
+const readHolder = (path: string): Promise<LockHolder | undefined> => readOwnJson(path, lockHolder);

@@ -1,13 +1,13 @@
-/** How many results are kept before all are dropped. */
-const most = 2000;
+/** The cache is cleared when it reaches this size. */
+const maxEntries = 2000;
 
-/** Keeps the results of a parser that is given the same few texts again and again. Callers must not change a result. */
+/** Caches the results of a parser that is called with the same few inputs. Callers must not mutate a result. */
 export function memoized<T>(parse: (text: string) => T): (text: string) => T {
   const results = new Map<string, { readonly value: T }>();
   return (text) => {
-    const known = results.get(text);
-    if (known) return known.value;
-    if (results.size >= most) results.clear();
+    const cached = results.get(text);
+    if (cached) return cached.value;
+    if (results.size >= maxEntries) results.clear();
     const value = parse(text);
     results.set(text, { value });
     return value;

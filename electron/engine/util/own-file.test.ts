@@ -48,10 +48,10 @@ describe('a workspace', () => {
       await chmod(path, before);
     }
     await chmod(dir, 0o755);
-    expect(await problemsOf(openWorkspace(dir)), 'that others may read').toEqual([]);
+    expect(await problemsOf(openWorkspace(dir)), 'readable by others').toEqual([]);
   });
 
-  it('of another user is refused, with all reasons at once', async () => {
+  it('is refused if another user owns it, with all reasons at once', async () => {
     await writeFile(join(dir, 'known_hosts'), '', { mode: 0o600 });
     const owner = process.getuid?.() ?? 0;
     vi.spyOn(process, 'getuid').mockReturnValue(owner + 1);
@@ -61,7 +61,7 @@ describe('a workspace', () => {
     expect(await problemsOf(workspace.readSpec())).toMatchObject([{ code: 'workspace.owner' }]);
   });
 
-  it('may have links in its path, but none inside', async () => {
+  it('may have symlinks in its path, but none inside', async () => {
     await symlink(dir, join(folder, 'site'));
     expect((await openWorkspace(join(folder, 'site'))).cluster).toEqual(workspace.cluster);
     await rename(join(dir, 'exports'), join(folder, 'elsewhere'));
@@ -73,7 +73,7 @@ describe('a workspace', () => {
     ]);
   });
 
-  it('has no run behind a link', async () => {
+  it('does not list a run that is a symlink', async () => {
     const run = await workspace.newRun();
     await rename(join(dir, 'runs', run), join(folder, run));
     await symlink(join(folder, run), join(dir, 'runs', run));
@@ -91,14 +91,14 @@ describe('a file of a workspace', () => {
     expect(await problemsOf(openHostKeys(workspace.knownHosts))).toMatchObject([{ code: 'workspace.link' }]);
   });
 
-  it('that is a directory is refused; a missing one is undefined', async () => {
+  it('is refused if it is a directory, and reads as undefined if it is missing', async () => {
     await mkdir(join(dir, 'cluster-record.json'));
     expect(await problemsOf(readRecord(dir))).toMatchObject([{ code: 'workspace.link', found: 'other' }]);
     expect(await readOwn(join(dir, 'nothing'))).toBeUndefined();
     expect(await openPlain(join(dir, 'nothing'))).toBeUndefined();
   });
 
-  it('that is a journal is neither read nor written behind a link', async () => {
+  it('is neither read nor written as a journal through a symlink', async () => {
     const journal = workspace.journalOf(await workspace.newRun());
     const planted = join(folder, 'planted');
     await writeFile(planted, '{"at":1}\n');
@@ -115,7 +115,7 @@ describe('a file of a workspace', () => {
     expect(await readFile(planted, 'utf8')).toBe('{"at":1}\n');
   });
 
-  it('is not written into a directory behind a link', async () => {
+  it('is not written into a symlinked directory', async () => {
     await mkdir(join(folder, 'elsewhere'));
     await mkdir(join(dir, 'exports', 'hosts'));
     await symlink(join(folder, 'elsewhere'), join(dir, 'exports', 'hosts', 'm1'));
@@ -126,7 +126,7 @@ describe('a file of a workspace', () => {
     expect(await readdir(join(dir, 'exports', 'hosts', 'm2'))).toEqual(['etc']);
   });
 
-  it.each(['lease.json', 'known_hosts.lock'])('%s that is a dangling link is refused at once', async (name) => {
+  it.each(['lease.json', 'known_hosts.lock'])('is refused immediately if it is a dangling symlink (%s)', async (name) => {
     await symlink(join(folder, 'nowhere'), join(dir, name));
     const work =
       name === 'lease.json'

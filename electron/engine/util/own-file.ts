@@ -6,8 +6,7 @@ import { problem, type Problem, throwAll } from '../../../shared/problems/proble
 import { codeOf, makeDirectory, parseJson, unusable } from './durable-file.ts';
 
 /**
- * Windows does not have these flags; there links are only detected by the check before. The flag for pipes prevents opening one
- * from blocking.
+ * Windows has no such flags, so there only the preceding lstat detects symlinks. O_NONBLOCK keeps opening a FIFO from blocking.
  */
 export const noFollow = process.platform === 'win32' ? 0 : constants.O_NOFOLLOW | constants.O_NONBLOCK;
 
@@ -33,36 +32,36 @@ const files = [
 
 /**
  * Refuses a workspace that somebody else could have changed: the directory, its subdirectories and its files must belong to the
- * present user, nobody else may write to them, and none may be a link. The path to the workspace may contain links. Windows has
+ * current user, nobody else may write to them, and none may be a link. The path to the workspace may contain links. Windows has
  * no modes, so only links are checked there.
  * @throws {ProblemError} `workspace.owner`, `workspace.writable`, `workspace.link`, with all reasons; `workspace.unusable`
  */
 export async function refuseForeignWorkspace(dir: string): Promise<void> {
-  const top = await lookAt(dir, stat);
-  if (!top?.isDirectory()) return;
-  const inside = await Promise.all(
+  const rootStats = await statIfExists(dir, stat);
+  if (!rootStats?.isDirectory()) return;
+  const entryProblems = await Promise.all(
     [...directories.map((name) => [name, 'directory'] as const), ...files.map((name) => [name, 'file'] as const)].map(
       async ([name, kind]) => {
         const path = join(dir, name);
-        const stats = await lookAt(path, lstat);
-        return stats === undefined ? [] : faultsOf(path, stats, kind);
+        const stats = await statIfExists(path, lstat);
+        return stats === undefined ? [] : checkEntry(path, stats, kind);
       },
     ),
   );
-  throwAll([...faultsOf(dir, top, 'directory'), ...inside.flat()]);
+  throwAll([...checkEntry(dir, rootStats, 'directory'), ...entryProblems.flat()]);
 }
 
 /**
- * Opens a regular file without following a link at its end; undefined if it does not exist. @throws {ProblemError}
- * `workspace.link`, `workspace.unusable`
+ * Opens a regular file without following a final symlink; undefined if it does not exist.
+ * @throws {ProblemError} `workspace.link`, `workspace.unusable`
  */
 export async function openPlain(path: string, flags: number = constants.O_RDONLY): Promise<FileHandle | undefined> {
   try {
-    throwAll(kindFault(path, await lstat(path), 'file'));
+    throwAll(checkFileType(path, await lstat(path), 'file'));
     const file = await open(path, flags | noFollow);
     try {
       // it may have been replaced since the check
-      throwAll(kindFault(path, await file.stat(), 'file'));
+      throwAll(checkFileType(path, await file.stat(), 'file'));
       return file;
     } catch (error) {
       await file.close();
@@ -88,17 +87,16 @@ export async function readPlain(path: string): Promise<Buffer | undefined> {
 }
 
 /**
- * Creates a directory of a workspace and those above it, for its owner only. None of them may be a link: it would lead what is written
- * there to another place.
+ * Creates a workspace directory and its parents, for the owner only. None may be a symlink, which would redirect writes.
  * @throws {ProblemError} `workspace.link`, `workspace.unusable`
  */
 export async function makeOwnDirectory(workspace: string, directory: string): Promise<void> {
   let path = workspace;
   for (const name of relative(workspace, directory).split(sep)) {
     path = join(path, name);
-    const there = await lookAt(path, lstat);
-    if (there === undefined) await makeDirectory(path);
-    else throwAll(kindFault(path, there, 'directory'));
+    const stats = await statIfExists(path, lstat);
+    if (stats === undefined) await makeDirectory(path);
+    else throwAll(checkFileType(path, stats, 'directory'));
   }
 }
 
@@ -111,7 +109,7 @@ export async function readOwn(path: string): Promise<string | undefined> {
   const file = await openPlain(path);
   if (file === undefined) return undefined;
   try {
-    throwAll(faultsOf(path, await file.stat(), 'file'));
+    throwAll(checkEntry(path, await file.stat(), 'file'));
     return await file.readFile('utf8');
   } catch (error) {
     throw unusable(path, error);
@@ -126,8 +124,8 @@ export async function readOwnJson<T>(path: string, schema: z.ZodType<T>): Promis
   return text === undefined ? undefined : parseJson(path, text, schema);
 }
 
-async function lookAt(path: string, look: (path: string) => Promise<Stats>): Promise<Stats | undefined> {
-  return await look(path).catch((error: unknown) => {
+async function statIfExists(path: string, statFn: (path: string) => Promise<Stats>): Promise<Stats | undefined> {
+  return await statFn(path).catch((error: unknown) => {
     const code = codeOf(error);
     if (code === 'ENOENT' || code === 'ENOTDIR') return undefined;
     throw unusable(path, error);
@@ -136,11 +134,11 @@ async function lookAt(path: string, look: (path: string) => Promise<Stats>): Pro
 
 type Kind = 'file' | 'directory';
 
-function faultsOf(path: string, stats: Stats, kind: Kind): Problem[] {
+function checkEntry(path: string, stats: Stats, kind: Kind): Problem[] {
   const user = process.getuid?.();
   const mode = stats.mode & 0o7777;
   return [
-    ...kindFault(path, stats, kind),
+    ...checkFileType(path, stats, kind),
     ...(user !== undefined && stats.uid !== user ? [problem('workspace.owner', { path, owner: stats.uid, user })] : []),
     // the mode of a link itself has no meaning
     ...(user !== undefined && !stats.isSymbolicLink() && (mode & 0o022) !== 0
@@ -149,7 +147,7 @@ function faultsOf(path: string, stats: Stats, kind: Kind): Problem[] {
   ];
 }
 
-function kindFault(path: string, stats: Stats, kind: Kind): Problem[] {
+function checkFileType(path: string, stats: Stats, kind: Kind): Problem[] {
   if (kind === 'file' ? stats.isFile() : stats.isDirectory()) return [];
   return [problem('workspace.link', { path, wanted: kind, found: stats.isSymbolicLink() ? 'link' : 'other' })];
 }

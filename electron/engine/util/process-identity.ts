@@ -6,12 +6,12 @@ import { promisify } from 'node:util';
 import { z } from 'zod';
 
 /**
- * Identifies a process, so that another one can tell whether it still runs. A process id is not enough: it is used again, and
- * after a restart or in another container it means a different process.
+ * Identifies a process, so that another one can check whether it is still running. A PID is not enough: it is reused, and after a
+ * reboot or in another container it refers to a different process.
  */
 export const processIdentity = z.strictObject({
   pid: z.int().min(1),
-  /** When the process started, as the operating system reports it (ticks since boot, or a date); on Windows the name of its program. */
+  /** When the process started, as the operating system reports it (ticks since boot, or a date); on Windows the executable name. */
   started: z.string().optional(),
   /** The machine's host name. */
   machine: z.string(),
@@ -19,20 +19,20 @@ export const processIdentity = z.strictObject({
   machineId: z.string().optional(),
   /** Changes with every restart of the machine; only on Linux. */
   boot: z.string().optional(),
-  /** The namespace of the process id; only on Linux. */
+  /** The PID namespace; only on Linux. */
   pidSpace: z.string().optional(),
 });
 export type ProcessIdentity = z.infer<typeof processIdentity>;
 
 /** The identity of this process. */
 export async function thisProcess(): Promise<ProcessIdentity> {
-  const [process_, machineId, boot, pidSpace] = await Promise.all([
-    lookUp(process.pid),
-    process.platform === 'darwin' ? hardwareId() : firstLine('/etc/machine-id'),
-    firstLine('/proc/sys/kernel/random/boot_id'),
+  const [status, machineId, boot, pidSpace] = await Promise.all([
+    inspectProcess(process.pid),
+    process.platform === 'darwin' ? hardwareId() : readFirstLine('/etc/machine-id'),
+    readFirstLine('/proc/sys/kernel/random/boot_id'),
     readlink('/proc/self/ns/pid').catch(() => undefined),
   ]);
-  const started = process_ === 'gone' ? undefined : process_.started;
+  const started = status === 'gone' ? undefined : status.started;
   return {
     pid: process.pid,
     machine: hostname(),
@@ -49,19 +49,19 @@ export async function isGone(other: ProcessIdentity, self: ProcessIdentity): Pro
   const isMac = process.platform === 'darwin';
   const haveIds = self.machineId !== undefined && other.machineId !== undefined;
   if (isMac && haveIds ? other.machineId !== self.machineId : other.machine !== self.machine) return false;
-  // an earlier version wrote none on macOS
+  // earlier releases stored no machine id on macOS
   if (!isMac && other.machineId !== self.machineId) return false;
   if (other.boot !== self.boot) return true;
   if (other.pidSpace !== self.pidSpace) return false;
-  const found = await lookUp(other.pid);
+  const found = await inspectProcess(other.pid);
   if (found === 'gone') return true;
   return found.started !== undefined && other.started !== undefined && found.started !== other.started;
 }
 
 /** What the operating system reports about a process id. A zombie process counts as ended. */
-async function lookUp(pid: number): Promise<'gone' | { readonly started: string | undefined }> {
+async function inspectProcess(pid: number): Promise<'gone' | { readonly started: string | undefined }> {
   if (process.platform === 'linux') {
-    const stat = await firstLine(`/proc/${pid}/stat`);
+    const stat = await readFirstLine(`/proc/${pid}/stat`);
     if (stat !== undefined) {
       // proc(5): `pid (name) state ...`; the name may contain spaces and parentheses; the start time is field 22.
       const [state = '', ...fields] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
@@ -74,27 +74,27 @@ async function lookUp(pid: number): Promise<'gone' | { readonly started: string 
     // EPERM: it runs as another user.
     if (error instanceof Error && 'code' in error && error.code === 'ESRCH') return 'gone';
   }
-  return { started: process.platform === 'win32' ? await programOf(pid) : await startedByPs(pid) };
+  return { started: process.platform === 'win32' ? await findExecutableName(pid) : await readStartTime(pid) };
 }
 
-/** The program of a process on Windows, which uses the ids of ended processes again soon. */
-async function programOf(pid: number): Promise<string | undefined> {
+/** The executable name of a process on Windows, which reuses PIDs quickly. */
+async function findExecutableName(pid: number): Promise<string | undefined> {
   if (pid === process.pid) return basename(process.execPath).toLowerCase();
-  const printed = await outputOf('tasklist', ['/FI', `PID eq ${pid}`, '/FO', 'CSV', '/NH']);
-  return /^"([^"]+)"/.exec(printed)?.[1]?.toLowerCase();
+  const stdout = await runCommand('tasklist', ['/FI', `PID eq ${pid}`, '/FO', 'CSV', '/NH']);
+  return /^"([^"]+)"/.exec(stdout)?.[1]?.toLowerCase();
 }
 
 const hardwareId = async (): Promise<string | undefined> =>
-  /"IOPlatformUUID" = "([^"]+)"/.exec(await outputOf('/usr/sbin/ioreg', ['-rd1', '-c', 'IOPlatformExpertDevice']))?.[1];
+  /"IOPlatformUUID" = "([^"]+)"/.exec(await runCommand('/usr/sbin/ioreg', ['-rd1', '-c', 'IOPlatformExpertDevice']))?.[1];
 
-/** What a program prints; empty if it fails. */
-const outputOf = (program: string, args: readonly string[]): Promise<string> =>
+/** The stdout of a command; empty if it fails. */
+const runCommand = (program: string, args: readonly string[]): Promise<string> =>
   promisify(execFile)(program, args, { timeout: 5000, windowsHide: true }).then(
     ({ stdout }) => stdout,
     () => '',
   );
 
-async function startedByPs(pid: number): Promise<string | undefined> {
+async function readStartTime(pid: number): Promise<string | undefined> {
   try {
     const { stdout } = await promisify(execFile)('ps', ['-o', 'lstart=', '-p', String(pid)], {
       env: { PATH: '/bin:/usr/bin', LC_ALL: 'C' },
@@ -106,7 +106,7 @@ async function startedByPs(pid: number): Promise<string | undefined> {
   }
 }
 
-const firstLine = (path: string): Promise<string | undefined> =>
+const readFirstLine = (path: string): Promise<string | undefined> =>
   readFile(path, 'utf8').then(
     (text) => text.split('\n')[0],
     () => undefined,

@@ -19,7 +19,7 @@ const archive = async (entries: readonly TarEntry[]): Promise<Buffer> => {
   return Buffer.concat(chunks);
 };
 
-it('is unpacked by tar', async () => {
+it('writes an archive that tar can unpack', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'barque-tar-'));
   try {
     const contents = new Map([
@@ -36,7 +36,7 @@ it('is unpacked by tar', async () => {
   }
 });
 
-it('has the size that was computed before it was written', async () => {
+it('tarSize predicts the size of the archive', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.uint8Array({ maxLength: 3000 }), { maxLength: 5 }), async (contents) => {
       const entries = contents.map((content, i) => entry(String(i), Buffer.from(content)));

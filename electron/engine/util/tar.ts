@@ -39,7 +39,7 @@ export type TarKind =
 export function tarHeader(name: string, size: number, kind: TarKind = {}): Buffer {
   const [type, mode, link] = 'link' in kind ? ['2', 0o777, kind.link] : ['directory' in kind ? '5' : '0', kind.mode ?? 0o644, ''];
   if (Buffer.byteLength(name) > 100 || Buffer.byteLength(link) > 100 || size >= 8 ** 11)
-    throw new RangeError(`no place for ${name} of ${size} bytes in ustar`);
+    throw new RangeError(`${name} of ${size} bytes does not fit in a ustar header`);
   const block = Buffer.alloc(BLOCK);
   const octal = (value: number, width: number) => `${value.toString(8).padStart(width - 1, '0')}\0`;
   block.write(name, 0);

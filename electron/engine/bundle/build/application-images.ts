@@ -7,27 +7,30 @@ import { concurrently } from '../../util/concurrently.ts';
 import type { ResolvedImage } from './image.ts';
 import type { Source } from './local-file.ts';
 
-/** The images that operators are likely to start: those that their registries have, and why the others cannot be had. */
+/** The images that Kubernetes operators in the manifests are likely to start, and why some of them could not be resolved. */
 export interface Mentioned {
   readonly images: readonly ResolvedImage[];
   readonly refused: ReadonlyMap<string, Problem>;
 }
 
-/** Leaves out what was given twice. @throws {ProblemError} `build.same-name`, because a spec could name only one of them */
+/** Removes duplicate sources. @throws {ProblemError} `build.same-name`, because a spec could name only one of them */
 export function distinct(sources: readonly Source[]): Source[] {
-  const firstOf = ({ part }: Source, isSame: (other: Source['part']) => boolean) =>
+  const findFirst = ({ part }: Source, isSame: (other: Source['part']) => boolean) =>
     sources.find(({ part: other }) => other.kind === part.kind && other.name === part.name && isSame(other));
-  const unique = sources.filter((one) => firstOf(one, ({ digest }) => digest === one.part.digest) === one);
-  const clashing = unique.filter((one) => kindOf(one) !== 'file' && firstOf(one, ({ digest }) => digest !== one.part.digest));
+  const unique = sources.filter((source) => findFirst(source, ({ digest }) => digest === source.part.digest) === source);
+  const clashing = unique.filter(
+    (source) => kindOf(source) !== 'file' && findFirst(source, ({ digest }) => digest !== source.part.digest),
+  );
   throwAll([...new Set(clashing.map(({ part }) => part.name))].map((name) => problem('build.same-name', { name })));
   return unique;
 }
 
 /**
- * Looks for the likely images in their registries. A text may only look like an image, so one that cannot be had does not end the build.
+ * Resolves the likely images in their registries. A string may only look like an image, so a failed lookup does not fail the
+ * build.
  * @param needed the images that the bundle has in any case
  * @param resolve finds an image for every architecture
- * @throws {ProblemError} if a registry fails that has answered for the needed images: another try would give another bundle
+ * @throws {ProblemError} if a registry that served the needed images fails, because a retry would produce a different bundle
  */
 export async function resolveMentioned(
   sources: readonly Source[],
@@ -42,8 +45,8 @@ export async function resolveMentioned(
   const images = await concurrently(wanted, parallel, (image) =>
     resolve(image).catch((error: unknown) => {
       const [first] = error instanceof ProblemError ? error.problems : [];
-      const isPassing = first?.code === 'build.unreachable' || first?.code === 'build.corrupt';
-      if (!first || (isPassing && hosts.has(readReference(image)?.host))) throw error;
+      const isTransient = first?.code === 'build.unreachable' || first?.code === 'build.corrupt';
+      if (!first || (isTransient && hosts.has(readReference(image)?.host))) throw error;
       refused.set(image, first);
       return [];
     }),
@@ -54,28 +57,28 @@ export async function resolveMentioned(
 const kindOf = ({ part }: Source): 'manifest' | 'chart' | 'file' =>
   part.kind === 'chart' ? 'chart' : part.text === undefined ? 'file' : 'manifest';
 
-/** The images of its pods, and those that it names elsewhere as far as the bundle has them. */
-const imagesOf = ({ images, mentions }: Source, bundled: ReadonlySet<string>): string[] => [
+/** The images of a source's pods, plus the bundled images that it mentions elsewhere. */
+const listImages = ({ images, mentions }: Source, bundled: ReadonlySet<string>): string[] => [
   ...new Set([...images, ...mentions.map(({ image }) => fullName(image)).filter((image) => bundled.has(image))]),
 ];
 
 /** A chart lists its images, because only Helm can read it; a manifest is read again at the site. */
 export const partOf = (source: Source, bundled: ReadonlySet<string>): BundlePart =>
   source.part.kind === 'chart' && source.unread === undefined
-    ? { ...source.part, images: imagesOf(source, bundled) }
+    ? { ...source.part, images: listImages(source, bundled) }
     : source.part;
 
-/** What was taken for each manifest and chart, and what may be missing. */
+/** Summarises the bundled images of each manifest and chart, and those that may be missing. */
 export function summaryOf(
   sources: readonly Source[],
   bundled: ReadonlySet<string>,
   refused: Mentioned['refused'],
 ): Omit<BuildSummary, 'unpinned'> {
   const missing = ({ mentions }: Source) => mentions.filter(({ image }) => !bundled.has(fullName(image)));
-  const doubtsOf = (one: Source): Problem[] => {
-    const { part, kinds = [], mentions } = one;
+  const findWarnings = (source: Source): Problem[] => {
+    const { part, kinds = [], mentions } = source;
     if (kinds.length > 0 && mentions.length === 0) return [problem('build.operator-images', { source: part.name, kinds })];
-    const all = missing(one);
+    const all = missing(source);
     if (all.length === 0) return [];
     const evidence = all.flatMap(({ image }) => {
       const { code, params } = refused.get(image) ?? {};
@@ -86,8 +89,10 @@ export function summaryOf(
     return [problem('build.image-candidates', { source: part.name, images }, evidence.length > 0 ? { evidence } : {})];
   };
   return {
-    contents: sources.map((one) => ({ kind: kindOf(one), name: one.part.name, images: imagesOf(one, bundled) })),
-    candidates: sources.flatMap((one) => missing(one).map(({ image, object }) => ({ image, source: one.part.name, object }))),
-    doubts: sources.flatMap((one) => [...one.doubts, ...doubtsOf(one)]),
+    contents: sources.map((source) => ({ kind: kindOf(source), name: source.part.name, images: listImages(source, bundled) })),
+    candidates: sources.flatMap((source) =>
+      missing(source).map(({ image, object }) => ({ image, source: source.part.name, object })),
+    ),
+    doubts: sources.flatMap((source) => [...source.doubts, ...findWarnings(source)]),
   };
 }

@@ -33,17 +33,17 @@ const { signal } = new AbortController();
 const image = (name: string) => `registry.example.com/shop/${name}:1.0`;
 const digest = `sha256:${'0123456789abcdef'.repeat(4)}`;
 const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: shop\n  annotations:\n---\n';
-const deployment = (more = '', of = image('web')) => `apiVersion: apps/v1
+const deployment = (more = '', imageName = image('web')) => `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: shop }
 spec:
   template:
     spec:
       containers:
-        - { name: web, image: '${of}', ${more} }
+        - { name: web, image: '${imageName}', ${more} }
 `;
 
-async function saved(name: string, content: string | Buffer): Promise<string> {
+async function writeInput(name: string, content: string | Buffer): Promise<string> {
   await writeFile(join(dir, name), content);
   return join(dir, name);
 }
@@ -76,12 +76,12 @@ async function build(change: Partial<BuildOptions>) {
   const bundle = await openBundle(out, signal);
   await bundle.close();
   const { parts } = bundle.manifest;
-  /** The images of the shop that a worker gets with this application. */
+  /** The sample application's images that a worker receives. */
   const onWorker = (application: object) => {
     const spec = { ...specOf(), applications: [applicationSchema.parse(application)] };
-    const usual = bundleOf(specOf());
-    const ofPods = podImages(spec, { ...usual, parts: [...usual.parts, ...parts] });
-    return imagesOf({ master: false }, spec, ofPods).filter((name) => name.includes('/shop/'));
+    const base = bundleOf(specOf());
+    const podImageList = podImages(spec, { ...base, parts: [...base.parts, ...parts] });
+    return imagesOf({ master: false }, spec, podImageList).filter((name) => name.includes('/shop/'));
   };
   return {
     ...built,
@@ -92,7 +92,7 @@ async function build(change: Partial<BuildOptions>) {
 }
 
 /** The problems of a build that must fail and write nothing. */
-async function refusal(change: Partial<BuildOptions>) {
+async function buildProblems(change: Partial<BuildOptions>) {
   const error: unknown = await build(change).catch((thrown: unknown) => thrown);
   expect(existsSync(join(dir, 'site.barque'))).toBe(false);
   return error instanceof ProblemError ? error.problems : error;
@@ -106,7 +106,7 @@ describe('a manifest', () => {
     ['5 MiB', `# ${'x'.repeat(5 * 1024 ** 2)}\n${deployment()}`, 1],
     ["PowerShell's encoding", Buffer.from(`\uFEFF${deployment()}`, 'utf16le'), 1],
   ])('with %s is bundled with its image, and can be applied', async (_, content, objects) => {
-    const { contents, doubts, images, bundle } = await build({ files: [await saved('shop.yaml', content)] });
+    const { contents, doubts, images, bundle } = await build({ files: [await writeInput('shop.yaml', content)] });
     expect({ contents, doubts, images }).toEqual({
       contents: [{ kind: 'manifest', name: 'shop.yaml', images: [image('web')] }],
       doubts: [],
@@ -117,13 +117,13 @@ describe('a manifest', () => {
   });
 
   it('that cannot be read stops the build with file and line, for all files at once', async () => {
-    const broken = await saved(
+    const broken = await writeInput(
       'broken.yaml',
       '# a mistake\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  namespace: a\n   name: b\n',
     );
-    const large = await saved('large.yaml', Buffer.alloc(largestText + 1, '#'));
-    const untagged = await saved('untagged.yaml', deployment('', `shop/web@${digest}`));
-    expect(await refusal({ files: [broken, large, untagged], parallel: 1 })).toMatchObject([
+    const large = await writeInput('large.yaml', Buffer.alloc(largestText + 1, '#'));
+    const untagged = await writeInput('untagged.yaml', deployment('', `shop/web@${digest}`));
+    expect(await buildProblems({ files: [broken, large, untagged], parallel: 1 })).toMatchObject([
       { code: 'build.manifest-invalid', params: { path: broken, line: 6 } },
       { code: 'build.manifest-too-large', params: { path: large } },
       { code: 'build.image-name', evidence: [`${untagged}:8`] },
@@ -132,15 +132,19 @@ describe('a manifest', () => {
 
   it('may be given twice, but no other may have its name', async () => {
     await mkdir(join(dir, 'other'));
-    const [one, other] = [await saved('shop.yaml', deployment()), await saved('other/shop.yaml', service)];
-    expect(await refusal({ files: [one, other] })).toMatchObject([{ code: 'build.same-name', params: { name: 'shop.yaml' } }]);
+    const [one, other] = [await writeInput('shop.yaml', deployment()), await writeInput('other/shop.yaml', service)];
+    expect(await buildProblems({ files: [one, other] })).toMatchObject([
+      { code: 'build.same-name', params: { name: 'shop.yaml' } },
+    ]);
     expect((await build({ files: [one, one] })).contents).toHaveLength(1);
   });
 
-  it('is doubted if it is none, has another ending, or is in GBK', async () => {
+  it('causes a warning if it has no objects, has the wrong extension, or is in GBK', async () => {
     const gbk = Buffer.concat([Buffer.from([0x23, 0xd6, 0xd0, 0x0a]), Buffer.from(service)]);
     const files = { 'a.yaml': '404: Not Found', 'b.yaml.txt': deployment(), 'c.yaml': gbk, 'notes.txt': 'a: [' };
-    const { doubts } = await build({ files: await Promise.all(Object.entries(files).map(([name, text]) => saved(name, text))) });
+    const { doubts } = await build({
+      files: await Promise.all(Object.entries(files).map(([name, text]) => writeInput(name, text))),
+    });
     expect(doubts).toMatchObject([
       { code: 'build.plain-file', params: { file: 'a.yaml', why: 'content' } },
       { code: 'build.plain-file', params: { file: 'b.yaml.txt', why: 'name' } },
@@ -149,7 +153,7 @@ describe('a manifest', () => {
   });
 });
 
-describe('the images that an operator starts', () => {
+describe('the images that a Kubernetes operator starts', () => {
   const application = { kind: 'manifest', file: 'shop.yaml' };
 
   it('are bundled from arguments, variables and custom resources, and reach the nodes', async () => {
@@ -157,13 +161,13 @@ describe('the images that an operator starts', () => {
       `command: [run, --engine-image, '${image('engine')}'], args: ['--reloader=${image('reloader')}'], env: [{ name: ATTACHER_IMAGE, value: '${image('attacher')}' }]`,
     );
     const custom = `apiVersion: example.com/v1\nkind: Collector\nmetadata: { name: main }\nspec:\n  image: ${image('collector')}\n`;
-    const { images, candidates, onWorker } = await build({ files: [await saved('shop.yaml', `${operator}---\n${custom}`)] });
+    const { images, candidates, onWorker } = await build({ files: [await writeInput('shop.yaml', `${operator}---\n${custom}`)] });
     const all = ['web', 'engine', 'reloader', 'attacher', 'collector'].map(image);
     expect([images, candidates, onWorker(application)]).toEqual([all.toSorted(), [], all]);
   });
 
-  it('are candidates if they are uncertain or not in their registry; once added, they reach the nodes', async () => {
-    const files = [await saved('shop.yaml', deployment(`args: ['--image=${image('gone')}', '--tool=shop/extra:1.0']`))];
+  it('are listed as candidates if uncertain or missing from their registry, and reach the nodes once added', async () => {
+    const files = [await writeInput('shop.yaml', deployment(`args: ['--image=${image('gone')}', '--tool=shop/extra:1.0']`))];
     const extra = 'docker.io/shop/extra:1.0';
     const first = await build({ files });
     expect(first.candidates).toEqual(
@@ -177,7 +181,7 @@ describe('the images that an operator starts', () => {
 
   it('can be named in the spec, also by a short name', async () => {
     const { onWorker } = await build({
-      files: [await saved('shop.yaml', deployment())],
+      files: [await writeInput('shop.yaml', deployment())],
       images: [image('engine'), 'shop/extra:1.0'],
     });
     const named = { ...application, images: [image('engine'), 'shop/extra:1.0'] };
@@ -186,72 +190,74 @@ describe('the images that an operator starts', () => {
     expect(onWorker({ ...named, pull: true })).toEqual([]);
   });
 
-  it('are doubted if a custom resource has a field for one, and none is named', async () => {
+  it('cause a warning if a CRD has an image field but no image is named', async () => {
     const schema = { openAPIV3Schema: { properties: { spec: { properties: { imageName: { type: 'string' } } } } } };
     const spec = JSON.stringify({ names: { kind: 'Database' }, versions: [{ schema }] });
     const definition = `apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: { name: d }\nspec: ${spec}\n`;
-    const { doubts } = await build({ files: [await saved('shop.yaml', `${definition}---\n${deployment()}`)] });
+    const { doubts } = await build({ files: [await writeInput('shop.yaml', `${definition}---\n${deployment()}`)] });
     expect(doubts).toMatchObject([{ code: 'build.operator-images', params: { kinds: ['Database'] } }]);
   });
 
-  it('are doubted if a custom resource always pulls them', async () => {
+  it('cause a warning if a custom resource sets imagePullPolicy: Always', async () => {
     const spec = `{ image: '${image('engine')}', imagePullPolicy: Always }`;
     const resource = `apiVersion: shop.example/v1\nkind: Queue\nmetadata: { name: jobs }\nspec: ${spec}\n`;
     const { doubts } = await build({
-      files: [await saved('shop.yaml', `${resource}---\n${deployment('imagePullPolicy: Always')}`)],
+      files: [await writeInput('shop.yaml', `${resource}---\n${deployment('imagePullPolicy: Always')}`)],
     });
     expect(doubts).toMatchObject([{ code: 'build.resource-pulls', params: { objects: ['Queue jobs'] } }]);
   });
 
-  it('are doubted if they have a digest', async () => {
+  it('cause a warning if they are pinned by digest', async () => {
     const pinned = `${image('engine')}@${digest}`;
-    const { doubts } = await build({ files: [await saved('shop.yaml', deployment(`args: ['${pinned}']`))] });
+    const { doubts } = await build({ files: [await writeInput('shop.yaml', deployment(`args: ['${pinned}']`))] });
     expect(doubts).toMatchObject([{ code: 'build.manifest-digests', params: { images: [pinned] } }]);
   });
 });
 
 describe.skipIf(process.platform === 'win32')('a chart', () => {
-  /** A chart, and a program in place of Helm. */
+  /** Writes a chart, and a shell script that stands in for Helm. */
   async function chart(helm: string | undefined, files: Readonly<Record<string, string>> = {}) {
     vi.stubEnv('PATH', dir);
     if (helm !== undefined) await writeFile(join(dir, 'helm'), `#!/bin/sh\n${helm}\n`, { mode: 0o755 });
     const all = Object.entries({ 'Chart.yaml': 'name: shop\nversion: 0.1.0\n', ...files });
     const archive = await tarOf(Object.fromEntries(all.map(([name, text]) => [`shop/${name}`, Buffer.from(text)])));
-    return { charts: [await saved('shop.tgz', gzipSync(archive))] };
+    return { charts: [await writeInput('shop.tgz', gzipSync(archive))] };
   }
-  const printing = (text: string) => `printf %s "---\n# Source: shop/templates/all.yaml\n${text}"`;
+  const printCommand = (text: string) => `printf %s "---\n# Source: shop/templates/all.yaml\n${text}"`;
 
   it('has the images that Helm renders with the values beside it, and the nodes get them', async () => {
-    await saved('shop.values.yaml', `${image('web')}\n`);
-    const rendered = printing(`${service}${deployment(`args: ['--image=${image('engine')}']`, '$image')}`);
+    await writeInput('shop.values.yaml', `${image('web')}\n`);
+    const rendered = printCommand(`${service}${deployment(`args: ['--image=${image('engine')}']`, '$image')}`);
     const { unread, doubts, onWorker } = await build(await chart(`for last; do :; done; read -r image <"$last"; ${rendered}`));
     expect([unread, doubts, onWorker({ kind: 'chart', chart: 'shop' })]).toEqual([[], [], [image('web'), image('engine')]]);
   });
 
-  it('with a digest has the image by its tag, and the value to clear is named', async () => {
+  it('bundles a digest-pinned image by its tag, and names the value to clear', async () => {
     const values = { 'values.yaml': `web:\n  image:\n    digest: ${digest}\n` };
-    const { images, unread, doubts } = await build(await chart(printing(deployment('', `${image('web')}@${digest}`)), values));
+    const { images, unread, doubts } = await build(
+      await chart(printCommand(deployment('', `${image('web')}@${digest}`)), values),
+    );
     expect([images, unread]).toEqual([[image('web')], []]);
-    expect(doubts.map((doubt) => explain(doubt, 'en').remedies[0])).toEqual([
+    expect(doubts.map((warning) => explain(warning, 'en').remedies[0])).toEqual([
       expect.stringMatching(/^Clear .*: web\.image\.digest$/),
     ]);
   });
 
-  it('whose pods always pull is doubted', async () => {
-    const { doubts } = await build(await chart(printing(deployment('imagePullPolicy: Always'))));
+  it('causes a warning if its pods set imagePullPolicy: Always', async () => {
+    const { doubts } = await build(await chart(printCommand(deployment('imagePullPolicy: Always'))));
     expect(doubts).toMatchObject([{ code: 'build.chart-pulls', params: { images: [image('web')] } }]);
   });
 
   it.each([
     ['refuses the namespace default', '*"--namespace default"*) exit 1;;', 'shop'],
-    ['insists on kube-system', '*"--namespace kube-system"*) ;; *) exit 1;;', 'kube-system'],
-  ])('that %s has its images, and the namespace is told', async (_, cases, namespace) => {
-    const { images, doubts } = await build(await chart(`case "$*" in ${cases} esac; ${printing(deployment())}`));
+    ['requires kube-system', '*"--namespace kube-system"*) ;; *) exit 1;;', 'kube-system'],
+  ])('that %s is still rendered, with a warning that names the namespace', async (_, cases, namespace) => {
+    const { images, doubts } = await build(await chart(`case "$*" in ${cases} esac; ${printCommand(deployment())}`));
     expect(images).toEqual([image('web')]);
     expect(doubts).toMatchObject([{ code: 'build.chart-namespace', params: { namespace } }]);
   });
 
-  it('is reported as unread without Helm', async () => {
+  it('is reported as not rendered if Helm is missing', async () => {
     const { unread, doubts, bundle } = await build(await chart(undefined));
     expect(unread).toEqual([{ chart: 'shop', reason: 'spawn helm ENOENT' }]);
     expect(doubts).toMatchObject([{ code: 'build.helm-missing' }]);
@@ -266,13 +272,13 @@ describe.skipIf(process.platform === 'win32')('a chart', () => {
       { where: 'helm template', reason: 'Error: no password' },
     ],
     [
-      'an object is wrong',
-      printing(`${service}kind: A`),
+      'a rendered object is invalid',
+      printCommand(`${service}kind: A`),
       {},
       { where: 'shop/templates/all.yaml:7', reason: 'it lacks apiVersion' },
     ],
-    ['Chart.yaml is no YAML', '', { 'Chart.yaml': 'name: shop\n version: 1\n' }, { where: 'Chart.yaml:2' }],
+    ['Chart.yaml is not valid YAML', '', { 'Chart.yaml': 'name: shop\n version: 1\n' }, { where: 'Chart.yaml:2' }],
   ])('stops the build if %s', async (_, helm, files, params) => {
-    expect(await refusal(await chart(helm, files))).toMatchObject([{ code: 'build.chart-invalid', params }]);
+    expect(await buildProblems(await chart(helm, files))).toMatchObject([{ code: 'build.chart-invalid', params }]);
   });
 });

@@ -68,7 +68,7 @@ const problemsOf = (work: Promise<unknown>) =>
     () => [],
     (error: unknown) => (error instanceof ProblemError ? error.problems : [error]),
   );
-const partsOf = async (path = join(dir, 'site.barque')) => {
+const verifiedManifest = async (path = join(dir, 'site.barque')) => {
   const bundle = await openBundle(path, signal);
   await bundle.verify(
     bundle.manifest.parts.flatMap((part) => [part, ...(part.kind === 'image' ? part.blobs : [])].map((blob) => blob.digest)),
@@ -81,14 +81,14 @@ const partsOf = async (path = join(dir, 'site.barque')) => {
 describe('building a bundle', () => {
   it('gives a valid bundle with everything that a spec needs', async () => {
     await build();
-    const manifest = await partsOf();
+    const manifest = await verifiedManifest();
     for (const topology of ['external', 'stacked'] as const)
       expect(requirements(manifest, wantedOf(specOf({ topology })))).toEqual([]);
     const runc = manifest.parts.find(({ name }) => name === 'runc');
     expect(runc).toMatchObject({ licence: 'Apache-2.0', installed: { digest: digestOf(Buffer.from('runc 1.4.5')) } });
   });
 
-  it("for an upgrade has the versions in between, and a new cluster still gets the bundle's own", async () => {
+  it('includes the intermediate versions for an upgrade, while a new cluster gets the target version', async () => {
     for (const version of ['1.32.13', '1.33.13']) await publishAll(server, version);
     serveImage(server, 'coreos/etcd', 'v3.5.35', [Buffer.from('etcd')]);
     const { url, checksum } = components.find(({ name }) => name === 'etcd') ?? expect.unreachable();
@@ -98,7 +98,7 @@ describe('building a bundle', () => {
     const sums = `${digestOf(archive).slice(7)}  ${basename(pathname)}\n`;
     server.files.set(new URL(checksum('3.5.35', 'amd64')).pathname, Buffer.from(sums));
     await build({ from: '1.31' });
-    const manifest = await partsOf();
+    const manifest = await verifiedManifest();
     expect(manifest.parts.map(({ name }) => name)).toEqual(
       expect.arrayContaining([
         'kubeadm-1.32.13',
@@ -128,19 +128,19 @@ describe('building a bundle', () => {
     expect([fetched, present > 50_000]).toEqual([0, true]);
   });
 
-  it('knows the total size as soon as servers announce it, and ends at that total', async () => {
+  it('includes sizes in the progress total as soon as servers announce them, and ends at that total', async () => {
     const [path = ''] = [...server.files.keys()].filter((one) => one.endsWith('/kubelet'));
     server.files.set(path, Buffer.alloc(300_000, 'k'));
     server.files.set(`${path}.sha256`, Buffer.from(digestOf(Buffer.alloc(300_000, 'k')).slice(7)));
     server.cutAfter.set(path, 100_000);
-    const told: { done: number; total: number }[] = [];
+    const reports: { done: number; total: number }[] = [];
     let stage = '';
     const stages = (now: string) => (stage = now);
-    await buildBundle(options(), { stage: stages, progress: (p) => stage === 'fetch' && told.push({ ...p }) }, signal);
-    const first = told.find(({ done }) => done > 0);
-    expect(told.some(({ done, total }) => total > 300_000 && done < 100_000)).toBe(true);
-    expect(told.every(({ done, total }) => done <= total)).toBe(true);
-    expect(first && told.at(-1)?.done).toBe(told.at(-1)?.total);
+    await buildBundle(options(), { stage: stages, progress: (p) => stage === 'fetch' && reports.push({ ...p }) }, signal);
+    const first = reports.find(({ done }) => done > 0);
+    expect(reports.some(({ done, total }) => total > 300_000 && done < 100_000)).toBe(true);
+    expect(reports.every(({ done, total }) => done <= total)).toBe(true);
+    expect(first && reports.at(-1)?.done).toBe(reports.at(-1)?.total);
   });
 
   it('selects one image from a manifest list, also from Docker’s, and keeps its manifest unchanged', async () => {
@@ -153,7 +153,7 @@ describe('building a bundle', () => {
     serveManifest(server, 'own/app', '1.0', list, 'application/vnd.docker.distribution.manifest.list.v2+json');
     const mirrors = [...options().mirrors, readMirror(`registry.example.com=http://${server.host}`)];
     await build({ images: ['registry.example.com/own/app:1.0'], mirrors });
-    const app = (await partsOf()).parts.find(({ name }) => name === 'registry.example.com/own/app:1.0');
+    const app = (await verifiedManifest()).parts.find(({ name }) => name === 'registry.example.com/own/app:1.0');
     expect(app).toMatchObject({ arch: 'amd64', digest: amd64?.digest, mediaType: type });
   });
 
@@ -174,7 +174,7 @@ describe('building a bundle', () => {
     await expect(readFile(join(dir, 'site.barque'))).rejects.toThrow('ENOENT');
   });
 
-  it('refuses a program with a wrong checksum, and an archive that lacks a program', async () => {
+  it('refuses a binary with a wrong checksum, and an archive that is missing a binary', async () => {
     const path = [...server.files.keys()].find((name) => name.endsWith('/kubelet')) ?? '';
     server.files.set(path, Buffer.from('another kubelet'));
     const cni = [...server.files.keys()].find((name) => name.includes('cni-plugins') && name.endsWith('.tgz')) ?? '';
@@ -190,14 +190,14 @@ describe('building a bundle', () => {
     await writeFile(join(dir, 'site.yaml'), 'a: 1\n');
     await writeFile(join(dir, 'c.tgz'), gzipSync(await tarOf({ 'c/Chart.yaml': Buffer.from('name: ours\nversion: 0.1.0\n') })));
     await build({ files: [join(dir, 'site.yaml')], charts: [join(dir, 'c.tgz')] });
-    const { parts } = await partsOf();
+    const { parts } = await verifiedManifest();
     expect(parts.filter(({ kind }) => kind === 'file' || kind === 'chart')).toMatchObject([
       { kind: 'chart', name: 'ours', version: '0.1.0' },
       { kind: 'file', name: 'site.yaml' },
     ]);
   });
 
-  it('lists the programs that only their server vouches for', async () => {
+  it("lists the binaries that are verified only by their server's checksum", async () => {
     const { unpinned, doubts } = await build({ programSums: [digestOf(Buffer.from(`kubelet ${kubernetes}`)).slice(7)] });
     const url = `http://${server.host}/release/v${kubernetes}/bin/linux/amd64/kubeadm`;
     expect(unpinned).toContainEqual({ program: 'kubeadm', version: kubernetes, arch: 'amd64', url });
@@ -205,15 +205,15 @@ describe('building a bundle', () => {
     expect(doubts).toMatchObject([{ code: 'build.unpinned' }]);
   });
 
-  it('includes the image of an add-on whose objects Barque makes', async () => {
+  it('includes the image of an add-on whose manifests Barque generates', async () => {
     serveImage(server, 'prometheus/prometheus', tags.prometheus, [Buffer.from('prometheus')]);
     await build({ addOns: ['monitoring'], alone: true });
-    expect((await partsOf()).parts).toMatchObject([
+    expect((await verifiedManifest()).parts).toMatchObject([
       { name: `quay.io/prometheus/prometheus:${tags.prometheus}`, licence: 'Apache-2.0' },
     ]);
   });
 
-  it("includes a pod network's published manifest, with the images that it names", async () => {
+  it("includes a CNI's published manifest, with the images that it names", async () => {
     const { published } = choiceOf(networkChoices, 'calico');
     const manifest = practiceManifests['calico-vxlan.yaml'] ?? '';
     server.files.set(new URL(published?.url ?? '').pathname, Buffer.from(manifest));
@@ -221,7 +221,7 @@ describe('building a bundle', () => {
     for (const image of images)
       serveImage(server, repositoryOf(image).replace('quay.io/', ''), tags.calico, [Buffer.from(image)]);
     await build({ network: 'calico' });
-    const { parts } = await partsOf();
+    const { parts } = await verifiedManifest();
     expect(parts.find(({ kind }) => kind === 'file')).toMatchObject({
       name: 'calico-vxlan.yaml',
       text: manifest,
@@ -232,14 +232,14 @@ describe('building a bundle', () => {
     expect(named.filter((name) => name.includes('flannel'))).toEqual([]);
   });
 
-  it('includes the manifest and the images of an add-on that is asked for', async () => {
+  it('includes the manifest and the images of a requested add-on', async () => {
     const { url } = addOnChoices.find(({ id }) => id === 'metallb')?.manifests[0] ?? expect.unreachable();
     const manifest =
       'apiVersion: v1\nkind: Pod\nmetadata: { name: p }\nspec: { containers: [{ name: c, image: "own/speaker:1" }] }\n';
     server.files.set(new URL(url).pathname, Buffer.from(manifest));
     serveImage(server, 'own/speaker', '1', [Buffer.from('speaker')]);
     await build({ addOns: ['metallb'] });
-    const { parts } = await partsOf();
+    const { parts } = await verifiedManifest();
     expect(parts.filter(({ kind }) => kind === 'file')).toMatchObject([{ name: 'metallb-native.yaml', source: url }]);
     expect(parts.map(({ name }) => name)).toContain('docker.io/own/speaker:1');
   });
@@ -251,7 +251,7 @@ describe('building a bundle', () => {
     );
     serveImage(server, 'own/app', '1', [Buffer.from('app')]);
     await build({ files: [join(dir, 'own.yaml')] });
-    expect((await partsOf()).parts.map(({ name }) => name)).toContain('docker.io/own/app:1');
+    expect((await verifiedManifest()).parts.map(({ name }) => name)).toContain('docker.io/own/app:1');
   });
 
   it.each(['1.29.0', '1.34.99', 'x'])('refuses %s, which is not in the catalogue', async (version) => {
@@ -259,14 +259,14 @@ describe('building a bundle', () => {
   });
 });
 
-describe('a document with checksums', () => {
+describe('finding a digest in a checksum file', () => {
   const [a, b] = ['a'.repeat(64), 'b'.repeat(64)];
   it.each([
     [`${a}\n`, 'runc', a],
     [`${a}  x/runc.arm64\n${b} *x/runc.amd64\n`, 'runc.amd64', b],
     [`${a}  other\n`, 'runc', undefined],
     ['nothing', 'runc', undefined],
-  ])('%j gives for %s the digest %s', (text, name, hex) => {
+  ])('in %j, the digest of %s is %s', (text, name, hex) => {
     expect(checksumIn(text, name)).toBe(hex && `sha256:${hex}`);
   });
 });

@@ -33,24 +33,24 @@ import { type ProgramRequest, providePrograms } from './program.ts';
 export interface BuildOptions {
   /** 1.34.4, or 1.34 for the newest patch version in the catalogue. */
   readonly kubernetes: string;
-  /** The version of the clusters that it is to upgrade: the bundle also gets the versions in between. */
+  /** The version to upgrade from; the bundle then also includes the intermediate versions. */
   readonly from?: string | undefined;
   readonly network: NetworkId;
   readonly archs: readonly Arch[];
   /** Additional images, by name. */
   readonly images: readonly string[];
-  /** Paths on this machine. */
+  /** Local paths. */
   readonly charts: readonly string[];
   readonly files: readonly string[];
   /** Add-ons whose manifests and images are included. */
   readonly addOns?: readonly string[] | undefined;
-  /** Whether it has only the images, charts, files and add-ons that are named, and nothing of Kubernetes. */
+  /** Bundle only the named images, charts, files and add-ons, without Kubernetes itself. */
   readonly alone?: boolean | undefined;
   /** Names of catalogue components that are included only on request. */
   readonly onDemand?: readonly string[];
   readonly packages: readonly OsPackageRequest[];
   readonly mirrors: readonly Mirror[];
-  /** SHA-256 checksums of programs that the catalogue does not pin, or files that list them. */
+  /** SHA-256 checksums of binaries that the catalogue does not pin, or files that list them. */
   readonly programSums?: readonly string[] | undefined;
   /** The proxy for all downloads; by default that of the environment. */
   readonly proxy?: string | undefined;
@@ -81,48 +81,48 @@ export interface Built extends BuildSummary {
   /** The bytes that were downloaded in this build, and those that were in the cache. */
   readonly fetched: number;
   readonly present: number;
-  /** The charts whose images could not be found, because this machine has no Helm. */
+  /** The charts whose images are unknown because Helm is not installed. */
   readonly unread: { readonly chart: string; readonly reason: string }[];
 }
 
 /**
- * Builds a bundle: finds everything, downloads what is missing, verifies it, and writes it into a file. Downloads are kept: an
- * interrupted build continues in the middle of one. The same inputs give the same bytes.
+ * Builds a bundle: finds everything, downloads what is missing, verifies it, and writes it into a file. Downloads are cached, and
+ * an interrupted one is resumed. The same inputs give the same bytes.
  * @throws {ProblemError} `build.*`, `bundle.*`, with the problems of all failed downloads
  */
 export async function buildBundle(options: BuildOptions, listener: BuildListener, signal: AbortSignal): Promise<Built> {
-  const kubernetes = versionOf(options.kubernetes);
+  const kubernetes = resolveVersion(options.kubernetes);
   const release = releaseOf(kubernetes);
   if (!release) throw unknownVersion(options.kubernetes);
-  const between = options.from === undefined ? { kubernetes: [], etcd: undefined } : waypoints(options.from, kubernetes);
-  if (!between) throw new ProblemError(problem('build.no-upgrade-path', { from: options.from ?? '', to: kubernetes }));
+  const intermediate = options.from === undefined ? { kubernetes: [], etcd: undefined } : waypoints(options.from, kubernetes);
+  if (!intermediate) throw new ProblemError(problem('build.no-upgrade-path', { from: options.from ?? '', to: kubernetes }));
   const client = httpClient(options.logins, signal, options.proxy);
   const cache = openCache(options.cache);
   const isos = openIsoCache(signal);
   const { mirrors, parallel } = options;
-  const counted = { fetched: 0, present: 0, total: 0 };
+  const byteCounts = { fetched: 0, present: 0, total: 0 };
 
   listener.stage('resolve');
   const { alone = false } = options;
   const addOns = addOnChoices.filter(({ id }) => options.addOns?.includes(id));
-  const ofNetwork = alone ? undefined : choiceOf(networkChoices, options.network).published;
-  const ofOthers = [...(ofNetwork ? [ofNetwork] : []), ...addOns.flatMap(({ manifests }) => manifests)];
-  const vouched = await readChecksums(options.programSums ?? []);
+  const cniManifest = alone ? undefined : choiceOf(networkChoices, options.network).published;
+  const publishedManifests = [...(cniManifest ? [cniManifest] : []), ...addOns.flatMap(({ manifests }) => manifests)];
+  const trustedChecksums = await readChecksums(options.programSums ?? []);
   const readers = [
-    ...ofOthers.map((file) => () => publishedFile(file, { cache, client, mirrors })),
+    ...publishedManifests.map((file) => () => publishedFile(file, { cache, client, mirrors })),
     ...options.files.map((path) => () => fileOf(path, cache)),
     ...options.charts.map((path) => () => chartOf(path, kubernetes, cache, signal)),
   ];
-  const sources = distinct(await concurrently(readers, parallel, (begin) => begin()));
-  refuseUnopenable(sources.map(({ part }) => part));
-  const own = [...options.images, ...sources.flatMap((source) => source.images)];
+  const sources = distinct(await concurrently(readers, parallel, (task) => task()));
+  checkManifestSize(sources.map(({ part }) => part));
+  const userImages = [...options.images, ...sources.flatMap((source) => source.images)];
   const published = [
-    ...(alone ? [] : [...publishedImages(release, options.network), ...waypointImages(between)]),
+    ...(alone ? [] : [...publishedImages(release, options.network), ...waypointImages(intermediate)]),
     ...publishedOf(addOns.flatMap(({ images }) => images)),
   ];
-  const resolve = (orders: readonly ImageRequest[], atOnce: number) =>
-    concurrently(orders, atOnce, (image) => resolveImage(image, client, mirrors));
-  const needed = await resolve(imageRequests(own, published, options.archs), parallel);
+  const resolve = (requests: readonly ImageRequest[], concurrency: number) =>
+    concurrently(requests, concurrency, (image) => resolveImage(image, client, mirrors));
+  const needed = await resolve(imageRequests(userImages, published, options.archs), parallel);
   const mentioned = await resolveMentioned(
     sources,
     needed.map(({ part }) => part.name),
@@ -132,60 +132,66 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
   const images = [...needed, ...mentioned.images];
   const bundled = new Set(images.map(({ part }) => part.name));
   const sizes = new Map(images.flatMap(({ blobs }) => blobs.map(({ digest, size }) => [digest, size] as const)));
-  counted.total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
+  byteCounts.total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
 
   listener.stage('fetch');
   /**
-   * @param known whether the total already includes it; otherwise the size that a server announces is added, and any bytes beyond
-   * that
+   * Tracks the progress of one download.
+   * @param isInTotal whether the total already includes it; otherwise the announced size is added, and any bytes beyond that
    */
-  const counting = (known: boolean): OnBytes => {
+  const trackProgress = (isInTotal: boolean): OnBytes => {
     let announced = 0;
     return (bytes, kind) => {
-      if (kind !== 'expected') counted[kind] += bytes;
+      if (kind !== 'expected') byteCounts[kind] += bytes;
       if (kind === 'fetched' && (announced > 0 || bytes < 0)) announced -= bytes;
-      else if (!known) {
-        counted.total += bytes;
+      else if (!isInTotal) {
+        byteCounts.total += bytes;
         if (kind === 'expected') announced += bytes;
       }
-      listener.progress({ done: counted.fetched + counted.present, total: counted.total });
+      listener.progress({ done: byteCounts.fetched + byteCounts.present, total: byteCounts.total });
     };
   };
   const chosen = components.filter(({ name, onDemand }) => !onDemand || options.onDemand?.includes(name));
-  const ofKubernetes = alone ? [] : options.archs;
-  const ofWaypoints = ofKubernetes.flatMap((arch) =>
-    waypointPrograms(between).flatMap(({ name, version }) =>
+  const kubernetesArchs = alone ? [] : options.archs;
+  const intermediateBinaries = kubernetesArchs.flatMap((arch) =>
+    waypointPrograms(intermediate).flatMap(({ name, version }) =>
       components.filter((component) => component.name === name).map((component) => ({ component, version, arch })),
     ),
   );
-  const programs = [
-    ...ofKubernetes.flatMap((arch) => chosen.map((component) => ({ component, version: component.version(release), arch }))),
-    ...ofWaypoints,
+  const binaries = [
+    ...kubernetesArchs.flatMap((arch) => chosen.map((component) => ({ component, version: component.version(release), arch }))),
+    ...intermediateBinaries,
   ];
-  const unproven = new Map<ProgramRequest, string>();
-  const work: (() => Promise<readonly BundlePart[]>)[] = [
+  const unpinnedUrls = new Map<ProgramRequest, string>();
+  const tasks: (() => Promise<readonly BundlePart[]>)[] = [
     // the largest downloads first
-    ...programs.map((program) => async () => {
-      const { parts, unpinnedAt } = await providePrograms(program, { cache, client, mirrors, vouched, onBytes: counting(false) });
-      if (unpinnedAt !== undefined) unproven.set(program, unpinnedAt);
-      if (!ofWaypoints.includes(program)) return parts;
+    ...binaries.map((program) => async () => {
+      const { parts, unpinnedAt } = await providePrograms(program, {
+        cache,
+        client,
+        mirrors,
+        trustedChecksums,
+        onBytes: trackProgress(false),
+      });
+      if (unpinnedAt !== undefined) unpinnedUrls.set(program, unpinnedAt);
+      if (!intermediateBinaries.includes(program)) return parts;
       const { component, version } = program;
       return parts
         .filter(({ name }) => name === component.name)
         .map((part) => ({ ...part, name: versioned(part.name, version) }));
     }),
     ...images.map((image) => async () => {
-      await provideImage(image, cache, client, counting(true));
+      await provideImage(image, cache, client, trackProgress(true));
       return [image.part];
     }),
-    ...ofKubernetes.map((arch) => async () => [
-      await provideKeepalived(arch, { cache, client, mirrors, onBytes: counting(false) }),
+    ...kubernetesArchs.map((arch) => async () => [
+      await provideKeepalived(arch, { cache, client, mirrors, onBytes: trackProgress(false) }),
     ]),
     ...options.packages.map(
-      (packages) => () => providePackages(packages, { cache, client, mirrors, isos, onBytes: counting(false) }),
+      (packages) => () => providePackages(packages, { cache, client, mirrors, isos, onBytes: trackProgress(false) }),
     ),
   ];
-  const provided = await concurrently(work, parallel, (begin) => begin()).finally(isos.close);
+  const provided = await concurrently(tasks, parallel, (task) => task()).finally(isos.close);
   const parts = [...sources.map((source) => partOf(source, bundled)), ...provided.flat()];
 
   listener.stage('write');
@@ -200,18 +206,30 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
     { signal, split: options.split, onProgress: listener.progress },
   );
   const unread = sources.flatMap(({ part, unread: reason }) => (reason === undefined ? [] : [{ chart: part.name, reason }]));
-  const unpinned = programs.flatMap((program) => {
-    const url = unproven.get(program);
+  const unpinned = binaries.flatMap((program) => {
+    const url = unpinnedUrls.get(program);
     return url === undefined ? [] : [{ program: program.component.name, version: program.version, arch: program.arch, url }];
   });
   const summary = summaryOf(sources, bundled, mentioned.refused);
-  const named = [...new Set(unpinned.map(({ program, version, url }) => `${program} ${version} (${new URL(url).host})`))];
-  const doubts = [...summary.doubts, ...(named.length > 0 ? [problem('build.unpinned', { programs: named })] : [])];
-  return { files, parts: parts.length, fetched: counted.fetched, present: counted.present, unread, ...summary, unpinned, doubts };
+  const unpinnedNames = [...new Set(unpinned.map(({ program, version, url }) => `${program} ${version} (${new URL(url).host})`))];
+  const warnings = [
+    ...summary.doubts,
+    ...(unpinnedNames.length > 0 ? [problem('build.unpinned', { programs: unpinnedNames })] : []),
+  ];
+  return {
+    files,
+    parts: parts.length,
+    fetched: byteCounts.fetched,
+    present: byteCounts.present,
+    unread,
+    ...summary,
+    unpinned,
+    doubts: warnings,
+  };
 }
 
-/** Manifests are kept in `barque.json`, which is opened only up to a size; some of that is left for the other parts. */
-function refuseUnopenable(parts: readonly BundlePart[]): void {
+/** Manifests are stored inline in `barque.json`, which has a size limit; 4 MiB of it are reserved for the other parts. */
+function checkManifestSize(parts: readonly BundlePart[]): void {
   const size = Buffer.byteLength(JSON.stringify(parts));
   const most = largestDocument - 4 * 1024 ** 2;
   const path = parts.flatMap((part) => ('text' in part ? [part.name] : [])).join(' + ');
@@ -219,24 +237,24 @@ function refuseUnopenable(parts: readonly BundlePart[]): void {
 }
 
 /** A minor version means its newest patch version. */
-function versionOf(asked: string): string {
-  const release = releases.find(({ minor }) => asked === `1.${minor}`);
-  return release ? newestOf(release) : asked;
+function resolveVersion(requested: string): string {
+  const release = releases.find(({ minor }) => requested === `1.${minor}`);
+  return release ? newestOf(release) : requested;
 }
 
 const unknownVersion = (version: string) =>
   new ProblemError(problem('build.unknown-version', { version, known: releases.map(newestOf) }));
 
 function imageRequests(images: readonly string[], published: readonly PublishedImage[], archs: readonly Arch[]): ImageRequest[] {
-  const names = new Set(images.map((name) => referenceName(referenceOf(name))));
+  const names = new Set(images.map((name) => referenceName(parseReference(name))));
   for (const { name } of published) names.delete(name);
-  const own = [...names].map((name) => ({ name, licence: undefined, from: name }));
-  return [...published, ...own].flatMap(({ name, licence, from = name }) =>
-    archs.map((arch) => ({ name, from: referenceOf(from), arch, licence })),
+  const userImages = [...names].map((name) => ({ name, licence: undefined, from: name }));
+  return [...published, ...userImages].flatMap(({ name, licence, from = name }) =>
+    archs.map((arch) => ({ name, from: parseReference(from), arch, licence })),
   );
 }
 
-function referenceOf(image: string) {
+function parseReference(image: string) {
   const reference = readReference(image);
   if (!reference) throw new ProblemError(problem('build.image-name', { image }));
   return reference;

@@ -25,15 +25,15 @@ interface ChartImages {
   readonly mentions: readonly Mention[];
   readonly kinds?: readonly string[];
   readonly doubts: readonly Problem[];
-  /** Set if this machine has no Helm. */
+  /** Set if Helm is not installed. */
   readonly unread?: string;
 }
 
 const failure = z.object({ message: z.string(), stderr: z.string().default(''), code: z.unknown().optional() });
 
 /**
- * The images of a chart. Only Helm can tell, so that of this machine renders the chart: with the values in NAME.values.yaml beside NAME.tgz,
- * if there is such a file. It contacts no cluster.
+ * Finds the images of a chart by rendering it with the local Helm, using NAME.values.yaml next to NAME.tgz if it exists. No
+ * cluster is contacted.
  * @throws {ProblemError} `build.chart-invalid`, `build.image-name`
  */
 export async function chartImages(
@@ -41,10 +41,10 @@ export async function chartImages(
   kubernetes: string,
   signal: AbortSignal,
 ): Promise<ChartImages> {
-  const rendered = await renderAnywhere(path, name, kubernetes, signal);
+  const rendered = await renderInAnyNamespace(path, name, kubernetes, signal);
   if ('unread' in rendered)
     return { images: [], mentions: [], doubts: [problem('build.helm-missing', { chart: name })], unread: rendered.unread };
-  const objects = objectsOf(rendered.text, path);
+  const objects = parseRendered(rendered.text, path);
   const { images, unknown } = podsOf(objects);
   const hasDigest = (image: string) => image.includes('@sha256:');
   throwAll(
@@ -52,44 +52,50 @@ export async function chartImages(
   );
   const mentions = mentionsIn(objects, images);
   const containers = objects.flatMap(containersOf);
-  // Nodes know the images of a bundle by their tags and have no registry, and nobody changes what Helm applies.
+  // Nodes have bundled images only by tag and cannot pull, and Barque does not rewrite what Helm applies.
   const pinned = [...containers.map(({ image }) => image).filter(hasDigest), ...mentions.flatMap((one) => one.withDigest ?? [])];
-  const pulled = containers
+  const alwaysPulledImages = containers
     .filter(({ image, imagePullPolicy: policy }) => (policy ? policy === 'Always' : /(^|\/)[^:/@]+(:latest)?$/.test(image)))
     .map(({ image }) => image);
-  const pulling = alwaysPulling(objects);
+  const alwaysPullingResources = alwaysPulling(objects);
   const { namespace } = rendered;
-  const doubts = [
+  const warnings = [
     ...(namespace === 'default' ? [] : [problem('build.chart-namespace', { chart: name, namespace })]),
     ...(pinned.length > 0
-      ? [problem('build.chart-digests', { chart: name, images: [...new Set(pinned)], values: keysOf(pinned, defaults) })]
+      ? [problem('build.chart-digests', { chart: name, images: [...new Set(pinned)], values: findDigestKeys(pinned, defaults) })]
       : []),
-    ...(pulled.length > 0 ? [problem('build.chart-pulls', { chart: name, images: [...new Set(pulled)] })] : []),
-    ...(pulling.length > 0 ? [problem('build.resource-pulls', { source: name, objects: pulling })] : []),
+    ...(alwaysPulledImages.length > 0
+      ? [problem('build.chart-pulls', { chart: name, images: [...new Set(alwaysPulledImages)] })]
+      : []),
+    ...(alwaysPullingResources.length > 0
+      ? [problem('build.resource-pulls', { source: name, objects: alwaysPullingResources })]
+      : []),
   ];
-  return { images, mentions, kinds: kindsWithImages(objects), doubts };
+  return { images, mentions, kinds: kindsWithImages(objects), doubts: warnings };
 }
 
 type Rendered = { readonly text: string; readonly namespace: string } | { readonly unread: string };
 
 /** Some charts refuse the namespace `default`, and the spec that names another is not known yet. */
-async function renderAnywhere(path: string, name: string, kubernetes: string, signal: AbortSignal): Promise<Rendered> {
-  const own = name.toLowerCase().replaceAll(/[^a-z0-9]/g, '-');
+async function renderInAnyNamespace(path: string, name: string, kubernetes: string, signal: AbortSignal): Promise<Rendered> {
+  const chartNamespace = name.toLowerCase().replaceAll(/[^a-z0-9]/g, '-');
   const errors: ProblemError[] = [];
-  for (const namespace of new Set(['default', own, 'kube-system']))
+  for (const namespace of new Set(['default', chartNamespace, 'kube-system']))
     try {
       return await render(path, namespace, kubernetes, signal);
     } catch (error) {
       if (!(error instanceof ProblemError)) throw error;
       errors.push(error);
     }
-  // what is still wrong in a namespace of its own is what the operator has to correct
+  // report the error from the chart's own namespace: that is the one the operator has to fix
   throw errors[1] ?? new Error('every namespace was tried');
 }
 
 async function render(chart: string, namespace: string, kubernetes: string, signal: AbortSignal): Promise<Rendered> {
   const path = resolve(chart);
-  const values = ['yaml', 'yml'].map((ending) => `${path.replace(/\.(tgz|tar\.gz)$/, '')}.values.${ending}`).find(existsSync);
+  const values = ['yaml', 'yml']
+    .map((extension) => `${path.replace(/\.(tgz|tar\.gz)$/, '')}.values.${extension}`)
+    .find(existsSync);
   const args = ['template', path, '--namespace', namespace, '--kube-version', kubernetes, '--skip-tests', '--include-crds'];
   try {
     const { stdout } = await promisify(execFile)('helm', [...args, ...(values === undefined ? [] : ['--values', values])], {
@@ -110,7 +116,7 @@ async function render(chart: string, namespace: string, kubernetes: string, sign
   }
 }
 
-function objectsOf(text: string, path: string): KubernetesObject[] {
+function parseRendered(text: string, path: string): KubernetesObject[] {
   try {
     return readRendered(text);
   } catch (error) {
@@ -124,7 +130,7 @@ function objectsOf(text: string, path: string): KubernetesObject[] {
 }
 
 /** The keys of a chart's values that hold the digests of these images, such as `controller.image.digest`. */
-function keysOf(images: readonly string[], defaults: string): string[] {
+function findDigestKeys(images: readonly string[], defaults: string): string[] {
   const digests = images.map((image) => image.slice(image.lastIndexOf(':') + 1));
   const search = (value: unknown, path: readonly string[]): string[] => {
     if (isMapping(value)) return Object.entries(value).flatMap(([key, inner]) => search(inner, [...path, key]));
@@ -133,7 +139,7 @@ function keysOf(images: readonly string[], defaults: string): string[] {
   try {
     return documentsIn(defaults).flatMap(({ value }) => search(value, []));
   } catch (error) {
-    // Helm has read them, and the warning is given without the keys too
+    // Helm accepted these values, and the warning is still useful without the keys
     if (error instanceof ManifestError) return [];
     throw error;
   }

@@ -8,7 +8,7 @@ import { unxz } from './xz.ts';
 const magic = '!<arch>\n';
 const headerSize = 60;
 /** The largest decompressed size in bytes: no package for the image is larger. */
-const largest = 256 * 1024 ** 2;
+const maxUnpackedBytes = 256 * 1024 ** 2;
 
 /**
  * The regular files of a Debian package, by their paths from its root, in the package's order. Their modes are ignored.
@@ -16,7 +16,7 @@ const largest = 256 * 1024 ** 2;
  * @throws {ProblemError} `build.malformed`
  */
 export async function* debFiles(deb: Buffer, where: string): AsyncGenerator<{ readonly path: string; readonly content: Buffer }> {
-  const data = memberOf(deb, 'data.tar.xz');
+  const data = findArMember(deb, 'data.tar.xz');
   if (!data) throw malformed(where, 'no Debian package with data.tar.xz');
   for await (const { name, content } of untar(decompressed(data, where), where)) {
     yield { path: name.replace(/^\.?\//, ''), content: await buffer(content) };
@@ -24,23 +24,23 @@ export async function* debFiles(deb: Buffer, where: string): AsyncGenerator<{ re
 }
 
 /** A member of an ar archive. */
-function memberOf(archive: Buffer, wanted: string): Buffer | undefined {
+function findArMember(archive: Buffer, wanted: string): Buffer | undefined {
   if (archive.toString('latin1', 0, magic.length) !== magic) return undefined;
-  for (let at = magic.length; at + headerSize <= archive.length;) {
-    const name = archive.toString('latin1', at, at + 16).replace(/\/? *$/, '');
-    const size = Number(archive.toString('latin1', at + 48, at + 58).trim());
-    const begin = at + headerSize;
+  for (let offset = magic.length; offset + headerSize <= archive.length;) {
+    const name = archive.toString('latin1', offset, offset + 16).replace(/\/? *$/, '');
+    const size = Number(archive.toString('latin1', offset + 48, offset + 58).trim());
+    const begin = offset + headerSize;
     if (!Number.isSafeInteger(size) || size < 0 || begin + size > archive.length) return undefined;
     if (name === wanted) return archive.subarray(begin, begin + size);
     // members begin at even offsets
-    at = begin + size + (size % 2);
+    offset = begin + size + (size % 2);
   }
   return undefined;
 }
 
 async function* decompressed(data: Buffer, where: string): AsyncGenerator<Buffer, undefined> {
   try {
-    yield await unxz(data, largest);
+    yield await unxz(data, maxUnpackedBytes);
   } catch (error) {
     throw error instanceof SyntaxError ? malformed(where, error.message) : error;
   }

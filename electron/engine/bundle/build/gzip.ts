@@ -19,8 +19,8 @@ export const gzipped = (source: AsyncIterable<Buffer> | Iterable<Buffer>): Async
 const chunk = 1024 * 1024;
 
 /**
- * Decompresses in chunks of at most 1 MiB, so that the reader can stop at a limit. @throws {ProblemError} `build.malformed` if it
- * is not gzip
+ * Decompresses in chunks of at most 1 MiB, so that the reader can stop at a limit.
+ * @throws {ProblemError} `build.malformed` if it is not gzip
  */
 export async function* gunzipped(source: AsyncIterable<Buffer>, where: string): AsyncGenerator<Buffer, undefined> {
   try {

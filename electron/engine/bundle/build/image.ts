@@ -39,8 +39,11 @@ export async function resolveImage(
   mirrors: readonly Mirror[],
 ): Promise<ResolvedImage> {
   const place = repositoryPlace(from, mirrors);
-  const { found, image } = await forPlatform(await fetchManifest(client, place, from.tag), arch, referenceName(from), (digest) =>
-    fetchManifest(client, place, digest),
+  const { found, image } = await selectPlatform(
+    await fetchManifest(client, place, from.tag),
+    arch,
+    referenceName(from),
+    (digest) => fetchManifest(client, place, digest),
   );
   const foreign = image.layers.find(({ mediaType }) => /foreign|nondistributable/.test(mediaType));
   if (foreign)
@@ -84,7 +87,7 @@ export async function provideImage(
 }
 
 /** Follows manifest lists to the manifest for an architecture; a list may refer to another list. */
-async function forPlatform(
+async function selectPlatform(
   found: FetchedManifest,
   arch: Arch,
   name: string,
@@ -101,8 +104,8 @@ async function forPlatform(
       arch,
       manifests.flatMap(({ platform }) => (platform ? [`${platform.os}/${platform.architecture}`] : [])),
     );
-  return await forPlatform(await fetch(chosen.digest), arch, name, fetch, depth + 1);
+  return await selectPlatform(await fetch(chosen.digest), arch, name, fetch, depth + 1);
 }
 
-const noPlatform = (image: string, arch: string, held: readonly string[]) =>
-  new ProblemError(problem('build.no-platform', { image, arch, held: held.slice(0, 20) }));
+const noPlatform = (image: string, arch: string, available: readonly string[]) =>
+  new ProblemError(problem('build.no-platform', { image, arch, held: available.slice(0, 20) }));

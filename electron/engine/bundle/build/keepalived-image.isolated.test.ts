@@ -32,7 +32,7 @@ afterEach(async () => {
 
 const mirrors = () => ['deb.debian.org', 'snapshot.debian.org'].map((from) => readMirror(`${from}=http://${server.host}`));
 const cacheAt = (name: string) => openCache(join(dir, name));
-const make = (arch: 'amd64' | 'arm64' = 'amd64', cache = cacheAt('cache')) =>
+const buildImage = (arch: 'amd64' | 'arm64' = 'amd64', cache = cacheAt('cache')) =>
   provideKeepalived(arch, {
     cache,
     client: httpClient(new Map(), new AbortController().signal),
@@ -48,7 +48,7 @@ const [first = ''] = small.debs.keys();
 
 describe('the Keepalived image', () => {
   it('contains the files of its packages, a shell, and the system files that Keepalived needs', async () => {
-    const part = await make();
+    const part = await buildImage();
     const blob = await readFile(join(dir, 'cache/sha256', part.blobs[1]?.digest.slice(7) ?? ''));
     const layer = gunzipSync(blob);
     expect(digestOf(layer)).toBe(small.image.contents.amd64.layer);
@@ -65,7 +65,7 @@ describe('the Keepalived image', () => {
   });
 
   it('refers to its layer and configuration as OCI specifies', async () => {
-    const part = await make('arm64');
+    const part = await buildImage('arm64');
     const read = async (digest = '') => {
       const value: unknown = JSON.parse(await readFile(join(dir, 'cache/sha256', digest.slice(7)), 'utf8'));
       return value;
@@ -78,11 +78,11 @@ describe('the Keepalived image', () => {
     });
   });
 
-  it('has the same bytes with another cache, and is made only once', async () => {
-    const once = await make();
-    expect(await make('amd64', cacheAt('other'))).toEqual(once);
+  it('is reproducible with another cache, and is built only once', async () => {
+    const once = await buildImage();
+    expect(await buildImage('amd64', cacheAt('other'))).toEqual(once);
     const { length } = server.asked;
-    expect(await make()).toEqual(once);
+    expect(await buildImage()).toEqual(once);
     expect(server.asked).toHaveLength(length);
   });
 
@@ -98,42 +98,42 @@ describe('the Keepalived image', () => {
   it.each([403, 404, 410])("uses a package from Debian's snapshots if Debian answers %i", async (status) => {
     server.files.set(inSnapshot, server.files.get(first) ?? Buffer.alloc(0));
     refuse({ [first]: status });
-    expect((await make()).arch).toBe('amd64');
+    expect((await buildImage()).arch).toBe('amd64');
   });
 
   it('names both addresses if the snapshots fail too', async () => {
     refuse({ [first]: 404, [inSnapshot]: 501 });
     const at = `http://${server.host}`;
-    expect(await problemOf(make())).toEqual({
+    expect(await problemOf(buildImage())).toEqual({
       code: 'build.package-replaced',
       params: { url: `${at}${first}`, status: 404, snapshot: `${at}${inSnapshot}`, reason: 'HTTP 501' },
     });
   });
 
-  it('is not made from a package with another digest', async () => {
+  it('is not built from a package with a wrong digest', async () => {
     const size = server.files.get(first)?.length ?? 0;
     server.files.set(first, Buffer.alloc(size, 'x'));
-    expect(await problemOf(make())).toMatchObject({ code: 'build.corrupt' });
+    expect(await problemOf(buildImage())).toMatchObject({ code: 'build.corrupt' });
   });
 
   it('is refused if its layer has another digest than in the catalogue', async () => {
     const { contents } = small.image;
     const { layer } = contents.amd64;
     contents.amd64.layer = digestOf(Buffer.from('another'));
-    expect(await problemOf(make())).toMatchObject({ code: 'build.corrupt', params: { expected: contents.amd64.layer } });
+    expect(await problemOf(buildImage())).toMatchObject({ code: 'build.corrupt', params: { expected: contents.amd64.layer } });
     contents.amd64.layer = layer;
   });
 });
 
 describe('a Debian package', () => {
-  const filesOf = async (deb: Buffer) => {
+  const listFiles = async (deb: Buffer) => {
     const found: string[] = [];
     for await (const { path, content } of debFiles(deb, 'a.deb')) found.push(`${path}: ${content.toString()}`);
     return found;
   };
 
   it('lists its files by their paths from the root', async () => {
-    expect(await filesOf(await debOf({ 'usr/bin/a': 'A', b: 'x'.repeat(70_000) }))).toEqual([
+    expect(await listFiles(await debOf({ 'usr/bin/a': 'A', b: 'x'.repeat(70_000) }))).toEqual([
       'usr/bin/a: A',
       `b: ${'x'.repeat(70_000)}`,
     ]);
@@ -142,6 +142,6 @@ describe('a Debian package', () => {
   it('is refused if it is invalid or truncated', async () => {
     const deb = await debOf({ a: 'A' });
     for (const broken of [Buffer.from('not a package'), deb.subarray(0, 100), deb.subarray(0, 300), deb.subarray(0, 1200)])
-      expect(await problemOf(filesOf(broken))).toMatchObject({ code: 'build.malformed' });
+      expect(await problemOf(listFiles(broken))).toMatchObject({ code: 'build.malformed' });
   });
 });

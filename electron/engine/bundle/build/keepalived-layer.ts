@@ -8,7 +8,7 @@ const accounts = {
 };
 
 /**
- * The layer as a tar archive: the given programs and libraries, a shell from busybox, and the system files that Keepalived needs.
+ * The layer as a tar archive: the given binaries and libraries, a shell from busybox, and the system files that Keepalived needs.
  */
 export function keepalivedLayer(files: ReadonlyMap<string, Buffer>): Buffer {
   const fixed = Object.entries(accounts).map(([name, text]) => [name, Buffer.from(text)] as const);

@@ -7,7 +7,7 @@ import { keepalivedLayer } from './keepalived-layer.ts';
 const digestOf = (content: Buffer) => `sha256:${createHash('sha256').update(content).digest('hex')}`;
 
 /** An .xz file with uncompressed LZMA2 chunks and without checksums. */
-function xzOf(content: Buffer): Buffer {
+function buildXz(content: Buffer): Buffer {
   const chunks: Buffer[] = [];
   for (let at = 0; at < content.length; at += 65_536) {
     const part = content.subarray(at, at + 65_536);
@@ -46,7 +46,7 @@ export async function debOf(files: Readonly<Record<string, string>>): Promise<Bu
   }));
   const tar: Buffer[] = [];
   for await (const chunk of tarStream(entries)) tar.push(chunk);
-  const data = xzOf(Buffer.concat(tar));
+  const data = buildXz(Buffer.concat(tar));
   return Buffer.concat([Buffer.from('!<arch>\n'), member('debian-binary', Buffer.from('2.0\n')), member('data.tar.xz', data)]);
 }
 
@@ -55,16 +55,16 @@ async function smallPackages() {
   const debs = new Map<string, Buffer>();
   const contentsFor = async (arch: string) => {
     const packages: ImagePackage[] = [];
-    const taken = new Map<string, Buffer>();
+    const layerFiles = new Map<string, Buffer>();
     for (const path of ['usr/sbin/keepalived', 'usr/bin/curl', 'bin/busybox']) {
       const name = path.slice(path.lastIndexOf('/') + 1);
       const deb = await debOf({ [path]: `${name} for ${arch}`, [`usr/share/doc/${name}/README`]: 'not taken' });
-      const below = `debian/pool/main/${name}_1_${arch}.deb`;
-      debs.set(`/${below}`, deb);
-      taken.set(path, Buffer.from(`${name} for ${arch}`));
-      packages.push({ name, version: '1', path: below, digest: digestOf(deb), size: deb.length, files: { [path]: path } });
+      const poolPath = `debian/pool/main/${name}_1_${arch}.deb`;
+      debs.set(`/${poolPath}`, deb);
+      layerFiles.set(path, Buffer.from(`${name} for ${arch}`));
+      packages.push({ name, version: '1', path: poolPath, digest: digestOf(deb), size: deb.length, files: { [path]: path } });
     }
-    return { layer: digestOf(keepalivedLayer(taken)), packages };
+    return { layer: digestOf(keepalivedLayer(layerFiles)), packages };
   };
   const contents = { amd64: await contentsFor('amd64'), arm64: await contentsFor('arm64') };
   return { debs, image: { version: '2.2.7', snapshot: '20261130T000000Z', contents } };

@@ -29,27 +29,32 @@ export interface Source {
   readonly part: FilePart | z.infer<typeof chartPart>;
   /** The images of its pods. */
   readonly images: readonly string[];
-  /** The images that it names elsewhere. */
+  /** The images that it mentions outside of pod specs. */
   readonly mentions: readonly Mention[];
-  /** The custom resources that it defines or has with a field about images. */
+  /** The kinds of its CRDs and custom resources that have an image field. */
   readonly kinds?: readonly string[];
   readonly doubts: readonly Problem[];
   /** Why the images of a chart are not known. */
   readonly unread?: string;
 }
 
-interface Means {
+interface Dependencies {
   readonly cache: Cache;
   readonly client: Client;
   readonly mirrors: readonly Mirror[];
 }
 
 const chartFile = z.object({ name: z.string(), version: z.string() });
-const largestChartFile = 4 * 1024 * 1024;
+const maxChartFileBytes = 4 * 1024 * 1024;
 
-/** Adds a file of this machine to the bundle. @throws {ProblemError} `build.*` */
+/** Adds a local file to the bundle. @throws {ProblemError} `build.*` */
 export async function fileOf(path: string, cache: Cache): Promise<Source> {
-  const { data: part } = filePart.safeParse({ kind: 'file', name: basename(path), arch: 'any', ...(await kept(path, cache)) });
+  const { data: part } = filePart.safeParse({
+    kind: 'file',
+    name: basename(path),
+    arch: 'any',
+    ...(await cacheLocalFile(path, cache)),
+  });
   if (!part) throw unreadable(path, 'its name has characters that a part cannot have');
   if (isManifestName(part.name)) return await withText(part, path, cache);
   const head = part.size > largestText ? '' : (await buffer(cache.read(part.digest))).toString('latin1', 0, 65_536);
@@ -57,13 +62,13 @@ export async function fileOf(path: string, cache: Cache): Promise<Source> {
   return plain(part, isMisnamed ? [problem('build.plain-file', { file: part.name, why: 'name' })] : []);
 }
 
-const plain = (part: FilePart, doubts: readonly Problem[]): Source => ({ part, images: [], mentions: [], doubts });
+const plain = (part: FilePart, warnings: readonly Problem[]): Source => ({ part, images: [], mentions: [], doubts: warnings });
 
 /**
- * Adds a manifest that a component is published with. It must have the catalogue's digest, but a mirror on this machine may have one of its own.
+ * Adds a component's upstream manifest. It must match the catalogue's digest, unless it comes from a loopback mirror.
  * @throws {ProblemError} `build.*`
  */
-export async function publishedFile({ url, licence }: PublishedFile, { cache, client, mirrors }: Means): Promise<Source> {
+export async function publishedFile({ url, licence }: PublishedFile, { cache, client, mirrors }: Dependencies): Promise<Source> {
   const digest = pinnedDigest(url);
   if (digest === undefined) throw new Error(`the catalogue has no digest of ${url}`);
   const place = placeOfUrl(url, mirrors);
@@ -75,11 +80,14 @@ export async function publishedFile({ url, licence }: PublishedFile, { cache, cl
   const source = await withText({ kind: 'file', name, arch: 'any', ...blob, licence, source: url }, shown(place), cache);
   if (!('text' in source.part))
     throw new ProblemError(problem('build.malformed', { url: shown(place), reason: 'it has no Kubernetes objects' }));
-  // the component knows what else it needs
+  // the component declares its other images itself
   return { ...source, mentions: [], kinds: [], doubts: source.doubts.filter(({ code }) => code !== 'build.resource-pulls') };
 }
 
-/** Adds the text of a manifest to its part. YAML or JSON of another sort has none. @throws {ProblemError} `build.*` */
+/**
+ * Adds a manifest's text to its part. YAML or JSON without Kubernetes objects stays a plain file.
+ * @throws {ProblemError} `build.*`
+ */
 async function withText(part: FilePart, path: string, cache: Cache): Promise<Source> {
   if (part.size > largestText)
     throw new ProblemError(problem('build.manifest-too-large', { path, size: part.size, most: largestText }));
@@ -87,25 +95,27 @@ async function withText(part: FilePart, path: string, cache: Cache): Promise<Sou
   if (!('text' in decoded))
     throw new ProblemError(problem('build.manifest-invalid', { path, line: 1, reason: 'it is not text' }));
   const { text, encoding } = decoded;
-  const objects = objectsOf(text, path);
+  const objects = parseObjects(text, path);
   if (objects.length === 0) return plain(part, [problem('build.plain-file', { file: part.name, why: 'content' })]);
   const { images, unknown } = podsOf(objects);
-  const lineOf = (image: string) => text.split('\n').findIndex((line) => /image/.test(line) && line.includes(image)) + 1;
-  throwAll(unknown.map((image) => problem('build.image-name', { image }, { evidence: [`${path}:${lineOf(image) || 1}`] })));
+  const findLine = (image: string) => text.split('\n').findIndex((line) => /image/.test(line) && line.includes(image)) + 1;
+  throwAll(unknown.map((image) => problem('build.image-name', { image }, { evidence: [`${path}:${findLine(image) || 1}`] })));
   const mentions = mentionsIn(objects, images);
   const pinned = mentions.flatMap(({ withDigest }) => withDigest ?? []);
-  const pulling = alwaysPulling(objects);
-  const doubts = [
+  const alwaysPullingResources = alwaysPulling(objects);
+  const warnings = [
     ...(encoding === 'GB18030' || text.includes('\uFFFD')
       ? [problem('build.manifest-encoding', { file: part.name, encoding })]
       : []),
     ...(pinned.length > 0 ? [problem('build.manifest-digests', { file: part.name, images: pinned })] : []),
-    ...(pulling.length > 0 ? [problem('build.resource-pulls', { source: part.name, objects: pulling })] : []),
+    ...(alwaysPullingResources.length > 0
+      ? [problem('build.resource-pulls', { source: part.name, objects: alwaysPullingResources })]
+      : []),
   ];
-  return { part: { ...part, text }, images, mentions, kinds: kindsWithImages(objects), doubts };
+  return { part: { ...part, text }, images, mentions, kinds: kindsWithImages(objects), doubts: warnings };
 }
 
-function objectsOf(text: string, path: string): KubernetesObject[] {
+function parseObjects(text: string, path: string): KubernetesObject[] {
   try {
     return readManifest(text);
   } catch (error) {
@@ -114,23 +124,23 @@ function objectsOf(text: string, path: string): KubernetesObject[] {
   }
 }
 
-/** Adds a Helm chart of this machine, with the name and version in its Chart.yaml. @throws {ProblemError} `build.*` */
+/** Adds a local Helm chart, with the name and version in its Chart.yaml. @throws {ProblemError} `build.*` */
 export async function chartOf(path: string, kubernetes: string, cache: Cache, signal: AbortSignal): Promise<Source> {
-  const blob = await kept(path, cache, 'it is a folder; pack a chart with helm package');
+  const blob = await cacheLocalFile(path, cache, 'it is a folder; pack a chart with helm package');
   const texts = new Map<string, string>();
   for await (const { name, size, content } of untar(gunzipped(cache.read(blob.digest), path), path)) {
     const [, file] = /^[^/]+\/(Chart|values)\.yaml$/.exec(name) ?? [];
-    if (file === undefined || size > largestChartFile) continue;
+    if (file === undefined || size > maxChartFileBytes) continue;
     texts.set(file, (await buffer(content)).toString('utf8'));
   }
-  const described = chartFile.safeParse(describedIn(texts.get('Chart') ?? '{}', path)).data;
-  const { data: part } = chartPart.safeParse({ kind: 'chart', ...described, arch: 'any', ...blob });
+  const metadata = chartFile.safeParse(parseChartYaml(texts.get('Chart') ?? '{}', path)).data;
+  const { data: part } = chartPart.safeParse({ kind: 'chart', ...metadata, arch: 'any', ...blob });
   if (!part) throw new ProblemError(problem('build.malformed', { url: path, reason: 'no Chart.yaml with a name and a version' }));
   const defaults = texts.get('values') ?? '';
   return { part, ...(await chartImages({ path, name: part.name, defaults }, kubernetes, signal)) };
 }
 
-function describedIn(text: string, path: string): unknown {
+function parseChartYaml(text: string, path: string): unknown {
   try {
     return load(text, { schema: FAILSAFE_SCHEMA, json: true });
   } catch (error) {
@@ -140,11 +150,11 @@ function describedIn(text: string, path: string): unknown {
   }
 }
 
-async function kept(path: string, cache: Cache, ifFolder = 'not a file'): Promise<Kept> {
+async function cacheLocalFile(path: string, cache: Cache, folderReason = 'not a file'): Promise<Kept> {
   const stats = await stat(path).catch((error: unknown) => {
     throw unreadable(path, reasonOf(error));
   });
-  if (!stats.isFile()) throw unreadable(path, stats.isDirectory() ? ifFolder : 'not a file');
+  if (!stats.isFile()) throw unreadable(path, stats.isDirectory() ? folderReason : 'not a file');
   async function* content() {
     try {
       for await (const chunk of createReadStream(path)) if (Buffer.isBuffer(chunk)) yield chunk;

@@ -18,44 +18,44 @@ beforeEach(async () => {
 });
 afterEach(() => rm(dir, { recursive: true }));
 
-/** A mirror that serves this for every program, with the right checksum beside it. */
+/** Downloads kubeadm from a mirror that serves a tampered binary with a matching checksum file. */
 async function fromMirror(version: string, rule: string, sums: readonly string[] = []) {
   const trojan = Buffer.from('trojan');
   const checksum = Buffer.from(createHash('sha256').update(trojan).digest('hex'));
-  const asked: string[] = [];
+  const requests: string[] = [];
   const client = clientBy(({ href, pathname }) => {
-    asked.push(href);
+    requests.push(href);
     return Promise.resolve({ status: 200, headers: {}, body: Readable.from([pathname.endsWith('.sha256') ? checksum : trojan]) });
   }, new AbortController().signal);
   const [component] = components;
   if (!component) throw new Error('the catalogue has programs');
-  const means = {
+  const deps = {
     cache: openCache(dir),
     client,
     mirrors: [readMirror(rule)],
-    vouched: await readChecksums(sums),
+    trustedChecksums: await readChecksums(sums),
     onBytes: () => undefined,
   };
-  const [made] = await Promise.allSettled([providePrograms({ component, version, arch: 'amd64' }, means)]);
-  return { made, asked };
+  const [result] = await Promise.allSettled([providePrograms({ component, version, arch: 'amd64' }, deps)]);
+  return { result, requests };
 }
 
-it('refuses a program that a mirror has changed together with its checksum, where the catalogue has its digest', async () => {
+it('refuses a binary that a mirror changed along with its checksum, if the catalogue pins its digest', async () => {
   expect(pinnedDigest('https://dl.k8s.io/release/v1.34.4/bin/linux/amd64/kubeadm')).toMatch(/^sha256:[0-9a-f]{64}$/);
   for (const rule of ['dl.k8s.io=http://mirror.corp', 'dl.k8s.io=mirror.corp'])
-    expect((await fromMirror('1.34.4', rule)).made).toMatchObject({ reason: { problems: [{ code: 'build.corrupt' }] } });
+    expect((await fromMirror('1.34.4', rule)).result).toMatchObject({ reason: { problems: [{ code: 'build.corrupt' }] } });
 });
 
-it('asks a mirror over plain HTTP for nothing that it does not know the digest of', async () => {
-  const { made, asked } = await fromMirror('1.34.999', 'dl.k8s.io=http://mirror.corp');
-  expect(made).toMatchObject({ reason: { problems: [{ code: 'build.mirror-unproven' }] } });
-  expect(asked).toEqual([]);
+it('downloads nothing from a plain HTTP mirror without a known digest', async () => {
+  const { result, requests } = await fromMirror('1.34.999', 'dl.k8s.io=http://mirror.corp');
+  expect(result).toMatchObject({ reason: { problems: [{ code: 'build.mirror-unproven' }] } });
+  expect(requests).toEqual([]);
 });
 
-it('takes a program over plain HTTP if the operator has its published checksum, and no other', async () => {
+it('accepts a binary over plain HTTP only if the operator supplied its checksum', async () => {
   const published = join(dir, 'kubeadm.sha256');
   await writeFile(published, createHash('sha256').update('trojan').digest('hex'));
-  const from = async (sum: string) => (await fromMirror('1.34.999', 'dl.k8s.io=http://mirror.corp', [sum])).made;
+  const from = async (sum: string) => (await fromMirror('1.34.999', 'dl.k8s.io=http://mirror.corp', [sum])).result;
   expect(await from(published)).toEqual({
     status: 'fulfilled',
     value: { parts: [expect.objectContaining({ name: 'kubeadm' })] },
@@ -66,12 +66,12 @@ it('takes a program over plain HTTP if the operator has its published checksum, 
   });
 });
 
-it('says where a program came from that the catalogue has no digest of', async () => {
-  expect((await fromMirror('1.34.999', 'dl.k8s.io=mirror.corp')).made).toMatchObject({
+it('reports the source URL of a binary that the catalogue does not pin', async () => {
+  expect((await fromMirror('1.34.999', 'dl.k8s.io=mirror.corp')).result).toMatchObject({
     value: { unpinnedAt: 'https://mirror.corp/release/v1.34.999/bin/linux/amd64/kubeadm' },
   });
 });
 
-it('takes the word of a mirror on this machine for its own programs', async () => {
-  expect((await fromMirror('1.34.4', 'dl.k8s.io=http://127.0.0.1:8080')).made.status).toBe('fulfilled');
+it('trusts the checksums of a loopback mirror', async () => {
+  expect((await fromMirror('1.34.4', 'dl.k8s.io=http://127.0.0.1:8080')).result.status).toBe('fulfilled');
 });

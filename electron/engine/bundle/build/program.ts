@@ -21,36 +21,36 @@ export interface ProgramRequest {
   readonly arch: Arch;
 }
 
-interface Means {
+interface Dependencies {
   readonly cache: Cache;
   readonly client: Client;
   readonly mirrors: readonly Mirror[];
-  /** The digests that the operator vouches for. */
-  readonly vouched?: ReadonlySet<string>;
+  /** The checksums that the operator supplied. */
+  readonly trustedChecksums?: ReadonlySet<string>;
   readonly onBytes: OnBytes;
 }
 
 interface Provided {
   readonly parts: readonly BinaryPart[];
-  /** Where it came from, if only the server's own checksum vouches for it. */
+  /** The download URL, if only the server's own checksum verified it. */
   readonly unpinnedAt?: string;
 }
 
 /**
- * Downloads a component, verifies its digest, and extracts its programs.
+ * Downloads a component, verifies its digest, and extracts its binaries.
  * @throws {ProblemError} `build.*`
  */
-export async function providePrograms(request: ProgramRequest, means: Means): Promise<Provided> {
+export async function providePrograms(request: ProgramRequest, deps: Dependencies): Promise<Provided> {
   const { component, version, arch } = request;
-  const { cache, client, mirrors, onBytes } = means;
+  const { cache, client, mirrors, onBytes } = deps;
   const source = component.url(version, arch);
   const url = placeOfUrl(source, mirrors);
-  const expected = await expectedDigest(request, means);
+  const expected = await expectedDigest(request, deps);
   const download = await cache.provide({ url, digest: expected }, client, onBytes);
-  const programs = await (component.programs === 'itself'
-    ? packed(cache, [[component.name, download]])
-    : extracted(cache, download, component.programs, shown(url)));
-  const parts = programs.map(({ name, raw, blob }): BinaryPart => ({
+  const binaries = await (component.programs === 'itself'
+    ? compressBinary(cache, [[component.name, download]])
+    : extractBinaries(cache, download, component.programs, shown(url)));
+  const parts = binaries.map(({ name, raw, blob }): BinaryPart => ({
     kind: 'binary',
     name,
     version,
@@ -61,17 +61,18 @@ export async function providePrograms(request: ProgramRequest, means: Means): Pr
     licence: component.licence,
     source,
   }));
-  const isPinned = expected === pinnedDigest(source) || means.vouched?.has(expected);
+  const isPinned = expected === pinnedDigest(source) || deps.trustedChecksums?.has(expected);
   return { parts, ...(!isPinned && { unpinnedAt: shown(url) }) };
 }
 
 /**
- * The digest that a download must have: the catalogue's, or else that of the document beside it. Over plain HTTP anybody on the way can change
- * both, so there it counts only if the operator has given it too. A mirror on this machine is the operator's own and may have programs of its own.
+ * The digest that a download must have: the catalogue's, or else the one in the published checksum file. Over plain HTTP a man in
+ * the middle can change both, so there the operator must supply it too. A loopback mirror is the operator's own and may serve
+ * custom binaries.
  */
 async function expectedDigest(
   { component, version, arch }: ProgramRequest,
-  { client, mirrors, vouched }: Means,
+  { client, mirrors, trustedChecksums }: Dependencies,
 ): Promise<string> {
   const source = component.url(version, arch);
   const url = placeOfUrl(source, mirrors);
@@ -79,20 +80,20 @@ async function expectedDigest(
   const checksums = placeOfUrl(checksum, mirrors);
   const pinned = isHere(url) ? undefined : pinnedDigest(source);
   if (pinned !== undefined) return pinned;
-  const isExposed = checksums.protocol === 'http:' && !isHere(checksums);
-  const unproven = new ProblemError(
+  const isPlainHttp = checksums.protocol === 'http:' && !isHere(checksums);
+  const unverifiedError = new ProblemError(
     problem('build.mirror-unproven', { url: shown(url), program: component.name, version, checksum }),
   );
-  if (isExposed && !vouched?.size) throw unproven;
+  if (isPlainHttp && !trustedChecksums?.size) throw unverifiedError;
   const fileName = source.slice(source.lastIndexOf('/') + 1);
   const published = checksumIn((await client.document(checksums, {}, 1024 * 1024)).bytes.toString('utf8'), fileName);
   if (published === undefined)
     throw new ProblemError(problem('build.malformed', { url: shown(checksums), reason: `no SHA-256 of ${fileName}` }));
-  if (isExposed && !vouched?.has(published)) throw unproven;
+  if (isPlainHttp && !trustedChecksums?.has(published)) throw unverifiedError;
   return published;
 }
 
-/** Whether a mirror is on this machine. */
+/** Whether a URL points at the operator's machine. */
 export const isHere = ({ hostname }: URL): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 
 /** Finds the digest of a file in a document with checksums: on the line with its name, or the only digest in the document. */
@@ -107,22 +108,22 @@ export function checksumIn(text: string, fileName: string): string | undefined {
   return found && `sha256:${found.hex}`;
 }
 
-interface Packed {
+interface PackedBinary {
   readonly name: string;
   readonly raw: Kept;
   readonly blob: Kept;
 }
-const kept = z.strictObject({ digest, size: z.int().min(0) });
-const note = z.record(z.string(), z.strictObject({ raw: kept, blob: kept }));
+const blobSchema = z.strictObject({ digest, size: z.int().min(0) });
+const packedRecord = z.record(z.string(), z.strictObject({ raw: blobSchema, blob: blobSchema }));
 
-/** Extracts programs from an archive by their file names, in any directory. The result is recorded beside the download. */
-async function extracted(
+/** Extracts binaries from an archive by their file names, in any directory. The result is recorded beside the download. */
+async function extractBinaries(
   cache: Cache,
   download: Kept,
   wanted: Readonly<Record<string, string>>,
   where: string,
-): Promise<Packed[]> {
-  return await noted(cache, download, Object.keys(wanted), async () => {
+): Promise<PackedBinary[]> {
+  return await compressCached(cache, download, Object.keys(wanted), async () => {
     const names = new Map(Object.entries(wanted).map(([name, file]) => [file, name]));
     const found: [string, Kept][] = [];
     const archive = gunzipped(cache.read(download.digest), where);
@@ -140,26 +141,30 @@ async function extracted(
   });
 }
 
-const packed = (cache: Cache, [program]: readonly [readonly [string, Kept]]): Promise<Packed[]> =>
-  noted(cache, program[1], [program[0]], () => Promise.resolve([program]));
+const compressBinary = (cache: Cache, [program]: readonly [readonly [string, Kept]]): Promise<PackedBinary[]> =>
+  compressCached(cache, program[1], [program[0]], () => Promise.resolve([program]));
 
-/** Compresses programs, unless a record shows that this was done before and all results still exist. */
-async function noted(
+/** Compresses binaries, unless the cache still has all results of an earlier build. */
+async function compressCached(
   cache: Cache,
-  { digest: of }: Kept,
+  { digest: downloadDigest }: Kept,
   names: readonly string[],
-  make: () => Promise<readonly (readonly [string, Kept])[]>,
-): Promise<Packed[]> {
-  const path = join(cache.directory, `${of.slice('sha256:'.length)}.programs.json`);
-  const before = note.safeParse(jsonIn(await readFile(path, 'utf8').catch(() => ''))).data;
-  const known = names.flatMap((name) => (before?.[name] ? [{ name, ...before[name] }] : []));
-  const there = await Promise.all(known.map(({ blob }) => cache.find(blob.digest)));
-  if (known.length === names.length && there.every((found, i) => found?.size === known[i]?.blob.size)) return known;
+  extract: () => Promise<readonly (readonly [string, Kept])[]>,
+): Promise<PackedBinary[]> {
+  const path = join(cache.directory, `${downloadDigest.slice('sha256:'.length)}.programs.json`);
+  const recorded = packedRecord.safeParse(jsonIn(await readFile(path, 'utf8').catch(() => ''))).data;
+  const known = names.flatMap((name) => (recorded?.[name] ? [{ name, ...recorded[name] }] : []));
+  const cached = await Promise.all(known.map(({ blob }) => cache.find(blob.digest)));
+  if (known.length === names.length && cached.every((found, i) => found?.size === known[i]?.blob.size)) return known;
 
-  const made: Packed[] = [];
-  for (const [name, raw] of await make()) {
-    made.push({ name, raw, blob: await cache.keep(gzipped(cache.read(raw.digest))) });
+  const results: PackedBinary[] = [];
+  for (const [name, raw] of await extract()) {
+    results.push({ name, raw, blob: await cache.keep(gzipped(cache.read(raw.digest))) });
   }
-  await writeDurably(path, JSON.stringify(Object.fromEntries(made.map(({ name, raw, blob }) => [name, { raw, blob }]))), 0o600);
-  return made;
+  await writeDurably(
+    path,
+    JSON.stringify(Object.fromEntries(results.map(({ name, raw, blob }) => [name, { raw, blob }]))),
+    0o600,
+  );
+  return results;
 }

@@ -41,7 +41,7 @@ export async function tarOf(files: Readonly<Record<string, Buffer>>): Promise<Bu
  */
 export async function publishAll(server: TestServer, kubernetes: string): Promise<void> {
   const release = releaseOf(kubernetes);
-  if (!release) throw new Error('the catalogue lacks it');
+  if (!release) throw new Error('the version is not in the catalogue');
   const shared = Buffer.alloc(50_000, 'shared layer');
   for (const [path, deb] of small.debs) server.files.set(path, deb);
   for (const { name: from } of publishedImages(release, 'flannel')) {
@@ -49,21 +49,26 @@ export async function publishAll(server: TestServer, kubernetes: string): Promis
     serveImage(server, pathname.slice(1), from.slice(repositoryOf(from).length + 1), [shared, Buffer.from(from)]);
   }
   for (const { programs, url, checksum, version, name } of components) {
-    const its = version(release);
+    const componentVersion = version(release);
     const content =
       programs === 'itself'
-        ? Buffer.from(`${name} ${its}`)
+        ? Buffer.from(`${name} ${componentVersion}`)
         : gzipSync(
             await tarOf(
               Object.fromEntries([
                 ['release/LICENSE', Buffer.from('licence')],
-                ...Object.values(programs).map((file) => [`release/bin/${file}`, Buffer.from(`${file} ${its}`)] as const),
+                ...Object.values(programs).map(
+                  (file) => [`release/bin/${file}`, Buffer.from(`${file} ${componentVersion}`)] as const,
+                ),
               ]),
             ),
           );
-    const address = new URL(url(its, 'amd64'));
+    const address = new URL(url(componentVersion, 'amd64'));
     server.files.set(address.pathname, content);
     const file = address.pathname.slice(address.pathname.lastIndexOf('/') + 1);
-    server.files.set(new URL(checksum(its, 'amd64')).pathname, Buffer.from(`${digestOf(content).slice(7)}  ${file}\n`));
+    server.files.set(
+      new URL(checksum(componentVersion, 'amd64')).pathname,
+      Buffer.from(`${digestOf(content).slice(7)}  ${file}\n`),
+    );
   }
 }

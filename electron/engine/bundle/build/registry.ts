@@ -38,7 +38,7 @@ const index = z.object({
 export type ImageIndex = z.infer<typeof index>;
 
 /** The largest manifest in bytes that the distribution specification requires registries to support. */
-const largestManifest = 4 * 1024 * 1024;
+const maxManifestBytes = 4 * 1024 * 1024;
 
 /** An unchanged manifest or index, with the digest of its bytes. */
 export interface FetchedManifest {
@@ -65,22 +65,22 @@ export const blobUrl = ({ scheme, host, path }: Place, blob: string): URL =>
  * Downloads a manifest by tag or digest.
  * @throws {ProblemError} `build.corrupt` if the digest is wrong, `build.malformed`, and those of the client
  */
-export async function fetchManifest(client: Client, { scheme, host, path }: Place, which: string): Promise<FetchedManifest> {
-  const url = new URL(`${scheme}://${host}/v2/${path}/manifests/${which}`);
-  const { bytes, headers } = await client.document(url, { accept }, largestManifest);
+export async function fetchManifest(client: Client, { scheme, host, path }: Place, reference: string): Promise<FetchedManifest> {
+  const url = new URL(`${scheme}://${host}/v2/${path}/manifests/${reference}`);
+  const { bytes, headers } = await client.document(url, { accept }, maxManifestBytes);
   const found = `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
-  if (which.startsWith('sha256:') && which !== found)
-    throw new ProblemError(problem('build.corrupt', { url: shown(url), expected: which }));
+  if (reference.startsWith('sha256:') && reference !== found)
+    throw new ProblemError(problem('build.corrupt', { url: shown(url), expected: reference }));
   const value = jsonIn(bytes.toString());
-  const own = z.object({ mediaType: z.string() }).safeParse(value).data?.mediaType;
+  const declaredType = z.object({ mediaType: z.string() }).safeParse(value).data?.mediaType;
   // the media type is in the document, or else in the response header
-  const mediaType = own ?? headers['content-type']?.split(';')[0]?.trim() ?? '';
+  const mediaType = declaredType ?? headers['content-type']?.split(';')[0]?.trim() ?? '';
   const malformed = (reason: string) => new ProblemError(problem('build.malformed', { url: shown(url), reason }));
   const isIndex = mediaType === mediaTypes.ociIndex || mediaType === mediaTypes.dockerList;
   if (!isIndex && mediaType !== mediaTypes.ociManifest && mediaType !== mediaTypes.dockerManifest)
     throw malformed(`a manifest of the type ${JSON.stringify(mediaType).slice(0, 100)}`);
-  const read = isIndex ? index.safeParse(value) : manifest.safeParse(value);
-  if (!read.success) throw malformed('not a manifest');
-  const content = 'manifests' in read.data ? { index: read.data } : { image: read.data };
+  const parsed = isIndex ? index.safeParse(value) : manifest.safeParse(value);
+  if (!parsed.success) throw malformed('not a manifest');
+  const content = 'manifests' in parsed.data ? { index: parsed.data } : { image: parsed.data };
   return { bytes, digest: found, mediaType, url, content };
 }

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 
 export const digestOf = (content: Buffer): string => `sha256:${createHash('sha256').update(content).digest('hex')}`;
 
-/** The response for a path; `undefined` is 404. */
+/** Returns true if it handled the request. */
 export type Handler = (request: IncomingMessage, response: ServerResponse) => boolean;
 
 /** A web server on loopback that supports ranges, counts the bytes it sends, and can break connections. */
@@ -32,7 +32,7 @@ export async function startServer(): Promise<TestServer> {
   const server = createServer((request, response) => {
     const path = (request.url ?? '').split('?')[0] ?? '';
     asked.push(`${request.method ?? ''} ${request.url ?? ''}`);
-    if (own.handler?.(request, response)) return;
+    if (testServer.handler?.(request, response)) return;
     const content = files.get(path);
     if (!content) {
       response.writeHead(404).end();
@@ -57,7 +57,7 @@ export async function startServer(): Promise<TestServer> {
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = server.address() as AddressInfo;
-  const own: TestServer = {
+  const testServer: TestServer = {
     host: `127.0.0.1:${address.port}`,
     files,
     types,
@@ -71,7 +71,7 @@ export async function startServer(): Promise<TestServer> {
         server.close(() => resolve());
       }),
   };
-  return own;
+  return testServer;
 }
 
 const oci = 'application/vnd.oci.image';

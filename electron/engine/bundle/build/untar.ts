@@ -9,7 +9,7 @@ export interface TarMember {
 }
 
 /** The largest decompressed size in bytes; anything larger is treated as a decompression bomb. */
-const largest = 4 * 1024 ** 3;
+const maxUnpackedBytes = 4 * 1024 ** 3;
 
 /**
  * Reads the regular files of a tar archive (ustar, with the long names of GNU and POSIX). Links, directories and devices are
@@ -23,22 +23,22 @@ export async function* untar(source: AsyncIterable<Buffer>, where: string): Asyn
   let total = 0;
 
   /** Reads at least one and at most this many bytes. */
-  async function some(length: number): Promise<Buffer> {
+  async function readSome(length: number): Promise<Buffer> {
     while (rest.length === 0) {
       const next = await chunks.next();
       if (next.done) throw malformed('it is cut short');
       rest = next.value;
       total += rest.length;
-      if (total > largest) throw malformed(`more than ${largest} bytes, decompressed`);
+      if (total > maxUnpackedBytes) throw malformed(`more than ${maxUnpackedBytes} bytes, decompressed`);
     }
     const taken = rest.subarray(0, length);
     rest = rest.subarray(taken.length);
     return taken;
   }
-  async function exactly(length: number): Promise<Buffer> {
+  async function readExactly(length: number): Promise<Buffer> {
     const parts: Buffer[] = [];
     for (let missing = length; missing > 0;) {
-      const part = await some(missing);
+      const part = await readSome(missing);
       parts.push(part);
       missing -= part.length;
     }
@@ -48,34 +48,34 @@ export async function* untar(source: AsyncIterable<Buffer>, where: string): Asyn
   let longName: string | undefined;
   try {
     for (;;) {
-      const header = await exactly(BLOCK);
+      const header = await readExactly(BLOCK);
       if (header.every((byte) => byte === 0)) return;
       const text = (from: number, length: number) => header.toString('utf8', from, from + length).replace(/\0.*$/s, '');
       const size = parseInt(text(124, 12).trim() || '0', 8);
-      if (!(size >= 0 && size <= largest)) throw malformed('a member of an impossible size');
+      if (!(size >= 0 && size <= maxUnpackedBytes)) throw malformed('a member of an impossible size');
       const type = text(156, 1) || '0';
       if (type === 'L' || type === 'x') {
         if (size > 65_536) throw malformed('a name that is too long');
-        const content = (await exactly(size)).toString('utf8');
-        await exactly(padding(size));
+        const content = (await readExactly(size)).toString('utf8');
+        await readExactly(padding(size));
         longName = type === 'L' ? content.replace(/\0.*$/s, '') : (/^\d+ path=(.*)$/m.exec(content)?.[1] ?? longName);
         continue;
       }
       const prefix = text(345, 155);
       const name = longName ?? (prefix ? `${prefix}/${text(0, 100)}` : text(0, 100));
       longName = undefined;
-      let left = size;
+      let remaining = size;
       async function* content(): AsyncGenerator<Buffer, undefined> {
-        while (left > 0) {
-          const part = await some(left);
-          left -= part.length;
+        while (remaining > 0) {
+          const part = await readSome(remaining);
+          remaining -= part.length;
           yield part;
         }
       }
       if (type === '0') yield { name, size, content: content() };
       // skip what was not read
-      while (left > 0) left -= (await some(left)).length;
-      await exactly(padding(size));
+      while (remaining > 0) remaining -= (await readSome(remaining)).length;
+      await readExactly(padding(size));
     }
   } finally {
     await chunks.return?.();

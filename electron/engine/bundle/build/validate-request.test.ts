@@ -32,9 +32,9 @@ async function folder(): Promise<string> {
 }
 
 // aborted, so that a build that is not refused downloads nothing either
-const onCommandLine = (dir: string, given: Partial<BundleArguments>) =>
+const onCommandLine = (dir: string, args: Partial<BundleArguments>) =>
   build(
-    bundleArguments.parse({ out: join(dir, 'site.barque'), cache: join(dir, 'cache'), ...given }),
+    bundleArguments.parse({ out: join(dir, 'site.barque'), cache: join(dir, 'cache'), ...args }),
     console,
     AbortSignal.abort(),
   );
@@ -43,7 +43,7 @@ test.each([
   ['calico', [], ['check.network-version']],
   ['canal', ['gateway'], ['check.network-version', 'check.application-version']],
   ['flannel', ['metallb', 'metrics-server'], ['check.application-version']],
-])('Kubernetes 1.30 with %s and %j is refused on the command line and in the window', async (network, addOns, codes) => {
+])('Kubernetes 1.30 with %s and %j is refused on the command line and in the UI', async (network, addOns, codes) => {
   const dir = await folder();
   const refusal = { problems: codes.map((code) => ({ code })) };
   await expect(onCommandLine(dir, { kubernetes: 'v1.30', network, 'add-on': addOns })).rejects.toMatchObject(refusal);
@@ -61,7 +61,7 @@ test.each([
   await expect(prepareBuild({ ...request, logins: undefined })).rejects.toMatchObject(refusal);
 });
 
-test('the kernels of an inventory count too', async () => {
+test('refuses a CNI that the kernel of an inventory host does not support', async () => {
   const dir = await folder();
   const hosts = [{ name: 'm1', arch: 'amd64', os: { id: 'centos', version: '7' }, kernel: '3.10.0-1160.el7', cgroup: 'v1' }];
   const file = join(dir, 'inventory.json');
@@ -71,7 +71,7 @@ test('the kernels of an inventory count too', async () => {
   });
 });
 
-test('a request passes with a version that fits, or without the pod network', () => {
+test('accepts a request with a compatible version, or without a CNI', () => {
   expect(() => validateRequest({ kubernetes: '1.31', network: 'calico', addOns: ['gateway', 'metrics-server'] })).not.toThrow();
   expect(() => validateRequest({ kubernetes: '1.30', network: 'calico', addOns: ['metallb'], alone: true })).not.toThrow();
 });

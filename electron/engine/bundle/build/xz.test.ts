@@ -77,7 +77,7 @@ describe('an .xz file', () => {
     ).rejects.toThrow('SHA-256');
   });
 
-  it('is decompressed while others are refused', async () => {
+  it('is decompressed correctly while concurrent calls fail', async () => {
     const results = await Promise.allSettled([unxz(file, 1), unxz(file.subarray(0, 99), 1 << 20), unxz(file, 1 << 20)]);
     expect(results.map((one) => one.status === 'fulfilled' && asText(one.value))).toEqual([false, false, text]);
   });
@@ -92,7 +92,7 @@ describe('an .xz file', () => {
       await expect(unxz(file.subarray(0, length), 1 << 20)).rejects.toThrow(SyntaxError);
   });
 
-  it('that is damaged is refused or gives something within the limit', async () => {
+  it('that is damaged is refused, or yields no more than the limit', async () => {
     await fc.assert(
       fc.asyncProperty(fc.nat(file.length - 1), fc.integer({ min: 1, max: 255 }), async (at, mask) => {
         const damaged = Uint8Array.from(file, (byte, i) => (i === at ? byte ^ mask : byte));

@@ -1,7 +1,7 @@
 import xz from 'xz-decompress';
 
 /** The stream header names the type of the blocks' checksums at this offset (https://tukaani.org/xz/xz-file-format.txt, 2.1.1.2). */
-const checkTypeAt = 7;
+const checkTypeOffset = 7;
 const sha256 = 0x0a;
 
 /**
@@ -20,7 +20,7 @@ export async function unxz(input: Uint8Array, limit: number): Promise<Buffer> {
     }
   } catch (error) {
     if (error instanceof SyntaxError) throw error;
-    const reason = input[checkTypeAt] === sha256 ? 'xz with SHA-256 checksums is not supported' : 'not xz, or damaged';
+    const reason = input[checkTypeOffset] === sha256 ? 'xz with SHA-256 checksums is not supported' : 'not xz, or damaged';
     throw new SyntaxError(reason, { cause: error });
   }
   return Buffer.concat(chunks);

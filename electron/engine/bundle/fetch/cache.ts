@@ -21,13 +21,13 @@ export interface Wanted {
  */
 export type OnBytes = (bytes: number, kind: 'fetched' | 'present' | 'expected') => void;
 
-/** A cache of downloads by digest. Finished downloads are reused, interrupted ones continued. */
+/** A cache of downloads by digest. Finished downloads are reused, interrupted ones resumed. */
 export interface Cache {
   /** Downloads a file unless the cache has it. @throws {ProblemError} `build.*`, `bundle.unwritable` */
   readonly provide: (wanted: Wanted, client: Client, onBytes?: OnBytes) => Promise<Kept>;
-  /** Stores something that was made here, such as a program from an archive. */
+  /** Stores locally produced content, such as a binary extracted from an archive. */
   readonly keep: (content: AsyncIterable<Buffer> | Iterable<Buffer>) => Promise<Kept>;
-  /** The path of a stored file; undefined if there is none. */
+  /** The digest and size of a cached file; undefined if there is none. */
   readonly find: (digest: string) => Promise<Kept | undefined>;
   readonly read: (digest: string) => AsyncIterable<Buffer>;
   readonly directory: string;
@@ -38,16 +38,16 @@ export interface Kept {
 }
 
 /** The largest file in a bundle, in bytes. */
-const limit = 8 * 1024 ** 3 - 1;
-/** How many times a download is continued after the connection broke. */
-const attempts = 5;
+const maxFileBytes = 8 * 1024 ** 3 - 1;
+/** How many times a download is resumed after the connection broke. */
+const maxAttempts = 5;
 
 /** @param directory created if it does not exist, with write access only for its owner */
 export function openCache(directory: string): Cache {
   const blobs = join(directory, 'sha256');
   const partial = join(directory, 'partial');
   const pathOf = (digest: string) => join(blobs, digest.slice('sha256:'.length));
-  const made = makeDirectories();
+  const directoriesReady = makeDirectories();
   const pending = new Map<string, Promise<Kept>>();
 
   async function makeDirectories() {
@@ -57,8 +57,8 @@ export function openCache(directory: string): Cache {
       throw unwritable(directory, error);
     }
   }
-  // everybody who waits for this download gets its progress
-  made.catch(() => undefined);
+  // the error surfaces where this promise is awaited
+  directoriesReady.catch(() => undefined);
 
   const find: Cache['find'] = async (digest) => {
     const found = await stat(pathOf(digest)).catch(() => undefined);
@@ -66,17 +66,19 @@ export function openCache(directory: string): Cache {
   };
 
   async function download(wanted: Wanted, client: Client, onBytes: OnBytes): Promise<Kept> {
-    await made;
+    await directoriesReady;
     const { digest } = wanted;
-    const present = await find(digest);
-    if (present) {
-      onBytes(present.size, 'present');
-      return present;
+    const cached = await find(digest);
+    if (cached) {
+      onBytes(cached.size, 'present');
+      return cached;
     }
-    const draft = join(partial, digest.slice('sha256:'.length));
-    // if the partial file turns out to be something else, it is deleted and the download started again, once
-    const kept = (await goOn(draft, wanted, client, onBytes)) ?? (await goOn(draft, wanted, client, onBytes));
-    if (kept) return kept;
+    const partialPath = join(partial, digest.slice('sha256:'.length));
+    // a partial file with the wrong content is deleted, and the download restarted once
+    const blob =
+      (await downloadWithRetry(partialPath, wanted, client, onBytes)) ??
+      (await downloadWithRetry(partialPath, wanted, client, onBytes));
+    if (blob) return blob;
     throw new ProblemError(problem('build.corrupt', { url: shown(wanted.url), expected: digest }));
   }
 
@@ -84,60 +86,70 @@ export function openCache(directory: string): Cache {
    * If the connection breaks, the download continues at the end of the partial file. An attempt that got no answer is not
    * repeated: the client has already tried again.
    */
-  async function goOn(draft: string, wanted: Wanted, client: Client, onBytes: OnBytes): Promise<Kept | undefined> {
+  async function downloadWithRetry(
+    partialPath: string,
+    wanted: Wanted,
+    client: Client,
+    onBytes: OnBytes,
+  ): Promise<Kept | undefined> {
     for (let attempt = 1; ; attempt++) {
-      const heard = new Set<string>();
+      const progressKinds = new Set<string>();
       try {
-        return await arrive(draft, wanted, client, (bytes, kind) => {
-          heard.add(kind);
+        return await downloadRemainder(partialPath, wanted, client, (bytes, kind) => {
+          progressKinds.add(kind);
           if (kind === 'fetched' || attempt === 1) onBytes(bytes, kind);
         });
       } catch (error) {
-        const broken = error instanceof ProblemError && error.problems[0].code === 'build.unreachable';
-        const isWorthIt = heard.has('fetched') || (heard.has('expected') && attempt === 1);
-        if (!broken || !isWorthIt || attempt === attempts) throw error;
+        const isConnectionLost = error instanceof ProblemError && error.problems[0].code === 'build.unreachable';
+        const madeProgress = progressKinds.has('fetched') || (progressKinds.has('expected') && attempt === 1);
+        if (!isConnectionLost || !madeProgress || attempt === maxAttempts) throw error;
       }
     }
   }
 
   /** Downloads the missing part of a file. Undefined if the result has a wrong digest; the partial file is deleted then. */
-  async function arrive(draft: string, wanted: Wanted, client: Client, onBytes: OnBytes): Promise<Kept | undefined> {
+  async function downloadRemainder(
+    partialPath: string,
+    wanted: Wanted,
+    client: Client,
+    onBytes: OnBytes,
+  ): Promise<Kept | undefined> {
     const { url, digest, headers } = wanted;
-    const largest = wanted.size ?? limit;
-    const file = await open(draft, 'a+', 0o600).catch((error: unknown) => {
-      throw unwritable(draft, error);
+    const maxBytes = wanted.size ?? maxFileBytes;
+    const file = await open(partialPath, 'a+', 0o600).catch((error: unknown) => {
+      throw unwritable(partialPath, error);
     });
     try {
-      let { hash, size } = await hashed(file, client.signal);
+      let { hash, size } = await hashFile(file, client.signal);
       if (size > 0) onBytes(size, 'present');
-      if (size < largest || wanted.size === undefined) {
-        const answer = await client
+      if (size < maxBytes || wanted.size === undefined) {
+        const response = await client
           .fetch(url, { ...headers, ...(size > 0 && { range: `bytes=${size}-` }) })
           .catch((error: unknown) => {
             // the partial file is already complete or too long
             if (size > 0 && isRefusedRange(error)) return undefined;
             throw error;
           });
-        if (answer?.status === 200 && size > 0) {
+        if (response?.status === 200 && size > 0) {
           // by its path: Windows refuses it for a file that is opened for appending
-          await truncate(draft, 0);
+          await truncate(partialPath, 0);
           onBytes(-size, 'present');
           [hash, size] = [createHash('sha256'), 0];
         }
-        if (answer) {
-          const coming = Number(answer.headers['content-length'] ?? 0);
-          if (Number.isSafeInteger(coming) && coming <= largest) onBytes(coming, 'expected');
+        if (response) {
+          const contentLength = Number(response.headers['content-length'] ?? 0);
+          if (Number.isSafeInteger(contentLength) && contentLength <= maxBytes) onBytes(contentLength, 'expected');
           try {
-            for await (const chunk of answer.body) {
+            for await (const chunk of response.body) {
               if (!Buffer.isBuffer(chunk)) continue;
               size += chunk.length;
-              if (size > largest) {
-                answer.body.destroy();
+              if (size > maxBytes) {
+                response.body.destroy();
                 break;
               }
               hash.update(chunk);
               await file.appendFile(chunk).catch((error: unknown) => {
-                throw unwritable(draft, error);
+                throw unwritable(partialPath, error);
               });
               onBytes(chunk.length, 'fetched');
             }
@@ -149,13 +161,13 @@ export function openCache(directory: string): Cache {
         }
       }
       await file.sync();
-      const isWhole = `sha256:${hash.digest('hex')}` === digest;
-      if (isWhole) await renamed(draft, pathOf(digest));
+      const digestMatches = `sha256:${hash.digest('hex')}` === digest;
+      if (digestMatches) await renamed(partialPath, pathOf(digest));
       else {
-        await rm(draft, { force: true });
+        await rm(partialPath, { force: true });
         onBytes(-size, 'fetched');
       }
-      return isWhole ? { digest, size } : undefined;
+      return digestMatches ? { digest, size } : undefined;
     } finally {
       await file.close();
     }
@@ -166,19 +178,19 @@ export function openCache(directory: string): Cache {
     find,
     provide: (wanted, client, onBytes = () => undefined) => {
       const { digest } = wanted;
-      const known = pending.get(digest);
-      if (known) return known;
-      const begun = download(wanted, client, onBytes);
-      pending.set(digest, begun);
+      const inFlight = pending.get(digest);
+      if (inFlight) return inFlight;
+      const started = download(wanted, client, onBytes);
+      pending.set(digest, started);
       // a failed download may be tried again
-      begun.catch(() => pending.delete(digest));
-      return begun;
+      started.catch(() => pending.delete(digest));
+      return started;
     },
     keep: async (content) => {
-      await made;
-      const draft = join(partial, `made-${randomUUID()}`);
-      const file = await open(draft, 'wx', 0o600).catch((error: unknown) => {
-        throw unwritable(draft, error);
+      await directoriesReady;
+      const partialPath = join(partial, `made-${randomUUID()}`);
+      const file = await open(partialPath, 'wx', 0o600).catch((error: unknown) => {
+        throw unwritable(partialPath, error);
       });
       const hash = createHash('sha256');
       let size = 0;
@@ -190,13 +202,13 @@ export function openCache(directory: string): Cache {
         }
         await file.sync();
       } catch (error) {
-        await rm(draft, { force: true });
-        throw codeOf(error) === undefined ? error : unwritable(draft, error);
+        await rm(partialPath, { force: true });
+        throw codeOf(error) === undefined ? error : unwritable(partialPath, error);
       } finally {
         await file.close();
       }
       const digest = `sha256:${hash.digest('hex')}`;
-      await renamed(draft, pathOf(digest));
+      await renamed(partialPath, pathOf(digest));
       return { digest, size };
     },
     async *read(digest) {
@@ -206,7 +218,7 @@ export function openCache(directory: string): Cache {
   };
 }
 
-async function hashed(file: FileHandle, signal: AbortSignal): Promise<{ hash: Hash; size: number }> {
+async function hashFile(file: FileHandle, signal: AbortSignal): Promise<{ hash: Hash; size: number }> {
   const hash = createHash('sha256');
   const chunk = Buffer.allocUnsafe(1 << 20);
   let size = 0;

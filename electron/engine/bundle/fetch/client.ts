@@ -24,37 +24,37 @@ export interface Document {
   readonly headers: Answer['headers'];
 }
 
-const attempts = 4;
-/** Each of these takes a whole time limit, during which the user sees nothing happen. */
+const maxAttempts = 4;
+/** Fewer attempts after a timeout, since each blocks for the full timeout without visible progress. */
 const attemptsAfterTimeout = 2;
-const redirects = 5;
-/** The longest pause that a server may ask for, in seconds. */
-const longestWait = 120;
-const largestDocument = 16 * 1024 * 1024;
+const maxRedirects = 5;
+/** The maximum Retry-After that is honoured, in seconds. */
+const maxRetryAfterSeconds = 120;
+const maxDocumentBytes = 16 * 1024 * 1024;
 const token = z.object({ token: z.string().optional(), access_token: z.string().optional() });
 
-/** @param proxy used instead of the environment's, but not for what that exempts */
+/** @param proxy overrides the proxy variables of the environment; NO_PROXY still applies */
 export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSignal, proxy?: string): Client {
   const { NO_PROXY, no_proxy = NO_PROXY } = process.env;
   const env = proxy === undefined ? process.env : { ALL_PROXY: proxy, ...(no_proxy !== undefined && { NO_PROXY: no_proxy }) };
   /**
-   * Registry tokens by the registry and the address that it sends to for them: another registry that names the same address must not get
-   * them. They are stored as promises, so that many parallel downloads request a token only once.
+   * Bearer tokens by registry and realm: another registry that names the same realm must not receive them. Stored as promises, so
+   * that parallel downloads request a token only once.
    */
   const tokens = new Map<string, Promise<string>>();
   /** The authorization that each host accepted last, for the next request. */
-  const schemes = new Map<string, string>();
+  const authorizations = new Map<string, string>();
 
   async function fetchOnce(start: URL, headers: Readonly<Record<string, string>>): Promise<Answer> {
     let url = start;
     let challenged = false;
-    for (let hops = 0; hops <= redirects;) {
-      const authorization = schemes.get(keyOf(url));
-      const answer = await get(url, { ...headers, ...(authorization !== undefined && { authorization }) }, signal, env);
-      const { status } = answer;
-      if (status === 200 || status === 206) return answer;
-      answer.body.resume();
-      const { location, 'www-authenticate': challenge = '' } = answer.headers;
+    for (let hops = 0; hops <= maxRedirects;) {
+      const authorization = authorizations.get(authScope(url));
+      const response = await get(url, { ...headers, ...(authorization !== undefined && { authorization }) }, signal, env);
+      const { status } = response;
+      if (status === 200 || status === 206) return response;
+      response.body.resume();
+      const { location, 'www-authenticate': challenge = '' } = response.headers;
       if (status >= 300 && status < 400 && location !== undefined) {
         const next = new URL(location, url);
         // never redirect from HTTPS to HTTP
@@ -64,24 +64,26 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
       } else if (status === 401 && !challenged) {
         challenged = true;
         // a token that is refused now has expired
-        schemes.set(keyOf(url), await authorize(url, challenge, authorization));
+        authorizations.set(authScope(url), await authorize(url, challenge, authorization));
       } else if (status === 401) throw noLogin(url);
       else {
-        const wait = Number(answer.headers['retry-after']);
-        if (status === 429 && wait > 0) await sleep(Math.min(wait, longestWait) * 1000, undefined, { signal });
+        const wait = Number(response.headers['retry-after']);
+        if (status === 429 && wait > 0) await sleep(Math.min(wait, maxRetryAfterSeconds) * 1000, undefined, { signal });
         throw refused(url, status);
       }
     }
     throw refused(start, 310);
   }
   /** Docker Hub's registry has another name than its images. */
-  const loginOf = ({ host }: URL) => logins.get(host) ?? (host === 'registry-1.docker.io' ? logins.get('docker.io') : undefined);
-  const noLogin = (url: URL) => new ProblemError(problem('build.login', { host: url.host, known: loginOf(url) ? 'yes' : 'no' }));
+  const findLogin = ({ host }: URL) =>
+    logins.get(host) ?? (host === 'registry-1.docker.io' ? logins.get('docker.io') : undefined);
+  const noLogin = (url: URL) =>
+    new ProblemError(problem('build.login', { host: url.host, known: findLogin(url) ? 'yes' : 'no' }));
 
   /**
    * A login belongs to a host; a registry token belongs to one repository on it, which is the first two path segments after v2.
    */
-  const keyOf = ({ origin, pathname }: URL): string => {
+  const authScope = ({ origin, pathname }: URL): string => {
     const repository = /^\/v2\/(.+)\/(?:manifests|blobs)\//.exec(pathname)?.[1];
     return repository === undefined ? origin : `${origin}/${repository}`;
   };
@@ -91,33 +93,33 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
    * (https://distribution.github.io/distribution/spec/auth/token/).
    */
   async function authorize(url: URL, challenge: string, expired = ''): Promise<string> {
-    const login = loginOf(url);
+    const login = findLogin(url);
     const basic = login && ('token' in login ? `Bearer ${login.token}` : `Basic ${base64(`${login.user}:${login.password}`)}`);
     const realm = /^bearer\b/i.test(challenge) ? parameter(challenge, 'realm') : undefined;
     if (realm === undefined) {
       if (basic !== undefined) return basic;
       throw noLogin(url);
     }
-    const asked = new URL(realm);
+    const tokenUrl = new URL(realm);
     // the login is not sent over HTTP if the registry itself uses HTTPS
-    if (asked.protocol !== 'https:' && url.protocol === 'https:') throw refused(asked, 401);
+    if (tokenUrl.protocol !== 'https:' && url.protocol === 'https:') throw refused(tokenUrl, 401);
     for (const name of ['service', 'scope'] as const) {
       const value = parameter(challenge, name);
-      if (value !== undefined) asked.searchParams.set(name, value);
+      if (value !== undefined) tokenUrl.searchParams.set(name, value);
     }
-    const of = `${url.origin} ${asked.href} ${expired}`;
-    const pending = tokens.get(of) ?? tokenOf(asked, basic, url);
-    tokens.set(of, pending);
+    const tokenKey = `${url.origin} ${tokenUrl.href} ${expired}`;
+    const pending = tokens.get(tokenKey) ?? fetchToken(tokenUrl, basic, url);
+    tokens.set(tokenKey, pending);
     // a failed request may be repeated
-    pending.catch(() => tokens.delete(of));
+    pending.catch(() => tokens.delete(tokenKey));
     return `Bearer ${await pending}`;
   }
 
-  async function tokenOf(realm: URL, authorization: string | undefined, registry: URL): Promise<string> {
-    const answer = await get(realm, authorization === undefined ? {} : { authorization }, signal, env);
-    const bytes = await read(answer, realm, 1024 * 1024);
-    if (answer.status === 429 || answer.status >= 500) throw refused(realm, answer.status);
-    if (answer.status !== 200) throw noLogin(registry);
+  async function fetchToken(realm: URL, authorization: string | undefined, registry: URL): Promise<string> {
+    const response = await get(realm, authorization === undefined ? {} : { authorization }, signal, env);
+    const bytes = await readBody(response, realm, 1024 * 1024);
+    if (response.status === 429 || response.status >= 500) throw refused(realm, response.status);
+    if (response.status !== 200) throw noLogin(registry);
     const { data } = token.safeParse(jsonIn(bytes.toString()));
     const found = data?.token ?? data?.access_token;
     if (found === undefined) throw new ProblemError(problem('build.malformed', { url: shown(realm), reason: 'no token in it' }));
@@ -132,9 +134,9 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
         signal.throwIfAborted();
         const problems = error instanceof ProblemError ? error.problems : undefined;
         const status = problems?.[0].code === 'build.refused' ? Number(problems[0].params['status']) : 0;
-        const mayPass = problems === undefined || status === 429 || (status >= 500 && status !== 501);
-        const most = codeOf(error) === 'ETIMEDOUT' ? attemptsAfterTimeout : attempts;
-        if (!mayPass || attempt >= most) throw unreachable(url, error);
+        const isTransient = problems === undefined || status === 429 || (status >= 500 && status !== 501);
+        const attemptLimit = codeOf(error) === 'ETIMEDOUT' ? attemptsAfterTimeout : maxAttempts;
+        if (!isTransient || attempt >= attemptLimit) throw unreachable(url, error);
         await sleep(250 * 2 ** attempt, undefined, { signal });
       }
     }
@@ -142,17 +144,17 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
   return clientBy(fetch, signal);
 }
 
-/** Creates a client. */
+/** Wraps a fetch function as a client. */
 export const clientBy = (fetch: Client['fetch'], signal: AbortSignal): Client => ({
   signal,
   fetch,
-  document: async (url, headers, limit = largestDocument) => {
-    const answer = await fetch(url, headers);
-    return { bytes: await read(answer, url, limit), headers: answer.headers };
+  document: async (url, headers, limit = maxDocumentBytes) => {
+    const response = await fetch(url, headers);
+    return { bytes: await readBody(response, url, limit), headers: response.headers };
   },
 });
 
-async function read({ body }: Answer, url: URL, limit: number): Promise<Buffer> {
+async function readBody({ body }: Answer, url: URL, limit: number): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let size = 0;
   try {

@@ -12,7 +12,7 @@ const login = z.union([
 /** Login data for a host. */
 export type Login = z.infer<typeof login>;
 
-const largest = 1024 * 1024;
+const maxFileBytes = 1024 * 1024;
 
 /**
  * Reads logins by host (`registry.example.com`, `127.0.0.1:5000`) from a JSON or YAML file that only its owner can read.
@@ -25,7 +25,7 @@ export async function readCredentials(path: string): Promise<ReadonlyMap<string,
   });
   try {
     const stats = await file.stat();
-    if (!stats.isFile() || stats.size > largest) throw invalid('not a file of logins');
+    if (!stats.isFile() || stats.size > maxFileBytes) throw invalid('not a file of logins');
     refuseUnlessOwnerOnly(path, stats);
     let value: unknown;
     try {

@@ -74,7 +74,7 @@ describe('the download cache', () => {
     expect(bytes).toEqual({ fetched: 1000, present: 49_000, expected: 1000 });
   });
 
-  it('starts again if the partial file is of something else, or the server does not support ranges', async () => {
+  it('restarts if the partial file has other content, or the server does not support ranges', async () => {
     serve();
     await mkdir(join(dir, 'partial'), { recursive: true });
     await writeFile(join(dir, 'partial', digest.slice(7)), Buffer.alloc(1000));
@@ -95,14 +95,14 @@ describe('the download cache', () => {
     expect([...(await readdir(join(dir, 'partial'))), ...(await readdir(join(dir, 'sha256')))]).toEqual([]);
   });
 
-  it('does not repeat the attempts of the client if nothing arrives', async () => {
-    let asked = 0;
+  it("adds no retries to the client's own if no data arrives", async () => {
+    let requests = 0;
     const blocked = clientBy((address) => {
-      asked++;
+      requests++;
       return Promise.reject(unreachable(address, new Error('blocked')));
     }, signal);
     await expect(openCache(dir).provide({ url: url('/a'), digest }, blocked)).rejects.toThrow('build.unreachable');
-    expect(asked).toBe(1);
+    expect(requests).toBe(1);
   });
 
   it('keeps the partial file if the connection keeps breaking, so that the download can continue later', async () => {
@@ -120,9 +120,9 @@ describe('the download cache', () => {
 describe('downloading', () => {
   it('follows redirects without sending the login to another host', async () => {
     const elsewhere = await startServer();
-    let seen: string | undefined;
+    let authorization: string | undefined;
     elsewhere.handler = (request, response) => {
-      seen = request.headers.authorization;
+      authorization = request.headers.authorization;
       response.end('content');
       return true;
     };
@@ -131,9 +131,9 @@ describe('downloading', () => {
       else response.writeHead(307, { location: `http://${elsewhere.host}/signed?secret=1` }).end();
       return true;
     };
-    const logged = client({ [server.host]: { user: 'u', password: 'p' } });
-    expect((await logged.document(url('/a'))).bytes.toString()).toBe('content');
-    expect(seen).toBeUndefined();
+    const authenticated = client({ [server.host]: { user: 'u', password: 'p' } });
+    expect((await authenticated.document(url('/a'))).bytes.toString()).toBe('content');
+    expect(authorization).toBeUndefined();
     await elsewhere.close();
   });
 
@@ -153,8 +153,8 @@ describe('downloading', () => {
           .end();
       return true;
     };
-    const logged = client({ [server.host]: { user: 'u', password: 'p' } });
-    for (const name of ['a', 'b', 'c']) await logged.document(url(`/v2/pause/manifests/${name}`));
+    const authenticated = client({ [server.host]: { user: 'u', password: 'p' } });
+    for (const name of ['a', 'b', 'c']) await authenticated.document(url(`/v2/pause/manifests/${name}`));
     expect(server.asked.filter((line) => line.includes('/token'))).toHaveLength(1);
     expect(await problemsOf(client().document(url('/v2/pause/manifests/a')))).toMatchObject([
       { code: 'build.login', params: { known: 'no' } },
@@ -176,10 +176,10 @@ describe('downloading', () => {
     expect(server.asked.filter((line) => line.includes('/token'))).toHaveLength(2);
   });
 
-  it('gives no registry a token that was made for another one', async () => {
+  it("never sends one registry's token to another", async () => {
     const other = await startServer();
     const realm = `http://${server.host}/token`;
-    const seen: (string | undefined)[] = [];
+    const authorization: (string | undefined)[] = [];
     server.handler = (request, response) => {
       if (request.url?.startsWith('/token') === true)
         response.end(JSON.stringify({ token: request.headers.authorization ?? 'none' }));
@@ -188,22 +188,22 @@ describe('downloading', () => {
       return true;
     };
     other.handler = (request, response) => {
-      seen.push(request.headers.authorization);
+      authorization.push(request.headers.authorization);
       if (request.headers.authorization !== undefined) response.end('{}');
       else response.writeHead(401, { 'www-authenticate': `Bearer realm="${realm}",scope="all"` }).end();
       return true;
     };
     try {
-      const logged = client({ [server.host]: { user: 'u', password: 'p' } });
-      await logged.document(url('/v2/pause/manifests/a'));
-      await logged.document(new URL(`http://${other.host}/v2/pause/manifests/a`));
-      expect(seen).toEqual([undefined, 'Bearer none']);
+      const authenticated = client({ [server.host]: { user: 'u', password: 'p' } });
+      await authenticated.document(url('/v2/pause/manifests/a'));
+      await authenticated.document(new URL(`http://${other.host}/v2/pause/manifests/a`));
+      expect(authorization).toEqual([undefined, 'Bearer none']);
     } finally {
       await other.close();
     }
   });
 
-  it('ends where a server answers with another protocol', async () => {
+  it('fails if the server switches protocols', async () => {
     server.handler = answering((response) =>
       response.socket?.write('HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: none\r\n\r\n'),
     );
@@ -244,8 +244,8 @@ describe('mirrors', () => {
       readMirror,
     );
     const at = (host: string, path: string) => {
-      const { scheme, host: to, path: below } = placeOf(host, path, mirrors);
-      return `${scheme}://${to}/${below}`;
+      const { scheme, host: to, path: rest } = placeOf(host, path, mirrors);
+      return `${scheme}://${to}/${rest}`;
     };
     expect(at('registry.k8s.io', 'pause')).toBe('https://mirror.example.com:5000/k8s/pause');
     expect(at('registry.k8s.io', 'coredns/coredns')).toBe('http://10.0.0.1/dns/coredns');
@@ -258,7 +258,7 @@ describe('mirrors', () => {
     );
   });
 
-  it.each(['', 'a', '=b', 'a=', 'a=ftp://b', 'a b=c'])('cannot be given as %j', (rule) => {
+  it.each(['', 'a', '=b', 'a=', 'a=ftp://b', 'a b=c'])('reject the invalid rule %j', (rule) => {
     expect(() => readMirror(rule)).toThrow('build.mirror-invalid');
   });
 });
@@ -278,7 +278,7 @@ describe('the proxy', () => {
     ['https://10.0.0.1/a', 'http://proxy:3128/'],
     ['https://172.16.4.5/a', undefined],
     ['http://127.0.0.1:8080/a', undefined],
-  ])('for %s is %s', (address, proxy) => {
+  ])('chosen for %s is %s', (address, proxy) => {
     expect(proxyFor(new URL(address), env)?.href).toBe(proxy);
   });
 
@@ -286,14 +286,14 @@ describe('the proxy', () => {
     ['socks4://ops:secret@proxy:1080', 'socks4://proxy:1080'],
     ['http://ops:se#cret@proxy:3128', 'http://proxy:3128'],
     ['proxy:port', 'http://proxy:port'],
-  ])('%s is refused at once, and shown without its login', async (given, proxy) => {
-    expect(await problemsOf(httpClient(new Map(), signal, given).fetch(new URL('https://files.invalid/a')))).toEqual([
+  ])('%s is refused at once, and shown without its login', async (configured, proxy) => {
+    expect(await problemsOf(httpClient(new Map(), signal, configured).fetch(new URL('https://files.invalid/a')))).toEqual([
       { code: 'build.proxy-invalid', params: { proxy } },
     ]);
   });
 });
 
-describe('logins', () => {
+describe('registry logins', () => {
   it('are read from a file that only its owner can read', async () => {
     const file = join(dir, 'logins');
     await writeFile(file, '"registry.example.com": {"user": "u", "password": "0123"}\nother: {token: t}\n', { mode: 0o600 });

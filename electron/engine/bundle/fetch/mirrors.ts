@@ -28,8 +28,8 @@ export function readMirror(rule: string): Mirror {
 
 /** Reads rules, among which `china` stands for the public mirrors in mainland China. @throws {ProblemError} `build.mirror-invalid` */
 export function readMirrors(rules: readonly string[]): Mirror[] {
-  const own = rules.filter((rule) => rule !== 'china');
-  return (own.length < rules.length ? withChinaMirrors(own) : own).map(readMirror);
+  const explicit = rules.filter((rule) => rule !== 'china');
+  return (explicit.length < rules.length ? withChinaMirrors(explicit) : explicit).map(readMirror);
 }
 
 /** Where to download a path of a host: from the mirror with the most specific rule, or from the host itself. */
@@ -38,16 +38,16 @@ export function placeOf(host: string, path: string, mirrors: readonly Mirror[], 
   const [rule] = mirrors
     .filter(({ from }) => whole === from || whole.startsWith(`${from}/`))
     .toSorted((a, b) => b.from.length - a.from.length);
-  const target = rule ? `${rule.to}${pathOn(rule, whole.slice(rule.from.length))}` : whole;
+  const target = rule ? `${rule.to}${pathOnMirror(rule, whole.slice(rule.from.length))}` : whole;
   const slash = target.indexOf('/');
   return { scheme: rule?.scheme ?? scheme, host: target.slice(0, slash), path: target.slice(slash + 1) };
 }
 
-/** Aliyun's copy of registry.k8s.io has all images side by side, also CoreDNS. */
-const pathOn = ({ to }: Mirror, path: string): string =>
+/** Aliyun's copy of registry.k8s.io has a flat namespace, CoreDNS included. */
+const pathOnMirror = ({ to }: Mirror, path: string): string =>
   /\.aliyuncs\.com\/google_containers$/.test(to) ? path.replace(/^\/coredns\/coredns\b/, '/coredns') : path;
 
-/** The same for a URL. */
+/** Applies mirror rules to a URL. */
 export function placeOfUrl(url: string, mirrors: readonly Mirror[]): URL {
   const { host, pathname, search, protocol } = new URL(url);
   const place = placeOf(host, pathname.slice(1), mirrors, protocol === 'http:' ? 'http' : 'https');

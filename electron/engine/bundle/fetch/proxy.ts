@@ -8,10 +8,10 @@ import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
  */
 export function proxyFor(url: URL, env: NodeJS.ProcessEnv): URL | undefined {
   const variable = (name: string) => env[name.toLowerCase()] ?? env[name];
-  const own = url.protocol === 'https:' ? variable('HTTPS_PROXY') : variable('HTTP_PROXY');
-  const named = own ?? variable('ALL_PROXY');
-  if (!named || isExempt(url, variable('NO_PROXY') ?? '')) return undefined;
-  const address = named.includes('://') ? named : `http://${named}`;
+  const forScheme = url.protocol === 'https:' ? variable('HTTPS_PROXY') : variable('HTTP_PROXY');
+  const configured = forScheme ?? variable('ALL_PROXY');
+  if (!configured || isExempt(url, variable('NO_PROXY') ?? '')) return undefined;
+  const address = configured.includes('://') ? configured : `http://${configured}`;
   const proxy = URL.canParse(address) ? new URL(address) : undefined;
   if (proxy?.hostname && /^(https?|socks5h?):$/.test(proxy.protocol)) return proxy;
   // the login is a secret
@@ -21,18 +21,18 @@ export function proxyFor(url: URL, env: NodeJS.ProcessEnv): URL | undefined {
 export const isSocks = ({ protocol }: URL): boolean => protocol.startsWith('socks');
 
 /**
- * This machine is never asked through a proxy, whose loopback address is another. NO_PROXY has host names, which include their subdomains,
- * optionally with a port; networks such as 10.0.0.0/8; or `*`.
+ * Loopback addresses always bypass the proxy. NO_PROXY lists host names, which include their subdomains, optionally with a port;
+ * CIDRs such as 10.0.0.0/8; or `*`.
  */
 function isExempt({ hostname, port, protocol }: URL, list: string): boolean {
   if (/^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname)) return true;
-  const its = port || (protocol === 'https:' ? '443' : '80');
+  const effectivePort = port || (protocol === 'https:' ? '443' : '80');
   return list.split(/[\s,]+/).some((entry) => {
     if (ipaddr.IPv4.isValidCIDR(entry))
       return ipaddr.IPv4.isValidFourPartDecimal(hostname) && ipaddr.IPv4.parse(hostname).match(ipaddr.IPv4.parseCIDR(entry));
-    const [, name = '', only] = /^\*?\.?([^:]*?)(?::(\d+))?$/.exec(entry) ?? [];
+    const [, name = '', entryPort] = /^\*?\.?([^:]*?)(?::(\d+))?$/.exec(entry) ?? [];
     if (entry === '*') return true;
-    if (name === '' || (only !== undefined && only !== its)) return false;
+    if (name === '' || (entryPort !== undefined && entryPort !== effectivePort)) return false;
     return hostname === name || hostname.endsWith(`.${name}`);
   });
 }

@@ -17,7 +17,7 @@ afterEach(() => {
 });
 
 /** Listens on loopback until the test ends. */
-async function portOf(server: Server): Promise<number> {
+async function listen(server: Server): Promise<number> {
   const sockets: Socket[] = [];
   server.on('connection', (socket) => sockets.push(socket.on('error', () => undefined)));
   onTestFinished(() => {
@@ -38,37 +38,36 @@ const join = (socket: Socket, port: number) =>
     .pipe(connect(port, '127.0.0.1'))
     .on('error', () => undefined)
     .pipe(socket);
-const through = async (proxy: string, url: string) =>
-  await text((await get(new URL(url), {}, signal, { ALL_PROXY: proxy })).body);
+const getVia = async (proxy: string, url: string) => await text((await get(new URL(url), {}, signal, { ALL_PROXY: proxy })).body);
 
 describe.each([
   ['http', () => createHttpServer(echo)],
   ['https', () => createHttpsServer({ cert, key }, echo)],
 ])('an %s proxy', (scheme, create) => {
   async function start() {
-    const site = await portOf(createHttpsServer({ cert, key }, echo));
-    const asked: string[] = [];
+    const site = await listen(createHttpsServer({ cert, key }, echo));
+    const tunnels: string[] = [];
     const proxy: Server = create().on('connect', ({ url = '', headers }: { url?: string; headers: object }, socket: Socket) => {
-      asked.push(url);
+      tunnels.push(url);
       if (!('proxy-authorization' in headers)) return void socket.end('HTTP/1.1 407 Login\r\n\r\n');
       socket.write('HTTP/1.1 200 OK\r\n\r\n');
       join(socket, site);
     });
-    const host = `127.0.0.1:${await portOf(proxy)}`;
-    return { asked, host, address: `${scheme}://ops:100%@${host}` };
+    const host = `127.0.0.1:${await listen(proxy)}`;
+    return { tunnels, host, address: `${scheme}://ops:100%@${host}` };
   }
 
-  it('tunnels HTTPS: the site gets its own name as Host, and not the login of the proxy', async () => {
+  it("tunnels HTTPS, with the server's own Host header and without the proxy credentials", async () => {
     trustAnyCertificate();
-    const { address, asked } = await start();
-    expect(await through(address, 'https://files.invalid/a?b')).toBe('GET /a?b files.invalid');
-    expect(await through(address, 'https://files.invalid:8443/a')).toBe('GET /a files.invalid:8443');
-    expect(asked).toEqual(['files.invalid:443', 'files.invalid:8443']);
+    const { address, tunnels } = await start();
+    expect(await getVia(address, 'https://files.invalid/a?b')).toBe('GET /a?b files.invalid');
+    expect(await getVia(address, 'https://files.invalid:8443/a')).toBe('GET /a files.invalid:8443');
+    expect(tunnels).toEqual(['files.invalid:443', 'files.invalid:8443']);
   });
 
   it('forwards HTTP', async () => {
     trustAnyCertificate();
-    expect(await through((await start()).address, 'http://files.invalid/a')).toBe(
+    expect(await getVia((await start()).address, 'http://files.invalid/a')).toBe(
       `GET http://files.invalid/a files.invalid Basic ${btoa('ops:100%')}`,
     );
   });
@@ -79,91 +78,95 @@ describe.each([
     expect(await text((await post(new URL('https://chat.invalid/hook'), '{}', signal)).body)).toBe('POST /hook chat.invalid');
   });
 
-  it('is named when it refuses', async () => {
+  it('is named in the error when it refuses the tunnel', async () => {
     trustAnyCertificate();
     const { host } = await start();
-    await expect(through(`${scheme}://${host}`, 'https://files.invalid/')).rejects.toThrow(`the proxy ${host} answers 407`);
+    await expect(getVia(`${scheme}://${host}`, 'https://files.invalid/')).rejects.toThrow(`the proxy ${host} answers 407`);
   });
 
-  it('does not switch off the check of certificates', async () => {
-    await expect(through((await start()).address, 'https://files.invalid/')).rejects.toThrow(/certificate|CERT/);
+  it('does not disable certificate verification', async () => {
+    await expect(getVia((await start()).address, 'https://files.invalid/')).rejects.toThrow(/certificate|CERT/);
   });
 });
 
 describe('a SOCKS5 proxy', () => {
-  /** Gives these answers in turn, and then connects to the site. */
+  /** Sends these replies in order, then connects to the server. */
   async function start(answers: readonly (readonly number[])[], site: Server = createHttpServer(echo)) {
-    const port = await portOf(site);
-    const heard: string[] = [];
+    const port = await listen(site);
+    const received: string[] = [];
     const proxy = createServer((socket) =>
       socket.on('data', function answer(message: Buffer) {
-        socket.write(Buffer.from(answers[heard.length] ?? []));
-        if (heard.push(message.toString('latin1')) === answers.length) join(socket.off('data', answer), port);
+        socket.write(Buffer.from(answers[received.length] ?? []));
+        if (received.push(message.toString('latin1')) === answers.length) join(socket.off('data', answer), port);
       }),
     );
-    return { heard, host: `127.0.0.1:${await portOf(proxy)}` };
+    return { received, host: `127.0.0.1:${await listen(proxy)}` };
   }
   const connected = [5, 0, 0, 1, 0, 0, 0, 0, 0, 0];
 
-  it('gets the login and the name of the site', async () => {
+  it("receives the credentials and the server's host name", async () => {
     trustAnyCertificate();
-    const { host, heard } = await start([[5, 2], [1, 0], connected], createHttpsServer({ cert, key }, echo));
-    expect(await through(`socks5://ops:p%40ss@${host}`, 'https://files.invalid/a')).toBe('GET /a files.invalid');
-    expect(heard).toEqual(['\x05\x02\x00\x02', '\x01\x03ops\x04p@ss', '\x05\x01\x00\x03\x0dfiles.invalid\x01\xbb']);
+    const { host, received } = await start([[5, 2], [1, 0], connected], createHttpsServer({ cert, key }, echo));
+    expect(await getVia(`socks5://ops:p%40ss@${host}`, 'https://files.invalid/a')).toBe('GET /a files.invalid');
+    expect(received).toEqual(['\x05\x02\x00\x02', '\x01\x03ops\x04p@ss', '\x05\x01\x00\x03\x0dfiles.invalid\x01\xbb']);
   });
 
   it('carries plain HTTP', async () => {
     const { host } = await start([[5, 0], connected]);
-    expect(await through(`socks5h://${host}`, 'http://files.invalid/a')).toBe('GET /a files.invalid');
+    expect(await getVia(`socks5h://${host}`, 'http://files.invalid/a')).toBe('GET /a files.invalid');
   });
 
   it.each([
     ['does not speak SOCKS5', [[...Buffer.from('HTTP/1.1 400')]]],
     ['refuses the login', [[5, 255]]],
     ['cannot connect to it (SOCKS5 reply 4)', [[5, 0], connected.with(1, 4)]],
-  ])('is named when it %s', async (what, answers) => {
+  ])('is named in the error when it %s', async (what, answers) => {
     const { host } = await start(answers);
-    await expect(through(`socks5://${host}`, 'http://files.invalid/')).rejects.toThrow(`the proxy ${host} ${what}`);
+    await expect(getVia(`socks5://${host}`, 'http://files.invalid/')).rejects.toThrow(`the proxy ${host} ${what}`);
   });
 });
 
-describe('time limits', () => {
-  /** Never answers; 20 seconds pass whenever it is spoken to. */
-  async function silent() {
+describe('timeouts', () => {
+  /** A server that never answers; each request advances the clock by 20 seconds. */
+  async function unresponsiveServer() {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-    const spoken = vi.fn(() => vi.advanceTimersByTime(20_000));
-    return { spoken, host: `127.0.0.1:${await portOf(createServer((socket) => socket.once('data', spoken)))}` };
+    const onData = vi.fn(() => vi.advanceTimersByTime(20_000));
+    return { onData, host: `127.0.0.1:${await listen(createServer((socket) => socket.once('data', onData)))}` };
   }
 
-  it.each(['http', 'socks5'])('a silent %s proxy is given up after two attempts, and named', async (scheme) => {
-    const { host, spoken } = await silent();
+  it.each(['http', 'socks5'])('give up on an unresponsive %s proxy after two attempts, and name it', async (scheme) => {
+    const { host, onData } = await unresponsiveServer();
     await expect(
       httpClient(new Map(), signal, `${scheme}://${host}`).fetch(new URL('https://files.invalid/')),
     ).rejects.toMatchObject({
       problems: [{ code: 'build.unreachable', params: { reason: `the proxy ${host} does not answer` } }],
     });
-    expect(spoken).toHaveBeenCalledTimes(2);
+    expect(onData).toHaveBeenCalledTimes(2);
   });
 
-  it('a TLS handshake that is not answered is given up', async () => {
-    await expect(get(new URL(`https://${(await silent()).host}/`), {}, signal, {})).rejects.toMatchObject({ code: 'ETIMEDOUT' });
+  it('give up on an unanswered TLS handshake', async () => {
+    await expect(get(new URL(`https://${(await unresponsiveServer()).host}/`), {}, signal, {})).rejects.toMatchObject({
+      code: 'ETIMEDOUT',
+    });
   });
 
-  it('a server that has the request may take longer', async () => {
+  it('allow more time once the server has received the request', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const slow = createHttpServer((_, response) => {
       vi.advanceTimersByTime(40_000);
       response.end();
     });
-    expect((await get(new URL(`http://127.0.0.1:${await portOf(slow)}/`), {}, signal, {})).status).toBe(200);
+    expect((await get(new URL(`http://127.0.0.1:${await listen(slow)}/`), {}, signal, {})).status).toBe(200);
   });
 
-  it('each address of a server or a proxy gets seconds to connect', async () => {
-    const address = `http://127.0.0.1:${await portOf(createHttpServer(echo))}`;
+  it('allow 3 seconds to connect to each address of a server or proxy', async () => {
+    const address = `http://127.0.0.1:${await listen(createHttpServer(echo))}`;
     const connects = vi.spyOn(Socket.prototype, 'connect');
-    await through('', address);
-    await through(address, 'http://files.invalid/');
-    const patient: unknown = expect.arrayContaining([expect.objectContaining({ autoSelectFamilyAttemptTimeout: 3000 })]);
-    expect(connects.mock.calls.map((call) => call.flat())).toEqual([patient, patient]);
+    await getVia('', address);
+    await getVia(address, 'http://files.invalid/');
+    const withAttemptTimeout: unknown = expect.arrayContaining([
+      expect.objectContaining({ autoSelectFamilyAttemptTimeout: 3000 }),
+    ]);
+    expect(connects.mock.calls.map((call) => call.flat())).toEqual([withAttemptTimeout, withAttemptTimeout]);
   });
 });

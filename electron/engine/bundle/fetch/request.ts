@@ -1,8 +1,8 @@
 import { type IncomingHttpHeaders, request as requestHttp } from 'node:http';
 import { request as requestHttps } from 'node:https';
 import type { Readable } from 'node:stream';
+import tls from 'node:tls';
 import { isSocks, proxyFor, proxyLogin } from './proxy.ts';
-import { trustSystem } from './system-authorities.ts';
 import { connectMs, connectThrough, slowLines } from './tunnel.ts';
 
 export interface Answer {
@@ -14,7 +14,7 @@ export interface Answer {
 type Headers = Readonly<Record<string, string>>;
 
 /** After this time without any data the connection is closed. */
-const silentMs = 60_000;
+const idleTimeoutMs = 60_000;
 
 /**
  * Sends one GET request, through a proxy if the environment names one. Redirects are returned, not followed.
@@ -23,7 +23,7 @@ const silentMs = 60_000;
 export const get = (url: URL, headers: Headers, signal: AbortSignal, env: NodeJS.ProcessEnv = process.env): Promise<Answer> =>
   send(url, headers, undefined, signal, env);
 
-/** The same for a POST request with JSON. */
+/** Like `get`, for a POST request with a JSON body. */
 export const post = (url: URL, json: string, signal: AbortSignal): Promise<Answer> =>
   send(url, { 'content-type': 'application/json' }, json, signal, process.env);
 
@@ -36,36 +36,56 @@ async function send(
   signal: AbortSignal,
   env: NodeJS.ProcessEnv,
 ): Promise<Answer> {
-  trustSystem();
+  trustSystemCAs();
   const isSecure = url.protocol === 'https:';
   const proxy = proxyFor(url, env);
-  const line = proxy && (await connectThrough(proxy, url, signal));
+  const proxySocket = proxy && (await connectThrough(proxy, url, signal));
   const isForwarded = proxy !== undefined && !isSocks(proxy) && !isSecure;
   return await new Promise((resolve, reject) => {
-    const asked = (isSecure ? requestHttps : requestHttp)(url, {
+    const request = (isSecure ? requestHttps : requestHttp)(url, {
       method: json === undefined ? 'GET' : 'POST',
       // for a connection that it did not open, Node would add port 80 to the host
       headers: { host: url.host, 'user-agent': 'barque', ...headers, ...(isForwarded && proxyLogin(proxy)) },
       signal,
-      timeout: silentMs,
+      timeout: idleTimeoutMs,
       ...slowLines,
-      ...(line && { createConnection: () => line }),
+      ...(proxySocket && { createConnection: () => proxySocket }),
       ...(isForwarded && { path: `${url.origin}${url.pathname}${url.search}` }),
     });
     // the option does not reach a connection that was made here
-    if (line) asked.setTimeout(silentMs);
+    if (proxySocket) request.setTimeout(idleTimeoutMs);
     // the request is only written once the connection and its TLS are there
-    const connecting = setTimeout(() => asked.destroy(timedOut()), connectMs);
-    for (const event of ['finish', 'response', 'close']) asked.once(event, () => clearTimeout(connecting));
-    asked.once('timeout', () => asked.destroy(timedOut()));
-    asked.on('error', reject);
-    // without a listener Node would only close the connection, and nobody would ever be told
-    asked.once('upgrade', (answer, socket) => {
+    const connecting = setTimeout(() => request.destroy(timedOut()), connectMs);
+    for (const event of ['finish', 'response', 'close']) request.once(event, () => clearTimeout(connecting));
+    request.once('timeout', () => request.destroy(timedOut()));
+    request.on('error', reject);
+    // without a listener Node would close the connection and report no error
+    request.once('upgrade', (response, socket) => {
       socket.destroy();
-      reject(new Error(`it answers ${answer.statusCode ?? 0}`));
+      reject(new Error(`it answers ${response.statusCode ?? 0}`));
     });
-    asked.once('close', () => reject(new Error('closed without an answer')));
-    asked.once('response', (body) => resolve({ status: body.statusCode ?? 0, headers: body.headers, body }));
-    asked.end(json);
+    request.once('close', () => reject(new Error('closed without an answer')));
+    request.once('response', (body) => resolve({ status: body.statusCode ?? 0, headers: body.headers, body }));
+    request.end(json);
   });
+}
+
+/** Both exist since Node 22.19 (https://nodejs.org/api/tls.html). */
+interface Stores {
+  readonly connect: unknown;
+  readonly getCACertificates?: (store: 'default' | 'system') => string[];
+  readonly setDefaultCACertificates?: (all: readonly string[]) => void;
+}
+
+let hasLoadedSystemCAs = false;
+
+/**
+ * Also trusts the CAs in the system store, since TLS-intercepting proxies sign with one of them. Older Node.js versions only
+ * support NODE_EXTRA_CA_CERTS.
+ */
+function trustSystemCAs(): void {
+  if (hasLoadedSystemCAs) return;
+  hasLoadedSystemCAs = true;
+  const { getCACertificates, setDefaultCACertificates }: Stores = tls;
+  if (getCACertificates) setDefaultCACertificates?.([...getCACertificates('default'), ...getCACertificates('system')]);
 }

@@ -27,7 +27,7 @@ const portOf = ({ port, protocol }: URL): number => (port === '' ? (ports[protoc
 /** An IPv6 address is in brackets only in a URL. */
 const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[(.*)\]$/, '$1');
 /** SNI takes names only. */
-const peer = (host: string): { host: string; servername?: string } => (isIP(host) ? { host } : { host, servername: host });
+const tlsTarget = (host: string): { host: string; servername?: string } => (isIP(host) ? { host } : { host, servername: host });
 
 /**
  * A connection for a request through a proxy: a tunnel to the host, with TLS for an HTTPS URL; or, for plain HTTP through an HTTP
@@ -35,7 +35,7 @@ const peer = (host: string): { host: string; servername?: string } => (isIP(host
  * @throws {ProxyError} or the signal's reason
  */
 export async function connectThrough(proxy: URL, url: URL, signal: AbortSignal): Promise<Socket> {
-  const to = { ...peer(hostOf(proxy)), port: portOf(proxy), ...slowLines };
+  const to = { ...tlsTarget(hostOf(proxy)), port: portOf(proxy), ...slowLines };
   const isSecure = proxy.protocol === 'https:';
   const socket = isSecure ? connectTls(to) : connectTcp(to);
   let timer: NodeJS.Timeout | undefined;
@@ -61,7 +61,7 @@ export async function connectThrough(proxy: URL, url: URL, signal: AbortSignal):
     clearTimeout(timer);
     stop?.();
   }
-  return url.protocol === 'https:' ? connectTls({ socket, ...peer(hostOf(url)) }) : socket;
+  return url.protocol === 'https:' ? connectTls({ socket, ...tlsTarget(hostOf(url)) }) : socket;
 }
 
 /** RFC 9110, 9.3.6. */
@@ -79,18 +79,18 @@ function httpConnect(socket: Socket, proxy: URL, url: URL): Promise<void> {
 
 /** RFC 1928, and RFC 1929 for the login. The proxy resolves the name: where one is needed, local DNS is often blocked too. */
 async function socks5(socket: Socket, proxy: URL, url: URL): Promise<void> {
-  const counted = (text: string): number[] => {
+  const lengthPrefixed = (text: string): number[] => {
     const bytes = Buffer.from(text).subarray(0, 255);
     return [bytes.length, ...bytes];
   };
   const [version, method] = await exchange(socket, proxy.username === '' ? [5, 1, 0] : [5, 2, 0, 2], () => 2);
   if (version !== 5) throw new ProxyError(proxy, 'does not speak SOCKS5');
   if (method !== 0) {
-    const login = [1, ...counted(unescape(proxy.username)), ...counted(unescape(proxy.password))];
+    const login = [1, ...lengthPrefixed(unescape(proxy.username)), ...lengthPrefixed(unescape(proxy.password))];
     if (method !== 2 || (await exchange(socket, login, () => 2))[1] !== 0) throw new ProxyError(proxy, 'refuses the login');
   }
   const [host, port] = [hostOf(url), portOf(url)];
-  const address = isIP(host) === 4 ? [1, ...host.split('.').map(Number)] : [3, ...counted(host)];
+  const address = isIP(host) === 4 ? [1, ...host.split('.').map(Number)] : [3, ...lengthPrefixed(host)];
   // a success ends with the proxy's own address (IPv4, IPv6 or a name) and port
   const [, reply = 0] = await exchange(socket, [5, 1, 0, ...address, port >> 8, port & 255], ([, failure, , type, length = 0]) =>
     failure ? 2 : 6 + (type === 1 ? 4 : type === 4 ? 16 : 1 + length),
@@ -98,15 +98,18 @@ async function socks5(socket: Socket, proxy: URL, url: URL): Promise<void> {
   if (reply !== 0) throw new ProxyError(proxy, `cannot connect to it (SOCKS5 reply ${reply})`);
 }
 
-/** Sends a message and collects the answer. @param sizeOf the answer's size, as far as its beginning tells */
-function exchange(socket: Socket, message: readonly number[], sizeOf: (begun: Buffer) => number): Promise<Buffer> {
+/**
+ * Sends a message and collects the reply.
+ * @param sizeOf the size of the reply, as far as its first bytes show
+ */
+function exchange(socket: Socket, message: readonly number[], sizeOf: (head: Buffer) => number): Promise<Buffer> {
   return new Promise((resolve) => {
-    let answer = Buffer.alloc(0);
+    let reply = Buffer.alloc(0);
     const collect = (chunk: Buffer): void => {
-      answer = Buffer.concat([answer, chunk]);
-      if (answer.length < sizeOf(answer)) return;
+      reply = Buffer.concat([reply, chunk]);
+      if (reply.length < sizeOf(reply)) return;
       socket.off('data', collect);
-      resolve(answer);
+      resolve(reply);
     };
     socket.on('data', collect).write(Buffer.from(message));
   });

@@ -19,25 +19,25 @@ afterAll(async () => {
   await rm(dir, { recursive: true });
 });
 const extent = (from: number, to: number) => ({ fd: file.fd, from, size: to - from });
-const silent = () => undefined;
+const ignoreProgress = () => undefined;
 
 /** Small amounts are hashed on this thread, large ones on others; both must behave the same. */
 describe.each([
-  ['here', 1000],
-  ['on threads', 64 * 1024 * 1024],
+  ['on the main thread', 1000],
+  ['on worker threads', 64 * 1024 * 1024],
 ])('hashing %s', (_, total) => {
   const streamsUntil = (signal: AbortSignal) => openHashStreams(4, total, signal);
 
   it('reads pieces of files in order and reports every byte', async () => {
     const streams = streamsUntil(new AbortController().signal);
-    let told = 0;
+    let reported = 0;
     try {
       const found = await streams.digestOf([extent(39_000_000, 40_000_001), extent(5, 12_345_678), extent(0, 0)], (bytes) => {
-        told += bytes;
+        reported += bytes;
       });
       expect(found).toBe(sha256(content.subarray(39_000_000), content.subarray(5, 12_345_678)));
-      expect(told).toBe(1_000_001 + 12_345_673);
-      expect(await streams.digestOf([], silent)).toBe(sha256());
+      expect(reported).toBe(1_000_001 + 12_345_673);
+      expect(await streams.digestOf([], ignoreProgress)).toBe(sha256());
     } finally {
       await streams.end();
     }
@@ -47,7 +47,7 @@ describe.each([
     const streams = streamsUntil(new AbortController().signal);
     try {
       const pieces = Array.from({ length: streams.width }, (__, i) => [i * 1_000_000, 10_000_000 + i] as const);
-      const found = await Promise.all(pieces.map(([from, to]) => streams.digestOf([extent(from, to)], silent)));
+      const found = await Promise.all(pieces.map(([from, to]) => streams.digestOf([extent(from, to)], ignoreProgress)));
       expect(found).toEqual(pieces.map(([from, to]) => sha256(content.subarray(from, to))));
     } finally {
       await streams.end();
@@ -56,7 +56,7 @@ describe.each([
 
   it('hashes the rest of a file that became shorter', async () => {
     const streams = streamsUntil(new AbortController().signal);
-    expect(await streams.digestOf([extent(39_999_999, 50_000_000)], silent)).toBe(sha256(content.subarray(39_999_999)));
+    expect(await streams.digestOf([extent(39_999_999, 50_000_000)], ignoreProgress)).toBe(sha256(content.subarray(39_999_999)));
     await streams.end();
   });
 
@@ -64,10 +64,10 @@ describe.each([
     const streams = streamsUntil(new AbortController().signal);
     try {
       const directory = await open(dir);
-      const failing = streams.digestOf([{ fd: directory.fd, from: 0, size: 10 }], silent);
+      const failing = streams.digestOf([{ fd: directory.fd, from: 0, size: 10 }], ignoreProgress);
       await expect(failing).rejects.toMatchObject({ code: 'EISDIR' });
       await directory.close();
-      expect(await streams.digestOf([extent(0, 10)], silent)).toBe(sha256(content.subarray(0, 10)));
+      expect(await streams.digestOf([extent(0, 10)], ignoreProgress)).toBe(sha256(content.subarray(0, 10)));
     } finally {
       await streams.end();
     }
@@ -84,14 +84,14 @@ describe.each([
 
 it('starts threads only for large amounts, and never more than there are blobs', async () => {
   const { signal } = new AbortController();
-  for (const [blobs, total, most] of [
+  for (const [blobs, total, maxWidth] of [
     [1, 10 ** 9, 1],
     [500, 10 ** 6, 1],
     [500, 10 ** 9, 2],
   ] as const) {
     const streams = openHashStreams(blobs, total, signal);
     expect(streams.width).toBeGreaterThan(0);
-    expect(streams.width).toBeLessThanOrEqual(most);
+    expect(streams.width).toBeLessThanOrEqual(maxWidth);
     await streams.end();
   }
 });

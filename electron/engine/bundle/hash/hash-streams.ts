@@ -21,7 +21,7 @@ export interface HashStreams {
 }
 
 /** The operating system's code of a read error, such as EIO. */
-class ReadFault extends Error {
+class ReadError extends Error {
   readonly code: string;
   constructor(code: string) {
     super(code);
@@ -30,14 +30,14 @@ class ReadFault extends Error {
 }
 
 /** Two threads are enough for a fast disk; more would make a slow one seek back and forth. */
-const most = 2;
-/** The smallest amount in bytes for which a thread is started, since starting one takes some 30 ms. */
-const worthwhile = 32 * 1024 * 1024;
+const maxThreads = 2;
+/** The smallest amount in bytes for which a thread is started, since starting one takes about 30 ms. */
+const minBytesPerThread = 32 * 1024 * 1024;
 
 /** @param total the number of bytes to hash, in `blobs` files @param signal also ends the threads */
 export function openHashStreams(blobs: number, total: number, signal: AbortSignal): HashStreams {
-  if (total < worthwhile) return hashHere(signal);
-  const width = Math.min(most, availableParallelism(), blobs, Math.ceil(total / worthwhile));
+  if (total < minBytesPerThread) return hashOnMainThread(signal);
+  const width = Math.min(maxThreads, availableParallelism(), blobs, Math.ceil(total / minBytesPerThread));
   const threads = Array.from({ length: width }, () => new HashThread());
   const idle = [...threads];
   const end = async () => {
@@ -50,7 +50,7 @@ export function openHashStreams(blobs: number, total: number, signal: AbortSigna
     width,
     digestOf: async (extents, onBytes) => {
       const thread = idle.pop();
-      if (!thread) throw new Error('more is hashed at once than there are streams');
+      if (!thread) throw new Error('more concurrent hashes than streams');
       try {
         return await thread.digestOf(extents, onBytes);
       } finally {
@@ -64,7 +64,7 @@ export function openHashStreams(blobs: number, total: number, signal: AbortSigna
 const readInto = promisify(read);
 
 /** Hashes on this thread, with pauses for other work. */
-function hashHere(signal: AbortSignal): HashStreams {
+function hashOnMainThread(signal: AbortSignal): HashStreams {
   const buffer = Buffer.allocUnsafeSlow(64 * 1024);
   return {
     width: 1,
@@ -85,7 +85,7 @@ function hashHere(signal: AbortSignal): HashStreams {
   };
 }
 
-const answer = z.object({ read: z.number(), digest: z.string().optional(), failed: z.string().optional() });
+const workerMessage = z.object({ read: z.number(), digest: z.string().optional(), failed: z.string().optional() });
 
 interface Pending {
   readonly onBytes: (bytes: number) => void;
@@ -95,25 +95,25 @@ interface Pending {
 
 class HashThread {
   // the thread does not need the loader that the main process may have been started with
-  readonly #worker = new Worker(program(), { execArgv: [] });
+  readonly #worker = new Worker(workerUrl(), { execArgv: [] });
   #pending: Pending | undefined;
-  #over: Error | undefined;
+  #failure: Error | undefined;
 
   constructor() {
     this.#worker.on('message', (message: unknown) => {
-      const { read, digest, failed } = answer.parse(message);
+      const { read, digest, failed } = workerMessage.parse(message);
       this.#pending?.onBytes(read);
       if (digest !== undefined) this.#pending?.resolve(digest);
-      else if (failed !== undefined) this.#pending?.reject(new ReadFault(failed));
+      else if (failed !== undefined) this.#pending?.reject(new ReadError(failed));
     });
     this.#worker.on('error', (error: Error) => this.#fail(error));
-    this.#worker.on('exit', () => this.#fail(new Error('the thread that hashes has ended')));
+    this.#worker.on('exit', () => this.#fail(new Error('the hash thread has exited')));
   }
 
   async digestOf(extents: readonly Extent[], onBytes: (bytes: number) => void): Promise<string> {
     try {
       return await new Promise((resolve, reject) => {
-        if (this.#over) throw this.#over;
+        if (this.#failure) throw this.#failure;
         this.#pending = { onBytes, resolve, reject };
         this.#worker.postMessage(extents);
       });
@@ -127,17 +127,14 @@ class HashThread {
   }
 
   #fail(error: Error): void {
-    this.#over ??= error;
-    this.#pending?.reject(this.#over);
+    this.#failure ??= error;
+    this.#pending?.reject(this.#failure);
   }
 }
 
-let text: string | undefined;
-/**
- * The URL of the thread's program. It contains the program itself, because threads cannot read from the archive of a desktop
- * application, and not from within a single executable.
- */
-function program(): URL {
-  text ??= programFile('hash-thread.mjs', import.meta.url).toString('utf8');
-  return new URL(`data:text/javascript,${encodeURIComponent(text)}`);
+let workerSource: string | undefined;
+/** The worker's source as a data URL, because workers cannot load files from an asar archive or a single executable. */
+function workerUrl(): URL {
+  workerSource ??= programFile('hash-thread.mjs', import.meta.url).toString('utf8');
+  return new URL(`data:text/javascript,${encodeURIComponent(workerSource)}`);
 }

@@ -31,10 +31,10 @@ export interface Reading {
 }
 
 /** The largest decompressed size in bytes of metadata that is read whole; a string holds hardly more. */
-const largest = 500 * 1024 ** 2;
-/** The same for primary.xml, which is read package by package. Oracle's lists every build of every kernel. */
-const largestStream = 4 * 1024 ** 3;
-const mostPackages = 500_000;
+const maxMetadataBytes = 500 * 1024 ** 2;
+/** The limit for primary.xml, which is streamed package by package. Oracle's lists every build of every kernel. */
+const maxStreamedBytes = 4 * 1024 ** 3;
+const maxPackages = 500_000;
 
 /**
  * The packages of a suite, from the lists in its signed Release file.
@@ -47,14 +47,14 @@ export async function debianRepository(
   arch: Arch,
   { cache, keys, onBytes }: Reading,
 ): Promise<RepositoryPackage[]> {
-  const below = (path: string) => `dists/${suite}/${path}`;
-  const release = await verifiedRelease(origin, below, keys);
-  const where = shown(origin.url(below('Release')));
-  // an image has what there was when it was made
+  const suitePath = (path: string) => `dists/${suite}/${path}`;
+  const release = await verifiedRelease(origin, suitePath, keys);
+  const where = shown(origin.url(suitePath('Release')));
+  // an ISO image is a snapshot, so its age is not checked
   if (!origin.isLocal) {
     if (!isOfSuite(release, suite)) throw untrusted(where, 'it is of another suite');
     const { made, until } = releaseTimes(release);
-    // no newer one follows the one that was valid when support ended
+    // the Release file that was valid at end of support is never replaced
     const isLast = until !== undefined && until >= (endOfSupport(suite) ?? Infinity);
     await refuseOutdated(cache.directory, `${origin.base} ${suite}`, { made, until: isLast ? undefined : until }, where);
   }
@@ -67,9 +67,9 @@ export async function debianRepository(
     const file = files.get(path);
     if (!file && !components) continue;
     if (!file) throw untrusted(where, `it does not name ${plain}.gz`);
-    const url = origin.url(below(path));
+    const url = origin.url(suitePath(path));
     await cache.provide({ url, ...file }, origin.client, onBytes);
-    const list = await buffer(decompressed(path, cache.read(file.digest), shown(url), largest));
+    const list = await buffer(decompressed(path, cache.read(file.digest), shown(url), maxMetadataBytes));
     for (const one of debianPackages(list.toString('utf8'))) all.push(one);
   }
   return all;
@@ -79,8 +79,8 @@ export async function debianRepository(
  * The Release file of a suite: with an embedded or a separate signature. If the whole medium was verified, either is accepted
  * unsigned.
  */
-async function verifiedRelease(origin: Origin, below: (path: string) => string, keys: PublicKey[]): Promise<string> {
-  const [inline, plain, signature] = [below('InRelease'), below('Release'), below('Release.gpg')];
+async function verifiedRelease(origin: Origin, suitePath: (path: string) => string, keys: PublicKey[]): Promise<string> {
+  const [inline, plain, signature] = [suitePath('InRelease'), suitePath('Release'), suitePath('Release.gpg')];
   const read = async (path: string) => (await origin.client.document(origin.url(path))).bytes;
   if (origin.isProven && (await origin.has(plain))) return (await read(plain)).toString('utf8');
   if (await origin.has(inline)) return await clearText(await read(inline), keys, shown(origin.url(inline)));
@@ -92,7 +92,7 @@ async function verifiedRelease(origin: Origin, below: (path: string) => string, 
 
 /** A package of a repository. */
 export interface Listed extends RepositoryPackage {
-  /** Nothing proves the metadata that lists it, so its own signature has to be verified. */
+  /** Its repository metadata is unsigned, so the package's own signature must be verified. */
   readonly needsSignature?: true;
 }
 
@@ -103,38 +103,42 @@ export interface Listed extends RepositoryPackage {
 export async function rpmRepository(origin: Origin, { cache, keys, onBytes }: Reading): Promise<Listed[]> {
   const [index, asc] = ['repodata/repomd.xml', 'repodata/repomd.xml.asc'];
   const read = async (path: string) => (await origin.client.document(origin.url(path))).bytes;
-  const of = shown(origin.url(index));
+  const indexUrl = shown(origin.url(index));
   const bytes = await read(index);
   const signature = !origin.isProven && (await origin.has(asc)) ? await read(asc) : undefined;
   const isSigned = signature !== undefined && !isWeak(signature);
-  if (isSigned) await verifyDetached(bytes, signature, keys, of);
+  if (isSigned) await verifyDetached(bytes, signature, keys, indexUrl);
   else if (!origin.isProven) {
     if (origin.isLocal || keys.length === 0) throw origin.unproven(asc);
     // a mirror must not get rid of the signature by hiding it
     if (await wasSigned(cache.directory, origin.base))
-      throw untrusted(of, 'it has no signature, but had one in an earlier build');
+      throw untrusted(indexUrl, 'it has no signature, but had one in an earlier build');
   }
-  const primary = parsed(() => primaryOf(bytes.toString('utf8')), of);
-  if (!primary) throw untrusted(of, 'it names no primary.xml with a SHA-256');
+  const primary = parseXml(() => primaryOf(bytes.toString('utf8')), indexUrl);
+  if (!primary) throw untrusted(indexUrl, 'it names no primary.xml with a SHA-256');
   if (isSigned && !origin.isLocal)
-    await refuseOutdated(cache.directory, origin.base, { made: primary.made, until: undefined }, of);
+    await refuseOutdated(cache.directory, origin.base, { made: primary.made, until: undefined }, indexUrl);
   const url = origin.url(primary.path);
   await cache.provide({ url, ...primary }, origin.client, onBytes);
-  const content = decompressed(primary.path, cache.read(primary.digest), shown(url), largestStream);
-  const packages = await rpmPackagesIn(content, shown(url), origin.client.signal);
+  const content = decompressed(primary.path, cache.read(primary.digest), shown(url), maxStreamedBytes);
+  const packages = await parseRpmPackages(content, shown(url), origin.client.signal);
   return isSigned || origin.isProven ? packages : packages.map((one) => ({ ...one, needsSignature: true }));
 }
 
 /** Reads primary.xml in slices, between which progress is shown and the build can be cancelled. */
-async function rpmPackagesIn(content: AsyncIterable<Buffer>, where: string, signal: AbortSignal): Promise<RepositoryPackage[]> {
+async function parseRpmPackages(
+  content: AsyncIterable<Buffer>,
+  where: string,
+  signal: AbortSignal,
+): Promise<RepositoryPackage[]> {
   const [read, decoder, slice] = [rpmPackageReader(), new StringDecoder(), 256 * 1024];
   const packages: RepositoryPackage[] = [];
   for await (const chunk of content)
     for (let at = 0; at < chunk.length; at += slice) {
-      const found = parsed(() => read(decoder.write(chunk.subarray(at, at + slice))), where);
+      const found = parseXml(() => read(decoder.write(chunk.subarray(at, at + slice))), where);
       // copied: a substring keeps the whole text in memory
       packages.push(...structuredClone(found));
-      if (packages.length > mostPackages) throw malformed(where, `more than ${mostPackages} packages`);
+      if (packages.length > maxPackages) throw malformed(where, `more than ${maxPackages} packages`);
       await setImmediate();
       signal.throwIfAborted();
     }
@@ -142,7 +146,7 @@ async function rpmPackagesIn(content: AsyncIterable<Buffer>, where: string, sign
 }
 
 /** @throws {ProblemError} `build.malformed` if it is not XML */
-function parsed<T>(parse: () => T, where: string): T {
+function parseXml<T>(parse: () => T, where: string): T {
   try {
     return parse();
   } catch {
@@ -153,7 +157,7 @@ function parsed<T>(parse: () => T, where: string): T {
 /** A document, decompressed according to its file name. @throws {ProblemError} `build.malformed` */
 async function* decompressed(path: string, content: AsyncIterable<Buffer>, where: string, limit: number): AsyncIterable<Buffer> {
   if (path.endsWith('.xz')) {
-    yield await unxzed(await buffer(decompressed('', content, where, largest)), where);
+    yield await decompressXz(await buffer(decompressed('', content, where, maxMetadataBytes)), where);
     return;
   }
   const source = path.endsWith('.gz') ? gunzipped(content, where) : path.endsWith('.zst') ? unzstd(content, where) : content;
@@ -165,29 +169,29 @@ async function* decompressed(path: string, content: AsyncIterable<Buffer>, where
   }
 }
 
-async function unxzed(content: Buffer, where: string): Promise<Buffer> {
+async function decompressXz(content: Buffer, where: string): Promise<Buffer> {
   try {
-    return await unxz(content, largest);
+    return await unxz(content, maxMetadataBytes);
   } catch (error) {
     throw malformed(where, error instanceof SyntaxError ? error.message : 'not xz, or damaged');
   }
 }
 
 async function* unzstd(content: AsyncIterable<Buffer>, where: string): AsyncGenerator<Buffer, undefined> {
-  let made: Buffer[] = [];
-  const decompress = new Decompress((chunk) => made.push(Buffer.from(chunk)));
+  let output: Buffer[] = [];
+  const decompress = new Decompress((chunk) => output.push(Buffer.from(chunk)));
   try {
     for await (const chunk of content) {
       decompress.push(chunk);
-      yield* made;
-      made = [];
+      yield* output;
+      output = [];
     }
     decompress.push(new Uint8Array(), true);
   } catch (error) {
     if (error instanceof ProblemError) throw error;
     throw malformed(where, 'not zstd, or damaged');
   }
-  yield* made;
+  yield* output;
 }
 
 const malformed = (url: string, reason: string) => new ProblemError(problem('build.malformed', { url, reason }));

@@ -9,14 +9,17 @@ export interface Origin {
   readonly base: string;
   readonly url: (path: string) => URL;
   readonly client: Client;
-  /** Whether it is on this machine, so that nothing has to be downloaded. */
+  /** Whether it is on the operator's machine, so that nothing has to be downloaded. */
   readonly isLocal: boolean;
   /** Whether the whole source was verified with a checksum from the operator, so that its metadata need not be signed. */
   readonly isProven: boolean;
   /** Whether a path exists; for the network this is only known after a request. */
   readonly has: (path: string) => Promise<boolean>;
-  /** The problem to report if nothing proves that it is genuine. @param lacks the missing signature */
-  readonly unproven: (lacks: string) => ProblemError;
+  /**
+   * The error to throw if neither a signature nor a checksum authenticates the source.
+   * @param missingSignature the path of the signature file
+   */
+  readonly unproven: (missingSignature: string) => ProblemError;
 }
 
 /** A repository on the network, possibly through a mirror. */
@@ -37,6 +40,6 @@ export function webOrigin(base: string, client: Client, mirrors: readonly Mirror
         throw error;
       }
     },
-    unproven: (lacks) => untrusted(shown(url(lacks)), 'no signature'),
+    unproven: (missingSignature) => untrusted(shown(url(missingSignature)), 'no signature'),
   };
 }

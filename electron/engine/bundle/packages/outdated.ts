@@ -6,24 +6,24 @@ import { jsonIn } from '../../../../shared/model/text/json.ts';
 import { makeDirectory, writeDurably } from '../../util/durable-file.ts';
 import { untrusted } from './signature.ts';
 
-/** When the latest Release file that was seen of each repository was made, in ms since the epoch. */
-const seen = z.record(z.string(), z.number());
+/** The date of the newest Release file seen for each repository, in ms since the epoch. */
+const releaseDates = z.record(z.string(), z.number());
 
-const pathIn = (directory: string): string => join(directory, 'repositories.json');
-const remembered = async (directory: string): Promise<z.infer<typeof seen>> =>
-  seen.safeParse(jsonIn(await readFile(pathIn(directory), 'utf8').catch(() => ''))).data ?? {};
+const datesPath = (directory: string): string => join(directory, 'repositories.json');
+const readReleaseDates = async (directory: string): Promise<z.infer<typeof releaseDates>> =>
+  releaseDates.safeParse(jsonIn(await readFile(datesPath(directory), 'utf8').catch(() => ''))).data ?? {};
 
 /** Whether an earlier build has seen signed metadata of a repository. */
 export const wasSigned = async (directory: string, repository: string): Promise<boolean> =>
-  Object.hasOwn(await remembered(directory), repository);
+  Object.hasOwn(await readReleaseDates(directory), repository);
 
-/** Mirrors have updates some hours or days after each other, in ms. */
-const LAG = 7 * 24 * 3600_000;
+/** How far a mirror may lag behind, in ms. */
+const MAX_MIRROR_LAG_MS = 7 * 24 * 3600_000;
 
 /**
- * Refuses a signed Release file that is out of date: whoever serves an old one keeps security updates back, and its signature is still
- * right. It says itself until when it is valid, or an earlier build has seen a newer one.
- * @param directory of the cache, which remembers the newest one
+ * Refuses a stale Release file: replaying an old one withholds security updates, and its signature is still valid. It is stale if
+ * its Valid-Until has passed, or an earlier build saw a newer one.
+ * @param directory the cache directory, which records the newest date
  * @throws {ProblemError} `build.repository-untrusted`
  */
 export async function refuseOutdated(
@@ -35,10 +35,10 @@ export async function refuseOutdated(
   const day = (time: number) => new Date(time).toISOString().slice(0, 10);
   if (until !== undefined && until < Date.now()) throw untrusted(where, `it was valid until ${day(until)}`);
   if (made === undefined) return;
-  const known = await remembered(directory);
+  const known = await readReleaseDates(directory);
   const newest = Object.hasOwn(known, repository) ? (known[repository] ?? 0) : 0;
-  if (made < newest - LAG) throw untrusted(where, `it is of ${day(made)}; there was one of ${day(newest)} before`);
+  if (made < newest - MAX_MIRROR_LAG_MS) throw untrusted(where, `it is of ${day(made)}; there was one of ${day(newest)} before`);
   if (made <= newest) return;
   await makeDirectory(directory);
-  await writeDurably(pathIn(directory), JSON.stringify({ ...known, [repository]: made }), 0o600);
+  await writeDurably(datesPath(directory), JSON.stringify({ ...known, [repository]: made }), 0o600);
 }

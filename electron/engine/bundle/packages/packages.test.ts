@@ -28,9 +28,9 @@ let key: PrivateKey;
 beforeEach(async () => {
   dir = await mkdtemp(join(tmpdir(), 'barque-packages-'));
   server = await startServer();
-  const made = await generateKey({ userIDs: [{ name: 'lab' }], format: 'armored' });
-  key = await readPrivateKey({ armoredKey: made.privateKey });
-  await writeFile(join(dir, 'keys.asc'), made.publicKey);
+  const generated = await generateKey({ userIDs: [{ name: 'lab' }], format: 'armored' });
+  key = await readPrivateKey({ armoredKey: generated.privateKey });
+  await writeFile(join(dir, 'keys.asc'), generated.publicKey);
 });
 afterEach(async () => {
   await server.close();
@@ -38,16 +38,16 @@ afterEach(async () => {
 });
 
 const { signal } = new AbortController();
-const order = (repositories: OsPackageRequest['repositories'], names = ['app']): OsPackageRequest => ({
+const packageRequest = (repositories: OsPackageRequest['repositories'], names = ['app']): OsPackageRequest => ({
   os: 'debian12',
   arch: 'amd64',
   names,
   repositories,
   keys: join(dir, 'keys.asc'),
 });
-const provide = async (what: OsPackageRequest) => {
+const provide = async (request: OsPackageRequest) => {
   const isos = openIsoCache(signal);
-  return await providePackages(what, {
+  return await providePackages(request, {
     cache: openCache(join(dir, 'cache')),
     client: httpClient(new Map(), signal),
     mirrors: [],
@@ -61,8 +61,8 @@ const codesOf = (work: Promise<unknown>) =>
     (error: unknown) => (error instanceof ProblemError ? error.problems.map((one) => one.code) : [String(error)]),
   );
 const debs = (): OsPackageRequest =>
-  order([{ kind: 'deb', url: `http://${server.host}/debian`, suite: 'stable', components: ['main'] }]);
-const rpms = (): OsPackageRequest => order([{ kind: 'rpm', url: `http://${server.host}/{arch}` }]);
+  packageRequest([{ kind: 'deb', url: `http://${server.host}/debian`, suite: 'stable', components: ['main'] }]);
+const rpms = (): OsPackageRequest => packageRequest([{ kind: 'rpm', url: `http://${server.host}/{arch}` }]);
 
 /** A Debian repository with `app`, which depends on `lib`. */
 async function publishDebs(release = (text: string) => text, times = ''): Promise<void> {
@@ -136,7 +136,7 @@ describe('packages', () => {
     expect(await provide(rpms())).toMatchObject([{ name: 'app', version: '1-1', arch: 'amd64', file: 'app.rpm' }]);
   });
 
-  it('that do not exist are named', async () => {
+  it('that do not exist are reported as missing', async () => {
     await publishDebs();
     expect(await codesOf(provide({ ...debs(), names: ['nothing'] }))).toEqual(['build.packages-missing']);
   });
@@ -145,21 +145,21 @@ describe('packages', () => {
     ['a changed Release', () => publishDebs((text) => text.replace('Suite: stable', 'Suite: other')), debs],
     ['a Release that is not signed', () => publishDebs(() => 'Suite: stable\n'), debs],
     ['a changed repomd.xml', () => publishRpms((xml) => xml.replace('primary', 'other')), rpms],
-  ])('from a repository with %s are refused', async (_, publish, what) => {
+  ])('from a repository with %s are refused', async (_, publish, request) => {
     await publish();
-    expect(await codesOf(provide(what()))).toEqual(['build.repository-untrusted']);
+    expect(await codesOf(provide(request()))).toEqual(['build.repository-untrusted']);
   });
 
-  it('signed by somebody else, or with invalid keys, are refused', async () => {
+  it('are refused if signed by an unknown key, or if the key file is invalid', async () => {
     await publishDebs();
-    const stranger = await generateKey({ userIDs: [{ name: 'other' }], format: 'armored' });
-    for (const text of [stranger.publicKey, 'no keys']) {
+    const otherKey = await generateKey({ userIDs: [{ name: 'other' }], format: 'armored' });
+    for (const text of [otherKey.publicKey, 'no keys']) {
       await writeFile(join(dir, 'keys.asc'), text);
       expect(await codesOf(provide(debs()))).toEqual(['build.repository-untrusted']);
     }
   });
 
-  it('are refused with a signed list that is out of date: it keeps updates back', async () => {
+  it('are refused if the signed index is stale, since it withholds updates', async () => {
     const signed = (text: string) => text;
     const day = (offset: number) => new Date(Date.now() + offset * 24 * 3600_000).toUTCString().replace('GMT', 'UTC');
     await publishDebs(signed, `Date: ${day(-1)}\nValid-Until: ${day(6)}\n`);
@@ -172,30 +172,30 @@ describe('packages', () => {
     expect(await codesOf(provide(debs())), 'mirrors may be some days behind').toEqual([]);
   });
 
-  it('whose signed list is much older than the one before are refused, for rpm packages too', async () => {
-    const of = (daysAgo: number) =>
+  it('are refused if a signed rpm index is much older than one seen before', async () => {
+    const publishAged = (daysAgo: number) =>
       publishRpms(undefined, `<timestamp>${Math.floor(Date.now() / 1000) - daysAgo * 86_400}</timestamp>`);
-    await of(0);
+    await publishAged(0);
     expect(await codesOf(provide(rpms()))).toEqual([]);
-    await of(6);
+    await publishAged(6);
     expect(await codesOf(provide(rpms()))).toEqual([]);
-    await of(300);
+    await publishAged(300);
     expect(await codesOf(provide(rpms()))).toEqual(['build.repository-untrusted']);
   });
 
   it.each([
     ['2026-09-07', []],
     ['2025-01-07', ['build.repository-untrusted']],
-  ])('of a release whose support has ended, with a list that expired on %s: %j', async (until, codes) => {
+  ])('of an end-of-life release whose index expired on %s cause the problems %j', async (until, codes) => {
     await publishDebs(undefined, `Codename: bullseye-security\nValid-Until: ${new Date(until).toUTCString()}\n`);
     for (const [path, file] of server.files) server.files.set(path.replace('stable', 'bullseye-security'), file);
     const url = `http://${server.host}/debian`;
-    expect(await codesOf(provide(order([{ kind: 'deb', url, suite: 'bullseye-security', components: ['main'] }])))).toEqual(
-      codes,
-    );
+    expect(
+      await codesOf(provide(packageRequest([{ kind: 'deb', url, suite: 'bullseye-security', components: ['main'] }]))),
+    ).toEqual(codes);
   });
 
-  it('that serve the signed list of another suite are refused', async () => {
+  it('are refused if the repository serves the signed index of another suite', async () => {
     await publishDebs(undefined, 'Codename: bookworm\n');
     server.files.set(
       '/debian/dists/bookworm-security/InRelease',
@@ -205,7 +205,7 @@ describe('packages', () => {
       '/debian/dists/bookworm-security/main/binary-amd64/Packages.gz',
       server.files.get('/debian/dists/stable/main/binary-amd64/Packages.gz') ?? expect.unreachable(),
     );
-    const security = order([
+    const security = packageRequest([
       { kind: 'deb', url: `http://${server.host}/debian`, suite: 'bookworm-security', components: ['main'] },
     ]);
     expect(await codesOf(provide(security))).toEqual(['build.repository-untrusted']);
@@ -221,7 +221,7 @@ describe('packages', () => {
   });
 });
 
-const old = await oldSigner();
+const v3Signer = await oldSigner();
 const asc = '/x86_64/repodata/repomd.xml.asc';
 const reasonOf = (work: Promise<unknown>) =>
   work.then(
@@ -238,34 +238,34 @@ describe('metadata with a signature of version 3, as CentOS 7 has', () => {
     const armor = `-----BEGIN PGP SIGNATURE-----\nVersion: GnuPG v1\n\n${text}\n=AAAA\n-----END PGP SIGNATURE-----\n`;
     server.files.set(asc, Buffer.from(armor));
   }
-  const trustOld = () => writeFile(join(dir, 'keys.asc'), old.publicKey);
+  const trustV3Key = () => writeFile(join(dir, 'keys.asc'), v3Signer.publicKey);
 
   it('is accepted only with its key, and unchanged', async () => {
-    await publish(old.sign);
+    await publish(v3Signer.sign);
     expect(await reasonOf(provide(rpms()))).toBe(invalid);
-    await trustOld();
+    await trustV3Key();
     expect(await reasonOf(provide(rpms()))).toBe('accepted');
-    await publish((index) => old.sign(flipped(index, 20)));
+    await publish((index) => v3Signer.sign(flipped(index, 20)));
     expect(await reasonOf(provide(rpms()))).toBe(invalid);
   });
 
   it('counts as unsigned if the signature uses SHA-1', async () => {
-    await trustOld();
-    await publish((index) => old.sign(index, 'sha1'), await rpmOf('app', {}));
+    await trustV3Key();
+    await publish((index) => v3Signer.sign(index, 'sha1'), await rpmOf('app', {}));
     expect(await reasonOf(provide(rpms()))).toBe('no signature');
-    await publish((index) => old.sign(index, 'sha1'), await rpmOf('app', { all: old.sign }));
+    await publish((index) => v3Signer.sign(index, 'sha1'), await rpmOf('app', { all: v3Signer.sign }));
     expect(await reasonOf(provide(rpms()))).toBe('accepted');
   });
 });
 
 describe('an rpm repository without signed metadata', () => {
-  const modern = async (bytes: Buffer, by = { signingKeys: key, date: new Date() }): Promise<Buffer> => {
+  const signV4 = async (bytes: Buffer, by = { signingKeys: key, date: new Date() }): Promise<Buffer> => {
     const message = await createMessage({ binary: new Uint8Array(bytes) });
-    const made: unknown = await sign({ message, ...by, detached: true, format: 'binary' });
-    return made instanceof Uint8Array ? Buffer.from(made) : expect.unreachable();
+    const generated: unknown = await sign({ message, ...by, detached: true, format: 'binary' });
+    return generated instanceof Uint8Array ? Buffer.from(generated) : expect.unreachable();
   };
   const changed = async (rpm: Promise<Buffer>, text: string) => flipped(await rpm, (await rpm).lastIndexOf(text));
-  async function verdictOn(rpm: Buffer, keys = `${old.publicKey}\n${key.toPublic().armor()}`) {
+  async function verifyPackage(rpm: Buffer, keys = `${v3Signer.publicKey}\n${key.toPublic().armor()}`) {
     await publishRpms(undefined, '', rpm);
     server.files.delete(asc);
     await writeFile(join(dir, 'keys.asc'), keys);
@@ -273,45 +273,51 @@ describe('an rpm repository without signed metadata', () => {
   }
 
   it.each([
-    ['a signed header', () => rpmOf('app', { header: modern }), 'accepted'],
-    ['a header with a signature of version 3', () => rpmOf('app', { header: old.sign }), 'accepted'],
-    ['a signature of everything, and no digest', () => rpmOf('app', { header: old.sign, all: old.sign }, false), 'accepted'],
+    ['a signed header', () => rpmOf('app', { header: signV4 }), 'accepted'],
+    ['a header with a signature of version 3', () => rpmOf('app', { header: v3Signer.sign }), 'accepted'],
+    [
+      'a signature of header and payload, and no digest',
+      () => rpmOf('app', { header: v3Signer.sign, all: v3Signer.sign }, false),
+      'accepted',
+    ],
     [
       'a signed header without a digest',
-      () => rpmOf('app', { header: modern }, false),
+      () => rpmOf('app', { header: signV4 }, false),
       'its signature does not cover its content',
     ],
-    ['a changed payload', () => changed(rpmOf('app', { header: modern }), 'payload'), 'its signature does not cover its content'],
-    ['a changed payload and both signatures', () => changed(rpmOf('app', { header: modern, all: modern }), 'payload'), invalid],
-    ['a changed header', () => changed(rpmOf('aqp', { header: modern }), 'qp\0'), invalid],
-    ['SHA-1', () => rpmOf('app', { header: (bytes) => old.sign(bytes, 'sha1') }), 'its signature uses SHA-1 or MD5'],
-    ['another name', () => rpmOf('telnet-server', { header: modern }), 'it is not the package app'],
+    ['a changed payload', () => changed(rpmOf('app', { header: signV4 }), 'payload'), 'its signature does not cover its content'],
+    ['a changed payload and both signatures', () => changed(rpmOf('app', { header: signV4, all: signV4 }), 'payload'), invalid],
+    ['a changed header', () => changed(rpmOf('aqp', { header: signV4 }), 'qp\0'), invalid],
+    ['SHA-1', () => rpmOf('app', { header: (bytes) => v3Signer.sign(bytes, 'sha1') }), 'its signature uses SHA-1 or MD5'],
+    ['another name', () => rpmOf('telnet-server', { header: signV4 }), 'it is not the package app'],
     ['no signature', () => rpmOf('app', {}), 'no signature'],
-  ])('and a package with %s', async (_, rpm, verdict) => {
-    expect(await verdictOn(await rpm())).toBe(verdict);
+  ])("checks the package's own signature: %s", async (_, rpm, verdict) => {
+    expect(await verifyPackage(await rpm())).toBe(verdict);
   });
 
   it('is accepted if the key was renewed after it signed the package', async () => {
     const [userIDs, date] = [[{ name: 'lab' }], new Date('2020-01-01')];
     const { privateKey } = await generateKey({ userIDs, date, format: 'object' });
-    const signed = async (bytes: Buffer) => await modern(bytes, { signingKeys: privateKey, date });
+    const signed = async (bytes: Buffer) => await signV4(bytes, { signingKeys: privateKey, date });
     const renewed = await reformatKey({ privateKey, userIDs, date: new Date('2023-01-01'), format: 'armored' });
-    expect(await verdictOn(await rpmOf('app', { header: signed }), renewed.publicKey)).toBe('accepted');
+    expect(await verifyPackage(await rpmOf('app', { header: signed }), renewed.publicKey)).toBe('accepted');
   });
 
-  it('is refused if somebody else signed the package', async () => {
-    expect(await verdictOn(await rpmOf('app', { header: modern }), old.publicKey)).toBe(invalid);
+  it('is refused if an unknown key signed the package', async () => {
+    expect(await verifyPackage(await rpmOf('app', { header: signV4 }), v3Signer.publicKey)).toBe(invalid);
   });
 
   it('is refused if an earlier build has seen it signed', async () => {
     await publishRpms(undefined, '<timestamp>1700000000</timestamp>');
     await provide(rpms());
-    expect(await verdictOn(await rpmOf('app', { header: modern }))).toBe('it has no signature, but had one in an earlier build');
+    expect(await verifyPackage(await rpmOf('app', { header: signV4 }))).toBe(
+      'it has no signature, but had one in an earlier build',
+    );
   });
 
-  it('gets a problem, not a crash, for a package that is cut short or has a wrong byte after its signatures', async () => {
-    const rpm = await rpmOf('app', { header: old.sign });
-    const keys = (await readKeys({ armoredKeys: old.publicKey })).map((one) => one.toPublic());
+  it('reports a problem instead of crashing on a truncated or corrupted package', async () => {
+    const rpm = await rpmOf('app', { header: v3Signer.sign });
+    const keys = (await readKeys({ armoredKeys: v3Signer.publicKey })).map((one) => one.toPublic());
     const header = rpm.lastIndexOf(Buffer.from('8eade801', 'hex'));
     for (let at = 0; at < rpm.length; at++)
       for (const broken of at < header ? [rpm.subarray(0, at)] : [rpm.subarray(0, at), flipped(rpm, at)])

@@ -27,7 +27,7 @@ export interface OsPackageRequest {
   readonly isoSums?: readonly string[] | undefined;
 }
 
-interface Means {
+interface Dependencies {
   readonly cache: Cache;
   readonly client: Client;
   readonly mirrors: readonly Mirror[];
@@ -36,10 +36,10 @@ interface Means {
 }
 
 /** The largest package in bytes whose own signature is verified, which happens in memory. */
-const largestSigned = 1024 ** 3;
+const maxSignedBytes = 1024 ** 3;
 
 /** A package with the source that it comes from. */
-type Placed = Listed & { readonly origin: Origin };
+type SourcedPackage = Listed & { readonly origin: Origin };
 /** A repository on the network or in an ISO image; of an image all components are used. */
 type Repository = IsoRepository & { readonly components?: readonly string[] };
 
@@ -47,32 +47,32 @@ type Repository = IsoRepository & { readonly components?: readonly string[] };
  * Reads repositories, verifies their metadata, resolves dependencies and downloads the packages.
  * @throws {ProblemError} `build.repository-untrusted`, `build.packages-missing`, `build.iso-*`, and those of downloads
  */
-export async function providePackages(request: OsPackageRequest, means: Means): Promise<OsPackagePart[]> {
+export async function providePackages(request: OsPackageRequest, deps: Dependencies): Promise<OsPackagePart[]> {
   const { os, arch, names } = request;
-  const { cache, onBytes } = means;
+  const { cache, onBytes } = deps;
   const keys = request.keys === undefined ? [] : await readRepositoryKeys(request.keys);
-  const repositories = await repositoriesOf(request, means);
-  const available: Placed[] = [];
+  const repositories = await openRepositories(request, deps);
+  const available: SourcedPackage[] = [];
   for (const repository of repositories) {
     const { origin } = repository;
-    const reading: Reading = { cache, keys, onBytes: countedFor(origin, onBytes) };
+    const context: Reading = { cache, keys, onBytes: progressFor(origin, onBytes) };
     const packages =
       repository.kind === 'deb'
-        ? await debianRepository(origin, repository, arch, reading)
-        : await rpmRepository(origin, reading);
-    for (const one of packages) if (one.arch === arch || one.arch === 'any') available.push({ ...one, origin });
+        ? await debianRepository(origin, repository, arch, context)
+        : await rpmRepository(origin, context);
+    for (const pkg of packages) if (pkg.arch === arch || pkg.arch === 'any') available.push({ ...pkg, origin });
   }
   const isDebian = repositories.some(({ kind }) => kind === 'deb');
-  const { packages, needs, missing } = resolvePackages(names, usual(available), isDebian ? compareDebian : compareRpm);
+  const { packages, needs, missing } = resolvePackages(names, preferNonModular(available), isDebian ? compareDebian : compareRpm);
   if (missing.length > 0) throw new ProblemError(problem('build.packages-missing', { os, missing: missing.slice(0, 50) }));
 
   const parts: OsPackagePart[] = [];
-  for (const one of packages) {
-    const { origin, path, digest, size, name, version, arch: its, licence } = one;
+  for (const pkg of packages) {
+    const { origin, path, digest, size, name, version, arch: packageArch, licence } = pkg;
     const source = `${origin.base}/${path}`;
-    await cache.provide({ url: origin.url(path), digest, size }, origin.client, countedFor(origin, onBytes));
-    if (one.needsSignature) {
-      if (size > largestSigned) throw untrusted(source, `more than ${largestSigned} bytes`);
+    await cache.provide({ url: origin.url(path), digest, size }, origin.client, progressFor(origin, onBytes));
+    if (pkg.needsSignature) {
+      if (size > maxSignedBytes) throw untrusted(source, `more than ${maxSignedBytes} bytes`);
       await verifyRpm(await buffer(cache.read(digest)), name, keys, source);
     }
     const file = path.slice(path.lastIndexOf('/') + 1).replaceAll('%', '_');
@@ -81,9 +81,9 @@ export async function providePackages(request: OsPackageRequest, means: Means): 
       os,
       name,
       version,
-      arch: its,
+      arch: packageArch,
       file,
-      ...(needs.get(one)?.length && { needs: needs.get(one) }),
+      ...(needs.get(pkg)?.length && { needs: needs.get(pkg) }),
       digest,
       size,
       licence,
@@ -96,30 +96,30 @@ export async function providePackages(request: OsPackageRequest, means: Means): 
 }
 
 /**
- * Without the packages of modules (Red Hat 8) whose names the system has without a module too: hosts have the module's version only if somebody
- * enabled it.
+ * Drops module packages (RHEL 8) that also exist outside a module: hosts have the module's version only if the stream was
+ * enabled.
  */
-function usual(available: readonly Placed[]): readonly Placed[] {
-  const isOfModule = ({ version }: Placed) => /\.module[+_]/.test(version);
-  const ofSystem = new Set(available.filter((one) => !isOfModule(one)).map(({ name }) => name));
-  return available.filter((one) => !isOfModule(one) || !ofSystem.has(one.name));
+function preferNonModular(available: readonly SourcedPackage[]): readonly SourcedPackage[] {
+  const isModular = ({ version }: SourcedPackage) => /\.module[+_]/.test(version);
+  const nonModularNames = new Set(available.filter((pkg) => !isModular(pkg)).map(({ name }) => name));
+  return available.filter((pkg) => !isModular(pkg) || !nonModularNames.has(pkg.name));
 }
 
-async function repositoriesOf({ repositories, arch, isoSums }: OsPackageRequest, means: Means): Promise<Repository[]> {
+async function openRepositories({ repositories, arch, isoSums }: OsPackageRequest, deps: Dependencies): Promise<Repository[]> {
   const sums = await readChecksums(isoSums ?? []);
   const all: Repository[] = [];
   for (const source of repositories) {
     if (source.kind === 'iso') {
-      all.push(...(await means.isos.repositories(source.path, sums)));
+      all.push(...(await deps.isos.repositories(source.path, sums)));
       continue;
     }
-    all.push({ ...source, origin: webOrigin(repositoryUrl(source.url, arch), means.client, means.mirrors) });
+    all.push({ ...source, origin: webOrigin(repositoryUrl(source.url, arch), deps.client, deps.mirrors) });
   }
   return all;
 }
 
-/** Packages that are on this machine are not downloaded. */
-const countedFor =
+/** Counts the bytes of a local origin as present instead of fetched. */
+const progressFor =
   ({ isLocal }: Origin, onBytes: OnBytes): OnBytes =>
   (bytes, kind) => {
     if (!isLocal) onBytes(bytes, kind);

@@ -16,7 +16,7 @@ interface Header {
 }
 
 /** A header is a list of entries (tag, type, offset, count), followed by their values. */
-function headerAt(rpm: Buffer, start: number): Header | undefined {
+function parseHeader(rpm: Buffer, start: number): Header | undefined {
   if (rpm.length < start + 16 || rpm.readUInt32BE(start) !== 0x8eade801) return undefined;
   const first = start + 16 + 16 * rpm.readUInt32BE(start + 8);
   const end = first + rpm.readUInt32BE(start + 12);
@@ -42,16 +42,16 @@ function headerAt(rpm: Buffer, start: number): Header | undefined {
  * @throws {ProblemError} `build.repository-untrusted`
  */
 export async function verifyRpm(rpm: Buffer, name: string, keys: PublicKey[], where: string): Promise<void> {
-  const signatures = headerAt(rpm, leadBytes);
+  const signatures = parseHeader(rpm, leadBytes);
   const start = Math.ceil((signatures?.end ?? 0) / 8) * 8;
-  const header = signatures && headerAt(rpm, start);
+  const header = signatures && parseHeader(rpm, start);
   if (!header) throw untrusted(where, 'not an rpm package');
-  const ofHeader = signatures.bytes(signatureTags.rsa) ?? signatures.bytes(signatureTags.dsa);
-  const ofAll = signatures.bytes(signatureTags.rsaWithPayload) ?? signatures.bytes(signatureTags.dsaWithPayload);
+  const headerSignature = signatures.bytes(signatureTags.rsa) ?? signatures.bytes(signatureTags.dsa);
+  const fullSignature = signatures.bytes(signatureTags.rsaWithPayload) ?? signatures.bytes(signatureTags.dsaWithPayload);
   // since rpm 4.14 the header has the payload's digest, so its signature covers everything
   const isCovered = header.text(tags.payloadSha256) === createHash('sha256').update(rpm.subarray(header.end)).digest('hex');
-  if (ofHeader && isCovered) await verifyDetached(rpm.subarray(start, header.end), ofHeader, keys, where);
-  else if (ofAll) await verifyDetached(rpm.subarray(start), ofAll, keys, where);
-  else throw untrusted(where, ofHeader ? 'its signature does not cover its content' : 'no signature');
+  if (headerSignature && isCovered) await verifyDetached(rpm.subarray(start, header.end), headerSignature, keys, where);
+  else if (fullSignature) await verifyDetached(rpm.subarray(start), fullSignature, keys, where);
+  else throw untrusted(where, headerSignature ? 'its signature does not cover its content' : 'no signature');
   if (header.text(tags.name) !== name) throw untrusted(where, `it is not the package ${name}`);
 }

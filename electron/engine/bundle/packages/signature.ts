@@ -4,13 +4,13 @@ import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { reasonOf } from '../../util/durable-file.ts';
 import { packetBody, verifiesV3 } from './v3-signature.ts';
 
-const largest = 8 * 1024 * 1024;
+const maxKeyFileBytes = 8 * 1024 * 1024;
 
 /** The OpenPGP keys of a file, armored or not. @throws {ProblemError} `build.repository-untrusted` */
 export async function readRepositoryKeys(path: string): Promise<PublicKey[]> {
   try {
     const bytes = await readFile(path);
-    if (bytes.length > largest) throw new Error('too large');
+    if (bytes.length > maxKeyFileBytes) throw new Error('too large');
     const text = bytes.toString('latin1');
     // one call reads only the first armored block of a file
     const blocks = text.match(/-----BEGIN (PGP [A-Z ]+)-----[^]*?-----END \1-----/g);
@@ -24,8 +24,8 @@ export async function readRepositoryKeys(path: string): Promise<PublicKey[]> {
 }
 
 /**
- * The text of a clear-signed document, if it has a valid signature of one of the keys. @throws {ProblemError}
- * `build.repository-untrusted`
+ * The text of a clear-signed document, if it has a valid signature of one of the keys.
+ * @throws {ProblemError} `build.repository-untrusted`
  */
 export async function clearText(document: Buffer, keys: PublicKey[], where: string): Promise<string> {
   try {
@@ -60,7 +60,7 @@ async function verifies(document: Buffer, binarySignature: Buffer, keys: PublicK
   return true;
 }
 
-/** Whether a signature uses MD5 or SHA-1, which prove nothing any more. */
+/** Whether a signature uses MD5 or SHA-1, which are no longer secure. */
 export function isWeak(signature: Buffer): boolean {
   const body = packetBody(unarmored(signature));
   return body[0] === 3 ? [1, 2].includes(body[16] ?? 0) : body[0] === 4 && [1, 2].includes(body[3] ?? 0);

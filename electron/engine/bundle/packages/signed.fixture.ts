@@ -51,7 +51,7 @@ export async function oldSigner(): Promise<OldSigner> {
 type Sign = (document: Buffer) => Buffer | Promise<Buffer>;
 type Entry = readonly [tag: number, value: Buffer | string];
 
-function headerOf(entries: readonly Entry[]): Buffer {
+function encodeHeader(entries: readonly Entry[]): Buffer {
   let values = Buffer.alloc(0);
   const index = entries.flatMap(([tag, value]) => {
     const isText = typeof value === 'string';
@@ -63,13 +63,13 @@ function headerOf(entries: readonly Entry[]): Buffer {
 }
 
 /** An rpm package, with signatures of its header, or of its header and payload. */
-export async function rpmOf(name: string, signs: { header?: Sign; all?: Sign }, hasDigest = true): Promise<Buffer> {
+export async function rpmOf(name: string, signers: { header?: Sign; all?: Sign }, hasDigest = true): Promise<Buffer> {
   const payload = Buffer.from('payload');
   const digest: Entry = [5092, createHash('sha256').update(payload).digest('hex')];
-  const header = headerOf([[1000, name], ...(hasDigest ? [digest] : [])]);
+  const header = encodeHeader([[1000, name], ...(hasDigest ? [digest] : [])]);
   const entries: Entry[] = [];
-  if (signs.header) entries.push([268, await signs.header(header)]);
-  if (signs.all) entries.push([1002, await signs.all(Buffer.concat([header, payload]))]);
-  const signatures = headerOf(entries);
+  if (signers.header) entries.push([268, await signers.header(header)]);
+  if (signers.all) entries.push([1002, await signers.all(Buffer.concat([header, payload]))]);
+  const signatures = encodeHeader(entries);
   return Buffer.concat([Buffer.alloc(96), signatures, Buffer.alloc(-signatures.length & 7), header, payload]);
 }

@@ -22,14 +22,14 @@ export async function verifiesV3(document: Buffer, body: Buffer, keys: readonly 
   if (hashedLength !== 5 || (type !== 0 && type !== 1) || body[15] !== 1 || hash === undefined) return false;
   // a text is signed with CRLF
   const signed = type === 0 ? document : Buffer.from(document.toString('latin1').replace(/\r?\n/g, '\r\n'), 'latin1');
-  const made = new Date(body.readUInt32BE(3) * 1000);
+  const signedAt = new Date(body.readUInt32BE(3) * 1000);
   const issuer = body.toString('hex', 7, 15);
   for (const key of keys) {
     const id = key.getKeyIDs().find((one) => one.toHex() === issuer);
     const signer =
       id &&
       (await key
-        .getSigningKey(id, made)
+        .getSigningKey(id, signedAt)
         .catch(() => key.getSigningKey(id))
         .catch(() => undefined));
     const { data: rsa } = rsaKey.safeParse(signer?.keyPacket.publicParams);

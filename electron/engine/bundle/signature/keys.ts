@@ -9,10 +9,10 @@ export type PublicKey = string;
 
 /** RFC 8410: the bytes before the 32 bytes of an Ed25519 key in a SubjectPublicKeyInfo. */
 const prefix = Buffer.from('302a300506032b6570032100', 'hex');
-const form = /^ed25519:[A-Za-z0-9_-]{43}$/;
-const largest = 64 * 1024;
+const publicKeyPattern = /^ed25519:[A-Za-z0-9_-]{43}$/;
+const maxFileBytes = 64 * 1024;
 
-export const isPublicKey = (text: string): boolean => form.test(text);
+export const isPublicKey = (text: string): boolean => publicKeyPattern.test(text);
 
 export function publicKeyOf(key: KeyObject): PublicKey {
   const der = (key.type === 'private' ? createPublicKey(key) : key).export({ type: 'spki', format: 'der' });
@@ -36,9 +36,9 @@ export async function makeKeys(name: string): Promise<{ readonly publicKey: Publ
   const files = [`${name}.key`, `${name}.pub`] as const;
   // never overwrite a key that may have signed bundles
   for (const file of files) {
-    const there = await open(file, 'r').catch(() => undefined);
-    await there?.close();
-    if (there) throw unusable(file, 'EEXIST');
+    const existing = await open(file, 'r').catch(() => undefined);
+    await existing?.close();
+    if (existing) throw unusable(file, 'EEXIST');
   }
   await writeDurably(files[0], privateKey.export({ type: 'pkcs8', format: 'pem' }), 0o600);
   await writeDurably(files[1], `${publicKey} ${name.replace(/^.*[\\/]/, '')}\n`, 0o644);
@@ -51,7 +51,7 @@ export async function readPrivateKey(path: string): Promise<KeyObject> {
     const file = await open(path, 'r');
     try {
       const stats = await file.stat();
-      if (!stats.isFile() || stats.size > largest) throw unusable(path, 'not a key');
+      if (!stats.isFile() || stats.size > maxFileBytes) throw unusable(path, 'not a key');
       refuseUnlessOwnerOnly(path, stats);
       const key = createPrivateKey(await file.readFile('utf8'));
       if (key.asymmetricKeyType !== 'ed25519') throw unusable(path, `a key of ${key.asymmetricKeyType ?? 'an unknown kind'}`);
@@ -77,7 +77,7 @@ export async function readPublicKeys(path: string): Promise<PublicKey[]> {
 /** @throws {ProblemError} `bundle.key-unusable` if a line is not a key */
 export function publicKeysIn(text: string, path: string): PublicKey[] {
   return text
-    .slice(0, largest)
+    .slice(0, maxFileBytes)
     .split('\n')
     .map((line) => line.trim())
     .flatMap((line, at) => {

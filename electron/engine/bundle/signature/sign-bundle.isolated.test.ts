@@ -8,14 +8,14 @@ import { smallDirectory } from '../bundle.fixture.ts';
 import { openBundle } from '../bundle.ts';
 import { signBundle } from './sign-bundle.ts';
 
-const meanwhile = vi.hoisted(() => ({ happens: (): void => undefined }));
+const hooks = vi.hoisted(() => ({ beforeHashing: (): void => undefined }));
 vi.mock(import('../hash/hash-streams.ts'), async (original) => {
   const real = await original();
   return {
     ...real,
-    openHashStreams: (...given: Parameters<typeof real.openHashStreams>) => {
-      meanwhile.happens();
-      return real.openHashStreams(...given);
+    openHashStreams: (...args: Parameters<typeof real.openHashStreams>) => {
+      hooks.beforeHashing();
+      return real.openHashStreams(...args);
     },
   };
 });
@@ -25,17 +25,17 @@ beforeEach(async () => {
   dir = await mkdtemp(join(tmpdir(), 'barque-sign-'));
 });
 afterEach(async () => {
-  meanwhile.happens = () => undefined;
+  hooks.beforeHashing = () => undefined;
   await rm(dir, { recursive: true });
 });
 
-it('signs the manifest that was verified, and none that was put in its place while its blobs were hashed', async () => {
+it('signs the verified manifest, even if the file is swapped while the blobs are hashed', async () => {
   await smallDirectory(dir);
   const path = join(dir, 'barque.json');
   const before = await readFile(path, 'utf8');
   const another = before.replace(/"version": ?"1.34.4"/, '"version":"9.9.9"');
   expect(another).not.toBe(before);
-  meanwhile.happens = () => writeFileSync(path, another);
+  hooks.beforeHashing = () => writeFileSync(path, another);
   const { signal } = new AbortController();
   await signBundle(dir, generateKeyPairSync('ed25519').privateKey, signal);
   await expect(openBundle(dir, signal)).rejects.toMatchObject({ problems: [{ code: 'bundle.signature-wrong' }] });

@@ -5,8 +5,8 @@ import { withSignature } from './signature.ts';
 
 /**
  * Signs a bundle in place, whether it is a directory, a file or several parts. Its blobs are verified first, so that only a
- * correct bundle is signed. The signature is over the very bytes of the manifest that names them: one that was put in its place
- * meanwhile is not signed.
+ * correct bundle is signed. The signature covers the manifest bytes that were verified, not a file that was swapped in
+ * meanwhile.
  * @throws {ProblemError} `bundle.*`
  */
 export async function signBundle(path: string, key: KeyObject, signal: AbortSignal): Promise<void> {

@@ -22,18 +22,18 @@ const signatures = z.strictObject({
 type Signatures = z.infer<typeof signatures>;
 
 /** A `barque.json.sig` without signatures. */
-export const noSignatures = (): Buffer => written({ schema: 'barque-signature/v1', signatures: [] });
+export const noSignatures = (): Buffer => serialize({ schema: 'barque-signature/v1', signatures: [] });
 
 /** Signatures, padded to the fixed size. @throws {ProblemError} `bundle.manifest-invalid` */
-export const padded = (present: Buffer | undefined, path: string): Buffer => written(read(present, path));
+export const padded = (existing: Buffer | undefined, path: string): Buffer => serialize(parseSignatures(existing, path));
 
 /** Adds a key's signature of a manifest to the existing ones. @param path of the signatures, for errors */
-export function withSignature(manifest: Buffer, present: Buffer | undefined, key: KeyObject, path: string): Buffer {
-  const its = { key: publicKeyOf(key), signature: sign(null, manifest, key).toString('base64') };
-  const { signatures: others } = read(present, path);
-  return written({
+export function withSignature(manifest: Buffer, existing: Buffer | undefined, key: KeyObject, path: string): Buffer {
+  const added = { key: publicKeyOf(key), signature: sign(null, manifest, key).toString('base64') };
+  const { signatures: others } = parseSignatures(existing, path);
+  return serialize({
     schema: 'barque-signature/v1',
-    signatures: [...others.filter((one) => one.key !== its.key), its].toSorted((a, b) => (a.key < b.key ? -1 : 1)),
+    signatures: [...others.filter((one) => one.key !== added.key), added].toSorted((a, b) => (a.key < b.key ? -1 : 1)),
   });
 }
 
@@ -41,22 +41,22 @@ export function withSignature(manifest: Buffer, present: Buffer | undefined, key
  * The keys that signed a manifest; empty if it is not signed.
  * @throws {ProblemError} `bundle.signature-wrong` if a signature does not match, because the manifest was changed
  */
-export function signersOf(manifest: Buffer, present: Buffer | undefined, path: string): PublicKey[] {
-  const { signatures: all } = read(present, path);
+export function signersOf(manifest: Buffer, existing: Buffer | undefined, path: string): PublicKey[] {
+  const { signatures: all } = parseSignatures(existing, path);
   for (const { key, signature } of all)
     if (!verify(null, manifest, keyOf(key), Buffer.from(signature, 'base64')))
       throw new ProblemError(problem('bundle.signature-wrong', { path, key }));
   return all.map(({ key }) => key);
 }
 
-function read(bytes: Buffer | undefined, path: string): Signatures {
+function parseSignatures(bytes: Buffer | undefined, path: string): Signatures {
   if (!bytes) return { schema: 'barque-signature/v1', signatures: [] };
   const { data } = signatures.safeParse(jsonIn(bytes.toString('utf8', 0, signatureSize)));
   if (data) return data;
   throw new ProblemError(problem('bundle.manifest-invalid', { path, issues: ['not a list of signatures'] }));
 }
 
-function written(document: Signatures): Buffer {
+function serialize(document: Signatures): Buffer {
   const bytes = Buffer.alloc(signatureSize, ' ');
   const text = `${JSON.stringify(document)}\n`;
   if (text.length > signatureSize) throw new RangeError('too many signatures');

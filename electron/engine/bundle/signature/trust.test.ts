@@ -38,11 +38,11 @@ it('keeps trusted keys in a list without duplicates', async () => {
 });
 
 it('removes a key from the list and keeps the other lines', async () => {
-  const [gone, stays] = [`ed25519:${'A'.repeat(43)}`, `ed25519:${'B'.repeat(43)}`];
+  const [removed, retained] = [`ed25519:${'A'.repeat(43)}`, `ed25519:${'B'.repeat(43)}`];
   const list = join(dir, 'list');
-  await writeFile(list, `# ours\n${gone} old\n${stays} new\n`);
-  await distrustKey(gone, list);
-  expect(await readFile(list, 'utf8')).toBe(`# ours\n${stays} new\n`);
+  await writeFile(list, `# ours\n${removed} old\n${retained} new\n`);
+  await distrustKey(removed, list);
+  expect(await readFile(list, 'utf8')).toBe(`# ours\n${retained} new\n`);
 });
 
 it('accepts names and comments, and refuses invalid lines', async () => {
@@ -53,11 +53,11 @@ it('accepts names and comments, and refuses invalid lines', async () => {
   await expect(readPublicKeys(join(dir, 'list'))).rejects.toThrow('bundle.key-unusable');
 });
 
-it("is in the operating system's directory for configuration", () => {
+it("stores trusted keys in the user's configuration directory", () => {
   expect(trustedKeysFile({ XDG_CONFIG_HOME: '/home/ops/etc' })).toBe('/home/ops/etc/barque/trusted-keys');
 });
 
-it('needs no signature for a practice bundle in practice, but for every other one', async () => {
+it('waives the signature only for a practice bundle on a practice cluster', async () => {
   vi.stubEnv('BARQUE_TRUSTED_KEYS', join(dir, 'list'));
   const part = (version: string) =>
     ({
@@ -84,14 +84,14 @@ it('reports bundles without a signature, or without a trusted one; both can be a
   await trustKeysOf(join(dir, 'a.pub'), join(dir, 'list'));
   vi.stubEnv('BARQUE_TRUSTED_KEYS', join(dir, 'list'));
   const manifest: BundleManifest = { schema: 'barque-bundle/v1', kubernetes: '1.34.4', parts: [] };
-  const stranger = `ed25519:${'A'.repeat(43)}`;
+  const untrustedKey = `ed25519:${'A'.repeat(43)}`;
   const found = async (...signers: string[]) => await signatureFindings({ path: '/b', manifest, signers }, false);
   expect(await found()).toMatchObject([{ severity: 'blocker', problem: { code: 'bundle.unsigned' } }]);
-  expect(await found(stranger)).toMatchObject([
-    { problem: { code: 'bundle.untrusted', params: { keys: [stranger], trusted: 1 } } },
+  expect(await found(untrustedKey)).toMatchObject([
+    { problem: { code: 'bundle.untrusted', params: { keys: [untrustedKey], trusted: 1 } } },
   ]);
-  expect(await found(stranger, publicKey)).toEqual([]);
-  for (const findings of [await found(), await found(stranger)]) {
+  expect(await found(untrustedKey, publicKey)).toEqual([]);
+  for (const findings of [await found(), await found(untrustedKey)]) {
     expect(unacceptedBlockers(findings, [])).toHaveLength(1);
     expect(unacceptedBlockers(findings, unsignedAllowed('ops', `sha256:${'0'.repeat(64)}`))).toEqual([]);
   }

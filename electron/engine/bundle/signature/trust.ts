@@ -55,7 +55,7 @@ export async function isTrusted({ signers }: Pick<Bundle, 'signers'>): Promise<b
 
 /**
  * A finding if no trusted key signed a bundle: a blocker that can be accepted. (A bundle with a wrong signature cannot even be
- * opened.) In practice a practice bundle needs no signature, because nothing in it is installed on a real host.
+ * opened.) On a practice cluster a practice bundle needs no signature, because nothing in it is installed on a real host.
  * @param practice whether it is for a practice cluster; the workspace says so, never the bundle
  * @throws {ProblemError} `bundle.key-unusable`
  */

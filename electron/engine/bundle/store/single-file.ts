@@ -3,7 +3,7 @@ import { BLOCK, padding, tarHeader } from '../../util/tar.ts';
 import { blobName, type DocumentName, documents, largestDocument, type OpenBlob, type Store } from './store.ts';
 import type { Volumes } from './volumes.ts';
 
-interface Place {
+interface ByteRange {
   readonly at: number;
   readonly size: number;
 }
@@ -16,15 +16,15 @@ interface Place {
  * @throws {ProblemError} `bundle.not-canonical`, `bundle.unreadable`, `bundle.manifest-invalid`
  */
 export async function singleFileStore(path: string, volumes: Volumes, signal: AbortSignal): Promise<Store> {
-  const { places, end } = await placesOfDocuments(path, volumes, signal);
-  const blobs = new Map<string, Place>();
+  const { places: ranges, end } = await locateDocuments(path, volumes, signal);
+  const blobs = new Map<string, ByteRange>();
 
-  async function readAll({ at, size }: Place): Promise<Buffer> {
+  async function readAll({ at, size }: ByteRange): Promise<Buffer> {
     const bytes = Buffer.alloc(size);
     for (let done = 0; done < size;) {
       signal.throwIfAborted();
       const read = await volumes.read(bytes.subarray(done), at + done);
-      if (read === 0) throw cutShort(path, at + size, volumes.size);
+      if (read === 0) throw wrongFileSize(path, at + size, volumes.size);
       done += read;
     }
     return bytes;
@@ -33,8 +33,8 @@ export async function singleFileStore(path: string, volumes: Volumes, signal: Ab
   return {
     path,
     document: async (name) => {
-      const place = places.get(name);
-      return place && (await readAll(place));
+      const range = ranges.get(name);
+      return range && (await readAll(range));
     },
     arrange: async (sizes) => {
       let at = end;
@@ -43,16 +43,16 @@ export async function singleFileStore(path: string, volumes: Volumes, signal: Ab
         blobs.set(digest, { at: at + BLOCK, size });
         at += BLOCK + size + padding(size);
       }
-      const whole = at + 2 * BLOCK;
-      if (volumes.size !== whole) throw cutShort(path, whole, volumes.size);
+      const expectedSize = at + 2 * BLOCK;
+      if (volumes.size !== expectedSize) throw wrongFileSize(path, expectedSize, volumes.size);
       const trailer = await readAll({ at, size: 2 * BLOCK });
       if (trailer.some((byte) => byte !== 0)) throw notCanonical(path, at);
     },
     placeOf: (name) => `${path}:${name}`,
     openBlob: async (digest): Promise<OpenBlob | undefined> => {
-      const place = blobs.get(digest);
-      if (!place) return undefined;
-      const { at, size } = place;
+      const range = blobs.get(digest);
+      if (!range) return undefined;
+      const { at, size } = range;
       const header = await readAll({ at: at - BLOCK, size: BLOCK });
       if (!header.equals(tarHeader(blobName(digest), size))) throw notCanonical(path, at - BLOCK);
       return {
@@ -64,17 +64,17 @@ export async function singleFileStore(path: string, volumes: Volumes, signal: Ab
       };
     },
     writeSignatures: async (bytes) => {
-      const place = places.get('barque.json.sig');
-      if (place?.size !== bytes.length) throw notCanonical(path, place?.at ?? 0);
-      await volumes.write(bytes, place.at);
+      const range = ranges.get('barque.json.sig');
+      if (range?.size !== bytes.length) throw notCanonical(path, range?.at ?? 0);
+      await volumes.write(bytes, range.at);
     },
     close: volumes.close,
   };
 }
 
 /** The documents come first, in their order; the bill of materials may be missing. */
-async function placesOfDocuments(path: string, volumes: Volumes, signal: AbortSignal) {
-  const places = new Map<DocumentName, Place>();
+async function locateDocuments(path: string, volumes: Volumes, signal: AbortSignal) {
+  const ranges = new Map<DocumentName, ByteRange>();
   let at = 0;
   for (const name of documents) {
     signal.throwIfAborted();
@@ -84,7 +84,7 @@ async function placesOfDocuments(path: string, volumes: Volumes, signal: AbortSi
       if (read === 0) throw new ProblemError(problem('bundle.not-a-bundle', { path, reason: 'lacks', document: name }));
       done += read;
     }
-    const size = sizeIn(header);
+    const size = parseSize(header);
     if (size === undefined || !header.equals(tarHeader(name, size))) {
       if (name === 'sbom.spdx.json') break;
       if (at === 0) throw new ProblemError(problem('bundle.not-a-bundle', { path, reason: 'foreign', document: '' }));
@@ -94,18 +94,18 @@ async function placesOfDocuments(path: string, volumes: Volumes, signal: AbortSi
       throw new ProblemError(
         problem('bundle.manifest-invalid', { path: `${path}:${name}`, issues: [`larger than ${largestDocument} bytes`] }),
       );
-    places.set(name, { at: at + BLOCK, size });
+    ranges.set(name, { at: at + BLOCK, size });
     at += BLOCK + size + padding(size);
   }
-  return { places, end: at };
+  return { places: ranges, end: at };
 }
 
 /** The size in a header, if the header has exactly the form that Barque writes. */
-function sizeIn(header: Buffer): number | undefined {
+function parseSize(header: Buffer): number | undefined {
   const field = header.toString('latin1', 124, 136);
   return /^[0-7]{11}\0$/.test(field) ? parseInt(field.slice(0, 11), 8) : undefined;
 }
 
-const cutShort = (path: string, expected: number, found: number) =>
+const wrongFileSize = (path: string, expected: number, found: number) =>
   new ProblemError(problem('bundle.file-size', { path, expected, found }));
 const notCanonical = (path: string, at: number) => new ProblemError(problem('bundle.not-canonical', { path, at }));

@@ -48,5 +48,5 @@ export interface Extent {
   readonly size: number;
 }
 
-/** The name of a blob in a bundle. Its digest is validated as 64 hexadecimal digits, so it cannot lead to another place. */
+/** The name of a blob in a bundle. Its digest is validated as 64 hexadecimal digits, so path traversal is impossible. */
 export const blobName = (digest: string): string => `blobs/sha256/${digest.slice('sha256:'.length)}`;

@@ -26,8 +26,8 @@ interface Volume {
 export const volumeName = (path: string, number: number): string => `${path}.${String(number).padStart(3, '0')}`;
 
 /**
- * Opens a file, or several parts by the name of the first part or of the whole. @throws {ProblemError} `bundle.unsafe`,
- * `bundle.unreadable`
+ * Opens a file, or a split file by its base name or the name of its first part.
+ * @throws {ProblemError} `bundle.unsafe`, `bundle.unreadable`
  */
 export async function openVolumes(path: string): Promise<Volumes | undefined> {
   const volumes: Volume[] = [];
@@ -36,7 +36,7 @@ export async function openVolumes(path: string): Promise<Volumes | undefined> {
   };
   let size = 0;
   try {
-    for (const name of namesOf(path)) {
+    for (const name of candidateNames(path)) {
       const opened = await openPlainFile(name);
       if (opened === undefined) {
         // there is no file with that name, but perhaps parts of it
@@ -95,8 +95,8 @@ export async function openVolumes(path: string): Promise<Volumes | undefined> {
 const isFirst = (path: string): boolean => path.endsWith('.001');
 
 /** The file names to try: the file itself, then its parts; for the name of a first part, all parts. */
-function* namesOf(path: string): Generator<string> {
+function* candidateNames(path: string): Generator<string> {
   if (!isFirst(path)) yield path;
-  const whole = isFirst(path) ? path.slice(0, -'.001'.length) : path;
-  for (let number = 1; number < 1000; number++) yield volumeName(whole, number);
+  const baseName = isFirst(path) ? path.slice(0, -'.001'.length) : path;
+  for (let number = 1; number < 1000; number++) yield volumeName(baseName, number);
 }

@@ -24,7 +24,7 @@ export async function copyBundle(from: string, to: string, options: WriteOptions
   }
 }
 
-/** The documents of a bundle, as a file has them. */
+/** Reads the documents of a bundle, with the signatures padded as in a single-file bundle. */
 export async function documentsOf(path: string, signal: AbortSignal): Promise<Map<DocumentName, Buffer>> {
   const store = await openStore(path, signal);
   try {

@@ -11,7 +11,7 @@ import { documentsOf } from './copy.ts';
 import { documentsFor } from './documents.ts';
 import { type WriteOptions, writeBundle } from './write-bundle.ts';
 
-const listedIn = (manifest: Bundle['manifest']): ReadonlyMap<string, Listed> => {
+const listBlobs = (manifest: Bundle['manifest']): ReadonlyMap<string, Listed> => {
   const listed = blobsOf(manifest);
   if ('fault' in listed) throw new Error(listed.fault);
   return listed.blobs;
@@ -25,25 +25,25 @@ const withBoth = <T>(
 ): Promise<T> => withBundle(one, signal, (first) => withBundle(other, signal, (second) => work(first, second)));
 
 /**
- * Writes what a bundle has and `base` lacks. The delta needs no signature: that of the bundle is inside.
+ * Writes a delta with the blobs that are missing from `base`. It needs no signature, because it contains that of the bundle.
  * @returns the paths of the files
  * @throws {ProblemError} `bundle.*`
  */
 export const writeDelta = (path: string, base: string, to: string, options: WriteOptions): Promise<string[]> =>
-  withBoth(path, base, options.signal, async (bundle, earlier) => {
+  withBoth(path, base, options.signal, async (bundle, baseBundle) => {
     const documents = [...(await documentsOf(path, options.signal))];
     const inMemory = new Map(documents.map(([, bytes]) => [digestOf(bytes), bytes]));
     const file = (name: string, digest: string, size: number): FilePart => ({ kind: 'file', name, arch: 'any', digest, size });
     const parts = [
       ...documents.map(([name, bytes]) => file(deltaPrefix + name, digestOf(bytes), bytes.length)),
-      ...[...listedIn(bundle.manifest)].flatMap(([digest, { size }]) =>
-        earlier.has(digest) ? [] : [file(digest, digest, size)],
+      ...[...listBlobs(bundle.manifest)].flatMap(([digest, { size }]) =>
+        baseBundle.has(digest) ? [] : [file(digest, digest, size)],
       ),
     ];
     const { kubernetes } = bundle.manifest;
     const contents = {
       documents: documentsFor(kubernetes, parts, new Date(0).toISOString()),
-      blobs: listedIn({ ...bundle.manifest, parts }),
+      blobs: listBlobs({ ...bundle.manifest, parts }),
       open: (digest: string) => (inMemory.has(digest) ? Readable.from([inMemory.get(digest)]) : bundle.open(digest)),
     };
     return writeBundle(to, contents, options);
@@ -55,7 +55,7 @@ export const writeDelta = (path: string, base: string, to: string, options: Writ
  * @throws {ProblemError} `bundle.*`
  */
 export const joinDelta = (path: string, base: string, to: string, options: WriteOptions): Promise<string[]> =>
-  withBoth(path, base, options.signal, async (delta, earlier) => {
+  withBoth(path, base, options.signal, async (delta, baseBundle) => {
     if (!isDelta(delta.manifest)) throw new ProblemError(problem('bundle.no-delta', { path: delta.path }));
     const documents = new Map<DocumentName, Buffer>();
     for (const name of documentNames) {
@@ -64,14 +64,18 @@ export const joinDelta = (path: string, base: string, to: string, options: Write
       await delta.verify([part.digest], options);
       documents.set(name, await buffer(Readable.from(delta.open(part.digest))));
     }
-    const inside = {
+    const embedded = {
       path: delta.path,
       document: (name: DocumentName) => Promise.resolve(documents.get(name)),
       placeOf: (name: string) => `${delta.path}:${deltaPrefix}${name}`,
     };
-    const { blobs } = await readDocuments(inside, options.signal);
-    const missing = [...blobs].filter(([digest]) => !delta.has(digest) && !earlier.has(digest)).map(([, { part }]) => part);
+    const { blobs } = await readDocuments(embedded, options.signal);
+    const missing = [...blobs].filter(([digest]) => !delta.has(digest) && !baseBundle.has(digest)).map(([, { part }]) => part);
     if (missing.length > 0)
-      throw new ProblemError(problem('bundle.other-base', { path: earlier.path, parts: [...new Set(missing)] }));
-    return writeBundle(to, { documents, blobs, open: (digest) => (delta.has(digest) ? delta : earlier).open(digest) }, options);
+      throw new ProblemError(problem('bundle.other-base', { path: baseBundle.path, parts: [...new Set(missing)] }));
+    return writeBundle(
+      to,
+      { documents, blobs, open: (digest) => (delta.has(digest) ? delta : baseBundle).open(digest) },
+      options,
+    );
   });

@@ -13,11 +13,11 @@ export type WrittenDocuments = ReadonlyMap<DocumentName, Buffer>;
  * @param created ISO 8601, for the bill of materials
  */
 export function documentsFor(kubernetes: string, unordered: readonly BundlePart[], created: string): WrittenDocuments {
-  const parts = unordered.toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
-  const namespace = `urn:barque:bundle:${digestOf(bytesOf({ kubernetes, parts }))}`;
+  const parts = unordered.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
+  const namespace = `urn:barque:bundle:${digestOf(serialize({ kubernetes, parts }))}`;
   const described = [
-    ['index.json', bytesOf(ociIndex(parts))],
-    ['sbom.spdx.json', bytesOf(sbom({ kubernetes, parts }, namespace, created))],
+    ['index.json', serialize(ociIndex(parts))],
+    ['sbom.spdx.json', serialize(sbom({ kubernetes, parts }, namespace, created))],
   ] as const;
   const manifest: BundleManifest = bundleManifest.parse({
     schema: 'barque-bundle/v1',
@@ -28,11 +28,11 @@ export function documentsFor(kubernetes: string, unordered: readonly BundlePart[
   return new Map<DocumentName, Buffer>([
     ['oci-layout', Buffer.from('{"imageLayoutVersion":"1.0.0"}')],
     ...described,
-    ['barque.json', bytesOf(manifest)],
+    ['barque.json', serialize(manifest)],
     ['barque.json.sig', noSignatures()],
   ]);
 }
 
-const orderOf = (part: BundlePart): string =>
+const sortKey = (part: BundlePart): string =>
   JSON.stringify([part.kind, part.name, part.arch, part.kind === 'os-package' ? part.os : '', part.digest]);
-const bytesOf = (document: unknown): Buffer => Buffer.from(`${JSON.stringify(document, null, 1)}\n`);
+const serialize = (document: unknown): Buffer => Buffer.from(`${JSON.stringify(document, null, 1)}\n`);

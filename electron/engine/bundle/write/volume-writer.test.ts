@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { volumeWriter } from './volume-writer.ts';
 
-test('parts of a longer bundle from before do not stay: they would be read as the end of the new one', async () => {
+test('removes leftover parts of an earlier, longer bundle', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'barque-volumes-'));
   try {
     const written = async (bytes: number, split: number) => {

@@ -15,15 +15,15 @@ export interface VolumeWriter {
 
 /** @param split the size of a part in bytes, or undefined for one file. Existing files are replaced. */
 export function volumeWriter(path: string, split: number | undefined): VolumeWriter {
-  const written: { readonly draft: string; readonly path: string; readonly file: FileHandle; size: number }[] = [];
+  const written: { readonly tempPath: string; readonly path: string; readonly file: FileHandle; size: number }[] = [];
 
   async function current() {
     const last = written.at(-1);
     if (last && (split === undefined || last.size < split)) return last;
     const name = split === undefined ? path : volumeName(path, written.length + 1);
-    const draft = `${name}.partial`;
+    const tempPath = `${name}.partial`;
     await last?.file.sync();
-    const next = { draft, path: name, file: await open(draft, 'w', 0o644), size: 0 };
+    const next = { tempPath, path: name, file: await open(tempPath, 'w', 0o644), size: 0 };
     written.push(next);
     return next;
   }
@@ -35,10 +35,10 @@ export function volumeWriter(path: string, split: number | undefined): VolumeWri
       try {
         for (let at = 0; at < bytes.length;) {
           const volume = await current();
-          const room = split === undefined ? bytes.length - at : Math.min(bytes.length - at, split - volume.size);
-          await volume.file.writeFile(bytes.subarray(at, at + room));
-          volume.size += room;
-          at += room;
+          const length = split === undefined ? bytes.length - at : Math.min(bytes.length - at, split - volume.size);
+          await volume.file.writeFile(bytes.subarray(at, at + length));
+          volume.size += length;
+          at += length;
         }
       } catch (error) {
         throw failed(error);
@@ -50,7 +50,7 @@ export function volumeWriter(path: string, split: number | undefined): VolumeWri
           await file.sync();
           await file.close();
         }
-        for (const { draft, path: name } of written) await renamed(draft, name);
+        for (const { tempPath, path: name } of written) await renamed(tempPath, name);
         if (split !== undefined) await removeFrom(path, written.length + 1);
         await syncDirectory(dirname(path));
         return written.map((volume) => volume.path);
@@ -59,15 +59,15 @@ export function volumeWriter(path: string, split: number | undefined): VolumeWri
       }
     },
     abandon: async () => {
-      for (const { draft, file } of written) {
+      for (const { tempPath, file } of written) {
         await file.close().catch(() => undefined);
-        await rm(draft, { force: true });
+        await rm(tempPath, { force: true });
       }
     },
   };
 }
 
-/** Removes the parts of a longer bundle from before: they would be read as the end of this one. */
+/** Removes leftover parts of an earlier, longer bundle, which would be read as the end of this one. */
 async function removeFrom(path: string, number: number): Promise<void> {
   for (let next = number; ; next++) {
     const isRemoved = await rm(volumeName(path, next)).then(

@@ -16,7 +16,7 @@ import type { KeySource } from '../../secrets/pki/key.ts';
 import { keysAhead } from '../../secrets/pki/keys-ahead.ts';
 import { parentWarnings, readParent } from '../../secrets/pki/parent.ts';
 import type { Secrets } from '../../ssh/secrets.ts';
-import { isMaterial } from '../../secrets/cluster-secrets.ts';
+import { isMaterial } from '../../secrets/vault.ts';
 import { refuseForgotten } from '../../workspace/key-custody/forget.ts';
 import { unusable, writeDurably } from '../../util/durable-file.ts';
 import { readOwn } from '../../util/own-file.ts';

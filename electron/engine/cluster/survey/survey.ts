@@ -8,8 +8,7 @@ import { type Problem, ProblemError } from '../../../../shared/problems/problem.
 import type { SpecHosts } from '../../../../shared/spec/hosts.ts';
 import { resolveNode, resolveStorage } from '../../../../shared/spec/resolve.ts';
 import { runtimeNeeds } from '../../../../shared/reports/survey/runtimes.ts';
-import { concurrently } from '../../util/concurrently.ts';
-import { slots } from '../../util/slots.ts';
+import { concurrently, slots } from '../../util/concurrently.ts';
 import { type Fleet, handshakesFor, type ConnectOptions, reaching } from '../../hosts/fleet.ts';
 import { probe } from '../../node/facts.ts';
 import type { Node } from '../../node/node.ts';

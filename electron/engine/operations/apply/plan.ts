@@ -43,7 +43,7 @@ import { askNeighbours } from '../../cluster/survey/neighbours.ts';
 import { refuseForgotten } from '../../workspace/key-custody/forget.ts';
 import { saveConnectivityCheck } from '../../workspace/connectivity-checks.ts';
 import { saveRecord, readRecord } from '../../workspace/record.ts';
-import { isClusterSecret } from '../../secrets/cluster-secrets.ts';
+import { isClusterSecret } from '../../secrets/vault.ts';
 import { type Recording, refuseStale, refuseUnsafe } from '../current-record.ts';
 import { deferredForUnreachable } from '../../../../shared/operations/planner/scope.ts';
 import {

@@ -19,7 +19,7 @@ import { run } from '../../node/verbs.ts';
 import { describe } from '../../secrets/pki/inspect.ts';
 import { savedAuthorities } from '../../secrets/pki/authorities.ts';
 import { kubectl } from '../../cluster/health/kubernetes.ts';
-import { isClusterSecret } from '../../secrets/cluster-secrets.ts';
+import { isClusterSecret } from '../../secrets/vault.ts';
 import { isBegun, saveRecord } from '../../workspace/record.ts';
 import { adoptCluster, type Workspace } from '../../workspace/workspace.ts';
 import { firstAsked } from '../first-asked.ts';

@@ -32,7 +32,7 @@ const kinds: Record<KeyAlgorithm, { key: RegExp; signature: string }> = {
   'ecdsa-p384': { key: /NIST CURVE: P-384/, signature: 'ecdsa-with-SHA384' },
 };
 
-describe.each(keyAlgorithm.options)('%s', (algorithm) => {
+describe.each(keyAlgorithm.options)('with %s keys', (algorithm) => {
   let authority: Authority;
   beforeAll(async () => {
     authority = await createAuthority({ commonName: 'etcd-ca', validity, algorithm });
@@ -40,9 +40,9 @@ describe.each(keyAlgorithm.options)('%s', (algorithm) => {
 
   test('a certificate is valid for its CA, and for no other CA', async () => {
     const leaf = await issue(authority, member, now, 'ecdsa-p256');
-    const stranger = await createAuthority({ commonName: 'etcd-ca', validity, algorithm: 'ecdsa-p256' });
+    const otherCa = await createAuthority({ commonName: 'etcd-ca', validity, algorithm: 'ecdsa-p256' });
     expect(isCurrent(leaf, authority, member, now)).toBe(true);
-    expect(isCurrent(leaf, stranger, member, now)).toBe(false);
+    expect(isCurrent(leaf, otherCa, member, now)).toBe(false);
   });
 
   test.skipIf(opensslMissing)(
@@ -63,18 +63,18 @@ describe.each(keyAlgorithm.options)('%s', (algorithm) => {
   );
 });
 
-test.skipIf(opensslMissing)('RSA keys may encipher keys, elliptic curve keys may not', async () => {
+test.skipIf(opensslMissing)('sets the keyEncipherment usage only for RSA keys', async () => {
   const authority = await createAuthority({ commonName: 'etcd-ca', validity, algorithm: 'ecdsa-p256' });
-  const usageOf = async (algorithm: KeyAlgorithm) => {
+  const readKeyUsage = async (algorithm: KeyAlgorithm) => {
     const { certificate } = await issue(authority, etcdClient, now, algorithm);
     const text = execFileSync('openssl', ['x509', '-noout', '-text'], { input: certificate }).toString();
     return /Key Usage: critical\s+(.*)/.exec(text)?.[1];
   };
-  expect(await usageOf('ecdsa-p256')).toBe('Digital Signature');
-  expect(await usageOf('rsa-2048')).toBe('Digital Signature, Key Encipherment');
+  expect(await readKeyUsage('ecdsa-p256')).toBe('Digital Signature');
+  expect(await readKeyUsage('rsa-2048')).toBe('Digital Signature, Key Encipherment');
 });
 
-test('some elliptic curve keys look like ASN.1 by chance; all of many keys are encoded unchanged', async () => {
+test('encodes every elliptic curve key unchanged, including those that happen to look like ASN.1', async () => {
   const issuer = await newKeyPair('ecdsa-p256');
   const name = distinguishedName('many');
   for (let i = 0; i < 600; i++) {
@@ -91,7 +91,7 @@ test('some elliptic curve keys look like ASN.1 by chance; all of many keys are e
   }
 });
 
-test('other kinds of keys are refused for signing', async () => {
+test('refuses to sign with an Ed25519 key', async () => {
   const authority = await createAuthority({ commonName: 'x', validity, algorithm: 'ecdsa-p256' });
   const key = ed25519Key();
   await expect(issue({ certificate: authority.certificate, key }, member, now, 'ecdsa-p256')).rejects.toThrow(TypeError);

@@ -13,10 +13,7 @@ export interface KeptPair {
   readonly key: string | undefined;
 }
 
-/**
- * The CAs of a cluster, which all trust in it is based on. They are created once, before anything is deployed, and never
- * replaced.
- */
+/** The CAs of a cluster: its roots of trust. They are created once, before anything is deployed, and never replaced. */
 export interface Authorities {
   /** The masters do not have the key for an external etcd, so a recovered workspace does not have it either. */
   readonly etcd: Pick<Authority, 'certificate'> & Partial<Pick<Authority, 'key'>>;
@@ -26,7 +23,7 @@ export interface Authorities {
   readonly serviceAccount: KeyedCertificate;
 }
 
-/** A CA that has to sign something. @throws {ProblemError} `pki.authority-unusable` without its key */
+/** The CA for a role, with its key. @throws {ProblemError} `pki.authority-unusable` without its key */
 export function signerIn(authorities: Authorities, role: Signer): Authority {
   const { certificate, key } = authorities[role];
   if (key === undefined) throw unusable(authorityNames[role].certificate, 'incomplete');
@@ -67,33 +64,33 @@ export async function createAuthorities(clock: Date, policy = defaultPolicy, par
  * The CAs of an existing cluster; undefined if it has none at all. A damaged or expired CA is a `ProblemError` and never
  * replaced, since that would lock out the existing cluster.
  */
-export function savedAuthorities(kept: (names: PairNames) => KeptPair, clock: Date): Authorities | undefined {
-  const all = Object.values(authorityNames).map(kept);
+export function savedAuthorities(stored: (names: PairNames) => KeptPair, clock: Date): Authorities | undefined {
+  const all = Object.values(authorityNames).map(stored);
   if (all.every(({ certificate, key }) => certificate === undefined && key === undefined)) return undefined;
-  const sound = (names: PairNames) => soundAuthority(names.certificate, kept(names), clock);
-  const etcd = kept(authorityNames.etcd);
+  const validated = (names: PairNames) => validateAuthority(names.certificate, stored(names), clock);
+  const etcd = stored(authorityNames.etcd);
   const isKeyless = etcd.certificate !== undefined && etcd.key === undefined;
   return {
-    etcd: isKeyless ? { certificate: etcd.certificate } : sound(authorityNames.etcd),
-    kubernetes: sound(authorityNames.kubernetes),
-    'front-proxy': sound(authorityNames['front-proxy']),
-    serviceAccount: soundKeys(authorityNames.serviceAccount.certificate, kept(authorityNames.serviceAccount)),
+    etcd: isKeyless ? { certificate: etcd.certificate } : validated(authorityNames.etcd),
+    kubernetes: validated(authorityNames.kubernetes),
+    'front-proxy': validated(authorityNames['front-proxy']),
+    serviceAccount: validateSigningKeys(authorityNames.serviceAccount.certificate, stored(authorityNames.serviceAccount)),
   };
 }
 
 const unusable = (authority: string, fault: AuthorityFault) =>
   new ProblemError(problem('pki.authority-unusable', { authority, fault }));
 
-/** Parses certificate and key with `read`, which returns whether they belong together. */
-function both(
+/** Requires both certificate and key, and checks with `matches` that they belong together. */
+function validatePair(
   name: string,
   { certificate, key }: KeptPair,
-  belong: (certificate: string, key: string) => boolean,
+  matches: (certificate: string, key: string) => boolean,
 ): KeyedCertificate {
   if (certificate === undefined || key === undefined) throw unusable(name, 'incomplete');
   let match: boolean;
   try {
-    match = belong(certificate, key);
+    match = matches(certificate, key);
   } catch {
     throw unusable(name, 'unreadable');
   }
@@ -101,17 +98,17 @@ function both(
   return { certificate, key };
 }
 
-const certified = (name: string, kept: KeptPair): KeyedCertificate =>
-  both(name, kept, (certificate, key) => new X509Certificate(certificate).checkPrivateKey(createPrivateKey(key)));
+const validateCertificatePair = (name: string, stored: KeptPair): KeyedCertificate =>
+  validatePair(name, stored, (certificate, key) => new X509Certificate(certificate).checkPrivateKey(createPrivateKey(key)));
 
-/** Refuses missing keys and those of another cluster, whatever the date. @throws {ProblemError} `pki.authority-unusable` */
-export function refuseForeignKeys(kept: (names: PairNames) => KeptPair): void {
-  for (const [which, names] of Object.entries(authorityNames))
-    (which === 'serviceAccount' ? soundKeys : certified)(names.certificate, kept(names));
+/** Checks that every CA has its matching key, ignoring validity dates. @throws {ProblemError} `pki.authority-unusable` */
+export function refuseForeignKeys(stored: (names: PairNames) => KeptPair): void {
+  for (const [role, names] of Object.entries(authorityNames))
+    (role === 'serviceAccount' ? validateSigningKeys : validateCertificatePair)(names.certificate, stored(names));
 }
 
-function soundAuthority(name: string, kept: KeptPair, clock: Date): Authority {
-  const authority = certified(name, kept);
+function validateAuthority(name: string, stored: KeptPair, clock: Date): Authority {
+  const authority = validateCertificatePair(name, stored);
   const { validFrom, validTo } = new X509Certificate(authority.certificate);
   const [notBefore, notAfter] = [new Date(validFrom), new Date(validTo)];
   if (clock < notBefore || clock > notAfter) {
@@ -121,5 +118,5 @@ function soundAuthority(name: string, kept: KeptPair, clock: Date): Authority {
   return authority;
 }
 
-const soundKeys = (name: string, kept: KeptPair): KeyedCertificate =>
-  both(name, kept, (publicKey, key) => createPublicKey(publicKey).equals(createPublicKey(createPrivateKey(key))));
+const validateSigningKeys = (name: string, stored: KeptPair): KeyedCertificate =>
+  validatePair(name, stored, (publicKey, key) => createPublicKey(publicKey).equals(createPublicKey(createPrivateKey(key))));

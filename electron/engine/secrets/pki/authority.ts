@@ -14,7 +14,7 @@ export interface AuthorityContent {
 }
 
 /**
- * Creates a CA. With a parent it is signed by that, may have no CA below it, and does not outlive it; without one it is
+ * Creates a CA. With a parent it is an intermediate CA with path length 0 that does not outlive the parent; otherwise it is
  * self-signed.
  */
 export async function createAuthority(content: AuthorityContent, parent?: Authority): Promise<Authority> {
@@ -34,7 +34,7 @@ export async function createAuthority(content: AuthorityContent, parent?: Author
       issuer: subjectOf(issuer),
       publicKey,
       validity: within(content.validity, issuer),
-      extensions: authorityExtensions(publicKey, { below: 0, issuer }),
+      extensions: authorityExtensions(publicKey, { pathLength: 0, issuer }),
     },
     createPrivateKey(parent.key),
   );
@@ -65,22 +65,25 @@ export function subjectOf(authority: X509Certificate): Asn1 {
   return subject;
 }
 
-/** The identifier of a CA's key: the one in its certificate (its maker chose the method), else the usual hash. */
+/** The key identifier of a CA: the one in its certificate, since issuers compute it differently, or else the default hash. */
 export function keyIdentifierOf(authority: X509Certificate): Buffer {
   const stated = extensionOf(authority, '2.5.29.14');
   return stated ? bytesOf(stated) : keyIdentifier(authority.publicKey);
 }
 
-/** A certificate expires at the latest together with its issuer. */
+/** Shortens a validity period so that a certificate does not outlive its issuer. */
 export function within({ notBefore, notAfter }: Validity, issuer: X509Certificate): Validity {
   const end = new Date(issuer.validTo);
   return { notBefore, notAfter: notAfter < end ? notAfter : end };
 }
 
-const authorityExtensions = (publicKey: KeyObject, above?: { readonly below: number; readonly issuer: X509Certificate }): Asn1 =>
+const authorityExtensions = (
+  publicKey: KeyObject,
+  intermediate?: { readonly pathLength: number; readonly issuer: X509Certificate },
+): Asn1 =>
   sequence(
-    extensions.basicConstraints(true, above?.below),
+    extensions.basicConstraints(true, intermediate?.pathLength),
     extensions.keyUsage('digitalSignature', 'keyCertSign', 'cRLSign'),
     extensions.subjectKeyIdentifier(publicKey),
-    ...(above ? [extensions.authorityKeyIdentifier(keyIdentifierOf(above.issuer))] : []),
+    ...(intermediate ? [extensions.authorityKeyIdentifier(keyIdentifierOf(intermediate.issuer))] : []),
   );

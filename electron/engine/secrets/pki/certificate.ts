@@ -69,12 +69,12 @@ export interface AlternativeNames {
 
 /** The extensions of RFC 5280 4.2.1 that Barque uses. */
 export const extensions = {
-  /** For a CA, `below` is how many CAs may follow in the chain; by default any number. */
-  basicConstraints: (authority: boolean, below?: number) =>
+  /** For a CA, `pathLength` is how many CAs may follow in the chain; by default any number. */
+  basicConstraints: (authority: boolean, pathLength?: number) =>
     extension(
       '2.5.29.19',
       true,
-      sequence(...(authority ? [yes] : []), ...(below === undefined ? [] : [integer(Uint8Array.of(below))])),
+      sequence(...(authority ? [yes] : []), ...(pathLength === undefined ? [] : [integer(Uint8Array.of(pathLength))])),
     ),
 
   keyUsage: (...usages: (keyof typeof keyUsages)[]) => {

@@ -14,15 +14,15 @@ const now = new Date('2026-03-01T08:00:00Z');
 const after = (milliseconds: number) => new Date(now.getTime() + milliseconds);
 const cluster = unsurveyed(specOf());
 const joining = new Set(['m2', 'm3', 'w1']);
-const nobody = new Set<string>();
+const noneJoining = new Set<string>();
 const wanted: WantedPki = {
   clusterName: 'harbour',
   endpoint: 'https://10.0.0.100:6443',
   leaves: wantedLeaves(cluster, joining, 'preparing'),
   policy: { ...defaultPolicy, algorithm: 'ecdsa-p256' },
 };
-/** The options of a deployment that continues, with no node left to join. */
-const goingOn: WantedPki = { ...wanted, leaves: wantedLeaves(cluster, nobody, 'founding') };
+/** The options of a resumed deployment with no node left to join. */
+const resumed: WantedPki = { ...wanted, leaves: wantedLeaves(cluster, noneJoining, 'founding') };
 
 let pki: ClusterPki;
 beforeAll(async () => {
@@ -31,23 +31,23 @@ beforeAll(async () => {
 
 /** The names whose content differs between two sets. */
 const changes = (a: ClusterPki, b: ClusterPki): string[] => {
-  const [before, then] = [
+  const [before, later] = [
     { ...a.certificates, ...a.secrets },
     { ...b.certificates, ...b.secrets },
   ];
-  return Object.keys({ ...before, ...then })
-    .filter((name) => before[name] !== then[name])
+  return Object.keys({ ...before, ...later })
+    .filter((name) => before[name] !== later[name])
     .sort();
 };
 const authorityNames = ['pki.etcd-ca', 'pki.kubernetes-ca', 'pki.front-proxy-ca'];
 
 describe('a new PKI', () => {
-  test('has everything by name, with certificates separate from secrets', () => {
+  test('stores every certificate and key by name, with certificates separate from secrets', () => {
     const etcd = ['m1', 'm2', 'm3'].flatMap((m) => [`pki.etcd.${m}.server`, `pki.etcd.${m}.peer`]);
     const kubelets = ['pki.kubelet.m2', 'pki.kubelet.m3'];
     const uses = ['apiserver', 'apiserver-kubelet-client', 'front-proxy-client'];
-    const placed = ['m1', 'm2', 'm3'].flatMap((m) => uses.map((use) => `pki.${use}.${m}`));
-    const pairs = [...authorityNames, ...etcd, 'pki.etcd.client', 'pki.admin', ...placed, ...kubelets];
+    const perMaster = ['m1', 'm2', 'm3'].flatMap((m) => uses.map((use) => `pki.${use}.${m}`));
+    const pairs = [...authorityNames, ...etcd, 'pki.etcd.client', 'pki.admin', ...perMaster, ...kubelets];
     expect(Object.keys(pki.certificates).sort()).toEqual([...pairs.map((n) => `${n}.crt`), 'pki.service-account.pub'].sort());
     expect(Object.keys(pki.secrets).sort()).toEqual(
       [...pairs.map((n) => `${n}.key`), 'pki.service-account.key', 'pki.admin.conf'].sort(),
@@ -67,13 +67,13 @@ describe('a new PKI', () => {
   });
 
   test('has CAs for ten years, and leaf certificates for one', () => {
-    const lasts = (name: string) => inspect(pki.certificates[name] ?? '').notAfter.getTime() - now.getTime();
-    expect(authorityNames.map((name) => lasts(`${name}.crt`))).toEqual(authorityNames.map(() => 3650 * DAY));
-    expect(lasts('pki.etcd.m1.peer.crt')).toBe(365 * DAY);
-    expect(lasts('pki.admin.crt')).toBe(365 * DAY);
+    const lifetimeMs = (name: string) => inspect(pki.certificates[name] ?? '').notAfter.getTime() - now.getTime();
+    expect(authorityNames.map((name) => lifetimeMs(`${name}.crt`))).toEqual(authorityNames.map(() => 3650 * DAY));
+    expect(lifetimeMs('pki.etcd.m1.peer.crt')).toBe(365 * DAY);
+    expect(lifetimeMs('pki.admin.crt')).toBe(365 * DAY);
   });
 
-  test('puts the administrator into the group that kubeadm binds', () => {
+  test('puts the admin user in the kubeadm:cluster-admins group', () => {
     expect(inspect(pki.certificates['pki.admin.crt'] ?? '').subject).toBe('O=kubeadm:cluster-admins, CN=kubernetes-admin');
   });
 
@@ -96,23 +96,23 @@ describe('an existing PKI', () => {
   });
 
   test('gets new leaf certificates when less than 30 days are left, but never new CAs', async () => {
-    const renewed = changes(pki, await ensurePki(pki, goingOn, after(340 * DAY)));
+    const renewed = changes(pki, await ensurePki(pki, resumed, after(340 * DAY)));
     expect(renewed).toContain('pki.admin.conf');
     expect(renewed.filter((name) => name.includes('-ca.') || name.includes('service-account'))).toEqual([]);
   });
 
   test('gets new certificates for etcd only after they have expired, because all members would restart at the same time', async () => {
-    const ofEtcd = (names: readonly string[]) => names.filter((name) => /^pki\.etcd\.(client|m\d)/.test(name));
-    const near = await ensurePki(pki, goingOn, after(363 * DAY));
-    expect(ofEtcd(changes(pki, near))).toEqual([]);
-    const ended = await ensurePki(pki, goingOn, after(366 * DAY));
-    expect(ofEtcd(changes(pki, ended))).toContain('pki.etcd.client.crt');
+    const etcdOnly = (names: readonly string[]) => names.filter((name) => /^pki\.etcd\.(client|m\d)/.test(name));
+    const near = await ensurePki(pki, resumed, after(363 * DAY));
+    expect(etcdOnly(changes(pki, near))).toEqual([]);
+    const expired = await ensurePki(pki, resumed, after(366 * DAY));
+    expect(etcdOnly(changes(pki, expired))).toContain('pki.etcd.client.crt');
   });
 
   test('gets new leaf certificates only for a host with a new address', async () => {
     const nodes = cluster.nodes.map((node) => (node.name === 'm2' ? { ...node, nodeAddress: '10.0.0.22' } : node));
-    const leaves = wantedLeaves({ ...cluster, nodes }, nobody, 'founding');
-    const moved = await ensurePki(pki, { ...goingOn, leaves }, now);
+    const leaves = wantedLeaves({ ...cluster, nodes }, noneJoining, 'founding');
+    const moved = await ensurePki(pki, { ...resumed, leaves }, now);
     expect(changes(pki, moved)).toEqual(
       ['peer', 'server'].flatMap((use) => [`pki.etcd.m2.${use}.crt`, `pki.etcd.m2.${use}.key`]),
     );
@@ -120,14 +120,14 @@ describe('an existing PKI', () => {
   });
 
   test('keeps certificates of existing masters, even shortly before they expire; a new master gets new ones', async () => {
-    const apiServer = (of: ClusterPki, master: string) => of.certificates[pkiNames.apiServer(master).certificate];
-    const later = await ensurePki(pki, goingOn, after(350 * DAY));
+    const apiServer = (source: ClusterPki, master: string) => source.certificates[pkiNames.apiServer(master).certificate];
+    const later = await ensurePki(pki, resumed, after(350 * DAY));
     expect(apiServer(later, 'm1')).toBe(apiServer(pki, 'm1'));
-    const again = { ...goingOn, leaves: wantedLeaves(cluster, new Set(['m2']), 'founding') };
-    const anew = await ensurePki(pki, again, after(350 * DAY));
-    expect(apiServer(anew, 'm2')).not.toBe(apiServer(pki, 'm2'));
-    expect(apiServer(anew, 'm1')).toBe(apiServer(pki, 'm1'));
-    expect(changes(pki, await ensurePki(pki, again, now))).toEqual([]);
+    const rejoining = { ...resumed, leaves: wantedLeaves(cluster, new Set(['m2']), 'founding') };
+    const reissued = await ensurePki(pki, rejoining, after(350 * DAY));
+    expect(apiServer(reissued, 'm2')).not.toBe(apiServer(pki, 'm2'));
+    expect(apiServer(reissued, 'm1')).toBe(apiServer(pki, 'm1'));
+    expect(changes(pki, await ensurePki(pki, rejoining, now))).toEqual([]);
   });
 
   test('gets only new kubeconfigs for a new endpoint', async () => {
@@ -146,33 +146,36 @@ describe('a damaged CA is reported and never replaced', () => {
   const without = (record: Record<string, string>, name: string) =>
     Object.fromEntries(Object.entries(record).filter(([key]) => key !== name));
 
-  test.each(['pki.kubernetes-ca', 'pki.front-proxy-ca'])('%s without its key, or missing completely', async (name) => {
+  test.each(['pki.kubernetes-ca', 'pki.front-proxy-ca'])('when %s has no key or is missing entirely', async (name) => {
     const keyless = { ...pki, secrets: without(pki.secrets, `${name}.key`) };
     expect(await problemOf(keyless)).toEqual(['pki.authority-unusable', `${name}.crt`, 'incomplete']);
     const gone = { ...keyless, certificates: without(pki.certificates, `${name}.crt`) };
     expect(await problemOf(gone)).toEqual(['pki.authority-unusable', `${name}.crt`, 'incomplete']);
   });
 
-  test("except for a missing key of etcd's CA, as in a recovered workspace, until it has to sign", async () => {
+  test('but a missing etcd CA key, as in a recovered workspace, is tolerated until it has to sign', async () => {
     const keyless = { ...pki, secrets: without(pki.secrets, 'pki.etcd-ca.key') };
     expect(changes(keyless, await ensurePki(keyless, wanted, now))).toEqual([]);
-    const lacking = { ...keyless, certificates: without(pki.certificates, 'pki.etcd.client.crt') };
-    expect(await problemOf(lacking)).toEqual(['pki.authority-unusable', 'pki.etcd-ca.crt', 'incomplete']);
+    const missingLeaf = { ...keyless, certificates: without(pki.certificates, 'pki.etcd.client.crt') };
+    expect(await problemOf(missingLeaf)).toEqual(['pki.authority-unusable', 'pki.etcd-ca.crt', 'incomplete']);
   });
 
-  test('with the key of another CA', async () => {
+  test('when its key does not match', async () => {
     const swap = (name: string) => ({ ...pki, secrets: { ...pki.secrets, [name]: pki.secrets['pki.admin.key'] ?? '' } });
     expect(await problemOf(swap('pki.etcd-ca.key'))).toEqual(['pki.authority-unusable', 'pki.etcd-ca.crt', 'mismatch']);
     const tokens = await problemOf(swap('pki.service-account.key'));
     expect(tokens).toEqual(['pki.authority-unusable', 'pki.service-account.pub', 'mismatch']);
   });
 
-  test('damaged', async () => {
-    const torn = { ...pki, certificates: { ...pki.certificates, 'pki.kubernetes-ca.crt': '-----BEGIN CERTIFICATE-----\nMII' } };
-    expect(await problemOf(torn)).toEqual(['pki.authority-unusable', 'pki.kubernetes-ca.crt', 'unreadable']);
+  test('when its certificate cannot be parsed', async () => {
+    const truncated = {
+      ...pki,
+      certificates: { ...pki.certificates, 'pki.kubernetes-ca.crt': '-----BEGIN CERTIFICATE-----\nMII' },
+    };
+    expect(await problemOf(truncated)).toEqual(['pki.authority-unusable', 'pki.kubernetes-ca.crt', 'unreadable']);
   });
 
-  test('expired, or not valid yet', async () => {
+  test('when it is expired or not valid yet', async () => {
     expect((await problemOf(pki, after(3651 * DAY)))[0]).toBe('pki.authority-out-of-date');
     expect((await problemOf(pki, after(-2 * DAY)))[0]).toBe('pki.authority-out-of-date');
   });

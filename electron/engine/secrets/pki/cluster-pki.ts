@@ -21,7 +21,7 @@ import { parentCertificate } from './parent.ts';
 import { isCurrent, issue, type Identity } from './leaf.ts';
 import { kubernetesAnchor, pkiNames, type PairNames } from '../../../../shared/model/pki-names.ts';
 
-/** All certificates and keys of a cluster, by the names in names.ts. `secrets` are stored only in the vault. */
+/** All certificates and keys of a cluster, by the names in pki-names.ts. `secrets` are stored only in the vault. */
 export const clusterPki = z.strictObject({
   /** Certificates, PEM; public. */
   certificates: z.record(z.string(), z.string()),
@@ -44,8 +44,8 @@ export interface WantedPki {
 }
 
 /**
- * The CA certificate for programs outside of the nodes: the cluster's CA, or, if the company's CA signed that, the self-signed
- * certificate with the same key, which every program accepts.
+ * The CA certificate for clients outside of the nodes: the cluster's CA, or, if the company's CA signed that, the self-signed
+ * certificate with the same key, which every client accepts.
  */
 export const anchorOf = (certificates: Readonly<Record<string, string>>): string | undefined =>
   certificates[kubernetesAnchor] ?? certificates[pkiNames.kubernetesAuthority.certificate];
@@ -57,7 +57,7 @@ export const anchorOf = (certificates: Readonly<Record<string, string>>): string
  * - Leaf certificates are replaced if their names, purpose or CA have changed, or if less than 30 days or a third of their
  * validity are left, unless their definition says otherwise.
  * - Certificates that are no longer needed are kept.
- * `clock` is the operator's. Save the result before anything of it leaves this machine.
+ * `clock` is the operator's. Save the result before anything of it leaves the operator's machine.
  */
 export async function ensurePki(
   existing: ClusterPki | undefined,
@@ -67,44 +67,44 @@ export async function ensurePki(
 ): Promise<ClusterPki> {
   signal?.throwIfAborted();
   const result: ClusterPki = { certificates: { ...existing?.certificates }, secrets: { ...existing?.secrets } };
-  const kept = (names: PairNames): KeptPair => ({
+  const stored = (names: PairNames): KeptPair => ({
     certificate: result.certificates[names.certificate],
     key: result.secrets[names.key],
   });
-  const keep = (names: PairNames, { certificate, key }: Authorities['etcd']) => {
+  const store = (names: PairNames, { certificate, key }: Authorities['etcd']) => {
     result.certificates[names.certificate] = certificate;
     if (key !== undefined) result.secrets[names.key] = key;
   };
 
   const { policy = defaultPolicy, parent } = wanted;
-  const before = savedAuthorities(kept, clock);
-  if (before) refuseOtherParent(before, parent?.certificate);
-  const authorities = before ?? (await createAuthorities(clock, policy, await parent?.read()));
+  const saved = savedAuthorities(stored, clock);
+  if (saved) requireSameParent(saved, parent?.certificate);
+  const authorities = saved ?? (await createAuthorities(clock, policy, await parent?.read()));
   for (const role of ['etcd', 'kubernetes', 'front-proxy', 'serviceAccount'] as const) {
-    keep(authorityNames[role], authorities[role]);
+    store(authorityNames[role], authorities[role]);
   }
   if (parent) result.certificates[kubernetesAnchor] ??= selfSigned(authorities.kubernetes);
   signal?.throwIfAborted();
 
   const { clusterName: cluster, endpoint: server } = wanted;
-  const ensureLeaf = async ({ names, signer, identity, on, anew }: MadeLeaf): Promise<void> => {
-    const { certificate = '', key = '' } = kept(names);
+  const ensureLeaf = async ({ names, signer, identity, on, anew }: ResolvedLeaf): Promise<void> => {
+    const { certificate = '', key = '' } = stored(names);
     const old = { certificate, key };
-    const asKept = anew === 'never' && certificate !== '' && key !== '';
-    const current = asKept || isCurrent(old, authorities[signer], identity, clock);
+    const isNeverReissued = anew === 'never' && certificate !== '' && key !== '';
+    const current = isNeverReissued || isCurrent(old, authorities[signer], identity, clock);
     const leaf = current ? old : await issue(signerIn(authorities, signer), identity, clock, policy.algorithm);
-    keep(names, leaf);
+    store(names, leaf);
     if (!names.kubeconfig) return;
-    const towards = { cluster, server, ...trustOf({ on }, result.certificates) };
-    result.secrets[names.kubeconfig] = kubeconfig({ ...towards, user: identity.commonName, ...leaf });
+    const target = { cluster, server, ...trustOf({ on }, result.certificates) };
+    result.secrets[names.kubeconfig] = kubeconfig({ ...target, user: identity.commonName, ...leaf });
   };
-  await Promise.all(wanted.leaves.map((leaf) => ensureLeaf(lastingLeaf(leaf, policy))));
+  await Promise.all(wanted.leaves.map((leaf) => ensureLeaf(withLifetime(leaf, policy))));
   return result;
 }
 
 /**
- * What the kubeconfig with a leaf trusts, and its server where that is not the endpoint. kubeadm uses a kubeconfig on a master only if it
- * has the CA certificate of the master.
+ * The CA that a leaf certificate's kubeconfig trusts, and its server if that is not the endpoint. On a master, kubeadm uses a
+ * kubeconfig only if it has the master's CA certificate.
  */
 export function trustOf(
   { on }: Pick<Leaf, 'on'>,
@@ -115,17 +115,17 @@ export function trustOf(
   return { ca: own, ...(on.lies.as === 'kubeconfig' && { server: on.lies.server }) };
 }
 
-interface MadeLeaf extends Omit<WantedLeaf, 'identity'> {
+interface ResolvedLeaf extends Omit<WantedLeaf, 'identity'> {
   readonly identity: Identity;
 }
 
-function lastingLeaf({ identity, ...leaf }: WantedLeaf, { validity }: Policy): MadeLeaf {
+function withLifetime({ identity, ...leaf }: WantedLeaf, { validity }: Policy): ResolvedLeaf {
   const { lifetime, margin } = lasting(validity.leaves);
   return { ...leaf, identity: { ...identity, lifetime, margin: leaf.anew === 'when-ended' ? 0 : margin } };
 }
 
 /** The parent of existing CAs must stay the same, by name and key; its certificate may have been renewed. */
-function refuseOtherParent(authorities: Authorities, parentPem: string | undefined): void {
+function requireSameParent(authorities: Authorities, parentPem: string | undefined): void {
   const parent = parentPem === undefined ? undefined : parentCertificate(parentPem);
   for (const role of ['etcd', 'kubernetes', 'front-proxy'] as const) {
     const own = new X509Certificate(authorities[role].certificate);

@@ -9,30 +9,31 @@ export const lasting = (days: number): Pick<Identity, 'lifetime' | 'margin'> => 
 const noNames = { dns: [], ip: [] };
 
 /** A user with a kubeconfig; RBAC rules for the user and the groups decide what they may do. */
-export const namedUser = (of: { user: string; groups: readonly string[]; days: number }): Identity => ({
-  commonName: of.user,
-  organizations: of.groups,
+export const namedUser = ({ user, groups, days }: { user: string; groups: readonly string[]; days: number }): Identity => ({
+  commonName: user,
+  organizations: groups,
   sans: noNames,
   purposes: ['client'],
-  ...lasting(of.days),
+  ...lasting(days),
 });
 
-const once = { sans: noNames, purposes: ['client'], margin: 0 } as const;
+const shortLivedClient = { sans: noNames, purposes: ['client'], margin: 0 } as const;
 
 /**
- * A node while it joins, instead of a bootstrap token: kubeadm's RBAC rules let it read the cluster's configuration, and it gets a kubelet
- * certificate for its own name only. It cannot be revoked, so it is valid only for a short time and signed when the join begins.
+ * The identity of a joining node, used instead of a bootstrap token. kubeadm's RBAC rules let it read the cluster's configuration
+ * and get a kubelet certificate for its own name only. It cannot be revoked, so it is short-lived and signed when the join
+ * begins.
  */
 export const joining = (hostname: string): Identity => ({
-  ...once,
+  ...shortLivedClient,
   commonName: `system:node:${hostname}`,
   organizations: ['system:nodes'],
   lifetime: 20 * MINUTE,
 });
 
-/** Whoever joins nodes by hand within a day. Like kubeadm's tokens, it gets a kubelet certificate for any node. */
+/** The identity for manual joins, valid for a day. Like kubeadm's tokens, it can get a kubelet certificate for any node. */
 export const joiningByHand: Identity = {
-  ...once,
+  ...shortLivedClient,
   commonName: 'system:bootstrap:by-hand',
   organizations: ['system:bootstrappers:kubeadm:default-node-token'],
   lifetime: DAY,

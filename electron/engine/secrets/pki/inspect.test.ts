@@ -6,7 +6,7 @@ import { describe } from './inspect.ts';
 const opensslMissing = spawnSync('openssl', ['version']).status !== 0;
 const validity = { notBefore: new Date('2049-12-31T23:59:59Z'), notAfter: new Date('2060-01-01T00:00:00Z') };
 
-test('all fields of a certificate are read', async () => {
+test('reads the subject, issuer, SANs and validity of a certificate', async () => {
   const { certificate } = await createAuthority({ commonName: 'kubernetes', validity });
   expect(describe(certificate)).toMatchObject({ subject: 'CN=kubernetes', issuer: 'CN=kubernetes', sans: [], ...validity });
 });
@@ -21,6 +21,6 @@ test.skipIf(opensslMissing)('fingerprint and key hash are the same as those of o
   expect(publicKeyPin).toBe(`sha256:${openssl(der, 'dgst', '-sha256', '-hex').toString().trim().split(' ').at(-1) ?? ''}`);
 });
 
-test('anything but a certificate is refused', () => {
+test('throws for text that is not a certificate', () => {
   expect(() => describe('nothing')).toThrow();
 });

@@ -19,10 +19,11 @@ const oneLine = (name: string): string => name.replaceAll('\n', ', ');
 
 /** The subject of a certificate, such as `O=Acme, CN=Acme Root`. */
 export const subjectText = (certificate: X509Certificate): string => oneLine(certificate.subject);
-/** The issuer. */
 export const issuerText = (certificate: X509Certificate): string => oneLine(certificate.issuer);
 
-/** Every health check reads the same certificates, and a CA once for each node. Throws the error of node:crypto if one is invalid. */
+/**
+ * Parses a certificate; throws if it is invalid. Cached, because every health check reads the same ones, and a CA once per node.
+ */
 export const certificateIn = memoized((pem) => new X509Certificate(pem));
 
 /** The fields of a certificate. Throws the error of node:crypto if `pem` is invalid. */

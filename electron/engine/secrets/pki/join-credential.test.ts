@@ -12,8 +12,8 @@ import { joining } from './identities.ts';
 import { joinCredential } from './join-credential.ts';
 
 const policy = { ...defaultPolicy, algorithm: 'ecdsa-p256' as const };
-const made = new Date('2026-03-01T08:00:00Z');
-const pki = ensurePki(undefined, { clusterName: 'demo', endpoint: 'https://10.0.0.5:6443', leaves: [], policy }, made);
+const createdAt = new Date('2026-03-01T08:00:00Z');
+const pki = ensurePki(undefined, { clusterName: 'demo', endpoint: 'https://10.0.0.5:6443', leaves: [], policy }, createdAt);
 
 const config = z.object({
   clusters: z.array(z.object({ cluster: z.object({ server: z.string() }) })),
@@ -31,19 +31,19 @@ async function certificateAt(now: Date, algorithm: KeyAlgorithm = 'ecdsa-p256') 
 }
 
 describe('the join credential of a node', () => {
-  test('is the node’s own, since kubeadm’s group for tokens gets certificates for any node, and uses the endpoint', async () => {
-    const { server, subject } = await certificateAt(made);
+  test('identifies only that node, unlike a bootstrap token, and points at the endpoint', async () => {
+    const { server, subject } = await certificateAt(createdAt);
     expect(server).toBe('https://10.0.0.5:6443');
     expect(subject).toBe('O=system:nodes, CN=system:node:w1');
   });
 
-  test('has a key that is quick to make, unless the spec asks for another than the default', async () => {
-    expect((await certificateAt(made, 'rsa-2048')).curve).toBe('prime256v1');
-    expect((await certificateAt(made, 'ecdsa-p384')).curve).toBe('secp384r1');
+  test('uses a P-256 key for speed, unless the spec sets a non-default algorithm', async () => {
+    expect((await certificateAt(createdAt, 'rsa-2048')).curve).toBe('prime256v1');
+    expect((await certificateAt(createdAt, 'ecdsa-p384')).curve).toBe('secp384r1');
   });
 
   test('is valid for twenty minutes from the start of the join, however long the run was paused before', async () => {
-    const paused = new Date(made.getTime() + 300 * MINUTE);
-    expect((await certificateAt(paused)).notAfter.getTime() - paused.getTime()).toBe(20 * MINUTE);
+    const afterPause = new Date(createdAt.getTime() + 300 * MINUTE);
+    expect((await certificateAt(afterPause)).notAfter.getTime() - afterPause.getTime()).toBe(20 * MINUTE);
   });
 });

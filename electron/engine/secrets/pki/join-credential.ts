@@ -8,7 +8,7 @@ import { type Identity, issue } from './leaf.ts';
 
 /**
  * The join credential of a node: a kubeconfig with a client certificate. It is signed when the join begins, so that it cannot expire during a pause or
- * a slow transfer, and it is not saved on this machine.
+ * a slow transfer, and it is not saved on the operator's machine.
  * @param identity `joining` or `joiningByHand`
  * @throws {ProblemError} `pki.authority-*`, `certificates.none`
  */
@@ -20,14 +20,14 @@ export async function joinCredential(pki: ClusterPki, spec: ClusterSpec, identit
   if (!authorities) throw new ProblemError(problem('certificates.none', { path: spec.name }));
   const { kubernetes } = authorities;
   const { algorithm } = spec.certificates;
-  // every join waits for its key: P-256 is stronger than the default, and is made in a millisecond instead of a quarter of a second
-  const made = await issue(kubernetes, identity, now, algorithm === 'rsa-2048' ? 'ecdsa-p256' : algorithm);
+  // every join waits for its key: P-256 is stronger than the default, and is generated in a millisecond instead of a quarter of a second
+  const issued = await issue(kubernetes, identity, now, algorithm === 'rsa-2048' ? 'ecdsa-p256' : algorithm);
   return kubeconfig({
     cluster: spec.name,
     server: endpointUrl(spec),
     user: identity.commonName,
     // kubeadm installs this CA certificate on the node, so it has to be the same as on the masters
     ca: kubernetes.certificate,
-    ...made,
+    ...issued,
   });
 }

@@ -10,7 +10,7 @@ export interface KeyPair {
 
 const generate = promisify(generateKeyPair);
 
-const kinds: Record<KeyAlgorithm, () => Promise<KeyPair>> = {
+const generators: Record<KeyAlgorithm, () => Promise<KeyPair>> = {
   'rsa-2048': () => generate('rsa', { modulusLength: 2048 }),
   'rsa-3072': () => generate('rsa', { modulusLength: 3072 }),
   'rsa-4096': () => generate('rsa', { modulusLength: 4096 }),
@@ -18,11 +18,11 @@ const kinds: Record<KeyAlgorithm, () => Promise<KeyPair>> = {
   'ecdsa-p384': () => generate('ec', { namedCurve: 'P-384' }),
 };
 
-/** Where new keys come from: they are made by an algorithm, or were begun earlier (`keysAhead`). */
+/** The source of new keys: an algorithm, or a pool of pregenerated keys (`keysAhead`). */
 export type KeySource = KeyAlgorithm | (() => Promise<KeyPair>);
 
 /** Creates a key on another thread; several calls in parallel use several cores. */
-export const newKeyPair = (source: KeySource): Promise<KeyPair> => (typeof source === 'string' ? kinds[source]() : source());
+export const newKeyPair = (source: KeySource): Promise<KeyPair> => (typeof source === 'string' ? generators[source]() : source());
 
 /** How a key signs: the hash, and the name of the algorithm in a certificate. */
 export interface SignatureAlgorithm {

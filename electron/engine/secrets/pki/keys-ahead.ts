@@ -1,22 +1,22 @@
 import { type KeyPair, type KeySource, newKeyPair } from './key.ts';
 
-/** How many keys are made at once. Node.js has four threads for this, and needs them for files too. */
-const AT_ONCE = 2;
+/** How many keys are generated in parallel. Node.js's thread pool has four threads, which file I/O also needs. */
+const CONCURRENCY = 2;
 
 /**
- * Makes up to `count` keys while the caller waits for something else, until `signal` is aborted. Returns a source that gives each of
- * them once, and new ones after them.
+ * Generates up to `count` keys in the background, until `signal` is aborted. The returned source hands out each once, then
+ * generates on demand.
  */
 export function keysAhead(source: KeySource, count: number, signal: AbortSignal): () => Promise<KeyPair> {
   const keys: Promise<KeyPair>[] = [];
-  let begun = 0;
-  const next = (): void => {
-    if (signal.aborted || begun++ >= count) return;
+  let started = 0;
+  const generateNext = (): void => {
+    if (signal.aborted || started++ >= count) return;
     const key = newKeyPair(source);
     keys.push(key);
-    // a failure is for whoever takes the key
-    key.then(next, () => undefined);
+    // the caller that takes the key receives its error
+    key.then(generateNext, () => undefined);
   };
-  for (let lane = 0; lane < AT_ONCE; lane++) next();
+  for (let worker = 0; worker < CONCURRENCY; worker++) generateNext();
   return () => keys.shift() ?? newKeyPair(source);
 }

@@ -32,6 +32,6 @@ export function kubeconfig({ cluster, server, user, ca, certificate, key }: Kube
   return dump(config, { lineWidth: -1 });
 }
 
-/** The same kubeconfig for another address of the API: without one that the masters share, that master may have left. */
+/** Replaces the server of a kubeconfig. Without a shared endpoint it names one master, which may have been removed. */
 export const withServer = (text: string, server: string): string =>
   text.replace(/^( +server: ).*$/m, (_, key: string) => `${key}${server}`);

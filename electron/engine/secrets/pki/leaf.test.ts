@@ -17,7 +17,7 @@ const host = { hostname: 'master-1', addresses: ['10.0.0.11', '192.168.7.11'] };
 const opensslMissing = spawnSync('openssl', ['version']).status !== 0;
 
 let authority: Authority;
-let stranger: Authority;
+let otherCa: Authority;
 let member: KeyedCertificate;
 let client: KeyedCertificate;
 let folder: string;
@@ -25,7 +25,7 @@ let folder: string;
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'barque-pki-'));
   const validity = validFor(3650 * DAY, now);
-  [authority, stranger] = await Promise.all([
+  [authority, otherCa] = await Promise.all([
     createAuthority({ commonName: 'etcd-ca', validity }),
     createAuthority({ commonName: 'etcd-ca', validity }),
   ]);
@@ -39,7 +39,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 describe('a leaf certificate', () => {
   test('is signed by its CA, and not by another one with the same name', () => {
     const certificate = new X509Certificate(member.certificate);
-    const [own, other] = [new X509Certificate(authority.certificate), new X509Certificate(stranger.certificate)];
+    const [own, other] = [new X509Certificate(authority.certificate), new X509Certificate(otherCa.certificate)];
     expect(certificate.checkIssued(own) && certificate.verify(own.publicKey)).toBe(true);
     expect(certificate.checkIssued(other) || certificate.verify(other.publicKey)).toBe(false);
     expect([own.ca, certificate.ca]).toEqual([true, false]);
@@ -76,7 +76,7 @@ describe('a leaf certificate', () => {
   });
 });
 
-describe.skipIf(opensslMissing)('another program (needs openssl)', () => {
+describe.skipIf(opensslMissing)('openssl, given the issued certificates', () => {
   const file = (name: string, text: string) => {
     const path = join(folder, name);
     writeFileSync(path, text, { mode: 0o600 });
@@ -98,7 +98,7 @@ describe.skipIf(opensslMissing)('another program (needs openssl)', () => {
     expect(accepts(client, authority, '-purpose', 'sslclient')).toBe(true);
     expect(accepts(client, authority, '-purpose', 'sslserver')).toBe(false);
     expect(accepts(member, authority, '-verify_ip', '10.0.0.12')).toBe(false);
-    expect(accepts(member, stranger)).toBe(false);
+    expect(accepts(member, otherCa)).toBe(false);
   });
 
   test('reads the key', () => {
@@ -112,7 +112,7 @@ describe.skipIf(opensslMissing)('another program (needs openssl)', () => {
     expect(text(authority.certificate)).toMatch(/Key Usage: critical\s+Digital Signature, Certificate Sign, CRL Sign/);
     expect(text(authority.certificate)).toMatch(/Basic Constraints: critical\s+CA:TRUE/);
     expect(text(member.certificate)).toMatch(/Key Usage: critical\s+Digital Signature, Key Encipherment/);
-    const identifier = (pem: string, of: string) => new RegExp(`${of} Key Identifier:\\s+([0-9A-F:]+)`).exec(text(pem))?.[1];
+    const identifier = (pem: string, kind: string) => new RegExp(`${kind} Key Identifier:\\s+([0-9A-F:]+)`).exec(text(pem))?.[1];
     expect(identifier(member.certificate, 'Authority')).toBe(identifier(authority.certificate, 'Subject'));
     expect(identifier(member.certificate, 'Subject')).toMatch(/^([0-9A-F]{2}:){19}[0-9A-F]{2}$/);
   });
@@ -161,9 +161,9 @@ describe('in a TLS connection with client certificates', () => {
       ...(presented && { cert: presented.certificate, key: presented.key }),
     });
     try {
-      let said = '';
-      for await (const data of socket) said += String(data);
-      return said;
+      let received = '';
+      for await (const data of socket) received += String(data);
+      return received;
     } catch (error) {
       return error instanceof Error && 'code' in error ? String(error.code) : 'unknown';
     } finally {
@@ -179,7 +179,7 @@ describe('in a TLS connection with client certificates', () => {
   });
 
   test('refuses a client with another CA or without a certificate, and a wrong host name', async () => {
-    const foreign = await issue(stranger, etcdClient, now);
+    const foreign = await issue(otherCa, etcdClient, now);
     expect(await handshake(foreign)).toMatch(/^refused: /);
     expect(await handshake(undefined)).toMatch(/^refused: /);
     expect(await handshake(client, 'master-2')).toBe('ERR_TLS_CERT_ALTNAME_INVALID');
@@ -203,17 +203,17 @@ describe('isCurrent', () => {
   });
 
   test.each([
-    ['an address more', etcdMember({ ...host, addresses: [...host.addresses, '10.0.0.99'] })],
+    ['an additional address', etcdMember({ ...host, addresses: [...host.addresses, '10.0.0.99'] })],
     ['another host name', etcdMember({ ...host, hostname: 'master-9' })],
     ['another purpose', { ...identity, purposes: ['server'] as const }],
-    ['a group more', { ...identity, organizations: ['system:masters'] }],
-    ['somebody else', admin],
+    ['an additional group', { ...identity, organizations: ['system:masters'] }],
+    ['another subject', admin],
   ])('is false for %s', (_, changed) => {
     expect(isCurrent(member, authority, changed, now)).toBe(false);
   });
 
   test('is false for another CA, another key, or unreadable data', () => {
-    expect(isCurrent(member, stranger, identity, now)).toBe(false);
+    expect(isCurrent(member, otherCa, identity, now)).toBe(false);
     expect(isCurrent({ ...member, key: client.key }, authority, identity, now)).toBe(false);
     expect(isCurrent({ ...member, key: '' }, authority, identity, now)).toBe(false);
     expect(isCurrent({ ...member, certificate: 'torn' }, authority, identity, now)).toBe(false);

@@ -13,13 +13,13 @@ export interface Identity {
   readonly purposes: readonly [Purpose, ...Purpose[]];
   /** How long it is valid, in milliseconds from the operator's clock. */
   readonly lifetime: number;
-  /** How many milliseconds must be left so that it is not replaced. */
+  /** The certificate is renewed when fewer than this many milliseconds are left. */
   readonly margin: number;
 }
 
-const subjectOf = (identity: Identity): Asn1 => distinguishedName(identity.commonName, identity.organizations);
+const buildSubject = (identity: Identity): Asn1 => distinguishedName(identity.commonName, identity.organizations);
 
-const extensionsOf = (identity: Identity, publicKey: KeyObject, issuer: X509Certificate): Asn1 =>
+const buildExtensions = (identity: Identity, publicKey: KeyObject, issuer: X509Certificate): Asn1 =>
   sequence(
     extensions.basicConstraints(false),
     // RFC 5480 3: only an RSA key enciphers keys
@@ -42,11 +42,11 @@ export async function issue(
   const { publicKey, privateKey } = await newKeyPair(algorithm);
   const certificate = signCertificate(
     {
-      subject: subjectOf(identity),
+      subject: buildSubject(identity),
       issuer: authorityName(issuer),
       publicKey,
       validity: within(validFor(identity.lifetime, clock), issuer),
-      extensions: extensionsOf(identity, publicKey, issuer),
+      extensions: buildExtensions(identity, publicKey, issuer),
     },
     createPrivateKey(authority.key),
   );
@@ -54,8 +54,8 @@ export async function issue(
 }
 
 /**
- * Whether a certificate can be kept: except for the key it is the same that `issue` would create, it is signed by `authority`,
- * and it is valid at `clock` and for long enough after it, or as long as its CA.
+ * Whether a certificate can be reused: apart from its key it equals what `issue` would create, `authority` signed it, and it is
+ * valid from `clock` until past the renewal margin or until its CA expires.
  */
 export function isCurrent(
   leaf: KeyedCertificate,
@@ -68,11 +68,11 @@ export function isCurrent(
     const privateKey = createPrivateKey(leaf.key);
     const issuer = new X509Certificate(authority.certificate);
     const parts = partsOf(certificate);
-    const expected = extensionsOf(identity, createPublicKey(privateKey), issuer);
+    const expected = buildExtensions(identity, createPublicKey(privateKey), issuer);
     const end = Date.parse(certificate.validTo);
     return (
       parts !== undefined &&
-      encode(parts.subject).equals(encode(subjectOf(identity))) &&
+      encode(parts.subject).equals(encode(buildSubject(identity))) &&
       encode(parts.extensions).equals(encode(expected)) &&
       certificate.checkPrivateKey(privateKey) &&
       certificate.checkIssued(issuer) &&

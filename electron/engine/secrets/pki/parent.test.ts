@@ -24,14 +24,14 @@ const after = (days: number) => new Date(now.getTime() + days * DAY);
 const opensslMissing = spawnSync('openssl', ['version']).status !== 0;
 const policy = { algorithm: 'ecdsa-p256', validity: { authorities: 3650, leaves: 365 } } as const;
 const member = etcdMember({ hostname: 'master-1', addresses: ['10.0.0.11'] });
-const make = (commonName: string, days: number, parent?: Authority) =>
+const createCa = (commonName: string, days: number, parent?: Authority) =>
   createAuthority({ commonName, validity: validFor(days * DAY, now), algorithm: 'ecdsa-p256' }, parent);
 
 let company: Authority;
-let below: Authority;
+let clusterCa: Authority;
 beforeAll(async () => {
-  company = await make('Acme Root', 7300);
-  below = await make('kubernetes', 3650, company);
+  company = await createCa('Acme Root', 7300);
+  clusterCa = await createCa('kubernetes', 3650, company);
 });
 
 const problemOf = async (work: () => unknown) => {
@@ -40,21 +40,23 @@ const problemOf = async (work: () => unknown) => {
     .catch((caught: unknown) => caught);
   if (!(error instanceof ProblemError)) throw new Error('expected a ProblemError');
   const { code, params } = error.problems[0];
-  const of: Readonly<Record<string, unknown>> = { code, ...params };
-  return of;
+  const fields: Readonly<Record<string, unknown>> = { code, ...params };
+  return fields;
 };
 
 describe("a CA that the company's CA signed", () => {
-  test("has the company's CA as issuer, and may have no CA below it", () => {
-    const certificate = new X509Certificate(below.certificate);
+  test("has the company's CA as issuer", () => {
+    const certificate = new X509Certificate(clusterCa.certificate);
     const issuer = new X509Certificate(company.certificate);
     expect(certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey)).toBe(true);
-    expect(inspect(below.certificate)).toMatchObject({ subject: 'CN=kubernetes', issuer: 'CN=Acme Root' });
+    expect(inspect(clusterCa.certificate)).toMatchObject({ subject: 'CN=kubernetes', issuer: 'CN=Acme Root' });
   });
 
   test("expires at the latest with the company's CA, and a leaf certificate with its own CA", async () => {
-    const short = await make('kubernetes', 3650, await make('Acme', 100));
-    expect(new X509Certificate(short.certificate).validTo).toBe(new X509Certificate((await make('x', 100)).certificate).validTo);
+    const short = await createCa('kubernetes', 3650, await createCa('Acme', 100));
+    expect(new X509Certificate(short.certificate).validTo).toBe(
+      new X509Certificate((await createCa('x', 100)).certificate).validTo,
+    );
     const leaf = await issue(short, member, now, 'ecdsa-p256');
     expect(inspect(leaf.certificate).notAfter).toEqual(inspect(short.certificate).notAfter);
     // it cannot be valid for longer, so it is not replaced again and again
@@ -63,11 +65,11 @@ describe("a CA that the company's CA signed", () => {
   });
 
   test('has a self-signed version that is valid for the same leaf certificates and does not mention the company', async () => {
-    const twin = selfSigned(below);
-    const leaf = await issue(below, member, now, 'ecdsa-p256');
-    expect(isCurrent(leaf, { certificate: twin }, member, now)).toBe(true);
-    expect(inspect(twin)).toMatchObject({ subject: 'CN=kubernetes', issuer: 'CN=kubernetes' });
-    expect(inspect(twin).publicKeyPin).toBe(inspect(below.certificate).publicKeyPin);
+    const selfSignedCopy = selfSigned(clusterCa);
+    const leaf = await issue(clusterCa, member, now, 'ecdsa-p256');
+    expect(isCurrent(leaf, { certificate: selfSignedCopy }, member, now)).toBe(true);
+    expect(inspect(selfSignedCopy)).toMatchObject({ subject: 'CN=kubernetes', issuer: 'CN=kubernetes' });
+    expect(inspect(selfSignedCopy).publicKeyPin).toBe(inspect(clusterCa.certificate).publicKeyPin);
   });
 });
 
@@ -94,7 +96,7 @@ describe.skipIf(opensslMissing)('OpenSSL, with a typical root CA of a company', 
     );
     const read = (name: string) => readFileSync(join(folder, name), 'utf8');
     root = readParent({ certificate: read('root.crt'), key: read('root.key') }, new Date());
-    intermediate = await make('kubernetes', 3650, root);
+    intermediate = await createCa('kubernetes', 3650, root);
     leaf = (await issue(intermediate, member, now, 'ecdsa-p256')).certificate;
     impostor = (await issue(root, { ...member, commonName: 'eve', organizations: ['system:masters'] }, now, 'ecdsa-p256'))
       .certificate;
@@ -125,11 +127,11 @@ describe.skipIf(opensslMissing)('OpenSSL, with a typical root CA of a company', 
     expect(accepts(impostor, '-CAfile', file('root.crt', root.certificate))).toBe(true);
   });
 
-  test('a CA below the last allowed one is refused', async () => {
-    const third = await make('third', 100, intermediate);
-    const ofThird = (await issue(third, member, now, 'ecdsa-p256')).certificate;
+  test('rejects a chain that exceeds the path length', async () => {
+    const third = await createCa('third', 100, intermediate);
+    const thirdLeaf = (await issue(third, member, now, 'ecdsa-p256')).certificate;
     const both = file('both.crt', intermediate.certificate + third.certificate);
-    expect(accepts(ofThird, '-CAfile', file('root.crt', root.certificate), '-untrusted', both)).toBe(false);
+    expect(accepts(thirdLeaf, '-CAfile', file('root.crt', root.certificate), '-untrusted', both)).toBe(false);
   });
 
   test('an encrypted key can be read only with its passphrase', async () => {
@@ -148,32 +150,32 @@ describe.skipIf(opensslMissing)('OpenSSL, with a typical root CA of a company', 
 });
 
 describe("a company's CA that cannot sign is refused, with the reason", () => {
-  const faultOf = async (material: Authority, clock = now) => (await problemOf(() => readParent(material, clock)))['fault'];
+  const readFault = async (material: Authority, clock = now) => (await problemOf(() => readParent(material, clock)))['fault'];
 
-  test('damaged, without its key, or with another one', async () => {
-    const other = await make('Other', 100);
-    expect(await faultOf({ ...company, certificate: '-----BEGIN CERTIFICATE-----\nMII\n-----END CERTIFICATE-----\n' })).toBe(
+  test('when it is unreadable, or its key is unreadable or does not match', async () => {
+    const other = await createCa('Other', 100);
+    expect(await readFault({ ...company, certificate: '-----BEGIN CERTIFICATE-----\nMII\n-----END CERTIFICATE-----\n' })).toBe(
       'unreadable',
     );
-    expect(await faultOf({ ...company, key: 'nothing' })).toBe('key-unreadable');
-    expect(await faultOf({ ...company, key: other.key })).toBe('mismatch');
+    expect(await readFault({ ...company, key: 'nothing' })).toBe('key-unreadable');
+    expect(await readFault({ ...company, key: other.key })).toBe('mismatch');
   });
 
-  test('not a CA, or not allowed to have another CA below it', async () => {
-    expect(await faultOf(await issue(company, member, now, 'ecdsa-p256'))).toBe('not-an-authority');
-    expect(await faultOf(below)).toBe('no-room');
+  test('when it is not a CA, or has path length 0', async () => {
+    expect(await readFault(await issue(company, member, now, 'ecdsa-p256'))).toBe('not-an-authority');
+    expect(await readFault(clusterCa)).toBe('no-room');
   });
 
-  test('expired, or not valid yet', async () => {
-    expect(await faultOf(company, after(7301))).toBe('out-of-date');
-    expect(await faultOf(company, after(-3))).toBe('out-of-date');
+  test('when it is expired or not valid yet', async () => {
+    expect(await readFault(company, after(7301))).toBe('out-of-date');
+    expect(await readFault(company, after(-3))).toBe('out-of-date');
   });
 
-  test("a CA is accepted if today's clocks differ from its beginning by at most an hour", () => {
+  test('but is accepted if the clock is slightly before its notBefore', () => {
     expect(readParent(company, new Date(now.getTime() - 25 * 3_600_000))).toMatchObject({ certificate: company.certificate });
   });
 
-  test('a CA that expires early causes a warning, others do not', () => {
+  test("but only causes a warning if it expires before the cluster's CAs would", () => {
     expect(parentWarnings(company.certificate, 3650, now)).toEqual([]);
     expect(parentWarnings(company.certificate, 7301, now)).toMatchObject([
       { code: 'pki.parent-ends', params: { subject: 'CN=Acme Root', days: 7301 } },
@@ -182,11 +184,11 @@ describe("a company's CA that cannot sign is refused, with the reason", () => {
 });
 
 describe("the certificates of a cluster with a company's CA", () => {
-  const asked: string[] = [];
+  const keyReads: string[] = [];
   const parentOf = (authority: Authority) => ({
     certificate: authority.certificate,
     read: () => {
-      asked.push(authority.certificate);
+      keyReads.push(authority.certificate);
       return Promise.resolve(authority);
     },
   });
@@ -205,7 +207,7 @@ describe("the certificates of a cluster with a company's CA", () => {
     for (const { certificate } of [pkiNames.etcdAuthority, pkiNames.kubernetesAuthority, pkiNames.frontProxyAuthority])
       expect(inspect(pki.certificates[certificate] ?? '').issuer).toBe('CN=Acme Root');
     expect(await ensurePki(pki, { ...wanted, parent: parentOf(company) }, now)).toEqual(pki);
-    expect(asked).toHaveLength(1);
+    expect(keyReads).toHaveLength(1);
     const all = Object.values({ ...pki.certificates, ...pki.secrets }).join('');
     expect(all).not.toContain(company.key.split('\n')[1]);
     expect(all).not.toContain(company.certificate.split('\n')[1]);
@@ -225,7 +227,7 @@ describe("the certificates of a cluster with a company's CA", () => {
     expect(key.asymmetricKeyType).toBe('ec');
     const renewed = { certificate: selfSigned(company), key: company.key };
     expect(await ensurePki(pki, { ...wanted, parent: parentOf(renewed) }, now)).toEqual(pki);
-    const other = parentOf(await make('Acme Root', 7300));
+    const other = parentOf(await createCa('Acme Root', 7300));
     for (const parent of [other, undefined])
       expect(await problemOf(() => ensurePki(pki, { ...wanted, parent }, now))).toMatchObject({
         code: 'pki.parent-changed',

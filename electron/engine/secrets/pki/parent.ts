@@ -18,7 +18,7 @@ export interface ParentMaterial {
 
 /**
  * Reads the company's CA, which will sign the cluster's CAs.
- * @throws {ProblemError} `pki.parent-unusable` if it may not sign, or if nobody would accept what it signs
+ * @throws {ProblemError} `pki.parent-unusable` if it may not sign, or if clients would reject what it signs
  */
 export function readParent({ certificate: pem, key, passphrase }: ParentMaterial, clock: Date): Authority {
   const certificate = parentCertificate(pem);
@@ -28,7 +28,7 @@ export function readParent({ certificate: pem, key, passphrase }: ParentMaterial
   if (!certificate.checkPrivateKey(privateKey)) throw refuse('mismatch');
   if (!signatureOf(privateKey)) throw refuse('key-kind');
   if (!certificate.ca || !maySign(certificate)) throw refuse('not-an-authority');
-  if (pathLengthOf(certificate) === 0) throw refuse('no-room');
+  if (readPathLength(certificate) === 0) throw refuse('no-room');
   const time = clock.getTime();
   // a certificate from a moment ago may begin later than the earliest clock
   if (time + DAY < Date.parse(certificate.validFrom) || time >= Date.parse(certificate.validTo)) throw refuse('out-of-date');
@@ -71,7 +71,7 @@ function maySign(certificate: X509Certificate): boolean {
 }
 
 /** How many CAs may follow in the chain (RFC 5280 4.2.1.9); undefined if there is no limit. */
-function pathLengthOf(certificate: X509Certificate): number | undefined {
+function readPathLength(certificate: X509Certificate): number | undefined {
   const [, length] = children(extensionOf(certificate, '2.5.29.19'));
   return length && Number(`0x${bytesOf(length).toString('hex')}`);
 }

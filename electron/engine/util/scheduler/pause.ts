@@ -2,7 +2,7 @@
 export interface PauseGate {
   readonly paused: boolean;
   /** Called when steps may start again. */
-  readonly onContinue: (goOn: () => void) => void;
+  readonly onContinue: (listener: () => void) => void;
 }
 
 /** Pauses a run. Running steps continue to their end. */
@@ -20,10 +20,10 @@ export class Pause implements PauseGate {
 
   continue(): void {
     this.#paused = false;
-    for (const goOn of this.#told) goOn();
+    for (const listener of this.#told) listener();
   }
 
-  onContinue(goOn: () => void): void {
-    this.#told.push(goOn);
+  onContinue(listener: () => void): void {
+    this.#told.push(listener);
   }
 }

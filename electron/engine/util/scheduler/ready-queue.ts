@@ -13,15 +13,15 @@ class Heap<T> {
 
   push(item: T): void {
     const items = this.#items;
-    let at = items.push(item) - 1;
-    while (at > 0) {
-      const up = (at - 1) >> 1;
-      const parent = items[up];
+    let index = items.push(item) - 1;
+    while (index > 0) {
+      const parentIndex = (index - 1) >> 1;
+      const parent = items[parentIndex];
       if (parent === undefined || !this.#before(item, parent)) break;
-      items[at] = parent;
-      at = up;
+      items[index] = parent;
+      index = parentIndex;
     }
-    items[at] = item;
+    items[index] = item;
   }
 
   pop(): T | undefined {
@@ -29,45 +29,45 @@ class Heap<T> {
     const first = items[0];
     const last = items.pop();
     if (last === undefined || items.length === 0) return first;
-    let at = 0;
+    let index = 0;
     for (;;) {
-      let down = 2 * at + 1;
-      let child = items[down];
-      const right = items[down + 1];
+      let childIndex = 2 * index + 1;
+      let child = items[childIndex];
+      const right = items[childIndex + 1];
       if (child !== undefined && right !== undefined && this.#before(right, child)) {
-        down += 1;
+        childIndex += 1;
         child = right;
       }
       if (child === undefined || !this.#before(child, last)) break;
-      items[at] = child;
-      at = down;
+      items[index] = child;
+      index = childIndex;
     }
-    items[at] = last;
+    items[index] = last;
     return first;
   }
 }
 
-const sooner = (a: Node, b: Node) =>
+const runsBefore = (a: Node, b: Node) =>
   a.step.priority > b.step.priority || (a.step.priority === b.step.priority && a.index < b.index);
 
-/** A resource that only a limited number of steps may use at the same time: a host, or the operator's line. */
+/** A concurrency limit with its own wait queue: for one host, or for uploads from the operator's machine. */
 class Lane {
   running = 0;
   /** Ready steps that have to wait because the lane is full. */
-  readonly waiting = new Heap<Node>(sooner);
+  readonly waiting = new Heap<Node>(runsBefore);
 
   constructor(readonly capacity: number) {}
 }
 
-/** Whether a step may send blobs over the operator's line. */
-const sends = (step: Step): boolean => step.resources.some(({ kind }) => ['binary', 'images', 'packages'].includes(kind));
+/** Whether a step may upload blobs from the operator's machine. */
+const uploadsBlobs = (step: Step): boolean => step.resources.some(({ kind }) => ['binary', 'images', 'packages'].includes(kind));
 
 /**
  * Ready steps by priority, within the limits. A step that finds a full lane waits there, and each step that leaves the lane
  * returns one to the queue. So the cost does not depend on the number of ready steps.
  */
 export class ReadyQueue {
-  readonly #ready = new Heap<Node>(sooner);
+  readonly #ready = new Heap<Node>(runsBefore);
   readonly #limits: Limits;
   readonly #hosts = new Map<string, Lane>();
   readonly #line: Lane;
@@ -92,7 +92,7 @@ export class ReadyQueue {
       if (full) {
         full.waiting.push(node);
         // its place on the other lane can be used by a waiting step
-        this.#recall(lanes.filter((lane) => lane.running < lane.capacity));
+        this.#requeueWaiting(lanes.filter((lane) => lane.running < lane.capacity));
         continue;
       }
       for (const lane of lanes) lane.running += 1;
@@ -107,11 +107,11 @@ export class ReadyQueue {
     this.#running -= 1;
     const lanes = this.#lanes(node);
     for (const lane of lanes) lane.running -= 1;
-    this.#recall(lanes);
+    this.#requeueWaiting(lanes);
   }
 
   /** Returns one waiting step of each of these lanes to the queue. */
-  #recall(lanes: readonly Lane[]): void {
+  #requeueWaiting(lanes: readonly Lane[]): void {
     for (const lane of lanes) {
       const next = lane.waiting.pop();
       if (next !== undefined) this.#ready.push(next);
@@ -120,7 +120,7 @@ export class ReadyQueue {
 
   #lanes(node: Node): readonly Lane[] {
     const host = this.#host(node.step.host);
-    return sends(node.step) ? [host, this.#line] : [host];
+    return uploadsBlobs(node.step) ? [host, this.#line] : [host];
   }
 
   #host(name: string): Lane {

@@ -7,7 +7,7 @@ import { Pause } from './pause.ts';
 import { runSteps } from './scheduler.ts';
 import type { Limits } from './steps.ts';
 
-const step = (id: string, over: Partial<Step> = {}): Step => ({
+const step = (id: string, overrides: Partial<Step> = {}): Step => ({
   id,
   phase: 'prepare',
   title: 'prepare',
@@ -17,10 +17,10 @@ const step = (id: string, over: Partial<Step> = {}): Step => ({
   skippable: false,
   resources: [],
   priority: 0,
-  ...over,
+  ...overrides,
 });
-const roomy: Limits = { perHost: 100, overall: 100, sending: 1e9 };
-const never = new AbortController().signal;
+const highLimits: Limits = { perHost: 100, overall: 100, sending: 1e9 };
+const neverAborted = new AbortController().signal;
 const ignore = () => undefined;
 const refusal = () => new ProblemError(problem('ssh.unreachable', { address: '10.0.0.1', port: 22, reason: 'no-route' }));
 const codesOf = (run: Promise<unknown>) =>
@@ -52,14 +52,14 @@ const limits = fc.record({
   sending: fc.integer({ min: 1, max: 3 }),
 });
 const images: Step['resources'] = [{ kind: 'images', images: [] }];
-const sends = (s: Step) => s.resources.length > 0;
+const uploadsBlobs = (s: Step) => s.resources.length > 0;
 
 /** Runs steps in a random order and checks the rules from outside, without the scheduler's own data structures. */
-class Watched {
+class CheckedRun {
   readonly started: string[] = [];
   readonly finished = new Map<string, Outcome>();
   readonly events: RunEventBody[] = [];
-  readonly faults: string[] = [];
+  readonly violations: string[] = [];
   readonly steps: readonly Step[];
   readonly limits: Limits;
   #stopped = false;
@@ -75,24 +75,24 @@ class Watched {
       this.#onStart(step);
       await scheduler.schedule(Promise.resolve(), step.id);
       // Every step that may start has been started before any time passes.
-      if (!this.#stopped && this.#startable().length > 0) this.faults.push(`idle while ${step.id} ran`);
-      const how = outcome(step);
-      this.finished.set(step.id, how);
-      if (how === 'failed') {
+      if (!this.#stopped && this.#startable().length > 0) this.violations.push(`idle while ${step.id} ran`);
+      const result = outcome(step);
+      this.finished.set(step.id, result);
+      if (result === 'failed') {
         this.#stopped = true;
         throw refusal();
       }
-      return how;
+      return result;
     };
-    const emit = (happening: RunEventBody) => void this.events.push(happening);
+    const emit = (event: RunEventBody) => void this.events.push(event);
     return scheduler.waitFor(runSteps(this.steps, perform, this.limits, emit, signal));
   }
 
   #onStart(step: Step): void {
-    if (this.#stopped) this.faults.push(`${step.id} started after the stop`);
+    if (this.#stopped) this.violations.push(`${step.id} started after the stop`);
     const before = this.#startable();
-    if (!before.includes(step)) this.faults.push(`${step.id} was not startable`);
-    if (before.some((other) => other.priority > step.priority)) this.faults.push(`${step.id} was not the most urgent`);
+    if (!before.includes(step)) this.violations.push(`${step.id} was not startable`);
+    if (before.some((other) => other.priority > step.priority)) this.violations.push(`${step.id} was not the most urgent`);
     this.started.push(step.id);
   }
 
@@ -104,7 +104,7 @@ class Watched {
         !this.started.includes(s.id) &&
         s.needs.every((need) => this.finished.has(need)) &&
         running.filter((other) => other.host === s.host).length < this.limits.perHost &&
-        (!sends(s) || running.filter(sends).length < this.limits.sending),
+        (!uploadsBlobs(s) || running.filter(uploadsBlobs).length < this.limits.sending),
     );
   }
 }
@@ -113,13 +113,13 @@ describe('runSteps', () => {
   it('runs every step once, in order, by priority, within the limits, and is never idle', async () => {
     await fc.assert(
       fc.asyncProperty(graph, limits, fc.scheduler(), async (steps, limits, scheduler) => {
-        const watched = new Watched(steps, limits);
-        const result = await watched.run(scheduler, (s) => (s.priority > 1 ? 'changed' : 'satisfied'));
-        expect(watched.faults).toEqual([]);
-        expect(watched.started.toSorted()).toEqual(steps.map((s) => s.id).toSorted());
+        const checked = new CheckedRun(steps, limits);
+        const result = await checked.run(scheduler, (s) => (s.priority > 1 ? 'changed' : 'satisfied'));
+        expect(checked.violations).toEqual([]);
+        expect(checked.started.toSorted()).toEqual(steps.map((s) => s.id).toSorted());
         expect(result).toMatchObject({ outcome: 'success', notStarted: [], problems: [] });
-        expect(result.steps).toEqual(watched.finished);
-        expect(watched.events.length).toBe(2 * steps.length);
+        expect(result.steps).toEqual(checked.finished);
+        expect(checked.events.length).toBe(2 * steps.length);
       }),
       { numRuns: 150 },
     );
@@ -128,14 +128,14 @@ describe('runSteps', () => {
   it('starts nothing after a failure, lets running steps finish, and never runs steps that need the failed one', async () => {
     await fc.assert(
       fc.asyncProperty(graph, limits, fc.scheduler(), fc.nat({ max: 29 }), async (steps, limits, scheduler, failing) => {
-        const watched = new Watched(steps, limits);
-        const result = await watched.run(scheduler, (s) => (s.id === `s${failing}` ? 'failed' : 'changed'));
-        expect(watched.faults).toEqual([]);
+        const checked = new CheckedRun(steps, limits);
+        const result = await checked.run(scheduler, (s) => (s.id === `s${failing}` ? 'failed' : 'changed'));
+        expect(checked.violations).toEqual([]);
         const failed = steps.some((s) => s.id === `s${failing}`);
         expect(result.outcome).toBe(failed ? 'failed' : 'success');
         expect(result.problems.length).toBe(failed ? 1 : 0);
-        expect(watched.finished.size).toBe(watched.started.length);
-        expect(result.notStarted).toEqual(steps.map((s) => s.id).filter((id) => !watched.started.includes(id)));
+        expect(checked.finished.size).toBe(checked.started.length);
+        expect(result.notStarted).toEqual(steps.map((s) => s.id).filter((id) => !checked.started.includes(id)));
         for (const s of steps) if (s.needs.includes(`s${failing}`)) expect(result.notStarted).toContain(s.id);
       }),
       { numRuns: 150 },
@@ -145,18 +145,18 @@ describe('runSteps', () => {
   it('starts nothing after a cancellation, and reports it', async () => {
     await fc.assert(
       fc.asyncProperty(graph, limits, fc.scheduler(), fc.nat({ max: 29 }), async (steps, limits, scheduler, at) => {
-        const watched = new Watched(steps, limits);
-        const cancelling = new AbortController();
-        const result = await watched.run(
+        const checked = new CheckedRun(steps, limits);
+        const controller = new AbortController();
+        const result = await checked.run(
           scheduler,
           (s) => {
-            if (s.id === `s${at}`) cancelling.abort();
+            if (s.id === `s${at}`) controller.abort();
             return 'satisfied';
           },
-          cancelling.signal,
+          controller.signal,
         );
-        expect(watched.faults).toEqual([]);
-        expect(watched.finished.size).toBe(watched.started.length);
+        expect(checked.violations).toEqual([]);
+        expect(checked.finished.size).toBe(checked.started.length);
         expect(result.outcome).toBe(result.notStarted.length > 0 ? 'cancelled' : 'success');
       }),
       { numRuns: 100 },
@@ -164,17 +164,17 @@ describe('runSteps', () => {
   });
 
   it('passes the signal to the steps; an interrupted step counts as cancelled, not as failed', async () => {
-    const cancelling = new AbortController();
+    const controller = new AbortController();
     const result = await runSteps(
       [step('a'), step('b', { needs: ['a'] })],
       (_, signal) => {
-        cancelling.abort();
+        controller.abort();
         signal.throwIfAborted();
         return Promise.resolve('changed');
       },
-      roomy,
+      highLimits,
       ignore,
-      cancelling.signal,
+      controller.signal,
     );
     expect(result).toEqual({
       outcome: 'cancelled',
@@ -192,7 +192,7 @@ describe('runSteps', () => {
       done.push(s.id);
       return Promise.resolve('changed');
     };
-    const result = await runSteps([step('a'), step('b', { needs: ['a'] })], perform, roomy, ignore, never);
+    const result = await runSteps([step('a'), step('b', { needs: ['a'] })], perform, highLimits, ignore, neverAborted);
     expect(result).toMatchObject({ outcome: 'success', skipped: ['a'], notStarted: [] });
     expect(done).toEqual(['b']);
   });
@@ -203,7 +203,7 @@ describe('runSteps', () => {
       if (s.id === 'a') throw refusal();
       return Promise.reject(new TypeError('x is not a function'));
     };
-    const result = await runSteps([step('a'), step('b')], perform, roomy, (e) => events.push(e), never);
+    const result = await runSteps([step('a'), step('b')], perform, highLimits, (e) => events.push(e), neverAborted);
     expect(result.outcome).toBe('failed');
     expect(result.problems.map((p) => [p.code, p.host])).toEqual([
       ['ssh.unreachable', undefined],
@@ -216,7 +216,8 @@ describe('runSteps', () => {
   });
 
   it('refuses cycles, missing steps and duplicate ids before anything is started', async () => {
-    const run = (steps: Step[]) => codesOf(runSteps(steps, () => Promise.reject(new Error('was started')), roomy, ignore, never));
+    const run = (steps: Step[]) =>
+      codesOf(runSteps(steps, () => Promise.reject(new Error('was started')), highLimits, ignore, neverAborted));
     const chain = [step('free'), step('a', { needs: ['c'] }), step('b', { needs: ['a'] }), step('c', { needs: ['b', 'free'] })];
     expect(await run([step('behind', { needs: ['a'] }), ...chain])).toEqual([
       ['run.plan-broken', { step: 'a', reason: 'cycle', others: ['a', 'c', 'b', 'a'] }],
@@ -236,7 +237,7 @@ describe('runSteps', () => {
       () => Promise.resolve('satisfied'),
       { perHost: 1, overall: 2, sending: 1 },
       ignore,
-      never,
+      neverAborted,
     );
     expect(result.steps.size).toBe(steps.length);
   });
@@ -245,7 +246,7 @@ describe('runSteps', () => {
 describe('a paused run', () => {
   const chain = [step('a'), step('b', { needs: ['a'] }), step('c', { needs: ['b'] })];
 
-  it('lets running steps finish, starts nothing until it is continued, and then finishes', async () => {
+  it('lets running steps finish and starts no others until it is resumed', async () => {
     const pause = new Pause();
     const done: string[] = [];
     const run = runSteps(
@@ -255,9 +256,9 @@ describe('a paused run', () => {
         if (s.id === 'a') pause.pause();
         return Promise.resolve('changed');
       },
-      roomy,
+      highLimits,
       ignore,
-      never,
+      neverAborted,
       pause,
     );
     await new Promise((resolve) => setImmediate(resolve));
@@ -267,11 +268,11 @@ describe('a paused run', () => {
     expect(done).toEqual(['a', 'b', 'c']);
   });
 
-  it('can be cancelled, and ends by itself if its last step was running', async () => {
+  it('can be cancelled, and finishes if its last step was already running', async () => {
     const pause = new Pause();
     pause.pause();
     const abort = new AbortController();
-    const run = runSteps(chain, () => Promise.resolve('changed'), roomy, ignore, abort.signal, pause);
+    const run = runSteps(chain, () => Promise.resolve('changed'), highLimits, ignore, abort.signal, pause);
     abort.abort();
     expect(await run).toMatchObject({ outcome: 'cancelled', notStarted: ['a', 'b', 'c'] });
     const last = new Pause();
@@ -279,6 +280,6 @@ describe('a paused run', () => {
       last.pause();
       return Promise.resolve('changed' as const);
     };
-    expect((await runSteps([step('a')], perform, roomy, ignore, never, last)).outcome).toBe('success');
+    expect((await runSteps([step('a')], perform, highLimits, ignore, neverAborted, last)).outcome).toBe('success');
   });
 });

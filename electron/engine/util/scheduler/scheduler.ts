@@ -7,7 +7,7 @@ import { ReadyQueue } from './ready-queue.ts';
 import type { Emit, Limits, StepExecutor, RunResult } from './steps.ts';
 
 /**
- * Runs steps: each once, after all that it needs, by priority, within the limits.
+ * Runs steps: each once, after its dependencies, by priority, within the limits.
  * When a step fails or `signal` is aborted, nothing new is started. Running steps get `signal` and are waited for. A failed step
  * is part of the result and is not thrown. While the run is paused, nothing new is started and it keeps waiting.
  * Emits `step-started` and `step-finished`; the caller emits the events of the run itself.
@@ -15,11 +15,11 @@ import type { Emit, Limits, StepExecutor, RunResult } from './steps.ts';
  */
 export async function runSteps(
   steps: readonly Step[],
-  perform: StepExecutor,
+  execute: StepExecutor,
   limits: Limits,
   emit: Emit,
   signal: AbortSignal,
-  pausing?: PauseGate,
+  pauseGate?: PauseGate,
 ): Promise<RunResult> {
   if (!(Math.min(limits.perHost, limits.overall, limits.sending) >= 1)) throw new RangeError('a limit below 1 lets no step run');
   const nodes = graphOf(steps);
@@ -31,62 +31,62 @@ export async function runSteps(
   let stopping = false;
   let running = 0;
 
-  const finish = (node: Node, { outcome, why }: Ending) => {
+  const finish = (node: Node, { outcome, problems: stepProblems }: StepResult) => {
     outcomes.set(node.step.id, outcome);
-    problems.push(...why);
+    problems.push(...stepProblems);
     running -= 1;
     queue.done(node);
     if (outcome === 'failed' || outcome === 'cancelled') stopping = true;
     else for (const dependent of node.dependents) if (--dependent.open === 0) queue.add(dependent);
-    emit({ type: 'step-finished', step: node.step.id, outcome, problems: why });
+    emit({ type: 'step-finished', step: node.step.id, outcome, problems: stepProblems });
   };
 
   await new Promise<void>((resolve, reject) => {
-    const startWhatMay = () => {
-      while (!stopping && !signal.aborted && !pausing?.paused) {
+    const startReadySteps = () => {
+      while (!stopping && !signal.aborted && !pauseGate?.paused) {
         const node = queue.take();
         if (node === undefined) break;
         running += 1;
         emit({ type: 'step-started', step: node.step.id });
-        ending(node.step, perform, signal)
-          .then((how) => {
-            finish(node, how);
-            startWhatMay();
+        runStep(node.step, execute, signal)
+          .then((result) => {
+            finish(node, result);
+            startReadySteps();
           })
           .catch(reject);
       }
-      const waits = pausing?.paused === true && !stopping && !signal.aborted && outcomes.size < steps.length;
-      if (running === 0 && !waits) resolve();
+      const isWaitingForResume = pauseGate?.paused === true && !stopping && !signal.aborted && outcomes.size < steps.length;
+      if (running === 0 && !isWaitingForResume) resolve();
     };
-    pausing?.onContinue(startWhatMay);
-    // while it is paused nothing else would end it
-    signal.addEventListener('abort', startWhatMay, { once: true });
-    startWhatMay();
+    pauseGate?.onContinue(startReadySteps);
+    // nothing else would end a paused run
+    signal.addEventListener('abort', startReadySteps, { once: true });
+    startReadySteps();
   });
 
   const notStarted = steps.filter((step) => !outcomes.has(step.id)).map((step) => step.id);
   const skipped = [...outcomes].flatMap(([id, outcome]) => (outcome === 'skipped' ? [id] : []));
-  return { outcome: outcomeOf(outcomes, notStarted), steps: outcomes, notStarted, problems, skipped };
+  return { outcome: combineOutcomes(outcomes, notStarted), steps: outcomes, notStarted, problems, skipped };
 }
 
-interface Ending {
+interface StepResult {
   readonly outcome: Outcome;
-  readonly why: readonly Problem[];
+  readonly problems: readonly Problem[];
 }
 
-/** The result of a step; never rejects. */
-async function ending(step: Step, perform: StepExecutor, signal: AbortSignal): Promise<Ending> {
+/** Runs one step and returns its result; never rejects. */
+async function runStep(step: Step, execute: StepExecutor, signal: AbortSignal): Promise<StepResult> {
   try {
-    return { outcome: await perform(step, signal), why: [] };
+    return { outcome: await execute(step, signal), problems: [] };
   } catch (error) {
-    if (error instanceof ProblemError) return { outcome: 'failed', why: error.problems };
-    if (signal.aborted) return { outcome: 'cancelled', why: [] };
+    if (error instanceof ProblemError) return { outcome: 'failed', problems: error.problems };
+    if (signal.aborted) return { outcome: 'cancelled', problems: [] };
     const reason = error instanceof Error ? error.message : String(error);
-    return { outcome: 'failed', why: [problem('run.step-crashed', { step: step.id, reason }, { host: step.host })] };
+    return { outcome: 'failed', problems: [problem('run.step-crashed', { step: step.id, reason }, { host: step.host })] };
   }
 }
 
-function outcomeOf(outcomes: ReadonlyMap<StepId, Outcome>, notStarted: readonly StepId[]): RunOutcome {
+function combineOutcomes(outcomes: ReadonlyMap<StepId, Outcome>, notStarted: readonly StepId[]): RunOutcome {
   const all = new Set(outcomes.values());
   if (all.has('failed')) return 'failed';
   return all.has('cancelled') || notStarted.length > 0 ? 'cancelled' : 'success';

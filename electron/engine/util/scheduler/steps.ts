@@ -8,15 +8,15 @@ import type { RunEventBody, Outcome, RunOutcome, StepSummary } from '../../../..
  */
 export type StepExecutor = (step: Step, signal: AbortSignal) => Promise<Outcome>;
 
-/** How many steps may run in parallel: on one host, on all hosts, and among those that send blobs from this machine. */
+/** How many steps may run in parallel: per host, overall, and among those that upload blobs from the operator's machine. */
 export interface Limits {
   readonly perHost: number;
   readonly overall: number;
   readonly sending: number;
 }
 
-/** Receives events without a time; must not throw. */
-export type Emit = (happening: RunEventBody) => void;
+/** Receives events that have no timestamp yet; must not throw. */
+export type Emit = (event: RunEventBody) => void;
 
 export interface RunResult {
   readonly outcome: RunOutcome;
@@ -26,7 +26,7 @@ export interface RunResult {
   readonly notStarted: readonly StepId[];
   /** The problems of the failed steps, in the order of their failures. */
   readonly problems: readonly Problem[];
-  /** Steps that were skipped by somebody's decision. */
+  /** Steps that the operator chose to skip. */
   readonly skipped: readonly StepId[];
 }
 

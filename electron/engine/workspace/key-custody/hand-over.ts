@@ -10,7 +10,7 @@ import { markHandedOver } from '../handed-over.ts';
 import { readOwn, refuseForeignWorkspace } from '../../util/own-file.ts';
 import { takeLease } from '../lease.ts';
 import type { Workspace } from '../workspace.ts';
-import { isClusterSecret } from '../../secrets/cluster-secrets.ts';
+import { isClusterSecret } from '../../secrets/vault.ts';
 import { FileVault, type FileVaultOptions } from '../../secrets/file-vault.ts';
 import { recordHandOver } from './records.ts';
 

@@ -3,19 +3,19 @@ import { problem, ProblemError } from '../../../../../shared/problems/problem.ts
 import { decodeFile } from '../../../../../shared/spec/import/decode-file.ts';
 import { reasonOf } from '../../../util/durable-file.ts';
 
-const largest = 1024 * 1024;
+const maxFileBytes = 1024 * 1024;
 
 /**
- * The SHA-256 checksums that an operator gives for ISO images or programs: each is a checksum, or a file that lists them as distributions
- * publish it (`SHA256SUMS`, `CHECKSUM`: in the format of coreutils or BSD) or as Windows prints it (`Get-FileHash`, `certutil`). File names
- * in it are ignored, since files are renamed.
+ * Reads the SHA-256 checksums that the operator supplies for ISO images or binaries. Each argument is a checksum or a checksum
+ * file, as distributions publish it (`SHA256SUMS`, `CHECKSUM`; coreutils or BSD format) or Windows prints it (`Get-FileHash`,
+ * `certutil`). File names in it are ignored, since files get renamed.
  * @throws {ProblemError} `build.file-unreadable`
  */
-export async function readChecksums(given: readonly string[]): Promise<ReadonlySet<string>> {
+export async function readChecksums(sumsOrPaths: readonly string[]): Promise<ReadonlySet<string>> {
   const sums = new Set<string>();
-  for (const one of given) {
-    const found = isSum(one) ? [one] : checksumsIn(await textOf(one));
-    if (found.length === 0) throw unreadable(one, 'no SHA-256 sums in it');
+  for (const argument of sumsOrPaths) {
+    const found = isSum(argument) ? [argument] : checksumsIn(await readText(argument));
+    if (found.length === 0) throw unreadable(argument, 'no SHA-256 sums in it');
     for (const sum of found) sums.add(`sha256:${sum.toLowerCase()}`);
   }
   return sums;
@@ -23,8 +23,8 @@ export async function readChecksums(given: readonly string[]): Promise<ReadonlyS
 
 const isSum = (text: string): boolean => /^[0-9a-f]{64}$/i.test(text);
 
-/** The forms of a line with a sum. A file's name may look like a sum too, so each says where the sum stands. */
-const forms = [
+/** The supported line formats. A file name may look like a checksum too, so each pattern fixes the checksum's position. */
+const lineFormats = [
   /^\\?(?:sha256:)?([0-9a-f]{64})(?:[ \t]+\S.*)?$/i,
   /^SHA2?-?256 ?\(.*\) ?= ?([0-9a-f]{64})$/i,
   // Get-FileHash as a table, as CSV and as a list
@@ -37,14 +37,14 @@ const forms = [
 export const checksumsIn = (text: string): string[] =>
   text
     .split(/[\r\n]+/)
-    .flatMap((line) => forms.flatMap((form) => form.exec(line.trim())?.[1]?.replaceAll(' ', '') ?? []).slice(0, 1));
+    .flatMap((line) => lineFormats.flatMap((format) => format.exec(line.trim())?.[1]?.replaceAll(' ', '') ?? []).slice(0, 1));
 
-async function textOf(path: string): Promise<string> {
+async function readText(path: string): Promise<string> {
   try {
     const file = await open(path, 'r');
     try {
       const stats = await file.stat();
-      if (!stats.isFile() || stats.size > largest) throw unreadable(path, 'not a list of SHA-256 sums');
+      if (!stats.isFile() || stats.size > maxFileBytes) throw unreadable(path, 'not a list of SHA-256 sums');
       const decoded = decodeFile(await file.readFile());
       return 'text' in decoded ? decoded.text : '';
     } finally {

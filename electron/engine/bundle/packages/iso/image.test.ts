@@ -24,7 +24,7 @@ const files = {
   ...Object.fromEntries(Array.from({ length: 60 }, (_, i) => [`many/file-number-${i}.rpm`, Buffer.from(String(i))])),
 };
 
-async function within<T>(bytes: Buffer, work: (image: IsoImage) => Promise<T>): Promise<T> {
+async function withImage<T>(bytes: Buffer, work: (image: IsoImage) => Promise<T>): Promise<T> {
   const path = join(dir, 'image.iso');
   await writeFile(path, bytes);
   const image = await openIso(path);
@@ -34,14 +34,14 @@ async function within<T>(bytes: Buffer, work: (image: IsoImage) => Promise<T>): 
     await image.close();
   }
 }
-async function contentOf(image: IsoImage, path: string, from = 0): Promise<Buffer | undefined> {
+async function readContent(image: IsoImage, path: string, from = 0): Promise<Buffer | undefined> {
   const entry = await image.find(path);
   if (!entry || entry.isDirectory) return undefined;
   const chunks: Buffer[] = [];
   for await (const chunk of image.read(entry, from)) chunks.push(chunk);
   return Buffer.concat(chunks);
 }
-const reasonOf = (work: Promise<unknown>) =>
+const failureReason = (work: Promise<unknown>) =>
   work.then(
     () => 'fine',
     (error: unknown) =>
@@ -56,19 +56,19 @@ describe.each<[string, Naming]>([
   ['both', { joliet: true }],
 ])('an image with %s names', (_, naming) => {
   it('can be read by paths', async () => {
-    await within(isoImage(files, naming), async (image) => {
+    await withImage(isoImage(files, naming), async (image) => {
       for (const [path, leaf] of Object.entries(files))
         // Joliet does not support names of that length
         if (naming.rockRidge !== false || !path.endsWith(long))
-          expect(await contentOf(image, path)).toEqual(Buffer.isBuffer(leaf) ? leaf : undefined);
-      expect(await contentOf(image, 'pool/main/a/App_1.0+x~2.deb', 4990)).toEqual(Buffer.alloc(5000, 'app').subarray(4990));
+          expect(await readContent(image, path)).toEqual(Buffer.isBuffer(leaf) ? leaf : undefined);
+      expect(await readContent(image, 'pool/main/a/App_1.0+x~2.deb', 4990)).toEqual(Buffer.alloc(5000, 'app').subarray(4990));
       expect([...(await image.list('many')).keys()]).toHaveLength(60);
       expect([...(await image.list('/')).keys()].sort()).toEqual(['dists', 'empty', 'many', 'pool']);
     });
   });
 
-  it('has nothing at paths that lead out of it or through files', async () => {
-    await within(isoImage(files, naming), async (image) => {
+  it('finds nothing at paths that escape the root or pass through a file', async () => {
+    await withImage(isoImage(files, naming), async (image) => {
       for (const path of ['../x', 'dists/../empty', 'empty/x', 'Pool', 'nothing', 'x/'.repeat(1000)])
         expect(await image.find(path)).toBeUndefined();
       expect((await image.list('empty')).size).toBe(0);
@@ -76,52 +76,48 @@ describe.each<[string, Naming]>([
   });
 });
 
-it('without either has the names that it shows when it is mounted', async () => {
-  await within(isoImage({ 'a/readme': Buffer.from('x') }, { rockRidge: false }), async (image) => {
+it('an image without Rock Ridge or Joliet has the names that mount shows', async () => {
+  await withImage(isoImage({ 'a/readme': Buffer.from('x') }, { rockRidge: false }), async (image) => {
     expect([...(await image.list('')).keys()]).toEqual(['d0']);
     expect([...(await image.list('d0')).keys()]).toEqual(['readme.x']);
   });
 });
 
-it('can have a large file in several pieces', async () => {
+it('reads a file that spans several extents', async () => {
   const bytes = isoImage({ big1: Buffer.alloc(5000, 'one'), big2: Buffer.alloc(3000, 'two') });
   // the next entry has more of the same file
   bytes.writeUInt8(0x80, bytes.indexOf('BIG1.X;1') - 33 + 25);
   const whole = Buffer.concat([Buffer.alloc(5000, 'one'), Buffer.alloc(3000, 'two')]);
-  await within(bytes, async (image) => {
+  await withImage(bytes, async (image) => {
     expect([...(await image.list('')).keys()]).toEqual(['big2']);
-    for (const from of [0, 4999, 5000, 7999, 8000]) expect(await contentOf(image, 'big2', from)).toEqual(whole.subarray(from));
+    for (const from of [0, 4999, 5000, 7999, 8000]) expect(await readContent(image, 'big2', from)).toEqual(whole.subarray(from));
   });
 });
 
 describe('an invalid image', () => {
-  const sound = isoImage({ 'a/b': Buffer.from('b') });
+  const intact = isoImage({ 'a/b': Buffer.from('b') });
   const changed = (change: (bytes: Buffer) => void) => {
-    const bytes = Buffer.from(sound);
+    const bytes = Buffer.from(intact);
     change(bytes);
     return bytes;
   };
-  const rootSector = sound.readUInt32LE(16 * SECTOR + 156 + 2);
+  const rootSector = intact.readUInt32LE(16 * SECTOR + 156 + 2);
   /** The directory record of `a`, whose name is the 34th byte. */
-  const recordOfA = sound.indexOf('D0', rootSector * SECTOR) - 33;
+  const recordOfA = intact.indexOf('D0', rootSector * SECTOR) - 33;
 
   it.each<[string, Buffer, RegExp]>([
-    ['a text', Buffer.alloc(100_000, 'text'), /no ISO 9660/],
-    ['nothing', Buffer.alloc(0), /cut short/],
-    ['cut short', sound.subarray(0, rootSector * SECTOR), /cut short/],
-    ['of other blocks', changed((bytes) => bytes.writeUInt16LE(512, 16 * SECTOR + 128)), /512 bytes/],
-    ['without a volume', changed((bytes) => bytes.writeUInt8(255, 16 * SECTOR)), /no volume/],
-    ['with a root beyond its end', changed((bytes) => bytes.writeUInt32LE(0xffffffff, 16 * SECTOR + 158)), /cut short/],
-    [
-      'with a directory of four gigabytes',
-      changed((bytes) => bytes.writeUInt32LE(0xfffff800, recordOfA + 10)),
-      /directory of it has/,
-    ],
-    ['with a directory beyond its end', changed((bytes) => bytes.writeUInt32LE(0xffffff, recordOfA + 2)), /cut short/],
-    ['with an entry longer than its sector', changed((bytes) => bytes.writeUInt8(255, rootSector * SECTOR + 32)), /cut short/],
-    ['with interleaved files', changed((bytes) => bytes.writeUInt8(1, recordOfA + 26)), /interleaved/],
-  ])('with %s is refused', async (_, bytes, reason) => {
-    expect(await reasonOf(within(bytes, (image) => image.find('a/b')))).toMatch(reason);
+    ['plain text instead of an image', Buffer.alloc(100_000, 'text'), /no ISO 9660/],
+    ['an empty file', Buffer.alloc(0), /cut short/],
+    ['a truncated file', intact.subarray(0, rootSector * SECTOR), /cut short/],
+    ['an unsupported block size', changed((bytes) => bytes.writeUInt16LE(512, 16 * SECTOR + 128)), /512 bytes/],
+    ['no volume descriptor', changed((bytes) => bytes.writeUInt8(255, 16 * SECTOR)), /no volume/],
+    ['a root directory beyond the end', changed((bytes) => bytes.writeUInt32LE(0xffffffff, 16 * SECTOR + 158)), /cut short/],
+    ['a directory of four gigabytes', changed((bytes) => bytes.writeUInt32LE(0xfffff800, recordOfA + 10)), /directory of it has/],
+    ['a directory beyond the end', changed((bytes) => bytes.writeUInt32LE(0xffffff, recordOfA + 2)), /cut short/],
+    ['an entry longer than its sector', changed((bytes) => bytes.writeUInt8(255, rootSector * SECTOR + 32)), /cut short/],
+    ['interleaved files', changed((bytes) => bytes.writeUInt8(1, recordOfA + 26)), /interleaved/],
+  ])('is refused: %s', async (_, bytes, reason) => {
+    expect(await failureReason(withImage(bytes, (image) => image.find('a/b')))).toMatch(reason);
   });
 
   it('is refused if a continued name refers to itself', async () => {
@@ -132,18 +128,18 @@ describe('an invalid image', () => {
     bytes.copy(bytes, rest, at, at + 28);
     bytes.writeUInt32LE(28, at + 20);
     bytes.writeUInt32LE(28, rest + 20);
-    expect(await reasonOf(within(bytes, (image) => image.find('x')))).toMatch(/without end/);
+    expect(await failureReason(withImage(bytes, (image) => image.find('x')))).toMatch(/too many continuation areas/);
   });
 
   it('causes no endless loop if a directory leads back to the root', async () => {
-    const bytes = changed((own) => own.writeUInt32LE(rootSector, recordOfA + 2));
-    await within(bytes, async (image) => {
+    const bytes = changed((copy) => copy.writeUInt32LE(rootSector, recordOfA + 2));
+    await withImage(bytes, async (image) => {
       expect((await image.find('a/a/a/a'))?.isDirectory).toBe(true);
       expect(await image.find(`${'a/'.repeat(100)}b`)).toBeUndefined();
     });
   });
 
-  it('with any changed bytes causes at most a problem', async () => {
+  it('fails only with build.iso-malformed, whichever bytes are corrupted', async () => {
     const whole = isoImage(files, { joliet: true });
     const meaningful = whole.indexOf('Suite: stable');
     await fc.assert(
@@ -153,9 +149,9 @@ describe('an invalid image', () => {
         async (changes, length) => {
           const bytes = Buffer.from(whole);
           for (const [at, byte] of changes) bytes[16 * SECTOR + at] = byte;
-          const outcome = await reasonOf(
-            within(bytes.subarray(0, length ?? whole.length), async (image) => {
-              for (const path of Object.keys(files)) await contentOf(image, path);
+          const outcome = await failureReason(
+            withImage(bytes.subarray(0, length ?? whole.length), async (image) => {
+              for (const path of Object.keys(files)) await readContent(image, path);
               await image.list('many');
             }),
           );

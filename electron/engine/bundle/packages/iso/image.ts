@@ -42,11 +42,11 @@ export interface IsoEntry {
 }
 
 /** Limits beyond those of any real medium. Sizes are in bytes. */
-const most = { descriptors: 64, directory: 32 * 1024 * 1024, depth: 32 };
+const limits = { descriptors: 64, directory: 32 * 1024 * 1024, depth: 32 };
 const firstDescriptor = 16;
 const chunk = 1024 * 1024;
 
-type NameOf = (record: DirectoryRecord) => Promise<string | undefined>;
+type NameReader = (record: DirectoryRecord) => Promise<string | undefined>;
 
 /**
  * Opens an image. Names are taken from Rock Ridge if it has them, else from Joliet. @throws {ProblemError} `build.iso-malformed`
@@ -72,10 +72,10 @@ export async function openIso(path: string): Promise<IsoImage> {
     return bytes;
   }
 
-  /** The root directory, and how names are read below it. */
-  async function begin(): Promise<{ readonly root: IsoEntry; readonly nameOf: NameOf }> {
+  /** Finds the root directory and the naming scheme below it. */
+  async function readRoot(): Promise<{ readonly root: IsoEntry; readonly nameOf: NameReader }> {
     const roots = new Map<'primary' | 'joliet', Run>();
-    for (let sector = firstDescriptor; sector < firstDescriptor + most.descriptors; sector++) {
+    for (let sector = firstDescriptor; sector < firstDescriptor + limits.descriptors; sector++) {
       const descriptor = readDescriptor(await read({ at: sector * SECTOR, size: SECTOR }));
       if (descriptor?.kind === 'end') break;
       if (descriptor && !roots.has(descriptor.kind)) roots.set(descriptor.kind, descriptor.root);
@@ -97,16 +97,16 @@ export async function openIso(path: string): Promise<IsoImage> {
       : { root: directory(primary), nameOf: (record) => Promise.resolve(plainName(record)) };
   }
 
-  async function entriesOf({ runs, size }: IsoEntry): Promise<ReadonlyMap<string, IsoEntry>> {
+  async function readDirectory({ runs, size }: IsoEntry): Promise<ReadonlyMap<string, IsoEntry>> {
     const [run] = runs;
-    if (!run || size > most.directory) throw new IsoFault(`a directory of it has ${size} bytes`);
+    if (!run || size > limits.directory) throw new IsoFault(`a directory of it has ${size} bytes`);
     const entries = new Map<string, IsoEntry>();
-    let before: readonly Run[] = [];
+    let earlierRuns: readonly Run[] = [];
     for (const record of directoryRecords(await read(run))) {
       const { name: bytes, isHidden, goesOn, isDirectory } = record;
       if (isHidden || (bytes.length === 1 && (bytes[0] ?? 0) < 2)) continue;
-      const own = [...before, record.run];
-      before = goesOn ? own : [];
+      const own = [...earlierRuns, record.run];
+      earlierRuns = goesOn ? own : [];
       if (goesOn) continue;
       const name = await nameOf(record);
       if (name === undefined || entries.has(name)) continue;
@@ -115,36 +115,36 @@ export async function openIso(path: string): Promise<IsoImage> {
     return entries;
   }
 
-  /** Directories that were read, by their position: a repository's are needed again and again. */
-  const known = new Map<number, Promise<ReadonlyMap<string, IsoEntry>>>();
-  function entries(of: IsoEntry): Promise<ReadonlyMap<string, IsoEntry>> {
-    const at = of.runs[0]?.at ?? 0;
-    const reading = known.get(at) ?? entriesOf(of);
-    known.set(at, reading);
+  /** Parsed directories by offset: those of a repository are read repeatedly. */
+  const directoryCache = new Map<number, Promise<ReadonlyMap<string, IsoEntry>>>();
+  function entries(parent: IsoEntry): Promise<ReadonlyMap<string, IsoEntry>> {
+    const at = parent.runs[0]?.at ?? 0;
+    const reading = directoryCache.get(at) ?? readDirectory(parent);
+    directoryCache.set(at, reading);
     return reading;
   }
 
   async function find(wanted: string): Promise<IsoEntry | undefined> {
-    const steps = wanted.split('/').filter((step) => step !== '');
-    let entry: IsoEntry | undefined = steps.length > most.depth ? undefined : root;
-    for (const step of steps) entry = entry?.isDirectory ? (await entries(entry)).get(step) : undefined;
+    const segments = wanted.split('/').filter((segment) => segment !== '');
+    let entry: IsoEntry | undefined = segments.length > limits.depth ? undefined : root;
+    for (const segment of segments) entry = entry?.isDirectory ? (await entries(entry)).get(segment) : undefined;
     return entry;
   }
   const withProblems =
-    <T>(ask: (wanted: string) => Promise<T>) =>
+    <T>(lookUp: (wanted: string) => Promise<T>) =>
     (wanted: string): Promise<T> =>
-      ask(wanted).catch((error: unknown) => {
+      lookUp(wanted).catch((error: unknown) => {
         throw malformed(error);
       });
 
   let end: number;
   let root: IsoEntry;
-  let nameOf: NameOf;
+  let nameOf: NameReader;
   try {
     const stats = await file.stat();
     if (!stats.isFile()) throw new IsoFault('it is not a file');
     end = stats.size;
-    ({ root, nameOf } = await begin());
+    ({ root, nameOf } = await readRoot());
   } catch (error) {
     await file.close();
     throw malformed(error);

@@ -41,7 +41,7 @@ export interface DirectoryRecord {
   readonly systemUse: Buffer;
 }
 
-const flags = { directory: 2, associated: 4, goesOn: 0x80 };
+const flags = { directory: 2, associated: 4, multiExtent: 0x80 };
 
 function directoryRecord(bytes: Buffer): DirectoryRecord {
   const nameLength = bytes[32] ?? 0;
@@ -49,12 +49,12 @@ function directoryRecord(bytes: Buffer): DirectoryRecord {
   const afterName = 33 + nameLength + (nameLength % 2 === 0 ? 1 : 0);
   if (bytes.length < 34 || 33 + nameLength > bytes.length) throw new IsoFault('a directory has an entry that is cut short');
   if (bytes[26] !== 0 || bytes[27] !== 0) throw new IsoFault('a file of it is interleaved');
-  const own = bytes[25] ?? 0;
+  const flagBits = bytes[25] ?? 0;
   return {
     run: { at: (bytes.readUInt32LE(2) + (bytes[1] ?? 0)) * SECTOR, size: bytes.readUInt32LE(10) },
-    isDirectory: (own & flags.directory) !== 0,
-    isHidden: (own & flags.associated) !== 0,
-    goesOn: (own & flags.goesOn) !== 0,
+    isDirectory: (flagBits & flags.directory) !== 0,
+    isHidden: (flagBits & flags.associated) !== 0,
+    goesOn: (flagBits & flags.multiExtent) !== 0,
     name: bytes.subarray(33, 33 + nameLength),
     systemUse: bytes.subarray(Math.min(afterName, bytes.length)),
   };
@@ -91,12 +91,11 @@ export const jolietName = ({ name }: DirectoryRecord): string =>
 const withoutVersion = (name: string): string => name.replace(/;\d*$/, '').replace(/\.$/, '');
 
 /**
- * How many bytes to skip at the beginning of system use areas; undefined without Rock Ridge. @param own the root directory's own
- * entry
+ * How many bytes to skip at the start of system use areas, from the root directory's own entry; undefined without Rock Ridge.
  */
 export function rockRidgeSkip({ systemUse: area }: DirectoryRecord): number | undefined {
-  const isThere = area.length >= 7 && area.toString('latin1', 0, 2) === 'SP' && area[4] === 0xbe && area[5] === 0xef;
-  return isThere ? area[6] : undefined;
+  const hasRockRidge = area.length >= 7 && area.toString('latin1', 0, 2) === 'SP' && area[4] === 0xbe && area[5] === 0xef;
+  return hasRockRidge ? area[6] : undefined;
 }
 
 /** The Rock Ridge fields of an entry. */
@@ -107,7 +106,7 @@ export interface RockRidge {
 }
 
 /** Limits for areas and names, larger than any real file needs. */
-const most = { areas: 32, name: 1024 };
+const limits = { areas: 32, name: 1024 };
 
 /**
  * Parses a system use area and its continuations.
@@ -118,9 +117,9 @@ export async function readRockRidge(area: Buffer, read: (run: Run) => Promise<Bu
   let isElsewhere = false;
   let next: Buffer | undefined = area;
   for (let areas = 0; next !== undefined; areas++) {
-    if (areas === most.areas) throw new IsoFault('an entry of it goes on without end');
+    if (areas === limits.areas) throw new IsoFault('an entry has too many continuation areas');
     const bytes: Buffer = next;
-    let goesOn: Run | undefined;
+    let continuation: Run | undefined;
     for (let at = 0; at + 4 <= bytes.length;) {
       const length = bytes[at + 2] ?? 0;
       const signature = bytes.toString('latin1', at, at + 2);
@@ -131,14 +130,14 @@ export async function readRockRidge(area: Buffer, read: (run: Run) => Promise<Bu
       else if (signature === 'SL' || signature === 'CL' || signature === 'RE') isElsewhere = true;
       else if (signature === 'CE' && length >= 28) {
         const [offset, size] = [entry.readUInt32LE(12), entry.readUInt32LE(20)];
-        if (offset + size > SECTOR) throw new IsoFault('an entry of it goes on beyond its sector');
-        goesOn = { at: entry.readUInt32LE(4) * SECTOR + offset, size };
+        if (offset + size > SECTOR) throw new IsoFault('a continuation area crosses a sector boundary');
+        continuation = { at: entry.readUInt32LE(4) * SECTOR + offset, size };
       }
       at += length;
     }
-    next = goesOn && (await read(goesOn));
+    next = continuation && (await read(continuation));
   }
   const whole = Buffer.concat(name);
-  if (whole.length > most.name) throw new IsoFault('a name of it has no end');
+  if (whole.length > limits.name) throw new IsoFault('a name of it has no end');
   return { name: whole.length === 0 ? undefined : whole.toString('utf8'), isElsewhere };
 }

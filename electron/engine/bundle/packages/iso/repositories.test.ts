@@ -17,9 +17,9 @@ let key: PrivateKey;
 let fetched: number;
 beforeEach(async () => {
   dir = await mkdtemp(join(tmpdir(), 'barque-iso-'));
-  const made = await generateKey({ userIDs: [{ name: 'distribution' }], format: 'armored' });
-  key = await readPrivateKey({ armoredKey: made.privateKey });
-  await writeFile(join(dir, 'keys.asc'), made.publicKey);
+  const generated = await generateKey({ userIDs: [{ name: 'distribution' }], format: 'armored' });
+  key = await readPrivateKey({ armoredKey: generated.privateKey });
+  await writeFile(join(dir, 'keys.asc'), generated.publicKey);
   fetched = 0;
 });
 afterEach(() => rm(dir, { recursive: true }));
@@ -69,13 +69,20 @@ async function detached(content: Buffer): Promise<Buffer> {
 }
 
 /** Gets the package `app` from an image with these files. */
-async function provided(files: Record<string, Buffer>, order: Partial<OsPackageRequest> = {}) {
+async function provideFromIso(files: Record<string, Buffer>, overrides: Partial<OsPackageRequest> = {}) {
   const path = join(dir, 'medium 1.iso');
   const image = isoImage(files, { joliet: true });
   await writeFile(path, image);
   const isos = openIsoCache(signal);
   return await providePackages(
-    { os: 'debian12', arch: 'amd64', names: ['app'], repositories: [{ kind: 'iso', path }], isoSums: [sha256(image)], ...order },
+    {
+      os: 'debian12',
+      arch: 'amd64',
+      names: ['app'],
+      repositories: [{ kind: 'iso', path }],
+      isoSums: [sha256(image)],
+      ...overrides,
+    },
     {
       ...{ cache: openCache(join(dir, 'cache')), client: httpClient(new Map(), signal), mirrors: [], isos },
       onBytes: (bytes, kind) => {
@@ -93,7 +100,7 @@ const unsigned = { isoSums: [], keys: undefined };
 
 describe('an image with a known checksum', () => {
   it('provides debs with their dependencies, and records their source', async () => {
-    const parts = await provided(debs());
+    const parts = await provideFromIso(debs());
     expect(parts.map(({ name, file, needs, source }) => [name, file, needs, source])).toEqual([
       ['app', 'app_1+x~2.deb', ['lib'], 'iso:///medium 1.iso/pool/main/app_1+x~2.deb'],
       ['lib', 'lib_1+x~2.deb', undefined, 'iso:///medium 1.iso/pool/main/lib_1+x~2.deb'],
@@ -102,7 +109,7 @@ describe('an image with a known checksum', () => {
   });
 
   it('provides rpms from all its repositories', async () => {
-    const parts = await provided(rpms(), { os: 'rocky9' });
+    const parts = await provideFromIso(rpms(), { os: 'rocky9' });
     expect(parts.map(({ name, source }) => [name, source])).toEqual([
       ['app', 'iso:///medium 1.iso/AppStream/Packages/app.rpm'],
       ['lib', 'iso:///medium 1.iso/BaseOS/Packages/lib.rpm'],
@@ -111,49 +118,49 @@ describe('an image with a known checksum', () => {
 
   it.each([
     ["coreutils' form", (sum: string) => `${'0'.repeat(64)}  other.iso\n${sum}  debian.iso\n`],
-    ['marked as binary', (sum: string) => `${sum.toUpperCase()} *debian.iso\r\n`],
+    ["coreutils' binary form", (sum: string) => `${sum.toUpperCase()} *debian.iso\r\n`],
     ["BSD's form", (sum: string) => `# Rocky.iso: 1 bytes\nSHA256 (Rocky.iso) = ${sum}\n`],
   ])('can be verified with a list of checksums in %s', async (_, listOf) => {
     const list = join(dir, 'SHA256SUMS');
     await writeFile(list, listOf(sha256(isoImage(debs(), { joliet: true }))));
-    expect(await provided(debs(), { isoSums: [list] })).toHaveLength(2);
+    expect(await provideFromIso(debs(), { isoSums: [list] })).toHaveLength(2);
   });
 
   it('is refused if its checksum is different, even if its content is signed', async () => {
-    expect(await codesOf(provided(debs(), { isoSums: ['0'.repeat(64)] }))).toEqual(['build.iso-other']);
+    expect(await codesOf(provideFromIso(debs(), { isoSums: ['0'.repeat(64)] }))).toEqual(['build.iso-other']);
     const signed = {
       ...debs(),
       'dists/bookworm/Release.gpg': await detached(debs()['dists/bookworm/Release'] ?? Buffer.alloc(0)),
     };
     const given = { isoSums: ['0'.repeat(64)], keys: join(dir, 'keys.asc') };
-    expect(await codesOf(provided(signed, given))).toEqual(['build.iso-other']);
+    expect(await codesOf(provideFromIso(signed, given))).toEqual(['build.iso-other']);
   });
 
-  it.each(['nowhere', 'keys.asc'])('is refused if the list of checksums is %s', async (name) => {
-    expect(await codesOf(provided(debs(), { isoSums: [join(dir, name)] }))).toEqual(['build.file-unreadable']);
+  it.each(['nowhere', 'keys.asc'])('is refused if the checksum file is missing or has no checksums (%s)', async (name) => {
+    expect(await codesOf(provideFromIso(debs(), { isoSums: [join(dir, name)] }))).toEqual(['build.file-unreadable']);
   });
 });
 
 describe('an image without a known checksum', () => {
   it('is refused if nothing in it is signed', async () => {
     for (const files of [debs(), rpms()]) {
-      expect(await codesOf(provided(files, unsigned))).toEqual(['build.iso-unproven']);
-      expect(await codesOf(provided(files, { isoSums: [], keys: join(dir, 'keys.asc') }))).toEqual(['build.iso-unproven']);
+      expect(await codesOf(provideFromIso(files, unsigned))).toEqual(['build.iso-unproven']);
+      expect(await codesOf(provideFromIso(files, { isoSums: [], keys: join(dir, 'keys.asc') }))).toEqual(['build.iso-unproven']);
     }
   });
 
   it('is accepted if its metadata is signed by a given key', async () => {
     const keys = { isoSums: [], keys: join(dir, 'keys.asc') };
     const release = debs()['dists/bookworm/Release'] ?? Buffer.alloc(0);
-    const beside = { ...debs(), 'dists/bookworm/Release.gpg': await detached(release) };
-    expect(await provided(beside, keys)).toHaveLength(2);
-    expect(await codesOf(provided(beside, unsigned))).toEqual(['build.repository-untrusted']);
+    const withDetached = { ...debs(), 'dists/bookworm/Release.gpg': await detached(release) };
+    expect(await provideFromIso(withDetached, keys)).toHaveLength(2);
+    expect(await codesOf(provideFromIso(withDetached, unsigned))).toEqual(['build.repository-untrusted']);
     const text = await createCleartextMessage({ text: release.toString() });
     const inline = { ...debs(), 'dists/bookworm/InRelease': Buffer.from(await sign({ message: text, signingKeys: key })) };
-    expect(await provided(inline, keys)).toHaveLength(2);
+    expect(await provideFromIso(inline, keys)).toHaveLength(2);
     const repomds = Object.entries(rpms()).filter(([path]) => path.endsWith('repomd.xml'));
     const signatures = await Promise.all(repomds.map(async ([path, xml]) => [`${path}.asc`, await detached(xml)] as const));
-    expect(await provided({ ...rpms(), ...Object.fromEntries(signatures) }, keys)).toHaveLength(2);
+    expect(await provideFromIso({ ...rpms(), ...Object.fromEntries(signatures) }, keys)).toHaveLength(2);
   });
 
   it('is refused if signed content was changed', async () => {
@@ -163,7 +170,7 @@ describe('an image without a known checksum', () => {
       'dists/bookworm/Release.gpg': signature,
       'dists/bookworm/Release': Buffer.from('Suite: other\n'),
     };
-    expect(await codesOf(provided(changed, { isoSums: [], keys: join(dir, 'keys.asc') }))).toEqual([
+    expect(await codesOf(provideFromIso(changed, { isoSums: [], keys: join(dir, 'keys.asc') }))).toEqual([
       'build.repository-untrusted',
     ]);
   });
@@ -171,23 +178,23 @@ describe('an image without a known checksum', () => {
 
 describe('an image', () => {
   it.each<[string, Record<string, Buffer>, string]>([
-    ['without packages', { 'boot/vmlinuz': Buffer.from('x') }, 'build.iso-no-repository'],
-    ['that lacks a list of its own', without(debs(), /Packages/), 'build.iso-lacks'],
-    ['that lacks a package of its own', without(debs(), /lib_1/), 'build.iso-lacks'],
+    ['no packages', { 'boot/vmlinuz': Buffer.from('x') }, 'build.iso-no-repository'],
+    ['a missing Packages index', without(debs(), /Packages/), 'build.iso-lacks'],
+    ['a missing package file', without(debs(), /lib_1/), 'build.iso-lacks'],
     [
-      'with a package that is not what its list says',
+      'a package that does not match its index',
       { ...debs(), 'pool/main/lib_1+x~2.deb': Buffer.from('bad.deb') },
       'build.corrupt',
     ],
   ])('with %s is refused', async (_, files, code) => {
-    expect(await codesOf(provided(files))).toEqual([code]);
+    expect(await codesOf(provideFromIso(files))).toEqual([code]);
   });
 
   it('for another architecture has no packages for this one', async () => {
-    expect(await codesOf(provided(debs(), { arch: 'arm64' }))).toEqual(['build.packages-missing']);
+    expect(await codesOf(provideFromIso(debs(), { arch: 'arm64' }))).toEqual(['build.packages-missing']);
   });
 });
 
-function without(files: Record<string, Buffer>, what: RegExp): Record<string, Buffer> {
-  return Object.fromEntries(Object.entries(files).filter(([path]) => !what.test(path)));
+function without(files: Record<string, Buffer>, pattern: RegExp): Record<string, Buffer> {
+  return Object.fromEntries(Object.entries(files).filter(([path]) => !pattern.test(path)));
 }

@@ -26,24 +26,24 @@ export function openIsoCache(signal: AbortSignal): IsoCache {
   const opened: IsoImage[] = [];
   const images = new Map<string, Promise<{ readonly image: IsoImage; readonly digest: () => Promise<string> }>>();
 
-  async function begin(path: string) {
+  async function openImage(path: string) {
     const image = await openIso(path);
     opened.push(image);
     let digest: Promise<string> | undefined;
-    return { image, digest: () => (digest ??= digestOf(image, signal)) };
+    return { image, digest: () => (digest ??= hashImage(image, signal)) };
   }
-  function imageOf(path: string) {
-    const known = images.get(path) ?? begin(path);
+  function getImage(path: string) {
+    const known = images.get(path) ?? openImage(path);
     images.set(path, known);
     return known;
   }
   return {
     repositories: async (path, sums) => {
-      const { image, digest } = await imageOf(path);
-      const proven = sums.size > 0;
-      if (proven && !sums.has(await digest()))
+      const { image, digest } = await getImage(path);
+      const isVerified = sums.size > 0;
+      if (isVerified && !sums.has(await digest()))
         throw new ProblemError(problem('build.iso-other', { path, found: await digest(), given: sums.size }));
-      const found = await repositoriesOf(image, proven, signal);
+      const found = await findRepositories(image, isVerified, signal);
       if (found.length === 0) throw new ProblemError(problem('build.iso-no-repository', { path }));
       return found;
     },
@@ -53,7 +53,7 @@ export function openIsoCache(signal: AbortSignal): IsoCache {
   };
 }
 
-async function digestOf({ extent, path }: IsoImage, signal: AbortSignal): Promise<string> {
+async function hashImage({ extent, path }: IsoImage, signal: AbortSignal): Promise<string> {
   const streams = openHashStreams(1, extent.size, signal);
   try {
     return await streams.digestOf([extent], () => undefined);
@@ -67,19 +67,19 @@ async function digestOf({ extent, path }: IsoImage, signal: AbortSignal): Promis
   }
 }
 
-async function repositoriesOf(image: IsoImage, proven: boolean, signal: AbortSignal): Promise<IsoRepository[]> {
+async function findRepositories(image: IsoImage, isVerified: boolean, signal: AbortSignal): Promise<IsoRepository[]> {
   const found: IsoRepository[] = [];
   for (const [suite, { isDirectory }] of await image.list('dists'))
     if (isDirectory && (await image.find(`dists/${suite}/Release`)))
-      found.push({ kind: 'deb', suite, origin: originOf(image, '', proven, signal) });
+      found.push({ kind: 'deb', suite, origin: isoOrigin(image, '', isVerified, signal) });
   for (const directory of ['', ...(await image.list('/')).keys()])
     if (await image.find(`${directory}/repodata/repomd.xml`))
-      found.push({ kind: 'rpm', origin: originOf(image, directory, proven, signal) });
+      found.push({ kind: 'rpm', origin: isoOrigin(image, directory, isVerified, signal) });
   return found;
 }
 
 /** A directory of an image as the source of a repository. */
-function originOf(image: IsoImage, directory: string, proven: boolean, signal: AbortSignal): Origin {
+function isoOrigin(image: IsoImage, directory: string, isVerified: boolean, signal: AbortSignal): Origin {
   const base = `iso:///${[image.name, directory].filter((one) => one !== '').join('/')}`;
   const url = (path: string) => new URL(`${base}/${path}`.split('/').map(encodeSegment).join('/'));
   return {
@@ -87,7 +87,7 @@ function originOf(image: IsoImage, directory: string, proven: boolean, signal: A
     url,
     client: isoClient(image, signal),
     isLocal: true,
-    isProven: proven,
+    isProven: isVerified,
     has: async (path) => (await image.find(`${directory}/${path}`)) !== undefined,
     unproven: (lacks) => new ProblemError(problem('build.iso-unproven', { path: image.path, lacks })),
   };
