@@ -1,4 +1,4 @@
-// The ways in which an application comes into a cluster: one line each, with the name that the spec uses.
+// The kinds of applications that can be installed: one line each, with the name that the spec uses.
 export { manifest } from './application/manifest/definition.ts';
 export { chart } from './application/chart/definition.ts';
 export { localPath as 'local-path' } from './application/local-path/definition.ts';

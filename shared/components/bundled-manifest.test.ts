@@ -14,15 +14,15 @@ const bundleWith = (files: Readonly<Record<string, string>>): BundleManifest => 
   parts: Object.entries(files).map(([name, text]) => ({ kind: 'file', name, arch: 'any', digest: 'sha256:0', size: 1, text })),
 });
 const { nodes, spec } = sample();
-const placeWith = (files: Readonly<Record<string, string>>, of = nodes) => ({
-  ...{ nodes: of, endpoint: spec.endpoint, podSubnet: '172.30.0.0/16', bundle: bundleWith(files) },
+const contextWith = (files: Readonly<Record<string, string>>, members = nodes) => ({
+  ...{ nodes: members, endpoint: spec.endpoint, podSubnet: '172.30.0.0/16', bundle: bundleWith(files) },
 });
-const manifestOf = (settings: object) => {
+const cniManifest = (settings: object) => {
   const { manifest } = networkOf(networkSchema.parse(settings));
   if (manifest === undefined) throw new Error('its manifest comes with the bundle');
   return manifest;
 };
-const objectsFor = (settings: object) => objectsIn(manifestFor(placeWith(practiceManifests), manifestOf(settings)));
+const objectsFor = (settings: object) => objectsIn(manifestFor(contextWith(practiceManifests), cniManifest(settings)));
 
 describe('Calico', () => {
   test("gets the cluster's pod network, the kubelet's address and the endpoint; everything else stays", () => {
@@ -42,9 +42,9 @@ describe('Calico', () => {
     expect(objects[1]?.metadata).toEqual(before?.metadata);
   });
 
-  test('is told of NICs whose MTU it would overlook, and of none that containers have', () => {
+  test('detects the MTU from all node NICs, but not from container interfaces', () => {
     const bonded = nodes.map((node, i) => ({ ...node, card: { name: i === 0 ? 'lan.5' : 'eth1' } }));
-    const text = yaml({ ...objectsIn(manifestFor(placeWith(practiceManifests, bonded), manifestOf({ kind: 'calico' })))[1] });
+    const text = yaml({ ...objectsIn(manifestFor(contextWith(practiceManifests, bonded), cniManifest({ kind: 'calico' })))[1] });
     const pattern = /FELIX_MTUIFACEPATTERN\n *value: (.*)/.exec(text)?.[1] ?? '';
     for (const [nic, counts] of [
       ['lan.5', true],
@@ -58,7 +58,7 @@ describe('Calico', () => {
   });
 });
 
-test("Canal's Flannel gets the pod network, and finds the card by the node's address", () => {
+test("Canal's Flannel gets the pod network, and finds the NIC by the node's address", () => {
   const objects = objectsFor({ kind: 'canal' });
   expect(objects.find(({ metadata }) => metadata.name === 'canal-config')?.['data']).toEqual({
     veth_mtu: '1450',
@@ -85,16 +85,16 @@ test.each(['calico', 'canal'])("the installer of %s leaves the bundle's CNI plug
   ]);
 });
 
-test("the operator's own manifest stays as it is, but for images: nodes have them from the bundle, by their tags", () => {
+test('a custom manifest is unchanged, except that images are used by tag and never pulled', () => {
   const text = practiceManifests['canal.yaml'] ?? '';
-  const own = manifestOf({ kind: 'manifest', file: 'own.yaml', configuration: '10-own.conflist' });
+  const custom = cniManifest({ kind: 'manifest', file: 'own.yaml', configuration: '10-own.conflist' });
   const pulled = text.replaceAll(/^( *)(image: \S+)/gm, `$1$2@sha256:${'0'.repeat(64)}\n$1imagePullPolicy: Always`);
-  const written = manifestFor(placeWith({ 'own.yaml': pulled }), own);
+  const written = manifestFor(contextWith({ 'own.yaml': pulled }), custom);
   expect(written.match(/imagePullPolicy: .*/g)).toEqual(Array(3).fill('imagePullPolicy: IfNotPresent'));
   expect(objectsIn(written.replaceAll(/\n *imagePullPolicy: .*/g, ''))).toEqual(objectsIn(text));
 });
 
-describe('a manifest that cannot be used is refused with what it lacks', () => {
+describe('an unusable manifest', () => {
   const text = practiceManifests['calico-vxlan.yaml'] ?? '';
   test.each<[string, Readonly<Record<string, string>>, string, object]>([
     ['another file', { 'canal.yaml': text }, 'bundle.manifest-lacking', { file: 'calico-vxlan.yaml', held: ['canal.yaml'] }],
@@ -118,10 +118,10 @@ describe('a manifest that cannot be used is refused with what it lacks', () => {
       'bundle.manifest-unfit',
       { lacks: 'image: quay.io/calico/cni@sha256:0' },
     ],
-  ])('%s', (_, files, code, params) => {
-    const faults = manifestFaults(placeWith(files), manifestOf({ kind: 'calico' }));
+  ])('is refused with the missing part if the bundle has %s', (_, files, code, params) => {
+    const faults = manifestFaults(contextWith(files), cniManifest({ kind: 'calico' }));
     expect(faults).toMatchObject([{ code, params }]);
     if (code === 'bundle.manifest-lacking')
-      expect(() => manifestFor(placeWith(files), manifestOf({ kind: 'calico' }))).toThrow(ProblemError);
+      expect(() => manifestFor(contextWith(files), cniManifest({ kind: 'calico' }))).toThrow(ProblemError);
   });
 });

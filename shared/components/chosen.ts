@@ -25,8 +25,11 @@ export type EndpointSettings = SettingsOf<typeof endpoints, EndpointId>;
 export type RegistrySettings<K extends RegistryId = RegistryId> = SettingsOf<typeof registries, K>;
 export type RuntimeSettings = SettingsOf<typeof runtimes, keyof typeof runtimes>;
 
-/** Finds the component that settings select, and computes its part of the plan from them: once, since the checks ask for each node. */
-function partOf<All extends Group, Part>(group: {
+/**
+ * Finds the component that the settings select, and computes its part of the plan. The result is cached, since the checks need it
+ * for each node.
+ */
+function createResolver<All extends Group, Part>(group: {
   readonly [P in keyof All]: { readonly with: (settings: SettingsOf<All, P>) => Part };
 }): <K extends keyof All>(settings: SettingsOf<All, K>) => Part {
   const parts = new WeakMap<object, Part>();
@@ -37,21 +40,21 @@ function partOf<All extends Group, Part>(group: {
   };
 }
 
-export const endpointOf = partOf<typeof endpoints, EndpointPart>(endpoints);
-export const networkOf = partOf<typeof networks, NetworkPart>(networks);
-export const applicationOf = partOf<typeof applications, ApplicationPart>(applications);
-const chosenRegistry = partOf<typeof registries, RegistryPart>(registries);
-const chosenRuntime = partOf<typeof runtimes, RuntimePart>(runtimes);
+export const endpointOf = createResolver<typeof endpoints, EndpointPart>(endpoints);
+export const networkOf = createResolver<typeof networks, NetworkPart>(networks);
+export const applicationOf = createResolver<typeof applications, ApplicationPart>(applications);
+const chosenRegistry = createResolver<typeof registries, RegistryPart>(registries);
+const chosenRuntime = createResolver<typeof runtimes, RuntimePart>(runtimes);
 export const registryOf = (settings: RegistrySettings | undefined) => (settings ? chosenRegistry(settings) : nothingToRun);
-/** The selected runtime, or the usual one. */
+/** The selected runtime, or the default. */
 export const runtimeOf = (settings: RuntimeSettings | undefined) => chosenRuntime(settings ?? usualRuntime);
 
 export type HardeningId = keyof typeof hardenings;
 export const hardeningSchema = z.enum(Object.values(hardenings).map(({ id }) => id));
-/** What a cluster is hardened with; undefined for one that an earlier Barque has made. */
+/** The hardening level; undefined for a cluster that was deployed before levels existed. */
 export const hardeningOf = (id: HardeningId | undefined): Hardening | undefined =>
   id === undefined ? undefined : hardenings[id];
-/** What a new cluster gets where nothing is said. */
+/** The hardening level of a new cluster whose spec sets none. */
 export const usualHardening: HardeningId = 'standard';
 
 /** The names of an endpoint beside its address. */
@@ -64,7 +67,7 @@ export function endpointNames(settings: EndpointSettings): readonly string[] {
 export const imagesOfChoice = (kind: EndpointId | NetworkId): readonly ComponentImage[] =>
   ({ ...endpoints, ...networks })[kind].images;
 
-/** The components of a group, the usual one first. An empty group is a bug. */
+/** The components of a group, the default first. An empty group is a bug. */
 function choices<C extends Component>(group: Readonly<Record<string, C>>): readonly [C, ...C[]] {
   const [first, ...more] = Object.values(group).sort((a, b) => Number(b.usual ?? false) - Number(a.usual ?? false));
   if (!first) throw new Error('a group has a component at least');
@@ -79,11 +82,11 @@ const applicationChoices = choices<(typeof applications)[keyof typeof applicatio
 export const addOnChoices = applicationChoices.flatMap(({ id, name, images, addOn }) =>
   addOn ? [{ id, name, images, ...addOn }] : [],
 );
-/** The component with that name, or the usual one. */
+/** The component with that name, or the default. */
 export const choiceOf = <C extends Component>(choices: readonly [C, ...C[]], id: string | undefined): C =>
   choices.find((one) => one.id === id) ?? choices[0];
 
-/** What an endpoint declares of its own hosts, with its kind. */
+/** An endpoint's declaration of its extra hosts, with its kind. */
 export type DeclaredHosts = ExtraHosts & { readonly kind: EndpointId };
 function hostDeclarations(): readonly [DeclaredHosts, ...DeclaredHosts[]] {
   const [first, ...more] = endpointChoices.flatMap(({ id, extraHosts }) => (extraHosts ? [{ ...extraHosts, kind: id }] : []));
@@ -93,7 +96,7 @@ function hostDeclarations(): readonly [DeclaredHosts, ...DeclaredHosts[]] {
 export const declaredHosts = hostDeclarations();
 /** Undefined for an endpoint without hosts of its own. */
 export const declaredHostsOf = (kind: EndpointId): DeclaredHosts | undefined => declaredHosts.find((one) => one.kind === kind);
-/** The endpoint that puts nothing on any host. It stands in where a spec is needed and its endpoint is not known. */
+/** The endpoint that puts nothing on any host. It is used where a spec is needed and its endpoint is not known. */
 export const placeholderEndpoint: EndpointId = endpoints.external.id;
 
 export const endpointIds = endpointChoices.map(({ id }) => id);
@@ -102,15 +105,15 @@ export const addOnIds = addOnChoices.map(({ id }) => id);
 export const registryIds = registryChoices.map(({ id }) => id);
 
 /** A schema for the settings of any component in a group, distinguished by `kind`. */
-const settingsOf = <C extends Component>([usual, ...others]: readonly [C, ...C[]]) => {
+const unionSchema = <C extends Component>([usual, ...others]: readonly [C, ...C[]]) => {
   const schemas: readonly [C['schema'], ...C['schema'][]] = [usual.schema, ...others.map(({ schema }) => schema)];
   return z.discriminatedUnion('kind', schemas);
 };
-export const endpointSchema = settingsOf(endpointChoices);
-/** By default the usual plugin with its default settings. */
-const anyNetwork = settingsOf(networkChoices);
+export const endpointSchema = unionSchema(endpointChoices);
+/** Defaults to the default CNI with its default settings. */
+const anyNetwork = unionSchema(networkChoices);
 export const networkSchema = anyNetwork.default(anyNetwork.parse({ kind: networkChoices[0].id }));
-export const registrySchema = settingsOf(registryChoices);
-export const runtimeSchema = settingsOf(runtimeChoices);
-export const applicationSchema = settingsOf(applicationChoices);
+export const registrySchema = unionSchema(registryChoices);
+export const runtimeSchema = unionSchema(runtimeChoices);
+export const applicationSchema = unionSchema(applicationChoices);
 export const usualRuntime = runtimeSchema.parse({ kind: runtimeChoices[0].id });

@@ -16,7 +16,7 @@ export interface FieldWords {
   readonly advanced?: true;
 }
 
-/** Something that a spec can choose. Everything about it is in its folder. */
+/** A part of the cluster that the spec selects, such as a CNI or an endpoint. Everything about it is in its folder. */
 export interface Component<Id extends string = string, Schema extends z.ZodObject = z.ZodObject> {
   /** Its name in the spec: the literal in the schema's `kind`. */
   readonly id: Id;
@@ -28,13 +28,13 @@ export interface Component<Id extends string = string, Schema extends z.ZodObjec
   readonly name: Words;
   /** The texts for its settings, by the names in the schema and in the order of the screen. */
   readonly fields: Readonly<Record<string, FieldWords>>;
-  /** The images that it runs: those of an endpoint where it says (`runsOn`), all others on every node. */
+  /** The images that it runs: an endpoint's on the hosts in its `runsOn`, all others on every node. */
   readonly images: readonly ComponentImage[];
   /** The kinds of its steps. */
   readonly steps: readonly StepKind[];
 }
 
-/** A manifest of upstream's that a bundle gets for a component, with the images that it names. */
+/** An upstream manifest that a bundle gets for a component, with the images that it names. */
 export interface PublishedFile {
   /** Its name in the bundle is the last part of this address. The catalogue has its digest. */
   readonly url: string;
@@ -42,7 +42,7 @@ export interface PublishedFile {
   readonly licence: string;
 }
 
-/** A component whose ports, programs and steps depend on its settings. */
+/** A component whose ports, binaries and steps depend on its settings. */
 export type Choice<Part, Id extends string, Schema extends z.ZodObject> = Component<Id, Schema> & {
   readonly with: (settings: z.output<Schema>) => Part;
 };
@@ -51,7 +51,7 @@ export type Choice<Part, Id extends string, Schema extends z.ZodObject> = Compon
 export interface ComponentImage {
   /** The name without a tag. */
   readonly repository: string;
-  /** The tag of the published image, and its licence (SPDX identifier). Absent if the image is made when a bundle is built. */
+  /** The tag of the published image, and its licence (SPDX identifier). Absent if the image is built with the bundle. */
   readonly published?: { readonly tag: string; readonly licence: string };
 }
 
@@ -65,7 +65,7 @@ export interface Port {
   readonly clients?: Clients;
 }
 
-/** Who connects to something on a host from elsewhere, and what for. Firewalls are opened for them. */
+/** The remote clients of a port, and their purpose. Firewalls are opened for them. */
 export interface Clients {
   /** `pods` are those on the host itself: what pods send to other hosts has the address of their node. */
   readonly who: readonly ('masters' | 'nodes' | 'pods' | 'anybody')[];
@@ -83,11 +83,11 @@ export interface ComponentNode {
   readonly master: boolean;
   /** The directory for its data. */
   readonly storage: { readonly containerd: string };
-  /** `present`: files that exist on the host, of those that were asked for. */
+  /** `present`: files that exist on the host, among those that were probed for. */
   readonly facts: Pick<InventoryHost, 'arch' | 'os' | 'kernel'> & { readonly present?: readonly string[] };
 }
 
-/** What a component gets for its plan: the nodes, the bundle, and the common settings of the cluster. */
+/** The input of a component's planner: the nodes, the bundle, and the common settings of the cluster. */
 export interface Place<Node extends ComponentNode = ComponentNode> {
   readonly nodes: readonly Node[];
   readonly masters: readonly Node[];
@@ -96,20 +96,20 @@ export interface Place<Node extends ComponentNode = ComponentNode> {
   /** The first master of a new cluster; in an existing cluster, a master that answers. */
   readonly first: Node;
   /**
-   * Whom a master's part of the endpoint speaks to: all masters, those that are off too, and those that were removed while they were off.
-   * One that comes back and hears nobody would take the address from who has it.
+   * The VRRP peers of a master: all masters, including those that are off or were removed while off. One that comes back and
+   * hears no peer would take the VIP from its holder.
    */
   readonly peers: readonly Peer[];
-  /** Whether it listens to nobody else. */
+  /** Whether VRRP adverts from other hosts are ignored. */
   readonly peersOnly: boolean;
   readonly bundle: BundleManifest;
-  /** That of `first`, to find the names of images. What is sent to a node goes by `archOf(node)`. */
+  /** The architecture of `first`, to look up image names. Files for a node use `archOf(node)`. */
   readonly arch: Arch;
   readonly endpoint: { readonly address: string; readonly port: number };
   readonly podSubnet: string;
-  /** The path of the cluster's CA on the masters, signed by itself. With a company's CA above it, `ca.crt` is not. */
+  /** The path of the self-signed cluster CA on the masters. With a parent CA, `ca.crt` is not self-signed. */
   readonly trustAnchor: string;
-  /** Site settings, merged last into the document with that name. */
+  /** The spec's overrides, merged last into the document with that name. */
   readonly merge: { readonly containerd: JsonObject };
 }
 
@@ -118,5 +118,5 @@ export interface Peer extends Pick<ComponentNode, 'nodeAddress'> {
   readonly gone?: true;
 }
 
-/** The steps of a component at a place. */
+/** Plans the steps of a component. */
 export type Planned = <Node extends ComponentNode>(place: Place<Node>) => StepDraft<Node>[];

@@ -27,12 +27,12 @@ export function readType(type: unknown): Pick<Field, 'type' | 'usual' | 'choices
   return { type: type instanceof z.ZodNumber ? 'number' : 'text', usual: '', choices: [] };
 }
 
-/** The name of a component's setting in a draft that also has settings of other components: `clusterPort`. */
+/** The draft key of a component's setting, prefixed with its id to keep it apart from other components: `clusterPort`. */
 export const apart = ({ id }: Component, key: string): string => `${id}${key.charAt(0).toUpperCase()}${key.slice(1)}`;
 
-/** The input for a component from such a draft. */
-export const typedApart = (of: Component, held: Readonly<Record<string, string | undefined>>): Record<string, string> =>
-  Object.fromEntries(fieldsOf(of).map(({ key }) => [key, held[apart(of, key)] ?? '']));
+/** Reads a component's form values from their prefixed keys in a draft. */
+export const typedApart = (component: Component, draft: Readonly<Record<string, string | undefined>>): Record<string, string> =>
+  Object.fromEntries(fieldsOf(component).map(({ key }) => [key, draft[apart(component, key)] ?? '']));
 
 /** Empty fields for all components of a group; choices have their defaults. */
 export const nothingTyped = (group: readonly Component[]): Record<string, string> =>
@@ -40,21 +40,24 @@ export const nothingTyped = (group: readonly Component[]): Record<string, string
     group.flatMap((component) => fieldsOf(component).map(({ key, type, usual }) => [key, type === 'choice' ? usual : ''])),
   );
 
-/** The settings for the spec from what was typed, without defaults. @param put converts a typed text or number */
+/** Converts form values to spec settings, without defaults. @param convert converts a typed text or number */
 export const settingsTyped = (
   component: Component,
   typed: Readonly<Record<string, string>>,
-  put: { readonly text: (key: string, text: string) => JsonObject; readonly number: (key: string, text: string) => JsonObject },
+  convert: {
+    readonly text: (key: string, text: string) => JsonObject;
+    readonly number: (key: string, text: string) => JsonObject;
+  },
 ): JsonObject => {
   const all = fieldsOf(component).map(({ key, type, usual }): JsonObject => {
     const value = typed[key] ?? '';
     if (type === 'choice') return value === '' || value === usual ? {} : { [key]: value };
-    return put[type](key, value);
+    return convert[type](key, value);
   });
   return all.reduce<JsonObject>((settings, one) => ({ ...settings, ...one }), { kind: component.id });
 };
 
-/** The settings of a spec as typed text; defaults become empty fields. */
+/** Converts spec settings to form values; defaults become empty fields. */
 export const asTyped = (
   component: Component,
   settings: Readonly<Record<string, string | number | undefined>>,

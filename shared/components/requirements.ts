@@ -12,6 +12,6 @@ export interface KubernetesRange {
   readonly min: string;
   /** Only where a newer version is known not to work. */
   readonly max?: string;
-  /** Outside the range it is known to fail, or its makers only do not support it. */
+  /** Outside the range it is known to fail, or only unsupported upstream. */
   readonly outside: 'fails' | 'unsupported';
 }

@@ -1,13 +1,13 @@
 import type { StepKind, Words } from '../../plan/step-kind.ts';
 import type { Planned } from '../component.ts';
 
-/** A program for the cluster's users. The cluster itself does not need it, and it has no settings. */
+/** A tool for the cluster's users, such as Helm. The cluster itself does not need it, and it has no settings. */
 export interface AddOn {
   readonly id: string;
   readonly name: Words;
-  /** The programs that a bundle must have for it. */
+  /** The binaries that a bundle must have for it. */
   readonly programs: readonly string[];
-  /** What its step on each master does. */
+  /** The kind of its step on each master. */
   readonly step: StepKind;
   readonly plan: Planned;
 }

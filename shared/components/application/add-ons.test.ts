@@ -9,19 +9,19 @@ import { objectsIn } from '../../model/text/kubernetes-yaml.ts';
 import { yaml } from '../../model/text/yaml.ts';
 import { addOnChoices, applicationOf, applicationSchema } from '../chosen.ts';
 
-const usual = bundleOf(specOf());
+const baseBundle = bundleOf(specOf());
 const bundleWith = (name: string, ...objects: readonly object[]): BundleManifest => ({
-  ...usual,
+  ...baseBundle,
   parts: [
-    ...usual.parts,
+    ...baseBundle.parts,
     { kind: 'file', name, arch: 'any', digest: `sha256:${'0'.repeat(64)}`, size: 1, text: yaml(...objects) },
   ],
 });
-const object = (kind: string, name: string, more: object = {}) => ({ apiVersion: 'v1', kind, metadata: { name }, ...more });
-const partOf = (settings: object) => applicationOf(applicationSchema.parse(settings));
-/** What is applied, in its order; `wait` stands for pods that are awaited. */
-const applied = (settings: object, bundle: BundleManifest): unknown[] =>
-  partOf(settings)
+const object = (kind: string, name: string, fields: object = {}) => ({ apiVersion: 'v1', kind, metadata: { name }, ...fields });
+const addOnFor = (settings: object) => applicationOf(applicationSchema.parse(settings));
+/** The applied objects, in order; `wait` stands for a wait for pods. */
+const appliedObjects = (settings: object, bundle: BundleManifest): unknown[] =>
+  addOnFor(settings)
     .resources({ bundle })
     .flatMap((one): unknown[] => (one.kind === 'manifest' ? [...objectsIn(one.content)] : ['wait']));
 
@@ -33,28 +33,32 @@ test.each([
   { kind: 'nfs', export: 'nas.example:/data/k8s' },
   { kind: 'metrics-server' },
   { kind: 'monitoring', storageClass: 'nfs' },
-])('the objects of $kind', async (settings) => {
-  const objects = applied(settings, usual).map((one) => (one === 'wait' ? { wait: true } : z.looseObject({}).parse(one)));
+])('renders the objects of $kind', async (settings) => {
+  const objects = appliedObjects(settings, baseBundle).map((one) =>
+    one === 'wait' ? { wait: true } : z.looseObject({}).parse(one),
+  );
   await expect(yaml(...objects)).toMatchFileSnapshot(`golden/${settings.kind}.yaml.golden`);
 });
 
 test.each(['10.0.0.9', '10.0.0.9:data', ':/data', 'a b:/data', '10.0.0.9:/a:/b', '10.0.0.9:/../etc'])(
-  '%s is no NFS export',
+  'rejects %s as an NFS export',
   (text) => {
     expect(applicationSchema.safeParse({ kind: 'nfs', export: text }).success).toBe(false);
   },
 );
 
-test('a gateway is refused without the definitions of the Gateway API', () => {
-  expect(partOf({ kind: 'gateway' }).faults(usual)).toContainEqual(expect.objectContaining({ code: 'bundle.manifest-lacking' }));
+test('the gateway add-on is refused without the Gateway API CRDs', () => {
+  expect(addOnFor({ kind: 'gateway' }).faults(baseBundle)).toContainEqual(
+    expect.objectContaining({ code: 'bundle.manifest-lacking' }),
+  );
 });
 
-test("nodes get a chart's images, those that were found and those that the spec names, unless they pull them", () => {
+test("nodes get a chart's detected and listed images, unless they pull them", () => {
   const chart = { kind: 'chart', name: 'c', version: '1', arch: 'any', digest: `sha256:${'0'.repeat(64)}`, size: 1 } as const;
-  const bundle = { ...usual, parts: [{ ...chart, images: ['a.io/found:1'] }] };
+  const bundle = { ...baseBundle, parts: [{ ...chart, images: ['a.io/found:1'] }] };
   const settings = { kind: 'chart', chart: 'c', images: ['a.io/named:1'] };
-  expect(partOf(settings).images(bundle)).toEqual(['a.io/found:1', 'a.io/named:1']);
-  expect(partOf({ ...settings, pull: true }).images(bundle)).toEqual([]);
+  expect(addOnFor(settings).images(bundle)).toEqual(['a.io/found:1', 'a.io/named:1']);
+  expect(addOnFor({ ...settings, pull: true }).images(bundle)).toEqual([]);
 });
 
 describe('local-path', () => {
@@ -69,7 +73,10 @@ describe('local-path', () => {
     );
 
   test("is the default storage class, in the spec's directory, and its helper runs the bundle's busybox", () => {
-    const [namespace, storage, settings] = applied({ kind: 'local-path', path: '/data/v' }, bundle(yaml(helper('busybox'))));
+    const [namespace, storage, settings] = appliedObjects(
+      { kind: 'local-path', path: '/data/v' },
+      bundle(yaml(helper('busybox'))),
+    );
     expect(namespace).toMatchObject({ metadata: { labels: { 'pod-security.kubernetes.io/enforce': 'privileged' } } });
     expect(storage).toMatchObject({ metadata: { annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } } });
     const { data } = z.object({ data: z.record(z.string(), z.string()) }).parse(settings);
@@ -77,26 +84,26 @@ describe('local-path', () => {
       setup: 'mkdir',
       'config.json': '{"nodePathMap":[{"node":"DEFAULT_PATH_FOR_NON_LISTED_NODES","paths":["/data/v"]}]}',
     });
-    const busybox = findImage(usual, repositories.busybox)?.name ?? expect.unreachable();
+    const busybox = findImage(baseBundle, repositories.busybox)?.name ?? expect.unreachable();
     expect(objectsIn(data['helperPod.yaml'] ?? '')).toEqual([helper(busybox)]);
   });
 
   test.each(['', '{', yaml(object('Pod', 'helper'))])('refuses a manifest whose helper is %j', (text) => {
-    expect(partOf({ kind: 'local-path' }).faults(bundle(text))).toMatchObject([
+    expect(addOnFor({ kind: 'local-path' }).faults(bundle(text))).toMatchObject([
       { code: 'bundle.manifest-unfit', params: { lacks: 'ConfigMap local-path-config, helperPod.yaml' } },
     ]);
   });
 });
 
 describe('metallb', () => {
-  test('also answers on masters, and gets its pool once it runs', () => {
+  test('also announces from masters, and gets its address pool once it runs', () => {
     const containers = [{ name: 'speaker', image: 'quay.io/metallb/speaker:v1', args: ['--port=7472'] }];
     const bundle = bundleWith(
       'metallb-native.yaml',
       object('DaemonSet', 'speaker', { spec: { template: { spec: { containers } } } }),
     );
     const addresses = ['10.0.0.200-10.0.0.220', '10.0.0.224/28'];
-    expect(applied({ kind: 'metallb', addresses }, bundle)).toMatchObject([
+    expect(appliedObjects({ kind: 'metallb', addresses }, bundle)).toMatchObject([
       { spec: { template: { spec: { containers: [{ args: ['--port=7472', '--ignore-exclude-lb'] }] } } } },
       'wait',
       { kind: 'IPAddressPool', spec: { addresses } },
@@ -105,7 +112,7 @@ describe('metallb', () => {
   });
 
   test.each(['10.0.0.9', '10.0.0.9-10.0.0.1', '10.0.0.1-9', '10.0.0.1/24', '1.1.1.1-1.1.1.2-1.1.1.3'])(
-    '%s is no range',
+    'rejects %s as an address range',
     (range) => {
       expect(applicationSchema.safeParse({ kind: 'metallb', addresses: [range] }).success).toBe(false);
     },
@@ -119,5 +126,9 @@ test('a manifest whose images are pulled keeps their digests', () => {
   }));
   const pod = object('Pod', 'p', { spec: { containers } });
   const [settings, bundle] = [{ kind: 'manifest', file: 'own.yaml', pull: true }, bundleWith('own.yaml', pod)];
-  expect([partOf(settings).faults(bundle), partOf(settings).images(bundle), applied(settings, bundle)]).toEqual([[], [], [pod]]);
+  expect([addOnFor(settings).faults(bundle), addOnFor(settings).images(bundle), appliedObjects(settings, bundle)]).toEqual([
+    [],
+    [],
+    [pod],
+  ]);
 });

@@ -8,19 +8,19 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import type { Choice, Place, Port, PublishedFile } from '../component.ts';
 import type { Requirements } from '../requirements.ts';
 
-/** What the settings of an application mean for the cluster. */
+/** An application's images, resources and requirements, computed from its settings. */
 export interface ApplicationPart {
-  /** The images that every node gets for it, by name. @throws {ProblemError} where `faults` has something to say */
+  /** The images that every node gets for it, by name. @throws {ProblemError} if `faults` is not empty */
   readonly images: (bundle: BundleManifest) => readonly string[];
-  /** Why it cannot be had from this bundle. */
+  /** The reasons why it cannot be installed from this bundle. */
   readonly faults: (bundle: BundleManifest) => readonly Problem[];
-  /** What a master does for it: applies it, and waits until it runs. */
+  /** The resources on a master that apply it and wait until it runs. */
   readonly resources: (place: Pick<Place, 'bundle'>) => readonly Resource[];
   /** The ports that it uses on every node. */
   readonly ports?: readonly Port[];
-  /** Programs that every host must have for it, each with the OS packages that contain it. */
+  /** Binaries that every host must have for it, each with the OS packages that contain it. */
   readonly hostPrograms?: Readonly<Record<string, readonly string[]>>;
-  /** Ranges of addresses in the nodes' network that it gives out. */
+  /** Ranges of addresses in the nodes' network that it assigns to Services. */
   readonly addresses?: readonly string[];
 }
 
@@ -32,13 +32,13 @@ export const addedImages = (bundle: BundleManifest, images: readonly string[]): 
     return findImage(bundle, image) ? image : hasTag || findImage(bundle, name) ? name : name.replace(/:latest$/, '');
   });
 
-/** Defines a way in which an application comes into a new cluster. */
+/** Defines a kind of application that can be installed into a cluster. */
 export const application = <const Id extends string, Schema extends z.ZodObject>(
-  of: Choice<ApplicationPart, Id, Schema> & {
+  definition: Choice<ApplicationPart, Id, Schema> & {
     /** For an add-on, which `barque bundle build --add-on` knows by its name: upstream's manifests and requirements. The bundle also gets its `images`. */
     readonly addOn?: { readonly manifests: readonly PublishedFile[]; readonly requires: Requirements };
   },
-) => of;
+) => definition;
 
 /** The setting `pull` of a manifest or a chart. */
 export const pullSetting = setting(z.boolean().optional(), {
@@ -48,7 +48,7 @@ export const pullSetting = setting(z.boolean().optional(), {
   },
 });
 
-/** The setting `verifyKubelets` of an add-on that reads metrics from them. */
+/** The setting `verifyKubelets` of an add-on that reads metrics from the kubelets. */
 export const verifyKubeletsSetting = setting(z.boolean().default(true), {
   about: {
     en: '`false` where kubelets have signed their own certificates, as on nodes that joined by hand',

@@ -3,14 +3,16 @@ import type { BundleManifest } from '../../model/bundle.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { applied, awaited } from './from-manifest.ts';
 
-/** The program of an add-on whose objects Barque makes. Its namespace, account, role and Deployment all have its name. */
+/**
+ * The Deployment of an add-on whose objects Barque generates. Its namespace, ServiceAccount and ClusterRole have the same name.
+ */
 export interface Controller {
   readonly name: string;
-  /** Of its image. */
+  /** The repository of its image. */
   readonly repository: string;
-  /** What it may do in the whole cluster. */
+  /** The rules of its ClusterRole. */
   readonly rules: readonly object[];
-  /** With one, the old pod ends before the next one starts. */
+  /** With one replica, the strategy is Recreate. */
   readonly replicas: 1 | 2;
   /** Further fields of its container, of its pods, and of their annotations. */
   readonly container: object;
@@ -23,14 +25,14 @@ export interface Controller {
 const rbac = 'rbac.authorization.k8s.io';
 export const reading = ['get', 'list', 'watch'] as const;
 
-/** A rule of a role. @param group empty for the core group */
+/** An RBAC rule. @param group empty for the core group */
 export const may = (verbs: readonly string[], group: string, ...resources: readonly string[]) => ({
   apiGroups: [group],
   resources,
   verbs,
 });
 
-/** Gives a controller a role: one of the cluster, or one in another namespace. */
+/** Binds a controller's ServiceAccount to a ClusterRole, or to a Role in the given namespace. */
 export const bound = (name: string, role: string, namespace?: string) => ({
   apiVersion: `${rbac}/v1`,
   kind: namespace === undefined ? 'ClusterRoleBinding' : 'RoleBinding',
@@ -39,7 +41,7 @@ export const bound = (name: string, role: string, namespace?: string) => ({
   subjects: [{ kind: 'ServiceAccount', name, namespace: name }],
 });
 
-/** The service of a controller. */
+/** The Service of a controller. */
 export const service = (name: string, spec: object) => ({
   ...{ apiVersion: 'v1', kind: 'Service', metadata: { name, namespace: name } },
   spec: { selector: { app: name }, ...spec },
@@ -47,9 +49,9 @@ export const service = (name: string, spec: object) => ({
 
 const nobody = 65_534;
 
-/** Applies a controller and waits until it runs. Unless it says otherwise, its pods meet the Pod Security Standard `restricted`. */
-export function running(bundle: BundleManifest, of: Controller): Resource[] {
-  const { name, repository, rules, replicas, container, pod, annotations, objects = [] } = of;
+/** Applies a controller and waits until it runs. By default its pods meet the Pod Security Standard `restricted`. */
+export function running(bundle: BundleManifest, controller: Controller): Resource[] {
+  const { name, repository, rules, replicas, container, pod, annotations, objects = [] } = controller;
   const [metadata, labels, role] = [{ name, namespace: name }, { app: name }, `barque:${name}`];
   const selector = { matchLabels: labels };
   const spec = {

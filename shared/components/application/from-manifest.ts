@@ -5,34 +5,34 @@ import { type BundledManifest, manifestFaults, manifestFor, podsIn } from '../bu
 import type { Place } from '../component.ts';
 import type { ApplicationPart } from './application.ts';
 
-/** How long the pods of one manifest may take to become Ready, in seconds. */
-const patience = 300;
+/** How long the pods of one manifest may take to become Ready. */
+const readyTimeoutSeconds = 300;
 
 /** Where a master has the manifest of an application. */
 const manifestPath = (file: string): string => `${layout.manifests}/application-${file}`;
 
-/** Applies objects that Barque has made. */
+/** Applies objects that Barque has generated. */
 export const applied = (file: string, ...objects: readonly object[]): Resource => ({
   kind: 'manifest',
   path: manifestPath(file),
   content: yaml(...objects),
 });
 
-/** Waits until the pods of these Deployments and the like are Ready. */
-export const awaited = (namespace: string, of: readonly string[]): Resource => ({
+/** Waits until the pods of these workloads are Ready. */
+export const awaited = (namespace: string, workloads: readonly string[]): Resource => ({
   kind: 'proof',
-  proof: { name: 'system-pods-ready', namespaces: [namespace], of },
-  timeoutSeconds: patience,
+  proof: { name: 'system-pods-ready', namespaces: [namespace], of: workloads },
+  timeoutSeconds: readyTimeoutSeconds,
 });
 
-/** The part of an application whose manifest comes with the bundle: it is applied, and its pods are awaited. */
-export const fromManifest = (of: BundledManifest<Pick<Place, 'bundle'>>): ApplicationPart => ({
-  images: (bundle) => podsIn(bundle, of).images,
-  faults: (bundle) => manifestFaults({ bundle }, of),
+/** An application whose manifest is in the bundle: applies it, and waits for its pods. */
+export const fromManifest = (source: BundledManifest<Pick<Place, 'bundle'>>): ApplicationPart => ({
+  images: (bundle) => podsIn(bundle, source).images,
+  faults: (bundle) => manifestFaults({ bundle }, source),
   resources: ({ bundle }) => {
-    const { workloads } = podsIn(bundle, of);
+    const { workloads } = podsIn(bundle, source);
     return [
-      { kind: 'manifest', path: manifestPath(of.file), content: manifestFor({ bundle }, of) },
+      { kind: 'manifest', path: manifestPath(source.file), content: manifestFor({ bundle }, source) },
       ...[...new Set(workloads.map(({ namespace }) => namespace))].map((namespace) => {
         const names = workloads.filter((one) => one.namespace === namespace).map(({ name }) => name);
         return awaited(namespace, names);

@@ -6,11 +6,11 @@ export interface Balancer {
   readonly name: string;
   /** The directory of its configuration. */
   readonly directory: string;
-  /** The directory of its sockets and of the noted revision; a reboot deletes it. */
+  /** The directory of its sockets and of its revision file; a reboot deletes it. */
   readonly run: string;
 }
 
-/** A configuration, and the revision that tells it from its other versions. */
+/** A configuration, and a hash that identifies its version. */
 export interface Configuration {
   readonly text: string;
   readonly revision: string;
@@ -19,24 +19,24 @@ export interface Configuration {
 /** The cluster's CA in the container. */
 export const anchorInPod = '/etc/kubernetes/ca.crt';
 
-/** What differs between the pods of load balancers. */
+/** The settings that differ between the pods of load balancers. */
 export interface BalancerPod {
   readonly image: string;
   readonly tier: 'control-plane' | 'node';
   readonly requests: { readonly cpu: string; readonly memory: string };
-  /** The path of the cluster's CA on the host, signed by itself; absent if nothing reads `anchorInPod`. */
+  /** The path of the self-signed cluster CA on the host; absent if nothing reads `anchorInPod`. */
   readonly trustAnchor?: string;
-  /** A shell script that succeeds while the pod is ready; absent if something else looks after that. */
+  /** A shell script that succeeds while the pod is ready; absent if the pod has no readiness probe. */
   readonly ready?: string;
 }
 
 /** The manifest of a load balancer as a static pod. */
 export function balancerPod(
-  of: Balancer,
+  balancer: Balancer,
   command: readonly string[],
   { image, tier, requests, trustAnchor, ready }: BalancerPod,
 ): string {
-  const { name, directory, run } = of;
+  const { name, directory, run } = balancer;
   return yaml({
     apiVersion: 'v1',
     kind: 'Pod',

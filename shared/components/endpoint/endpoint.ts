@@ -19,7 +19,7 @@ export interface VirtualService {
 export interface EndpointPod {
   readonly name: string;
   readonly on: 'masters' | 'workers';
-  /** What it reads besides its manifest. */
+  /** The files that it reads besides its manifest. */
   readonly files: readonly string[];
   /** A master takes the VIP only while this pod runs. */
   readonly holdsVip?: true;
@@ -27,17 +27,17 @@ export interface EndpointPod {
   readonly forwards?: true;
 }
 
-/** What the settings of an endpoint mean for the cluster. */
+/** An endpoint's addresses, pods and steps, computed from its settings. */
 export interface EndpointPart {
-  /** The address that one master holds at a time; absent if the masters do not hold it. */
+  /** The VIP, which one master holds at a time; absent if the masters do not hold it. */
   readonly virtualAddress?: string;
   /** Its name, if it has one besides its address. It is in the nodes' /etc/hosts and in the API server's certificate. */
   readonly name?: string;
   /** The lines for the nodes' /etc/hosts by which they find it. */
   readonly hosts?: (masters: readonly Peer[]) => readonly string[];
-  /** Whether only the nodes know its address: everybody else uses a master's. */
+  /** Whether only the nodes know its address: other clients use a master's. */
   readonly onNodesOnly?: true;
-  /** The address of the customer's load balancer, which has to know every master. */
+  /** The address of the external load balancer, which has to know every master. */
   readonly balancer?: string;
   /** Present if its `extraHosts` hold the address. */
   readonly virtualService?: VirtualService;
@@ -45,21 +45,20 @@ export interface EndpointPart {
   readonly apiPort: number;
   /** The ports that it needs on the workers. */
   readonly workerPorts?: readonly Port[];
-  /** Whether the masters agree by VRRP who has the address. */
+  /** Whether the masters elect the holder of the VIP by VRRP. */
   readonly vrrp?: true;
   /** Flags that it needs of the API servers. */
   readonly apiServerFlags?: Readonly<Record<string, string>>;
   readonly pods?: readonly EndpointPod[];
   readonly steps: Planned;
   /**
-   * What each master must know about the others. Existing masters get these resources when masters join or leave. A joining
-   * master runs its own step only after that: if the others did not know it, it would take the address from the master that holds
-   * it.
+   * The resources with a master's list of peers. Existing masters get them when masters are added or removed. A joining master
+   * runs its own step only after that: if the others did not know it, it would take the VIP from its holder.
    */
   readonly peers?: (place: Pick<Place, 'peers' | 'peersOnly'>, node: ComponentNode) => readonly Resource[];
-  /** What each master must know about those that serve; absent if it only has its own API server. */
+  /** The resources with a master's list of load balancer backends; absent if it only uses its own API server. */
   readonly serving?: (masters: readonly Peer[], node: ComponentNode) => readonly Resource[];
-  /** How a master gives the address to another for a while, and takes part again. */
+  /** Makes a master release the VIP for a while (`proof`), and makes it eligible again (`back`). */
   readonly aside?: { readonly proof: HealthCheck; readonly back: readonly Resource[] };
 }
 
@@ -68,14 +67,14 @@ export interface EndpointPart {
  * `port`.
  */
 export const endpoint = <const Id extends string, Schema extends z.ZodObject>(
-  of: Choice<EndpointPart, Id, Schema> & {
+  definition: Choice<EndpointPart, Id, Schema> & {
     /** The hint for the address field. */
     readonly addressHint: Words;
-    /** What ends it on a host before the kubelet has run there. */
+    /** The resources that remove it from a host before the kubelet has run there. */
     readonly leftovers: readonly Resource[];
-    /** Who runs its images, if not the masters. */
+    /** The hosts that run its images, if not the masters. */
     readonly runsOn?: 'workers' | 'extra-hosts';
-    /** Its hosts that are no nodes. */
+    /** Its hosts that are not nodes. */
     readonly extraHosts?: ExtraHosts;
     /** Its entries in a node's directories `layout.config` and `layout.run`, which a reset deletes. */
     readonly ownedNames?: { readonly config: readonly string[]; readonly run?: readonly string[] };
@@ -87,7 +86,7 @@ export const endpoint = <const Id extends string, Schema extends z.ZodObject>(
     /** The name of its static pod on the masters. */
     readonly pod?: string;
   },
-) => of;
+) => definition;
 
 /** The setting `port` of every endpoint. */
 export const portSetting = setting(port.default(6443), {

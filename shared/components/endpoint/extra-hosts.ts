@@ -2,10 +2,10 @@ import type { Words } from '../../model/language.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { FieldWords } from '../component.ts';
 
-/** How a check or a test is made and what it expects, for the report. */
+/** The procedure and the expected result of a check, for the report. */
 export type Method = Readonly<Record<keyof Words, readonly [steps: string, expected: string]>>;
 
-/** What an endpoint host does now. */
+/** The forwarding state of an endpoint host. */
 export interface Forwarding {
   readonly state: 'running' | 'stopped' | 'unknown';
   /** The names of the masters that it forwards to. */
@@ -13,24 +13,24 @@ export interface Forwarding {
 }
 
 /**
- * Declares the hosts of an endpoint that are no nodes: they hold its VIP and forward to the masters. Their preflight check is listed
+ * Declares the hosts of an endpoint that are not nodes: they hold its VIP and forward to the masters. Their preflight check is listed
  * in preflight/all.ts, and their steps in operations/planner/endpoint-hosts.ts.
  */
 export interface ExtraHosts {
-  /** The most that a spec may list. */
+  /** The maximum number that a spec may list. */
   readonly max: number;
-  /** The program that is installed on each. */
+  /** The binary that is installed on each. */
   readonly program: string;
   /** The systemd units whose logs a support bundle has. */
   readonly units: readonly string[];
-  /** What is looked up on each besides the usual facts. The command changes nothing. */
+  /** The extra probe of each host, besides the standard facts. The command changes nothing. */
   readonly probe: { readonly programs: readonly string[]; readonly command: readonly [string, ...string[]] };
   /** The addresses that a host forwards the endpoint to, from the probe's output; undefined if it does not serve the endpoint. */
   readonly backends: (
     output: string,
     endpoint: { readonly address: string; readonly port: number },
   ) => readonly string[] | undefined;
-  /** What they send to each other. */
+  /** The traffic between these hosts. */
   readonly peerTraffic: readonly { readonly protocol: 'tcp' | 'udp' | 'vrrp'; readonly port: string; readonly why: Words }[];
   readonly problems: {
     /** The spec lists none or too many, or lists them for an endpoint without hosts. */
@@ -43,14 +43,14 @@ export interface ExtraHosts {
     readonly missingBackends: (host: string, missing: readonly string[]) => Problem;
   };
   readonly words: {
-    /** All of them, as a heading. */
+    /** The heading for all hosts. */
     readonly plural: Words;
-    /** One of them, in a topology diagram. */
+    /** The label of one host in a topology diagram. */
     readonly label: string;
     /** The wizard's field for their addresses. */
     readonly field: Required<Pick<FieldWords, 'label' | 'hint'>>;
     readonly status: (host: Forwarding) => Words;
-    /** By the id of the preflight check, and by the title of the test's step. */
+    /** By the id of the preflight check, and by the title of the health check's step. */
     readonly checkMethods: Readonly<Record<string, Method>>;
     readonly testMethods: Readonly<Record<string, Method>>;
   };

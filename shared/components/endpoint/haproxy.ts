@@ -2,7 +2,7 @@ import { layout } from '../../model/layout.ts';
 import { revisionOf } from '../../model/text/revision.ts';
 import { type Balancer, balancerPod, type BalancerPod, type Configuration } from './balancer-pod.ts';
 
-// Facts: https://docs.haproxy.org/2.6/configuration.html, https://docs.haproxy.org/2.6/management.html
+// Sources: https://docs.haproxy.org/2.6/configuration.html, https://docs.haproxy.org/2.6/management.html
 
 /** The files of a HAProxy on its host. */
 export const haproxyFiles = ({ name, directory, run }: Balancer) => ({
@@ -15,13 +15,13 @@ export const haproxyFiles = ({ name, directory, run }: Balancer) => ({
 });
 
 /**
- * haproxy.cfg with a site's own sections, which include a backend `masters`. The health page is for checks on the same host: it shows the revision of
+ * haproxy.cfg with the caller's sections, which include a backend `masters`. The health page is for checks on the same host: it shows the revision of
  * the configuration, and whether any master serves.
  */
-export function haproxyConfiguration(of: Balancer, sections: string): Configuration {
+export function haproxyConfiguration(balancer: Balancer, sections: string): Configuration {
   const text = (revision: string) => `global
     log stdout format raw local0 notice
-    stats socket ${of.run}/haproxy-admin.sock mode 600 level admin expose-fd listeners
+    stats socket ${balancer.run}/haproxy-admin.sock mode 600 level admin expose-fd listeners
     fd-hard-limit 50000
     hard-stop-after 10m
 
@@ -41,7 +41,7 @@ defaults
 ${sections}
 frontend health
     mode http
-    bind unix@${haproxyFiles(of).socket} mode 600
+    bind unix@${haproxyFiles(balancer).socket} mode 600
     http-request return status 200 content-type text/plain string "${revision} up" if { nbsrv(masters) gt 0 }
     http-request return status 200 content-type text/plain string "${revision} down"
 `;
@@ -53,9 +53,9 @@ frontend health
 export const haproxyServers = (addresses: readonly string[], port: number, options: readonly string[] = []): string =>
   [...new Set(addresses)].map((one) => `    server ${[one, `${one}:${port}`, ...options].join(' ')}\n`).join('');
 
-/** A shell script that succeeds if HAProxy reaches an API server, and notes the revision that HAProxy runs with. */
-export function haproxyIsReady(of: Balancer): string {
-  const { socket, revision } = haproxyFiles(of);
+/** A shell script that succeeds if HAProxy reaches an API server, and records the revision that HAProxy runs with. */
+export function haproxyIsReady(balancer: Balancer): string {
+  const { socket, revision } = haproxyFiles(balancer);
   return `balancer=$(curl --silent --max-time 2 --unix-socket ${socket} http://haproxy/)
 [ -z "$balancer" ] || {
   read -r noted <${revision}
@@ -66,5 +66,5 @@ exit 1`;
 }
 
 /** The manifest of a HAProxy as a static pod. Its master process reads the configuration again at SIGHUP. */
-export const haproxyPod = (of: Balancer, pod: BalancerPod): string =>
-  balancerPod(of, ['haproxy', '-W', '-db', '-f', haproxyFiles(of).config], pod);
+export const haproxyPod = (balancer: Balancer, pod: BalancerPod): string =>
+  balancerPod(balancer, ['haproxy', '-W', '-db', '-f', haproxyFiles(balancer).config], pod);

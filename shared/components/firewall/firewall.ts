@@ -1,7 +1,7 @@
 /**
- * What a firewall of a host is to let through, as the words of a line: a protocol, a port and the network that it comes from. VRRP and IPIP
- * have no port. `from` and `to` are for packets that the host only forwards: those of pods. `routed` names the NIC at which packets for pods arrive
- * as they are, and the NIC of the pods: only firewalld needs it beside `to`.
+ * Traffic that a host's firewall must allow, as one line: protocol, port and source network. VRRP and IPIP have no port. `from`
+ * and `to` are for forwarded packets, those of pods. `routed` names the NIC on which unencapsulated pod traffic arrives, and the
+ * pods' NIC: only firewalld needs it besides `to`.
  */
 export type Rule =
   `${'tcp' | 'udp'} ${number} ${string}` | `${'vrrp' | 'ipip' | 'from' | 'to'} - ${string}` | `routed ${string} ${string}`;
@@ -13,7 +13,7 @@ export interface Firewall {
   readonly units: readonly string[];
   /**
    * POSIX shell: functions that read rules, a line each. `missing_ID` prints those that are not in force everywhere where they must be,
-   * `add_ID` adds such rules, and `drop_ID` removes rules. Changes hold at once and cut no connection.
+   * `add_ID` adds such rules, and `drop_ID` removes rules. Changes apply at once and drop no connection.
    */
   readonly functions: string;
 }

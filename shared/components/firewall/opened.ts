@@ -5,10 +5,10 @@ import type { Firewall, Rule } from './firewall.ts';
 
 const directory = `${layout.config}/firewall`;
 export const firewallPaths = {
-  /** What is to be let through, a line each. */
+  /** The rules to allow, one per line. */
   rules: `${directory}/rules`,
   script: `${directory}/open.sh`,
-  /** What was added, in a file for each firewall. */
+  /** The rules that Barque added, in one file per firewall. */
   added: `${layout.state}/firewall`,
 } as const;
 export const firewallUnit = 'barque-firewall.service';
@@ -16,29 +16,33 @@ export const firewallUnit = 'barque-firewall.service';
 /** Every firewall that Barque can open. */
 export const firewalls: readonly Firewall[] = Object.values(all);
 
-/** Has the running firewalls of a host let through what these rules say, now and after each restart, and nothing else that was added before. */
+/**
+ * Makes a host's running firewalls allow these rules, now and after each restart, and removes rules that Barque added earlier.
+ */
 export function opened(running: readonly string[], rules: readonly Rule[]): Resource[] {
-  const known = firewalls.filter(({ id }) => running.includes(id));
-  if (known.length === 0) return [];
-  const { rules: wanted, script } = firewallPaths;
+  const active = firewalls.filter(({ id }) => running.includes(id));
+  if (active.length === 0) return [];
+  const { rules: rulesFile, script } = firewallPaths;
   const unit = unitPath(firewallUnit);
   return [
-    { kind: 'file', path: wanted, mode: 0o644, content: rules.map((rule) => `${rule}\n`).join('') },
-    { kind: 'file', path: script, mode: 0o644, content: openScript(known) },
-    { kind: 'file', path: unit, mode: 0o644, content: openUnit(known) },
+    { kind: 'file', path: rulesFile, mode: 0o644, content: rules.map((rule) => `${rule}\n`).join('') },
+    { kind: 'file', path: script, mode: 0o644, content: openScript(active) },
+    { kind: 'file', path: unit, mode: 0o644, content: openUnit(active) },
     {
       kind: 'service',
       unit: firewallUnit,
       started: true,
-      watch: [wanted, script, unit],
+      watch: [rulesFile, script, unit],
       serves: { argv: ['sh', script, 'check'], restart: true, timeoutSeconds: 60 },
     },
   ];
 }
 
-/** Rules are added before others are removed, and each is noted before it is added: what is Barque's is always known. */
+/**
+ * Rules are added before others are removed, and each is recorded before it is added, so that Barque's rules are always known.
+ */
 export const openScript = (
-  known: readonly Firewall[],
+  active: readonly Firewall[],
 ): string => `# Lets the cluster's traffic through this host's firewalls: each line of \`rules\`, and nothing else that was added here before.
 # With \`check\` it changes nothing, and exits 0 if all of it is there.
 LC_ALL=C
@@ -46,8 +50,8 @@ export LC_ALL
 cd ${directory} || exit
 added=${firewallPaths.added}
 
-${known.map(({ functions }) => functions).join('\n')}
-for firewall in ${known.map(({ id }) => id).join(' ')}; do
+${active.map(({ functions }) => functions).join('\n')}
+for firewall in ${active.map(({ id }) => id).join(' ')}; do
   ours=$added/$firewall
   missing=$("missing_$firewall" <rules | sort -u)
   if [ "\${1-}" = check ]; then
@@ -65,9 +69,9 @@ for firewall in ${known.map(({ id }) => id).join(' ')}; do
 done
 `;
 
-/** The rules follow those of the firewall, whenever it loads them anew. */
-function openUnit(known: readonly Firewall[]): string {
-  const units = known.flatMap(({ units }) => units).join(' ');
+/** The unit reapplies the rules whenever the firewall restarts or reloads. */
+function openUnit(active: readonly Firewall[]): string {
+  const units = active.flatMap(({ units }) => units).join(' ');
   return `[Unit]
 Description=Lets the cluster's traffic through the firewall (Barque)
 After=${units}

@@ -20,16 +20,16 @@ const configuration = z.looseObject({
   controllerManager: component,
   scheduler: component,
 });
-/** kubeadm's documents for a cluster that is hardened so. */
-function documentsOf(hardening: string, version = '1.34.4') {
+/** kubeadm's documents for a cluster with this hardening level. */
+function renderDocuments(hardening: string, version = '1.34.4') {
   const cluster = sample({ hardening, kubernetes: { version } });
   const documents = loadAll(kubeadmInit(cluster, cluster.first));
   return { cluster, kubeadm: configuration.parse(documents[1]), kubelet: z.looseObject({}).parse(documents[2]) };
 }
 
-describe.each(Object.keys(hardenings))('a cluster that is hardened %s', (hardening) => {
+describe.each(Object.keys(hardenings))('a cluster with %s hardening', (hardening) => {
   test('has no profiling and no old cipher on any listener', () => {
-    const { cluster, kubeadm, kubelet } = documentsOf(hardening);
+    const { cluster, kubeadm, kubelet } = renderDocuments(hardening);
     const modern = /^(TLS_ECDHE_(RSA|ECDSA)_WITH_(AES_\d+_GCM|CHACHA20_POLY1305)_SHA\d+,?)+$/;
     for (const { extraArgs } of [kubeadm.apiServer, kubeadm.controllerManager, kubeadm.scheduler]) {
       const set = new Map(extraArgs.map(({ name, value }) => [name, value]));
@@ -41,13 +41,13 @@ describe.each(Object.keys(hardenings))('a cluster that is hardened %s', (hardeni
     expect(shown(etcdEnvironment(cluster, cluster.first, '3.6.5'))).toMatch(/^ETCD_CIPHER_SUITES=TLS_ECDHE\S+GCM\S+$/m);
   });
 
-  test('has every file that its API server is told of, where that can read it', () => {
+  test("has every file that the API server's flags name, mounted into its pod", () => {
     for (const version of ['1.30.1', '1.32.0', '1.34.4']) {
       const minor = Number(version.split('.')[1]);
       const { resources = [], mounts = [] } =
         hardeningOf(hardening === 'strict' ? 'strict' : 'standard')?.masters({ minor, namespaces: [] }) ?? {};
       const paths = resources.flatMap((resource) => ('path' in resource ? [resource.path] : []));
-      const { extraArgs, extraVolumes } = documentsOf(hardening, version).kubeadm.apiServer;
+      const { extraArgs, extraVolumes } = renderDocuments(hardening, version).kubeadm.apiServer;
       expect(extraVolumes.map(({ mountPath }) => mountPath)).toEqual(mounts.map(({ path }) => path));
       for (const { value } of extraArgs.filter(({ value }) => value.endsWith('.yaml'))) {
         expect(paths).toContain(value);
@@ -75,13 +75,13 @@ test('a strict cluster logs who read a secret, and never what is in it', () => {
 
 test('the key that Secrets are encrypted with is a secret of the vault, and no document shows it', () => {
   const files = hardenings.strict.masters({ minor: 34, namespaces: [] }).resources;
-  const holding = files.flatMap((file) => ('content' in file && holdsSecret(file.content) ? [file] : []));
-  expect(holding).toMatchObject([{ path: '/etc/kubernetes/hardening/encryption.yaml', mode: 0o600 }]);
+  const withSecrets = files.flatMap((file) => ('content' in file && holdsSecret(file.content) ? [file] : []));
+  expect(withSecrets).toMatchObject([{ path: '/etc/kubernetes/hardening/encryption.yaml', mode: 0o600 }]);
 });
 
-test('volumes of the site do not replace those that a strict API server needs', () => {
+test("the spec's extraVolumes do not replace those that a strict API server needs", () => {
   const apiServer = { extraVolumes: [{ name: 'zone', hostPath: '/etc/localtime', mountPath: '/etc/localtime' }] };
   const cluster = sample({ hardening: 'strict', merge: { kubeadm: { cluster: { apiServer } } } });
   const { extraVolumes } = configuration.parse(loadAll(kubeadmInit(cluster, cluster.first))[1]).apiServer;
-  expect(extraVolumes).toEqual([...documentsOf('strict').kubeadm.apiServer.extraVolumes, { mountPath: '/etc/localtime' }]);
+  expect(extraVolumes).toEqual([...renderDocuments('strict').kubeadm.apiServer.extraVolumes, { mountPath: '/etc/localtime' }]);
 });

@@ -2,7 +2,7 @@ import type { JsonObject } from '../../model/merge.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Words } from '../../plan/step-kind.ts';
 
-/** Flags of a program by their names, without dashes. */
+/** Flags of a component by their names, without dashes. */
 export type Flags = Readonly<Record<string, string>>;
 
 /** A file or directory of a master that its API server reads or writes. */
@@ -12,7 +12,7 @@ export interface Mounted {
   readonly readOnly: boolean;
 }
 
-/** The cluster that is made: what a level depends on. */
+/** The properties of a cluster that a hardening level depends on. */
 export interface Hardened {
   /** Such as 34 of Kubernetes 1.34.4. */
   readonly minor: number;
@@ -20,12 +20,12 @@ export interface Hardened {
   readonly namespaces: readonly string[];
 }
 
-/** What a level of hardening adds to a cluster while it is made. */
+/** The flags, files and sysctls that a hardening level adds to a cluster. */
 export interface Hardening {
-  /** What the spec calls it. */
+  /** Its name in the spec. */
   readonly id: string;
   readonly name: Words;
-  /** What it is good for, and who may stumble over it. */
+  /** Its benefits, and what it may break. */
   readonly about: Words;
   readonly apiServer: (cluster: Hardened) => Flags;
   readonly controllerManager: Flags;
@@ -33,7 +33,7 @@ export interface Hardening {
   readonly etcd: Flags;
   /** Merged into the KubeletConfiguration of all nodes. */
   readonly kubelet: JsonObject;
-  /** What every master has before its API server starts, and what of it that sees. */
+  /** The files that every master needs before its API server starts, and the API server's mounts. */
   readonly masters: (cluster: Hardened) => { readonly resources: readonly Resource[]; readonly mounts: readonly Mounted[] };
   /** A manifest with roles and their bindings. */
   readonly roles?: () => string;
@@ -43,7 +43,10 @@ export interface Hardening {
   readonly sysctls: readonly { readonly key: string; readonly value: string }[];
 }
 
-export const hardening = <const Id extends string>(id: Id, of: Omit<Hardening, 'id'>): Hardening & { readonly id: Id } => ({
-  ...of,
+export const hardening = <const Id extends string>(
+  id: Id,
+  definition: Omit<Hardening, 'id'>,
+): Hardening & { readonly id: Id } => ({
+  ...definition,
   id,
 });

@@ -10,24 +10,24 @@ import type { Requirements } from '../requirements.ts';
 import type { Choice, ComponentNode, FieldWords, Place, Planned, Port, PublishedFile } from '../component.ts';
 import { type BundledManifest, manifestFor } from '../bundled-manifest.ts';
 
-/** What the settings of a pod network mean for the cluster. */
+/** A CNI's binaries, ports, steps and cleanup, computed from its settings. */
 export interface NetworkPart {
   /** The CNI plugins that a bundle must have for it. */
   readonly programs: readonly string[];
   /** The ports that it uses on every node. */
   readonly ports: readonly Port[];
-  /** Kernel modules that it cannot do without, of those that a probe asks for (`no-module` in facts.sh). */
+  /** Kernel modules that it requires, among those that the probe checks (`no-module` in facts.sh). */
   readonly modules: readonly string[];
   /** The UDP port of its VXLAN, if these settings use it. */
   readonly vxlanPort?: number;
   /**
-   * Whether packets of pods travel between nodes as they are, by routes: always, so that all nodes must be in one network, or only to nodes in
-   * the same network.
+   * Whether pod traffic between nodes is routed without encapsulation: always, so that all nodes must be in one subnet, or only
+   * within a subnet.
    */
   readonly routed?: 'always' | 'in-network';
-  /** The NIC behind which a node has its pods; a `+` at the end stands for any rest of a name. Needed with `routed`. */
+  /** The NIC behind which a node has its pods; a trailing `+` is a wildcard. Needed with `routed`. */
   readonly podCard?: string;
-  /** Whether packets of pods travel between nodes as IPIP, an IP protocol of its own (4). */
+  /** Whether pod traffic between nodes uses IPIP (IP protocol 4). */
   readonly ipip?: boolean;
   /** Its file in /etc/cni/net.d. containerd takes the first one there. */
   readonly configuration: string;
@@ -38,28 +38,28 @@ export interface NetworkPart {
   /** Its containers in kube-system that watch the API. After a restore they are restarted; those in its own namespaces all are. */
   readonly watching?: readonly string[];
   readonly steps: Planned;
-  /** The manifest that it needs from the bundle; absent if Barque makes it. Its images are in the bundle too. */
+  /** The manifest that it needs from the bundle; absent if Barque generates it. Its images are in the bundle too. */
   readonly manifest?: BundledManifest;
   /**
    * What the plugin leaves on a host, in addition to what all pod networks leave. It is removed when the host leaves the cluster.
    */
   readonly traces: readonly ClearedResource[];
-  /** What a host keeps of the range of addresses that it has for pods. It is removed before a restore gives the host another range. */
+  /** The state that ties a host to its pod CIDR. It is removed before a restore gives the host another one. */
   readonly range?: readonly ClearedResource[];
 }
 
 /** Defines a pod network. */
 export const network = <const Id extends string, Schema extends z.ZodObject>(
-  of: Choice<NetworkPart, Id, Schema> & {
-    /** How the names of the NICs begin that it makes on a host: a network on one of these is its own, and no neighbour's. */
+  definition: Choice<NetworkPart, Id, Schema> & {
+    /** The name prefixes of the interfaces that it creates. Their subnets are not reported as overlaps. */
     readonly cards: readonly string[];
-    /** The VXLAN devices that it makes on a host, with any settings. */
+    /** The VXLAN devices that it creates on a host, with any settings. */
     readonly vxlanDevices?: readonly string[];
     readonly requires: Requirements;
     /** Upstream's manifest. */
     readonly published?: PublishedFile;
   },
-) => of;
+) => definition;
 
 /** The setting `port`. It has no default in the schema, so that the stored specs of existing clusters stay as they are. */
 export const portSetting = setting(anyPort.optional(), {
@@ -70,11 +70,11 @@ export const portSetting = setting(anyPort.optional(), {
   later: 'deploy',
 });
 
-export const portField = (usual: number): FieldWords => ({
+export const portField = (defaultPort: number): FieldWords => ({
   label: { en: 'VXLAN port (UDP)', zh: 'VXLAN 端口（UDP）' },
   hint: {
-    en: `${usual} if empty. Choose another, such as 4790, where the hypervisor drops it (VMware NSX).`,
-    zh: `留空则为 ${usual}。如果虚拟化平台（VMware NSX）会丢弃该端口的数据包，请改用其他端口，例如 4790。`,
+    en: `${defaultPort} if empty. Choose another, such as 4790, where the hypervisor drops it (VMware NSX).`,
+    zh: `留空则为 ${defaultPort}。如果虚拟化平台（VMware NSX）会丢弃该端口的数据包，请改用其他端口，例如 4790。`,
   },
   advanced: true,
 });
@@ -106,5 +106,5 @@ export const applied = <Node extends ComponentNode>(
 /** The part of a network whose manifest comes with the bundle. */
 export const fromBundle = (kind: StepKind, manifest: BundledManifest): Pick<NetworkPart, 'manifest' | 'steps'> => ({
   manifest,
-  steps: (place) => applied(kind, place, manifestFor(place, manifest)),
+  steps: (context) => applied(kind, context, manifestFor(context, manifest)),
 });

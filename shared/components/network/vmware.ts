@@ -2,7 +2,7 @@ import type { HostFacts } from '../../model/facts.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import type { ComponentNode } from '../component.ts';
 
-// Facts: systemd.link(5), udev(7); Flannel's Documentation/troubleshooting.md; k3s-io/k3s#5013 (vmxnet3), flannel-io/flannel#2388 (NSX).
+// Sources: systemd.link(5), udev(7); Flannel's Documentation/troubleshooting.md; k3s-io/k3s#5013 (vmxnet3), flannel-io/flannel#2388 (NSX).
 
 type Host = Pick<ComponentNode, 'card'> & { readonly facts: Pick<HostFacts, 'cards' | 'present'> };
 
@@ -20,10 +20,10 @@ export function usesVmxnet3({ card, facts: { cards } }: Host): boolean {
 
 const ethtool = '/sbin/ethtool';
 /** This unit came with systemd 245, as TransmitChecksumOffload= did. */
-const ofSystemd245 = ['/lib', '/usr/lib'].map((lib) => `${lib}/systemd/system/systemd-journald@.service`);
+const systemd245Markers = ['/lib', '/usr/lib'].map((lib) => `${lib}/systemd/system/systemd-journald@.service`);
 
 /** The files of which a host needs one for `offloadOff` to have an effect. */
-export const offloadTools: readonly string[] = [ethtool, ...ofSystemd245];
+export const offloadTools: readonly string[] = [ethtool, ...systemd245Markers];
 
 /**
  * Turns transmit checksum offload off on these VXLAN devices each time that one is created: with it, vmxnet3 sends packets with wrong

@@ -13,7 +13,7 @@ import type { Plan } from '../../plan/plan.ts';
 
 const specWith = (plugin: object, more: object = {}): ClusterSpec =>
   clusterSpec.parse({ ...specOf(), network: { plugin }, ...more });
-const manifestIn = ({ steps }: Plan): string =>
+const cniManifest = ({ steps }: Plan): string =>
   steps
     .filter(({ phase }) => phase === 'network')
     .flatMap(({ resources }) => resources.flatMap((one) => (one.kind === 'manifest' ? [one.content] : [])))
@@ -23,14 +23,14 @@ describe.each([
   ['flannel', 8472, /"Port": 4790/],
   ['canal', 8472, /"Port":4790/],
   ['calico', 4789, /FELIX_VXLANPORT\n *value: ['"]4790/],
-])('the VXLAN port of %s', (kind, usual, inManifest) => {
+])('the VXLAN port of %s', (kind, defaultPort, inManifest) => {
   const [before, spec] = [specWith({ kind }), specWith({ kind, port: 4790 })];
 
   test('is in the manifest, and is the one that firewalls and the connectivity check use', () => {
-    const udp = (of: ClusterSpec) =>
-      flowsTo('worker', of, 22).flatMap(({ protocol, port }) => (protocol === 'udp' ? [port] : []));
-    expect([udp(before), udp(spec)]).toEqual([[usual], [4790]]);
-    expect(manifestIn(planFor(spec))).toMatch(inManifest);
+    const udp = (candidate: ClusterSpec) =>
+      flowsTo('worker', candidate, 22).flatMap(({ protocol, port }) => (protocol === 'udp' ? [port] : []));
+    expect([udp(before), udp(spec)]).toEqual([[defaultPort], [4790]]);
+    expect(cniManifest(planFor(spec))).toMatch(inManifest);
   });
 
   test('is not added to a stored spec', () => {
@@ -44,8 +44,8 @@ describe.each([
     const plan = planSite(siteWith({ spec, known: { record, scope }, facts: { w1: { firewalls: ['firewalld'] } } }));
     expect(plan.steps.find(({ id }) => id === `${kind}/m1`)?.needs).toContain('firewall/w1');
     expect(plan.steps.map(({ id }) => id)).toContain('rolled-out/m1');
-    const podsOf = (text: string) => text.slice(text.indexOf('kind: DaemonSet'));
-    expect(podsOf(manifestIn(plan))).not.toEqual(podsOf(manifestIn(planFor(before))));
+    const daemonSetText = (text: string) => text.slice(text.indexOf('kind: DaemonSet'));
+    expect(daemonSetText(cniManifest(plan))).not.toEqual(daemonSetText(cniManifest(planFor(before))));
   });
 
   test('can be changed after a deployment has failed', () => {
@@ -56,17 +56,17 @@ describe.each([
   });
 });
 
-test('Flannel is told the default port too, or it would keep a device with the former one', () => {
-  expect(manifestIn(planFor(specWith({ kind: 'flannel' })))).toContain('"Port": 8472');
+test('Flannel gets the default port explicitly, or it would keep a device with the previous one', () => {
+  expect(cniManifest(planFor(specWith({ kind: 'flannel' })))).toContain('"Port": 8472');
 });
 
-test('a new port is refused where another program has it, but not where an earlier attempt has', () => {
+test('a new port is refused if another process uses it, but not if an earlier attempt opened it', () => {
   const spec = specWith({ kind: 'flannel', port: 4790 });
   const facts = { w1: { listeners: [{ protocol: 'udp' as const, address: '0.0.0.0', port: 4790 }] } };
   const [record, scope] = [recordFor(specOf()), followOf({ settings: new Set(['network.plugin.port'] as const) })];
-  const told = 'warning - check.vxlan-port-changes';
-  expect(found(settings, { spec, facts, known: { record, scope } })).toEqual([told, 'blocker w1 check.port-taken']);
-  expect(found(settings, { spec, facts, known: { record: { ...record, attempted: [spec] }, scope } })).toEqual([told]);
+  const portWarning = 'warning - check.vxlan-port-changes';
+  expect(found(settings, { spec, facts, known: { record, scope } })).toEqual([portWarning, 'blocker w1 check.port-taken']);
+  expect(found(settings, { spec, facts, known: { record: { ...record, attempted: [spec] }, scope } })).toEqual([portWarning]);
 });
 
 test('a NodePort, or a port of an add-on, cannot be used', () => {

@@ -9,14 +9,14 @@ interface Preparation<Schema extends z.ZodType> {
   readonly step: StepKind;
   /** The resources on a node; none if nothing was requested. */
   readonly resources: (
-    wanted: z.output<Schema>,
-    place: Pick<Place, 'nodes' | 'bundle'> & { readonly first: Pick<ComponentNode, 'name' | 'nodeAddress'> },
+    settings: z.output<Schema>,
+    context: Pick<Place, 'nodes' | 'bundle'> & { readonly first: Pick<ComponentNode, 'name' | 'nodeAddress'> },
     node: ComponentNode,
   ) => Resource[];
 }
 
 /**
- * Defines something that a host gets before Kubernetes, if the spec asks for it. A cluster can do without it, so it is a separate
+ * Defines optional host setup that runs before Kubernetes is installed. A cluster can do without it, so it is a separate
  * step.
  */
-export const preparation = <Schema extends z.ZodType>(of: Preparation<Schema>) => of;
+export const preparation = <Schema extends z.ZodType>(definition: Preparation<Schema>) => definition;

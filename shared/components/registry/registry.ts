@@ -4,13 +4,13 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import type { Words } from '../../plan/step-kind.ts';
 import type { Choice, ComponentNode, Place, Planned, Port } from '../component.ts';
 
-/** How a node's container runtime reaches a registry that it asks before the one in the image's name. */
+/** How a node's container runtime reaches a registry that it tries before the one in the image's name. */
 export interface Mirror {
   /** The `kind` of the registry in the spec. */
   readonly kind: string;
   /** The registry's own name in images: `harbor.corp`. */
   readonly name: string;
-  /** The URLs of its servers, which are asked one after the other: `https://10.0.0.11:5000`. */
+  /** The URLs of its servers, which are tried in order: `https://10.0.0.11:5000`. */
   readonly servers: readonly string[];
   /** The path prefix for images of another registry: with `k8s`, registry.k8s.io/pause is at k8s/pause. */
   readonly below: (registry: string) => string;
@@ -22,28 +22,28 @@ export interface Mirror {
   readonly login?: DeferredValue | undefined;
 }
 
-/** What the settings of a registry mean for the cluster. */
+/** A registry's mirror configuration, binaries, ports and steps, computed from its settings. */
 export interface RegistryPart {
   readonly mirror?: (place: Place, node: ComponentNode) => Mirror;
-  /** The programs that a bundle must have for it. */
+  /** The binaries that a bundle must have for it. */
   readonly programs: readonly string[];
   /** The ports that it uses on every master. */
   readonly ports: readonly Port[];
   readonly steps: Planned;
-  /** The tests that it works. */
+  /** The steps with its health checks. */
   readonly proofs: Planned;
   /** Its certificate, if the masters run the registry. The certificate is signed by the cluster. */
   readonly serves?: {
     readonly certificate: string;
     readonly key: string;
-    /** Makes the registry use a renewed certificate, and tests that it does. */
+    /** Makes the registry use a renewed certificate, and verifies that it does. */
     readonly renewed: (node: ComponentNode) => readonly Resource[];
   };
 }
 
 /** Defines a registry for images that are not in the bundle. A cluster needs none. */
 export const registry = <const Id extends string, Schema extends z.ZodObject>(
-  of: Choice<RegistryPart, Id, Schema> & {
+  definition: Choice<RegistryPart, Id, Schema> & {
     /** What it means to choose this registry. */
     readonly about: Words;
     /**
@@ -51,7 +51,7 @@ export const registry = <const Id extends string, Schema extends z.ZodObject>(
      */
     readonly leftovers: readonly Resource[];
   },
-) => of;
+) => definition;
 
 /** For a registry that needs nothing on the hosts, and for no registry. */
 export const nothingToRun: RegistryPart = { programs: [], ports: [], steps: () => [], proofs: () => [] };

@@ -5,7 +5,7 @@ import type { Mirror } from '../registry/registry.ts';
 
 /** What a container runtime needs on a node. */
 export interface RuntimePart {
-  /** The programs that a bundle must have for it. */
+  /** The binaries that a bundle must have for it. */
   readonly programs: readonly string[];
   /** The names of its further handlers. The cluster gets a RuntimeClass for each. */
   readonly classes: readonly string[];
@@ -13,11 +13,12 @@ export interface RuntimePart {
   readonly socket: string;
   /** The systemd unit that the kubelet starts after. */
   readonly unit: string;
-  /** Everything to install and run it on a node. @param mirror the registry to ask first, if there is one */
+  /** Everything to install and run it on a node. @param mirror the registry to try first, if there is one */
   readonly resources: (place: Place, node: ComponentNode, mirror: Mirror | undefined) => Resource[];
   /** The files with the servers of a registry. Nodes get them again when masters join or leave. */
   readonly servers: (place: Place, mirror: Mirror) => Resource[];
 }
 
 /** Defines a container runtime. */
-export const runtime = <const Id extends string, Schema extends z.ZodObject>(of: Choice<RuntimePart, Id, Schema>) => of;
+export const runtime = <const Id extends string, Schema extends z.ZodObject>(definition: Choice<RuntimePart, Id, Schema>) =>
+  definition;

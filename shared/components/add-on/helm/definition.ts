@@ -15,7 +15,7 @@ const install: StepKind = {
   },
 };
 
-/** Each program is asked for its completion when that is first needed, so no login waits for it. With 124, bash then tries again. */
+/** Completions are loaded on first use, so that no login waits for them. Exit status 124 makes bash retry the completion. */
 const completion = `_barque_load_completion() {
   local script
   script=$("$1" completion bash) && eval "$script" && return 124

@@ -9,10 +9,10 @@ import { revisionOf } from '../../../model/text/revision.ts';
 import { yaml } from '../../../model/text/yaml.ts';
 import { addedImages, application, pullSetting } from '../application.ts';
 
-// Facts: https://helm.sh/docs/helm/helm_upgrade/, https://helm.sh/docs/helm/helm_list/
+// Sources: https://helm.sh/docs/helm/helm_upgrade/, https://helm.sh/docs/helm/helm_list/
 
-/** How long Helm waits until everything in a chart runs, in minutes. */
-const patience = 9;
+/** How long Helm waits until everything in a chart runs. */
+const timeoutMinutes = 9;
 
 /** A Helm chart from the bundle, with values. A release that has the chart and the values already is left alone. */
 export const chart = application({
@@ -44,27 +44,27 @@ export const chart = application({
   images: [],
   steps: [],
   with: ({ chart: name, release = name, namespace, values, images, pull }) => ({
-    images: (bundle) => (pull === true ? [] : [...(chartIn(bundle, name)?.images ?? []), ...addedImages(bundle, images)]),
-    faults: (bundle) => (chartIn(bundle, name) ? [] : [lacking(bundle, name)]),
+    images: (bundle) => (pull === true ? [] : [...(findChart(bundle, name)?.images ?? []), ...addedImages(bundle, images)]),
+    faults: (bundle) => (findChart(bundle, name) ? [] : [missingChartProblem(bundle, name)]),
     resources: ({ bundle }) => {
-      const part = chartIn(bundle, name);
-      if (part === undefined) throw new ProblemError(lacking(bundle, name));
+      const part = findChart(bundle, name);
+      if (part === undefined) throw new ProblemError(missingChartProblem(bundle, name));
       const { version, digest, size } = part;
       const archive = `${layout.manifests}/${name}-${version}.tgz`;
-      const settings = `${layout.manifests}/${namespace}-${release}.values.yaml`;
+      const valuesFile = `${layout.manifests}/${namespace}-${release}.values.yaml`;
       const text = yaml(values);
       const revision = revisionOf(`${digest}\n${text}`);
       const access = ['--kubeconfig', layout.adminConf, '--namespace', namespace];
       const kubectl = [`${layout.bin}/kubectl`, ...access, '--request-timeout', '5s', 'get'];
       return [
         { kind: 'binary', path: archive, mode: 0o644, blob: { digest, size, compression: 'none' }, installed: digest },
-        { kind: 'file', path: settings, mode: 0o600, content: text },
+        { kind: 'file', path: valuesFile, mode: 0o600, content: text },
         {
           kind: 'command',
           unit: `helm-${namespace}-${release}`,
           argv: [
             ...[`${layout.bin}/helm`, 'upgrade', '--install', release, archive, ...access, '--create-namespace'],
-            ...['--values', settings, '--labels', `barque=${revision}`, '--wait', '--timeout', `${patience}m`],
+            ...['--values', valuesFile, '--labels', `barque=${revision}`, '--wait', '--timeout', `${timeoutMinutes}m`],
           ],
           done: [
             ...[`${layout.bin}/helm`, 'list', ...access, '--deployed', '--short'],
@@ -75,7 +75,7 @@ export const chart = application({
             [...kubectl, 'pods', '-o', 'wide'],
             [...kubectl, 'events', '--field-selector', 'type=Warning'],
           ],
-          timeoutSeconds: (patience + 1) * 60,
+          timeoutSeconds: (timeoutMinutes + 1) * 60,
           undo: 'none-needed',
         },
       ];
@@ -83,7 +83,7 @@ export const chart = application({
   }),
 });
 
-const chartsOf = ({ parts }: BundleManifest) => parts.filter((part) => part.kind === 'chart');
-const chartIn = (bundle: BundleManifest, name: string) => chartsOf(bundle).find((part) => part.name === name);
-const lacking = (bundle: BundleManifest, name: string): Problem =>
-  problem('bundle.part-missing', { part: name, arch: 'any', held: chartsOf(bundle).map((part) => part.name) });
+const listCharts = ({ parts }: BundleManifest) => parts.filter((part) => part.kind === 'chart');
+const findChart = (bundle: BundleManifest, name: string) => listCharts(bundle).find((part) => part.name === name);
+const missingChartProblem = (bundle: BundleManifest, name: string): Problem =>
+  problem('bundle.part-missing', { part: name, arch: 'any', held: listCharts(bundle).map((part) => part.name) });

@@ -4,18 +4,18 @@ import { application } from '../application.ts';
 import { may, reading, running, service } from '../controller.ts';
 import { applied, fromManifest } from '../from-manifest.ts';
 
-// Facts: Traefik's reference of the providers Kubernetes Gateway and Kubernetes Ingress, and pkg/provider/kubernetes/*/client.go for what it reads.
+// Sources: Traefik's reference of the providers Kubernetes Gateway and Kubernetes Ingress, and pkg/provider/kubernetes/*/client.go for what it reads.
 
 const name = 'gateway';
 const repository = 'docker.io/library/traefik';
 const group = 'gateway.networking.k8s.io';
-/** It does not run as root, so its own ports are high ones. Listeners of a Gateway name these. */
+/** Traefik does not run as root, so it listens on high ports. A Gateway's listeners name these. */
 const ports = { http: 8000, https: 8443, health: 8080 } as const;
 
 const withStatus = ['gatewayclasses', 'gateways', 'httproutes', 'grpcroutes', 'tlsroutes', 'backendtlspolicies'];
 const kinds = [...withStatus, 'referencegrants'];
-const fileOf = (kind: string) => `${group}_${kind}.yaml`;
-const definitions = kinds.map((kind) => fromManifest({ file: fileOf(kind), changes: () => [] }));
+const crdFile = (kind: string) => `${group}_${kind}.yaml`;
+const crds = kinds.map((kind) => fromManifest({ file: crdFile(kind), changes: () => [] }));
 
 const classes = [
   {
@@ -31,7 +31,7 @@ const classes = [
     spec: { controllerName: 'traefik.io/gateway-controller' },
   },
 ];
-const forAll = {
+const sharedGateway = {
   ...{ apiVersion: `${group}/v1`, kind: 'Gateway', metadata: { name, namespace: name } },
   spec: {
     gatewayClassName: 'traefik',
@@ -51,15 +51,15 @@ export const gateway = application({
     // the CRD of TLSRoute has a rule that older API servers reject
     requires: { kubernetes: { min: '1.31', outside: 'fails' } },
     manifests: kinds.map((kind) => ({
-      url: `https://raw.githubusercontent.com/kubernetes-sigs/gateway-api/${tags.gatewayApi}/config/crd/standard/${fileOf(kind)}`,
+      url: `https://raw.githubusercontent.com/kubernetes-sigs/gateway-api/${tags.gatewayApi}/config/crd/standard/${crdFile(kind)}`,
       licence: 'Apache-2.0',
     })),
   },
   with: () => ({
     images: () => [repository],
-    faults: (bundle) => definitions.flatMap(({ faults }) => faults(bundle)),
+    faults: (bundle) => crds.flatMap(({ faults }) => faults(bundle)),
     resources: ({ bundle }) => [
-      ...definitions.flatMap(({ resources }) => resources({ bundle })),
+      ...crds.flatMap(({ resources }) => resources({ bundle })),
       ...running(bundle, {
         ...{ name, repository, replicas: 2 },
         rules: [
@@ -77,14 +77,14 @@ export const gateway = application({
             `--providers.kubernetesingress.ingressendpoint.publishedservice=${name}/${name}`,
             `--providers.kubernetesgateway.statusaddress.service.name=${name}`,
             `--providers.kubernetesgateway.statusaddress.service.namespace=${name}`,
-            // it would ask the internet
+            // it would contact the internet
             '--global.checknewversion=false',
           ],
           readinessProbe: { httpGet: { path: '/ping', port: ports.health }, periodSeconds: 2, timeoutSeconds: 2 },
           resources: { requests: { cpu: '50m', memory: '64Mi' } },
         },
         objects: [
-          // without an add-on for addresses it has NodePorts only
+          // without MetalLB it has NodePorts only
           service(name, {
             type: 'LoadBalancer',
             ports: [
@@ -94,7 +94,7 @@ export const gateway = application({
           }),
         ],
       }),
-      applied('add-on-gateway-classes.yaml', ...classes, forAll),
+      applied('add-on-gateway-classes.yaml', ...classes, sharedGateway),
     ],
   }),
 });

@@ -8,10 +8,10 @@ import { withData, withMetadata, withPodImage } from '../../bundled-manifest.ts'
 import { application } from '../application.ts';
 import { fromManifest } from '../from-manifest.ts';
 
-// Facts: deploy/local-path-storage.yaml and README.md of rancher/local-path-provisioner.
+// Sources: deploy/local-path-storage.yaml and README.md of rancher/local-path-provisioner.
 
 const file = 'local-path-storage.yaml';
-const settings = 'local-path-config';
+const configMapName = 'local-path-config';
 
 /** Volumes as directories on the node of their pod. They are lost with that node. */
 export const localPath = application({
@@ -47,16 +47,16 @@ export const localPath = application({
     fromManifest({
       file,
       changes: ({ bundle }) => [
-        // the pods that make and remove directories mount the host's
+        // the helper pods that create and delete directories use hostPath volumes
         withMetadata('Namespace', 'local-path-storage', 'labels', { 'pod-security.kubernetes.io/enforce': 'privileged' }),
         withMetadata('StorageClass', 'local-path', 'annotations', {
           'storageclass.kubernetes.io/is-default-class': `${isDefault}`,
         }),
-        withData(settings, {
+        withData(configMapName, {
           'config.json': JSON.stringify({ nodePathMap: [{ node: 'DEFAULT_PATH_FOR_NON_LISTED_NODES', paths: [path] }] }),
         }),
         // upstream names busybox without a tag, which no node has
-        withPodImage(settings, 'helperPod.yaml', findImage(bundle, repositories.busybox)?.name ?? repositories.busybox),
+        withPodImage(configMapName, 'helperPod.yaml', findImage(bundle, repositories.busybox)?.name ?? repositories.busybox),
       ],
     }),
 });

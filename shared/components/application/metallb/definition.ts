@@ -8,7 +8,7 @@ import type { Clients } from '../../component.ts';
 import { application } from '../application.ts';
 import { applied, fromManifest } from '../from-manifest.ts';
 
-// Facts: config/manifests/metallb-native.yaml and speaker/main.go of metallb/metallb; https://metallb.io/configuration/
+// Sources: config/manifests/metallb-native.yaml and speaker/main.go of metallb/metallb; https://metallb.io/configuration/
 
 const file = 'metallb-native.yaml';
 const speakers: Clients = {
@@ -55,11 +55,11 @@ export const metallb = application({
       // kubeadm excludes masters from load balancers; where they are the only nodes, nobody would answer
       changes: () => [withContainer('speaker', 'speaker', { variables: {}, args: ['--ignore-exclude-lb'] })],
     });
-    const own = { apiVersion: 'metallb.io/v1beta1', metadata: { name: 'barque', namespace: 'metallb-system' } };
+    const header = { apiVersion: 'metallb.io/v1beta1', metadata: { name: 'barque', namespace: 'metallb-system' } };
     const pool = applied(
       'metallb-pool.yaml',
-      { ...own, kind: 'IPAddressPool', spec: { addresses, avoidBuggyIPs: true } },
-      { ...own, kind: 'L2Advertisement', spec: { ipAddressPools: [own.metadata.name] } },
+      { ...header, kind: 'IPAddressPool', spec: { addresses, avoidBuggyIPs: true } },
+      { ...header, kind: 'L2Advertisement', spec: { ipAddressPools: [header.metadata.name] } },
     );
     return {
       ...part,

@@ -4,23 +4,23 @@ import { application, verifyKubeletsSetting } from '../application.ts';
 import { bound, may, reading, running, service } from '../controller.ts';
 import { applied } from '../from-manifest.ts';
 
-// Facts: README.md and FAQ.md of kubernetes-sigs/metrics-server; https://kubernetes.io/docs/tasks/extend-kubernetes/configure-aggregation-layer/
+// Sources: README.md and FAQ.md of kubernetes-sigs/metrics-server; https://kubernetes.io/docs/tasks/extend-kubernetes/configure-aggregation-layer/
 
 const name = 'metrics-server';
 const repository = 'registry.k8s.io/metrics-server/metrics-server';
 const [group, version, port] = ['metrics.k8s.io', 'v1beta1', 10_250];
 const probe = (path: string) => ({ httpGet: { path, port, scheme: 'HTTPS' }, periodSeconds: 5, timeoutSeconds: 5 });
 
-/** Whoever may view pods may see their use. */
-const viewers = {
+/** Aggregated into the `view` role, so that users who may view pods can see their metrics. */
+const viewerRole = {
   apiVersion: 'rbac.authorization.k8s.io/v1',
   kind: 'ClusterRole',
   metadata: { name: `barque:${name}:view`, labels: { 'rbac.authorization.k8s.io/aggregate-to-view': 'true' } },
   rules: [may(reading, group, 'pods', 'nodes')],
 };
 
-/** The server makes its own certificate when it starts, so the API server cannot know it. */
-const api = {
+/** The server generates a self-signed certificate at each start, so the API server cannot verify it. */
+const apiService = {
   apiVersion: 'apiregistration.k8s.io/v1',
   kind: 'APIService',
   metadata: { name: `${version}.${group}` },
@@ -34,7 +34,7 @@ const api = {
   },
 };
 
-/** The use of processors and memory, for `kubectl top` and for autoscalers. */
+/** CPU and memory usage, for `kubectl top` and for autoscalers. */
 export const metricsServer = application({
   id: name,
   schema: z.strictObject({ kind: z.literal(name), verifyKubelets: verifyKubeletsSetting }),
@@ -48,7 +48,7 @@ export const metricsServer = application({
     faults: () => [],
     resources: ({ bundle }) => [
       ...running(bundle, {
-        // while its API does not answer, no namespace can be deleted
+        // two replicas: while its API is unavailable, no namespace can be deleted
         ...{ name, repository, replicas: 2 },
         rules: [
           may(reading, '', 'nodes', 'pods'),
@@ -70,11 +70,11 @@ export const metricsServer = application({
         pod: { priorityClassName: 'system-cluster-critical', volumes: [{ name: 'tmp', emptyDir: {} }] },
         objects: [
           bound(name, 'extension-apiserver-authentication-reader', 'kube-system'),
-          viewers,
+          viewerRole,
           service(name, { ports: [{ port: 443, targetPort: port }] }),
         ],
       }),
-      applied('add-on-metrics-api.yaml', api),
+      applied('add-on-metrics-api.yaml', apiService),
     ],
   }),
 });

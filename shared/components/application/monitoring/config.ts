@@ -1,15 +1,15 @@
 import { yaml } from '../../../model/text/yaml.ts';
 
-// Facts: https://prometheus.io/docs/prometheus/latest/configuration/configuration/, .../storage/;
+// Sources: https://prometheus.io/docs/prometheus/latest/configuration/configuration/, .../storage/;
 // https://kubernetes.io/docs/concepts/cluster-administration/system-metrics/
 
 const account = '/var/run/secrets/kubernetes.io/serviceaccount';
 const meta = (name: string) => `__meta_kubernetes_${name}`;
-const only = (label: string, regex: string) => ({ source_labels: [meta(label)], regex, action: 'keep' });
-const copied = (from: string, to: string) => ({ source_labels: [meta(from)], regex: '(.+)', target_label: to });
+const keepIf = (label: string, regex: string) => ({ source_labels: [meta(label)], regex, action: 'keep' });
+const copyLabel = (from: string, to: string) => ({ source_labels: [meta(from)], regex: '(.+)', target_label: to });
 
 /** The pod's token goes to the API servers and the kubelets only. */
-const asAccount = (tls: object) => ({
+const serviceAccountAuth = (tls: object) => ({
   scheme: 'https',
   authorization: { credentials_file: `${account}/token` },
   tls_config: { ca_file: `${account}/ca.crt`, ...tls },
@@ -17,9 +17,9 @@ const asAccount = (tls: object) => ({
 
 /** prometheus.yaml. @param gigabytes the size of its volume; a fifth stays free for compaction */
 export function prometheusConfig(gigabytes: number, verifyKubelets: boolean): string {
-  const ofKubelets = (job: string, path: string) => ({
+  const kubeletJob = (job: string, path: string) => ({
     ...{ job_name: job, metrics_path: path, kubernetes_sd_configs: [{ role: 'node' }] },
-    ...asAccount({ insecure_skip_verify: !verifyKubelets }),
+    ...serviceAccountAuth({ insecure_skip_verify: !verifyKubelets }),
   });
   return yaml({
     global: { scrape_interval: '30s' },
@@ -28,24 +28,24 @@ export function prometheusConfig(gigabytes: number, verifyKubelets: boolean): st
       {
         job_name: 'api-servers',
         kubernetes_sd_configs: [{ role: 'endpointslice', namespaces: { names: ['default'] } }],
-        relabel_configs: [only('service_name', 'kubernetes')],
-        ...asAccount({}),
+        relabel_configs: [keepIf('service_name', 'kubernetes')],
+        ...serviceAccountAuth({}),
       },
-      ofKubelets('kubelets', '/metrics'),
-      ofKubelets('containers', '/metrics/cadvisor'),
+      kubeletJob('kubelets', '/metrics'),
+      kubeletJob('containers', '/metrics/cadvisor'),
       {
         job_name: 'pods',
         kubernetes_sd_configs: [{ role: 'pod' }],
         relabel_configs: [
-          only('pod_annotation_prometheus_io_scrape', 'true'),
-          only('pod_phase', 'Running'),
-          copied('pod_annotation_prometheus_io_path', '__metrics_path__'),
+          keepIf('pod_annotation_prometheus_io_scrape', 'true'),
+          keepIf('pod_phase', 'Running'),
+          copyLabel('pod_annotation_prometheus_io_path', '__metrics_path__'),
           {
             source_labels: [meta('pod_ip'), meta('pod_annotation_prometheus_io_port')],
             ...{ regex: '(.+);(\\d+)', replacement: '$1:$2', target_label: '__address__' },
           },
-          copied('namespace', 'namespace'),
-          copied('pod_name', 'pod'),
+          copyLabel('namespace', 'namespace'),
+          copyLabel('pod_name', 'pod'),
         ],
       },
     ],

@@ -13,7 +13,7 @@ const repository = 'quay.io/prometheus/prometheus';
 const port = 9090;
 const metadata = { name, namespace: name };
 
-/** Prometheus, which keeps the figures of the API servers, the nodes, their containers, and of pods that ask for it. */
+/** Prometheus, which scrapes the API servers, the kubelets, cAdvisor, and pods with the `prometheus.io/scrape` annotation. */
 export const monitoring = application({
   id: name,
   schema: z.strictObject({
@@ -37,7 +37,7 @@ export const monitoring = application({
   with: ({ storageClass, gigabytes, verifyKubelets }) => {
     const config = prometheusConfig(gigabytes, verifyKubelets);
     const storage = `${gigabytes}Gi`;
-    // a claim can get neither another class nor, in most classes, another size
+    // a claim's class cannot be changed, nor in most classes its size
     const claimName = `${name}-${storageClass ?? ''}-${gigabytes}`;
     const claim = {
       ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { ...metadata, name: claimName } },

@@ -6,19 +6,19 @@ import { setting } from '../../../model/setting.ts';
 import { application } from '../application.ts';
 import { may, reading, running } from '../controller.ts';
 
-// Facts: README.md of kubernetes-sigs/nfs-subdir-external-provisioner. Experimental: the lab's kernel has no NFS.
+// Sources: README.md of kubernetes-sigs/nfs-subdir-external-provisioner. Experimental: the lab's kernel has no NFS.
 
 const name = 'nfs-volumes';
 const repository = 'registry.k8s.io/sig-storage/nfs-subdir-external-provisioner';
 const provisioner = 'k8s-sigs.io/nfs-subdir-external-provisioner';
 
-function partsOf(exported: string): { readonly server: string; readonly path: string } {
+function parseExport(exported: string): { readonly server: string; readonly path: string } {
   const [server = '', ...rest] = exported.split(':');
   return { server, path: rest.join(':') };
 }
 
 const nfsExport = z.string(as('nfsExport')).refine((text) => {
-  const { server, path } = partsOf(text);
+  const { server, path } = parseExport(text);
   return addressOrName.safeParse(server).success && (path === '/' || absolutePath.safeParse(path).success);
 }, as('nfsExport'));
 
@@ -49,7 +49,7 @@ export const nfs = application({
   steps: [],
   addOn: { manifests: [], requires: {} },
   with: (settings) => {
-    const { server, path } = partsOf(settings.export);
+    const { server, path } = parseExport(settings.export);
     const variables = { PROVISIONER_NAME: provisioner, NFS_SERVER: server, NFS_PATH: path, ENABLE_LEADER_ELECTION: 'false' };
     const storageClass = {
       apiVersion: 'storage.k8s.io/v1',
@@ -76,7 +76,7 @@ export const nfs = application({
           container: {
             env: Object.entries(variables).map(([variable, value]) => ({ name: variable, value })),
             volumeMounts: [{ name: 'export', mountPath: '/persistentvolumes' }],
-            // as root, with root's usual rights: the directories belong to the users of other pods
+            // as root, with the default capabilities: the directories belong to the users of other pods
             securityContext: { allowPrivilegeEscalation: false },
           },
           pod: { securityContext: {}, volumes: [{ name: 'export', nfs: { server, path } }] },

@@ -3,7 +3,7 @@ import { addressOrName } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
 import { endpoint, portSetting } from '../endpoint.ts';
 
-/** A load balancer of the customer. */
+/** An existing load balancer that Barque does not manage. */
 export const external = endpoint({
   id: 'external',
   schema: z.strictObject({

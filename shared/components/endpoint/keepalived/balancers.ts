@@ -8,40 +8,40 @@ import type { Settings } from './keepalived.ts';
 import { nginx, nginxConfig, nginxFiles, nginxMasters, nginxScript } from './nginx.ts';
 
 /** A load balancer that can run beside Keepalived. */
-interface BesideKeepalived {
+interface VipBalancer {
   /** The name of its static pod. */
   readonly name: string;
   /** Its files on a master, the manifest of its pod first. */
   readonly paths: readonly [pod: string, ...string[]];
-  readonly pod: (of: BalancerPod) => string;
-  /** What it reads on a master, and that it runs with that. */
+  readonly pod: (options: BalancerPod) => string;
+  /** Its configuration files on a master, and the reload that applies them. */
   readonly configured: (settings: Settings, masters: readonly Peer[], node: Peer) => Resource[];
-  /** What Keepalived's health check asks. */
+  /** The health page that Keepalived's check queries. */
   readonly healthPage?: HealthPage;
 }
 
-const ofHaproxy = haproxyFiles(haproxy);
+const haproxyPaths = haproxyFiles(haproxy);
 const timeoutSeconds = 60;
 
-/** By their names in the spec. */
-export const balancers: Readonly<Record<'haproxy' | 'nginx', BesideKeepalived>> = {
+/** The load balancers, by their names in the spec. */
+export const balancers: Readonly<Record<'haproxy' | 'nginx', VipBalancer>> = {
   haproxy: {
     name: haproxy.name,
-    paths: [ofHaproxy.pod, ofHaproxy.config],
-    pod: (of) => haproxyPod(haproxy, of),
-    configured: (...told) => {
-      const { text, revision } = balancerConfiguration(...told);
+    paths: [haproxyPaths.pod, haproxyPaths.config],
+    pod: (options) => haproxyPod(haproxy, options),
+    configured: (...args) => {
+      const { text, revision } = balancerConfiguration(...args);
       return [
-        { kind: 'file', path: ofHaproxy.config, mode: 0o644, content: text },
-        { kind: 'reload', container: haproxy.name, noted: ofHaproxy.revision, revision, timeoutSeconds },
+        { kind: 'file', path: haproxyPaths.config, mode: 0o644, content: text },
+        { kind: 'reload', container: haproxy.name, noted: haproxyPaths.revision, revision, timeoutSeconds },
       ];
     },
-    healthPage: ofHaproxy,
+    healthPage: haproxyPaths,
   },
   nginx: {
     name: nginx.name,
     paths: [nginxFiles.pod, nginxFiles.config, nginxFiles.script, nginxFiles.masters],
-    pod: (of) => balancerPod(nginx, ['sh', nginxFiles.script], of),
+    pod: (options) => balancerPod(nginx, ['sh', nginxFiles.script], options),
     configured: (settings, masters, node) => {
       const { text, revision } = nginxMasters(masters);
       return [

@@ -47,18 +47,18 @@ const schema = z.strictObject({
 });
 type Settings = z.output<typeof schema>;
 
-const balancerOf = ({ balancer }: Settings) => (balancer === 'none' ? undefined : balancers[balancer]);
+const findBalancer = ({ balancer }: Settings) => (balancer === 'none' ? undefined : balancers[balancer]);
 
-function podsOf(settings: Settings): EndpointPod[] {
+function listPods(settings: Settings): EndpointPod[] {
   const { config, check } = keepalivedPaths;
-  const own: EndpointPod = { name: keepalivedContainer, on: 'masters', files: [config, check], holdsVip: true };
-  const balancer = balancerOf(settings);
-  if (balancer === undefined) return [own];
+  const keepalivedEntry: EndpointPod = { name: keepalivedContainer, on: 'masters', files: [config, check], holdsVip: true };
+  const balancer = findBalancer(settings);
+  if (balancer === undefined) return [keepalivedEntry];
   const { name, paths, healthPage } = balancer;
-  return [own, { name, on: 'masters', files: paths.slice(1), ...(healthPage && { forwards: true }) }];
+  return [keepalivedEntry, { name, on: 'masters', files: paths.slice(1), ...(healthPage && { forwards: true }) }];
 }
 
-const virtualAddress: StepKind = {
+const vipStep: StepKind = {
   title: 'endpoint',
   words: { en: 'VIP (Keepalived)', zh: '虚拟 IP（Keepalived）' },
   usualMs: 300,
@@ -105,39 +105,39 @@ export const keepalived = endpoint({
   noted: keepalivedPaths.revision,
   pod: keepalivedContainer,
   images: [{ repository }],
-  steps: [virtualAddress],
+  steps: [vipStep],
   with: (settings) => ({
     virtualAddress: settings.address,
     ...(settings.name !== undefined && { name: settings.name, hosts: () => [`${settings.address} ${settings.name}`] }),
     apiPort: settings.port,
     vrrp: true,
-    pods: podsOf(settings),
+    pods: listPods(settings),
     // a load balancer listens on the same port, on the VIP
     apiServerFlags: { 'permit-port-sharing': 'true' },
     /**
-     * Phase 9: Keepalived as a static pod on every master. On the first master it starts before init, so that the address works
+     * Phase 9: Keepalived as a static pod on every master. On the first master it starts before init, so that the VIP works
      * as soon as the API server answers. On the others it starts after they have joined.
      */
     steps: ({ bundle, masters, first, peers, peersOnly, trustAnchor }) =>
       masters.map((node) => ({
         phase: 'endpoint',
-        kind: virtualAddress,
+        kind: vipStep,
         node,
         needs: [stepId(node === first ? core.certificates : core.join, node)],
         resources: [
-          ...files({ ...settings, peersOnly }, peers, node),
+          ...keepalivedFiles({ ...settings, peersOnly }, peers, node),
           { kind: 'directory', path: layout.staticPods, mode: 0o755 },
-          file(keepalivedPaths.pod, keepalivedPod(imageOf(bundle, archOf(node), repository).name)),
+          podManifest(keepalivedPaths.pod, keepalivedPod(imageOf(bundle, archOf(node), repository).name)),
           reload({ ...settings, peersOnly }, peers, node),
-          ...balancing(settings, { peers, trustAnchor }, node, imageOf(bundle, archOf(node), repository).name),
+          ...balancerResources(settings, { peers, trustAnchor }, node, imageOf(bundle, archOf(node), repository).name),
         ],
       })),
     peers: ({ peers, peersOnly }, node) => [
-      ...files({ ...settings, peersOnly }, peers, node),
+      ...keepalivedFiles({ ...settings, peersOnly }, peers, node),
       reload({ ...settings, peersOnly }, peers, node),
-      ...balanced(settings, peers, node),
+      ...balancerConfigResources(settings, peers, node),
     ],
-    ...(settings.balancer !== 'none' && { serving: (masters, node) => balanced(settings, masters, node) }),
+    ...(settings.balancer !== 'none' && { serving: (masters, node) => balancerConfigResources(settings, masters, node) }),
     aside: {
       proof: {
         name: 'stands-aside',
@@ -155,45 +155,45 @@ export const keepalived = endpoint({
 });
 
 /** The manifest of a static pod. */
-const file = (path: string, content: string): Resource => ({ kind: 'file', path, mode: 0o600, content });
+const podManifest = (path: string, content: string): Resource => ({ kind: 'file', path, mode: 0o600, content });
 
-type Told = [Settings & Partial<Pick<Place, 'peersOnly'>>, readonly Peer[], ComponentNode];
+type ConfigArgs = [Settings & Partial<Pick<Place, 'peersOnly'>>, readonly Peer[], ComponentNode];
 
-/** What Keepalived reads on a master. */
-const files = (...[settings, peers, node]: Told): Resource[] => [
+/** Keepalived's health check script and configuration on a master. */
+const keepalivedFiles = (...[settings, peers, node]: ConfigArgs): Resource[] => [
   {
     kind: 'file',
     path: keepalivedPaths.check,
     mode: 0o755,
-    content: keepalivedCheck(settings, node, balancerOf(settings)?.healthPage),
+    content: keepalivedCheck(settings, node, findBalancer(settings)?.healthPage),
   },
   { kind: 'file', path: keepalivedPaths.config, mode: 0o644, content: keepalivedConfig(settings, peers, node) },
 ];
 
-const reload = (...told: Told): Resource => ({
+const reload = (...args: ConfigArgs): Resource => ({
   kind: 'reload',
   container: keepalivedContainer,
   noted: keepalivedPaths.revision,
-  revision: keepalivedRevision(...told),
+  revision: keepalivedRevision(...args),
   timeoutSeconds: 60,
 });
 
-/** What the load balancer reads on a master, if there is one. */
-const balanced = (...told: Told): Resource[] => balancerOf(told[0])?.configured(...told) ?? [];
+/** The configuration and reload of the load balancer, if there is one. */
+const balancerConfigResources = (...args: ConfigArgs): Resource[] => findBalancer(args[0])?.configured(...args) ?? [];
 
-/** The load balancer that the settings name, and no other. */
-function balancing(
+/** Installs the selected load balancer, and removes the others. */
+function balancerResources(
   settings: Settings,
   { peers, trustAnchor }: Pick<Place, 'peers' | 'trustAnchor'>,
   node: ComponentNode,
   image: string,
 ): Resource[] {
-  const chosen = balancerOf(settings);
+  const chosen = findBalancer(settings);
   const pod = { image, tier: 'control-plane', requests: { cpu: '50m', memory: '64Mi' }, trustAnchor } as const;
   const others = Object.values(balancers).filter((one) => one !== chosen);
   return [
-    ...balanced(settings, peers, node),
-    ...(chosen ? [file(chosen.paths[0], chosen.pod(pod))] : []),
+    ...balancerConfigResources(settings, peers, node),
+    ...(chosen ? [podManifest(chosen.paths[0], chosen.pod(pod))] : []),
     ...others.flatMap(({ paths }) => paths.map((path) => ({ kind: 'absent', path }) as const)),
   ];
 }

@@ -3,9 +3,9 @@ import { anchorInPod, type Balancer, type Configuration } from '../balancer-pod.
 import { haproxyConfiguration, haproxyServers } from '../haproxy.ts';
 import { keepalivedDirectory, keepalivedRun, type Settings } from './keepalived.ts';
 
-/** HAProxy beside Keepalived: a pod of its own, so that Keepalived is not restarted when it comes or goes. */
+/** HAProxy beside Keepalived: a pod of its own, so that Keepalived is not restarted when HAProxy is added or removed. */
 export const balancer: Balancer = {
-  // guides for kubeadm call the operator's own one haproxy.yaml
+  // not `haproxy`: kubeadm's guides use haproxy.yaml for the operator's own static pod
   name: 'keepalived-haproxy',
   directory: keepalivedDirectory,
   run: keepalivedRun,
@@ -15,13 +15,13 @@ export const balancer: Balancer = {
  * haproxy.cfg: spreads the connections to the VIP over all masters.
  * - It listens on the port of the API server, but only on the VIP. The API servers share their port (`--permit-port-sharing`), and Linux
  *   gives a connection to the listener with the more specific address. So the port, the kubeconfigs and the certificates are the same with
- *   and without HAProxy, and if it ends, the master's own API server has the address again at once. No rule of a firewall is needed.
- * - `transparent`: the address is on one master only, but HAProxy waits on all of them.
- * - A master that was cut off is noticed after 2.5 s at most, then its connections are closed: clients would wait up to 45 s for an answer. Until
+ *   and without HAProxy, and if it exits, the local API server serves the VIP again at once. No firewall rule is needed.
+ * - `transparent`: the VIP is on one master only, but HAProxy listens on all of them.
+ * - An unreachable master is detected after 2.5 s at most, then its connections are closed: clients would wait up to 45 s for an answer. Until
  *   then a new connection goes to another master after 0.5 s.
  * - If no master passes the check, the master's own API server gets the connections, as without HAProxy: on machines that are very busy all of them may
  *   be slow at once.
- * - Masters that have left the cluster are not among its servers, though Keepalived still tells them about itself: their etcd may have other
+ * - Masters that have left the cluster are not among its servers, though Keepalived still sends them adverts: their etcd may have other
  *   data.
  */
 export const balancerConfiguration = (

@@ -2,23 +2,23 @@ import { layout } from '../../../model/layout.ts';
 import type { ComponentNode } from '../../component.ts';
 import { vipReleaseSeconds, keepalivedPaths, keepalivedRun, type Settings } from './keepalived.ts';
 
-// Facts: curl(1), proc_pid_stat(5), proc_uptime(5).
+// Sources: curl(1), proc_pid_stat(5), proc_uptime(5).
 
 /** The time between two requests, in seconds. */
-const period = 0.6;
+const periodSeconds = 0.6;
 /** The age at which a success no longer counts, in hundredths of a second. An election in etcd delays an answer for less. */
 const maxAge = 450;
-/** A poller ends after an hour, and the next check starts another. So it checks the certificate again, and runs a changed script. */
-const requests = 6000;
+/** A poller exits after an hour, and the next check starts another. So it checks the certificate again, and runs a changed script. */
+const requestsPerPoller = 6000;
 
 /**
  * Shell functions that keep one curl with one connection for each server. Starting curl and a TLS handshake every second would
- * take much of what an overloaded master has left, so a check itself starts no program: it reads the poller's latest result.
+ * take much of what an overloaded master has left, so a check itself starts no process: it reads the poller's latest result.
  * - The fragment repeats the URL, and is not sent.
  * - HTTP/1.1, because the API server closes HTTP/2 connections of anonymous clients after each request.
  * - A slow request is not aborted, which would close the connection. The age of the last success counts instead.
  * - curl before 7.84 has no `--rate`, and is started for each request, one at a time.
- * - Keepalived 2.2.7 starts a check while an earlier one still runs. If two start a poller at once, the one that is not recorded ends.
+ * - Keepalived 2.2.7 starts a check while an earlier one still runs. If two start a poller at once, the one that is not recorded exits.
  * - curl's exit status 7 is a refused connection.
  * - Files are overwritten in place, so that they are never empty. A poller is known by its PID and its start time, since the
  *   directory outlives the container.
@@ -38,12 +38,12 @@ requests() {
   shift
   set -- --silent --no-buffer --http1.1 --max-time 30 "$@"
   if curl --rate 1/s --version >/dev/null; then
-    curl --rate ${60 / period}/m --write-out '%{stderr} %{exitcode} %{http_code}\\n' "$@" "$url#[1-${requests}]" 2>&1
+    curl --rate ${60 / periodSeconds}/m --write-out '%{stderr} %{exitcode} %{http_code}\\n' "$@" "$url#[1-${requestsPerPoller}]" 2>&1
   else
-    left=${requests}
+    left=${requestsPerPoller}
     while [ $((left -= 1)) -ge 0 ]; do
       curl --write-out ' %{http_code}\\n' "$@" "$url"
-      sleep ${period}
+      sleep ${periodSeconds}
     done
   fi
 }
@@ -75,7 +75,10 @@ healthy() {
 }
 `;
 
-/** With HAProxy the VIP need not move when an API server ends. */
+/**
+ * Puts Keepalived into FAULT for a moment, so that the VIP moves at once. Not needed with HAProxy, which forwards to other
+ * masters.
+ */
 const pulse = `echo 1 1<>${keepalivedPaths.ended}; sleep 0.3; echo 0 1<>${keepalivedPaths.ended}`;
 
 /** Fails a check while its host releases the VIP. */
@@ -93,7 +96,7 @@ export interface HealthPage {
 }
 
 /**
- * The health check. It succeeds if the master does not release the VIP, and its own API server with its own etcd has answered lately
+ * The health check. It succeeds if the master does not release the VIP, and its own API server with its own etcd has answered recently
  * and has not failed twice in a row. With HAProxy, any API server that HAProxy reaches is enough. Its argument is the revision of
  * the configuration.
  */
@@ -109,13 +112,13 @@ note() {
 
 note ${keepalivedPaths.revision} "$1"
 poll api https://${node.nodeAddress}:${port}/readyz --output /dev/null --cacert ${layout.kubernetesPki}/ca.crt
-${haproxy ? haproxyAsked(haproxy) : ''}${standsAside}${haproxy ? `[ "$backends" = up ] && exit 0\n` : ''}# after one failure the next answer decides; a line that was read while it was written is read again
+${haproxy ? haproxyPoll(haproxy) : ''}${standsAside}${haproxy ? `[ "$backends" = up ] && exit 0\n` : ''}# after one failure the next answer decides; a line that was read while it was written is read again
 healthy api && [ "$failures" = 0 ] && exit 0
-[ "$failures" != 1 ] || sleep ${period}
+[ "$failures" != 1 ] || sleep ${periodSeconds}
 healthy api
 `;
 
-const haproxyAsked = ({ socket, revision }: HealthPage): string => `poll haproxy http://haproxy/ --unix-socket ${socket}
+const haproxyPoll = ({ socket, revision }: HealthPage): string => `poll haproxy http://haproxy/ --unix-socket ${socket}
 backends=
 if healthy haproxy && [ "$failures" = 0 ]; then
   set -- $answer

@@ -3,7 +3,7 @@ import type { ComponentNode, Peer } from '../../component.ts';
 import { revisionOf } from '../../../model/text/revision.ts';
 import { yaml } from '../../../model/text/yaml.ts';
 
-// Facts: keepalived.conf(5), https://www.keepalived.org/manpage.html; RFC 5798 (VRRP version 3).
+// Sources: keepalived.conf(5), https://www.keepalived.org/manpage.html; RFC 5798 (VRRP version 3).
 
 const directory = `${layout.config}/keepalived`;
 /** Files that Barque and the health check exchange; the path is the same in the container. They are deleted by a reboot. */
@@ -14,19 +14,19 @@ export const keepalivedPaths = {
   check: `${directory}/check-api`,
   pod: `${layout.staticPods}/keepalived.yaml`,
   /**
-   * A time in seconds since the epoch, by the host's clock. Until then the master counts as unhealthy and gives the address to
-   * another.
+   * The VIP release file: a time in seconds since the epoch, by the host's clock. Until then the master counts as unhealthy and
+   * gives the VIP to another.
    */
   aside: `${run}/aside`,
   /** The file that the health check of an earlier Barque reads instead. The master releases the VIP while it exists. */
   asideBefore: `${directory}/aside`,
-  /** Has 1 for a moment when the API server has ended, and otherwise 0. */
+  /** Contains 1 for a moment when the API server has exited, and otherwise 0. */
   ended: `${run}/api-ended`,
   /** The revision of the configuration that Keepalived is using, written by the health check. */
   revision: `${run}/revision`,
 } as const;
 
-/** Where programs of the endpoint exchange files on a host; the path is the same in their containers. */
+/** Where the endpoint's processes exchange files on a host; the path is the same in their containers. */
 export const keepalivedRun = run;
 export const keepalivedDirectory = directory;
 
@@ -34,7 +34,7 @@ export const keepalivedDirectory = directory;
 export const keepalivedContainer = 'keepalived';
 
 /** The directory's path in the container. */
-const inside = '/etc/keepalived';
+const containerDirectory = '/etc/keepalived';
 
 /** The settings of the endpoint. */
 export interface Settings {
@@ -47,32 +47,32 @@ export interface Settings {
 
 /**
  * keepalived.conf. docs/handbook/operations.md has the failover times. No request fails when a master returns.
- * - All masters start as BACKUP with the same priority, and a healthy API server adds 50. So the master with the address keeps it
+ * - All masters start as BACKUP with the same priority, and a healthy API server adds 50. So the master with the VIP keeps it
  *   while it is healthy.
- * - No `nopreempt`: it would leave the address on a master without an API server.
- * - A single master always has a weight, so it keeps the address however slow its API server is.
+ * - No `nopreempt`: it would leave the VIP on a master without an API server.
+ * - A single master always has a weight, so it keeps the VIP however slow its API server is.
  * - `init_fail`: a master that starts counts as unhealthy until its API server has answered.
  * - The check fails after two failed requests, 0.6 s apart, and VRRP needs another 0.7 s (3 adverts and the skew). An election in
  *   etcd delays at most one answer, so it has no effect.
  * - A refused connection needs no second request. Keepalived sees the file `ended` change at once, enters the FAULT state, and its
- *   advert with priority 0 lets a backup take over after the skew alone. It is only a pulse, so that somebody has the address even
+ *   advert with priority 0 lets a backup take over after the skew alone. It is only a pulse, so that some master has the VIP even
  *   if no API server runs.
- * - Two backups may take the address at the same moment, until one of them yields. If that one was the last to announce its MAC
+ * - Two backups may take the VIP at the same moment, until one of them yields. If that one was the last to announce its MAC
  *   address, clients would send to it for 5 s, until the other repeats its announcement (seen in one of twenty moves). So the
  *   announcement is repeated every 100 ms for a second, and then every 5 s: a holder that did not hear its rival has no other reason to repeat it.
  * - Each unicast peer needs its own line: keepalived ignores all but the first on a line.
- * - `peersOnly`: otherwise one pod with a raw socket can make all masters give up the address. A removed master that comes back
+ * - `peersOnly`: otherwise one pod with a raw socket can make all masters give up the VIP. A removed master that comes back
  *   may then hear nobody, because it does not know its successor. So a master without an API server does not take part at all (weight 0).
  * - The check gets the revision of the configuration as an argument and records it. This shows which configuration Keepalived is
- *   using, because it reads a changed one only after SIGHUP. A reload keeps the state and the address, even on all masters at
+ *   using, because it reads a changed one only after SIGHUP. A reload keeps the state and the VIP, even on all masters at
  *   once, so the files can change while the pod is running.
  */
-export const keepalivedConfig = (settings: Settings, all: readonly Peer[], node: ComponentNode): string =>
-  configuration(settings, all, node, keepalivedRevision(settings, all, node));
+export const keepalivedConfig = (settings: Settings, peerList: readonly Peer[], node: ComponentNode): string =>
+  renderConfig(settings, peerList, node, keepalivedRevision(settings, peerList, node));
 
-/** Tells the configuration from its other versions. */
-export const keepalivedRevision = (settings: Settings, all: readonly Peer[], node: ComponentNode): string =>
-  revisionOf(configuration(settings, all, node, ''));
+/** A hash that identifies the version of the configuration. */
+export const keepalivedRevision = (settings: Settings, peerList: readonly Peer[], node: ComponentNode): string =>
+  revisionOf(renderConfig(settings, peerList, node, ''));
 
 /** The lines of `global_defs` for gratuitous ARP. */
 export const announcements = `    vrrp_garp_master_repeat 10
@@ -81,20 +81,20 @@ export const announcements = `    vrrp_garp_master_repeat 10
     vrrp_garp_master_refresh 5
 `;
 
-/** The lines of `vrrp_instance` that name the peers. A lone host has none: an empty block is an error, and a source without peers one to come. */
-export function unicastTo(all: readonly string[], { nodeAddress }: Peer, peersOnly: boolean): string {
-  // the address of one that was removed may be that of another host now
-  const peers = [...new Set(all)].filter((address) => address !== nodeAddress);
+/** The lines of `vrrp_instance` that name the peers. A lone host has none: an empty block is an error, and a source without peers will become one. */
+export function unicastTo(peerList: readonly string[], { nodeAddress }: Peer, peersOnly: boolean): string {
+  // a removed master's address may have been reused by another host
+  const peers = [...new Set(peerList)].filter((address) => address !== nodeAddress);
   const block = peers.map((peer) => `        ${peer}\n`).join('');
   const sources = peersOnly ? '    check_unicast_src\n' : '';
   return block && `${sources}    unicast_src_ip ${nodeAddress}\n    unicast_peer {\n${block}    }\n`;
 }
 
-function configuration(settings: Settings, all: readonly Peer[], node: ComponentNode, revision: string): string {
-  if (!node.card) throw new Error(`no card has the node address of ${node.name}: the checks refuse that`);
-  const addresses = all.map(({ nodeAddress }) => nodeAddress);
+function renderConfig(settings: Settings, peerList: readonly Peer[], node: ComponentNode, revision: string): string {
+  if (!node.card) throw new Error(`no NIC has the node address of ${node.name}: the checks refuse that`);
+  const addresses = peerList.map(({ nodeAddress }) => nodeAddress);
   const unicast = unicastTo(addresses, node, settings.peersOnly === true);
-  // a healthy master has 150 either way, so the address stays where it is while the masters change from one to the other
+  // a healthy master has 150 either way, so the VIP stays where it is while `peersOnly` is being switched
   const weight = settings.peersOnly && unicast !== '' ? 0 : 50;
   const ended = unicast && {
     file: `track_file ended {\n    file "${keepalivedPaths.ended}"\n    weight 0\n    init_file 0 overwrite\n}\n\n`,
@@ -108,7 +108,7 @@ function configuration(settings: Settings, all: readonly Peer[], node: Component
 ${announcements}}
 
 vrrp_script api {
-    script "${inside}/check-api ${revision}"
+    script "${containerDirectory}/check-api ${revision}"
     interval 1
     timeout 6
     fall 1
@@ -154,11 +154,11 @@ export function keepalivedPod(image: string): string {
           name: keepalivedContainer,
           image,
           imagePullPolicy: 'IfNotPresent',
-          command: ['keepalived', '--dont-fork', '--log-console', '--use-file', `${inside}/keepalived.conf`],
+          command: ['keepalived', '--dont-fork', '--log-console', '--use-file', `${containerDirectory}/keepalived.conf`],
           resources: { requests: { cpu: '50m', memory: '32Mi' } },
           securityContext: { capabilities: { add: ['NET_ADMIN', 'NET_RAW', 'NET_BROADCAST'] } },
           volumeMounts: [
-            { name: 'config', mountPath: inside, readOnly: true },
+            { name: 'config', mountPath: containerDirectory, readOnly: true },
             { name: 'run', mountPath: run },
             { name: 'ca', mountPath: `${layout.kubernetesPki}/ca.crt`, readOnly: true },
             // without an entry for root, `script_user root` fails, and keepalived runs without the health check

@@ -4,7 +4,7 @@ import type { Peer } from '../../component.ts';
 import { anchorInPod, type Balancer, type Configuration } from '../balancer-pod.ts';
 import { keepalivedDirectory as directory, keepalivedRun as run, type Settings } from './keepalived.ts';
 
-// Facts: https://nginx.org/en/docs/stream/ngx_stream_upstream_module.html, .../ngx_stream_proxy_module.html, https://nginx.org/en/docs/control.html
+// Sources: https://nginx.org/en/docs/stream/ngx_stream_upstream_module.html, .../ngx_stream_proxy_module.html, https://nginx.org/en/docs/control.html
 
 /** NGINX beside Keepalived, in a pod of its own. */
 export const nginx: Balancer = { name: 'keepalived-nginx', directory, run };
@@ -15,7 +15,7 @@ export const nginxFiles = {
   /** One line: its revision, then the addresses of the masters. */
   masters: `${directory}/nginx-masters`,
   pod: `${layout.staticPods}/${nginx.name}.yaml`,
-  /** What nginx.conf includes. The script replaces the name for each NGINX; that of an earlier Barque writes this file. */
+  /** The file that nginx.conf includes. The script replaces the name for each NGINX; that of an earlier Barque writes this file. */
   servers: `${run}/nginx-servers.conf`,
   /** The revision of `masters` that the script is using. */
   revision: `${run}/nginx-revision`,
@@ -58,16 +58,16 @@ export function nginxMasters(masters: readonly Peer[]): Configuration {
 }
 
 /**
- * The pod's program. It does three things that NGINX cannot:
+ * The pod's script. It does three things that NGINX cannot:
  * - NGINX cannot wait for an address that another master has, so it runs only while this master has it. Until it has started, the master's own
  *   API server answers.
- * - Without a subscription it only notices a master that accepts no connections, and not one that has lost its etcd. So the script asks each
- *   whether it is ready. If none is, the master's own API server gets the connections.
+ * - Without NGINX Plus it only notices a master that accepts no connections, and not one that has lost its etcd. So the script polls
+ *   each one's /readyz. If none is, the master's own API server gets the connections.
  * - It cannot close the connections to one server, on which Kubernetes' clients would wait for 45 s. So each master that is ready has an NGINX of
- *   its own, which ends when that master fails. They share the port, and the kernel spreads the connections over them. Until a
+ *   its own, which exits when that master fails. They share the port, and the kernel spreads the connections over them. Until a
  *   failure is noticed, new connections go to the other masters as backups.
  *
- * A master that is cut off is noticed after 2 s at most. One that is slow in the TLS handshake but accepts connections gets a second, longer try.
+ * An unreachable master is detected after 2 s at most. One that is slow in the TLS handshake but accepts connections gets a second, longer try.
  */
 export const nginxScript = ({ address, port }: Settings, { nodeAddress: own }: Peer): string => `#!/bin/sh
 nginx -v || exit

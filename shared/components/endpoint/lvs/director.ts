@@ -7,7 +7,7 @@ import { standsAside } from '../keepalived/health-check.ts';
 import { ipvsName, ipvsTable } from './ipvs.ts';
 import { directorPaths } from './hosts.ts';
 
-// Facts: keepalived.conf(5), ld.so(8), https://docs.kernel.org/networking/ipvs-sysctl.html
+// Sources: keepalived.conf(5), ld.so(8), https://docs.kernel.org/networking/ipvs-sysctl.html
 
 const { root } = directorPaths;
 
@@ -23,7 +23,7 @@ export const directorSysctls = [
   'net.netfilter.nf_conntrack_tcp_be_liberal',
 ] as const;
 
-/** Whom a director knows, by their addresses. */
+/** The addresses of a director's backends and VRRP peers. */
 export interface Members {
   readonly masters: readonly string[];
   readonly directors: readonly string[];
@@ -33,9 +33,9 @@ export interface Members {
 
 /**
  * keepalived.conf. The director that has the VIP keeps it while it can forward to a master.
- * - Two checks for each master. The kernel accepts a connection however busy the host is, so that check can be impatient: it finds a
+ * - Two checks for each master. The kernel accepts a connection however busy the host is, so that check can have a short timeout: it finds a
  *   lost host in 1.3 s, before the third retransmission of a client. `/readyz` may take as long as an election in etcd. It is refused twice within
- *   the second in which a killed API server is away: its successor accepts connections long before it answers them.
+ *   the second in which a killed API server is down: its successor accepts connections long before it answers them.
  * - `alpha`: a master gets requests only once it has passed both.
  * - `rr`: by least connections, all new ones would go to a master that was just lost.
  * - `lvs_flush` removes what a killed Keepalived has left. A reload keeps the table and its connections.
@@ -110,7 +110,7 @@ ${members.masters.toSorted().map(realServer).join('')}}
 
 /**
  * Runs Keepalived with the loader and the libraries of its image, so that the host needs no package and no container runtime.
- * Every check puts back the masquerading rule and the kernel settings, which a reload of the host's firewall or sysctls removes.
+ * Every check restores the masquerading rule and the kernel settings, which a reload of the host's firewall or sysctls removes.
  */
 export function directorScript(service: VirtualService): string {
   const { address, port } = service;

@@ -19,7 +19,7 @@ test('each virtual service has its own real servers', () => {
   expect(services.get('FWM  00000001')).toEqual(['192.168.1.255']);
 });
 
-test('a table that is cut off anywhere names no other server', () => {
+test('a truncated table never yields a wrong server', () => {
   const all = [...ipvsServices(table).values()].flat();
   for (let length = 0; length < table.length; length++)
     expect(all).toEqual(expect.arrayContaining([...ipvsServices(table.slice(0, length)).values()].flat()));

@@ -1,4 +1,4 @@
-// Facts: ip_vs_info_seq_show in net/netfilter/ipvs/ip_vs_ctl.c.
+// Sources: ip_vs_info_seq_show in net/netfilter/ipvs/ip_vs_ctl.c.
 
 /** Where the kernel lists its virtual services, once ip_vs is loaded. */
 export const ipvsTable = '/proc/net/ip_vs';
@@ -22,7 +22,8 @@ export function ipvsServices(table: string): ReadonlyMap<string, readonly string
     const [name] = /^(?:TCP|UDP|SCTP|FWM) +\S+/.exec(line) ?? [];
     const [, server] = /^ +-> ([0-9A-F]{8}):/.exec(line) ?? [];
     if (name !== undefined) services.set(name, (servers = []));
-    if (server !== undefined) servers.push([0, 2, 4, 6].map((at) => Number.parseInt(server.slice(at, at + 2), 16)).join('.'));
+    if (server !== undefined)
+      servers.push([0, 2, 4, 6].map((offset) => Number.parseInt(server.slice(offset, offset + 2), 16)).join('.'));
   }
   return services;
 }

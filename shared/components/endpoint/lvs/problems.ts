@@ -3,7 +3,7 @@ import { finding } from '../../../health/problems/define.ts';
 
 export type DirectorNeed = 'ip_vs' | 'tar' | 'nat' | 'systemd';
 
-/** What is wrong with the directors of LVS. */
+/** Problems with LVS directors. */
 export const lvsProblems = {
   'spec.directors': kind<{ path: string; found: number; kind: string; limit: number }>({
     retry: false,

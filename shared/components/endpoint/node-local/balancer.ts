@@ -10,17 +10,17 @@ export const balancer: Balancer = {
   run: `${layout.run}/balancer`,
 };
 
-/** Its readiness probe, which also notes the revision that it runs with. */
+/** Its readiness probe, which also records the revision that it runs with. */
 export const isReady = haproxyIsReady(balancer);
 
 /**
  * haproxy.cfg: spreads a worker's connections over all masters.
- * - Only programs on the node reach it.
- * - Every worker asks every master whether it is ready, so it asks only every 3 s: of 500 workers a master gets 170 requests a second. Failed
- *   connections count too, and then it asks every second. A new connection goes to another master after 0.5 s.
- * - `tcp-ut`: a connection ends when a master that was cut off has not acknowledged its data for 1.5 s, without waiting for the checks.
+ * - Only processes on the node reach it.
+ * - Every worker polls every master's /readyz, so it polls only every 3 s: with 500 workers a master gets 170 requests a second. Failed
+ *   connections count too, and then it polls every second. A new connection goes to another master after 0.5 s.
+ * - `tcp-ut`: a connection ends when an unreachable master has not acknowledged its data for 1.5 s, without waiting for the checks.
  *   HAProxy 2.6 ignores it in `default-server`. It also ends an upload that stalls, such as `kubectl cp`, so the balancer of a VIP has none.
- * - The checks trust any certificate: the balancer passes on encrypted connections, and the programs at their ends look at the certificates.
+ * - The checks trust any certificate: the balancer passes on encrypted connections, and the clients verify the certificates.
  */
 export const balancerConfiguration = (port: number, masters: readonly Peer[]): Configuration =>
   haproxyConfiguration(

@@ -14,7 +14,7 @@ import { haproxyFiles, haproxyPod } from '../haproxy.ts';
 import { repository } from '../keepalived/repository.ts';
 import { balancer, balancerConfiguration, isReady } from './balancer.ts';
 
-const { config, revision: noted, pod: podFile } = haproxyFiles(balancer);
+const { config, revision: revisionFile, pod: podFile } = haproxyFiles(balancer);
 
 const localBalancer: StepKind = {
   title: 'node-local-balancer',
@@ -27,10 +27,10 @@ const localBalancer: StepKind = {
 };
 
 /**
- * A load balancer on every worker, and no address that masters share: for networks that let neither VRRP through nor a NIC have another's
- * address. Every node knows the endpoint by a name in its /etc/hosts. The name is its own address first, where a worker has HAProxy and a master its API
- * server, and then each master's. Programs of Kubernetes try the addresses in this order, so the name works before HAProxy runs, which is when the
- * node joins, and while it restarts.
+ * A load balancer on every worker, and no VIP: for networks that block VRRP or floating addresses. Every node knows the endpoint
+ * by a name in its /etc/hosts. The name resolves first to localhost, where a worker has HAProxy and a master its API server, and
+ * then to each master. Kubernetes components try the addresses in this order, so the name also works before HAProxy runs (while
+ * the node joins) and while it restarts.
  */
 export const nodeLocal = endpoint({
   id: 'node-local',
@@ -63,7 +63,7 @@ export const nodeLocal = endpoint({
     apiPort: settings.port,
     workerPorts: [{ protocol: 'tcp', port: settings.port, component: 'haproxy' }],
     steps: ({ bundle, arch, workers, peers }) => {
-      const told = configured(settings.port, peers);
+      const configResources = haproxyResources(settings.port, peers);
       const pod = haproxyPod(balancer, {
         image: imageOf(bundle, arch, repository).name,
         tier: 'node',
@@ -76,32 +76,32 @@ export const nodeLocal = endpoint({
         node,
         needs: [stepId(join, node)],
         resources: [
-          ...told,
+          ...configResources,
           { kind: 'directory', path: layout.staticPods, mode: 0o755 },
           { kind: 'file', path: podFile, mode: 0o600, content: pod },
-          { kind: 'proof', proof: answers(settings.port), timeoutSeconds: 60 },
-          // it joined through a master, and would stay connected to it
+          { kind: 'proof', proof: apiHealthCheck(settings.port), timeoutSeconds: 60 },
+          // restart the kubelet: it joined directly through a master, and would stay connected to it
           { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [podFile] },
         ],
-        names: { whom: 'masters', resources: told },
+        names: { whom: 'masters', resources: configResources },
       }));
     },
   }),
 });
 
-/** An API server answers at the balancer. */
-const answers = (port: number): HealthCheck => {
+/** Checks that an API server answers through the balancer. */
+const apiHealthCheck = (port: number): HealthCheck => {
   const certificate = `${layout.kubernetesPki}/ca.crt`;
-  const trusting = ['--server', `https://127.0.0.1:${port}`, '--certificate-authority', certificate];
-  const query = [`${layout.bin}/kubectl`, '--request-timeout=5s', '--token=none', ...trusting, 'get', '--raw', '/readyz'];
+  const serverFlags = ['--server', `https://127.0.0.1:${port}`, '--certificate-authority', certificate];
+  const query = [`${layout.bin}/kubectl`, '--request-timeout=5s', '--token=none', ...serverFlags, 'get', '--raw', '/readyz'];
   return { name: 'serves', certificate, query };
 };
 
-/** What HAProxy reads on a worker. */
-function configured(port: number, masters: readonly Peer[]): Resource[] {
+/** HAProxy's configuration on a worker, and the reload that applies it. */
+function haproxyResources(port: number, masters: readonly Peer[]): Resource[] {
   const { text, revision } = balancerConfiguration(port, masters);
   return [
     { kind: 'file', path: config, mode: 0o644, content: text },
-    { kind: 'reload', container: balancer.name, noted, revision, timeoutSeconds: 60 },
+    { kind: 'reload', container: balancer.name, noted: revisionFile, revision, timeoutSeconds: 60 },
   ];
 }

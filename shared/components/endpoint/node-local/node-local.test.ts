@@ -9,7 +9,7 @@ import { balancer, balancerConfiguration, isReady } from './balancer.ts';
 const golden = (name: string) => `golden/${name}.golden`;
 const { spec, nodes, masters } = sample({ endpoint: { kind: 'node-local', address: null } });
 
-test('configuration and pod', async () => {
+test("renders the node-local HAProxy's configuration and pod", async () => {
   await expect(balancerConfiguration(6443, masters).text).toMatchFileSnapshot(golden('haproxy.cfg'));
   const pod = haproxyPod(balancer, {
     image: 'docker.io/barque/keepalived:2.3.4',
@@ -26,10 +26,10 @@ test('the nodes find the API on their own address first, then on each master', (
   );
 });
 
-test('whoever is not a node uses the first master', () => {
+test('clients outside the cluster use the first master', () => {
   expect(outsideUrl(spec)).toBe('https://10.0.0.11:6443');
 });
 
-test('its port must be free on workers too, and nobody else connects to it there', () => {
+test('the API port must be free on workers too, and is not opened to other hosts there', () => {
   expect(portsOf('worker', spec)).toContainEqual({ protocol: 'tcp', port: 6443, component: 'haproxy' });
 });

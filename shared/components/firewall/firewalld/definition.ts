@@ -1,11 +1,11 @@
 import type { Firewall } from '../firewall.ts';
 
 /**
- * The one of Red Hat and openEuler. Each rule is put into what is in force now and into what is kept: a reload would drop connections, and
- * VRRP with them. So there are no zones of Barque's own, which need one. Rules by source go into every zone that is in use, since any of them
- * may judge what comes from a node. The pods' network becomes a source of the zone `trusted`, the only one that lets forwarded packets
- * through. From 1.0 on that does not cover what another host sends to a pod by a route; for that, the pods' NIC joins the zone of the host's
- * NIC, unless it is in a zone already.
+ * The firewall of Red Hat and openEuler. Each rule is added to both the runtime and the permanent configuration: a reload would
+ * drop connections, including VRRP. For that reason Barque creates no zones, which need a reload. Source rules go into every
+ * active zone, since any of them may handle traffic from a node. The pod subnet becomes a source of the zone `trusted`, the only
+ * one that allows forwarded packets. From 1.0 on that does not cover routed traffic from another host to a pod; for that, the
+ * pods' NIC joins the zone of the host's NIC, unless it is in a zone already.
  */
 export const firewalld: Firewall = {
   id: 'firewalld',

@@ -1,8 +1,8 @@
 import type { Firewall } from '../firewall.ts';
 
 /**
- * Rules that a service loads with iptables-restore: iptables-services of Red Hat, iptables-persistent of Debian. Ours are not saved into its
- * file: its own command for that would save those of Kubernetes as well, and bring them back when they are long out of date.
+ * Rules that a service loads with iptables-restore: Red Hat's iptables-services, Debian's iptables-persistent. Barque's rules are
+ * not saved to its file: its save command would include those of Kubernetes, and restore them when they are long out of date.
  */
 export const iptables: Firewall = {
   id: 'iptables',

@@ -1,9 +1,9 @@
 import type { Firewall } from '../firewall.ts';
 
 /**
- * Tables that nftables.service loads. A packet that one table accepts is still dropped by the next, so the rules go into every chain of others
- * that judges it, before all else there. Left out are the tables of Kubernetes, and those of iptables, which no longer reads a table with
- * rules that it has not made.
+ * Tables that nftables.service loads. A packet that one table accepts can still be dropped by the next, so the rules are inserted
+ * at the top of every filter chain on its path. The tables of Kubernetes are skipped, and so are those of iptables, which cannot
+ * read a table with rules that it did not create.
  */
 export const nftables: Firewall = {
   id: 'nftables',

@@ -1,7 +1,7 @@
 import { iptables } from '../iptables/definition.ts';
 import type { Firewall } from '../firewall.ts';
 
-/** Ubuntu's. Its own command writes the rules, so that who looks after the host sees them in `ufw status`. */
+/** Ubuntu's firewall. The rules are added with `ufw` itself, so that the host's administrator sees them in `ufw status`. */
 export const ufw: Firewall = {
   id: 'ufw',
   units: ['ufw.service'],

@@ -1,11 +1,11 @@
 import { yaml } from '../../../model/text/yaml.ts';
 
-/** What is asked without a login: by Keepalived, load balancers and the kubelet, and by a node that joins with a token. */
+/** The paths that are requested anonymously: by Keepalived, load balancers, the kubelet, and a node that joins with a token. */
 const paths = ['/livez', '/readyz', '/healthz', '/api/v1/namespaces/kube-public/configmaps/cluster-info'];
 
 /**
- * Lets nobody in without a login but for these paths, whatever a role binding says; undefined before 1.32, whose API server cannot tell paths
- * apart (KEP-4633).
+ * Limits anonymous access to these paths, regardless of role bindings. Undefined before 1.32, whose API server cannot do that
+ * (KEP-4633).
  */
 export const anonymousAccess = (minor: number): string | undefined =>
   minor < 32

@@ -1,6 +1,6 @@
 import { yaml } from '../../../model/text/yaml.ts';
 
-/** What programs of the cluster do all the time, and what says nothing of anybody. */
+/** Routine requests of cluster components, and requests without audit value. */
 const noise = [
   { level: 'None', nonResourceURLs: ['/healthz*', '/livez*', '/readyz*', '/version', '/openapi/*'] },
   { level: 'None', resources: [{ group: '', resources: ['events'] }, { group: 'events.k8s.io' }] },
@@ -14,7 +14,7 @@ const noise = [
 ];
 
 /**
- * Who did what, and with which content where something was changed. The first rule that fits counts
+ * Logs metadata for all other requests, and the request body for writes. The first matching rule applies
  * (https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/).
  */
 export const auditPolicy = yaml({

@@ -8,13 +8,13 @@ import { anonymousAccess } from './anonymous-access.ts';
 import { auditPolicy } from './audit-policy.ts';
 import { encrypting, encryptionFlag } from './encryption.ts';
 
-/** Read by the API server: who looked at what, which keys, which rules. */
+/** The API server's audit policy, and its encryption, admission and authentication configuration. */
 const directory = '/etc/kubernetes/hardening';
-const log = '/var/log/kubernetes/audit';
-/** In megabytes. Files are kept for 180 days, and at most as many as make 20 GB. */
-export const auditLog = { directory: log, days: 180, files: 200, megabytes: 100 } as const;
+const auditDirectory = '/var/log/kubernetes/audit';
+/** Audit log rotation: files are kept for 180 days, up to 20 GB in total. */
+export const auditLog = { directory: auditDirectory, days: 180, files: 200, megabytes: 100 } as const;
 
-/** Pods that could take over their node are refused, but for the cluster's own (https://kubernetes.io/docs/concepts/security/pod-security-admission/). */
+/** Pods that could take over their node are refused, except in the cluster's own namespaces (https://kubernetes.io/docs/concepts/security/pod-security-admission/). */
 const admission = (namespaces: readonly string[]): string =>
   yaml({
     apiVersion: 'apiserver.config.k8s.io/v1',
@@ -32,7 +32,7 @@ const admission = (namespaces: readonly string[]): string =>
     ],
   });
 
-/** For sites that are audited. It costs disk and some time of each write, and refuses what privileged pods do. */
+/** For sites that are audited. It costs disk space and some write latency, and refuses privileged pods. */
 export const strict = hardening('strict', {
   ...standard,
   name: { en: 'Strict', zh: '严格' },
@@ -46,10 +46,10 @@ export const strict = hardening('strict', {
     'audit-log-maxage': String(auditLog.days),
     'audit-log-maxbackup': String(auditLog.files),
     'audit-log-maxsize': String(auditLog.megabytes),
-    'audit-log-path': `${log}/audit.log`,
+    'audit-log-path': `${auditDirectory}/audit.log`,
     'audit-policy-file': `${directory}/audit-policy.yaml`,
     [encryptionFlag]: encrypting.path,
-    // the kubelets' certificates are signed by the cluster's own authority, so another server is recognised
+    // the kubelets' certificates are signed by the cluster's CA, so an impostor is detected
     'kubelet-certificate-authority': `${layout.kubernetesPki}/ca.crt`,
     ...(anonymousAccess(cluster.minor) === undefined ? {} : { 'authentication-config': `${directory}/authentication.yaml` }),
   }),
@@ -61,7 +61,7 @@ export const strict = hardening('strict', {
     return {
       resources: [
         { kind: 'directory', path: directory, mode: 0o700 },
-        { kind: 'directory', path: log, mode: 0o700 },
+        { kind: 'directory', path: auditDirectory, mode: 0o700 },
         file('admission', admission(namespaces)),
         file('audit-policy', auditPolicy),
         encrypting,
@@ -69,7 +69,7 @@ export const strict = hardening('strict', {
       ],
       mounts: [
         { name: 'hardening', path: directory, readOnly: true },
-        { name: 'audit-log', path: log, readOnly: false },
+        { name: 'audit-log', path: auditDirectory, readOnly: false },
       ],
     };
   },

@@ -3,15 +3,15 @@ import { layout } from '../../../model/layout.ts';
 import { encryptionKey } from '../../../model/pki-names.ts';
 import type { FileResource } from '../../../plan/resources/file.ts';
 
-// Facts: https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/. The first provider writes; all of them read.
+// Sources: https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/. The first provider writes; all of them read.
 
 /** The API server's flag that names the file. */
 export const encryptionFlag = 'encryption-provider-config';
 
-/** How an API server marks what it has encrypted with Barque's key. */
+/** The prefix of values in etcd that are encrypted with Barque's key. */
 export const ownKey = 'secretbox:v1:barque-1';
 
-const plain = '      - identity: {}\n';
+const identityProvider = '      - identity: {}\n';
 const configuration = (path: string, before: string, after: string): FileResource => ({
   kind: 'file',
   path,
@@ -28,11 +28,11 @@ ${before}      - secretbox:
 ${after}`,
 });
 
-/** Encrypts Secrets in etcd with a key that Barque makes and keeps in the vault. */
-export const encrypting = configuration('/etc/kubernetes/hardening/encryption.yaml', '', plain);
+/** Encrypts Secrets in etcd with a key that Barque generates and stores in the vault. */
+export const encrypting = configuration('/etc/kubernetes/hardening/encryption.yaml', '', identityProvider);
 
 /** Reads encrypted Secrets and writes plain ones. It is in the one directory that every API server has mounted. */
-export const decrypting = configuration(`${layout.kubernetesPki}/decryption.yaml`, plain, '');
+export const decrypting = configuration(`${layout.kubernetesPki}/decryption.yaml`, identityProvider, '');
 
 /** Finds the key in either file. */
 export const keyPattern = /^ +secret: ([A-Za-z0-9+/]{43}=)$/m;

@@ -9,7 +9,7 @@ import { added, type Change, withContainer } from '../../bundled-manifest.ts';
 import type { Requirements } from '../../requirements.ts';
 import { fromBundle, network, portField, portSetting, vxlanPort } from '../network.ts';
 
-// Facts: Calico's manifests/calico-vxlan.yaml; docs "Configuring calico/node", "IP autodetection" and "System requirements";
+// Sources: Calico's manifests/calico-vxlan.yaml; docs "Configuring calico/node", "IP autodetection" and "System requirements";
 // felix/config/config_params.go for the names of NICs whose MTU counts.
 
 const podNetwork: StepKind = {
@@ -17,9 +17,9 @@ const podNetwork: StepKind = {
   words: { en: 'pod network (Calico)', zh: 'Pod 网络（Calico）' },
 };
 const configuration = '10-calico.conflist';
-const usualPort = 4789;
+const defaultPort = 4789;
 
-/** Also those of Canal, which has the same definitions and images. */
+/** Also Canal's requirements, since it has the same CRDs and images. */
 export const calicoRequirements: Requirements = {
   // a CRD has a rule with isCIDR(), which older API servers reject
   kubernetes: { min: '1.31', outside: 'fails' },
@@ -56,7 +56,7 @@ export const calico = network({
       },
       advanced: true,
     },
-    port: portField(usualPort),
+    port: portField(defaultPort),
   },
   images: [],
   steps: [podNetwork],
@@ -67,7 +67,7 @@ export const calico = network({
     url: `https://raw.githubusercontent.com/projectcalico/calico/${tags.calico}/manifests/calico-vxlan.yaml`,
     licence: 'Apache-2.0',
   },
-  with: ({ vxlan, port = usualPort }) => ({
+  with: ({ vxlan, port = defaultPort }) => ({
     programs: ['cni-loopback', 'cni-portmap', 'cni-bandwidth'],
     ports: [vxlanPort(port, 'calico'), { protocol: 'tcp', port: 9099, component: 'calico-node' }],
     vxlanPort: port,
@@ -84,17 +84,17 @@ export const calico = network({
     ],
     ...fromBundle(podNetwork, {
       file: 'calico-vxlan.yaml',
-      changes: (place) => [
-        reachesApi(place),
+      changes: (context) => [
+        reachesApi(context),
         keepsPlugins('calico-node'),
         withContainer('calico-node', 'calico-node', {
           variables: {
-            CALICO_IPV4POOL_CIDR: place.podSubnet,
+            CALICO_IPV4POOL_CIDR: context.podSubnet,
             CALICO_IPV4POOL_VXLAN: vxlan === 'always' ? 'Always' : 'CrossSubnet',
             // the address that the kubelet has, also on masters with the VIP and on hosts with several NICs
             IP_AUTODETECTION_METHOD: 'kubernetes-internal-ip',
-            ...mtuNics(place),
-            ...(port !== usualPort && { FELIX_VXLANPORT: String(port) }),
+            ...mtuNics(context),
+            ...(port !== defaultPort && { FELIX_VXLANPORT: String(port) }),
           },
         }),
       ],
@@ -106,7 +106,7 @@ export const calico = network({
 export const keepsPlugins = (daemonSet: string): Change =>
   withContainer(daemonSet, 'install-cni', { variables: { SKIP_CNI_BINARIES: 'bandwidth,host-local,loopback,portmap,tuning' } });
 
-/** What Calico's agent leaves on a host. In clusters of earlier releases, its installer has also replaced common CNI plugins. */
+/** The traces that Calico's agent leaves on a host. In clusters of earlier releases, its installer has also replaced common CNI plugins. */
 export const calicoTraces: readonly ClearedResource[] = [
   // its own chains, and rules in others that it marks with a comment
   { kind: 'cleared', what: 'rules', of: ['cali[-:]', layout.containerdSocket] },
@@ -133,12 +133,12 @@ export const reachesApi = ({ endpoint }: Pick<Place, 'endpoint'>): Change =>
     ...{ data: { KUBERNETES_SERVICE_HOST: endpoint.address, KUBERNETES_SERVICE_PORT: String(endpoint.port) } },
   });
 
-/** The NICs whose MTU Calico looks at by itself, and others that servers often have. */
-const usualNics = '(en|wl|ww|sl|ib)[Pcopsvx].*|(eth|wlan|wwan|bond|team|em|br|vlan).*|p[0-9]+p[0-9]+.*';
+/** The NICs from which Calico detects the MTU by default, and others that servers often have. */
+const commonNics = '(en|wl|ww|sl|ib)[Pcopsvx].*|(eth|wlan|wwan|bond|team|em|br|vlan).*|p[0-9]+p[0-9]+.*';
 
 /** The NICs whose MTU counts, also on nodes that join later: without this, Calico would overlook bond0. */
 export function mtuNics({ nodes }: Pick<Place, 'nodes'>): { readonly FELIX_MTUIFACEPATTERN: string } {
   const names = new Set(nodes.flatMap(({ card }) => card?.name ?? []));
-  const others = [...names].filter((name) => !new RegExp(`^(${usualNics})$`).test(name)).sort();
-  return { FELIX_MTUIFACEPATTERN: `^(${[usualNics, ...others.map((name) => name.replace(/[^\w-]/g, '\\$&'))].join('|')})$` };
+  const others = [...names].filter((name) => !new RegExp(`^(${commonNics})$`).test(name)).sort();
+  return { FELIX_MTUIFACEPATTERN: `^(${[commonNics, ...others.map((name) => name.replace(/[^\w-]/g, '\\$&'))].join('|')})$` };
 }

@@ -6,7 +6,7 @@ import { withContainer, withData } from '../../bundled-manifest.ts';
 import { calicoRequirements, calicoTraces, keepsPlugins, mtuNics, reachesApi } from '../calico/definition.ts';
 import { flannelPort, fromBundle, network, portField, portSetting, vxlanPort } from '../network.ts';
 
-// Facts: Calico's manifests/canal.yaml, and those of Flannel (see flannel/manifest.ts).
+// Sources: Calico's manifests/canal.yaml, and those of Flannel (see flannel/manifest.ts).
 
 const podNetwork: StepKind = {
   title: 'canal',
@@ -47,20 +47,20 @@ export const canal = network({
     ],
     ...fromBundle(podNetwork, {
       file: 'canal.yaml',
-      changes: (place) => [
-        reachesApi(place),
+      changes: (context) => [
+        reachesApi(context),
         keepsPlugins('canal'),
         withData('canal-config', {
-          // of itself Calico does not know that packets get longer by Flannel's header
-          veth_mtu: String(Math.min(...place.nodes.map(({ card }) => card?.mtu ?? 1500)) - 50),
-          'net-conf.json': JSON.stringify({ Network: place.podSubnet, Backend: { Type: 'vxlan', Port: port } }),
+          // Calico does not account for Flannel's VXLAN header
+          veth_mtu: String(Math.min(...context.nodes.map(({ card }) => card?.mtu ?? 1500)) - 50),
+          'net-conf.json': JSON.stringify({ Network: context.podSubnet, Backend: { Type: 'vxlan', Port: port } }),
         }),
-        withContainer('canal', 'calico-node', { variables: { CALICO_IPV4POOL_CIDR: place.podSubnet, ...mtuNics(place) } }),
+        withContainer('canal', 'calico-node', { variables: { CALICO_IPV4POOL_CIDR: context.podSubnet, ...mtuNics(context) } }),
         withContainer('canal', 'kube-flannel', {
           variables: {
             NODE_IP: { field: 'status.hostIP' },
-            KUBERNETES_SERVICE_HOST: place.endpoint.address,
-            KUBERNETES_SERVICE_PORT: String(place.endpoint.port),
+            KUBERNETES_SERVICE_HOST: context.endpoint.address,
+            KUBERNETES_SERVICE_PORT: String(context.endpoint.port),
             // flanneld reads its settings only when it starts; a changed variable restarts it
             BARQUE_VXLAN_PORT: String(port),
           },

@@ -76,16 +76,16 @@ export const flannel = network({
       { kind: 'cleared', what: 'cards', of: ['cni0'] },
       { kind: 'cleared', what: 'tree', of: ['/run/flannel'] },
     ],
-    steps: (place) =>
+    steps: (context) =>
       applied(
         podNetwork,
-        place,
+        context,
         flannelManifest(
-          place,
+          context,
           backend,
           {
-            flannel: imageOf(place.bundle, place.arch, images.flannel).name,
-            plugin: imageOf(place.bundle, place.arch, images.plugin).name,
+            flannel: imageOf(context.bundle, context.arch, images.flannel).name,
+            plugin: imageOf(context.bundle, context.arch, images.plugin).name,
           },
           port,
         ),

@@ -2,17 +2,17 @@ import { loadAll } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { flannelManifest } from './manifest.ts';
 
-const place = { podSubnet: '10.244.0.0/16', endpoint: { address: '10.0.0.5', port: 6443 } };
+const context = { podSubnet: '10.244.0.0/16', endpoint: { address: '10.0.0.5', port: 6443 } };
 const images = {
   flannel: 'ghcr.io/flannel-io/flannel:v0.26.7',
   plugin: 'ghcr.io/flannel-io/flannel-cni-plugin:v1.6.2-flannel1',
 };
-test('manifest', async () => {
-  await expect(flannelManifest(place, 'vxlan', images)).toMatchFileSnapshot('golden/flannel.yaml.golden');
+test("renders Flannel's manifest", async () => {
+  await expect(flannelManifest(context, 'vxlan', images)).toMatchFileSnapshot('golden/flannel.yaml.golden');
 });
 test("flanneld reaches the API at the endpoint's address or name, not at the service address", () => {
-  for (const endpoint of [place.endpoint, { address: 'api.site.example', port: 8443 }]) {
-    const daemonSet = loadAll(flannelManifest({ ...place, endpoint }, 'vxlan', images)).find((d) =>
+  for (const endpoint of [context.endpoint, { address: 'api.site.example', port: 8443 }]) {
+    const daemonSet = loadAll(flannelManifest({ ...context, endpoint }, 'vxlan', images)).find((d) =>
       JSON.stringify(d).includes('/opt/bin/flanneld'),
     );
     const containers = ['spec', 'template', 'spec', 'containers'];
@@ -26,7 +26,7 @@ test("flanneld reaches the API at the endpoint's address or name, not at the ser
   }
 });
 test("the pod network and the backend are the spec's", () => {
-  const settings = loadAll(flannelManifest({ ...place, podSubnet: '172.30.0.0/16' }, 'host-gw', images)).find((d) =>
+  const settings = loadAll(flannelManifest({ ...context, podSubnet: '172.30.0.0/16' }, 'host-gw', images)).find((d) =>
     JSON.stringify(d).includes('net-conf.json'),
   );
   expect(settings).toHaveProperty(

@@ -4,8 +4,8 @@ import { revisionOf } from '../../../model/text/revision.ts';
 import { yaml } from '../../../model/text/yaml.ts';
 import { flannelPort } from '../network.ts';
 
-// Facts: Flannel's Documentation/kubernetes.md, configuration.md, backends.md and running.md, and its own kube-flannel.yml
-// (rights, mounts, capabilities); client-go's rest.InClusterConfig, which reads the API's address from two variables;
+// Sources: Flannel's Documentation/kubernetes.md, configuration.md, backends.md and running.md, and its own kube-flannel.yml
+// (RBAC, mounts, capabilities); client-go's rest.InClusterConfig, which reads the API's address from two variables;
 // https://www.cni.dev/plugins/current/meta/flannel/.
 
 const namespace = 'kube-flannel';

@@ -13,11 +13,11 @@ const traffic = { en: 'traffic between pods', zh: 'Pod 之间的通信' };
 const ports = z
   .string()
   .regex(/^(((tcp|udp)\/[1-9]\d{0,4}|ipip)(, ?((tcp|udp)\/[1-9]\d{0,4}|ipip))*)?$/)
-  .refine((text) => portsIn(text).every(({ port }) => port <= 65_535));
+  .refine((text) => parsePorts(text).every(({ port }) => port <= 65_535));
 
 /**
- * The bridges and tunnels of known pod networks. One that stays keeps its address, and the next pods of the host, which then has another range,
- * do not start.
+ * The bridges and tunnels of known CNIs. A leftover one keeps its address, so pods would not start once the host has another pod
+ * CIDR.
  */
 const knownNics = ['cni0', 'flannel.1', 'vxlan.calico', 'weave', 'vxlan-6784', 'kube-bridge', 'cilium_vxlan', 'cilium_host'];
 
@@ -69,11 +69,11 @@ export const manifest = network({
   cards: ['cali', 'cilium', 'cni', 'flannel', 'kube-', 'lxc', 'tunl', 'vxlan', 'weave'],
   vxlanDevices: ['flannel.1', 'vxlan.calico', 'cilium_vxlan'],
   requires: {},
-  with: ({ file, configuration, namespace, ports: between }) => ({
+  with: ({ file, configuration, namespace, ports: nodePorts }) => ({
     programs: ['cni-bridge', 'cni-host-local', 'cni-loopback', 'cni-portmap'],
-    ports: portsIn(between),
-    ...vxlanIn(between),
-    ipip: between.includes('ipip'),
+    ports: parsePorts(nodePorts),
+    ...detectVxlanPort(nodePorts),
+    ipip: nodePorts.includes('ipip'),
     modules: [],
     namespaces: namespace === 'kube-system' ? [] : [namespace],
     configuration,
@@ -87,7 +87,7 @@ export const manifest = network({
 });
 
 /** The ports in a text such as `udp/8472, tcp/179, ipip`. */
-function portsIn(text: string): (Port & { readonly port: number })[] {
+function parsePorts(text: string): (Port & { readonly port: number })[] {
   return text.split(/, ?/).flatMap((one) => {
     const [protocol, port] = one.split('/');
     if (protocol !== 'tcp' && protocol !== 'udp') return [];
@@ -95,8 +95,8 @@ function portsIn(text: string): (Port & { readonly port: number })[] {
   });
 }
 
-/** Only the usual ports show that a manifest uses VXLAN. */
-function vxlanIn(text: string): { readonly vxlanPort?: number } {
-  const found = portsIn(text).find(({ protocol, port }) => protocol === 'udp' && [flannelPort, 4789].includes(port));
+/** Only the well-known ports show that a manifest uses VXLAN. */
+function detectVxlanPort(text: string): { readonly vxlanPort?: number } {
+  const found = parsePorts(text).find(({ protocol, port }) => protocol === 'udp' && [flannelPort, 4789].includes(port));
   return found ? { vxlanPort: found.port } : {};
 }

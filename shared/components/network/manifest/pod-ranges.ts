@@ -13,7 +13,7 @@ export interface PodRange {
 
 const configMap = z.object({ kind: z.literal('ConfigMap'), data: z.record(z.string(), z.unknown()) });
 const flannelSettings = z.object({ Network: z.unknown() });
-/** Of Calico and of Weave. */
+/** The variables that set the IP pool of Calico and of Weave. */
 const poolVariables = ['CALICO_IPV4POOL_CIDR', 'IPALLOC_RANGE'];
 
 /** The IPv4 ranges in the manifests of well-known pod networks. */
@@ -38,7 +38,7 @@ function flannelNetwork(settings: unknown): unknown {
   try {
     return flannelSettings.safeParse(JSON.parse(settings)).data?.Network;
   } catch {
-    // it names no range that could be compared; flanneld says itself what is wrong with it
+    // it names no range that could be compared; flanneld reports the invalid JSON itself
     return undefined;
   }
 }

@@ -30,43 +30,43 @@ export const time = preparation({
       zh: '此主机的时间设置保持不变。如果时钟与其他主机逐渐偏离，证书会被拒绝，etcd 会不稳定：请自行保证时间同步。',
     },
   },
-  resources: (wanted, { first }, { name, facts }) => {
-    switch (wanted.source) {
+  resources: (settings, { first }, { name, facts }) => {
+    switch (settings.source) {
       case 'host':
         return [];
       case 'servers':
-        return asks(wanted.servers, facts);
+        return ntpClient(settings.servers, facts);
       case 'first-master':
-        return name === first.name ? serves() : asks([first.nodeAddress], facts);
+        return name === first.name ? ntpServer() : ntpClient([first.nodeAddress], facts);
     }
   },
 });
 
 type TimeFacts = Pick<ComponentNode['facts'], 'present'> & Pick<HostFacts, 'chronyWithoutSources'>;
-type Wanted = z.output<typeof time.schema>;
+type TimeSettings = z.output<typeof time.schema>;
 
-/** On a node that was to get its time so, and is on its own again. */
+/** Undoes the time configuration of a node whose spec had this source. */
 export function noTime(
-  { source }: Wanted,
+  { source }: TimeSettings,
   first: Pick<ComponentNode, 'name'>,
   { name, facts }: { readonly name: string; readonly facts: TimeFacts },
 ): Resource[] {
-  if (source === 'first-master' && name === first.name) return [{ kind: 'no-service', unit: `${server}.service` }];
+  if (source === 'first-master' && name === first.name) return [{ kind: 'no-service', unit: `${serverName}.service` }];
   // the host may have another time service by now
-  return facts.present?.includes(timesyncd) ? asksWith('') : ownTime(facts);
+  return facts.present?.includes(timesyncd) ? timesyncdDropIn('') : ownTime(facts);
 }
 
-/** The host's own chronyd without the servers of the cluster. */
+/** Removes the cluster's servers from the host's own chronyd. */
 export function ownTime(facts: TimeFacts): Resource[] {
   const chrony = chronyOf(facts);
   const isUntouched = chrony?.path === chronySources && !facts.present?.includes(chronySources);
-  return chrony === undefined || isUntouched ? [] : byChrony(chrony, []);
+  return chrony === undefined || isUntouched ? [] : chronyServers(chrony, []);
 }
 
-/** By systemd-timesyncd, or by the host's own chronyd where a system has that instead. The empty NTP= removes earlier servers. */
-function asks(servers: readonly string[], facts: TimeFacts): Resource[] {
+/** Configures systemd-timesyncd, or the host's own chronyd if it has that instead. The empty NTP= removes earlier servers. */
+function ntpClient(servers: readonly string[], facts: TimeFacts): Resource[] {
   const chrony = chronyOf(facts);
-  return chrony === undefined ? asksWith(`NTP=\nNTP=${servers.join(' ')}\n`) : byChrony(chrony, servers);
+  return chrony === undefined ? timesyncdDropIn(`NTP=\nNTP=${servers.join(' ')}\n`) : chronyServers(chrony, servers);
 }
 
 /** Where a host's chronyd takes more servers, and with which options. */
@@ -87,8 +87,8 @@ export function chronyOf({ present = [], chronyWithoutSources }: TimeFacts): Chr
 }
 
 /** Servers for the host's own chronyd, beside those that it has. */
-function byChrony({ path, unit, options }: Chrony, servers: readonly string[]): Resource[] {
-  const lines = servers.map((server) => `server ${server} ${options}`);
+function chronyServers({ path, unit, options }: Chrony, servers: readonly string[]): Resource[] {
+  const lines = servers.map((serverName) => `server ${serverName} ${options}`);
   return [
     path === chronySources
       ? { kind: 'file', path, mode: 0o644, content: lines.map((line) => `${line}\n`).join('') }
@@ -98,7 +98,7 @@ function byChrony({ path, unit, options }: Chrony, servers: readonly string[]): 
 }
 
 /** A drop-in for systemd-timesyncd (timesyncd.conf(5)). */
-function asksWith(settings: string): Resource[] {
+function timesyncdDropIn(settings: string): Resource[] {
   const path = '/etc/systemd/timesyncd.conf.d/barque.conf';
   return [
     { kind: 'file', path, mode: 0o644, content: `[Time]\n${settings}` },
@@ -106,15 +106,15 @@ function asksWith(settings: string): Resource[] {
   ];
 }
 
-const server = 'barque-time';
-/** What serves the time on the first master, and what asks for it on the others. */
+const serverName = 'barque-time';
+/** The NTP server on the first master, and the client on the others. */
 export const chronyd = '/usr/sbin/chronyd';
 export const timesyncd = '/usr/lib/systemd/systemd-timesyncd';
 /** Where chronyd has its settings on Red Hat-like systems, which have no systemd-timesyncd. */
 const chronyConfig = '/etc/chrony.conf';
 const debianChronyConfig = '/etc/chrony/chrony.conf';
 const chronySources = '/etc/chrony/sources.d/barque.sources';
-/** What a probe must look for to tell the time service of a host. */
+/** The paths to probe for, to detect a host's time service. */
 export const timePaths = [timesyncd, chronyd, chronyConfig, debianChronyConfig, chronySources] as const;
 
 /**
@@ -126,11 +126,11 @@ const pidFile = '/run/chrony.barque.sock';
 /**
  * A separate chronyd that serves the host's clock but never changes it (`-x`, chronyd(8)), so the host's own time service stays
  * as it is. `local` lets it answer without a better clock (chrony.conf(5)). The host must have chronyd.
- * It answers anybody who asks for the time, so nothing changes there when nodes come and go. It has no command socket: that belongs to the
+ * It answers any client, so nothing changes there when nodes are added or removed. It has no command socket: that belongs to the
  * host's own chronyd.
  */
-function serves(): Resource[] {
-  const unit = `${layout.units}/${server}.service`;
+function ntpServer(): Resource[] {
+  const unit = `${layout.units}/${serverName}.service`;
   const settings = `local stratum 10
 cmdport 0
 bindcmdaddress /
@@ -152,6 +152,6 @@ WantedBy=multi-user.target
   return [
     { kind: 'file', path: config, mode: 0o644, content: settings },
     { kind: 'file', path: unit, mode: 0o644, content: service },
-    { kind: 'service', unit: `${server}.service`, started: true, watch: [config, unit] },
+    { kind: 'service', unit: `${serverName}.service`, started: true, watch: [config, unit] },
   ];
 }

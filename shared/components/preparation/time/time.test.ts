@@ -8,27 +8,27 @@ import { stepId } from '../../../plan/step-draft.ts';
 import { sample } from '../../../templates/sample.fixture.ts';
 import { noTime, ownTime, time } from './definition.ts';
 
-const of = (wanted: JsonObject, name: string) => {
-  const s = sample({ time: wanted });
+const timeResources = (settings: JsonObject, name: string) => {
+  const cluster = sample({ time: settings });
   return time.resources(
-    s.spec.time,
-    { ...s, bundle: bundleOf(s.spec) },
-    s.nodes.find((node) => node.name === name) ?? expect.unreachable(),
+    cluster.spec.time,
+    { ...cluster, bundle: bundleOf(cluster.spec) },
+    cluster.nodes.find((node) => node.name === name) ?? expect.unreachable(),
   );
 };
 
 test('by default, the clocks are left alone', () => {
-  expect(of({ source: 'host' }, 'm1')).toEqual([]);
+  expect(timeResources({ source: 'host' }, 'm1')).toEqual([]);
 });
 
 test('every node uses the NTP servers in the spec', () => {
-  expect(of({ source: 'servers', servers: ['10.0.0.1', 'ntp.site'] }, 'w1')).toMatchObject([
+  expect(timeResources({ source: 'servers', servers: ['10.0.0.1', 'ntp.site'] }, 'w1')).toMatchObject([
     { kind: 'file', content: '[Time]\nNTP=\nNTP=10.0.0.1 ntp.site\n' },
     { kind: 'service', unit: 'systemd-timesyncd.service', watch: ['/etc/systemd/timesyncd.conf.d/barque.conf'] },
   ]);
 });
 
-test('a node that is to keep its own time again asks no server, and serves nobody', () => {
+test('undoing the time settings removes the NTP servers, and the time server on the first master', () => {
   const node = (name: string, ...present: string[]) => ({ name, facts: { present } });
   const timesyncd = '/usr/lib/systemd/systemd-timesyncd';
   const first = node('m1', timesyncd);
@@ -44,8 +44,11 @@ test('a node that is to keep its own time again asks no server, and serves nobod
 });
 
 test('the first master serves the time, and the others use it', async () => {
-  expect(of({ source: 'first-master' }, 'm2')).toMatchObject([{ content: '[Time]\nNTP=\nNTP=10.0.0.11\n' }, { kind: 'service' }]);
-  const [settings, unit, service] = of({ source: 'first-master' }, 'm1');
+  expect(timeResources({ source: 'first-master' }, 'm2')).toMatchObject([
+    { content: '[Time]\nNTP=\nNTP=10.0.0.11\n' },
+    { kind: 'service' },
+  ]);
+  const [settings, unit, service] = timeResources({ source: 'first-master' }, 'm1');
   expect(service).toMatchObject({ unit: 'barque-time.service', started: true });
   await expect(settings?.kind === 'file' && settings.content).toMatchFileSnapshot('golden/time.conf.golden');
   await expect(unit?.kind === 'file' && unit.content).toMatchFileSnapshot('golden/time.service.golden');
@@ -54,26 +57,26 @@ test('the first master serves the time, and the others use it', async () => {
 describe("Debian's and Ubuntu's chrony", () => {
   const present = ['/usr/sbin/chronyd', '/etc/chrony/chrony.conf'];
   const path = '/etc/chrony/sources.d/barque.sources';
-  const asking = (facts: Partial<HostFacts>) =>
+  const plannedResources = (facts: Partial<HostFacts>) =>
     planSite(siteWith({ spec: { time: { source: 'servers', servers: ['10.0.0.1'] } }, facts: { w1: facts } })).steps.find(
       ({ id }) => id === stepId(time.step, { name: 'w1' }),
     )?.resources;
 
-  test('gets the servers in a file of its own', () => {
-    expect(asking({ present })).toMatchObject([
+  test('gets the servers in a file in sources.d', () => {
+    expect(plannedResources({ present })).toMatchObject([
       { kind: 'file', path, content: 'server 10.0.0.1 iburst require\n' },
       { kind: 'service', unit: 'chrony.service', watch: [path] },
     ]);
   });
 
-  test('gets them in its configuration if that reads no such file', () => {
-    expect(asking({ present, chronyWithoutSources: true })).toMatchObject([
+  test('gets the servers in chrony.conf if that does not read sources.d', () => {
+    expect(plannedResources({ present, chronyWithoutSources: true })).toMatchObject([
       { kind: 'block', path: present[1] },
       { unit: 'chrony.service' },
     ]);
   });
 
-  test('loses them again, and is left alone if it never had any', () => {
+  test('has the servers removed again, and is left alone if it never had any', () => {
     expect(ownTime({ present: [...present, path] })).toMatchObject([{ path, content: '' }, { unit: 'chrony.service' }]);
     expect(ownTime({ present })).toEqual([]);
   });

@@ -24,18 +24,18 @@ const install: StepKind = {
     zh: '此 master 上没有镜像仓库，也不会验证它是否可用。节点会访问其他 master 上的仓库；集群自身的镜像来自离线包，不受影响。',
   },
 };
-const isProven: StepKind = {
+const verifyStep: StepKind = {
   title: 'registry-serves',
   words: { en: 'test: the image registry serves', zh: '验证：镜像仓库可用' },
   without: notVerified('the image registry on this master serves', '此 master 上的镜像仓库可用'),
 };
 
-const program = `${layout.bin}/${registryProgram}`;
+const binary = `${layout.bin}/${registryProgram}`;
 const unit = unitPath(layout.registryUnit);
 const config = `${layout.registry}/config.yaml`;
-const { certificate: served, key } = registryPair;
+const { certificate: certificatePath, key } = registryPair;
 
-const pulled = { en: 'images from the registry on the masters', zh: '从 master 上的镜像仓库拉取镜像' };
+const portPurpose = { en: 'images from the registry on the masters', zh: '从 master 上的镜像仓库拉取镜像' };
 
 /**
  * CNCF Distribution on every master, read-only, with a certificate of the cluster. Each master has all images of the bundle as
@@ -54,21 +54,23 @@ export const cluster = registry({
   },
   fields: { port: { label: { en: 'Port', zh: '端口' } } },
   images: [],
-  steps: [install, isProven],
+  steps: [install, verifyStep],
   leftovers: [
     { kind: 'no-service', unit: layout.registryUnit },
-    ...[program, config, served, key, registryRoot].map((path) => ({ kind: 'absent', path }) as const),
+    ...[binary, config, certificatePath, key, registryRoot].map((path) => ({ kind: 'absent', path }) as const),
   ],
   with: ({ port }) => ({
     programs: [registryProgram],
-    ports: [{ protocol: 'tcp', port, component: 'registry', clients: { who: ['nodes'], why: pulled } }],
+    ports: [{ protocol: 'tcp', port, component: 'registry', clients: { who: ['nodes'], why: portPurpose } }],
     mirror: ({ masters, workers, endpoint }, node) => {
       // a master uses its own registry first, and the workers start with different masters
-      const at = Math.max(0, node.master ? masters.indexOf(node) : workers.indexOf(node) % masters.length);
+      const offset = Math.max(0, node.master ? masters.indexOf(node) : workers.indexOf(node) % masters.length);
       return {
         kind: 'cluster',
         name: `${endpoint.address}:${port}`,
-        servers: [...masters.slice(at), ...masters.slice(0, at)].map(({ nodeAddress }) => `https://${nodeAddress}:${port}`),
+        servers: [...masters.slice(offset), ...masters.slice(0, offset)].map(
+          ({ nodeAddress }) => `https://${nodeAddress}:${port}`,
+        ),
         below,
         authority: [certificate(pkiNames.kubernetesAuthority.certificate)],
         // a short time limit, because the next master has the same images
@@ -88,13 +90,13 @@ export const cluster = registry({
             if ('link' in file) return { kind: 'file', path, mode: 0o644, content: file.link };
             return { kind: 'binary', path, blob: { ...file.blob, compression: 'none' }, installed: file.blob.digest };
           }),
-          ...pairOf(node),
+          ...keyPairFiles(node),
           { kind: 'file', path: config, mode: 0o644, content: registryConfig(port) },
           { kind: 'file', path: unit, mode: 0o644, content: registryUnit },
           service(port, node),
         ],
       })),
-    /** Tests that each registry serves one of its blobs. */
+    /** Checks that each registry serves one of its blobs. */
     proofs: ({ masters, bundle, arch }) => {
       const [image] = imagesIn(bundle, arch);
       const [blob] = image?.blobs ?? [];
@@ -103,27 +105,27 @@ export const cluster = registry({
       const path = `${below(reference.host)}/${reference.repository}/blobs/${blob.digest}`;
       return masters.map((node) => ({
         phase: 'verify',
-        kind: isProven,
+        kind: verifyStep,
         node,
         needs: [stepId(install, node)],
         risk: 'read-only',
-        resources: [{ kind: 'proof', proof: answers(port, node, path), timeoutSeconds: 60 }],
+        resources: [{ kind: 'proof', proof: registryHealthCheck(port, node, path), timeoutSeconds: 60 }],
       }));
     },
     serves: {
       ...registryPair,
       // nodes use another master's registry while this one restarts
-      renewed: (node) => [service(port, node), { kind: 'proof', proof: answers(port, node, ''), timeoutSeconds: 60 }],
+      renewed: (node) => [service(port, node), { kind: 'proof', proof: registryHealthCheck(port, node, ''), timeoutSeconds: 60 }],
     },
   }),
 });
 
 /** The key pair for TLS. It is written once and stays until it is renewed. */
-function pairOf({ name }: ComponentNode): Resource[] {
+function keyPairFiles({ name }: ComponentNode): Resource[] {
   const names = pkiNames.registry(name);
   return [
     { kind: 'file', path: key, mode: 0o600, content: [secret(names.key)], unlessPresent: true },
-    { kind: 'file', path: served, mode: 0o644, content: [certificate(names.certificate)], unlessPresent: true },
+    { kind: 'file', path: certificatePath, mode: 0o644, content: [certificate(names.certificate)], unlessPresent: true },
   ];
 }
 
@@ -132,14 +134,14 @@ const service = (port: number, node: ComponentNode): Resource => ({
   kind: 'service',
   unit: layout.registryUnit,
   started: true,
-  watch: [program, config, served, key, unit],
+  watch: [binary, config, certificatePath, key, unit],
   serves: { argv: query(port, node, ''), restart: true, timeoutSeconds: 60 },
 });
 
-/** Tests that the registry on a master uses the certificate on the host and serves a path. */
-const answers = (port: number, node: ComponentNode, path: string): HealthCheck => ({
+/** Checks that the registry on a master uses the certificate on the host and serves a path. */
+const registryHealthCheck = (port: number, node: ComponentNode, path: string): HealthCheck => ({
   name: 'serves',
-  certificate: served,
+  certificate: certificatePath,
   query: query(port, node, path),
 });
 
@@ -150,6 +152,6 @@ const answers = (port: number, node: ComponentNode, path: string): HealthCheck =
 const query = (port: number, { nodeAddress }: ComponentNode, path: string): string[] => [
   `${layout.bin}/kubectl`,
   ...['--request-timeout=5s', '--token=none', '--server', `https://${nodeAddress}:${port}`],
-  ...['--certificate-authority', served],
+  ...['--certificate-authority', certificatePath],
   ...['get', '--raw', `/v2/${path}`],
 ];

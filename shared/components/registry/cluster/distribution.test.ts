@@ -16,7 +16,7 @@ const image = (name: string, manifest: string, ...layers: string[]): ImagePart =
 const pause = image('registry.k8s.io/pause:3.10', 'a', 'b', 'c');
 
 describe('the registry on the masters', () => {
-  test('has this configuration and this unit', async () => {
+  test('renders its configuration and unit', async () => {
     await expect(registryConfig(5000)).toMatchFileSnapshot(golden('registry.yaml'));
     await expect(registryUnit).toMatchFileSnapshot(golden('registry.service'));
   });
@@ -27,16 +27,16 @@ describe('the registry on the masters', () => {
 
   test('stores an image as a manifest, its blobs, and links from its name to them', () => {
     const [a, b, c] = ['a', 'b', 'c'].map((letter) => letter.repeat(64));
-    const at = 'repositories/registry.k8s.io/pause';
+    const repository = 'repositories/registry.k8s.io/pause';
     expect(registryFiles([pause]).map((file) => [file.path, 'link' in file ? file.link : file.blob])).toEqual([
       [`blobs/sha256/aa/${a}/data`, { digest: `sha256:${a}`, size: 7 }],
       [`blobs/sha256/bb/${b}/data`, { digest: `sha256:${b}`, size: 9 }],
       [`blobs/sha256/cc/${c}/data`, { digest: `sha256:${c}`, size: 9 }],
-      [`${at}/_layers/sha256/${b}/link`, `sha256:${b}`],
-      [`${at}/_layers/sha256/${c}/link`, `sha256:${c}`],
-      [`${at}/_manifests/revisions/sha256/${a}/link`, `sha256:${a}`],
-      [`${at}/_manifests/tags/3.10/current/link`, `sha256:${a}`],
-      [`${at}/_manifests/tags/3.10/index/sha256/${a}/link`, `sha256:${a}`],
+      [`${repository}/_layers/sha256/${b}/link`, `sha256:${b}`],
+      [`${repository}/_layers/sha256/${c}/link`, `sha256:${c}`],
+      [`${repository}/_manifests/revisions/sha256/${a}/link`, `sha256:${a}`],
+      [`${repository}/_manifests/tags/3.10/current/link`, `sha256:${a}`],
+      [`${repository}/_manifests/tags/3.10/index/sha256/${a}/link`, `sha256:${a}`],
     ]);
   });
 

@@ -4,7 +4,7 @@ import type { ImagePart } from '../../../model/bundle.ts';
 import { layout } from '../../../model/layout.ts';
 import { pathEnvironment, requiresMounts } from '../../../model/text/unit.ts';
 
-// Facts: https://distribution.github.io/distribution/about/configuration/ and distribution's registry/storage/paths.go.
+// Sources: https://distribution.github.io/distribution/about/configuration/ and distribution's registry/storage/paths.go.
 
 /** The directory of the registry's content on a master. */
 export const registryRoot = `${layout.state}/registry`;
@@ -24,7 +24,7 @@ export const registryConfig = (port: number): string =>
     http: { addr: `:${port}`, tls: { ...registryPair, minimumtls: 'tls1.2' } },
   });
 
-/** Its systemd unit. It runs as root to read its key, without root's other rights but that to listen on a port below 1024. */
+/** Its systemd unit. It runs as root to read its key, with no capability but CAP_NET_BIND_SERVICE. */
 export const registryUnit = `[Unit]
 Description=Image registry of the cluster (Barque)
 Documentation=https://distribution.github.io/distribution/
@@ -67,18 +67,18 @@ export function registryFiles(images: readonly ImagePart[]): RegistryFile[] {
     const reference = readReference(name);
     if (!reference) return [];
     const { host, repository, tag } = reference;
-    const at = `repositories/${below(host)}/${repository}`;
-    const manifests = `${at}/_manifests`;
+    const repositoryPath = `repositories/${below(host)}/${repository}`;
+    const manifests = `${repositoryPath}/_manifests`;
     return [
-      ...[{ digest, size }, ...blobs].map((blob) => ({ path: `blobs/${split(blob.digest)}/data`, blob })),
-      ...blobs.map((blob) => ({ path: `${at}/_layers/${algorithm(blob.digest)}/link`, link: blob.digest })),
-      { path: `${manifests}/revisions/${algorithm(digest)}/link`, link: digest },
+      ...[{ digest, size }, ...blobs].map((blob) => ({ path: `blobs/${shardedDigestPath(blob.digest)}/data`, blob })),
+      ...blobs.map((blob) => ({ path: `${repositoryPath}/_layers/${digestPath(blob.digest)}/link`, link: blob.digest })),
+      { path: `${manifests}/revisions/${digestPath(digest)}/link`, link: digest },
       { path: `${manifests}/tags/${tag}/current/link`, link: digest },
-      { path: `${manifests}/tags/${tag}/index/${algorithm(digest)}/link`, link: digest },
+      { path: `${manifests}/tags/${tag}/index/${digestPath(digest)}/link`, link: digest },
     ];
   });
   return [...new Map(files.map((file) => [file.path, file])).values()];
 }
 
-const algorithm = (digest: string): string => digest.replace(':', '/');
-const split = (digest: string): string => digest.replace(/^sha256:(..)/, 'sha256/$1/$1');
+const digestPath = (digest: string): string => digest.replace(':', '/');
+const shardedDigestPath = (digest: string): string => digest.replace(/^sha256:(..)/, 'sha256/$1/$1');

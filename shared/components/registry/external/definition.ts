@@ -42,9 +42,9 @@ type Address = Pick<z.output<typeof schema>, 'address' | 'port' | 'plainHttp'>;
 export const authority = ({ address, port, plainHttp }: Address): string =>
   port === (plainHttp ? 80 : 443) ? address : `${address}:${port}`;
 /** The URL of the registry: `https://harbor.corp`. */
-export const registryUrl = (of: Address): string => `${of.plainHttp ? 'http' : 'https'}://${authority(of)}`;
+export const registryUrl = (settings: Address): string => `${settings.plainHttp ? 'http' : 'https'}://${authority(settings)}`;
 
-/** The customer's own registry: Harbor, or another one with the OCI distribution protocol. */
+/** An existing registry: Harbor, or another one with the OCI distribution protocol. */
 export const external = registry({
   id: 'external',
   schema,

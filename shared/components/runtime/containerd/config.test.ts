@@ -4,24 +4,24 @@ import { containerdConfig, containerdUnit } from './config.ts';
 
 const golden = (name: string) => `golden/${name}.golden`;
 const root = '/var/lib/barque/containerd';
-const told = { root, pause: 'registry.k8s.io/pause:3.10.1', hosts: undefined, systemdCgroup: true, site: {} };
+const input = { root, pause: 'registry.k8s.io/pause:3.10.1', hosts: undefined, systemdCgroup: true, site: {} };
 
-test('configuration and unit', async () => {
-  await expect(containerdConfig(told)).toMatchFileSnapshot(golden('containerd.toml'));
+test("renders containerd's configuration and unit", async () => {
+  await expect(containerdConfig(input)).toMatchFileSnapshot(golden('containerd.toml'));
   await expect(containerdUnit(root)).toMatchFileSnapshot(golden('containerd.service'));
 });
 
-test('site settings are merged last', () => {
+test("the spec's overrides are merged last", () => {
   const runtime = 'io.containerd.cri.v1.runtime';
   const site = { oom_score: 0, plugins: { [runtime]: { restrict_oom_score_adj: true } } };
-  expect(parse(containerdConfig({ ...told, site }))).toMatchObject({
+  expect(parse(containerdConfig({ ...input, site }))).toMatchObject({
     oom_score: 0,
     plugins: { [runtime]: { restrict_oom_score_adj: true, cni: { bin_dirs: ['/opt/cni/bin'] } } },
   });
 });
 
 test('the data is in the configured directory, and the unit waits until its disk is mounted', () => {
-  expect(parse(containerdConfig({ ...told, root: '/data/containerd' }))).toMatchObject({ root: '/data/containerd' });
+  expect(parse(containerdConfig({ ...input, root: '/data/containerd' }))).toMatchObject({ root: '/data/containerd' });
   expect(containerdUnit('/data/containerd')).toContain('\nRequiresMountsFor=/data/containerd\n');
 });
 
@@ -30,7 +30,7 @@ test('a percent sign in a path is escaped for systemd', () => {
 });
 
 test('a runtime class is a runtime beside runc, with the same cgroup driver, and cannot take its place', () => {
-  const config = containerdConfig({ ...told, classes: { nvidia: '/usr/bin/nvidia-container-runtime', runc: '/bin/false' } });
+  const config = containerdConfig({ ...input, classes: { nvidia: '/usr/bin/nvidia-container-runtime', runc: '/bin/false' } });
   const options = (BinaryName: string) => ({ options: { BinaryName, SystemdCgroup: true } });
   const runtimes = { nvidia: options('/usr/bin/nvidia-container-runtime'), runc: options('/opt/barque/bin/runc') };
   expect(parse(config)).toMatchObject({ plugins: { 'io.containerd.cri.v1.runtime': { containerd: { runtimes } } } });

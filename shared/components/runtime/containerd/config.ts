@@ -11,20 +11,20 @@ export interface Containerd {
   readonly pause: string;
   /** The directory with a `hosts.toml` for each registry; undefined without a registry. */
   readonly hosts: string | undefined;
-  /** Whether systemd makes the cgroups of containers. */
+  /** Whether systemd manages the cgroups of containers. */
   readonly systemdCgroup: boolean;
   /** Whether the kernel is older than 4.11. */
   readonly oldKernel?: boolean;
-  /** Further runtimes: the path of a program like runc, by the name of its RuntimeClass. */
+  /** Further runtimes: the path of a runc-compatible binary, by the name of its RuntimeClass. */
   readonly classes?: Readonly<Record<string, string>>;
-  /** Site settings, merged last. */
+  /** The spec's overrides, merged last. */
   readonly site: JsonObject;
 }
 
 /**
  * The configuration of containerd 2 (version 3). It shares nothing with another containerd on the host: it has its own root,
  * state, socket, NRI socket and `opt` directory, and ignores /etc/containerd/conf.d.
- * Facts: containerd's docs/cri/config.md, docs/NRI.md and plugins/services/opt.
+ * Sources: containerd's docs/cri/config.md, docs/NRI.md and plugins/services/opt.
  */
 export function containerdConfig({ root, pause, hosts, systemdCgroup, oldKernel = false, classes, site }: Containerd): string {
   const runtimes = Object.entries({ ...classes, runc: `${layout.bin}/runc` }).map(
@@ -46,7 +46,7 @@ export function containerdConfig({ root, pause, hosts, systemdCgroup, oldKernel 
         ...(hosts === undefined ? {} : { registry: { config_path: hosts } }),
       },
       'io.containerd.cri.v1.runtime': {
-        // containerd 2.4 would ask every container once a second. Only crictl needs it: the kubelet reads the cgroups itself.
+        // containerd 2.4 would poll every container once a second. Only crictl needs it: the kubelet reads the cgroups itself.
         stats_collect_period: '10s',
         // Both are on by default, and then the CRI plugin does not load there (docs/decisions/old-kernels.md).
         ...(oldKernel && { enable_unprivileged_ports: false, enable_unprivileged_icmp: false }),
@@ -68,9 +68,9 @@ export function containerdConfig({ root, pause, hosts, systemdCgroup, oldKernel 
 const standardSocket = '/run/containerd/containerd.sock';
 /** Relative, so that it also works in a container that has the host's /run at another path. */
 const socketLink = layout.containerdSocket.replace(/^\/run\//, '../');
-/** Never on a host that has a containerd or a Docker of its own: one that starts later would take Barque's containerd for its own. */
-const linked = `PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin; command -v containerd || command -v dockerd || test -e ${standardSocket} || { mkdir -p -m 711 /run/containerd && ln -s ${socketLink} ${standardSocket}; }`;
-const unlinked = `if readlink ${standardSocket} | grep -qxF ${socketLink}; then rm ${standardSocket}; fi`;
+/** Links the standard socket, but never on a host that has a containerd or a Docker of its own: one that starts later would take Barque's containerd for its own. */
+const createSocketLink = `PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin; command -v containerd || command -v dockerd || test -e ${standardSocket} || { mkdir -p -m 711 /run/containerd && ln -s ${socketLink} ${standardSocket}; }`;
+const removeSocketLink = `if readlink ${standardSocket} | grep -qxF ${socketLink}; then rm ${standardSocket}; fi`;
 
 /**
  * The systemd unit, as in containerd's own containerd.service. The OOM score is in the configuration, where an error does not
@@ -86,8 +86,8 @@ ${requiresMounts(root)}
 ${pathEnvironment}
 ExecStartPre=-/sbin/modprobe overlay
 ExecStart=${layout.bin}/containerd --config ${layout.containerdConfig}
-ExecStartPost=-/bin/sh -c '${linked}'
-ExecStopPost=-/bin/sh -c '${unlinked}'
+ExecStartPost=-/bin/sh -c '${createSocketLink}'
+ExecStopPost=-/bin/sh -c '${removeSocketLink}'
 Type=notify
 Delegate=yes
 KillMode=process

@@ -22,10 +22,10 @@ import { authorityFile, everyOther, registryHosts } from './registry-hosts.ts';
 const unit = unitPath(layout.containerdUnit);
 
 /**
- * Tests that containerd has loaded its CRI plugin, which the kubelet needs. If the plugin fails to load, for example because of
+ * Checks that containerd has loaded its CRI plugin, which the kubelet needs. If the plugin fails to load, for example because of
  * the inotify limit, containerd starts without it and never tries again. `ctr` shows this; crictl is not on every node.
  */
-const serves: ReadinessProbe = {
+const criProbe: ReadinessProbe = {
   argv: ['ctr', '--address', layout.containerdSocket, 'plugins', 'ls', 'type==io.containerd.grpc.v1,id==cri'],
   prints: ['io.containerd.grpc.v1', 'cri', 'ok'],
   restart: true,
@@ -55,12 +55,12 @@ export const containerd = runtime({
     programs: runtimePrograms,
     socket: layout.containerdSocket,
     unit: layout.containerdUnit,
-    resources: (place, { storage: { containerd: root }, facts }, mirror) => {
-      const { bundle, merge } = place;
+    resources: (context, { storage: { containerd: root }, facts }, mirror) => {
+      const { bundle, merge } = context;
       const arch = archOf({ facts });
       const binaries = programs(bundle, arch, runtimePrograms);
       const pause = imageOf(bundle, arch, repositories.pause).name;
-      const hosts = mirror && hostsOf(mirror.kind);
+      const hosts = mirror && hostsDirectory(mirror.kind);
       const systemdCgroup = systems[systemOf(facts)]?.cgroupDriver !== 'cgroupfs';
       const config = containerdConfig({
         root,
@@ -75,15 +75,15 @@ export const containerd = runtime({
         ...binaries,
         { kind: 'file', path: layout.containerdConfig, mode: 0o644, content: config },
         { kind: 'file', path: unit, mode: 0o644, content: containerdUnit(root) },
-        ...told(place, mirror),
-        // containerd would make it when it starts, and nobody would know whose it is
+        ...registryFiles(context, mirror),
+        // otherwise containerd would create it, and it would not be recorded as Barque's
         { kind: 'directory', path: '/etc/cni/net.d', mode: 0o755 },
         {
           kind: 'service',
           unit: layout.containerdUnit,
           started: true,
           watch: [...binaries.map(({ path }) => path), layout.containerdConfig, unit],
-          serves,
+          serves: criProbe,
         },
       ];
     },
@@ -93,16 +93,16 @@ export const containerd = runtime({
 });
 
 /** One directory for each kind of registry, so that everything about a previous one, including its login, is deleted at once. */
-const hostsOf = (kind: string): string => `${layout.registryHosts}/${kind}`;
+const hostsDirectory = (kind: string): string => `${layout.registryHosts}/${kind}`;
 
 /**
- * The registry for containerd: the names that it answers for (those of the bundle's images and its own) and its CA. Files of a
+ * containerd's registry configuration: the names that the mirror serves (those of the bundle's images and its own) and its CA. Files of a
  * previous registry are deleted.
  */
-function told(place: Place, mirror: Mirror | undefined): Resource[] {
+function registryFiles(context: Place, mirror: Mirror | undefined): Resource[] {
   const unwanted = Object.keys(registries)
     .filter((kind) => kind !== mirror?.kind)
-    .map((kind): Resource => ({ kind: 'absent', path: hostsOf(kind) }));
+    .map((kind): Resource => ({ kind: 'absent', path: hostsDirectory(kind) }));
   const noAuthority: Resource = { kind: 'absent', path: authorityFile };
   if (!mirror) return [...unwanted, noAuthority];
   const { authority } = mirror;
@@ -110,7 +110,7 @@ function told(place: Place, mirror: Mirror | undefined): Resource[] {
     ...unwanted,
     { kind: 'directory', path: layout.registry, mode: 0o755 },
     authority === undefined ? noAuthority : { kind: 'file', path: authorityFile, mode: 0o644, content: authority },
-    ...hostsFiles(place, mirror),
+    ...hostsFiles(context, mirror),
   ];
 }
 
@@ -118,12 +118,12 @@ function hostsFiles({ bundle, arch }: Place, mirror: Mirror): Resource[] {
   const names = new Set([
     ...imagesIn(bundle, arch).flatMap(({ name }) => readReference(name)?.host ?? []),
     mirror.name,
-    // a registry of the customer's is asked first for whatever they pull
+    // an external registry is the mirror for every other registry
     ...(mirror.kind === 'external' ? [everyOther] : []),
   ]);
   return [...names].sort().map((name) => {
     const content = registryHosts(mirror, name);
-    const path = `${hostsOf(mirror.kind)}/${name}/hosts.toml`;
+    const path = `${hostsDirectory(mirror.kind)}/${name}/hosts.toml`;
     return { kind: 'file', path, mode: holdsSecret(content) ? 0o600 : 0o644, content };
   });
 }

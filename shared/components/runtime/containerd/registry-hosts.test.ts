@@ -11,25 +11,25 @@ const harbor = { kind: 'external', address: 'harbor.corp', project: 'k8s/mirror'
 const cluster = { kind: 'cluster' };
 const masters = ['10.0.0.11', '10.0.0.12', '10.0.0.13'];
 /** The `hosts.toml` of a registry name on the first master, if the spec has this registry. */
-function told(registry: JsonObject, name: string): Content {
-  const s = sample({ registry });
-  const place = {
-    ...s.spec,
-    ...s,
-    workers: [s.worker],
-    peers: s.masters,
+function hostsToml(registry: JsonObject, name: string): Content {
+  const sampled = sample({ registry });
+  const context = {
+    ...sampled.spec,
+    ...sampled,
+    workers: [sampled.worker],
+    peers: sampled.masters,
     peersOnly: false,
-    bundle: bundleOf(s.spec),
+    bundle: bundleOf(sampled.spec),
     podSubnet: '',
     trustAnchor: '',
   };
-  return registryHosts(registryOf(s.spec.registry).mirror?.(place, s.first) ?? expect.unreachable(), name);
+  return registryHosts(registryOf(sampled.spec.registry).mirror?.(context, sampled.first) ?? expect.unreachable(), name);
 }
 const toml = (content: Content) => parse(shown(content));
 
 describe('containerd', () => {
-  test("asks the masters one after the other, and the registry in the image's name last", () => {
-    expect(toml(told(cluster, 'registry.k8s.io'))).toEqual({
+  test("tries the masters in order, and the registry in the image's name last", () => {
+    expect(toml(hostsToml(cluster, 'registry.k8s.io'))).toEqual({
       server: 'https://registry.k8s.io',
       host: Object.fromEntries(
         masters.map((address) => [
@@ -40,17 +40,17 @@ describe('containerd', () => {
     });
   });
 
-  test("finds the cluster's registry by the endpoint's name, and asks no other", () => {
-    const hosts = toml(told(cluster, '10.0.0.5:5000'));
+  test("finds the cluster's registry by the endpoint's name, and tries no other", () => {
+    const hosts = toml(hostsToml(cluster, '10.0.0.5:5000'));
     expect(Object.keys(hosts)).toEqual(['host']);
     expect(hosts).toMatchObject({ host: { 'https://10.0.0.11:5000': {}, 'https://10.0.0.12:5000': {} } });
   });
 
-  test("uses the customer's registry with its project, its CA, and the login as a secret", () => {
+  test('uses an external registry with its project, its CA, and the login as a secret', () => {
     const ca = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n';
-    const own = told({ ...harbor, ca, login: { user: 'robot$barque', secret: 'harbor' } }, 'docker.io');
-    expect(holdsSecret(own)).toBe(true);
-    expect(toml(own)).toEqual({
+    const content = hostsToml({ ...harbor, ca, login: { user: 'robot$barque', secret: 'harbor' } }, 'docker.io');
+    expect(holdsSecret(content)).toBe(true);
+    expect(toml(content)).toEqual({
       server: 'https://registry-1.docker.io',
       host: {
         'https://harbor.corp/v2/k8s/mirror': {
@@ -63,8 +63,8 @@ describe('containerd', () => {
     });
   });
 
-  test('or without TLS, at another port', () => {
-    const hosts = toml(told({ ...harbor, plainHttp: true, port: 8080 }, 'harbor.corp:8080'));
+  test('uses an external registry without TLS, on another port', () => {
+    const hosts = toml(hostsToml({ ...harbor, plainHttp: true, port: 8080 }, 'harbor.corp:8080'));
     expect(hosts).toEqual({ host: { 'http://harbor.corp:8080': { capabilities: ['pull', 'resolve'] } } });
   });
 });

@@ -3,7 +3,7 @@ import { type Content, document } from '../../../model/content.ts';
 import { layout } from '../../../model/layout.ts';
 import type { Mirror } from '../../registry/registry.ts';
 
-// Facts: containerd's docs/hosts.md.
+// Sources: containerd's docs/hosts.md.
 
 /** The path of the certificate of the registry's CA. */
 export const authorityFile = `${layout.registry}/ca.crt`;
@@ -12,22 +12,25 @@ export const authorityFile = `${layout.registry}/ca.crt`;
 export const everyOther = '_default';
 
 /**
- * The `hosts.toml` for one registry name: the servers to ask first. Images that they lack are pulled from the registry with that
+ * The `hosts.toml` for one registry name: the mirrors to try first. Images that they lack are pulled from the registry with that
  * name.
  */
-export function registryHosts({ name: own, servers, below, authority, patienceSeconds, login }: Mirror, name: string): Content {
-  const isOwn = name === own;
-  // without `server`, containerd asks the registry in the image's name last; the cluster's own name has no other registry
-  const first =
+export function registryHosts(
+  { name: mirrorName, servers, below, authority, patienceSeconds, login }: Mirror,
+  name: string,
+): Content {
+  const isOwn = name === mirrorName;
+  // without `server`, containerd tries the registry in the image's name last; the cluster's own name has no other registry
+  const serverLine =
     isOwn || name === everyOther ? '' : stringify({ server: `https://${name === 'docker.io' ? 'registry-1.docker.io' : name}` });
   const hosts = servers.map((server) => (isOwn ? server : `${server}/v2/${below(name)}`));
-  const how = {
+  const hostOptions = {
     capabilities: ['pull', 'resolve'],
     ...(authority !== undefined && { ca: authorityFile }),
     ...(patienceSeconds !== undefined && { dial_timeout: `${patienceSeconds}s` }),
     ...(!isOwn && { override_path: true }),
   };
-  const table = `${first}\n${stringify({ host: Object.fromEntries(hosts.map((host) => [host, how])) })}\n`;
+  const table = `${serverLine}\n${stringify({ host: Object.fromEntries(hosts.map((host) => [host, hostOptions])) })}\n`;
   if (login === undefined) return table;
   return hosts.reduce<Content>(
     (text, host) => document`${text}[host.${JSON.stringify(host)}.header]\nAuthorization = "Basic ${login}"\n`,
