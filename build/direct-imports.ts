@@ -11,7 +11,7 @@ const commandLineText = new RegExp(String.raw`\bcli:\s*${literal}(?=\s*[,}])`, '
 
 /** Strips the CLI wording of remedies, which the UI never shows. */
 const withoutCommands = (path: string, source: string): string =>
-  /shared[\\/]problems[\\/]/.test(path) ? source.replace(commandLineText, "cli: ''") : source;
+  /shared[\\/](.*[\\/])?problems([\\/]|\.ts$)/.test(path) ? source.replace(commandLineText, "cli: ''") : source;
 
 /** Strips schema descriptions that only docs/spec.md and docs/json.md show: the UI loads all schemas with its first page. */
 const withoutReference = (path: string, source: string): string =>

@@ -164,8 +164,8 @@ export interface Operation<Request> {
   readonly backupName?: (request: Request) => string | undefined;
   /** Its runs have a report of their own (reports/run-reports.ts). */
   readonly hasReport?: true;
-  /** A line that the command line prints for an event of its run. */
-  readonly describeEvent?: (event: RunEvent, language: Language) => string | undefined;
+  /** Loads what turns events of its run into lines for the command line. */
+  readonly eventFormatter?: () => Promise<(event: RunEvent, language: Language) => string | undefined>;
   /** The command line's last line after a success; by default "Done." */
   readonly done?: (request: Request, success: Success) => Words | undefined;
 }

@@ -91,14 +91,16 @@ test('an estimate comes from the last pass, with a deployment', () => {
   expect(neededSeconds(fake('a'), { a: ran(1) })).toBe(150);
 });
 
-test('within a time limit: smoke, then what has changed and passed last time, shortest first', () => {
-  const all = ['smoke', 'long', 'short', 'same', 'failed', 'new'].map((name) => fake(name));
+test('within a time limit: smoke, then what has changed and last passed unattended, shortest first', () => {
+  const all = ['smoke', 'long', 'short', 'same', 'failed', 'attended', 'new'].map((name) => fake(name));
+  const finished = '2026-01-01T00:00:00.000Z';
   const results = {
-    smoke: ran(1, { seconds: 900 }),
-    long: ran(1, { seconds: 200 }),
-    short: ran(1),
-    same: ran(1),
-    failed: ran(1, { passed: false }),
+    smoke: ran(1, { finished, seconds: 900 }),
+    long: ran(1, { finished, seconds: 200 }),
+    short: ran(1, { finished }),
+    same: ran(1, { finished }),
+    failed: ran(1, { finished, passed: false }),
+    attended: ran(1),
   };
   const hasChanged = (name: string) => !['smoke', 'same'].includes(name);
   expect(names(candidatesWithin(all, results, hasChanged))).toEqual(['smoke', 'short', 'long']);

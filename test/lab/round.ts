@@ -97,13 +97,17 @@ export function chooseRound<S extends Planned>(areas: Areas<S>, results: Results
 export const remainingAt = <S extends Planned>(commit: string, scenarios: readonly S[], results: Results): S[] =>
   scenarios.filter(({ name }) => results[name]?.commit !== commit);
 
+/** Only rounds and `--record` write `finished`. Other results do not show that a scenario passes without help. */
+export const hasPassedUnattended = (result: Result | undefined): boolean =>
+  result?.passed === true && result.finished !== undefined;
+
 /** The scenarios that a run with a time limit tries: the first one, and those whose code has changed, shortest first. All passed last time. */
 export function candidatesWithin<S extends Planned>(
   scenarios: readonly S[],
   results: Results,
   hasChanged: (name: string) => boolean,
 ): S[] {
-  const passed = ({ name }: S): boolean => lastRun(name, results)?.passed === true;
+  const passed = ({ name }: S): boolean => hasPassedUnattended(lastRun(name, results));
   const changed = scenarios.slice(1).filter((scenario) => passed(scenario) && hasChanged(scenario.name));
   return [
     ...scenarios.slice(0, 1).filter(passed),

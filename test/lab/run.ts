@@ -14,6 +14,7 @@ import {
   candidatesWithin,
   chooseRound,
   estimateSeconds,
+  hasPassedUnattended,
   inPlayingOrder,
   lastRun,
   neededSeconds,
@@ -68,7 +69,7 @@ async function changedAndCached(base: string | undefined): Promise<{ wanted: Sha
   const hasChanged = (name: string) =>
     (base === undefined ? whyOutdated(name, lastRun(name, results)) : changedSince(name, base)) !== undefined;
   const candidates = candidatesWithin(rotating, results, hasChanged);
-  const unproven = rotating.filter(({ name }) => lastRun(name, results)?.passed !== true).map(({ name }) => name);
+  const unproven = rotating.filter(({ name }) => !hasPassedUnattended(lastRun(name, results))).map(({ name }) => name);
   if (unproven.length > 0) say(`not tried, because no pass is recorded: ${unproven.join(' ')}`);
   const isWarm = (await hasFileSystems(lab)) && (await hasKits(defaultVersion)(lab));
   const wanted: SharingScenario[] = [];

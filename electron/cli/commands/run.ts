@@ -63,7 +63,8 @@ export async function runInTerminal(
   const { language } = console;
   const say = texts[language];
   const request = given['skip-backup'] ? withoutBackup(asked) : asked;
-  const { describeEvent, hasReport } = operationOf(request);
+  const { eventFormatter, hasReport } = operationOf(request);
+  const formatEvent = await eventFormatter?.();
   const progress = openProgress(given, console, session.hide);
   let measured: readonly Availability[] = [];
   const listener: RunListener = {
@@ -82,7 +83,7 @@ export async function runInTerminal(
     event: (event) => {
       if (event.type === 'run-finished') measured = event.availability ?? [];
       progress.event(event);
-      const line = describeEvent?.(event, language);
+      const line = formatEvent?.(event, language);
       if (line !== undefined) progress.note(line);
     },
   };

@@ -9,31 +9,31 @@ export type Ask = (name: string, signal: AbortSignal) => Promise<string>;
  * The cluster's own keys are excluded, so that no spec can send them to a host as a password.
  */
 export class Secrets {
-  readonly #given: ReadonlyMap<string, string>;
+  readonly #provided: ReadonlyMap<string, string>;
   readonly #vault: Pick<Vault, 'get'>;
   readonly #ask: Ask | undefined;
   readonly #signal: AbortSignal;
-  readonly #known = new Map<string, Promise<string>>();
-  readonly #seen: Set<string>;
+  readonly #cache = new Map<string, Promise<string>>();
+  readonly #toMask: Set<string>;
   /** Serialises prompts. */
   #prompts: Promise<unknown> = Promise.resolve();
 
   constructor(provided: ReadonlyMap<string, string>, vault: Pick<Vault, 'get'>, ask: Ask | undefined, signal: AbortSignal) {
-    this.#given = provided;
+    this.#provided = provided;
     this.#vault = vault;
     this.#ask = ask;
     this.#signal = signal;
-    this.#seen = new Set(provided.values());
+    this.#toMask = new Set(provided.values());
   }
 
   /** All values that were found or added so far, which have to be masked (`maskGrowing`). The set grows. */
   get seen(): ReadonlySet<string> {
-    return this.#seen;
+    return this.#toMask;
   }
 
   /** Adds other values that have to be masked. */
   readonly conceal = (values: Iterable<string>): void => {
-    for (const value of values) this.#seen.add(value);
+    for (const value of values) this.#toMask.add(value);
   };
 
   /**
@@ -41,20 +41,20 @@ export class Secrets {
    * @throws {ProblemError} `secrets.missing`, and the errors of the vault
    */
   readonly get = async (name: string): Promise<string> => {
-    let cached = this.#known.get(name);
+    let cached = this.#cache.get(name);
     if (cached === undefined) {
       cached = this.#find(name);
-      this.#known.set(name, cached);
+      this.#cache.set(name, cached);
       // An interrupted prompt may be repeated.
-      cached.catch(() => this.#known.delete(name));
+      cached.catch(() => this.#cache.delete(name));
     }
     const value = await cached;
-    this.#seen.add(value);
+    this.#toMask.add(value);
     return value;
   };
 
   async #find(name: string): Promise<string> {
-    const provided = this.#given.get(name) ?? (isClusterSecret(name) ? undefined : await this.#vault.get(name));
+    const provided = this.#provided.get(name) ?? (isClusterSecret(name) ? undefined : await this.#vault.get(name));
     if (provided !== undefined) return provided;
     const ask = this.#ask;
     if (ask === undefined) throw new ProblemError(problem('secrets.missing', { name }));

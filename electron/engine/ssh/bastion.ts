@@ -26,7 +26,7 @@ interface PendingConnection {
  * `close`, so that a lost host can be connected again without another code.
  */
 export class Bastions {
-  readonly #making = new Map<string, PendingConnection>();
+  readonly #pending = new Map<string, PendingConnection>();
   readonly #open = new Map<string, Connection>();
   readonly #codes = new Map<string, OneTimeCodes>();
 
@@ -54,7 +54,7 @@ export class Bastions {
 
   /** Closes the connections to all bastions and to the hosts behind them. */
   async close(): Promise<void> {
-    for (const { abort } of this.#making.values()) abort.abort();
+    for (const { abort } of this.#pending.values()) abort.abort();
     // a later connection may be tunnelled through an earlier one
     for (const connection of [...this.#open.values()].reverse()) await connection.close();
   }
@@ -63,7 +63,7 @@ export class Bastions {
     const key = cacheKey(bastion);
     const open = this.#open.get(key);
     if (open?.open === true) return open;
-    const pending = this.#making.get(key) ?? this.#startConnecting(key, bastion, deps);
+    const pending = this.#pending.get(key) ?? this.#startConnecting(key, bastion, deps);
     pending.waiters += 1;
     try {
       return await orAborted(pending.connection, signal);
@@ -71,7 +71,7 @@ export class Bastions {
       pending.waiters -= 1;
       if (pending.waiters === 0) {
         pending.abort.abort();
-        this.#making.delete(key);
+        this.#pending.delete(key);
       }
     }
   }
@@ -84,7 +84,7 @@ export class Bastions {
       () => undefined,
     );
     const pending = { connection, abort, waiters: 0 };
-    this.#making.set(key, pending);
+    this.#pending.set(key, pending);
     return pending;
   }
 

@@ -47,7 +47,7 @@ export interface Attempt {
  * not stop the others.
  */
 export class CredentialGate {
-  readonly #doors = new Map<string, AttemptLimiter>();
+  readonly #limiters = new Map<string, AttemptLimiter>();
 
   /**
    * Waits for permission to try the credential.
@@ -82,8 +82,8 @@ export class CredentialGate {
 
   #limiterFor(key: readonly string[]): AttemptLimiter {
     const name = JSON.stringify(key);
-    const limiter = this.#doors.get(name) ?? new AttemptLimiter();
-    this.#doors.set(name, limiter);
+    const limiter = this.#limiters.get(name) ?? new AttemptLimiter();
+    this.#limiters.set(name, limiter);
     return limiter;
   }
 }

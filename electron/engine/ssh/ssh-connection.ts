@@ -18,7 +18,7 @@ export class Connection {
   readonly #gone: Promise<void>;
   #resolveGone: () => void = () => {};
   #state: 'open' | 'closing' | 'gone' = 'open';
-  readonly #watch: NodeJS.Timeout;
+  readonly #keepAliveTimer: NodeJS.Timeout;
 
   constructor(
     readonly client: Client,
@@ -31,7 +31,7 @@ export class Connection {
     let missed = 0;
     // Ticks are counted instead of comparing clocks, so that a laptop that was suspended does not lose its connections. Any
     // received byte counts as an answer.
-    this.#watch = setInterval(() => {
+    this.#keepAliveTimer = setInterval(() => {
       if (++missed > MAX_MISSED_KEEPALIVES) this.#end('silent');
     }, keepAliveMs);
     socket.on('data', () => (missed = 0));
@@ -74,7 +74,7 @@ export class Connection {
 
   #end(reason: 'silent' | 'closed', evidence?: readonly string[]): void {
     if (this.#state === 'gone') return;
-    clearInterval(this.#watch);
+    clearInterval(this.#keepAliveTimer);
     if (this.#state === 'open') this.#lostBecause = this.#problem(reason, evidence);
     this.#state = 'gone';
     this.socket.destroy();

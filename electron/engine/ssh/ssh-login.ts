@@ -71,7 +71,7 @@ const GREETING_BYTES = 256;
 class LoginAttempt {
   readonly #client = new ssh2.Client();
   readonly #authentication: Authentication;
-  readonly #patience: SshTimeouts;
+  readonly #timeouts: SshTimeouts;
   readonly #stopListening: () => void;
   #timer: NodeJS.Timeout | undefined;
   #settled = false;
@@ -94,7 +94,7 @@ class LoginAttempt {
     readonly reject: (error: Error) => void,
   ) {
     this.#authentication = new Authentication(login, deps, signal);
-    this.#patience = deps.patience ?? patience;
+    this.#timeouts = deps.patience ?? patience;
     this.#stopListening = onAbort(signal, (reason) => this.#fail(reason));
   }
 
@@ -122,7 +122,7 @@ class LoginAttempt {
         sock: this.socket,
         username: this.login.user,
         readyTimeout: 0,
-        keepaliveInterval: this.#patience.keepAlive,
+        keepaliveInterval: this.#timeouts.keepAlive,
         // Connection has its own checks: the answer to an SSH ping would wait behind a large transfer.
         keepaliveCountMax: Number.MAX_SAFE_INTEGER,
         algorithms: {
@@ -259,7 +259,7 @@ class LoginAttempt {
     this.#timer = setTimeout(() => {
       if (this.#authentication.sent) this.#fail(this.#cutOff());
       else this.#fail(unreachable(this.to, this.#handshakeDone ? 'timeout' : 'silent'));
-    }, this.#patience[phase]);
+    }, this.#timeouts[phase]);
   }
 
   #clearTimeout(): void {
@@ -269,7 +269,7 @@ class LoginAttempt {
   #succeed(): void {
     if (!this.#finish()) return;
     this.#authentication.settle('accepted');
-    this.resolve(new Connection(this.#client, this.socket, this.to, this.#patience.keepAlive));
+    this.resolve(new Connection(this.#client, this.socket, this.to, this.#timeouts.keepAlive));
   }
 
   #fail(cause: unknown, evidence?: readonly string[]): void {

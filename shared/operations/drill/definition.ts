@@ -1,7 +1,6 @@
 import { clusterOperation } from '../operation.ts';
 import { drillRequest } from './request.ts';
 import { drillSteps } from './steps.ts';
-import { faultLine } from './verdict.ts';
 
 export const drillOperation = clusterOperation(drillRequest, {
   planner: async () => (await import('./drill.ts')).drill,
@@ -13,7 +12,10 @@ export const drillOperation = clusterOperation(drillRequest, {
   resumable: 'never',
   rebootsHosts: true,
   hasReport: true,
-  describeEvent: (event, language) => (event.type === 'fault-measured' ? faultLine(event.result, language) : undefined),
+  eventFormatter: async () => {
+    const { faultLine } = await import('./verdict.ts');
+    return (event, language) => (event.type === 'fault-measured' ? faultLine(event.result, language) : undefined);
+  },
   titles: {
     en: { name: 'Failover drill', running: 'Running the drill', success: 'The drill passed', failed: 'The drill failed' },
     zh: { name: '故障切换测试', running: '正在测试', success: '测试通过', failed: '测试未通过' },

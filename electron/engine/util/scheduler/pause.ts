@@ -8,7 +8,7 @@ export interface PauseGate {
 /** Pauses a run. Running steps continue to their end. */
 export class Pause implements PauseGate {
   #paused = false;
-  readonly #told: (() => void)[] = [];
+  readonly #listeners: (() => void)[] = [];
 
   get paused(): boolean {
     return this.#paused;
@@ -20,10 +20,10 @@ export class Pause implements PauseGate {
 
   continue(): void {
     this.#paused = false;
-    for (const listener of this.#told) listener();
+    for (const listener of this.#listeners) listener();
   }
 
   onContinue(listener: () => void): void {
-    this.#told.push(listener);
+    this.#listeners.push(listener);
   }
 }

@@ -70,12 +70,12 @@ export class ReadyQueue {
   readonly #ready = new Heap<Node>(runsBefore);
   readonly #limits: Limits;
   readonly #hosts = new Map<string, Lane>();
-  readonly #line: Lane;
+  readonly #uploads: Lane;
   #running = 0;
 
   constructor(limits: Limits) {
     this.#limits = limits;
-    this.#line = new Lane(limits.sending);
+    this.#uploads = new Lane(limits.sending);
   }
 
   add(node: Node): void {
@@ -120,7 +120,7 @@ export class ReadyQueue {
 
   #lanes(node: Node): readonly Lane[] {
     const host = this.#host(node.step.host);
-    return uploadsBlobs(node.step) ? [host, this.#line] : [host];
+    return uploadsBlobs(node.step) ? [host, this.#uploads] : [host];
   }
 
   #host(name: string): Lane {
